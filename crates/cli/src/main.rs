@@ -19,7 +19,7 @@ use clap::{Parser, Subcommand};
 
 use commands::{
     cards, check_history, compare, completions, exercise, explain, export, find, hash, lesson, link,
-    maelstrom, merge, patterns, pictures, run, schema, serve, shrink, story, sweep, validate,
+    maelstrom, merge, patterns, pictures, review, run, schema, serve, shrink, story, sweep, validate,
 };
 use failure::Failure;
 
@@ -37,13 +37,15 @@ enum Command {
     Run(run::RunArgs),
     /// Run a scenario with many seeds, on all cores, and report the distribution of each metric.
     Sweep(sweep::SweepArgs),
+    /// Find a design's highest load, the instances that it needs, and the single failures that it survives.
+    Review(review::ReviewArgs),
     /// Search for faults that violate a guarantee, and shrink the first failing run. Exits with 1 if there is one.
     Find(find::FindArgs),
     /// Explain why a run violates a guarantee, or why a request fails, and which setting would prevent it.
     Explain(explain::ExplainArgs),
     /// Reduce a failing scenario until no single fault or operation can be removed.
     Shrink(shrink::ShrinkArgs),
-    /// Combine the parts of a sweep or search that ran on several machines, as if it had run on one.
+    /// Combine the parts of a sweep, search or review that ran on several machines, as if it had run on one.
     Merge(merge::MergeArgs),
     /// Run two variants of a scenario with the same workload and faults, and show how they differ.
     Compare(compare::CompareArgs),
@@ -91,6 +93,7 @@ fn main() -> ExitCode {
     let result = match Cli::parse().command {
         Command::Run(args) => run::run(&args),
         Command::Sweep(args) => sweep::run(&args),
+        Command::Review(args) => review::run(&args),
         Command::Find(args) => find::run(&args),
         Command::Explain(args) => explain::run(&args),
         Command::Shrink(args) => shrink::run(&args),

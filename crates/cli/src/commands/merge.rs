@@ -1,7 +1,7 @@
 //! `netsplit merge`: combines the parts of a sweep, and reports on them as if they had been a single sweep.
 //!
 //! A *part* is a file that `netsplit sweep --out` wrote. It holds one result for each seed of a range. The parts of a
-//! search are passed on to [`find::merge`].
+//! search are passed on to [`find::merge`], and those of a review to [`review::parts`].
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -11,14 +11,14 @@ use clap::Args;
 use netsplit_lab::batch::sweep::{SeedResult, aggregate};
 use serde_json::Value;
 
-use super::find;
 use super::sweep::{check_expectations, part_file, print_summary};
+use super::{find, review};
 use crate::args::parse_seed_range;
 use crate::{Failure, output};
 
 #[derive(Args)]
 pub(crate) struct MergeArgs {
-    /// Files written by `netsplit sweep --out`, or the output of `netsplit find --json`, in any order.
+    /// Files written by `sweep --out` or `review --out`, or the output of `find --json`, in any order.
     #[arg(required = true, value_name = "PART")]
     parts: Vec<PathBuf>,
     /// The seeds that must be present, from A up to but not including B. Without this option, a missing first or last
@@ -28,10 +28,18 @@ pub(crate) struct MergeArgs {
     /// Print the result as a JSON object.
     #[arg(long)]
     json: bool,
+    #[command(flatten)]
+    exports: review::Exports,
 }
 
 pub(crate) fn run(args: &MergeArgs) -> Result<(), Failure> {
     // A pipe can be read only once, so it is assumed to be part of a sweep.
+    if args.parts.iter().any(|path| path.is_file() && review::parts::is_part(path)) {
+        return review::parts::merge(&args.parts, args.seeds.as_ref(), &args.exports, args.json);
+    }
+    if args.exports.has_files() {
+        return Err(Failure::bad_input("--html and --markdown need the parts of a review"));
+    }
     if args.parts.iter().any(|path| path.is_file() && find::merge::read(path).is_ok()) {
         return find::report::finish(&find::merge::merge(&args.parts, args.seeds.as_ref())?, args.json);
     }

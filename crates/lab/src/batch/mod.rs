@@ -3,6 +3,7 @@
 
 pub mod cap;
 pub mod compare;
+pub mod review;
 pub mod search;
 pub mod sweep;
 pub mod trace_import;

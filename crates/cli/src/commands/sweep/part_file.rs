@@ -76,7 +76,7 @@ pub(crate) fn is_redefined(metric: &str, older: u32, newer: u32) -> bool {
 }
 
 /// Writes a part file atomically: it writes to a temporary file, and renames that file when it is complete.
-pub(super) struct PartWriter {
+pub(crate) struct PartWriter {
     file: File,
     temp_path: PathBuf,
     final_path: PathBuf,
@@ -85,7 +85,7 @@ pub(super) struct PartWriter {
 
 impl PartWriter {
     /// Creates the temporary file next to `path`.
-    pub(super) fn create(path: &Path) -> Result<Self, Failure> {
+    pub(crate) fn create(path: &Path) -> Result<Self, Failure> {
         let Some(file_name) = path.file_name().filter(|_| !path.is_dir()) else {
             return Err(Failure::with_context(
                 path.display(),
@@ -108,7 +108,7 @@ impl PartWriter {
     }
 
     /// Writes the contents and moves the file into place.
-    pub(super) fn finish(mut self, header: &Header, results: &[SeedResult]) -> Result<(), Failure> {
+    pub(crate) fn finish(mut self, header: &impl Serialize, results: &[impl Serialize]) -> Result<(), Failure> {
         self.write_contents(header, results)
             .and_then(|()| fs::rename(&self.temp_path, &self.final_path))
             .map_err(|error| Failure::with_context(self.final_path.display(), error))?;
@@ -116,7 +116,7 @@ impl PartWriter {
         Ok(())
     }
 
-    fn write_contents(&self, header: &Header, results: &[SeedResult]) -> io::Result<()> {
+    fn write_contents(&self, header: &impl Serialize, results: &[impl Serialize]) -> io::Result<()> {
         let mut writer = BufWriter::new(&self.file);
         serde_json::to_writer(&mut writer, header)?;
         writeln!(writer)?;
@@ -137,11 +137,17 @@ impl Drop for PartWriter {
     }
 }
 
+/// Opens a text file in any supported encoding.
+pub(crate) fn read_lines(path: &Path) -> Result<impl Iterator<Item = Result<String, String>>, String> {
+    let file = File::open(path).map_err(|error| error.to_string())?;
+    let lines = encoding::decode(file).map_err(|error| error.to_string())?.into_reader().lines();
+    Ok(lines.map(|line| line.map_err(|error| encoding::describe_read_error(&error))))
+}
+
 /// Reads a part file, and checks that it is complete. Any version of netsplit may have written it.
 pub(crate) fn read(path: &Path) -> Result<(Header, Vec<SeedResult>), String> {
-    let file = File::open(path).map_err(|error| error.to_string())?;
-    let mut lines = encoding::decode(file).map_err(|error| error.to_string())?.into_reader().lines();
-    let mut next_line = || lines.next().transpose().map_err(|error| encoding::describe_read_error(&error));
+    let mut lines = read_lines(path)?;
+    let mut next_line = || lines.next().transpose();
 
     let header = parse_header(&next_line()?.unwrap_or_default())?;
     let Header { from, to, .. } = header;

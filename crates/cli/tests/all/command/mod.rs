@@ -2,6 +2,7 @@
 
 mod designs;
 mod reports;
+mod review;
 mod search;
 mod stored;
 

@@ -7,7 +7,7 @@ use super::measure::JobRunner;
 use super::report::{FailureKind, Outcome};
 
 /// A non-negative number in millionths.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) struct Fixed(u64);
 
 impl Fixed {
@@ -124,8 +124,21 @@ pub struct JobResult {
     pub(super) effect: Option<(Outcome, u64)>,
 }
 
+impl JobResult {
+    /// Returns the queue whose consumers were falling behind.
+    pub(super) fn growing_queue(&self) -> Option<&str> {
+        self.backlog.as_ref().filter(|backlog| backlog.is_growing).map(|backlog| backlog.queue.as_str())
+    }
+
+    /// Returns the violated objective's verdict, followed by the diagnosis.
+    pub(super) fn explanation(&self) -> String {
+        let diagnosis = self.cause.as_ref().map(|cause| cause.text.as_str());
+        self.violation.as_deref().into_iter().chain(diagnosis).collect::<Vec<_>>().join(" ")
+    }
+}
+
 /// The utilization of one of a part's resources, averaged over a run.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Usage {
     pub part: String,
     pub resource: String,

@@ -75,12 +75,12 @@ impl Default for Options {
 
 impl Options {
     fn check(&self) -> Result<(), Problems> {
-        let require = |is_valid: bool, id, accepted| is_valid.then_some(()).ok_or_else(|| text::problem(id, accepted));
+        let require = |is_valid: bool, id| is_valid.then_some(()).ok_or_else(|| text::problem(id));
         let seeds = self.seeds.end.saturating_sub(self.seeds.start);
-        require((1..=1000).contains(&seeds), "problem-review-seeds", "1 to 1000 seeds")?;
+        require((1..=1000).contains(&seeds), "review-invalid-seeds")?;
         let is_load_valid = self.target_load.is_none_or(|load| (0.01..=1e6).contains(&load));
-        require(is_load_valid, "problem-review-target", "0.01 to 1000000 requests a second")?;
-        require((0.01..=1.0).contains(&self.max_utilization), "problem-review-utilization", "1% to 100%")
+        require(is_load_valid, "review-invalid-target")?;
+        require((0.01..=1.0).contains(&self.max_utilization), "review-invalid-utilization")
     }
 }
 
@@ -129,7 +129,7 @@ impl Review {
                     return Some(job);
                 }
                 Err(problems) => {
-                    let reason = problems.list.first().map(|problem| problem_sentence(&problem.sentence));
+                    let reason = problems.list.first().map(|problem| problem_sentence(&problem.message));
                     self.results.insert(job.key, State::Refused(reason.unwrap_or_default()));
                 }
             }

@@ -53,8 +53,8 @@ pub(super) fn message(id: &str) -> String {
     translate(id, &[])
 }
 
-pub(super) fn problem(id: &'static str, accepted: &str) -> Problems {
-    Problems::one(Problem::new("range", "", ProblemMessage::new(id, &[]), accepted))
+pub(super) fn problem(id: &str) -> Problems {
+    Problems::one(Problem::new("out_of_range", "", ProblemMessage::verbatim(&message(id)), ""))
 }
 
 /// Formats a number with about three significant digits, or as an integer if it has more.

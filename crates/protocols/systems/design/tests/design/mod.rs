@@ -16,6 +16,7 @@ mod patterns;
 mod regions;
 mod reports;
 mod resources;
+mod review;
 mod settings;
 mod shards;
 mod steps;

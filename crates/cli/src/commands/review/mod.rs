@@ -1,0 +1,96 @@
+//! `netsplit review`: reports a design's capacity, the instances that it needs, and the failures that it survives.
+
+pub(super) mod parts;
+mod workers;
+
+use std::ops::Range;
+use std::path::PathBuf;
+
+use clap::Args;
+use netsplit_lab::Experiment;
+use netsplit_lab::batch::review::{Format, Options, Review};
+
+use super::sweep::part_file::PartWriter;
+use crate::args::{ParamOverrides, ScenarioArg, parse_seed_range};
+use crate::input::LoadedScenario;
+use crate::{Failure, output};
+
+#[derive(Args)]
+pub(crate) struct ReviewArgs {
+    #[command(flatten)]
+    scenario: ScenarioArg,
+    /// The seeds to run at each load, from A up to but not including B. Failures run with every fifth seed.
+    #[arg(long, value_name = "A..B", value_parser = parse_seed_range, default_value = "0..5")]
+    seeds: Range<u64>,
+    /// The requests per second to size the services for. The default is twice the design's load.
+    #[arg(long, value_name = "RATE")]
+    target_load: Option<f64>,
+    /// The highest utilization that a service may have at the target load.
+    #[arg(long, value_name = "PERCENT", default_value_t = 80, value_parser = clap::value_parser!(u8).range(1..=100))]
+    max_utilization: u8,
+    #[command(flatten)]
+    overrides: ParamOverrides,
+    /// The number of runs to perform in parallel. The default is one per core. The results are the same either way.
+    #[arg(long)]
+    jobs: Option<usize>,
+    /// Print the result as a JSON object.
+    #[arg(long)]
+    json: bool,
+    #[command(flatten)]
+    exports: Exports,
+    /// Save the results to a part file instead of printing a report. Use `netsplit merge` to combine part files.
+    #[arg(long, value_name = "PART", conflicts_with_all = ["json", "html", "markdown"])]
+    out: Option<PathBuf>,
+}
+
+/// The options that `review` and `merge` share.
+#[derive(Args)]
+pub(super) struct Exports {
+    /// Also save the review as a web page with charts.
+    #[arg(long, value_name = "FILE")]
+    html: Option<PathBuf>,
+    /// Also save the review as Markdown.
+    #[arg(long, value_name = "FILE")]
+    markdown: Option<PathBuf>,
+    /// The address of the web app in which the review's links open. The default is that of `netsplit serve`.
+    #[arg(long, default_value = "http://localhost:8080/")]
+    url: String,
+}
+
+impl Exports {
+    pub(super) fn has_files(&self) -> bool {
+        self.html.is_some() || self.markdown.is_some()
+    }
+
+    /// Prints the report before it writes the files, so that a bad path does not lose the results.
+    fn write(&self, review: &Review, as_json: bool) -> Result<(), Failure> {
+        output::print(&review.export(if as_json { Format::Json } else { Format::Text }, &self.url))?;
+        for (path, format) in [(&self.html, Format::Html), (&self.markdown, Format::Markdown)] {
+            if let Some(path) = path {
+                output::write_file(path, review.export(format, &self.url))?;
+            }
+        }
+        Ok(())
+    }
+}
+
+pub(crate) fn run(args: &ReviewArgs) -> Result<(), Failure> {
+    let LoadedScenario { mut scenario, mut warnings } = args.scenario.load()?;
+    args.overrides.apply(&mut scenario)?;
+    let mut options = Options::default();
+    options.seeds = args.seeds.clone();
+    options.target_load = args.target_load;
+    options.max_utilization = f64::from(args.max_utilization) / 100.0;
+    let invalid = |problems| args.scenario.invalid(&problems);
+    let mut review = Review::new(&scenario, &options).map_err(invalid)?;
+    let experiment = Experiment::open_lightweight(&scenario).map_err(invalid)?;
+    warnings.extend(experiment.diagnostics().document_warnings());
+    output::print_warnings(&warnings);
+    let part_writer = args.out.as_deref().map(PartWriter::create).transpose()?;
+
+    workers::complete(&mut review, args.jobs)?;
+    match part_writer {
+        Some(writer) => parts::write(writer, &experiment, options, &review),
+        None => args.exports.write(&review, args.json),
+    }
+}

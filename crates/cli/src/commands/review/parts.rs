@@ -1,0 +1,133 @@
+//! Writes and merges a review's part files, which have a [`Header`] and then one line of JSON for each run.
+//!
+//! Each part is a whole review of its own seeds. Near the highest load, the parts can have tried different loads, so
+//! the merge performs the runs that the review of all seeds still lacks.
+
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+
+use netsplit_lab::Experiment;
+use netsplit_lab::batch::review::{JobResult, Options, Review};
+use netsplit_lab::batch::sweep::without_seed;
+use netsplit_lab::scenario::Scenario;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use super::{Exports, workers};
+use crate::Failure;
+use crate::commands::sweep::part_file::{ANALYSIS_VERSION, PartWriter, read_lines};
+
+/// Raise this when the format changes, or when a job gives another result for the same design.
+const FORMAT_VERSION: u32 = 1;
+const OTHER_VERSION: &str =
+    "another version of netsplit wrote this part. Merge with that version, or run the part again.";
+
+#[derive(Serialize, Deserialize)]
+struct Header {
+    netsplit_review: u32,
+    analysis: u32,
+    options: Options,
+    runs: usize,
+    scenario: Scenario,
+}
+
+pub(super) fn write(
+    writer: PartWriter,
+    experiment: &Experiment,
+    options: Options,
+    review: &Review,
+) -> Result<(), Failure> {
+    let (results, scenario) = (review.results().collect::<Vec<_>>(), without_seed(&experiment.scenario()));
+    let header = Header {
+        netsplit_review: FORMAT_VERSION,
+        analysis: ANALYSIS_VERSION,
+        options,
+        runs: results.len(),
+        scenario,
+    };
+    writer.finish(&header, &results)
+}
+
+fn header_json(lines: &mut dyn Iterator<Item = Result<String, String>>) -> Option<Value> {
+    serde_json::from_str(&lines.next()?.ok()?)
+        .ok()
+        .filter(|json: &Value| json.get("netsplit_review").is_some())
+}
+
+pub(crate) fn is_part(path: &Path) -> bool {
+    read_lines(path).is_ok_and(|mut lines| header_json(&mut lines).is_some())
+}
+
+fn read(path: &Path) -> Result<(Header, Vec<JobResult>), String> {
+    let mut lines = read_lines(path)?;
+    let json =
+        header_json(&mut lines).ok_or("not a part of a review. Create one with `netsplit review --out`.")?;
+    if json["netsplit_review"] != FORMAT_VERSION || json["analysis"] != ANALYSIS_VERSION {
+        return Err(OTHER_VERSION.to_owned());
+    }
+    let header: Header = serde_json::from_value(json).map_err(|error| format!("line 1: {error}"))?;
+    let experiment =
+        Experiment::open_lightweight(&header.scenario).map_err(|problems| problems.to_string())?;
+    if experiment.scenario().semantics != header.scenario.semantics {
+        return Err(OTHER_VERSION.to_owned());
+    }
+    let mut results = Vec::new();
+    for (number, line) in (2..).zip(lines) {
+        results.push(serde_json::from_str(&line?).map_err(|error| format!("line {number}: {error}"))?);
+    }
+    if results.len() != header.runs {
+        return Err(format!(
+            "the file has {} runs instead of {}. Run this part again.",
+            results.len(),
+            header.runs
+        ));
+    }
+    Ok((header, results))
+}
+
+pub(in crate::commands) fn merge(
+    paths: &[PathBuf],
+    required: Option<&Range<u64>>,
+    exports: &Exports,
+    as_json: bool,
+) -> Result<(), Failure> {
+    let parts =
+        paths.iter().map(|path| read(path).map_err(|error| Failure::with_context(path.display(), error)));
+    let parts = parts.collect::<Result<Vec<_>, _>>()?;
+    let (first, _) = &parts[0];
+    let mut options = first.options.clone();
+    for (path, (header, _)) in paths.iter().zip(&parts) {
+        options.seeds = header.options.seeds.clone();
+        if header.scenario != first.scenario || header.options != options {
+            let message =
+                format!("its design or its sizing target does not match the one in {}", paths[0].display());
+            return Err(Failure::with_context(path.display(), message));
+        }
+    }
+    options.seeds = join(parts.iter().map(|(header, _)| header.options.seeds.clone()).collect(), required)?;
+    let mut review = Review::new(&first.scenario, &options)
+        .map_err(|problems| Failure::invalid_scenario("merge", &problems))?;
+    parts.into_iter().flat_map(|(_, results)| results).for_each(|result| review.accept(result));
+    let extra_runs = workers::complete(&mut review, None)?;
+    if extra_runs > 0 {
+        eprintln!(
+            "note: the parts tried different loads or sizes, so the merge added runs ({extra_runs} in total)"
+        );
+    }
+    exports.write(&review, as_json)
+}
+
+/// Returns the union of some ranges of seeds. It must have no gap, and cover the required ones.
+fn join(mut ranges: Vec<Range<u64>>, required: Option<&Range<u64>>) -> Result<Range<u64>, Failure> {
+    ranges.extend(required.into_iter().flat_map(|seeds| [seeds.start..seeds.start, seeds.end..seeds.end]));
+    ranges.sort_by_key(|range| range.start);
+    ranges.iter().try_fold(ranges[0].clone(), |all, next| {
+        if next.start > all.end {
+            let gap = all.end..next.start;
+            return Err(Failure::BadInput(format!(
+                "missing seeds: {gap:?}. Run them with `netsplit review --out` and merge again."
+            )));
+        }
+        Ok(all.start..all.end.max(next.end))
+    })
+}

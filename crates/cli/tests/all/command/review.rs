@@ -1,0 +1,35 @@
+//! `netsplit review`, and merging its parts.
+
+use serde_json::{Value, json};
+
+use super::{netsplit, small_scenario, stderr, stdout, temp_file};
+
+#[test]
+fn merged_parts_give_the_same_review_and_its_links_replay() {
+    let document = json!({"objectives": ["p90 < 500ms"], "systems": [
+        {"name": "users", "system": "users", "params": {"rate": 10}, "calls": "shop"},
+        {"name": "shop", "system": "service", "nodes": 1, "params": {"workers": 2, "work": "100ms"}}]});
+    let path = temp_file("review.json", &document.to_string());
+    let [first, second] = ["0..1", "1..3"].map(|seeds| {
+        let part = temp_file(&format!("review-{seeds}.part"), "");
+        assert!(
+            netsplit(&["review", &path, "--seeds", seeds, "--jobs", "1", "--out", &part]).status.success()
+        );
+        part
+    });
+    let whole = stdout(&netsplit(&["review", &path, "--seeds", "0..3", "--jobs", "4", "--json"]));
+    assert_eq!(stdout(&netsplit(&["merge", &second, &first, "--json"])), whole);
+    assert!(stderr(&netsplit(&["merge", &first, "--seeds", "0..3"])).contains("missing seeds: 1..3"));
+
+    let report: Value = serde_json::from_str(&whole).unwrap();
+    let killed = &report["failures"]["parts"][0]["cells"][0];
+    let replay = stdout(&netsplit(&["run", killed["run"]["link"].as_str().unwrap()]));
+    assert!(replay.contains(killed["why"].as_str().unwrap()), "{killed}\n{replay}");
+}
+
+#[test]
+fn only_a_design_can_be_reviewed() {
+    let output = netsplit(&["review", &small_scenario()]);
+    assert_eq!(output.status.code(), Some(2));
+    assert!(stderr(&output).contains("Only a design can be reviewed"));
+}

@@ -1,0 +1,192 @@
+//! Finds the highest load at which every seed meets the objectives.
+//!
+//! The search doubles or halves today's load until the verdict changes, and then bisects. Its loads depend only on
+//! verdicts, so reviews with different seeds try mostly the same ones, and merging them takes few extra runs.
+
+use super::job::{Case, Fixed, JobResult, Load};
+use super::report::{Capacity, Headline, LoadPoint, Saturation, Tone};
+use super::results::{Lookup, Runs};
+use super::saturation::SATURATED;
+use super::subject::Subject;
+use super::text::{Sentence, message, number, share};
+use crate::i18n::text::translate;
+
+/// The search ends when the loads on both sides of the limit are within this ratio, or agree to two digits.
+const PRECISION: f64 = 1.05;
+/// It gives up at today's load divided by this.
+const MAX_REDUCTION: u64 = 50;
+/// Runs above this multiple of today's load are slow, so they wait for the rest of the review.
+const SLOW_MULTIPLE: u64 = 4;
+const TYPICAL_STEPS: usize = 5;
+
+#[derive(Default)]
+struct Search<'a> {
+    /// The highest load without a violation, and the objectives that were undecided there.
+    met: Option<(Load, &'a [String])>,
+    /// The lowest load with a violation, and its first such run.
+    violated: Option<(Load, &'a JobResult)>,
+    /// The lowest load at which a queue kept growing with every seed although the objectives held, and that queue.
+    behind: Option<(Load, &'a str)>,
+    points: Vec<LoadPoint>,
+    is_done: bool,
+}
+
+impl<'a> Search<'a> {
+    fn run(subject: &Subject, today: &Runs<'a>, lookup: &mut Lookup<'a>) -> Self {
+        let mut search = Self::default();
+        let (mut is_decided, mut steps) = (search.add(subject.load, today), 0);
+        while is_decided && let Some(load) = search.next_load(subject.load) {
+            lookup.is_deferring = load.0 > SLOW_MULTIPLE * subject.load.0;
+            let runs = lookup.all_seeds(&Case::Load(load));
+            if runs.refusal.is_some() {
+                break;
+            }
+            (is_decided, steps) = (search.add(load, &runs), steps + 1);
+        }
+        search.is_done = is_decided;
+        if !is_decided {
+            lookup.foreseen += TYPICAL_STEPS.saturating_sub(steps) * lookup.seed_count() as usize;
+        }
+        lookup.is_deferring = false;
+        if today.is_complete && today.first_violation().is_none() {
+            // This load only extends the charts to the left.
+            let low = Load(subject.load.0 / 4).rounded();
+            search.plot(low, &lookup.all_seeds(&Case::Load(low)));
+        }
+        search
+    }
+
+    fn next_load(&self, today: Load) -> Option<Load> {
+        match (self.met, self.violated) {
+            (Some((low, _)), Some((high, _))) => Some(Load(low.0.midpoint(high.0)).rounded())
+                .filter(|load| low < *load && *load < high && high.0 as f64 > low.0 as f64 * PRECISION),
+            (Some((low, _)), None) => Some(Load(low.0 * 2).rounded()),
+            (None, violated) => {
+                Some(Load(violated?.0.0 / 2).rounded()).filter(|load| load.0 * MAX_REDUCTION >= today.0)
+            }
+        }
+    }
+
+    /// Narrows the search. Returns false if the load has no verdict yet.
+    fn add(&mut self, load: Load, runs: &Runs<'a>) -> bool {
+        self.plot(load, runs);
+        if let Some(result) = runs.first_violation() {
+            self.violated = Some((load, result));
+            return true;
+        }
+        if runs.is_complete {
+            let undecided = runs.finished.iter().map(|result| result.undecided.as_slice());
+            self.met = Some((load, undecided.max_by_key(|names| names.len()).unwrap_or_default()));
+            let queue = runs.finished.iter().map(|result| result.growing_queue()).min().flatten();
+            self.behind = self.behind.or(queue.map(|queue| (load, queue)));
+        }
+        runs.is_complete
+    }
+
+    fn plot(&mut self, load: Load, runs: &Runs<'_>) {
+        let Some(first) = runs.finished.first().filter(|_| runs.is_complete) else { return };
+        let point = LoadPoint {
+            load: load.per_second(),
+            p99_ms: runs.spread(&|result| result.p99_ms.map(Fixed::get)),
+            goodput: runs.spread(&|result| Some(result.goodput.get())).unwrap_or_default(),
+            error_percent: runs.spread(&|result| Some(result.error_percent.get())).unwrap_or_default(),
+            violating_seeds: runs.finished.iter().filter(|result| result.violation.is_some()).count(),
+            run: runs.first_violation().unwrap_or(first).run.clone(),
+        };
+        self.points.insert(self.points.partition_point(|other| other.load < point.load), point);
+    }
+
+    /// A load with too few requests for every objective has not met them.
+    fn highest(&self, subject: &Subject) -> Option<Load> {
+        self.met.filter(|(_, undecided)| undecided.len() < subject.objectives.len()).map(|(load, _)| load)
+    }
+
+    /// Returns what sets the limit, as the variant of a message and the name of a part.
+    fn limit(&self, subject: &Subject, busiest: Option<&Saturation>) -> Option<(&'static str, String)> {
+        let (_, result) = self.violated?;
+        let culprit = result.cause.as_ref().and_then(|cause| cause.part.as_ref());
+        let is_confirmed = |row: &&Saturation| {
+            let mut usages =
+                result.usages.iter().filter(|it| it.part == row.part && it.resource == row.resource);
+            culprit.is_none_or(|part| *part == row.part)
+                && usages.any(|it| it.busiest_node.get() >= SATURATED)
+        };
+        match busiest.filter(is_confirmed) {
+            Some(row) => Some((
+                if row.resource == "connections" { "pool" } else { "saturates" },
+                subject.label(&row.part),
+            )),
+            None => culprit.map(|part| ("limits", subject.label(part))),
+        }
+    }
+
+    fn headline(&self, subject: &Subject, busiest: Option<&Saturation>) -> Headline {
+        let (today, highest) = (subject.load.per_second(), self.highest(subject));
+        let load = highest.or(self.violated.map(|(load, _)| load)).map_or(today, Load::per_second);
+        let (limit, mut part) = self.limit(subject, busiest).unwrap_or_default();
+        let mut args = vec![("today", number(today)), ("load", number(load)), ("limit", limit.to_owned())];
+        let is_violated_today = self.violated.is_some_and(|(load, _)| load <= subject.load);
+        let (tone, id) = match (highest, self.behind) {
+            _ if !self.is_done && is_violated_today => (Tone::Bad, "review-capacity-violated-so-far"),
+            (Some(_), _) if !self.is_done => (Tone::Neutral, "review-capacity-so-far"),
+            (None, _) if !self.is_done => (Tone::Neutral, "review-capacity-pending"),
+            (None, _) if is_violated_today => (Tone::Bad, "review-capacity-none"),
+            (None, _) => (Tone::Warning, "review-capacity-undecided"),
+            _ if is_violated_today => (Tone::Bad, "review-capacity-below"),
+            (_, Some((load, queue))) => {
+                args.push(("behind", number(load.per_second())));
+                part = subject.label(queue);
+                (if load <= subject.load { Tone::Bad } else { Tone::Warning }, "review-capacity-behind")
+            }
+            _ if self.violated.is_none() => (Tone::Good, "review-capacity-unlimited"),
+            _ if highest == Some(subject.load) => (Tone::Warning, "review-capacity-exact"),
+            _ => {
+                let is_below_peak = subject.peak.is_some_and(|(peak, _)| peak > load);
+                let id =
+                    if load < 2.0 * today { "review-capacity-above" } else { "review-capacity-multiple" };
+                args.push(("headroom", share(load / today - 1.0)));
+                args.push(("factor", number((load / today * 10.0).round() / 10.0)));
+                (if is_below_peak { Tone::Warning } else { Tone::Good }, id)
+            }
+        };
+        args.push(("part", part));
+        Headline { tone, text: Sentence::new(id, &args) }
+    }
+
+    fn notes(&self, subject: &Subject) -> Vec<String> {
+        let mut notes = Vec::new();
+        if let Some((load, result)) = self.violated {
+            let args = [("load", number(load.per_second())), ("why", result.explanation())];
+            notes.push(translate("review-capacity-violation", &args));
+            let peak = subject.peak.filter(|(peak, _)| *peak >= load.per_second());
+            notes.extend(peak.map(|(peak, _)| translate("review-capacity-peak", &[("load", number(peak))])));
+        }
+        let undecided = self.met.iter().flat_map(|(_, names)| *names);
+        notes.extend(undecided.map(|name| translate("review-undecided", &[("name", name.clone())])));
+        notes
+    }
+}
+
+pub(super) fn find<'a>(
+    subject: &Subject,
+    today: &Runs<'a>,
+    saturation: &[Saturation],
+    lookup: &mut Lookup<'a>,
+) -> (Capacity, Headline) {
+    let search = Search::run(subject, today, lookup);
+    let headline = search.headline(subject, saturation.first());
+    let highest_load = search.highest(subject).map(Load::per_second);
+    let summary = match highest_load {
+        _ if !search.is_done => message("review-capacity-pending"),
+        Some(load) => translate(
+            "review-capacity-summary",
+            &[("count", lookup.seed_count().to_string()), ("load", number(load))],
+        ),
+        None => message("review-capacity-summary-none"),
+    };
+    let violated_at = search.violated.map(|(load, _)| load.per_second());
+    (
+        Capacity { highest_load, violated_at, summary, notes: search.notes(subject), points: search.points },
+        headline,
+    )
+}

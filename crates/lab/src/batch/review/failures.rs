@@ -1,0 +1,249 @@
+//! Builds the table of single failures.
+
+use netsplit_scenario::LEADER;
+use netsplit_scenario::design::{Category, Part};
+
+use super::job::{Case, JobResult};
+use super::report::{FailureCell, FailureKind, FailureRow, Failures, Headline, Outcome, Tone};
+use super::results::{Lookup, Runs};
+use super::subject::{FAULT_SECONDS, RECOVERY_SECONDS, SPIKE_FACTOR, SPIKE_SECONDS, Subject, is_any};
+use super::text::{Sentence, message, millis, number, percent};
+use crate::i18n::text::{translate, translate_count};
+
+/// Failures take most of a review's time, so they run only with the seeds that are multiples of this.
+const SEED_STRIDE: u64 = 5;
+
+struct Table<'a, 'b> {
+    subject: &'b Subject,
+    lookup: &'b mut Lookup<'a>,
+    seeds: Vec<u64>,
+    /// A run without a failure.
+    baseline: &'a JobResult,
+    /// The worst run of each finished cell.
+    worst_runs: Vec<&'a JobResult>,
+}
+
+pub(super) fn table<'a>(
+    subject: &Subject,
+    today: &Runs<'a>,
+    lookup: &mut Lookup<'a>,
+) -> (Failures, Headline) {
+    let mut seeds: Vec<u64> = lookup.seeds.clone().filter(|seed| seed % SEED_STRIDE == 0).collect();
+    if seeds.is_empty() {
+        seeds.push(lookup.seeds.start);
+    }
+    let autoscaled = subject.autoscales().then(|| lookup.runs(&Case::Autoscaled, &mut seeds.iter().copied()));
+    let baseline = autoscaled.as_ref().unwrap_or(today);
+    let without_rows = |id, summary| {
+        (
+            Failures { summary, ..Failures::default() },
+            Headline { tone: Tone::Neutral, text: Sentence::new(id, &[]) },
+        )
+    };
+    if let Some(reason) = baseline.refusal {
+        return without_rows(
+            "review-failures-too-large",
+            translate("review-refused", &[("why", reason.to_owned())]),
+        );
+    }
+    if let Some(result) = baseline.first_violation() {
+        let id =
+            if subject.autoscales() { "review-failures-still-scaling" } else { "review-failures-not-run" };
+        return without_rows(id, result.explanation());
+    }
+    let args = [("fault", FAULT_SECONDS.to_string()), ("recovery", RECOVERY_SECONDS.to_string())];
+    let summary = translate("review-failures-summary", &args);
+    let parts = subject.design.parts.iter().filter(|part| !is_any(part, &[Category::Users]));
+    if !baseline.is_complete {
+        lookup.foreseen += 4 * parts.count() * seeds.len();
+        return without_rows("review-failures-pending", summary);
+    }
+
+    let footnote = translate_count("review-failures-footnote", seeds.len() as u64);
+    let mut table = Table { subject, lookup, seeds, baseline: baseline.finished[0], worst_runs: Vec::new() };
+    let system = table.system_rows();
+    let failures = Failures {
+        summary,
+        parts: parts.filter_map(|part| table.part_row(part)).collect(),
+        system,
+        footnote,
+    };
+    let headline = table.headline(&failures);
+    (failures, headline)
+}
+
+fn cell_without_run(kind: FailureKind, outcome: Outcome, id: &str, why: String) -> FailureCell {
+    FailureCell { kind, outcome, violated_seconds: 0, text: message(id), why, run: None }
+}
+
+impl Table<'_, '_> {
+    fn part_row(&mut self, part: &Part) -> Option<FailureRow> {
+        let (name, nodes) = (&part.name, self.subject.nodes.expand(&part.name));
+        let leader = format!("{name}.{LEADER}");
+        let has_leader =
+            self.baseline.led_parts.contains(name) && self.subject.nodes.leader_of(&leader).is_some();
+        let one = if has_leader { &leader } else { nodes.first()? };
+        let cells = vec![
+            self.cell(FailureKind::Killed, one),
+            self.cell(FailureKind::PowerCut, one),
+            self.cell(FailureKind::Slow, name),
+            match nodes.len() {
+                1 => cell_without_run(
+                    FailureKind::AllDown,
+                    Outcome::Skipped,
+                    "review-same-as-killed",
+                    String::new(),
+                ),
+                _ => self.cell(FailureKind::AllDown, name),
+            },
+        ];
+        Some(self.row(name, part.label().to_owned(), String::new(), cells))
+    }
+
+    fn system_rows(&mut self) -> Vec<FailureRow> {
+        let (subject, mut rows) = (self.subject, Vec::new());
+        let mut add = |kind, name: &str, id: &str, args: &[(&str, String)]| {
+            let cells = vec![self.cell(kind, name)];
+            rows.push(self.row(name, message(id), translate(&format!("{id}.description"), args), cells));
+        };
+        for zone in
+            subject.document.topology.zones.iter().filter(|zone| !subject.servers_in(&zone.name).is_empty())
+        {
+            add(FailureKind::ZoneLost, &zone.name, "review-zone-lost", &[("zone", zone.name.clone())]);
+        }
+        for cache in
+            subject.design.parts.iter().filter(|part| is_any(part, &[Category::Cache, Category::Cdn]))
+        {
+            add(
+                FailureKind::ColdCache,
+                &cache.name,
+                "review-cold-cache",
+                &[("part", cache.label().to_owned())],
+            );
+        }
+        let traffic =
+            |(load, seconds): (f64, u64)| [("load", number(load)), ("seconds", seconds.to_string())];
+        add(
+            FailureKind::Spike,
+            "",
+            "review-spike",
+            &traffic((subject.load.per_second() * SPIKE_FACTOR, SPIKE_SECONDS)),
+        );
+        if let Some(peak) = subject.peak {
+            add(FailureKind::Peak, "", "review-peak", &traffic(peak));
+        }
+        rows
+    }
+
+    fn cell(&mut self, kind: FailureKind, target: &str) -> FailureCell {
+        let runs = self.lookup.runs(&Case::Failure(kind, target.to_owned()), &mut self.seeds.iter().copied());
+        if let Some(reason) = runs.refusal {
+            let why = translate("review-refused", &[("why", reason.to_owned())]);
+            return cell_without_run(kind, Outcome::Skipped, "review-not-run", why);
+        }
+        let worst = runs.finished.iter().max_by_key(|result| (result.effect, self.leaves_backlog(result)));
+        let Some(worst) = worst.filter(|_| runs.is_complete) else {
+            return cell_without_run(kind, Outcome::Pending, "review-pending", String::new());
+        };
+        self.worst_runs.push(worst);
+        let (outcome, violated_seconds) = worst.effect.unwrap_or((Outcome::Inconclusive, 0));
+        let shortest = runs.finished.iter().filter_map(|result| Some(result.effect?.1)).min().unwrap_or(0);
+        let seconds = if shortest < violated_seconds {
+            format!("{shortest}–{violated_seconds}")
+        } else {
+            violated_seconds.to_string()
+        };
+        let (id, why) = match outcome {
+            Outcome::Held => ("review-held", self.why_held(worst, target)),
+            Outcome::Recovered => ("review-violated", why_violated(worst)),
+            Outcome::NotRecovered => ("review-still-violated", why_violated(worst)),
+            _ => ("review-inconclusive", message("review-why-inconclusive")),
+        };
+        let text = translate(id, &[("seconds", seconds)]);
+        FailureCell { kind, outcome, violated_seconds, text, why, run: Some(worst.run.clone()) }
+    }
+
+    fn why_held(&self, result: &JobResult, target: &str) -> String {
+        if let Some(backlog) = &result.backlog {
+            let args = [("count", backlog.peak.to_string()), ("part", self.subject.label(&backlog.queue))];
+            return translate("review-why-backlog", &args);
+        }
+        let parts = &self.subject.design.parts;
+        let steps: Vec<_> =
+            parts.iter().flat_map(Part::leaf_steps).filter(|step| step.to == target).collect();
+        let is_optional = !steps.is_empty()
+            && steps
+                .iter()
+                .all(|step| step.params.get("on_failure").is_some_and(|value| value == "continue"))
+            && !parts.iter().flat_map(Part::callees).any(|callee| callee == target);
+        if is_optional {
+            return translate("review-why-optional", &[("part", self.subject.label(target))]);
+        }
+        let latency = millis(result.p99_ms.unwrap_or_default().get());
+        translate("review-why-held", &[("latency", latency), ("errors", percent(result.error_percent.get()))])
+    }
+
+    /// Whether a failure left messages waiting, in a design whose consumers otherwise keep up.
+    fn leaves_backlog(&self, result: &JobResult) -> bool {
+        self.baseline.growing_queue().is_none()
+            && result.backlog.as_ref().is_some_and(|backlog| backlog.remains)
+    }
+
+    fn row(&self, subject: &str, label: String, description: String, cells: Vec<FailureCell>) -> FailureRow {
+        let worst = cells.iter().map(|cell| cell.outcome).max().unwrap_or(Outcome::Skipped);
+        // The most telling cell is the mildest failure that does harm, or else the harshest one.
+        let mut candidates = (0..cells.len()).filter(|index| cells[*index].outcome == worst);
+        let featured =
+            if worst == Outcome::Held { candidates.next_back() } else { candidates.next() }.unwrap_or(0);
+        let mut runs =
+            self.worst_runs.iter().filter(|it| cells.iter().any(|cell| cell.run.as_ref() == Some(&it.run)));
+        let recovery = match worst {
+            Outcome::NotRecovered => message("review-recovered-no"),
+            _ if cells.iter().any(|cell| cell.outcome == Outcome::Pending) => String::new(),
+            _ if runs.any(|result| self.leaves_backlog(result)) => message("review-recovered-backlog"),
+            Outcome::Recovered => message("review-recovered-yes"),
+            Outcome::Held => message("review-recovered-not-needed"),
+            _ => String::new(),
+        };
+        FailureRow { subject: subject.to_owned(), label, description, cells, featured, recovery }
+    }
+
+    fn headline(&self, failures: &Failures) -> Headline {
+        let cells = failures.parts.iter().chain(&failures.system).flat_map(|row| &row.cells);
+        let count = |outcome| cells.clone().filter(|cell| cell.outcome == outcome).count();
+        let (stuck, tested) = (count(Outcome::NotRecovered), self.worst_runs.len());
+        let violating = stuck + count(Outcome::Recovered);
+        let (tone, id) = match (count(Outcome::Pending), tested) {
+            (0, 0) => (Tone::Neutral, "review-failures-too-large"),
+            (_, 0) => (Tone::Neutral, "review-failures-pending"),
+            (1.., _) => (Tone::Neutral, "review-failures-so-far"),
+            _ if stuck > 0 => (Tone::Bad, "review-failures-stuck"),
+            _ if violating > 0 => (Tone::Warning, "review-failures-recovered"),
+            _ if count(Outcome::Inconclusive) > 0 => (Tone::Neutral, "review-failures-inconclusive"),
+            _ => (Tone::Good, "review-failures-held"),
+        };
+        // The headline gives a reason only if it is the same for every failure to recover.
+        let stuck_runs =
+            self.worst_runs.iter().filter(|it| matches!(it.effect, Some((Outcome::NotRecovered, _))));
+        let causes = stuck_runs.map(|it| {
+            it.cause.as_ref().and_then(|cause| Some((cause.kind.as_str(), cause.part.as_deref()?)))
+        });
+        let (cause, part) =
+            causes.reduce(|common, other| common.filter(|_| common == other)).flatten().unwrap_or_default();
+        let args = [
+            ("count", violating.to_string()),
+            ("all", tested.to_string()),
+            ("stuck", stuck.to_string()),
+            ("held", count(Outcome::Held).to_string()),
+            ("seconds", RECOVERY_SECONDS.to_string()),
+            ("cause", cause.to_owned()),
+            ("part", self.subject.label(part)),
+        ];
+        Headline { tone, text: Sentence::new(id, &args) }
+    }
+}
+
+fn why_violated(result: &JobResult) -> String {
+    let diagnosis = result.cause.as_ref().map(|cause| &cause.text);
+    diagnosis.or(result.violation.as_ref()).cloned().unwrap_or_else(|| message("review-why-unknown"))
+}

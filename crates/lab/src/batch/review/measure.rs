@@ -1,0 +1,193 @@
+//! Performs a job: samples its run once a second, and stops as soon as the result is clear.
+
+use std::collections::BTreeMap;
+
+use netsplit_scenario::Problems;
+use netsplit_scenario::design::{Category, Metric, Objective};
+use netsplit_sim::time::SECOND;
+
+use super::job::{Backlog, Case, Cause, Fixed, Job, JobResult, Key, RunId, Usage};
+use super::report::Outcome;
+use super::subject::RECOVERY_SECONDS;
+use super::violations::{Assessment, Tally};
+use crate::check::grade::Grade;
+use crate::check::objectives::{label, measure, measure_all};
+use crate::i18n::text::{render_attribute, render_text, translate};
+use crate::run::design::{Incident, Run};
+use crate::run::experiment::Experiment;
+use crate::run::experiment::options::Options;
+
+/// The least time for which even an overloaded run is measured, so that it has figures and a diagnosis.
+const MIN_SECONDS: u64 = 4;
+/// Fewer waiting messages than this are no backlog.
+const MIN_BACKLOG: f64 = 20.0;
+
+/// A [`Job`] in progress.
+pub struct JobRunner {
+    key: Key,
+    experiment: Experiment,
+    /// The time of the next sample. The first is at the end of the warm-up.
+    next_sample: u64,
+    samples: Samples,
+}
+
+#[derive(Default)]
+struct Samples {
+    /// The measured seconds so far.
+    seconds: u64,
+    successes: f64,
+    tallies: Vec<Tally>,
+    /// Each node's busy seconds, by part, resource and the database of a pool.
+    busy: BTreeMap<(usize, &'static str, Option<usize>), BTreeMap<u32, f64>>,
+    /// The waiting messages of each queue at each sample.
+    queues: BTreeMap<usize, Vec<u32>>,
+}
+
+impl Samples {
+    fn record(&mut self, run: Run<'_>) {
+        self.seconds = (run.now() - run.design().warm_up) / SECOND;
+        for (index, part) in run.design().parts.iter().enumerate() {
+            if part.category == Category::Queue {
+                self.queues.entry(index).or_default().push(run.stats(index).queued);
+            }
+            if self.seconds == 0 {
+                continue;
+            }
+            if part.category == Category::Users {
+                self.successes += run.stats(index).goodput;
+            }
+            for usage in run.resource_loads(index) {
+                let nodes = self.busy.entry((index, usage.resource.id(), usage.store)).or_default();
+                *nodes.entry(usage.node).or_default() += usage.load;
+            }
+        }
+        if self.seconds > 0 {
+            self.tallies.iter_mut().for_each(|tally| tally.record_second(run));
+        }
+    }
+
+    fn usages(&self, run: Run<'_>) -> Vec<Usage> {
+        let name = |part: usize| run.design().parts[part].name.clone();
+        let usages = self.busy.iter().map(|(&(part, resource, store), nodes)| {
+            let loads = nodes.values().map(|busy| busy / self.seconds as f64);
+            Usage {
+                part: name(part),
+                resource: resource.to_owned(),
+                store: store.map(name),
+                instances: run.workers(part).instances,
+                mean: Fixed::new(loads.clone().sum::<f64>() / nodes.len() as f64),
+                busiest_node: Fixed::new(loads.fold(0.0, f64::max)),
+            }
+        });
+        usages.collect()
+    }
+
+    /// Returns the worst backlog. Its growth is judged from the second `since` on.
+    fn backlog(&self, run: Run<'_>, since: usize) -> Option<Backlog> {
+        let backlogs = self.queues.iter().filter_map(|(part, lengths)| {
+            // Batching alone can hold back half a second's worth of messages.
+            let usual = lengths[0] + (run.stats(*part).rate / 2.0).max(MIN_BACKLOG) as u32;
+            let (peak, last) = (*lengths.iter().max()?, *lengths.last()?);
+            // Comparing the low points ignores a backlog that rises and falls.
+            let recent = lengths.get(since..)?;
+            let lows = recent.chunks(recent.len().div_ceil(3).max(1)).map(|third| third.iter().min());
+            (peak > usual).then(|| Backlog {
+                queue: run.design().parts[*part].name.clone(),
+                peak,
+                remains: last > usual,
+                is_growing: last > usual && lows.is_sorted_by(|earlier, later| earlier < later),
+            })
+        });
+        backlogs.max_by_key(|backlog| (backlog.is_growing, backlog.remains, backlog.peak))
+    }
+}
+
+impl JobRunner {
+    pub(super) fn new(job: &Job) -> Result<Self, Problems> {
+        let options = Options { trace_requests: false, ..Options::LIGHTWEIGHT };
+        let tallies = job.scenario.objectives().into_iter().map(Tally::new).collect();
+        Ok(Self {
+            key: job.key.clone(),
+            experiment: Experiment::open_with_options(&job.scenario, options)?,
+            next_sample: job.scenario.workload.warm_up.nanos(),
+            samples: Samples { tallies, ..Samples::default() },
+        })
+    }
+
+    /// Runs about `budget_events` events at most. Returns the result once the job is done.
+    pub fn advance(&mut self, budget_events: u64) -> Option<JobResult> {
+        if !self.experiment.advance(self.next_sample, budget_events).done {
+            return None;
+        }
+        let run = self.experiment.design().expect("a review runs designs");
+        if run.now() < self.next_sample {
+            // The run has hit one of the engine's limits.
+            return Some(self.result(run, 0, &[]));
+        }
+        self.samples.record(run);
+        self.next_sample += SECOND;
+        let Samples { seconds, tallies, .. } = &self.samples;
+        let planned = (self.experiment.duration() - run.design().warm_up) / SECOND;
+        if !matches!(self.key.case, Case::Failure(..)) {
+            let is_lost = *seconds >= MIN_SECONDS.max(planned / 4)
+                && tallies.iter().any(|tally| tally.is_lost(planned))
+                && measure_all(&self.experiment).iter().any(|it| it.grade == Grade::Broken);
+            return (is_lost || *seconds >= planned).then(|| self.result(run, 0, &[]));
+        }
+        let repaired_at = planned.saturating_sub(RECOVERY_SECONDS) as usize;
+        if *seconds as usize <= repaired_at {
+            return None;
+        }
+        let assessments: Vec<_> = tallies.iter().map(|tally| tally.assess(run, repaired_at)).collect();
+        let is_settled = assessments.iter().all(|assessment| assessment.is_settled)
+            && self.samples.backlog(run, repaired_at).is_none_or(|backlog| !backlog.remains);
+        (is_settled || *seconds >= planned).then(|| self.result(run, repaired_at, &assessments))
+    }
+
+    fn result(&self, run: Run<'_>, repaired_at: usize, assessments: &[Assessment]) -> JobResult {
+        let Self { experiment, samples, .. } = self;
+        let verdicts = measure_all(experiment);
+        let graded = |grade| verdicts.iter().filter(move |verdict| verdict.grade == grade);
+        let violation = graded(Grade::Broken).next().map(|verdict| {
+            translate(
+                "review-violation",
+                &[("name", label(&verdict.objective)), ("verdict", verdict.sentence())],
+            )
+        });
+        let effect = assessments.iter().map(|assessment| assessment.outcome).max().map(|outcome| {
+            let is_violated = |second: &usize| assessments.iter().any(|it| it.violated[*second]);
+            // The table must not say "Held" about a run whose own verdict is a violation.
+            let outcome = if violation.is_some() { outcome.max(Outcome::Inconclusive) } else { outcome };
+            (outcome, (0..samples.seconds as usize).filter(is_violated).count() as u64)
+        });
+        let figure = |metric| measure(experiment, &Objective::new(metric, 1.0)).value.map(Fixed::new);
+        let led_parts = experiment.member_names().filter(|name| experiment.part_leader(name).is_some());
+        JobResult {
+            run: RunId { key: self.key.clone(), seconds: run.now().div_ceil(SECOND) },
+            violation,
+            undecided: graded(Grade::Undecided).map(|verdict| label(&verdict.objective)).collect(),
+            p99_ms: figure(Metric::Latency(99.0)),
+            goodput: Fixed::new(samples.successes / samples.seconds.max(1) as f64),
+            error_percent: figure(Metric::Errors).unwrap_or_default(),
+            usages: if effect.is_none() { samples.usages(run) } else { Vec::new() },
+            led_parts: led_parts.map(str::to_owned).collect(),
+            backlog: samples.backlog(run, repaired_at),
+            cause: cause(run, matches!(effect, Some((Outcome::NotRecovered, _)))),
+            effect,
+        }
+    }
+}
+
+/// Picks the incident that failed the most requests, or else lasted longest. With `at_end`, it must be ongoing.
+fn cause(run: Run<'_>, at_end: bool) -> Option<Cause> {
+    let since = if at_end { run.now() - 3 * SECOND } else { run.design().warm_up };
+    let incidents = run.diagnosis().incidents;
+    let weight = |incident: &&Incident| (incident.failed_requests, incident.to - incident.from);
+    let incident = incidents.iter().filter(|incident| incident.to > since).max_by_key(weight)?;
+    let (sentence, no_name) = (&incident.sentence, |_| String::new());
+    Some(Cause {
+        part: incident.part().map(|part| run.design().parts[part].name.clone()),
+        kind: if sentence.id == "design-retry-storm" { "retries" } else { incident.cause() }.to_owned(),
+        text: render_attribute(sentence, "past", no_name).unwrap_or_else(|| render_text(sentence, no_name)),
+    })
+}

@@ -1,0 +1,105 @@
+//! Stores a review's results, and notes which ones the report is still waiting for.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use super::job::{Case, JobResult, Key};
+use super::report::Spread;
+
+pub(super) type Results = BTreeMap<Key, State>;
+
+pub(super) enum State {
+    Running,
+    /// The scenario exceeds a limit, for this reason.
+    Refused(String),
+    Finished(Box<JobResult>),
+}
+
+impl State {
+    pub fn result(&self) -> Option<&JobResult> {
+        if let Self::Finished(result) = self { Some(result) } else { None }
+    }
+}
+
+/// The runs of one case, in the order of their seeds.
+pub(super) struct Runs<'a> {
+    pub finished: Vec<&'a JobResult>,
+    pub refusal: Option<&'a str>,
+    pub is_complete: bool,
+}
+
+impl<'a> Runs<'a> {
+    pub fn first_violation(&self) -> Option<&'a JobResult> {
+        self.finished.iter().copied().find(|result| result.violation.is_some())
+    }
+
+    pub fn spread(&self, figure: &dyn Fn(&JobResult) -> Option<f64>) -> Option<Spread> {
+        let mut values: Vec<f64> = self.finished.iter().filter_map(|result| figure(result)).collect();
+        netsplit_sim::small::sort(&mut values);
+        let (min, max) = (*values.first()?, *values.last()?);
+        Some(Spread { min, median: values[(values.len() - 1) / 2].midpoint(values[values.len() / 2]), max })
+    }
+}
+
+/// Looks up results for one report. Each run must be looked up only once, because this also counts them.
+pub(super) struct Lookup<'a> {
+    results: &'a Results,
+    pub seeds: Range<u64>,
+    /// Whether the runs that are looked up next should wait for all others.
+    pub is_deferring: bool,
+    /// The first missing run that is urgent, and the first that is deferred.
+    missing: [Option<Key>; 2],
+    pub finished: usize,
+    pub unfinished: usize,
+    /// An estimate of the runs that cannot be planned yet.
+    pub foreseen: usize,
+}
+
+impl<'a> Lookup<'a> {
+    pub fn new(results: &'a Results, seeds: Range<u64>) -> Self {
+        Self {
+            results,
+            seeds,
+            is_deferring: false,
+            missing: [None, None],
+            finished: 0,
+            unfinished: 0,
+            foreseen: 0,
+        }
+    }
+
+    pub fn seed_count(&self) -> u64 {
+        self.seeds.end - self.seeds.start
+    }
+
+    pub fn all_seeds(&mut self, case: &Case) -> Runs<'a> {
+        self.runs(case, &mut self.seeds.clone())
+    }
+
+    pub fn runs(&mut self, case: &Case, seeds: &mut dyn Iterator<Item = u64>) -> Runs<'a> {
+        let mut runs = Runs { finished: Vec::new(), refusal: None, is_complete: true };
+        for seed in seeds {
+            let key = Key { case: case.clone(), seed };
+            match self.results.get(&key) {
+                Some(State::Finished(result)) => runs.finished.push(result),
+                Some(State::Refused(reason)) => {
+                    runs.refusal = Some(reason);
+                    break;
+                }
+                state => {
+                    if state.is_none() {
+                        self.missing[usize::from(self.is_deferring)].get_or_insert(key);
+                    }
+                    runs.is_complete = false;
+                    self.unfinished += 1;
+                }
+            }
+        }
+        self.finished += runs.finished.len();
+        runs
+    }
+
+    pub fn most_useful(self) -> Option<Key> {
+        self.missing.into_iter().flatten().next()
+    }
+}

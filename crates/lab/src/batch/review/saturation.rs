@@ -1,0 +1,54 @@
+//! Ranks the parts and connection pools by their utilization.
+
+use super::job::{Fixed, JobResult, Load, Usage};
+use super::report::Saturation;
+use super::subject::Subject;
+use crate::i18n::text::translate;
+
+/// The utilization from which a resource counts as saturated.
+pub(super) const SATURATED: f64 = 0.85;
+/// The utilizations that can be extrapolated. Below them a resource is idle, and above them its demand is unknown.
+const MEASURABLE: std::ops::Range<f64> = 0.001..0.98;
+
+/// Averages each resource's utilization over some runs of one case.
+pub(super) fn mean_usages(results: &[&JobResult]) -> Vec<Usage> {
+    let average = |usage: &Usage| {
+        let all = results.iter().flat_map(|result| &result.usages);
+        let same = all
+            .filter(|it| (&it.part, &it.resource, &it.store) == (&usage.part, &usage.resource, &usage.store));
+        let mean = |figure: fn(&Usage) -> f64| {
+            Fixed::new(same.clone().map(figure).sum::<f64>() / results.len() as f64)
+        };
+        Usage {
+            mean: mean(|it| it.mean.get()),
+            busiest_node: mean(|it| it.busiest_node.get()),
+            ..usage.clone()
+        }
+    };
+    results.iter().take(1).flat_map(|first| &first.usages).map(average).collect()
+}
+
+/// Lists each part's busiest resource, and each pool, from the runs at today's load.
+pub(super) fn rank(subject: &Subject, today: &[&JobResult]) -> Vec<Saturation> {
+    let mut usages = mean_usages(today);
+    netsplit_sim::small::sort_by_key(&mut usages, |usage| ((1.0 - usage.busiest_node.get()) * 1e6) as u64);
+    let mut rows = Vec::new();
+    for (index, usage) in usages.iter().enumerate() {
+        if usages[..index].iter().any(|busier| (&busier.part, &busier.store) == (&usage.part, &usage.store)) {
+            continue;
+        }
+        let (label, utilization) = (subject.label(&usage.part), usage.busiest_node.get());
+        let extrapolate = || Load::new(subject.load.per_second() / utilization).rounded().per_second();
+        rows.push(Saturation {
+            part: usage.part.clone(),
+            label: match &usage.store {
+                Some(store) => translate("review-pool", &[("part", label), ("store", subject.label(store))]),
+                None => label,
+            },
+            resource: usage.resource.clone(),
+            utilization,
+            saturates_at: MEASURABLE.contains(&utilization).then(extrapolate),
+        });
+    }
+    rows
+}

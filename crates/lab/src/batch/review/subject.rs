@@ -1,0 +1,253 @@
+//! The design under review, and the scenario of each of its runs. Times are in seconds.
+
+use netsplit_protocols::systems::design::PURGE;
+use netsplit_scenario::design::{Category, Design, DesignCatalog, DesignNodes, Metric, Objective, Part};
+use netsplit_scenario::{Action, Duration, Fault, Problems, Scenario, Seed, Target, limits};
+use serde_json::Value;
+
+use super::job::{Case, Fixed, Job, Key, Load};
+use super::report::FailureKind;
+use super::services::Service;
+use super::text::problem;
+use super::violations::allowed_share;
+use crate::catalog::declarations::catalog;
+use crate::catalog::ids::{FaultType, StringId};
+use crate::run::experiment::Experiment;
+
+pub(super) const FAULT_SECONDS: u64 = 20;
+/// The most time that a design gets to recover after a repair.
+pub(super) const RECOVERY_SECONDS: u64 = 30;
+pub(super) const SPIKE_SECONDS: u64 = 5;
+pub(super) const SPIKE_FACTOR: f64 = 2.0;
+const SLOW_FACTOR: f64 = 5.0;
+const MAX_PEAK_SECONDS: u64 = 60;
+
+const WARM_UP: u64 = 3;
+/// The warm-up if consumers have to join their group, a job has to start, or a CDN has to fill.
+const LONG_WARM_UP: u64 = 15;
+/// With its default settings, an autoscaler has added instances by then.
+const AUTOSCALER_WARM_UP: u64 = 60;
+
+const MIN_MEASURED_SECONDS: f64 = 10.0;
+const MAX_MEASURED_SECONDS: f64 = 600.0;
+/// A steady run has enough requests for each objective to allow this many bad ones.
+const ALLOWED_BAD_REQUESTS: f64 = 30.0;
+/// It also lasts this many times each latency limit, so that an overload of 5% has time to exceed the limit.
+const LATENCY_LIMITS_PER_RUN: f64 = 20.0;
+
+pub(super) fn design_catalog() -> &'static DesignCatalog {
+    catalog().designs().expect("the lab's catalog accepts designs")
+}
+
+/// Returns a part's parameter, or its default.
+pub(super) fn setting(part: &Part, id: &str) -> Value {
+    let default =
+        || design_catalog().params(part).into_iter().find(|decl| decl.id == id).map(|decl| decl.default);
+    part.params.get(id).cloned().or_else(default).unwrap_or_default()
+}
+
+/// Returns a numeric parameter, or a duration in seconds.
+pub(super) fn number_setting(part: &Part, id: &str) -> f64 {
+    let value = setting(part, id);
+    value.as_f64().or_else(|| Some(value.as_str()?.parse::<Duration>().ok()?.as_secs_f64())).unwrap_or(0.0)
+}
+
+pub(super) fn is_any(part: &Part, categories: &[Category]) -> bool {
+    design_catalog().category(part).is_some_and(|category| categories.contains(&category))
+}
+
+fn users(design: &Design) -> impl Iterator<Item = &Part> {
+    design.parts.iter().filter(|part| is_any(part, &[Category::Users]) && part.calls.is_some())
+}
+
+fn has_peaks(users: &Part) -> bool {
+    setting(users, "traffic") != "steady" && number_setting(users, "peak_factor") > 1.0
+}
+
+pub(super) struct Subject {
+    pub document: Scenario,
+    pub design: Design,
+    pub nodes: DesignNodes,
+    pub objectives: Vec<Objective>,
+    pub services: Vec<Service>,
+    /// Today's load, outside peaks.
+    pub load: Load,
+    /// The load and the duration of the users' peaks, if they all came at once.
+    pub peak: Option<(f64, u64)>,
+}
+
+impl Subject {
+    pub fn new(scenario: &Scenario) -> Result<Self, Problems> {
+        if !scenario.is_design() {
+            return Err(problem("review-needs-design"));
+        }
+        let document = Experiment::open_lightweight(scenario)?.scenario();
+        let design = document.design().unwrap_or_default();
+        let load = Load::new(users(&design).map(|part| number_setting(part, "rate")).sum());
+        if load.0 == 0 {
+            return Err(problem("review-needs-traffic"));
+        }
+        let peaking = || users(&design).filter(|part| has_peaks(part));
+        let extra =
+            peaking().map(|part| number_setting(part, "rate") * (number_setting(part, "peak_factor") - 1.0));
+        let longest_peak = peaking().map(|part| number_setting(part, "peak_for").ceil() as u64).max();
+        let peak = longest_peak
+            .map(|seconds| (load.per_second() + extra.sum::<f64>(), seconds.min(MAX_PEAK_SECONDS)));
+
+        let mut objectives = document.objectives();
+        if objectives.is_empty() {
+            objectives =
+                vec![Objective::new(Metric::Latency(99.0), 500.0), Objective::new(Metric::Errors, 1.0)];
+        }
+        let services = design.parts.iter().filter(|part| is_any(part, &[Category::Service]));
+        let services = services.map(|part| Service::new(&document, &design, part)).collect();
+        let nodes = design.nodes(design_catalog());
+        let subject = Self { document, design, nodes, objectives, services, load, peak };
+        Experiment::check(subject.job(Key { case: Case::Load(load), seed: 0 }).scenario())?;
+        Ok(subject)
+    }
+
+    pub fn label(&self, part: &str) -> String {
+        self.design.part(part).map_or(part, Part::label).to_owned()
+    }
+
+    pub fn autoscales(&self) -> bool {
+        self.services.iter().any(|service| service.autoscales_to.is_some())
+    }
+
+    /// Returns the processes in a zone, except for those of the users.
+    pub fn servers_in(&self, zone: &str) -> Vec<String> {
+        let clients: Vec<String> =
+            users(&self.design).flat_map(|part| self.nodes.expand(&part.name)).collect();
+        let zones = self.document.topology.zones.iter().filter(|other| other.name == zone);
+        let nodes = zones.flat_map(|zone| &zone.nodes).flat_map(|name| self.nodes.expand(name));
+        nodes.filter(|node| !clients.contains(node)).collect()
+    }
+
+    /// Returns the time at which measuring begins, and at which a failure is injected.
+    pub fn warm_up(&self, case: &Case) -> u64 {
+        let starts_slowly = |part| is_any(part, &[Category::Queue, Category::Cdn]);
+        let needed = match case {
+            Case::Autoscaled | Case::Failure(..) if self.autoscales() => AUTOSCALER_WARM_UP,
+            _ if self.design.parts.iter().any(starts_slowly) => LONG_WARM_UP,
+            _ => WARM_UP,
+        };
+        needed.max(self.document.workload.warm_up.as_secs_f64().ceil() as u64)
+    }
+
+    /// Returns the fraction of all requests that ask for an endpoint.
+    fn share_of(&self, endpoint: &str) -> f64 {
+        let rate = |part: &Part| {
+            let endpoints = self.design.endpoints_behind(part.calls.as_ref()?);
+            let total: f64 = endpoints.iter().map(|name| part.weight_of(name)).sum();
+            endpoints
+                .contains(&endpoint)
+                .then(|| number_setting(part, "rate") * part.weight_of(endpoint) / total)
+        };
+        users(&self.design).filter_map(rate).sum::<f64>() / self.load.per_second()
+    }
+
+    fn load_of(&self, case: &Case) -> f64 {
+        if let Case::Load(load) | Case::Sized(load, _) = case { *load } else { self.load }.per_second()
+    }
+
+    /// Returns the length of a run after its warm-up.
+    pub fn measured_seconds(&self, case: &Case) -> u64 {
+        if let Case::Failure(kind, _) = case {
+            return self.fault_seconds(*kind) + RECOVERY_SECONDS;
+        }
+        let load = self.load_of(case);
+        let needed = |objective: &Objective| {
+            let rate = load * objective.endpoint.as_ref().map_or(1.0, |name| self.share_of(name));
+            let latency = if objective.metric == Metric::Errors { 0.0 } else { objective.limit / 1e3 };
+            let for_sample = ALLOWED_BAD_REQUESTS / allowed_share(objective) / rate;
+            (rate > 0.0).then_some(for_sample.max(latency * LATENCY_LIMITS_PER_RUN))
+        };
+        let affordable = (limits::DESIGN_REQUESTS as f64 / load).floor() - self.warm_up(case) as f64;
+        let seconds = self.objectives.iter().filter_map(needed).fold(0.0, f64::max).min(affordable);
+        seconds.clamp(MIN_MEASURED_SECONDS, MAX_MEASURED_SECONDS).round() as u64
+    }
+
+    fn fault_seconds(&self, kind: FailureKind) -> u64 {
+        match kind {
+            FailureKind::ColdCache => 0,
+            FailureKind::Spike => SPIKE_SECONDS,
+            FailureKind::Peak => self.peak.map_or(0, |(_, seconds)| seconds),
+            _ => FAULT_SECONDS,
+        }
+    }
+
+    pub fn job(&self, key: Key) -> Job {
+        Job { scenario: self.scenario(&key, self.warm_up(&key.case) + self.measured_seconds(&key.case)), key }
+    }
+
+    /// Builds a run's scenario, which has none of the document's faults, actions, story or monitoring.
+    pub fn scenario(&self, key: &Key, seconds: u64) -> Scenario {
+        let Scenario { semantics, title, topology, network, workload, .. } = self.document.clone();
+        let (seed, duration) = (Seed::from_value(key.seed), Duration::from_secs(seconds));
+        let mut scenario =
+            Scenario { semantics, title, topology, network, workload, seed, duration, ..Scenario::default() };
+        scenario.workload.warm_up = Duration::from_secs(self.warm_up(&key.case));
+        scenario.set_design(&self.design);
+        scenario.set_objectives(&self.objectives);
+        self.set_traffic(&mut scenario, &key.case);
+        for (index, service) in self.services.iter().enumerate() {
+            let count = match &key.case {
+                Case::Load(_) => service.autoscales_to,
+                Case::Sized(_, counts) => counts.get(index).copied(),
+                _ => None,
+            };
+            scenario.system.params.extend(count.map(|count| service.pinned(count)).unwrap_or_default());
+        }
+        if let Case::Failure(kind, target) = &key.case {
+            self.inject(&mut scenario, *kind, target);
+        }
+        // This folds the overrides into the parts.
+        scenario.set_design(&scenario.design().unwrap_or_default());
+        scenario
+    }
+
+    fn set_traffic(&self, scenario: &mut Scenario, case: &Case) {
+        let factor = self.load_of(case) / self.load.per_second();
+        for part in users(&self.design) {
+            let mut set =
+                |id: &str, value: Value| scenario.system.params.insert(format!("{}.{id}", part.name), value);
+            set("rate", Fixed::new(number_setting(part, "rate") * factor).get().into());
+            for id in ["traffic", "peak_factor", "peak_at", "peak_for", "peak_gap"] {
+                set(id, Value::Null);
+            }
+            if matches!(case, Case::Failure(FailureKind::Peak, _)) && has_peaks(part) {
+                let is_short = number_setting(part, "peak_for") < MAX_PEAK_SECONDS as f64;
+                set("traffic", "flash_sale".into());
+                set("peak_factor", setting(part, "peak_factor"));
+                set("peak_at", format!("{}s", self.warm_up(case)).into());
+                set(
+                    "peak_for",
+                    if is_short { setting(part, "peak_for") } else { format!("{MAX_PEAK_SECONDS}s").into() },
+                );
+            }
+        }
+    }
+
+    fn inject(&self, scenario: &mut Scenario, kind: FailureKind, name: &str) {
+        let (at, node) = (scenario.workload.warm_up, Target::Node(name.to_owned()));
+        let (fault_type, target, param, value) = match kind {
+            FailureKind::Killed | FailureKind::AllDown => (FaultType::Crash, node, "host", false.into()),
+            FailureKind::PowerCut => (FaultType::Crash, node, "host", true.into()),
+            FailureKind::Slow => (FaultType::Slow, node, "factor", SLOW_FACTOR.into()),
+            FailureKind::ZoneLost => {
+                (FaultType::Crash, Target::Nodes(self.servers_in(name)), "host", true.into())
+            }
+            FailureKind::Spike => (FaultType::TrafficSpike, Target::None, "factor", SPIKE_FACTOR.into()),
+            FailureKind::ColdCache => {
+                let purge =
+                    Action { at, kind: PURGE.to_owned(), node: Some(name.to_owned()), ..Action::default() };
+                return scenario.actions.push(purge);
+            }
+            FailureKind::Peak => return,
+        };
+        let lasts = Some(Duration::from_secs(self.fault_seconds(kind)));
+        let fault = scenario.faults.push_mut(Fault { lasts, target, ..Fault::new(at, fault_type.id()) });
+        fault.params.insert(param.to_owned(), value);
+    }
+}

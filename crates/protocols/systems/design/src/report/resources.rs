@@ -1,0 +1,25 @@
+//! The load of every resource of a part, where [`Run::stats`] has only the busiest one.
+
+use super::{Resource, Run};
+
+/// The load of one resource on one node.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct ResourceLoad {
+    /// The resource.
+    pub resource: Resource,
+    /// The node.
+    pub node: u32,
+    /// The database that a connection pool leads to.
+    pub store: Option<usize>,
+    /// The fraction of the last second for which it was busy.
+    pub load: f64,
+}
+
+impl Run<'_> {
+    /// Iterates over the limited resources of a part's running nodes.
+    pub fn resource_loads(&self, part: usize) -> impl Iterator<Item = ResourceLoad> {
+        let usages = self.usages(part).into_iter();
+        usages.map(|it| ResourceLoad { resource: it.resource, node: it.node, store: it.store, load: it.load })
+    }
+}

@@ -1,0 +1,217 @@
+//! Reviews of designs whose capacity and failures are known.
+
+use netsplit_lab::batch::review::{Format, Job, Options, Outcome, Report, Review, RunId, Tone};
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::check::objectives::measure_all;
+use netsplit_lab::{Grade, scenario};
+use netsplit_testkit::documents;
+use serde_json::{Value, json};
+
+use crate::design::design;
+
+/// Users who call one instance of a service.
+fn single(users: Value, service: Value, objectives: Value) -> Value {
+    let systems = json!([
+        {"name": "users", "system": "users", "params": users, "calls": "shop"},
+        {"name": "shop", "system": "service", "nodes": 1, "params": service},
+    ]);
+    let mut document = design("5s", systems, json!([]));
+    document["objectives"] = objectives;
+    document
+}
+
+/// A service that handles 20 requests a second, and gets half of that.
+fn half_loaded() -> Value {
+    single(
+        json!({"rate": 10}),
+        json!({"workers": 2, "work": "100ms"}),
+        json!(["p90 < 500ms", "errors < 10%"]),
+    )
+}
+
+fn plan(document: &Value, seeds: u64) -> Review {
+    let mut options = Options::default();
+    options.seeds = 0..seeds;
+    Review::new(&scenario::validate(document.clone(), catalog()).unwrap(), &options).unwrap()
+}
+
+fn complete(document: &Value, seeds: u64) -> (Review, Report) {
+    let mut review = plan(document, seeds);
+    while let Some(job) = review.next_job() {
+        review.accept(job.run().unwrap());
+    }
+    let report = review.report();
+    assert!(report.is_complete);
+    (review, report)
+}
+
+fn holds_when_replayed(review: &Review, run: &RunId) -> bool {
+    let replay = documents::run(&scenario::to_value(&review.scenario(run)));
+    measure_all(&replay).iter().all(|it| it.grade == Grade::Kept)
+}
+
+#[test]
+fn the_capacity_of_an_mm1_queue_follows_from_its_response_time() {
+    // The response time is exponential with the rate μ − λ, so p90 = ln 10 / (1000 − λ), which is 4.6 ms at λ = 500.
+    // The network adds 2 ms.
+    let service = json!({"workers": 1, "work": {"kind": "exponential", "mean": "1ms"}});
+    let (_, report) = complete(&single(json!({"rate": 150}), service, json!(["p90 < 6.6ms"])), 1);
+    assert!((450.0..=550.0).contains(&report.capacity.highest_load.unwrap()), "{:?}", report.capacity);
+    assert!(
+        (900.0..=1100.0).contains(&report.saturation[0].saturates_at.unwrap()),
+        "{:?}",
+        report.saturation
+    );
+}
+
+#[test]
+fn replays_agree_with_the_report_and_sizing_follows_the_utilization_law() {
+    let (mut review, report) = complete(&half_loaded(), 2);
+    for point in &report.capacity.points {
+        assert_eq!(
+            holds_when_replayed(&review, &point.run),
+            Some(point.load) <= report.capacity.highest_load
+        );
+    }
+    // 70 requests a second keep 3.5 instances busy, which is 88% of four and 70% of five.
+    let mut options = Options::default();
+    (options.seeds, options.target_load) = (0..2, Some(70.0));
+    review.set_options(&options).unwrap();
+    while let Some(job) = review.next_job() {
+        review.accept(job.run().unwrap());
+    }
+    let sizing = review.report().sizing;
+    assert_eq!(json!(sizing.overrides), json!({"shop.nodes": 5}));
+    assert!(holds_when_replayed(&review, &sizing.run.unwrap()));
+}
+
+#[test]
+fn the_report_does_not_depend_on_the_order_of_results() {
+    let mut review = plan(&half_loaded(), 2);
+    review.next_job().unwrap();
+    review.release_jobs();
+    let mut running = Vec::new();
+    loop {
+        running.extend(std::iter::from_fn(|| review.next_job()));
+        let Some(job) = running.pop() else { break };
+        assert!(!review.report().is_complete);
+        let job: Job = serde_json::from_str(&json!(job).to_string()).unwrap();
+        let mut runner = job.start().unwrap();
+        let result = std::iter::repeat_with(|| runner.advance(20)).flatten().next();
+        review.accept(serde_json::from_str(&json!(result).to_string()).unwrap());
+    }
+    assert_eq!(review.report(), complete(&half_loaded(), 2).1);
+}
+
+#[test]
+fn retries_make_an_overload_permanent() {
+    // The service handles 40 calls a second. Users send 20, or 80 once every attempt times out.
+    let with_retries = |retries: u32| {
+        let users = json!({"rate": 20, "timeout": "500ms", "retries": retries});
+        complete(
+            &single(users, json!({"workers": 2, "work": "50ms", "queue_limit": 0}), json!(["errors < 10%"])),
+            1,
+        )
+        .1
+    };
+    // Without retries, the slowdown leaves 20 × (20 − 8) = 240 calls, which take 12 s to work off.
+    let slow = &with_retries(0).failures.parts[0].cells[2];
+    assert!(slow.outcome == Outcome::Recovered && (27..=37).contains(&slow.violated_seconds), "{slow:?}");
+    let report = with_retries(3);
+    let row = &report.failures.parts[0];
+    assert_eq!((row.cells[2].outcome, row.recovery.as_str()), (Outcome::NotRecovered, "No"));
+    assert!(
+        report.headlines[1].text.to_string().ends_with("because retries keep shop overloaded."),
+        "{row:?}"
+    );
+}
+
+#[test]
+fn occasional_errors_are_no_violation_but_hung_requests_are() {
+    // Every seventh second has a declined request, and with it more than 3% errors.
+    let mut document =
+        single(json!({"rate": 15, "timeout": "1h"}), json!({"workers": 8}), json!(["errors < 3%"]));
+    document["systems"][1]["steps"] = json!([{"do": "call", "to": "pay"}]);
+    let pay = json!({"name": "pay", "system": "api", "params": {"decline_share": 0.01}});
+    document["systems"].as_array_mut().unwrap().push(pay);
+    let cells = &complete(&document, 1).1.failures.parts[0].cells;
+    assert_eq!(cells[2].outcome, Outcome::Held);
+    // After a power cut, requests neither succeed nor time out.
+    for cell in &cells[..2] {
+        assert!(cell.outcome == Outcome::Recovered && (19..=21).contains(&cell.violated_seconds), "{cell:?}");
+    }
+}
+
+#[test]
+fn a_rate_limit_below_todays_load_is_not_called_saturation() {
+    // 50 of 55.6 requests are 90%.
+    let (_, report) =
+        complete(&single(json!({"rate": 80}), json!({"rate_limit": 50}), json!(["errors < 10%"])), 1);
+    assert!((48.0..=60.0).contains(&report.capacity.highest_load.unwrap()), "{:?}", report.capacity);
+    let headline = &report.headlines[0];
+    assert!(
+        headline.tone == Tone::Bad && headline.text.to_string().ends_with("shop sets the limit."),
+        "{headline:?}"
+    );
+    assert!(report.failures.parts.is_empty());
+    assert!((3..=4).contains(&report.sizing.services[0].instances), "{:?}", report.sizing);
+}
+
+#[test]
+fn users_add_up_and_peaks_zones_and_autoscalers_are_covered() {
+    let mut document = half_loaded();
+    document["systems"][1]["params"]["max_instances"] = json!(3);
+    let params = json!({"rate": 2, "traffic": "bursty", "peak_factor": 20});
+    let crawlers = json!({"name": "crawlers", "system": "users", "params": params, "calls": "shop"});
+    document["systems"].as_array_mut().unwrap().push(crawlers);
+    document["topology"] =
+        json!({"zones": [{"name": "a", "nodes": ["users", "shop"]}, {"name": "b", "nodes": ["crawlers"]}]});
+    document["faults"] = json!([{"at": "1s", "kind": "crash", "node": "shop"}]);
+    let (_, report) = complete(&document, 1);
+    assert_eq!(json!(report.load), 12.0);
+    assert!((45.0..=66.0).contains(&report.capacity.highest_load.unwrap()), "{:?}", report.capacity);
+    let [zone, _, peak] = &report.failures.system[..] else { panic!("{:?}", report.failures) };
+    assert!(zone.cells[0].violated_seconds >= 20, "{zone:?}");
+    assert!(peak.description.contains("50 requests") && peak.cells[0].violated_seconds >= 5, "{peak:?}");
+}
+
+#[test]
+fn a_consumer_that_falls_behind_is_reported_although_users_do_not_notice() {
+    let mut document = half_loaded();
+    document["systems"][1]["steps"] = json!([{"do": "publish", "to": "jobs"}]);
+    document["systems"].as_array_mut().unwrap().extend([
+        json!({"name": "jobs", "system": "rabbitmq"}),
+        json!({"name": "mailer", "system": "service", "nodes": 1, "params": {"workers": 1, "work": "140ms"},
+            "steps": [{"do": "consume", "to": "jobs"}]}),
+    ]);
+    let (_, report) = complete(&document, 1);
+    let headline = report.headlines[0].text.to_string();
+    assert!(headline.ends_with("at 10 the consumers of jobs already fall behind."), "{headline}");
+    // Twice the load keeps 2.8 instances busy.
+    assert_eq!(report.sizing.overrides.get("mailer.nodes"), Some(&json!(4)), "{:?}", report.sizing);
+}
+
+#[test]
+fn names_stay_text_in_exports() {
+    let mut document = half_loaded();
+    let name = "<i>a</i> | **b** [c](d)";
+    document["title"] = json!(name);
+    document["systems"][1]["title"] = json!(name);
+    let (review, _) = complete(&document, 1);
+    let html = review.export(Format::Html, "");
+    assert!(html.contains("<b>&lt;i&gt;a&lt;/i&gt; | **b** [c](d)</b>") && !html.contains("<i>"));
+    let markdown = review.export(Format::Markdown, "");
+    assert!(markdown.contains(r"| &lt;i\>a&lt;/i\> \| \*\*b\*\* \[c\](d) |") && !markdown.contains("[c]"));
+    assert!(!html.contains("review-") && !html.contains('$'), "a message or an argument is missing");
+}
+
+#[test]
+fn assumptions_are_sorted_by_their_origin() {
+    let mut document = half_loaded();
+    document["systems"][1]["measured"] = json!(["work"]);
+    document["systems"][1]["guessed"] = json!(["workers"]);
+    let assumptions = plan(&document, 1).report().assumptions;
+    assert_eq!(assumptions.measured[0].values, ["shop: 100 ms"]);
+    assert!(assumptions.defaults[0].is_guessed && assumptions.defaults[0].values == ["shop: 2"]);
+    assert!(assumptions.typed.iter().any(|row| row.label == "Instances" && row.values == ["shop: 1"]));
+}

@@ -1,0 +1,196 @@
+review-title = Entwurfsprüfung
+review-title-of = Entwurfsprüfung: { $title }
+review-setup = Last: { $load } Anfragen pro Sekunde. Ziele: { $objectives }.
+review-basis = Diese Ergebnisse stammen aus { $count } simulierten { $count ->
+    [one] Lauf
+   *[other] Läufen
+} des Entwurfs und hängen von den Annahmen unten ab.
+review-unfinished = Diese Prüfung ist unvollständig. Bisherige Läufe: { $count }.
+review-needs-design = Nur ein Entwurf lässt sich prüfen, und dieses Szenario hat ein einzelnes System.
+review-needs-traffic = Eine Prüfung braucht Nutzer, die mit dem Entwurf verbunden sind und eine Rate über 0 haben.
+review-invalid-seeds = Eine Prüfung braucht 1 bis 1.000 Seeds.
+review-invalid-target = Die Ziellast muss zwischen 0,01 und 1.000.000 Anfragen pro Sekunde liegen.
+review-invalid-utilization = Die maximale Auslastung muss zwischen 1 % und 100 % liegen.
+review-refused = Der dafür nötige Lauf würde eine Grenze überschreiten: { $why }.
+review-violation = Das Ziel „{ $name }“ wird verfehlt. { $verdict }
+review-undecided = Die Läufe haben zu wenige Anfragen, um das Ziel „{ $name }“ zu beurteilen.
+
+review-capacity = Kapazität
+review-capacity-pending = Die höchste Last wird gesucht …
+review-capacity-so-far = Der Entwurf erfüllt seine Ziele bei **{ $load } Anfragen pro Sekunde**. Höhere Lasten werden geprüft …
+review-capacity-violated-so-far = Der Entwurf **verfehlt seine Ziele bei der heutigen Last**. Niedrigere Lasten werden geprüft …
+review-capacity-above = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, { $headroom } über der heutigen Last{ $limit ->
+    [saturates] , und **{ $part }** ist zuerst ausgelastet.
+    [pool] , und ein **Verbindungspool von { $part }** ist zuerst ausgelastet.
+    [limits] , und **{ $part }** setzt die Grenze.
+   *[other] .
+}
+review-capacity-multiple = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, dem { $factor }-Fachen der heutigen Last{ $limit ->
+    [saturates] , und **{ $part }** ist zuerst ausgelastet.
+    [pool] , und ein **Verbindungspool von { $part }** ist zuerst ausgelastet.
+    [limits] , und **{ $part }** setzt die Grenze.
+   *[other] .
+}
+review-capacity-exact = Der Entwurf erfüllt seine Ziele bei den heutigen **{ $load } Anfragen pro Sekunde** fast ohne Reserve{ $limit ->
+    [saturates] , und **{ $part }** ist zuerst ausgelastet.
+    [pool] , und ein **Verbindungspool von { $part }** ist zuerst ausgelastet.
+    [limits] , und **{ $part }** setzt die Grenze.
+   *[other] .
+}
+review-capacity-below = Der Entwurf erfüllt seine Ziele nur bis **{ $load } Anfragen pro Sekunde** statt der heutigen { $today }{ $limit ->
+    [saturates] , und **{ $part }** ist zuerst ausgelastet.
+    [pool] , und ein **Verbindungspool von { $part }** ist zuerst ausgelastet.
+    [limits] , und **{ $part }** setzt die Grenze.
+   *[other] .
+}
+review-capacity-none = Der Entwurf **verfehlt seine Ziele bei der heutigen Last** und hat sie bei keiner Last bis hinab zu { $load } Anfragen pro Sekunde erfüllt.
+review-capacity-undecided = Die Läufe haben **zu wenige Anfragen**, um zu zeigen, dass der Entwurf seine Ziele erfüllt.
+review-capacity-behind = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, aber schon bei **{ $behind }** kommen die Consumer von **{ $part }** nicht mehr nach.
+review-capacity-unlimited = Der Entwurf erfüllt seine Ziele bis **mindestens { $load } Anfragen pro Sekunde**. Die doppelte Last ist für die Simulation zu groß.
+review-capacity-summary = Die höchste geprüfte Last, bei der { $count ->
+    [one] der eine Seed die Ziele erfüllt
+   *[other] alle { $count } Seeds die Ziele erfüllen
+}, beträgt { $load } Anfragen pro Sekunde.
+review-capacity-summary-none = Keine geprüfte Last hat die Ziele mit jedem Seed erfüllt.
+review-capacity-violation = Ein Lauf mit { $load } Anfragen pro Sekunde zeigt, woran es scheitert. { $why }
+review-capacity-peak = Die Lastspitzen des Entwurfs erreichen { $load } Anfragen pro Sekunde und damit mehr, als er dauerhaft bewältigt.
+review-p99 = p99-Latenz
+review-p99-unit = der erfolgreichen Anfragen, in ms
+review-goodput = Goodput
+review-goodput-unit = erfolgreiche Anfragen pro Sekunde
+review-offered-load = Angebotene Last, Anfragen pro Sekunde
+review-chart-today = Heute: { $load }
+review-chart-highest = Höchste Last: { $load }
+review-chart-objective = Ziel: { $name }
+review-spread = Jeder Wert ist der Median über die Seeds, mit ihrer Spannweite.
+review-load = Last
+review-errors = Fehler
+review-objectives = Ziele
+review-seeds-violated = { $count ->
+    [0] Nicht verfehlt
+   *[other] Verfehlt in { $count } von { $all }
+}
+review-saturation = Welche Komponente zuerst ausgelastet ist
+review-saturation-summary = Diese Schätzungen nehmen an, dass die Last jeder Komponente proportional zum Verkehr wächst.
+review-part = Komponente
+review-load-today = Last heute
+review-saturates-at = Ausgelastet bei
+review-pool = Pool: { $part } → { $store }
+
+review-sizing = Dimensionierung
+review-sizing-goal = Die wenigsten Instanzen für { $load } Anfragen pro Sekunde, mit höchstens { $share } Last je Dienst und ohne Reserve für Ausfälle.
+review-sizing-pending = Größen werden geprüft …
+review-sizing-no-services = Der Entwurf hat keine Dienste, die sich dimensionieren lassen.
+review-sizing-failed = Die Prüfung hat keine Größen gefunden, die diese Last bewältigen. { $why }
+review-sizing-too-busy = Ein Dienst blieb über der maximalen Auslastung.
+review-sizing-result = Mit { $count ->
+    [one] dieser Instanz
+   *[other] diesen { $count } Instanzen
+} liegt p99 bei **{ $latency }** und die Fehlerquote bei **{ $errors }**.
+review-sizing-flags = Zum Übernehmen dieser Größen: { $flags }
+review-size-change = **{ $count }** { $count ->
+    [one] Instanz
+   *[other] Instanzen
+}, { $direction ->
+    [more] { $difference } mehr als jetzt
+    [fewer] { $difference } weniger als jetzt
+   *[other] wie jetzt
+}
+review-size-usage = { $busy } von { $total } { $resource ->
+    [cpu] Kernen
+    [connections] Verbindungen
+   *[other] Workern
+} belegt, { $share } Last
+review-instances = Instanzen
+
+review-failures = Einzelne Ausfälle
+review-failures-summary = Jeder Ausfall tritt bei der heutigen Last ein und wird nach { $fault } s behoben. Der Lauf geht danach bis zu { $recovery } s weiter.
+review-failures-footnote = Die Ziele werden jede Sekunde geprüft, und „+“ bedeutet, dass sie am Ende des Laufs noch verfehlt waren. Hat eine Komponente einen Leader oder Primary, fällt dieser aus. Eine Verlangsamung trifft alle Instanzen. { $count ->
+    [one] Jeder Ausfall läuft mit einem Seed.
+   *[other] Jeder Ausfall läuft mit { $count } Seeds, und der schlechteste zählt.
+}
+review-failures-pending = Bisher wurde kein einzelner Ausfall geprüft.
+review-failures-not-run = Einzelne Ausfälle wurden nicht geprüft, weil die Ziele schon ohne Ausfall verfehlt werden.
+review-failures-still-scaling = Einzelne Ausfälle wurden nicht geprüft, weil die Instanzen, die das Autoscaling nach der Aufwärmphase bereitstellt, die Ziele schon ohne Ausfall verfehlen.
+review-failures-too-large = Einzelne Ausfälle wurden nicht geprüft, weil ihre Läufe bei dieser Last zu groß wären.
+review-failures-so-far = Einzelne Ausfälle, die bisher die Ziele verletzen: **{ $count } von { $all }**.
+review-failures-held = Die Ziele werden bei **{ $held } von { $all } einzelnen Ausfällen** erfüllt.
+review-failures-inconclusive = Die Ziele werden bei **{ $held } von { $all } einzelnen Ausfällen** erfüllt, und der Rest ist unklar.
+review-failures-recovered = **{ $count } von { $all } einzelnen Ausfällen** { $count ->
+    [one] verletzt
+   *[other] verletzen
+} die Ziele, und danach erfüllt der Entwurf sie von selbst wieder.
+review-failures-stuck = **{ $count } von { $all } einzelnen Ausfällen** { $count ->
+    [one] verletzt
+   *[other] verletzen
+} die Ziele, und nach **{ $stuck }** davon erholt sich der Entwurf nicht innerhalb von { $seconds } s{ $cause ->
+    [retries] , weil Wiederholungen { $part } weiter überlasten.
+    [overload] , weil { $part } überlastet bleibt.
+   *[other] .
+}
+review-killed = Eine Instanz beendet
+review-power-cut = Stromausfall, eine Instanz
+review-slow = Fünfmal langsamer
+review-all-down = Alle Instanzen ausgefallen
+review-whole-system = Ganzes System
+review-failure = Ausfall
+review-zone-lost = Zonenausfall
+    .description = In der Zone { $zone } fällt der Strom aus.
+review-cold-cache = Kalter Cache
+    .description = { $part } verliert alle Einträge auf einmal.
+review-spike = Kurze Spitze
+    .description = Die Last verdoppelt sich für { $seconds } s auf { $load } Anfragen pro Sekunde.
+review-peak = Lastspitze
+    .description = Die Spitze der Nutzer bringt bis zu { $seconds } s lang { $load } Anfragen pro Sekunde.
+review-held = Erfüllt
+review-violated = { $seconds } s verfehlt
+review-still-violated = { $seconds } s+ verfehlt
+review-inconclusive = Unklar
+review-same-as-killed = Wie beendet
+review-not-run = Nicht geprüft
+review-pending = Ausstehend
+review-recovered = Von selbst erholt
+review-recovered-yes = Ja
+review-recovered-no = Nein
+review-recovered-not-needed = Nicht nötig
+review-recovered-backlog = Rückstau bleibt
+review-why = Warum
+review-why-featured = Warum, für das hervorgehobene Ergebnis
+review-why-held = Im ganzen Lauf lag p99 bei { $latency } und die Fehlerquote bei { $errors }.
+review-why-optional = Aufrufe an { $part } sind optional, daher gelingen Anfragen auch ohne sie.
+review-why-backlog = Die Nutzer bekamen ihre Antworten, aber bis zu { $count } Nachrichten warteten in { $part }.
+review-why-inconclusive = Der Lauf hat zu wenige Anfragen oder liegt zu nah an einem Ziel, um Zufall auszuschließen.
+review-why-unknown = Die Diagnose weist auf keine einzelne Komponente hin.
+
+review-assumptions = Annahmen
+review-measured = Aus Traces gemessen
+review-typed = Eingegeben
+review-defaults = Standardwerte und Schätzungen
+review-guessed = Geschätzt
+review-values = Werte
+review-traffic = Verkehrsmix
+review-latency = Netzwerklatenz, eine Richtung
+review-product = Produkt
+review-sampling = Sampling der Traces, das die Last bestimmt
+review-one-in = 1 von { $number }
+review-arrivals = Ankünfte
+review-poisson = Poisson-Prozess
+review-mean = im Mittel { $time }
+review-on = an
+review-off = aus
+review-note-traces = Die gemessenen Werte stammen aus { $count } aufgezeichneten { $count ->
+    [one] Anfrage
+   *[other] Anfragen
+}.
+review-note-match = Beim Import wichen p50 und p99 bei { $matched } von { $all } { $all ->
+    [one] Endpunkt
+   *[other] Endpunkten
+} um höchstens { $share } von den Traces ab.
+review-note-objectives = Der Entwurf hat keine Ziele, daher gelten diese Standardwerte: { $objectives }.
+review-note-length = Ein Lauf bei der heutigen Last wird nach { $start } s Aufwärmphase { $seconds } s lang gemessen, sodass langsamere Effekte nicht sichtbar werden.
+review-note-faults = Die eigenen Fehler und Aktionen des Entwurfs entfallen.
+review-note-peaks = Die heutige Last ist die Rate außerhalb der Spitzen, und eine Spitze wird als einzelner Ausfall geprüft.
+review-note-autoscaling = Kapazität und Auslastung setzen voraus, dass Dienste mit Autoscaling ihre maximale Größe haben. Ausfälle beginnen nach { $scaling } s Autoscaling.
+review-note-pods = Auf Kubernetes zählt die Dimensionierung Pods, und die Ausfälle eines Dienstes treffen seine Worker-Knoten.
+review-note-named-instances = Die Dimensionierung behält die Instanzen, die Zonen, Verbindungen oder Fehler namentlich nennen.
+review-note-zones = Der Entwurf hat keine Zonen, daher wird kein Zonenausfall geprüft.

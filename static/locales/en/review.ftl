@@ -1,0 +1,201 @@
+# A design review. Text between two pairs of asterisks is bold.
+review-title = Design review
+review-title-of = Design review: { $title }
+review-setup = Load: { $load } requests a second. Objectives: { $objectives }.
+review-basis = These results come from { $count } simulated { $count ->
+    [one] run
+   *[other] runs
+} of the design and depend on the assumptions below.
+review-unfinished = This review is incomplete. Runs so far: { $count }.
+review-needs-design = Only a design can be reviewed, and this scenario has a single system.
+review-needs-traffic = A review needs traffic. Connect users to the design, and give them a rate above 0.
+review-invalid-seeds = A review takes 1 to 1,000 seeds.
+review-invalid-target = The target load must be between 0.01 and 1,000,000 requests a second.
+review-invalid-utilization = The maximum utilization must be between 1% and 100%.
+review-refused = The run that this needs would exceed a limit: { $why }.
+review-violation = The objective “{ $name }” is violated. { $verdict }
+review-undecided = The runs have too few requests to decide the objective “{ $name }”.
+
+# Capacity
+review-capacity = Capacity
+review-capacity-pending = Searching for the highest load…
+review-capacity-so-far = The design meets its objectives at **{ $load } requests a second**. Trying higher loads…
+review-capacity-violated-so-far = The design **violates its objectives at today’s load**. Trying lower loads…
+review-capacity-above = The design meets its objectives up to **{ $load } requests a second**, { $headroom } above today’s load{ $limit ->
+    [saturates] , and **{ $part }** saturates first.
+    [pool] , and a **connection pool of { $part }** saturates first.
+    [limits] , and **{ $part }** sets the limit.
+   *[other] .
+}
+review-capacity-multiple = The design meets its objectives up to **{ $load } requests a second**, { $factor } times today’s load{ $limit ->
+    [saturates] , and **{ $part }** saturates first.
+    [pool] , and a **connection pool of { $part }** saturates first.
+    [limits] , and **{ $part }** sets the limit.
+   *[other] .
+}
+review-capacity-exact = The design meets its objectives at today’s **{ $load } requests a second** with almost no headroom{ $limit ->
+    [saturates] , and **{ $part }** saturates first.
+    [pool] , and a **connection pool of { $part }** saturates first.
+    [limits] , and **{ $part }** sets the limit.
+   *[other] .
+}
+review-capacity-below = The design meets its objectives only up to **{ $load } requests a second**, below today’s { $today }{ $limit ->
+    [saturates] , and **{ $part }** saturates first.
+    [pool] , and a **connection pool of { $part }** saturates first.
+    [limits] , and **{ $part }** sets the limit.
+   *[other] .
+}
+review-capacity-none = The design **violates its objectives at today’s load**, and met them at no load down to { $load } requests a second.
+review-capacity-undecided = The runs have **too few requests** to show that the design meets its objectives.
+review-capacity-behind = The design meets its objectives up to **{ $load } requests a second**, but at **{ $behind }** the consumers of **{ $part }** already fall behind.
+review-capacity-unlimited = The design meets its objectives up to **at least { $load } requests a second**. Twice that load is too much to simulate.
+review-capacity-summary = The highest tested load at which { $count ->
+    [one] the one seed meets
+   *[other] all { $count } seeds meet
+} the objectives is { $load } requests a second.
+review-capacity-summary-none = No tested load met the objectives with every seed.
+review-capacity-violation = A run at { $load } requests a second shows what goes wrong. { $why }
+review-capacity-peak = The design’s traffic peaks reach { $load } requests a second, which is more than it can sustain.
+review-p99 = p99 latency
+review-p99-unit = of successful requests, in ms
+review-goodput = Goodput
+review-goodput-unit = successful requests a second
+review-offered-load = Offered load, requests a second
+review-chart-today = Today: { $load }
+review-chart-highest = Highest load: { $load }
+review-chart-objective = Objective: { $name }
+review-spread = Each figure is the median over the seeds, with their range.
+review-load = Load
+review-errors = Errors
+review-objectives = Objectives
+review-seeds-violated = { $count ->
+    [0] Not violated
+   *[other] Violated in { $count } of { $all }
+}
+review-saturation = Which part saturates first
+review-saturation-summary = These estimates assume that each part’s load grows in proportion to the traffic.
+review-part = Part
+review-load-today = Load today
+review-saturates-at = Saturates at
+review-pool = Pool: { $part } → { $store }
+
+# Sizing
+review-sizing = Sizing
+review-sizing-goal = The fewest instances for { $load } requests a second, with no service above { $share } load and no spare for failures.
+review-sizing-pending = Testing sizes…
+review-sizing-no-services = The design has no services to size.
+review-sizing-failed = The review found no sizes that handle this load. { $why }
+review-sizing-too-busy = A service stayed above the maximum utilization.
+review-sizing-result = With { $count ->
+    [one] this instance
+   *[other] these { $count } instances
+}, p99 is **{ $latency }** and errors are **{ $errors }**.
+review-sizing-flags = To apply these sizes: { $flags }
+review-size-change = **{ $count }** { $count ->
+    [one] instance
+   *[other] instances
+}, { $direction ->
+    [more] { $difference } more than now
+    [fewer] { $difference } fewer than now
+   *[other] as now
+}
+review-size-usage = { $busy } of { $total } { $resource ->
+    [cpu] cores
+    [connections] connections
+   *[other] workers
+} busy, { $share } load
+review-instances = Instances
+
+# Single failures
+review-failures = Single failures
+review-failures-summary = Each failure is injected at today’s load and repaired after { $fault } s. The run continues for up to { $recovery } s more.
+review-failures-footnote = The objectives are checked every second, and “+” means that they were still violated when the run ended. In a part with a leader or primary, that is the failed instance. A slowdown affects all instances. { $count ->
+    [one] Each failure runs with one seed.
+   *[other] Each failure runs with { $count } seeds, and the worst one counts.
+}
+review-failures-pending = No single failure has been tested yet.
+review-failures-not-run = Single failures were not tested, because the objectives are violated even without one.
+review-failures-still-scaling = Single failures were not tested, because the instances that autoscaling provides after the warm-up violate the objectives even without one.
+review-failures-too-large = Single failures were not tested, because their runs would be too large at this load.
+review-failures-so-far = Single failures that violate the objectives so far: **{ $count } of { $all }**.
+review-failures-held = The objectives hold in **{ $held } of { $all } single failures**.
+review-failures-inconclusive = The objectives hold in **{ $held } of { $all } single failures**, and the rest are inconclusive.
+review-failures-recovered = **{ $count } of { $all } single failures** { $count ->
+    [one] violates
+   *[other] violate
+} the objectives, and the design meets them again by itself afterward.
+review-failures-stuck = **{ $count } of { $all } single failures** { $count ->
+    [one] violates
+   *[other] violate
+} the objectives, and after **{ $stuck }** of them the design does not recover within { $seconds } s{ $cause ->
+    [retries] , because retries keep { $part } overloaded.
+    [overload] , because { $part } stays overloaded.
+   *[other] .
+}
+review-killed = One instance killed
+review-power-cut = Power cut, one instance
+review-slow = Five times slower
+review-all-down = All instances down
+review-whole-system = Whole system
+review-failure = Failure
+review-zone-lost = Zone lost
+    .description = Zone { $zone } loses power.
+review-cold-cache = Cold cache
+    .description = { $part } loses all of its entries at once.
+review-spike = Short spike
+    .description = The load doubles to { $load } requests a second for { $seconds } s.
+review-peak = Traffic peak
+    .description = The users’ own peak brings { $load } requests a second for up to { $seconds } s.
+review-held = Held
+review-violated = Violated for { $seconds } s
+review-still-violated = Violated for { $seconds } s+
+review-inconclusive = Inconclusive
+review-same-as-killed = Same as killed
+review-not-run = Not run
+review-pending = Pending
+review-recovered = Recovered by itself
+review-recovered-yes = Yes
+review-recovered-no = No
+review-recovered-not-needed = Not needed
+review-recovered-backlog = Backlog remains
+review-why = Why
+review-why-featured = Why, for the highlighted result
+review-why-held = Over the whole run, p99 was { $latency } and errors were { $errors }.
+review-why-optional = Calls to { $part } are optional, so requests succeed without it.
+review-why-backlog = Users got their answers, but up to { $count } messages waited in { $part }.
+review-why-inconclusive = The run has too few requests, or is too close to an objective, to rule out chance.
+review-why-unknown = The diagnosis does not point to one part.
+
+# Assumptions
+review-assumptions = Assumptions
+review-measured = Measured from traces
+review-typed = Typed in
+review-defaults = Defaults and guesses
+review-guessed = Guessed
+review-values = Values
+review-traffic = Traffic mix
+review-latency = Network latency, one way
+review-product = Product
+review-sampling = Trace sampling, which sets the load
+review-one-in = 1 in { $number }
+review-arrivals = Arrivals
+review-poisson = Poisson process
+review-mean = mean { $time }
+review-on = on
+review-off = off
+review-note-traces = Measured values come from { $count } traced { $count ->
+    [one] request
+   *[other] requests
+}.
+review-note-match = When the design was imported, its p50 and p99 were within { $share } of the traces for { $matched } of { $all } { $all ->
+    [one] endpoint
+   *[other] endpoints
+}.
+review-note-objectives = The design has no objectives, so the review uses these defaults: { $objectives }.
+review-note-length = A run at today’s load is measured for { $seconds } s after a warm-up of { $start } s, so slower effects do not show.
+review-note-faults = The design’s own faults and actions are left out.
+review-note-peaks = Today’s load is the rate outside peaks, and a peak is tested as a single failure.
+review-note-autoscaling = Capacity and saturation assume that autoscaled services are at their maximum size. Failures begin after { $scaling } s of autoscaling.
+review-note-pods = On Kubernetes, sizing counts pods, and a service’s failures hit its worker nodes.
+review-note-named-instances = Sizing keeps the instances that zones, links or faults refer to by name.
+review-note-zones = The design has no zones, so the loss of one is not tested.

@@ -1,0 +1,196 @@
+review-title = Revisión del diseño
+review-title-of = Revisión del diseño: { $title }
+review-setup = Carga: { $load } peticiones por segundo. Objetivos: { $objectives }.
+review-basis = Estos resultados proceden de { $count } { $count ->
+    [one] ejecución simulada
+   *[other] ejecuciones simuladas
+} del diseño y dependen de los supuestos de abajo.
+review-unfinished = Esta revisión está incompleta. Ejecuciones hasta ahora: { $count }.
+review-needs-design = Solo se puede revisar un diseño, y este escenario tiene un único sistema.
+review-needs-traffic = Una revisión necesita usuarios conectados al diseño y con una tasa mayor que 0.
+review-invalid-seeds = Una revisión admite de 1 a 1000 semillas.
+review-invalid-target = La carga prevista debe estar entre 0,01 y 1.000.000 peticiones por segundo.
+review-invalid-utilization = La utilización máxima debe estar entre el 1 % y el 100 %.
+review-refused = La ejecución necesaria superaría un límite: { $why }.
+review-violation = Se incumple el objetivo «{ $name }». { $verdict }
+review-undecided = Las ejecuciones tienen muy pocas peticiones para decidir el objetivo «{ $name }».
+
+review-capacity = Capacidad
+review-capacity-pending = Buscando la carga máxima…
+review-capacity-so-far = El diseño cumple sus objetivos con **{ $load } peticiones por segundo**. Probando cargas mayores…
+review-capacity-violated-so-far = El diseño **incumple sus objetivos con la carga actual**. Probando cargas menores…
+review-capacity-above = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, un { $headroom } más que la carga actual{ $limit ->
+    [saturates] , y **{ $part }** se satura primero.
+    [pool] , y un **pool de conexiones de { $part }** se satura primero.
+    [limits] , y **{ $part }** marca el límite.
+   *[other] .
+}
+review-capacity-multiple = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, { $factor } veces la carga actual{ $limit ->
+    [saturates] , y **{ $part }** se satura primero.
+    [pool] , y un **pool de conexiones de { $part }** se satura primero.
+    [limits] , y **{ $part }** marca el límite.
+   *[other] .
+}
+review-capacity-exact = El diseño cumple sus objetivos con las **{ $load } peticiones por segundo** actuales casi sin margen{ $limit ->
+    [saturates] , y **{ $part }** se satura primero.
+    [pool] , y un **pool de conexiones de { $part }** se satura primero.
+    [limits] , y **{ $part }** marca el límite.
+   *[other] .
+}
+review-capacity-below = El diseño solo cumple sus objetivos hasta **{ $load } peticiones por segundo**, menos que las { $today } actuales{ $limit ->
+    [saturates] , y **{ $part }** se satura primero.
+    [pool] , y un **pool de conexiones de { $part }** se satura primero.
+    [limits] , y **{ $part }** marca el límite.
+   *[other] .
+}
+review-capacity-none = El diseño **incumple sus objetivos con la carga actual** y no los cumplió ni al bajar a { $load } peticiones por segundo.
+review-capacity-undecided = Las ejecuciones tienen **muy pocas peticiones** para mostrar que el diseño cumple sus objetivos.
+review-capacity-behind = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, pero con **{ $behind }** los consumidores de **{ $part }** ya se quedan atrás.
+review-capacity-unlimited = El diseño cumple sus objetivos hasta **al menos { $load } peticiones por segundo**. El doble de esa carga es demasiado para simularlo.
+review-capacity-summary = La mayor carga probada con la que { $count ->
+    [one] la única semilla cumple
+   *[other] las { $count } semillas cumplen
+} los objetivos es de { $load } peticiones por segundo.
+review-capacity-summary-none = Ninguna carga probada cumplió los objetivos con todas las semillas.
+review-capacity-violation = Una ejecución con { $load } peticiones por segundo muestra qué falla. { $why }
+review-capacity-peak = Los picos de tráfico del diseño llegan a { $load } peticiones por segundo, más de lo que puede sostener.
+review-p99 = Latencia p99
+review-p99-unit = de las peticiones exitosas, en ms
+review-goodput = Goodput
+review-goodput-unit = peticiones exitosas por segundo
+review-offered-load = Carga ofrecida, peticiones por segundo
+review-chart-today = Hoy: { $load }
+review-chart-highest = Carga máxima: { $load }
+review-chart-objective = Objetivo: { $name }
+review-spread = Cada cifra es la mediana de las semillas, con su rango.
+review-load = Carga
+review-errors = Errores
+review-objectives = Objetivos
+review-seeds-violated = { $count ->
+    [0] Sin incumplir
+   *[other] Incumplidos en { $count } de { $all }
+}
+review-saturation = Qué componente se satura primero
+review-saturation-summary = Estas estimaciones suponen que la carga de cada componente crece en proporción al tráfico.
+review-part = Componente
+review-load-today = Carga actual
+review-saturates-at = Se satura con
+review-pool = Pool: { $part } → { $store }
+
+review-sizing = Dimensionamiento
+review-sizing-goal = El mínimo de instancias para { $load } peticiones por segundo, sin ningún servicio por encima del { $share } de carga y sin reserva para fallos.
+review-sizing-pending = Probando tamaños…
+review-sizing-no-services = El diseño no tiene servicios que dimensionar.
+review-sizing-failed = La revisión no encontró tamaños que soporten esta carga. { $why }
+review-sizing-too-busy = Un servicio siguió por encima de la utilización máxima.
+review-sizing-result = Con { $count ->
+    [one] esta instancia
+   *[other] estas { $count } instancias
+}, el p99 es de **{ $latency }** y hay un **{ $errors }** de errores.
+review-sizing-flags = Para aplicar estos tamaños: { $flags }
+review-size-change = **{ $count }** { $count ->
+    [one] instancia
+   *[other] instancias
+}, { $direction ->
+    [more] { $difference } más que ahora
+    [fewer] { $difference } menos que ahora
+   *[other] como ahora
+}
+review-size-usage = { $busy } de { $total } { $resource ->
+    [cpu] núcleos
+    [connections] conexiones
+   *[other] workers
+} en uso, { $share } de carga
+review-instances = Instancias
+
+review-failures = Fallos individuales
+review-failures-summary = Cada fallo se inyecta con la carga actual y se repara tras { $fault } s. La ejecución continúa hasta { $recovery } s más.
+review-failures-footnote = Los objetivos se comprueban cada segundo, y «+» significa que seguían incumplidos al terminar la ejecución. Si un componente tiene líder o primario, esa es la instancia que falla. La ralentización afecta a todas las instancias. { $count ->
+    [one] Cada fallo se ejecuta con una semilla.
+   *[other] Cada fallo se ejecuta con { $count } semillas, y cuenta la peor.
+}
+review-failures-pending = Aún no se ha probado ningún fallo individual.
+review-failures-not-run = No se probaron fallos individuales porque los objetivos se incumplen incluso sin ellos.
+review-failures-still-scaling = No se probaron fallos individuales porque las instancias que aporta el autoescalado tras el calentamiento incumplen los objetivos incluso sin ellos.
+review-failures-too-large = No se probaron fallos individuales porque sus ejecuciones serían demasiado grandes con esta carga.
+review-failures-so-far = Fallos individuales que incumplen los objetivos hasta ahora: **{ $count } de { $all }**.
+review-failures-held = Los objetivos se cumplen en **{ $held } de { $all } fallos individuales**.
+review-failures-inconclusive = Los objetivos se cumplen en **{ $held } de { $all } fallos individuales**, y el resto no es concluyente.
+review-failures-recovered = **{ $count } de { $all } fallos individuales** { $count ->
+    [one] incumple
+   *[other] incumplen
+} los objetivos, y después el diseño vuelve a cumplirlos por sí solo.
+review-failures-stuck = **{ $count } de { $all } fallos individuales** { $count ->
+    [one] incumple
+   *[other] incumplen
+} los objetivos, y tras **{ $stuck }** de ellos el diseño no se recupera en { $seconds } s{ $cause ->
+    [retries] , porque los reintentos siguen sobrecargando { $part }.
+    [overload] , porque { $part } sigue con sobrecarga.
+   *[other] .
+}
+review-killed = Una instancia terminada
+review-power-cut = Apagón, una instancia
+review-slow = Cinco veces más lento
+review-all-down = Todas las instancias caídas
+review-whole-system = Todo el sistema
+review-failure = Fallo
+review-zone-lost = Zona perdida
+    .description = La zona { $zone } se queda sin energía.
+review-cold-cache = Caché fría
+    .description = { $part } pierde todas sus entradas a la vez.
+review-spike = Pico breve
+    .description = La carga se duplica a { $load } peticiones por segundo durante { $seconds } s.
+review-peak = Pico de tráfico
+    .description = El pico de los usuarios trae { $load } peticiones por segundo durante un máximo de { $seconds } s.
+review-held = Cumplidos
+review-violated = Incumplidos { $seconds } s
+review-still-violated = Incumplidos { $seconds } s+
+review-inconclusive = No concluyente
+review-same-as-killed = Igual que terminada
+review-not-run = Sin ejecutar
+review-pending = Pendiente
+review-recovered = Se recuperó solo
+review-recovered-yes = Sí
+review-recovered-no = No
+review-recovered-not-needed = No hizo falta
+review-recovered-backlog = Quedan mensajes
+review-why = Por qué
+review-why-featured = Por qué, para el resultado destacado
+review-why-held = En toda la ejecución, el p99 fue de { $latency } y hubo un { $errors } de errores.
+review-why-optional = Las llamadas a { $part } son opcionales, así que las peticiones tienen éxito sin ellas.
+review-why-backlog = Los usuarios recibieron sus respuestas, pero hasta { $count } mensajes esperaron en { $part }.
+review-why-inconclusive = La ejecución tiene muy pocas peticiones, o está demasiado cerca de un objetivo, para descartar el azar.
+review-why-unknown = El diagnóstico no señala a un componente concreto.
+
+review-assumptions = Supuestos
+review-measured = Medido en las trazas
+review-typed = Introducido
+review-defaults = Valores predeterminados y estimaciones
+review-guessed = Estimado
+review-values = Valores
+review-traffic = Mezcla de tráfico
+review-latency = Latencia de red, en un sentido
+review-product = Producto
+review-sampling = Muestreo de las trazas, que fija la carga
+review-one-in = 1 de cada { $number }
+review-arrivals = Llegadas
+review-poisson = Proceso de Poisson
+review-mean = media de { $time }
+review-on = activado
+review-off = desactivado
+review-note-traces = Los valores medidos proceden de las trazas de { $count } { $count ->
+    [one] petición
+   *[other] peticiones
+}.
+review-note-match = Al importar el diseño, su p50 y su p99 diferían como mucho un { $share } de las trazas en { $matched } de { $all } { $all ->
+    [one] endpoint
+   *[other] endpoints
+}.
+review-note-objectives = El diseño no tiene objetivos, así que se usan estos valores predeterminados: { $objectives }.
+review-note-length = Una ejecución con la carga actual se mide durante { $seconds } s tras { $start } s de calentamiento, así que no se ven los efectos más lentos.
+review-note-faults = Se omiten los fallos y las acciones del propio diseño.
+review-note-peaks = La carga actual es la tasa fuera de los picos, y un pico se prueba como un fallo individual.
+review-note-autoscaling = La capacidad y la saturación suponen que los servicios con autoescalado tienen su tamaño máximo. Los fallos empiezan tras { $scaling } s de autoescalado.
+review-note-pods = En Kubernetes, el dimensionamiento cuenta pods, y los fallos de un servicio afectan a sus nodos worker.
+review-note-named-instances = El dimensionamiento conserva las instancias que las zonas, los enlaces o los fallos citan por su nombre.
+review-note-zones = El diseño no tiene zonas, así que no se prueba la pérdida de una.
