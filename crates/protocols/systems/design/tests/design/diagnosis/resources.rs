@@ -128,18 +128,18 @@ fn the_outage_of_a_region_ends_with_the_failover_unless_that_overloads_another()
 
 #[test]
 fn a_design_with_a_billion_paths_is_diagnosed() {
-    let call = |to: u32| json!({"do": "call", "to": format!("s{to}"), "probability": 0.53});
+    let call = |(to, share): (u32, f64)| json!({"do": "call", "to": format!("s{to}"), "probability": share});
     let optional = json!({"do": "call", "to": "s0", "on_failure": "continue"});
     let mut systems = vec![
         json!({"name": "users", "system": "users", "calls": "shop"}),
         json!({"name": "shop", "system": "service", "steps": [optional]}),
     ];
     for index in 0..62 {
-        let steps: Vec<Value> = (index + 1..62).take(2).map(call).collect();
+        let steps: Vec<Value> = (index + 1..62).zip([1.0, 0.01]).map(call).collect();
         let name = format!("s{index}");
         systems.push(json!({"name": name, "system": "service", "params": {"work": "1us", "workers": 999}, "steps": steps}));
     }
     let report =
-        report(&design("1500ms", systems.into(), json!([{"at": "1ms", "kind": "crash", "node": "s61"}])));
+        report(&design("3s", systems.into(), json!([{"at": "1ms", "kind": "crash", "node": "s61"}])));
     assert_eq!((part(&report, "users").failed, report.bottleneck.as_deref()), (0, Some("s61")));
 }
