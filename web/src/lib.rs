@@ -25,9 +25,10 @@
 //! | `run` | The open run: the simulation session, edits and undo |
 //! | `playback`, `timeline` | Playing, seeking, and the lanes under the stage |
 //! | `stage`, `faults` | The cluster drawing and the fault injection tools |
-//! | `screens` | The trait and the table through which the next four folders plug into the page |
+//! | `screens` | The trait and the table through which the next five folders plug into the page |
 //! | `kubernetes` | The `kubectl` bar and console, and the sheet for pasting YAML |
 //! | `build` | The Build page: the map, the editor and the request traces of a design with several systems |
+//! | `review` | A design's review: its capacity, sizing and single failures |
 //! | `code` | "Write your own node": the code editor, the exercises' goals and the nodes' console |
 //! | `monitoring` | The dashboard: a Grafana-style panel, and alerts |
 //! | `setup`, `settings` | The parameter panel, and the functions that read and write parameters |
@@ -77,6 +78,7 @@ mod navigation;
 mod open_file;
 mod pages;
 mod playback;
+mod review;
 mod run;
 mod screens;
 mod search;

@@ -17,6 +17,7 @@ use crate::lesson::model::LessonMsg;
 use crate::monitoring::entry::DashboardMsg;
 use crate::open_file::model::ChosenFile;
 use crate::playback::model::PlaybackMsg;
+use crate::review::entry::ReviewMsg;
 use crate::run::actions::RunMsg;
 use crate::search::model::SearchMsg;
 use crate::setup::model::SetupMsg;
@@ -64,6 +65,7 @@ pub enum Msg {
     Why(WhyMsg),
     /// An action on the Build page.
     Build(BuildMsg),
+    Review(ReviewMsg),
     /// An action on the "Write your own node" screen.
     Code(CodeMsg),
     Dashboard(DashboardMsg),
@@ -135,6 +137,7 @@ impl_from_feature_msg! {
     Search: SearchMsg,
     Why: WhyMsg,
     Build: BuildMsg,
+    Review: ReviewMsg,
     Code: CodeMsg,
     Dashboard: DashboardMsg,
     Kubectl: KubectlMsg,

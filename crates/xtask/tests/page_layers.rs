@@ -39,6 +39,7 @@ const LAYERS: &[&[&str]] = &[
     &["monitoring"],
     &["code"],
     &["build"],
+    &["review"],
     &["app"],
 ];
 

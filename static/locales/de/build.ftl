@@ -345,6 +345,7 @@ build-pill-endpoints = { $count ->
 }
 build-pill-healthy = Verfügbar
 build-pill-unhealthy = Ausgefallen
+build-review = Prüfen
 build-load-chip = Last
 build-load-one = { $rate } Anfrage/s
 build-load-rate = { $rate } Anfragen/s

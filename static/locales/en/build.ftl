@@ -348,6 +348,7 @@ build-pill-endpoints = { $count ->
 }
 build-pill-healthy = Healthy
 build-pill-unhealthy = Unhealthy
+build-review = Review
 build-load-chip = Load
 build-load-one = { $rate } request/s
 build-load-rate = { $rate } requests/s

@@ -369,6 +369,7 @@ build-pill-endpoints = { $count ->
 }
 build-pill-healthy = Disponible
 build-pill-unhealthy = No disponible
+build-review = Revisar
 build-load-chip = Carga
 build-load-one = { $rate } petición/s
 build-load-rate = { $rate } peticiones/s

@@ -252,6 +252,7 @@ impl App {
     /// itself.
     fn shortcut_msg(&self, key: &str, event: &KeyboardEvent, on_button: bool) -> Option<Msg> {
         let msg = match key {
+            _ if self.cx.run.screen_layout.replaces_page && key != "?" => return None,
             // These keys scroll the home page.
             " " | "Home" if self.cx.ui.mode == Mode::Welcome => return None,
             " " if !on_button => PlaybackMsg::TogglePlay.into(),

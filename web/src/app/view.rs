@@ -114,6 +114,10 @@ impl App {
         let results_below = two_runs && browser::media_matches(RESULTS_BELOW_STAGES_QUERY);
         let layout = StageLayout { two_runs, results_below };
         let region: RegionView<'_> = &|region| self.view_region(region);
+        if let Some(page) = region(Region::Page(region)) {
+            let bar = top_bar(ui, Some(self.destination()), dispatch);
+            return el("div").key("screen".to_owned()).class("app").child(bar).child(page);
+        }
         let timeline = if ui.has_story_timeline(run) {
             story_timeline(run, ui, region, refs, dispatch)
         } else if ui.has_full_timeline() {
@@ -124,12 +128,9 @@ impl App {
         let header = if ui.mode == Mode::Embed {
             embed_header(run, ui, region(Region::Actions), dispatch)
         } else {
-            fragment().child(top_bar(ui, Some(self.destination()), dispatch)).child(run_bar(
-                run,
-                ui,
-                region(Region::Actions),
-                dispatch,
-            ))
+            fragment()
+                .child(top_bar(ui, Some(self.destination()), dispatch))
+                .child(run_bar(run, ui, region(Region::Actions), dispatch).child(region(Region::MainAction)))
         };
         let has_tools = match ui.mode {
             Mode::Embed => ui.lesson.is_some() || ui.shows_diagram() || ui.is_drawer_open(Drawer::Faults),

@@ -1,5 +1,6 @@
 //! Media queries, the theme, and reading and writing CSS properties.
 
+use js_sys::{Array, Function, Reflect};
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlElement};
 
@@ -63,5 +64,24 @@ pub fn apply_data_css(root: &Element) {
                 let _ = element.style().set_property(name, value);
             }
         }
+    }
+}
+
+/// Adds a style sheet after all others. It is constructed, because the content security policy forbids `<style>`.
+pub fn add_style_sheet(css: &str) {
+    let add = || {
+        let class: Function = Reflect::get(&window(), &"CSSStyleSheet".into())?.unchecked_into();
+        let sheet = Reflect::construct(&class, &Array::new())?;
+        Reflect::get(&sheet, &"replaceSync".into())?
+            .unchecked_into::<Function>()
+            .call1(&sheet, &css.into())?;
+        Reflect::get(&document(), &"adoptedStyleSheets".into())
+            .map(|all| all.unchecked_into::<Array>().push(&sheet))
+    };
+    if add().is_err() {
+        // Safari cannot construct one before version 16.4.
+        let (Ok(style), Some(body)) = (document().create_element("style"), document().body()) else { return };
+        style.set_text_content(Some(css));
+        let _ = body.append_child(&style);
     }
 }

@@ -12,6 +12,7 @@ use crate::context::Context;
 use crate::loading::systems;
 use crate::msg::Msg;
 use crate::navigation::Destination;
+use crate::review::entry::review_button;
 use crate::screens::{Input, Region, Screen, Stages};
 use crate::share::model::ExportFormat;
 use crate::shell::model::{Selection, Tab, Ui};
@@ -74,6 +75,8 @@ impl Screen for BuildScreen {
         let page = &Page { editor, run, comparison, ui, stage, refs, dispatch, map_size: surfaces.map_size };
         match region {
             Region::Rail => Some(palette::palette(page)),
+            Region::MainAction => (can_edit(ui) && run.suspended.is_empty()).then(|| review_button(dispatch)),
+            Region::Chips => tools::load_chip(page),
             Region::Tools => tools::tool_buttons(page),
             Region::RunMenu => tools::new_design_item(page),
             Region::TargetMenu(target) => tools::part_items(page, target),

@@ -14,7 +14,7 @@
 
 mod deploy;
 mod drag;
-mod edit;
+pub mod edit;
 pub mod entry;
 mod faults;
 mod fields;
@@ -22,7 +22,7 @@ mod graph;
 mod guide;
 mod image;
 mod inspector;
-mod kinds;
+pub mod kinds;
 mod layout;
 mod map;
 mod mechanism;

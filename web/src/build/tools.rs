@@ -36,7 +36,7 @@ fn user_rates<'a>(page: &Page<'a>) -> impl Iterator<Item = (&'a Part, ParamDecl)
 }
 
 /// Renders the chip with the total rate of all users.
-fn load_chip(page: &Page<'_>) -> Option<El> {
+pub fn load_chip(page: &Page<'_>) -> Option<El> {
     let rate = user_rates(page).filter_map(|(_, decl)| decl.default.as_f64()).reduce(|a, b| a + b)?;
     let rate = if rate < 100.0 { format::number(rate) } else { format::count(rate.round() as u64) };
     let id = if rate == "1" { "build-load-one" } else { "build-load-rate" };

@@ -1,4 +1,4 @@
-//! Connects the screens that have controls of their own to the page: Kubernetes, Build, Code and the dashboard.
+//! Connects the screens that have controls of their own to the page: Kubernetes, Build, Review, Code and the dashboard.
 //!
 //! A screen implements [`Screen`] and has a row in `table`. It fills [`Region`]s of the page, and describes what the
 //! shared views must do differently in a [`model::ScreenLayout`].
@@ -62,8 +62,14 @@ pub struct Stages<'a> {
 /// A place in the page that a screen can fill. An index is 0 for the open run, and 1 for a compared run.
 #[derive(Clone, Copy)]
 pub enum Region<'a> {
+    /// Everything below the top bar, if [`model::ScreenLayout::replaces_page`]. It can contain other regions.
+    Page(RegionView<'a>),
+    /// The chips with the run's load and objectives, for such a page.
+    Chips,
     /// The first buttons in the run's bar.
     Actions,
+    /// The last button in that bar.
+    MainAction,
     /// Items in the menu of the run's title.
     RunMenu,
     /// Buttons in the tool row, after the settings. Every screen can add some.

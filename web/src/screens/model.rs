@@ -2,6 +2,7 @@
 
 use netsplit_lab::stage::Rect;
 
+use crate::msg::Msg;
 use crate::navigation::Destination;
 
 /// The open screens' changes to the shared views. The default is the ordinary workbench.
@@ -22,6 +23,10 @@ pub struct ScreenLayout {
     /// Whether the dashboard is in a tab of the details, and not beside the stage.
     pub has_dashboard_tab: bool,
 
+    /// Whether a screen hides the whole run, whose shortcuts then do not apply.
+    pub replaces_page: bool,
+    /// The label's id and the message of the button that returns to a run that a screen has suspended.
+    pub way_back: Option<(&'static str, Msg)>,
     /// Whether a screen draws its own map in place of the stage.
     pub replaces_map: bool,
     /// The name and the label of each group of nodes that this map draws as one thing.

@@ -16,12 +16,15 @@ use crate::kubernetes::entry::{MANIFEST_PART, has_cluster};
 use crate::loading::interpreter::INTERPRETER_PART;
 use crate::monitoring::entry::{DashboardMsg, MONITORING_PARTS};
 use crate::msg::Msg;
+use crate::review::entry::{REVIEW_PAGE_PART, new_review_screen};
 use crate::run::model::Run;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
 #[derive(Clone, Copy)]
 pub(super) enum Kind {
+    /// It comes first, because it covers the others.
+    Review,
     Kubernetes,
     Build,
     Code,
@@ -30,7 +33,8 @@ pub(super) enum Kind {
 }
 
 impl Kind {
-    pub(super) const ALL: [Self; 4] = [Self::Kubernetes, Self::Build, Self::Code, Self::Dashboard];
+    pub(super) const ALL: [Self; 5] =
+        [Self::Review, Self::Kubernetes, Self::Build, Self::Code, Self::Dashboard];
 
     pub(super) fn applies_to(self, run: &Run) -> bool {
         match self {
@@ -42,6 +46,7 @@ impl Kind {
     /// Returns whether a scenario needs the screen's [`Self::parts`].
     fn is_required_by(self, scenario: &Scenario) -> bool {
         match self {
+            Self::Review => false,
             Self::Kubernetes => scenario.has_manifest(),
             Self::Build => scenario.is_design(),
             Self::Code => scenario.system.runs_code(),
@@ -51,6 +56,7 @@ impl Kind {
 
     fn parts(self, scenario: &Scenario) -> Vec<&'static str> {
         match self {
+            Self::Review => Vec::new(),
             // The menu and the console are in the part of the system itself.
             Self::Kubernetes => vec![MANIFEST_PART],
             Self::Build => [vec![DESIGN_PART, BUILD_PART], member_systems(scenario)].concat(),
@@ -63,6 +69,7 @@ impl Kind {
         match msg {
             Msg::Kubectl(_) | Msg::Manifest(_) => Some(Self::Kubernetes),
             Msg::Build(_) => Some(Self::Build),
+            Msg::Review(_) => Some(Self::Review),
             Msg::Code(_) => Some(Self::Code),
             Msg::Dashboard(_) => Some(Self::Dashboard),
             _ => None,
@@ -71,6 +78,7 @@ impl Kind {
 
     pub(super) fn create(self) -> Box<dyn Screen> {
         match self {
+            Self::Review => new_review_screen(),
             Self::Kubernetes => on_demand!("kubernetes", crate::kubernetes::entry::new_screen()),
             Self::Build => on_demand!("build", crate::build::entry::new_screen()),
             Self::Code => on_demand!("code", crate::code::entry::new_screen()),
@@ -93,6 +101,7 @@ pub fn parts_for_scenario(scenario: &Scenario) -> Vec<&'static str> {
 /// Returns the parts that a screen needs before it can handle `msg`.
 pub fn parts_for_msg(msg: &Msg) -> Vec<&'static str> {
     match msg {
+        Msg::Review(_) => vec![REVIEW_PAGE_PART],
         Msg::Manifest(_) => vec![MANIFEST_PART],
         Msg::Code(CodeMsg::OpenFile(_) | CodeMsg::OpenTask(_) | CodeMsg::Reset) => exercise_parts(),
         Msg::Dashboard(_) => MONITORING_PARTS.to_vec(),

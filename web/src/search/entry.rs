@@ -71,8 +71,9 @@ pub fn simplify_button(dispatch: &Callback<Msg>) -> El {
 /// Renders the button that returns to the suspended run, if there is one.
 pub fn return_button(run: &Run, class: &'static str, dispatch: &Callback<Msg>) -> Option<El> {
     let is_lesson = run.suspended.last()?.lesson.is_some();
-    let label = raw_message(if is_lesson { "find-back-lesson" } else { "find-back" });
-    let button =
-        el("button").class(class).attr("aria-label", label).emit_on_click(dispatch, SearchMsg::Return);
+    let to_search = (if is_lesson { "find-back-lesson" } else { "find-back" }, SearchMsg::Return.into());
+    let (label_id, msg) = run.screen_layout.way_back.clone().unwrap_or(to_search);
+    let label = raw_message(label_id);
+    let button = el("button").class(class).attr("aria-label", label).emit_on_click(dispatch, msg);
     Some(button.child(icon("i-left", "i16")).child(el("span").class("word").child(label)))
 }

@@ -93,7 +93,9 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
         }
         // Focus the one node button that is in the tab order, or the map of a design.
         ShellMsg::SkipToStage => {
-            browser::focus(":is(.home,.app:not(.design)) .nodes button:not([tabindex='-1']), .build-scroll");
+            browser::focus(
+                ":is(.home,.app:not(.design)) .nodes button:not([tabindex='-1']), .build-scroll, main[tabindex]",
+            );
         }
         // `app` routes these to the features that they belong to.
         ShellMsg::SetLanguage(_)

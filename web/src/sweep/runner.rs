@@ -5,10 +5,7 @@ use netsplit_lab::scenario::Scenario;
 
 use super::wire;
 use crate::navigation::request::{self, OpenRequest};
-use crate::workers::job::Runner;
-
-/// The number of events to simulate at a time. It is small enough for the main thread's time budget.
-const EVENTS_PER_SLICE: u64 = 400;
+use crate::workers::job::{EVENTS_PER_SLICE, Runner};
 
 struct BatchRunner {
     scenario: Box<Scenario>,

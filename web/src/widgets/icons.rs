@@ -11,6 +11,11 @@ pub fn icon(id: &str, size: &str) -> El {
     decorative_svg("0 0 24 24", class).child(el("use").attr("href", format!("#{id}")))
 }
 
+/// Builds an icon from path data. Unlike the sprite, it downloads only with the part that uses it.
+pub fn path_icon(path: &'static str) -> El {
+    decorative_svg("0 0 24 24", "i".to_owned()).child(el("path").attr("d", path))
+}
+
 /// Starts an SVG element that is hidden from screen readers.
 pub fn decorative_svg(view_box: &'static str, class: String) -> El {
     el("svg").class(class).attr("viewBox", view_box).attr("aria-hidden", true)

@@ -7,6 +7,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::code::entry::new_goal_runner;
+use crate::review::entry::new_review_runner;
 use crate::search::entry::new_search_runner;
 use crate::sweep::runner::new_sweep_runner;
 use crate::why::entry::new_explain_runner;
@@ -15,6 +16,10 @@ use crate::why::entry::new_explain_runner;
 pub trait Job {
     /// Returns whether the job still needs its workers.
     fn is_running(&self) -> bool;
+    /// Returns whether the page has so little to do during the job that it needs no core of its own.
+    fn uses_every_core(&self) -> bool {
+        false
+    }
     /// Takes the next request for an idle runner, if there is one at the moment.
     fn next_request(&mut self) -> Option<String>;
     /// Handles a reply from a runner.
@@ -31,10 +36,14 @@ pub trait Runner {
     fn advance(&mut self, send: &mut dyn FnMut(&str)) -> bool;
 }
 
+/// The number of events to simulate at a time. It is small enough for the main thread's time budget.
+pub const EVENTS_PER_SLICE: u64 = 400;
+
 /// The names of the kinds of runner.
 pub const SWEEP_RUNNER: &str = "sweep";
 pub const SEARCH_RUNNER: &str = "search";
 pub const EXPLAIN_RUNNER: &str = "explain";
+pub const REVIEW_RUNNER: &str = "review";
 pub const GOAL_RUNNER: &str = "goals";
 
 /// Describes a runner: its kind, the WebAssembly parts that it needs, and the data that all requests share.
@@ -54,6 +63,7 @@ pub fn new_runner(setup: &str) -> Option<Box<dyn Runner>> {
         (SWEEP_RUNNER, data) => on_demand!("sheets", new_sweep_runner(data)),
         (SEARCH_RUNNER, data) => new_search_runner(data),
         (EXPLAIN_RUNNER, _) => Some(new_explain_runner()),
+        (REVIEW_RUNNER, _) => Some(new_review_runner()),
         (GOAL_RUNNER, _) => Some(new_goal_runner()),
         _ => None,
     }

@@ -44,6 +44,8 @@ struct PoolState {
     slots: Vec<WorkerSlot>,
     /// The number of workers that have finished loading.
     ready_count: usize,
+    /// Whether the workers have been terminated.
+    has_ended: bool,
 }
 
 impl PoolState {
@@ -81,6 +83,7 @@ impl PoolState {
     }
 
     fn terminate_workers(&mut self) {
+        self.has_ended = true;
         self.slots.drain(..).for_each(|slot| slot.worker.terminate());
     }
 }
@@ -108,14 +111,21 @@ impl WorkerPool {
         self.shared.borrow().ready_count
     }
 
-    /// Spawns up to `max_workers` workers for a running job, leaving one core for the main thread. `setup` comes
+    /// Returns whether `job` has been started, and has neither ended nor been stopped since.
+    pub fn is_working_on(&self, job: &RefCell<dyn Job>) -> bool {
+        let shared = self.shared.borrow();
+        !shared.has_ended && shared.job.as_deref().is_some_and(|own| std::ptr::addr_eq(own, job))
+    }
+
+    /// Spawns up to `max_workers` workers for a running job, one for each core that it may use. `setup` comes
     /// from [`runner_setup`](super::job::runner_setup).
     pub fn start(&mut self, job: Rc<RefCell<dyn Job>>, setup: String, max_workers: usize) {
         self.stop();
         let mut shared = self.shared.borrow_mut();
-        (shared.job, shared.ready_count) = (Some(job), 0);
+        let reserved_cores = usize::from(!job.borrow().uses_every_core());
+        (shared.job, shared.ready_count, shared.has_ended) = (Some(job), 0, false);
         let cores = browser::window().navigator().hardware_concurrency() as usize;
-        let worker_count = cores.saturating_sub(1).max(1).min(max_workers);
+        let worker_count = cores.saturating_sub(reserved_cores).max(1).min(max_workers);
         for index in 0..worker_count {
             let Some(worker) = spawn_worker(&setup, worker_count) else { break };
             let state = self.shared.clone();

@@ -45,6 +45,9 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     ("design_editor", &["build", "workbench"], &["inspector"]),
     // Infers a design from traces.
     ("trace_import", &["design"], &["import"]),
+    // The runs of a design's review, which workers load without its screen.
+    ("review", &["design"], &["review"]),
+    ("review_page", &["review", "design_editor"], &["review-page"]),
     ("kubernetes", &["viewer", "styles"], &["kubectl"]),
     ("manifest", &["kubernetes", "workbench", CATALOG], &[]),
     ("prometheus", &["viewer"], &["promql"]),

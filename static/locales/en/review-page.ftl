@@ -1,0 +1,29 @@
+# The controls of the Review screen. The report's own texts are in review.ftl.
+
+review-page-close = Back to the map
+review-page-return = Back to the review
+review-page-print = Print
+review-page-export = Export
+review-page-export-failed = The browser did not allow the download.
+review-page-repeat = Review again
+review-page-repeat-hint = Repeats the review with new seeds, to show how much its results depend on chance.
+review-page-default-objectives = Using the defaults: { $objectives }
+review-page-running = Finished { $done } of about { $all } runs. If you stop, the results so far are kept.
+review-page-stopped = The review was stopped after { $done } of about { $all } runs, so its results are incomplete.
+review-page-failed = The review failed after { $done } of about { $all } runs. The browser may have run out of memory.
+review-page-stop = Stop
+review-page-continue = Continue
+review-page-basis = These results come from { $count } simulated runs with seeds { $first } to { $last }, and depend on the { $link } below.
+review-page-basis-link = assumptions
+review-page-median = Median
+review-page-range = Range over { $count } seeds
+review-page-loads = Results and runs at each load
+review-page-target = Target load
+review-page-utilization = Maximum load of a service
+review-page-apply = Apply
+review-page-applied = The services have been resized.
+review-page-watch = Watch
+review-page-watch-hint = Watch replays the result in bold. Click any other result to replay that one.
+review-page-load-run = The design at { $load } requests/s
+review-page-sized-run = The design sized for { $load } requests/s
+review-page-check-first = Check these first

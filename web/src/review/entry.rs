@@ -1,0 +1,66 @@
+//! The Review button, the review's messages, and the calls into its two parts.
+
+use netsplit_lab::batch::review::Format;
+use netsplit_lab::i18n::text::raw_message;
+use netsplit_on_demand::on_demand;
+use yew::Callback;
+
+use crate::msg::Msg;
+use crate::screens::Screen;
+use crate::widgets::dom::{El, el};
+use crate::widgets::icons::path_icon;
+use crate::workers::job::Runner;
+
+/// The part that a worker needs.
+pub(super) const REVIEW_PART: &str = "review";
+/// The part with the screen. Loading it also loads [`REVIEW_PART`].
+pub const REVIEW_PAGE_PART: &str = "review_page";
+
+const CLIPBOARD_ICON: &str = "M9 4.5H5.5v16h13v-16H15M9 3h6v3.5H9zM9 13.5l2.2 2.2 4-4.4";
+
+#[derive(Clone, Copy, Debug)]
+pub enum ReviewMsg {
+    Open,
+    Close,
+    Stop,
+    Continue,
+    /// Starts over with the next seeds.
+    Repeat,
+    /// Sets the load to size for, in requests per second.
+    SetTargetLoad(f64),
+    /// Sets the highest utilization at that load, in percent.
+    SetMaxUtilization(f64),
+    ApplySizing,
+    /// Sets the design aside, and plays the run behind a result.
+    Watch(ResultId),
+    /// Returns from that run.
+    Return,
+    Print,
+    Export(Format),
+}
+
+/// Identifies a result, even while others are still arriving.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum ResultId {
+    /// The charts' point at this load.
+    Load(f64),
+    Sizing,
+    /// The rows of the parts are counted before those of the whole system.
+    Failure {
+        row: usize,
+        column: usize,
+    },
+}
+
+pub fn new_review_screen() -> Box<dyn Screen> {
+    on_demand!("review_page", super::screen::new_screen())
+}
+
+pub fn new_review_runner() -> Box<dyn Runner> {
+    on_demand!("review", super::runner::new_runner())
+}
+
+pub fn review_button(dispatch: &Callback<Msg>) -> El {
+    let button = el("button").class("btn solid review-open").emit_on_click(dispatch, ReviewMsg::Open);
+    button.child(path_icon(CLIPBOARD_ICON)).child(raw_message("build-review"))
+}
