@@ -144,7 +144,32 @@ test('parts are added and wired by dragging and clicking, a senseless wire is ex
   await page.getByText('Checkout is the bottleneck').waitFor();
   await page.getByRole('button', { name: /Call Payments/ }).click();
   await button(page, 'Move the step up').click();
-  await page.locator('.build-steps>li:first-child', { hasText: 'Call Payments' }).waitFor();
+  await page.locator('.flow-steps>li:first-child', { hasText: 'Call Payments' }).waitFor();
+  errors.none();
+});
+
+test('a service gets endpoints, a traffic mix and a parallel group', async () => {
+  const { page, errors } = await site.open(linkTo(SHOP), STILL);
+  const flow = page.locator('.flow');
+  await choose(page, 'shop', 'Edit settings and steps');
+  for (const name of ['POST /order', 'GET /feed']) {
+    await button(page, 'Add an endpoint').click();
+    await flow.locator('input:focus').fill(name);
+    await page.keyboard.press('Enter');
+    await flow.getByRole('button', { name }).waitFor();
+  }
+  await page.getByLabel('Weight in the traffic mix').fill('3');
+  await page.keyboard.press('Enter');
+  await flow.locator('fieldset').getByText('75%').waitFor();
+  for (const name of ['Parallel group', 'Call a new service', 'Connect Checkout to another part']) await button(page, name).click();
+  await card(page, 'db').click();
+  await flow.getByRole('button', { name: /^2 Read from PostgreSQL/ }).click();
+  await button(page, 'Move into group 1').click();
+  await page.getByRole('switch', { name: 'Optional' }).click();
+  await flow.getByRole('button', { name: /^1\.2 Read from PostgreSQL optional, .* ms$/ }).waitFor();
+  await noViolations(page);
+  await flow.getByRole('button', { name: 'POST /order' }).click();
+  await flow.getByRole('button', { name: /Call Payments 1 retry/ }).waitFor();
   errors.none();
 });
 
