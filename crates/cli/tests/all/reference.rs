@@ -75,6 +75,8 @@ fn design_tables(catalog: &Catalogue) -> String {
         let _ = write!(out, "\n## `{}`\n\nNodes: {nodes}.\n\n{PARAM_TABLE_HEADER}", kind.id);
         kind.params.iter().for_each(|decl| write_row(&mut out, decl));
     }
+    let _ = write!(out, "\n## Endpoint parameters\n\n{PARAM_TABLE_HEADER}");
+    designs.endpoint_params(&Default::default()).iter().for_each(|decl| write_row(&mut out, decl));
     let _ = write!(out, "\n## Step parameters\n\n{PARAM_TABLE_HEADER}");
     designs.step_params().iter().for_each(|decl| write_row(&mut out, decl));
     out
