@@ -107,6 +107,13 @@ explain-span-begins = Ein Nutzer sendet Anfrage { $number }.
 explain-span-queued = Die Anfrage wartet in der Warteschlange von { $part } noch auf einen freien Worker.
 explain-span-waiting = { $part } wartet noch auf eine Antwort von { $target }.
 explain-span-overload = { $part } weist die Anfrage ab, weil die Warteschlange voll ist.
+explain-span-queued-cpu = Die Anfrage wartet in der Warteschlange von { $part } noch auf einen freien Worker oder Kern.
+explain-span-pool-wait = { $part } wartet noch auf eine freie Verbindung zu { $target }.
+explain-span-pool-timeout = { $part } gibt das Warten auf eine freie Verbindung zu { $target } auf.
+explain-span-deadline-call = Die Deadline läuft ab, während { $part } auf { $target } wartet.
+explain-span-deadline-exceeded = { $part } verwirft die Anfrage, weil ihre Deadline abgelaufen ist.
+explain-span-rate-limited = { $part } weist die Anfrage ab, weil sie ein Rate Limit überschreitet.
+explain-span-shed = { $part } verwirft die Anfrage, weil sie zu lange in der Warteschlange stand.
 explain-span-crashed = { $node } stoppt mitten in der Anfrage, sodass ihre übrigen Schritte nie laufen.
 explain-span-effect = { $attempt ->
     [1] { $part } führt den ursprünglichen Aufruf aus.

@@ -125,6 +125,13 @@ explain-span-begins = A user sends request { $number }.
 explain-span-queued = The request is still in the queue of { $part }, waiting for a free worker.
 explain-span-waiting = { $part } is still waiting for an answer from { $target }.
 explain-span-overload = { $part } rejects the request, because its queue is full.
+explain-span-queued-cpu = The request is still in the queue of { $part }, waiting for a free worker or core.
+explain-span-pool-wait = { $part } is still waiting for a free connection to { $target }.
+explain-span-pool-timeout = { $part } gives up waiting for a free connection to { $target }.
+explain-span-deadline-call = The deadline expires while { $part } is waiting for { $target }.
+explain-span-deadline-exceeded = { $part } drops the request, because its deadline has expired.
+explain-span-rate-limited = { $part } rejects the request, because it exceeds a rate limit.
+explain-span-shed = { $part } sheds the request, because it has waited in the queue for too long.
 explain-span-crashed = { $node } stops in the middle of the request, so its remaining steps never run.
 explain-span-effect = { $attempt ->
     [1] { $part } carries out the original call.

@@ -107,6 +107,13 @@ explain-span-begins = Un usuario envía la petición { $number }.
 explain-span-queued = La petición sigue en la cola de { $part }, esperando un worker libre.
 explain-span-waiting = { $part } sigue esperando una respuesta de { $target }.
 explain-span-overload = { $part } rechaza la petición porque su cola está llena.
+explain-span-queued-cpu = La petición sigue en la cola de { $part }, esperando un worker o un núcleo libre.
+explain-span-pool-wait = { $part } sigue esperando una conexión libre con { $target }.
+explain-span-pool-timeout = { $part } deja de esperar una conexión libre con { $target }.
+explain-span-deadline-call = El plazo vence mientras { $part } espera a { $target }.
+explain-span-deadline-exceeded = { $part } descarta la petición porque su plazo ha vencido.
+explain-span-rate-limited = { $part } rechaza la petición porque supera un límite de tasa.
+explain-span-shed = { $part } descarta la petición porque ha esperado demasiado en la cola.
 explain-span-crashed = { $node } se detiene a mitad de la petición, así que los pasos restantes nunca se ejecutan.
 explain-span-effect = { $attempt ->
     [1] { $part } ejecuta la llamada original.

@@ -189,6 +189,41 @@ design-saturated = { $part } ist der Engpass: { $load } % Last, { $rate } Aufruf
     .past = { $part } war der Engpass: { $load } % Last, bis zu { $rate } Aufrufe pro Sekunde und bis zu { $count } in der Queue.
 design-saturated-behind = { $part } ist der Engpass: { $load } % Last, { $rate } Aufrufe pro Sekunde und { $count } in der eigenen Queue oder in { $router }.
     .past = { $part } war der Engpass: { $load } % Last, bis zu { $rate } Aufrufe pro Sekunde und bis zu { $count } in der eigenen Queue oder in { $router }.
+design-saturated-cpu = { $part } ist der Engpass: Das Limit cpu ({ $value } pro Instanz) ist zu { $load } % ausgelastet.
+    .past = { $part } war der Engpass: Das Limit cpu ({ $value } pro Instanz) war zu { $load } % ausgelastet.
+design-saturated-cpu-shedding = { $part } ist der Engpass: Das Limit cpu ({ $value } pro Instanz) ist zu { $load } % ausgelastet, und Aufrufe, die länger als max_queue_wait ({ $timeout }) warten, werden verworfen.
+    .past = { $part } war der Engpass: Das Limit cpu ({ $value } pro Instanz) war zu { $load } % ausgelastet, und Aufrufe, die länger als max_queue_wait ({ $timeout }) warteten, wurden verworfen.
+design-saturated-shedding = { $part } ist der Engpass: Bei { $load } % Last werden Aufrufe verworfen, die länger als max_queue_wait ({ $timeout }) auf einen Worker warten.
+    .past = { $part } war der Engpass: Bei { $load } % Last wurden Aufrufe verworfen, die länger als max_queue_wait ({ $timeout }) auf einen Worker warteten.
+design-saturated-pool = { $part } ist der Engpass: Wegen pool_size ({ $value } pro Instanz) müssen Abfragen auf eine Verbindung zu { $target } warten, obwohl dort keine Überlast herrscht.
+    .past = { $part } war der Engpass: Wegen pool_size ({ $value } pro Instanz) mussten Abfragen auf eine Verbindung zu { $target } warten, obwohl dort keine Überlast herrschte.
+design-saturated-pool-timeout = { $part } ist der Engpass: Wegen pool_size ({ $value } pro Instanz) müssen Abfragen auf eine Verbindung zu { $target } warten, obwohl dort keine Überlast herrscht. Manche scheitern an pool_timeout ({ $timeout }).
+    .past = { $part } war der Engpass: Wegen pool_size ({ $value } pro Instanz) mussten Abfragen auf eine Verbindung zu { $target } warten, obwohl dort keine Überlast herrschte. Manche scheiterten an pool_timeout ({ $timeout }).
+design-limit-rate = { $part } ist der Engpass: Aufrufe über rate_limit ({ $value }/s { $scope ->
+            [client] pro Client und Instanz
+            [all] insgesamt
+           *[instance] pro Instanz
+        }) und burst ({ $burst }) hinaus werden abgewiesen.
+    .past = { $part } war der Engpass: Aufrufe über rate_limit ({ $value }/s { $scope ->
+            [client] pro Client und Instanz
+            [all] insgesamt
+           *[instance] pro Instanz
+        }) und burst ({ $burst }) hinaus wurden abgewiesen.
+design-limit-endpoint-rate = { $part } ist der Engpass: Aufrufe an { $endpoint } über rate_limit ({ $value }/s { $scope ->
+            [client] pro Client und Instanz
+            [all] insgesamt
+           *[instance] pro Instanz
+        }) und burst ({ $burst }) dieses Endpunkts hinaus werden abgewiesen.
+    .past = { $part } war der Engpass: Aufrufe an { $endpoint } über rate_limit ({ $value }/s { $scope ->
+            [client] pro Client und Instanz
+            [all] insgesamt
+           *[instance] pro Instanz
+        }) und burst ({ $burst }) dieses Endpunkts hinaus wurden abgewiesen.
+design-limit-rates = { $part } ist der Engpass: Aufrufe an { $endpoint } über das rate_limit des Endpunkts ({ $value }/s) oder des Service ({ $shared }/s) hinaus werden abgewiesen.
+    .past = { $part } war der Engpass: Aufrufe an { $endpoint } über das rate_limit des Endpunkts ({ $value }/s) oder des Service ({ $shared }/s) hinaus wurden abgewiesen.
+design-deadline = Aufrufe an { $part } überschreiten die von { $caller } gesetzte Deadline von { $timeout }, obwohl { $part } nicht überlastet ist. Entweder dauern die Verarbeitung und die Schritte zu lange, oder das Timeout ist zu kurz.
+    .past = Aufrufe an { $part } überschritten die von { $caller } gesetzte Deadline von { $timeout }, obwohl { $part } nicht überlastet war. Entweder dauern die Verarbeitung und die Schritte zu lange, oder das Timeout ist zu kurz.
+design-region-avoided = Es gibt keinen Engpass. Allerdings hat { $region } die Health Checks nicht bestanden, sodass { $part } die Anfragen an andere Regionen schickt.
 design-queue-limit = { $part } ist der Engpass: Aufrufe werden abgewiesen, wenn eine Lastspitze die Worker und queue_limit ({ $value }) übersteigt, obwohl die mittlere Last nur { $load } % beträgt.
     .past = { $part } war der Engpass: Aufrufe wurden abgewiesen, wenn eine Lastspitze die Worker und queue_limit ({ $value }) überstieg, obwohl die mittlere Last nur { $load } % betrug.
 design-cache-full = { $part } ist der Engpass: Dort landen die Cache-Misses von { $cache }, dessen Kapazität (capacity) von { $value } erschöpft ist und dessen Trefferquote nur { $hits } % beträgt.

@@ -258,6 +258,41 @@ design-saturated = { $part } is the bottleneck at { $load }% load, with calls ar
     .past = { $part } was the bottleneck at { $load }% load, with calls arriving at up to { $rate }/s and up to { $count } waiting in its queue.
 design-saturated-behind = { $part } is the bottleneck at { $load }% load, with calls arriving at { $rate }/s and { $count } waiting in its queue or in { $router }.
     .past = { $part } was the bottleneck at { $load }% load, with calls arriving at up to { $rate }/s and up to { $count } waiting in its queue or in { $router }.
+design-saturated-cpu = { $part } is the bottleneck: it runs at { $load }% of its cpu limit of { $value } per instance.
+    .past = { $part } was the bottleneck: it ran at { $load }% of its cpu limit of { $value } per instance.
+design-saturated-cpu-shedding = { $part } is the bottleneck: it runs at { $load }% of its cpu limit of { $value } per instance, and sheds the calls that wait longer than its max_queue_wait of { $timeout }.
+    .past = { $part } was the bottleneck: it ran at { $load }% of its cpu limit of { $value } per instance, and shed the calls that waited longer than its max_queue_wait of { $timeout }.
+design-saturated-shedding = { $part } is the bottleneck at { $load }% load: it sheds the calls that wait for a worker longer than its max_queue_wait of { $timeout }.
+    .past = { $part } was the bottleneck at { $load }% load: it shed the calls that waited for a worker longer than its max_queue_wait of { $timeout }.
+design-saturated-pool = { $part } is the bottleneck: its pool_size of { $value } per instance makes queries wait for a connection to { $target }, which is not overloaded.
+    .past = { $part } was the bottleneck: its pool_size of { $value } per instance made queries wait for a connection to { $target }, which was not overloaded.
+design-saturated-pool-timeout = { $part } is the bottleneck: its pool_size of { $value } per instance makes queries wait for a connection to { $target }, which is not overloaded. Some fail at its pool_timeout of { $timeout }.
+    .past = { $part } was the bottleneck: its pool_size of { $value } per instance made queries wait for a connection to { $target }, which was not overloaded. Some failed at its pool_timeout of { $timeout }.
+design-limit-rate = { $part } is the bottleneck: it rejects the calls beyond its rate_limit of { $value }/s { $scope ->
+            [client] per client and instance
+            [all] in total
+           *[instance] per instance
+        } and its burst of { $burst }.
+    .past = { $part } was the bottleneck: it rejected the calls beyond its rate_limit of { $value }/s { $scope ->
+            [client] per client and instance
+            [all] in total
+           *[instance] per instance
+        } and its burst of { $burst }.
+design-limit-endpoint-rate = { $part } is the bottleneck: it rejects the calls to { $endpoint } beyond that endpoint’s rate_limit of { $value }/s { $scope ->
+            [client] per client and instance
+            [all] in total
+           *[instance] per instance
+        } and its burst of { $burst }.
+    .past = { $part } was the bottleneck: it rejected the calls to { $endpoint } beyond that endpoint’s rate_limit of { $value }/s { $scope ->
+            [client] per client and instance
+            [all] in total
+           *[instance] per instance
+        } and its burst of { $burst }.
+design-limit-rates = { $part } is the bottleneck: it rejects the calls to { $endpoint } beyond that endpoint’s rate_limit of { $value }/s or the service’s rate_limit of { $shared }/s.
+    .past = { $part } was the bottleneck: it rejected the calls to { $endpoint } beyond that endpoint’s rate_limit of { $value }/s or the service’s rate_limit of { $shared }/s.
+design-deadline = Calls to { $part } exceed their deadline of { $timeout } from { $caller }, although { $part } is not overloaded. Either its work and its steps take too long, or the timeout is too short.
+    .past = Calls to { $part } exceeded their deadline of { $timeout } from { $caller }, although { $part } was not overloaded. Either its work and its steps take too long, or the timeout is too short.
+design-region-avoided = There is no bottleneck, although { $region } has failed its health checks, so { $part } is sending requests elsewhere.
 design-queue-limit = { $part } is the bottleneck: it rejects calls when a burst exceeds its workers and its queue_limit of { $value }, although its average load is only { $load }%.
     .past = { $part } was the bottleneck: it rejected calls when a burst exceeded its workers and its queue_limit of { $value }, although its average load was only { $load }%.
 design-cache-full = { $part } is the bottleneck: it gets the lookups that miss { $cache }, which is full at its capacity of { $value } and has a hit rate of only { $hits }%.

@@ -186,6 +186,41 @@ design-saturated = { $part } es el cuello de botella: está al { $load } % de ca
     .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con hasta { $rate } llamadas por segundo y hasta { $count } en su cola.
 design-saturated-behind = { $part } es el cuello de botella: está al { $load } % de carga, con { $rate } llamadas por segundo y { $count } en su cola o en { $router }.
     .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con hasta { $rate } llamadas por segundo y hasta { $count } en su cola o en { $router }.
+design-saturated-cpu = { $part } es el cuello de botella: está al { $load } % de su límite cpu de { $value } por instancia.
+    .past = { $part } fue el cuello de botella: estaba al { $load } % de su límite cpu de { $value } por instancia.
+design-saturated-cpu-shedding = { $part } es el cuello de botella: está al { $load } % de su límite cpu de { $value } por instancia y descarta las llamadas que esperan más que su max_queue_wait de { $timeout }.
+    .past = { $part } fue el cuello de botella: estaba al { $load } % de su límite cpu de { $value } por instancia y descartaba las llamadas que esperaban más que su max_queue_wait de { $timeout }.
+design-saturated-shedding = { $part } es el cuello de botella: está al { $load } % de carga y descarta las llamadas que esperan un worker más que su max_queue_wait de { $timeout }.
+    .past = { $part } fue el cuello de botella: estaba al { $load } % de carga y descartaba las llamadas que esperaban un worker más que su max_queue_wait de { $timeout }.
+design-saturated-pool = { $part } es el cuello de botella: su pool_size de { $value } por instancia obliga a las consultas a esperar una conexión con { $target }, que no está sobrecargado.
+    .past = { $part } fue el cuello de botella: su pool_size de { $value } por instancia obligaba a las consultas a esperar una conexión con { $target }, que no estaba sobrecargado.
+design-saturated-pool-timeout = { $part } es el cuello de botella: su pool_size de { $value } por instancia obliga a las consultas a esperar una conexión con { $target }, que no está sobrecargado. Algunas fallan al agotar su pool_timeout de { $timeout }.
+    .past = { $part } fue el cuello de botella: su pool_size de { $value } por instancia obligaba a las consultas a esperar una conexión con { $target }, que no estaba sobrecargado. Algunas fallaban al agotar su pool_timeout de { $timeout }.
+design-limit-rate = { $part } es el cuello de botella: rechaza las llamadas que superan su rate_limit de { $value }/s { $scope ->
+            [client] por cliente e instancia
+            [all] en total
+           *[instance] por instancia
+        } y su burst de { $burst }.
+    .past = { $part } fue el cuello de botella: rechazaba las llamadas que superaban su rate_limit de { $value }/s { $scope ->
+            [client] por cliente e instancia
+            [all] en total
+           *[instance] por instancia
+        } y su burst de { $burst }.
+design-limit-endpoint-rate = { $part } es el cuello de botella: rechaza las llamadas a { $endpoint } que superan el rate_limit de { $value }/s { $scope ->
+            [client] por cliente e instancia
+            [all] en total
+           *[instance] por instancia
+        } y el burst de { $burst } de ese endpoint.
+    .past = { $part } fue el cuello de botella: rechazaba las llamadas a { $endpoint } que superaban el rate_limit de { $value }/s { $scope ->
+            [client] por cliente e instancia
+            [all] en total
+           *[instance] por instancia
+        } y el burst de { $burst } de ese endpoint.
+design-limit-rates = { $part } es el cuello de botella: rechaza las llamadas a { $endpoint } que superan el rate_limit del endpoint ({ $value }/s) o el del servicio ({ $shared }/s).
+    .past = { $part } fue el cuello de botella: rechazaba las llamadas a { $endpoint } que superaban el rate_limit del endpoint ({ $value }/s) o el del servicio ({ $shared }/s).
+design-deadline = Las llamadas a { $part } superan el plazo de { $timeout } fijado por { $caller }, aunque { $part } no está sobrecargado. O su trabajo y sus pasos tardan demasiado, o el timeout es demasiado corto.
+    .past = Las llamadas a { $part } superaban el plazo de { $timeout } fijado por { $caller }, aunque { $part } no estaba sobrecargado. O su trabajo y sus pasos tardan demasiado, o el timeout es demasiado corto.
+design-region-avoided = No hay ningún cuello de botella, aunque { $region } no ha superado los health checks, así que { $part } envía las peticiones a otras regiones.
 design-queue-limit = { $part } es el cuello de botella: rechaza llamadas cuando una ráfaga supera sus workers y su queue_limit de { $value }, aunque su carga media es solo del { $load } %.
     .past = { $part } fue el cuello de botella: rechazaba llamadas cuando una ráfaga superaba sus workers y su queue_limit de { $value }, aunque su carga media era solo del { $load } %.
 design-cache-full = { $part } es el cuello de botella: recibe las consultas que fallan en { $cache }, que ha agotado su capacidad (capacity) de { $value } y cuya tasa de aciertos es solo del { $hits } %.
