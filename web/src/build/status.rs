@@ -190,22 +190,20 @@ impl Status {
     /// consumer, and lost writes to the part that lost them.
     fn locate_findings(&self, experiment: &Experiment, run: &Run<'_>) -> Vec<(usize, Subject, u64)> {
         let parts = &self.design.parts;
-        let provider = (0..parts.len()).find(|part| run.design().effect_of(*part) == Some(Effect::Charge));
         let lookup = parts.iter().flat_map(Part::leaf_steps).find(|step| step.kind == StepKind::LookAside);
         let cache = lookup.and_then(|step| parts.iter().position(|part| part.name == step.to));
-        let consumer = run.design().pipelines().next().map(|pipeline| pipeline.consumer);
-        let mut findings = Vec::new();
-        for (part, subject, finding) in [
-            (provider, Subject::ChargedTwice, Finding::ChargedTwice),
-            (provider, Subject::Unshipped, Finding::Unshipped),
-            (cache, Subject::StaleRead, Finding::StaleRead),
-            (consumer, Subject::CountedTwice, Finding::CountedTwice),
-            (consumer, Subject::Missing, Finding::Missing),
-        ] {
-            findings.extend(part.map(|part| (part, subject, run.findings(finding).count() as u64)));
-        }
+        let stale_reads = run.findings(Finding::StaleRead).count() as u64;
+        let mut findings = Vec::from_iter(cache.map(|cache| (cache, Subject::StaleRead, stale_reads)));
         let lost = experiment.lost_requests();
         for (index, part) in parts.iter().enumerate() {
+            for (subject, finding) in [
+                (Subject::ChargedTwice, Finding::ChargedTwice),
+                (Subject::Unshipped, Finding::Unshipped),
+                (Subject::CountedTwice, Finding::CountedTwice),
+                (Subject::Missing, Finding::Missing),
+            ] {
+                findings.push((index, subject, run.findings_at(finding, index) as u64));
+            }
             findings.push((
                 index,
                 Subject::Lost,

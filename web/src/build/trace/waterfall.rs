@@ -62,7 +62,8 @@ impl Row {
     }
 
     pub fn has_timed_out(&self) -> bool {
-        (self.span.kind, self.span.ending) == (SpanKind::Attempt, Ending::Timeout)
+        self.span.kind == SpanKind::Attempt
+            && matches!(self.span.ending, Ending::Timeout | Ending::DeadlineExceeded)
     }
 
     pub fn was_rejected(&self) -> bool {

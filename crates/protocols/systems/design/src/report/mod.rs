@@ -154,6 +154,17 @@ impl<'a> Run<'a> {
         all.map(|(order, at)| (ledger.requests.get(order).number, at))
     }
 
+    /// Returns how many cases of a finding have come to light at one part, such as one of a job's consumers.
+    #[must_use]
+    pub fn findings_at(&self, finding: Finding, part: usize) -> usize {
+        if finding == Finding::Missing {
+            let deliveries =
+                self.ledger().streams.deliveries.iter().filter(|it| it.pipeline.consumer == part);
+            return deliveries.flat_map(Delivery::missing).count();
+        }
+        self.ledger().findings.cases(finding).filter(|case| self.nodes(part).contains(&case.node)).count()
+    }
+
     /// Iterates over the spans that have not ended, such as the calls in flight.
     pub fn open_spans(&self) -> impl Iterator<Item = Span> + use<'a> {
         let now = self.now();

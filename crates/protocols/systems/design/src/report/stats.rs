@@ -103,7 +103,8 @@ impl Run<'_> {
             load: busiest.map(|usage| usage.load),
             resource: busiest.map(|usage| usage.resource),
             p99: p99_rank.map(|rank| *latencies.select_nth_unstable(rank).1),
-            is_p99_cut_off: count(Ending::Timeout) * 100 > latencies.len()
+            is_p99_cut_off: (count(Ending::Timeout) + count(Ending::DeadlineExceeded)) * 100
+                > latencies.len()
                 && self.design().parts[part].category != Category::Users,
             errors: share(failed, latencies.len()),
             hit_rate: share(count(Ending::Hit), count(Ending::Hit) + misses),
