@@ -9,11 +9,14 @@ design-kind-cdn = CDN
 design-kind-api = Externe API
 design-kind-cluster = Kubernetes
 design-kind-balancer = Load Balancer
+design-kind-global-balancer = Globaler Balancer
 design-kind-store = Datenbank
 design-kind-queue = Queue
 
 group-design-keys = Schlüssel
 group-design-peaks = Lastspitzen
+group-design-pool = Connection-Pool
+group-design-protection = Überlastschutz
 
 design-users-rate = Anfragen pro Sekunde
     .help = Wie viele neue Anfragen die Nutzer außerhalb von Lastspitzen senden. Die Rate bleibt gleich, egal wie langsam die Antworten kommen.
@@ -30,6 +33,8 @@ design-users-retries = Retries
     .help = Wie oft ein Nutzer es nach einem Fehler oder Timeout erneut versucht.
 design-users-backoff = Backoff
     .help = Die Pause vor dem ersten Retry. Sie verdoppelt sich mit jedem weiteren.
+design-users-propagate-deadline = Deadline weitergeben
+    .help = Sendet das Timeout mit jeder Anfrage. Services geben die Restzeit weiter und verwerfen eine Anfrage, deren Zeit abgelaufen ist.
 design-users-keys = Schlüssel
     .help = Die Anzahl verschiedener Einträge, nach denen die Nutzer fragen.
 design-users-skew = Schlüssel-Skew
@@ -48,7 +53,46 @@ design-service-workers = Worker pro Instanz
 design-service-queue-limit = Queue-Limit
     .help = Wie viele Anfragen pro Instanz auf einen Worker warten können. Weitere werden abgelehnt. 0 bedeutet kein Limit.
 design-service-work = Bearbeitungszeit
-    .help = Die Zeit, die der Service vor dem ersten Schritt selbst für eine Anfrage braucht.
+    .help = Die Zeit, die der Service vor dem ersten Schritt selbst für eine Anfrage braucht. Ein Endpunkt kann eine eigene haben.
+design-service-cpu = CPU-Limit (Kerne)
+    .help = Die Kerne jeder Instanz oder jedes Pods, etwa 0,5 oder 2. Die Bearbeitungszeit belegt sie, das Warten auf andere Komponenten nicht. 0 bedeutet kein Limit.
+design-service-pool-size = Verbindungen pro Instanz
+    .help = Die Größe des Connection-Pools, den jede Instanz für jede Datenbank hat. Eine Abfrage belegt eine Verbindung bis zur Antwort oder zum Timeout. 0 bedeutet kein Limit.
+design-service-pool-timeout = Maximale Wartezeit auf eine Verbindung
+    .help = Ein Versuch schlägt fehl, wenn er in dieser Zeit keine Verbindung bekommt. 0 bedeutet kein Limit.
+design-service-rate-limit = Rate-Limit pro Instanz
+    .help = Wie viele Anfragen pro Sekunde der Token-Bucket jeder Instanz zulässt. Weitere werden sofort abgelehnt. 0 bedeutet kein Limit.
+design-service-burst = Burst-Größe
+    .help = Die Kapazität des Token-Buckets, also wie viele Anfragen er nach einer ruhigen Phase auf einmal zulässt.
+design-service-rate-limit-by = Rate-Limits gelten für
+    .help = Ob sich alle Anfragen einen Token-Bucket teilen oder jeder Client einen eigenen hat. Jeder Knoten der Nutzer ist ein Client.
+    .instance = Alle Clients zusammen
+    .client = Jeden Client
+design-service-max-queue-wait = Maximale Wartezeit in der Queue
+    .help = Eine Anfrage, die so lange auf einen Worker oder Kern gewartet hat, wird mit einem Fehler verworfen. 0 bedeutet kein Limit.
+
+design-endpoint-work = Bearbeitungszeit
+    .help = Die Zeit, die der Service vor dem ersten Schritt selbst für eine Anfrage an diesen Endpunkt braucht. Standard ist die Bearbeitungszeit des Service.
+design-endpoint-rate-limit = Rate-Limit pro Instanz
+    .help = Wie viele Anfragen pro Sekunde jede Instanz für diesen Endpunkt zulässt. Das Limit des Service gilt zusätzlich. 0 bedeutet kein Limit.
+design-endpoint-burst = Burst-Größe
+    .help = Die Kapazität des Token-Buckets, also wie viele Anfragen er nach einer ruhigen Phase auf einmal zulässt.
+
+design-global-balancer-routing = Routing
+    .help = Wie ein Edge-Server unter den verfügbaren Regionen wählt. Die nächstgelegene Region ist die in seiner eigenen Zone.
+    .failover = Erste verfügbare Region
+    .nearest = Nächstgelegene verfügbare Region
+    .round_robin = Round Robin
+design-global-balancer-check-interval = Health-Check-Intervall
+    .help = Wie oft jeder Edge-Server jede Region prüft.
+design-global-balancer-check-timeout = Health-Check-Timeout
+    .help = Ein Check schlägt fehl, wenn die Region nicht in dieser Zeit antwortet.
+design-global-balancer-unhealthy-threshold = Schwelle für „ausgefallen“
+    .help = Nach so vielen fehlgeschlagenen Checks in Folge bekommt eine Region keine Anfragen mehr.
+design-global-balancer-healthy-threshold = Schwelle für „verfügbar“
+    .help = Nach so vielen erfolgreichen Checks in Folge bekommt eine Region wieder Anfragen.
+design-global-balancer-timeout = Anfrage-Timeout
+    .help = Wie lange ein Edge-Server auf die Antwort einer Region wartet.
 
 design-cache-capacity = Kapazität
     .help = Die Anzahl der Schlüssel, die jeder Server hält. Ein voller Server verdrängt den am längsten nicht genutzten Schlüssel.
@@ -94,6 +138,10 @@ design-api-queue-limit = Queue-Limit
     .help = Wie viele Aufrufe warten können. Weitere werden abgelehnt. 0 bedeutet kein Limit.
 design-api-decline-share = Anteil der Ablehnungen
     .help = Der Anteil der Bestellungen, die die API ablehnt, egal wie oft sie wiederholt werden.
+design-api-rate-limit = Rate-Limit
+    .help = Wie viele Aufrufe pro Sekunde der Token-Bucket der API zulässt. Weitere werden sofort abgelehnt. 0 bedeutet kein Limit.
+design-api-burst = Burst-Größe
+    .help = Die Kapazität des Token-Buckets, also wie viele Aufrufe er nach einer ruhigen Phase auf einmal zulässt.
 design-api-ship-within = Versandfrist
     .help = Eine bezahlte Bestellung gilt als nie versandt, wenn sie in dieser Zeit weder versandt noch erstattet wird.
 
@@ -105,6 +153,20 @@ design-step-when = Gilt für
     .miss = Cache-Misses
     .marked = Schlüssel mit Marker
     .error = Fehler im vorigen Schritt
+design-step-probability = Wahrscheinlichkeit
+    .help = Der Schritt läuft nur für diesen Anteil der Anfragen.
+design-step-repeat = Wiederholungen
+    .help = Wie oft der Schritt läuft, jedes Mal mit einem neu gezogenen Schlüssel. Die Wiederholungen laufen nacheinander, in einer parallelen Gruppe aber gleichzeitig.
+design-step-repeat-up-to = Maximale Wiederholungen
+    .help = Macht die Anzahl der Wiederholungen zufällig. Jede Anzahl bis zu dieser ist gleich wahrscheinlich. Bei 0 ist die Anzahl fest.
+design-step-background = Senden, ohne zu warten
+    .help = Die Anfrage läuft sofort weiter und schlägt nicht fehl, wenn dieser Schritt fehlschlägt. Bei einem Absturz geht der Schritt verloren.
+design-step-wait-for = Warten auf die ersten
+    .help = Die Gruppe endet, sobald so viele ihrer Schritte erfolgreich waren. Die übrigen laufen im Hintergrund zu Ende. Bei 0 wartet sie auf alle.
+design-step-query-time = Abfragedauer
+    .help = Wie lange diese Abfrage einen Kern der Datenbank belegt. Bei 0 gilt die Bearbeitungszeit der Datenbank.
+design-step-propagate-deadline = Deadline weitergeben
+    .help = Sendet das Timeout mit jedem Aufruf. Services geben die Restzeit weiter und verwerfen eine Anfrage, deren Zeit abgelaufen ist.
 design-step-timeout = Timeout
     .help = Wie lange jeder Versuch dauern darf. Ein Timeout bricht die Anfrage nicht ab.
 design-step-retries = Retries
@@ -160,6 +222,9 @@ design-ending-duplicate = Als Retry erkannt
 design-ending-timeout = Timeout
 design-ending-refused = Verbindung fehlgeschlagen
 design-ending-overload = Queue voll
+design-ending-rate-limited = Rate-Limit überschritten
+design-ending-shed = Aus der Queue verworfen
+design-ending-deadline-exceeded = Deadline überschritten
 design-ending-error = Fehler
 design-ending-breaker-open = Circuit Breaker offen
 design-ending-locked = Von anderer Bestellung gesperrt
@@ -567,7 +632,18 @@ breach-design-stale = Anfrage { $request } las aus dem Cache einen Wert, der vor
 role-design-service = Service-Instanz
 role-design-cache = Cache-Server
 role-design-cdn = Edge-Server
+role-design-global-balancer = Edge-Server des globalen Balancers
 role-design-api = Externe API
+design-region-unhealthy =
+    { $count ->
+        [one] markiert { $region } nach einem fehlgeschlagenen Health-Check als ausgefallen
+       *[other] markiert { $region } nach { $count } fehlgeschlagenen Health-Checks als ausgefallen
+    }
+design-region-healthy =
+    { $count ->
+        [one] markiert { $region } nach einem erfolgreichen Health-Check als verfügbar
+       *[other] markiert { $region } nach { $count } erfolgreichen Health-Checks als verfügbar
+    }
 design-purged = leert seinen Cache
 design-breaker-opens = öffnet den Circuit Breaker von Schritt { $step } nach { $count } Fehlschlägen in Folge
 design-breaker-closes = schließt den Circuit Breaker von Schritt { $step }, weil ein Aufruf gelungen ist
@@ -601,6 +677,13 @@ design-users-call-nothing = Von { $part } kommen keine Anfragen, weil die Kompon
 design-part-unconnected = { $part } ist mit keiner anderen Komponente verbunden und erhält deshalb keine Anfragen.
 design-part-unreached = Nichts sendet Anfragen oder Nachrichten an { $part }, deshalb gibt die Komponente auch keine weiter.
 design-balancer-calls-nothing = { $part } ruft keinen Dienst auf, deshalb schlägt jede Anfrage fehl.
+design-no-regions = { $part } hat keine Regionen, deshalb schlägt jede Anfrage fehl.
+design-step-empty-group = Diese Gruppe hat keine Schritte.
+design-step-other-method = Der Schritt läuft nie, weil die HTTP-Methode im Namen des Endpunkts bestimmt, ob eine Anfrage liest oder schreibt.
+design-ignored-methods = { $setting } hat keine Wirkung, weil die HTTP-Methode im Namen jedes Endpunkts bestimmt, ob eine Anfrage schreibt.
+design-ignored-fixed-repeats = { $setting } hat keine Wirkung, weil der Wert nicht über der Anzahl der Wiederholungen (repeat) liegt.
+design-ignored-no-database = { $setting } hat keine Wirkung, weil kein Schritt eine Datenbank nutzt.
+design-ignored-own-work = { $setting } hat keine Wirkung, weil jeder Endpunkt eine eigene Bearbeitungszeit hat.
 design-cdn-calls-nothing = { $part } hat keinen Origin, deshalb schlägt jede Anfrage fehl.
 design-step-no-writes = Der Schritt läuft nie, weil er nur für Schreibzugriffe gilt und die Nutzer keine senden.
 design-step-no-reads = Der Schritt läuft nie, weil er nur für Lesezugriffe gilt und die Nutzer keine senden.

@@ -9,11 +9,14 @@ design-kind-cdn = CDN
 design-kind-api = API externa
 design-kind-cluster = Kubernetes
 design-kind-balancer = Balanceador de carga
+design-kind-global-balancer = Balanceador global
 design-kind-store = Base de datos
 design-kind-queue = Cola
 
 group-design-keys = Claves
 group-design-peaks = Picos
+group-design-pool = Pool de conexiones
+group-design-protection = Protección contra sobrecarga
 
 design-users-rate = Peticiones por segundo
     .help = Cuántas peticiones nuevas envían los usuarios fuera de los picos. Mantienen este ritmo por lentas que sean las respuestas.
@@ -30,6 +33,8 @@ design-users-retries = Reintentos
     .help = Cuántas veces vuelve a intentarlo un usuario tras un error o un timeout.
 design-users-backoff = Backoff
     .help = La pausa antes del primer reintento. Se duplica con cada reintento posterior.
+design-users-propagate-deadline = Propagar el plazo
+    .help = Envía el timeout con cada petición. Los servicios transmiten el tiempo restante y descartan las peticiones cuyo plazo ha vencido.
 design-users-keys = Claves
     .help = El número de elementos distintos que piden los usuarios.
 design-users-skew = Sesgo de claves
@@ -48,7 +53,46 @@ design-service-workers = Workers por instancia
 design-service-queue-limit = Límite de la cola
     .help = Cuántas peticiones pueden esperar un worker en cada instancia. Las demás se rechazan. Con 0 no hay límite.
 design-service-work = Tiempo de procesamiento
-    .help = El tiempo que el propio servicio dedica a una petición antes del primer paso.
+    .help = El tiempo que el propio servicio dedica a una petición antes del primer paso. Un endpoint puede tener el suyo.
+design-service-cpu = Límite de CPU (núcleos)
+    .help = Los núcleos de cada instancia o pod, como 0,5 o 2. El tiempo de procesamiento los ocupa, pero la espera a otros componentes no. Con 0 no hay límite.
+design-service-pool-size = Conexiones por instancia
+    .help = El tamaño del pool de conexiones de cada instancia para cada base de datos. Una consulta ocupa una conexión hasta que recibe respuesta o vence su timeout. Con 0 no hay límite.
+design-service-pool-timeout = Espera máxima de una conexión
+    .help = Un intento falla si no obtiene una conexión en este tiempo. Con 0 no hay límite.
+design-service-rate-limit = Límite de tasa por instancia
+    .help = Las peticiones por segundo que admite el token bucket de cada instancia. Las demás se rechazan de inmediato. Con 0 no hay límite.
+design-service-burst = Tamaño de ráfaga
+    .help = La capacidad del token bucket, es decir, cuántas peticiones admite de golpe tras un periodo de calma.
+design-service-rate-limit-by = Los límites de tasa se aplican a
+    .help = Si todas las peticiones comparten un token bucket o cada cliente tiene el suyo. Cada nodo de los usuarios es un cliente.
+    .instance = Todos los clientes juntos
+    .client = Cada cliente
+design-service-max-queue-wait = Espera máxima en la cola
+    .help = Una petición que lleva este tiempo esperando un worker o un núcleo se descarta con un error. Con 0 no hay límite.
+
+design-endpoint-work = Tiempo de procesamiento
+    .help = El tiempo que el propio servicio dedica a una petición a este endpoint antes del primer paso. Por defecto, es el tiempo de procesamiento del servicio.
+design-endpoint-rate-limit = Límite de tasa por instancia
+    .help = Las peticiones por segundo que cada instancia admite para este endpoint. También se aplica el límite del servicio. Con 0 no hay límite.
+design-endpoint-burst = Tamaño de ráfaga
+    .help = La capacidad del token bucket, es decir, cuántas peticiones admite de golpe tras un periodo de calma.
+
+design-global-balancer-routing = Enrutamiento
+    .help = Cómo elige un servidor de borde entre las regiones disponibles. La más cercana es la de su propia zona.
+    .failover = Primera región disponible
+    .nearest = Región disponible más cercana
+    .round_robin = Round robin
+design-global-balancer-check-interval = Intervalo de health check
+    .help = Con qué frecuencia comprueba cada servidor de borde cada región.
+design-global-balancer-check-timeout = Timeout de health check
+    .help = Una comprobación falla si la región no responde en este tiempo.
+design-global-balancer-unhealthy-threshold = Umbral de fallos
+    .help = Una región deja de recibir peticiones tras este número de comprobaciones fallidas seguidas.
+design-global-balancer-healthy-threshold = Umbral de recuperación
+    .help = Una región vuelve a recibir peticiones tras este número de comprobaciones correctas seguidas.
+design-global-balancer-timeout = Timeout de petición
+    .help = Cuánto espera un servidor de borde a que una región responda a una petición.
 
 design-cache-capacity = Capacidad
     .help = El número de claves que guarda cada servidor. Un servidor lleno expulsa la clave que lleva más tiempo sin usarse.
@@ -94,6 +138,10 @@ design-api-queue-limit = Límite de la cola
     .help = Cuántas llamadas pueden esperar. Las demás se rechazan. Con 0 no hay límite.
 design-api-decline-share = Proporción de rechazos
     .help = La fracción de pedidos que la API rechaza, por mucho que se reintenten.
+design-api-rate-limit = Límite de tasa
+    .help = Las llamadas por segundo que admite el token bucket de la API. Las demás se rechazan de inmediato. Con 0 no hay límite.
+design-api-burst = Tamaño de ráfaga
+    .help = La capacidad del token bucket, es decir, cuántas llamadas admite de golpe tras un periodo de calma.
 design-api-ship-within = Plazo de envío
     .help = Un pedido pagado cuenta como no enviado si no se envía ni se reembolsa en este plazo.
 
@@ -105,6 +153,20 @@ design-step-when = Se ejecuta para
     .miss = Fallos de caché
     .marked = Claves con marcador
     .error = Errores en el paso anterior
+design-step-probability = Probabilidad
+    .help = El paso solo se ejecuta para esta fracción de las peticiones.
+design-step-repeat = Repeticiones
+    .help = Cuántas veces se ejecuta el paso, cada vez con una clave elegida de nuevo. Las repeticiones van una tras otra, o a la vez si el paso está en un grupo paralelo.
+design-step-repeat-up-to = Máximo de repeticiones
+    .help = Hace aleatorio el número de repeticiones, con la misma probabilidad para cada número hasta este. Con 0, el número es fijo.
+design-step-background = Enviar sin esperar
+    .help = La petición continúa de inmediato y no falla aunque falle este paso. Si hay una caída, el paso se pierde.
+design-step-wait-for = Esperar a los primeros
+    .help = El grupo termina cuando este número de pasos ha tenido éxito, y los demás acaban en segundo plano. Con 0, espera a todos.
+design-step-query-time = Tiempo de consulta
+    .help = Cuánto tiempo ocupa esta consulta un núcleo de la base de datos. Con 0, se aplica el tiempo de procesamiento de la base de datos.
+design-step-propagate-deadline = Propagar el plazo
+    .help = Envía el timeout con cada llamada. Los servicios transmiten el tiempo restante y descartan las peticiones cuyo plazo ha vencido.
 design-step-timeout = Timeout
     .help = Cuánto puede durar cada intento. Un timeout no cancela la petición.
 design-step-retries = Reintentos
@@ -160,6 +222,9 @@ design-ending-duplicate = Reconocido como reintento
 design-ending-timeout = Timeout
 design-ending-refused = Error de conexión
 design-ending-overload = Cola llena
+design-ending-rate-limited = Límite de tasa superado
+design-ending-shed = Descartado de la cola
+design-ending-deadline-exceeded = Plazo vencido
 design-ending-error = Error
 design-ending-breaker-open = Circuit breaker abierto
 design-ending-locked = Bloqueado por otro pedido
@@ -564,7 +629,18 @@ breach-design-stale = la petición { $request } leyó de la caché un valor que 
 role-design-service = Instancia del servicio
 role-design-cache = Servidor de caché
 role-design-cdn = Servidor de borde
+role-design-global-balancer = Servidor de borde del balanceador global
 role-design-api = API externa
+design-region-unhealthy =
+    { $count ->
+        [one] marca { $region } como no disponible tras un health check fallido
+       *[other] marca { $region } como no disponible tras { $count } health checks fallidos
+    }
+design-region-healthy =
+    { $count ->
+        [one] marca { $region } como disponible tras un health check correcto
+       *[other] marca { $region } como disponible tras { $count } health checks correctos
+    }
 design-purged = purga su caché
 design-breaker-opens = abre el circuit breaker del paso { $step } tras { $count } fallos seguidos
 design-breaker-closes = cierra el circuit breaker del paso { $step } porque una llamada tuvo éxito
@@ -598,6 +674,13 @@ design-users-call-nothing = De { $part } no sale ninguna petición, porque el co
 design-part-unconnected = { $part } no tiene conexión con otro componente, así que no recibe peticiones.
 design-part-unreached = Nada envía peticiones ni mensajes a { $part }, así que tampoco reenvía ninguno.
 design-balancer-calls-nothing = { $part } no llama a ningún servicio, así que todas las peticiones fallan.
+design-no-regions = { $part } no tiene regiones, así que todas las peticiones fallan.
+design-step-empty-group = Este grupo no tiene pasos.
+design-step-other-method = El paso nunca se ejecuta, porque el método HTTP del nombre del endpoint decide si una petición es una lectura o una escritura.
+design-ignored-methods = { $setting } no tiene efecto, porque el método HTTP del nombre de cada endpoint decide si una petición es una escritura.
+design-ignored-fixed-repeats = { $setting } no tiene efecto, porque no supera el número de repeticiones (repeat).
+design-ignored-no-database = { $setting } no tiene efecto, porque ningún paso usa una base de datos.
+design-ignored-own-work = { $setting } no tiene efecto, porque cada endpoint tiene su propio tiempo de procesamiento.
 design-cdn-calls-nothing = { $part } no tiene origen, así que todas las peticiones fallan.
 design-step-no-writes = El paso nunca se ejecuta, porque solo se aplica a las escrituras y los usuarios no envían ninguna.
 design-step-no-reads = El paso nunca se ejecuta, porque solo se aplica a las lecturas y los usuarios no envían ninguna.
