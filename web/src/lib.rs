@@ -31,6 +31,7 @@
 //! | `review` | A design's review: its capacity, sizing and single failures |
 //! | `code` | "Write your own node": the code editor, the exercises' goals and the nodes' console |
 //! | `monitoring` | The dashboard: a Grafana-style panel, and alerts |
+//! | `trace_import` | "Import traces", a screen that infers a design from trace files |
 //! | `setup`, `settings` | The parameter panel, and the functions that read and write parameters |
 //! | `verdict`, `sheets` | The checker's results, and explanations of violations and partitions |
 //! | `charts`, `inspector`, `event_log`, `spacetime` | The four tabs of the side panel |
@@ -93,6 +94,7 @@ mod story;
 mod surfaces;
 mod sweep;
 mod timeline;
+mod trace_import;
 mod util;
 mod verdict;
 mod welcome;

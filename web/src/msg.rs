@@ -27,6 +27,7 @@ use crate::spacetime::model::DiagramMsg;
 use crate::stage::model::StageMsg;
 use crate::story::model::StoryMsg;
 use crate::sweep::model::SweepMsg;
+use crate::trace_import::entry::ImportMsg;
 use crate::why::model::WhyMsg;
 
 /// A message to the root component.
@@ -66,6 +67,7 @@ pub enum Msg {
     /// An action on the Build page.
     Build(BuildMsg),
     Review(ReviewMsg),
+    Import(ImportMsg),
     /// An action on the "Write your own node" screen.
     Code(CodeMsg),
     Dashboard(DashboardMsg),
@@ -138,6 +140,7 @@ impl_from_feature_msg! {
     Why: WhyMsg,
     Build: BuildMsg,
     Review: ReviewMsg,
+    Import: ImportMsg,
     Code: CodeMsg,
     Dashboard: DashboardMsg,
     Kubectl: KubectlMsg,

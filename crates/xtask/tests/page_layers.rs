@@ -40,6 +40,7 @@ const LAYERS: &[&[&str]] = &[
     &["code"],
     &["build"],
     &["review"],
+    &["trace_import"],
     &["app"],
 ];
 

@@ -24,6 +24,8 @@ build-parts-hint = Klicke auf eine Komponente, um sie hinzuzufügen. Ziehe sie a
 
 ## Editing
 
+build-import = Traces importieren
+build-guessed = Geschätzt
 build-add-part = Komponente hinzufügen
 build-edit = Einstellungen bearbeiten
 build-edit-steps = Einstellungen und Schritte bearbeiten

@@ -24,6 +24,8 @@ build-parts-hint = Click a part to add it. Drag it onto another part to connect 
 
 ## Editing
 
+build-import = Import traces
+build-guessed = Guessed
 build-add-part = Add a part
 build-edit = Edit settings
 build-edit-steps = Edit settings and steps

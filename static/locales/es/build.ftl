@@ -24,6 +24,8 @@ build-parts-hint = Haz clic en un componente para añadirlo. Arrástralo sobre o
 
 ## Editing
 
+build-import = Importar trazas
+build-guessed = Estimado
 build-add-part = Añadir componente
 build-edit = Editar los ajustes
 build-edit-steps = Editar los ajustes y los pasos

@@ -3,6 +3,7 @@
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::catalogue::ParamDecl;
+use netsplit_lab::scenario::design::Part;
 use netsplit_on_demand::on_demand;
 
 use super::model::{BuildMsg, Editor, can_edit};
@@ -140,13 +141,15 @@ pub fn member_systems(scenario: &Scenario) -> Vec<&'static str> {
             }
             parts.append(&mut design.parts);
         }
-        parts
-            .iter()
-            .filter_map(|part| algorithm_of(&part.system))
-            .flat_map(|(pattern, id)| systems::for_algorithm(pattern, id))
-            .collect()
+        systems_of(&parts)
     };
     on_demand!("build", find(scenario))
+}
+
+/// Returns the existing systems that these parts run.
+pub fn systems_of(parts: &[Part]) -> Vec<&'static str> {
+    let algorithms = parts.iter().filter_map(|part| algorithm_of(&part.system));
+    algorithms.flat_map(|(pattern, id)| systems::for_algorithm(pattern, id)).collect()
 }
 
 /// Returns the ids of the pattern and the algorithm of the existing system with this name or product name.

@@ -2,6 +2,7 @@
 
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::scenario::catalogue::{Control, ParamDecl, ParamKind};
+use netsplit_lab::scenario::design::{Part, StepPath};
 use netsplit_lab::scenario::{Distribution, Params, from_value, to_value};
 use serde_json::Value;
 use yew::prelude::*;
@@ -11,7 +12,9 @@ use super::model::BuildMsg;
 use crate::msg::Msg;
 use crate::settings::distributions::{self, DISTRIBUTION_KINDS};
 use crate::settings::params::{self, FieldText};
-use crate::widgets::controls::{dropdown, input_value, option, set_validation_error, switch, text_field};
+use crate::widgets::controls::{
+    confirmable_field, dropdown, input_value, option, set_validation_error, switch, text_field,
+};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
@@ -19,10 +22,29 @@ use crate::widgets::icons::icon;
 pub struct Form<'a> {
     /// The start of the dotted names: `checkout` or `checkout.2`.
     pub prefix: String,
+    /// The settings whose values an import has guessed.
+    guessed: Vec<String>,
     pub dispatch: &'a Callback<Msg>,
 }
 
-impl Form<'_> {
+impl<'a> Form<'a> {
+    pub fn of_part(part: &Part, dispatch: &'a Callback<Msg>) -> Self {
+        Self::at(part, &StepPath::default(), dispatch)
+    }
+
+    /// Creates the form of an endpoint or a step.
+    pub fn at(part: &Part, path: &StepPath, dispatch: &'a Callback<Msg>) -> Self {
+        let marks = part.all_marks().into_iter().find(|(owner, _)| owner == path);
+        let guessed = marks.map(|(_, marks)| marks.guessed.clone()).unwrap_or_default();
+        Self { prefix: part.dotted_name(path), guessed, dispatch }
+    }
+
+    /// Returns the word "Guessed" if it applies to the field's setting.
+    fn mark(&self, field_id: &str) -> Option<&'static str> {
+        let setting = field_id.split('.').next()?;
+        self.guessed.iter().any(|name| name == setting).then(|| raw_message("build-guessed"))
+    }
+
     /// Returns the callback that changes a setting.
     pub fn setter(&self, id: &str) -> Callback<Value> {
         let key = format!("{}.{id}", self.prefix);
@@ -92,7 +114,7 @@ impl Form<'_> {
     pub fn choice(&self, id: &str, label: &String, options: &[(String, String)], current: &str) -> El {
         let to_value = |id: String| if id.is_empty() { Value::Null } else { id.into() };
         let select = select(label, options, current).emit_on_change(&self.setter(id), to_value);
-        row(label, dropdown("pick", select))
+        row(label, dropdown("pick", select).optional_attr("data-guessed", self.mark(id)))
     }
 
     /// Renders a field for free text. Emptying it removes the setting.
@@ -105,8 +127,14 @@ impl Form<'_> {
     }
 
     fn input(&self, id: &str, label: &String, text: String, unit: String, on_change: Callback<Event>) -> El {
-        let field = text_field(&format!("{}.{id}", self.prefix), text, on_change).attr("aria-label", label);
-        el("span").class("build-input").child(field).child(el("u").child(unit))
+        let (name, mark) = (format!("{}.{id}", self.prefix), self.mark(id));
+        let field = if mark.is_some() { confirmable_field } else { text_field };
+        let field = field(&name, text, on_change).attr("aria-label", label).optional_attr("title", mark);
+        el("span")
+            .class("build-input")
+            .optional_attr("data-guessed", mark)
+            .child(field)
+            .child(el("u").child(unit))
     }
 
     fn distribution(&self, decl: &ParamDecl, value: &Value) -> El {

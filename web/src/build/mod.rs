@@ -18,7 +18,7 @@ pub mod edit;
 pub mod entry;
 mod faults;
 mod fields;
-mod graph;
+pub mod graph;
 mod guide;
 mod image;
 mod inspector;

@@ -17,6 +17,7 @@ use crate::faults::tool::Hit;
 use crate::loading::parts::once_loaded;
 use crate::shell::menu::{item, menu_button, separator, with_key};
 use crate::shell::model::{Drawer, Menu, ShellMsg};
+use crate::trace_import::entry::import_button;
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -56,7 +57,7 @@ pub fn load_form(page: &Page<'_>) -> El {
 fn rate_fields(page: &Page<'_>) -> El {
     let field = |(part, mut decl): (&Part, ParamDecl)| {
         part.label().clone_into(&mut decl.label);
-        Form { prefix: part.name.clone(), dispatch: page.dispatch }.param(&decl, &decl.default)
+        Form::of_part(part, page.dispatch).param(&decl, &decl.default)
     };
     el("div")
         .class("menu-form")
@@ -90,6 +91,7 @@ pub fn tool_buttons(page: &Page<'_>) -> Option<El> {
     Some(
         fragment()
             .child(can_edit(ui).then(|| fragment().child(load_chip(page)).child(objectives()).child(add)))
+            .child(can_edit(ui).then(|| import_button("btn", ui, dispatch)).flatten())
             .child(has_map.then_some(trace))
             .child(domains),
     )

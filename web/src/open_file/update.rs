@@ -23,8 +23,9 @@ use crate::navigation::open::open_request;
 use crate::navigation::request::OpenRequest;
 use crate::run::session::Session;
 use crate::shell::model::Dialog;
+use crate::trace_import::entry::ImportMsg;
 
-/// Listens for the script's event, whose `detail` is `[name, text, id of an error message]`.
+/// Listens for the script's event, whose `detail` is `[name, text, id of an error message, trace files]`.
 pub fn file_listener(dispatch: Callback<Msg>) -> Listener {
     Listener::new(&browser::window(), "netsplit-file", move |event: Event| {
         let Ok(detail) = Reflect::get(&event, &"detail".into()) else { return };
@@ -33,7 +34,12 @@ pub fn file_listener(dispatch: Callback<Msg>) -> Listener {
         let file = ChosenFile { name: field(0).unwrap_or_default(), text, source: None };
         // The script repeats the event until it is canceled, because the app may still be loading.
         event.prevent_default();
-        dispatch.emit(BrowserMsg::FileChosen(Rc::new(file)).into());
+        let traces = detail.unchecked_ref::<Array>().get(3);
+        dispatch.emit(if traces.is_undefined() {
+            BrowserMsg::FileChosen(Rc::new(file)).into()
+        } else {
+            ImportMsg::Read(traces).into()
+        });
     })
 }
 

@@ -140,7 +140,7 @@ impl Screen for ReviewScreen {
             }
         }
         self.sync_workers(is_visible || is_watching);
-        cx.run.screen_layout.replaces_page = is_visible;
+        cx.run.screen_layout.replaces_page |= is_visible;
         cx.run.screen_layout.way_back = is_watching.then(|| ("review-page-return", ReviewMsg::Return.into()));
     }
 

@@ -18,12 +18,14 @@ use crate::monitoring::entry::{DashboardMsg, MONITORING_PARTS};
 use crate::msg::Msg;
 use crate::review::entry::{REVIEW_PAGE_PART, new_review_screen};
 use crate::run::model::Run;
+use crate::trace_import::entry::{IMPORT_PAGE_PART, new_import_screen};
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
 #[derive(Clone, Copy)]
 pub(super) enum Kind {
-    /// It comes first, because it covers the others.
+    /// It and the review come first, because they cover the others.
+    Import,
     Review,
     Kubernetes,
     Build,
@@ -33,8 +35,8 @@ pub(super) enum Kind {
 }
 
 impl Kind {
-    pub(super) const ALL: [Self; 5] =
-        [Self::Review, Self::Kubernetes, Self::Build, Self::Code, Self::Dashboard];
+    pub(super) const ALL: [Self; 6] =
+        [Self::Import, Self::Review, Self::Kubernetes, Self::Build, Self::Code, Self::Dashboard];
 
     pub(super) fn applies_to(self, run: &Run) -> bool {
         match self {
@@ -46,7 +48,7 @@ impl Kind {
     /// Returns whether a scenario needs the screen's [`Self::parts`].
     fn is_required_by(self, scenario: &Scenario) -> bool {
         match self {
-            Self::Review => false,
+            Self::Import | Self::Review => false,
             Self::Kubernetes => scenario.has_manifest(),
             Self::Build => scenario.is_design(),
             Self::Code => scenario.system.runs_code(),
@@ -56,7 +58,7 @@ impl Kind {
 
     fn parts(self, scenario: &Scenario) -> Vec<&'static str> {
         match self {
-            Self::Review => Vec::new(),
+            Self::Import | Self::Review => Vec::new(),
             // The menu and the console are in the part of the system itself.
             Self::Kubernetes => vec![MANIFEST_PART],
             Self::Build => [vec![DESIGN_PART, BUILD_PART], member_systems(scenario)].concat(),
@@ -69,6 +71,7 @@ impl Kind {
         match msg {
             Msg::Kubectl(_) | Msg::Manifest(_) => Some(Self::Kubernetes),
             Msg::Build(_) => Some(Self::Build),
+            Msg::Import(_) => Some(Self::Import),
             Msg::Review(_) => Some(Self::Review),
             Msg::Code(_) => Some(Self::Code),
             Msg::Dashboard(_) => Some(Self::Dashboard),
@@ -78,6 +81,7 @@ impl Kind {
 
     pub(super) fn create(self) -> Box<dyn Screen> {
         match self {
+            Self::Import => new_import_screen(),
             Self::Review => new_review_screen(),
             Self::Kubernetes => on_demand!("kubernetes", crate::kubernetes::entry::new_screen()),
             Self::Build => on_demand!("build", crate::build::entry::new_screen()),
@@ -101,6 +105,7 @@ pub fn parts_for_scenario(scenario: &Scenario) -> Vec<&'static str> {
 /// Returns the parts that a screen needs before it can handle `msg`.
 pub fn parts_for_msg(msg: &Msg) -> Vec<&'static str> {
     match msg {
+        Msg::Import(_) => vec![IMPORT_PAGE_PART],
         Msg::Review(_) => vec![REVIEW_PAGE_PART],
         Msg::Manifest(_) => vec![MANIFEST_PART],
         Msg::Code(CodeMsg::OpenFile(_) | CodeMsg::OpenTask(_) | CodeMsg::Reset) => exercise_parts(),

@@ -74,6 +74,26 @@ pub fn text_field(id: &str, value: String, on_change: Callback<Event>) -> El {
         .on_change(on_commit)
 }
 
+/// Builds a [`text_field`] that also reports an unchanged value, if the user retypes it or presses Enter.
+pub fn confirmable_field(id: &str, value: String, on_change: Callback<Event>) -> El {
+    let field = text_field(id, value.clone(), on_change.clone());
+    let confirm = Callback::from(move |(event, is_enter): (Event, bool)| {
+        if let Some(field) = event.target_dyn_into::<HtmlInputElement>()
+            && (is_enter || field.has_attribute(browser::TYPING_ATTRIBUTE))
+            && field.value() == value
+        {
+            let _ = field.remove_attribute(browser::TYPING_ATTRIBUTE);
+            on_change.emit(event);
+        }
+    });
+    let field = field.on_blur(confirm.reform(|event: FocusEvent| (event.into(), false)));
+    field.on_key_down(Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Enter" {
+            confirm.emit((event.into(), true));
+        }
+    }))
+}
+
 /// Returns a description of valid durations, for [`set_validation_error`].
 pub fn duration_hint() -> &'static str {
     raw_message("control-a-span")

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use wasm_bindgen::JsValue;
 use yew::html::{
-    onchange, onclick, onfocus, oninput, onkeydown, onpointercancel, onpointerdown, onpointermove,
+    onblur, onchange, onclick, onfocus, oninput, onkeydown, onpointercancel, onpointerdown, onpointermove,
     onpointerout, onpointerup,
 };
 use yew::prelude::*;
@@ -175,6 +175,10 @@ impl El {
 
     pub fn on_focus(self, callback: Callback<FocusEvent>) -> Self {
         self.listener(Rc::new(onfocus::Wrapper::new(callback)))
+    }
+
+    pub fn on_blur(self, callback: Callback<FocusEvent>) -> Self {
+        self.listener(Rc::new(onblur::Wrapper::new(callback)))
     }
 
     pub fn on_key_down(self, callback: Callback<KeyboardEvent>) -> Self {

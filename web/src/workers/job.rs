@@ -10,6 +10,7 @@ use crate::code::entry::new_goal_runner;
 use crate::review::entry::new_review_runner;
 use crate::search::entry::new_search_runner;
 use crate::sweep::runner::new_sweep_runner;
+use crate::trace_import::entry::new_import_runner;
 use crate::why::entry::new_explain_runner;
 
 /// The page's half of a job.
@@ -18,6 +19,10 @@ pub trait Job {
     fn is_running(&self) -> bool;
     /// Returns whether the page has so little to do during the job that it needs no core of its own.
     fn uses_every_core(&self) -> bool {
+        false
+    }
+    /// Returns whether each request builds on the earlier ones, so that a late worker cannot take over.
+    fn needs_same_runner(&self) -> bool {
         false
     }
     /// Takes the next request for an idle runner, if there is one at the moment.
@@ -44,6 +49,7 @@ pub const SWEEP_RUNNER: &str = "sweep";
 pub const SEARCH_RUNNER: &str = "search";
 pub const EXPLAIN_RUNNER: &str = "explain";
 pub const REVIEW_RUNNER: &str = "review";
+pub const IMPORT_RUNNER: &str = "import";
 pub const GOAL_RUNNER: &str = "goals";
 
 /// Describes a runner: its kind, the WebAssembly parts that it needs, and the data that all requests share.
@@ -64,6 +70,7 @@ pub fn new_runner(setup: &str) -> Option<Box<dyn Runner>> {
         (SEARCH_RUNNER, data) => new_search_runner(data),
         (EXPLAIN_RUNNER, _) => Some(new_explain_runner()),
         (REVIEW_RUNNER, _) => Some(new_review_runner()),
+        (IMPORT_RUNNER, _) => Some(new_import_runner()),
         (GOAL_RUNNER, _) => Some(new_goal_runner()),
         _ => None,
     }

@@ -145,6 +145,16 @@ impl WorkerPool {
         self.started_ms = browser::now_ms();
     }
 
+    /// Returns a function to call when the job has a request that no reply has caused.
+    pub fn waker(&self) -> Rc<dyn Fn()> {
+        let shared = Rc::downgrade(&self.shared);
+        Rc::new(move || {
+            let Some(shared) = shared.upgrade() else { return };
+            let Some(job) = shared.borrow().job.clone() else { return };
+            shared.borrow_mut().assign_requests(&mut *job.borrow_mut());
+        })
+    }
+
     /// Terminates the workers and abandons the main thread's request.
     pub fn stop(&mut self) {
         (self.main_thread_runner, self.is_main_thread_busy) = (None, false);
@@ -158,6 +168,9 @@ impl WorkerPool {
     fn run_on_main_thread(&mut self, job: &mut dyn Job, deadline_ms: f64) {
         if self.main_thread_runner.is_none() {
             self.main_thread_runner = new_runner(&self.setup);
+            if job.needs_same_runner() {
+                self.shared.borrow_mut().terminate_workers();
+            }
         }
         let Some(runner) = self.main_thread_runner.as_mut() else { return };
         while job.is_running() {

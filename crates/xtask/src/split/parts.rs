@@ -45,6 +45,7 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     ("design_editor", &["build", "workbench"], &["inspector"]),
     // Infers a design from traces.
     ("trace_import", &["design"], &["import"]),
+    ("import_page", &["trace_import", "design_editor"], &["import-page"]),
     // The runs of a design's review, which workers load without its screen.
     ("review", &["design"], &["review"]),
     ("review_page", &["review", "design_editor"], &["review-page"]),
@@ -73,6 +74,8 @@ pub const OPTIONAL_PARTS: &[&str] = &[
     "maelstrom",
     "board_topology",
     "reference",
+    "trace_import",
+    "import_page",
 ];
 
 /// Every part of the page.

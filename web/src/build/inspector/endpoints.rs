@@ -93,7 +93,7 @@ pub(super) fn endpoint_list(
 
 /// Renders the settings of an endpoint. A service without endpoints has only its processing time here.
 pub(super) fn endpoint_form(page: &Page<'_>, service: &Part, root: &StepPath) -> El {
-    let form = Form { prefix: service.dotted_name(root), dispatch: page.dispatch };
+    let form = Form::at(service, root, page.dispatch);
     let Some(endpoint) = root.endpoint.map(|index| &service.endpoints[index]) else {
         return form.only(&["work"], &designs().params(service), &service.params);
     };

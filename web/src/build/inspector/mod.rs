@@ -61,7 +61,7 @@ fn selected_part(page: &Page<'_>) -> Option<El> {
         section(None)
             .child(button.child(translate("build-remove-part", &[("part", part.label().to_owned())])))
     };
-    let form = Form { prefix: part.name.clone(), dispatch: page.dispatch };
+    let form = Form::of_part(part, page.dispatch);
     let mut decls = designs().params(part);
     let title = el("div")
         .class("build-title")

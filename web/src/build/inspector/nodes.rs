@@ -76,7 +76,7 @@ pub(super) fn worker_list(page: &Page<'_>, cluster: &Part) -> Option<El> {
 
 /// Renders the collapsed settings that put the nodes on shared machines and in zones.
 fn placement(page: &Page<'_>, part: &Part, nodes: &[NodeState]) -> El {
-    let form = Form { prefix: part.name.clone(), dispatch: page.dispatch };
+    let form = Form::of_part(part, page.dispatch);
     let design_nodes = page.editor.design().nodes(designs());
     let row = |node: &NodeState| {
         let machine =

@@ -40,8 +40,7 @@ pub(super) fn weight_field(page: &Page<'_>, users: &Part, endpoint: &str, label:
     decl.unit = format::percent(weight / total);
     let mix: Map<String, Value> =
         names.iter().map(|&name| (name.to_owned(), users.weight_of(name).into())).collect();
-    let (form, endpoint) =
-        (Form { prefix: users.name.clone(), dispatch: page.dispatch }, endpoint.to_owned());
+    let (form, endpoint) = (Form::of_part(users, page.dispatch), endpoint.to_owned());
     let set = form.setter("mix").reform(move |weight| {
         let mut mix = mix.clone();
         mix.insert(endpoint.clone(), weight);

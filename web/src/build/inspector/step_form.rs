@@ -21,7 +21,7 @@ const ON_FAILURE: &str = "on_failure";
 const COMMON: [&str; 7] = ["background", "wait_for", "repeat", "probability", WHEN, "timeout", "retries"];
 
 pub(super) fn step_form(page: &Page<'_>, service: &Part, path: &StepPath, step: &Step) -> El {
-    let form = Form { prefix: service.dotted_name(path), dispatch: page.dispatch };
+    let form = Form::at(service, path, page.dispatch);
     let choice = |id: &str, label_id: &str, options: &[(String, String)], current: &str| {
         (options.len() > 1).then(|| form.choice(id, &translate(label_id, &[]), options, current))
     };

@@ -6,6 +6,7 @@ use netsplit_lab::{GalleryEntry, gallery, small};
 
 use crate::build::page::Page;
 use crate::msg::Msg;
+use crate::trace_import::entry::import_button;
 use crate::widgets::dom::{El, el};
 
 /// The blueprint that is listed first.
@@ -25,6 +26,7 @@ pub(super) fn start_page(page: &Page<'_>) -> El {
         .child(el("h2").child(raw_message("build-title")))
         .child(el("p").child(raw_message("build-intro")))
         .child(super::guide(page))
+        .child(import_button("btn line", page.ui, page.dispatch))
         .child((!blueprints.is_empty()).then(|| el("h3").child(raw_message("build-blueprints"))))
         .child(el("ul").children(blueprints.iter().map(item)))
 }
