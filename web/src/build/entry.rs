@@ -77,7 +77,7 @@ impl Screen for BuildScreen {
         match region {
             Region::Rail => Some(palette::palette(page)),
             Region::MainAction => (can_edit(ui) && run.suspended.is_empty()).then(|| review_button(dispatch)),
-            Region::Chips => tools::load_chip(page),
+            Region::Chips => Some(tools::chips(page)),
             Region::Tools => tools::tool_buttons(page),
             Region::RunMenu => tools::new_design_item(page),
             Region::TargetMenu(target) => tools::part_items(page, target),

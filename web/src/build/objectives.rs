@@ -42,6 +42,8 @@ const HEADROOM: f64 = 1.25;
 pub fn objective_chips(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> Option<El> {
     let experiment = run.session.as_ref()?.experiment();
     let measured = measure_all(experiment);
+    // Above a review, the grade of the hidden run would be mistaken for its result.
+    let is_graded = !run.screen_layout.replaces_page;
     let chip = |(index, it): (usize, &Measurement)| {
         let (tone, icon_id) = grade_style(it.grade);
         let grade = raw_message(match it.grade {
@@ -52,10 +54,10 @@ pub fn objective_chips(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> Option<E
         let name = label(&it.objective);
         menu_button(Menu::Objective(index), ui, dispatch)
             .class("setting-chip objective-chip")
-            .attr("aria-label", format!("{name}, {grade}"))
-            .attr("title", it.sentence())
+            .optional_attr("aria-label", is_graded.then(|| format!("{name}, {grade}")))
+            .optional_attr("title", is_graded.then(|| it.sentence()))
             .attr("data-grade", it.grade.id())
-            .child(icon(icon_id, tone.css_class()))
+            .child(is_graded.then(|| icon(icon_id, tone.css_class())))
             .child(el("b").child(name))
             .child(icon("i-down", "i14"))
     };

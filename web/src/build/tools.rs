@@ -36,8 +36,14 @@ fn user_rates<'a>(page: &Page<'a>) -> impl Iterator<Item = (&'a Part, ParamDecl)
     })
 }
 
+/// Renders the load and the objectives.
+pub fn chips(page: &Page<'_>) -> El {
+    let objectives = once_loaded!("design_editor", objective_chips(page.run, page.ui, page.dispatch));
+    fragment().child(load_chip(page)).child(objectives.flatten())
+}
+
 /// Renders the chip with the total rate of all users.
-pub fn load_chip(page: &Page<'_>) -> Option<El> {
+fn load_chip(page: &Page<'_>) -> Option<El> {
     let rate = user_rates(page).filter_map(|(_, decl)| decl.default.as_f64()).reduce(|a, b| a + b)?;
     let rate = if rate < 100.0 { format::number(rate) } else { format::count(rate.round() as u64) };
     let id = if rate == "1" { "build-load-one" } else { "build-load-rate" };
@@ -86,11 +92,10 @@ pub fn tool_buttons(page: &Page<'_>) -> Option<El> {
         let button = menu_button(Menu::Screen(DOMAINS_MENU), ui, dispatch).class("btn");
         button.child(raw_message(DOMAINS_MENU)).child(icon("i-down", "i14"))
     });
-    let objectives = || once_loaded!("design_editor", objective_chips(page.run, ui, dispatch)).flatten();
     let has_map = !ui.shows_diagram();
     Some(
         fragment()
-            .child(can_edit(ui).then(|| fragment().child(load_chip(page)).child(objectives()).child(add)))
+            .child(can_edit(ui).then(|| chips(page).child(add)))
             .child(can_edit(ui).then(|| import_button("btn", ui, dispatch)).flatten())
             .child(has_map.then_some(trace))
             .child(domains),
