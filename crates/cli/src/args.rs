@@ -92,7 +92,7 @@ impl ParamOverrides {
 }
 
 /// Parses `NAME=VALUE`. A value that is not valid JSON is treated as a string.
-fn parse_assignment(text: &str) -> Result<(String, Value), String> {
+pub(crate) fn parse_assignment(text: &str) -> Result<(String, Value), String> {
     let (name, value) = text.split_once('=').ok_or("expected NAME=VALUE, such as acks=1")?;
     Ok((name.trim().to_owned(), serde_json::from_str(value).unwrap_or_else(|_| value.trim().into())))
 }

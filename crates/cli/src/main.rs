@@ -18,7 +18,7 @@ use std::process::ExitCode;
 use clap::{Parser, Subcommand};
 
 use commands::{
-    cards, check_history, compare, completions, exercise, explain, export, find, hash, lesson, link,
+    cards, check_history, compare, completions, exercise, explain, export, find, hash, import, lesson, link,
     maelstrom, merge, patterns, pictures, review, run, schema, serve, shrink, story, sweep, validate,
 };
 use failure::Failure;
@@ -49,6 +49,8 @@ enum Command {
     Merge(merge::MergeArgs),
     /// Run two variants of a scenario with the same workload and faults, and show how they differ.
     Compare(compare::CompareArgs),
+    /// Infer a design from OpenTelemetry, Jaeger or Zipkin traces, and compare its latency with theirs.
+    Import(import::ImportArgs),
     /// Export a run's trace, metrics or diagram for use in another program.
     Export(export::ExportArgs),
     /// Show when each moment of a scenario's story occurs, how the web app paces it, and what clients experienced.
@@ -99,6 +101,7 @@ fn main() -> ExitCode {
         Command::Shrink(args) => shrink::run(&args),
         Command::Merge(args) => merge::run(&args),
         Command::Compare(args) => compare::run(&args),
+        Command::Import(args) => import::run(&args),
         Command::Export(args) => export::run(&args),
         Command::Story(args) => story::run(&args),
         Command::Pictures(args) => pictures::run(&args),

@@ -14,7 +14,7 @@ pub enum Error {
     RecordTooLarge,
     /// A gzip file is corrupt.
     CorruptGzip,
-    /// A file is not JSON in UTF-8.
+    /// A file is not JSON in UTF-8 or UTF-16.
     NotJson,
     /// The files have no spans in a known format.
     NoSpans,
@@ -34,7 +34,7 @@ impl fmt::Display for Error {
             }
             Self::RecordTooLarge => f.write_str("a JSON value is too long or too deeply nested to be a span"),
             Self::CorruptGzip => f.write_str("the gzip data is corrupt"),
-            Self::NotJson => f.write_str("the file is not JSON in UTF-8"),
+            Self::NotJson => f.write_str("the file is not JSON"),
             Self::NoSpans => f.write_str("there are no spans in OTLP JSON, Jaeger JSON or Zipkin v2 format"),
             Self::NoUsableTraces(_) => f.write_str("no trace contains a complete request"),
             Self::UnknownQuestion(id) => write!(f, "there is no question {id:?}"),

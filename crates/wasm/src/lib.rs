@@ -292,7 +292,7 @@ impl Lab {
     }
 
     /// Exports the run as "jsonl" (the trace), "shiviz" (the start of the trace), "csv" or "prometheus"
-    /// (metrics), or "svg" (the current frame).
+    /// (metrics), "otlp" (a design's requests) or "svg" (the current frame).
     #[wasm_bindgen(js_name = exportAs)]
     pub fn export_as(&self, format: &str) -> Result<String, JsError> {
         let experiment = &self.experiment;
@@ -304,6 +304,10 @@ impl Lab {
                     text.push_str(line)
                 });
             }
+            "otlp" if !netsplit_lab::capabilities_of(experiment.document()).traces_requests => {
+                return Err(JsError::new("only a design has request traces"));
+            }
+            "otlp" => export::otlp::write(experiment, 0, u32::MAX, &mut |piece| text.push_str(piece)),
             "csv" => text = export::metrics::csv(experiment),
             "prometheus" => text = export::metrics::prometheus(experiment),
             "svg" => {
@@ -311,8 +315,9 @@ impl Lab {
                     .svg(export::poster::DEFAULT_SIZE, &experiment.document().title)
             }
             _ => {
-                let message =
-                    format!("unknown format {format:?}; expected jsonl, shiviz, csv, prometheus or svg");
+                let message = format!(
+                    "unknown format {format:?}; expected jsonl, shiviz, otlp, csv, prometheus or svg"
+                );
                 return Err(JsError::new(&message));
             }
         }

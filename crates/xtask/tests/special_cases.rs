@@ -19,8 +19,18 @@ const SHARED_FOLDERS: [&str; 8] = [
     "web/src",
 ];
 /// The names of the modules that serve only one system or one kind of run, and may therefore name it.
-const DEDICATED_MODULES: [&str; 8] =
-    ["design", "build", "code", "exercise", "maelstrom", "kubernetes", "manifest", "monitoring"];
+const DEDICATED_MODULES: &[&str] = &[
+    "design",
+    "build",
+    "otlp",
+    "trace_import",
+    "code",
+    "exercise",
+    "maelstrom",
+    "kubernetes",
+    "manifest",
+    "monitoring",
+];
 /// The ways to ask what kind of run this is.
 const KIND_CHECKS: [&str; 8] = [
     "design::PATTERN",

@@ -48,3 +48,7 @@ objectives-undecided = { $count ->
     [one] 1 Ziel braucht mehr Anfragen
    *[other] { $count } Ziele brauchen mehr Anfragen
 }
+design-assumes-guesses = { $count ->
+    [one] 1 Einstellung ist noch geschätzt: { $names }
+   *[other] { $count } Einstellungen sind noch geschätzt: { $names }
+}

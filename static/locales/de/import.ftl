@@ -115,8 +115,8 @@ traces-caveat-few-samples = { $count ->
 }
 traces-caveat-errors = Mehr als 1 % der Anfragen an { $parts } schlugen fehl. Der Entwurf bildet nur Timeouts und Überlast nach.
 traces-caveat-split-cycle = { $count ->
-    [one] Ein Entwurf darf keine Zyklen haben, daher ist { $parts } eine Kopie eines Dienstes mit eigenen Workern.
-   *[other] Ein Entwurf darf keine Zyklen haben, daher sind { $parts } Kopien von Diensten mit eigenen Workern.
+    [one] Ein Entwurf darf keine Zyklen haben, daher ist { $parts } eine Kopie einer anderen Komponente mit eigenen Ressourcen.
+   *[other] Ein Entwurf darf keine Zyklen haben, daher sind { $parts } Kopien anderer Komponenten mit eigenen Ressourcen.
 }
 traces-caveat-split-consumer = { $count ->
     [one] Der Consumer { $parts } wurde vom Rest seines Dienstes getrennt und hat eigene Worker.
@@ -195,7 +195,7 @@ traces-advice-answers = Prüfe das Sampling, die Worker und etwaige Cache-Einste
 traces-error-too-large = Die Traces sind unkomprimiert größer als { $count } MB. Exportiere einen kürzeren Zeitraum.
 traces-error-record = Ein JSON-Wert in der Datei ist für einen Span zu lang oder zu tief verschachtelt.
 traces-error-gzip = Die gzip-Datei ist beschädigt.
-traces-error-json = Die Datei ist kein JSON. Exportiere die Traces als JSON statt als Protobuf, und entpacke zip- oder tar-Archive.
+traces-error-json = Die Datei beginnt nicht mit JSON. Exportiere die Traces als JSON statt als Protobuf, und entpacke zip- oder tar-Archive.
 traces-error-no-spans = Es wurden keine Spans gefunden. Unterstützt werden OTLP JSON, Jaeger JSON und Zipkin v2.
 traces-error-unusable = Kein Trace enthält eine vollständige Anfrage.
 traces-error-question = Der Import fragt nicht nach diesem Wert.

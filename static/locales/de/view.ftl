@@ -158,6 +158,7 @@ share-files = Lade diesen Lauf herunter oder exportiere seine Daten für andere 
 share-page = Dieser Lauf als einzelne HTML-Datei, die offline funktioniert
 share-scenario = Szenario (JSON)
 save-trace = Trace (JSON Lines)
+share-otlp = Neueste Anfragen als OpenTelemetry-Traces
 share-shiviz = Trace für ShiViz
 share-numbers = Diagrammdaten (CSV)
 share-short = Der Link hat { $count } Zeichen und lässt sich überall teilen.

@@ -51,3 +51,7 @@ objectives-undecided = { $count ->
     [one] 1 objective needs more requests
    *[other] { $count } objectives need more requests
 }
+design-assumes-guesses = { $count ->
+    [one] 1 setting is still a guess: { $names }
+   *[other] { $count } settings are still guesses: { $names }
+}

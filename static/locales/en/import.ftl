@@ -115,8 +115,8 @@ traces-caveat-few-samples = { $count ->
 }
 traces-caveat-errors = More than 1% of the requests to { $parts } failed. The design reproduces only timeouts and overload.
 traces-caveat-split-cycle = { $count ->
-    [one] A design cannot have cycles, so { $parts } is a copy of a service, with its own workers.
-   *[other] A design cannot have cycles, so { $parts } are copies of services, with their own workers.
+    [one] A design cannot have cycles, so { $parts } is a copy of another part, with its own resources.
+   *[other] A design cannot have cycles, so { $parts } are copies of other parts, with their own resources.
 }
 traces-caveat-split-consumer = { $count ->
     [one] The consumer { $parts } was split from the rest of its service, and has its own workers.
@@ -195,7 +195,7 @@ traces-advice-answers = Check the sampling, the workers and any cache settings.
 traces-error-too-large = The traces exceed { $count } MB without compression. Export a shorter period.
 traces-error-record = A JSON value in the file is too long or too deeply nested to be a span.
 traces-error-gzip = The gzip file is corrupt.
-traces-error-json = The file is not JSON. Export the traces as JSON rather than Protobuf, and unpack any zip or tar archive.
+traces-error-json = The file does not start with JSON. Export the traces as JSON rather than Protobuf, and unpack any zip or tar archive.
 traces-error-no-spans = No spans were found. The supported formats are OTLP JSON, Jaeger JSON and Zipkin v2.
 traces-error-unusable = No trace contains a complete request.
 traces-error-question = The import does not ask for this value.

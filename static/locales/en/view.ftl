@@ -161,6 +161,7 @@ share-files = Download this run, or export its data for other tools. The netspli
 share-page = This run as a single HTML file that works offline
 share-scenario = Scenario (JSON)
 save-trace = Trace (JSON Lines)
+share-otlp = Latest requests as OpenTelemetry traces
 share-shiviz = Trace for ShiViz
 share-numbers = Chart data (CSV)
 share-short = The link is { $count } characters long, short enough to share anywhere.

@@ -48,3 +48,7 @@ objectives-undecided = { $count ->
     [one] 1 objetivo necesita más peticiones
    *[other] { $count } objetivos necesitan más peticiones
 }
+design-assumes-guesses = { $count ->
+    [one] 1 ajuste sigue siendo una estimación: { $names }
+   *[other] { $count } ajustes siguen siendo estimaciones: { $names }
+}

@@ -115,8 +115,8 @@ traces-caveat-few-samples = { $count ->
 }
 traces-caveat-errors = Falló más del 1 % de las peticiones a { $parts }. El diseño solo reproduce los timeouts y la sobrecarga.
 traces-caveat-split-cycle = { $count ->
-    [one] Un diseño no admite ciclos, así que { $parts } es una copia de un servicio, con sus propios workers.
-   *[other] Un diseño no admite ciclos, así que { $parts } son copias de servicios, con sus propios workers.
+    [one] Un diseño no admite ciclos, así que { $parts } es una copia de otro componente, con sus propios recursos.
+   *[other] Un diseño no admite ciclos, así que { $parts } son copias de otros componentes, con sus propios recursos.
 }
 traces-caveat-split-consumer = { $count ->
     [one] El consumidor { $parts } se separó del resto de su servicio y tiene sus propios workers.
@@ -195,7 +195,7 @@ traces-advice-answers = Revisa el muestreo, los workers y los ajustes de caché,
 traces-error-too-large = Las trazas superan los { $count } MB sin comprimir. Exporta un periodo más corto.
 traces-error-record = Un valor JSON del archivo es demasiado largo o está demasiado anidado para ser un span.
 traces-error-gzip = El archivo gzip está dañado.
-traces-error-json = El archivo no es JSON. Exporta las trazas como JSON en vez de Protobuf y extrae los archivos zip o tar.
+traces-error-json = El archivo no empieza con JSON. Exporta las trazas como JSON en vez de Protobuf y extrae los archivos zip o tar.
 traces-error-no-spans = No se encontraron spans. Los formatos admitidos son OTLP JSON, Jaeger JSON y Zipkin v2.
 traces-error-unusable = Ninguna traza contiene una petición completa.
 traces-error-question = La importación no pide este valor.

@@ -161,6 +161,7 @@ share-files = Descarga esta ejecución o exporta sus datos para otras herramient
 share-page = Esta ejecución en un solo archivo HTML que funciona sin conexión
 share-scenario = Escenario (JSON)
 save-trace = Traza (JSON Lines)
+share-otlp = Últimas peticiones como trazas de OpenTelemetry
 share-shiviz = Traza para ShiViz
 share-numbers = Datos de los gráficos (CSV)
 share-short = El enlace tiene { $count } caracteres y se puede compartir en cualquier sitio.

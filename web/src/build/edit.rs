@@ -257,6 +257,7 @@ fn tidy_steps(design: &mut Design) {
                     step.queue.take().or(first_queue.clone()).filter(|_| step.kind == StepKind::Outbox);
                 step.fallback.take_if(|fallback| *fallback == step.to);
                 step.params.retain(|id, _| step.kind.has_param(id));
+                step.marks.retain(&|id| step.kind.has_param(id));
             }
         });
     }

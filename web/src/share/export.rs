@@ -5,19 +5,23 @@ use std::ops::Range;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::export;
 use netsplit_lab::stage::Options;
+use netsplit_on_demand::on_demand;
 use web_sys::HtmlCanvasElement;
 
 use super::model::ExportFormat;
 use crate::browser;
 use crate::context::Context;
+use crate::loading::defer::defer_until_parts_loaded;
 use crate::run::session::Session;
 use crate::shell::model::Toast;
-use crate::spacetime::model::Diagram;
+use crate::spacetime::model::{Diagram, DiagramMsg};
 use crate::stage::model::StageState;
 use crate::surfaces::Surfaces;
 
 /// The event numbers of a whole run, however long it is.
 const ALL_EVENTS: Range<u64> = 1..u64::MAX;
+/// The number of requests in an OTLP export, each of which takes a few kilobytes.
+const OTLP_REQUESTS: u32 = 2000;
 const TOAST_DURATION_MS: f64 = 6000.0;
 
 /// Downloads the run, the stage or the diagram in this format.
@@ -28,6 +32,11 @@ pub fn export_file(
     cx: &mut Context,
     format: ExportFormat,
 ) {
+    if format == ExportFormat::Otlp
+        && defer_until_parts_loaded(cx, &["design_editor"], &DiagramMsg::Export(format).into())
+    {
+        return;
+    }
     let Some(session) = cx.run.session.as_ref() else { return };
     let experiment = session.experiment();
     let title = &experiment.document().title;
@@ -65,6 +74,11 @@ pub fn export_file(
             let end = (event_range.end - 1).min(event_range.start + export::trace::SHIVIZ_EVENTS);
             export::trace::shiviz(experiment, event_range.start, end, &mut |line| text.push_str(line));
             ("shiviz.log", "text/plain")
+        }
+        ExportFormat::Otlp => {
+            let mut write = |piece: &str| text.push_str(piece);
+            on_demand!("design_editor", export::otlp::write(experiment, 0, OTLP_REQUESTS, &mut write));
+            ("traces.otlp.json", "application/json")
         }
         ExportFormat::Scenario => {
             text = session.document().to_json_pretty();

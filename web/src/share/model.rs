@@ -19,6 +19,7 @@ pub struct ShareInfo {
     pub title: String,
     /// The kind of content that an embed of the run would have.
     pub embed_content: embed::Content,
+    pub has_request_traces: bool,
     /// A summary of the link's contents, as pairs of a label's message id and a description.
     pub contents: Vec<(&'static str, String)>,
 }
@@ -203,6 +204,8 @@ pub enum ExportFormat {
     JsonLines,
     /// The trace with vector clocks, for the ShiViz visualizer.
     ShiViz,
+    /// The latest requests as OpenTelemetry traces.
+    Otlp,
     /// The charts' values.
     Csv,
     /// The metrics in Prometheus's text format.
@@ -220,6 +223,7 @@ impl ExportFormat {
             Self::StagePng => "stage-png",
             Self::JsonLines => "jsonl",
             Self::ShiViz => "shiviz",
+            Self::Otlp => "otlp",
             Self::Csv => "csv",
             Self::Prometheus => "prometheus",
         }

@@ -60,6 +60,7 @@ pub fn open_share_dialog(cx: &mut Context) {
         start_url: browser::base_url() + &start_link,
         title: cx.run.scenario.title.clone(),
         embed_content: Content::new(cx.ui.lesson.is_some(), !cx.run.scenario.moments.is_empty()),
+        has_request_traces: netsplit_lab::capabilities_of(&cx.run.scenario).traces_requests,
         contents,
     };
     browser::replace_run_url(&cursor_link);

@@ -121,7 +121,13 @@ pub fn share_dialog(
         ShareTab::Link => link_tab(props, info),
         ShareTab::Embed => embed_tab(props, info, &form.embed, on_edit),
         ShareTab::Image => download_list(props, "share-stage", &IMAGE_EXPORTS),
-        ShareTab::File => download_list(props, "share-files", &FILE_EXPORTS),
+        ShareTab::File => {
+            let mut exports = FILE_EXPORTS.to_vec();
+            exports.extend(
+                info.has_request_traces.then_some((Download::File(ExportFormat::Otlp), "share-otlp")),
+            );
+            download_list(props, "share-files", &exports)
+        }
     };
     fragment().child(tabs).child(body)
 }

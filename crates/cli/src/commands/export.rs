@@ -1,10 +1,10 @@
 //! `netsplit export`: writes a run's trace, metrics or diagrams in formats that other programs read.
 
 use clap::{Args, ValueEnum};
-use netsplit_lab::Experiment;
 use netsplit_lab::present::{export, spacetime};
 use netsplit_lab::scenario::Duration;
 use netsplit_lab::teach::story::{Still, representative_still};
+use netsplit_lab::{Experiment, capabilities_of};
 
 use super::EVENTS_PER_BATCH;
 use crate::args::ScenarioArg;
@@ -37,6 +37,8 @@ enum Format {
     Jsonl,
     /// The trace with vector clocks, in the log format that ShiViz reads by default.
     Shiviz,
+    /// A design's requests as OpenTelemetry traces, in OTLP JSON.
+    Otlp,
     /// The time series behind the charts.
     Csv,
     /// The metrics in Prometheus's text format.
@@ -50,6 +52,9 @@ enum Format {
 pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
     let scenario = args.scenario.load()?.scenario;
     let mut experiment = Experiment::open(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
+    if args.format == Format::Otlp && !capabilities_of(&scenario).traces_requests {
+        return Err(Failure::bad_input("--format otlp: only a design has request traces; use jsonl instead"));
+    }
     let title = if scenario.title.is_empty() { "netsplit" } else { &scenario.title };
     // Without `--until`, the stage is drawn at the same representative moment as a gallery thumbnail.
     if args.format == Format::Stage && args.until.is_none() {
@@ -86,6 +91,7 @@ pub(crate) fn run(args: &ExportArgs) -> Result<(), Failure> {
             );
             export::trace::shiviz(&experiment, first_event, last_event, &mut write);
         }
+        Format::Otlp => export::otlp::write(&experiment, from, u32::MAX, &mut write),
         Format::Csv => write(&export::metrics::csv(&experiment)),
         Format::Prometheus => write(&export::metrics::prometheus(&experiment)),
         Format::Svg => {

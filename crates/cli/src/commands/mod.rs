@@ -9,6 +9,7 @@ pub(crate) mod explain;
 pub(crate) mod export;
 pub(crate) mod find;
 pub(crate) mod hash;
+pub(crate) mod import;
 pub(crate) mod lesson;
 pub(crate) mod link;
 pub(crate) mod maelstrom;

@@ -1,6 +1,7 @@
 //! Records where a design and its values came from. None of this affects a run.
 
 use super::{Design, Part, StepPath};
+use crate::Duration;
 use crate::document::Scenario;
 use crate::record::{FieldVisitor, Record, from_value, to_value};
 
@@ -102,6 +103,8 @@ pub struct Origin {
     pub requests: u64,
     /// The number of real requests for each traced one, if the user gave it.
     pub sampling: Option<f64>,
+    /// The one-way network latency, if the traces showed it.
+    pub latency: Option<Duration>,
     /// The number of endpoints whose latency was compared with a simulation.
     pub endpoints: Option<u64>,
     /// The number of those whose p50 and p99 were within [`Self::TOLERANCE_PERCENT`].
@@ -117,6 +120,7 @@ impl Record for Origin {
     fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
         visitor.required("requests", &mut self.requests);
         visitor.optional("sampling", &mut self.sampling);
+        visitor.optional("latency", &mut self.latency);
         visitor.optional("endpoints", &mut self.endpoints);
         visitor.optional("matched", &mut self.matched);
     }

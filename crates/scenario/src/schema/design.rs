@@ -35,7 +35,8 @@ pub(super) fn allow(schema: &mut Value, catalog: &DesignCatalog) {
     schema["properties"][objectives::FIELD] = list(objective, limits::EXPECTATIONS);
     let count = json!({"type": "integer", "minimum": 0, "maximum": u32::MAX});
     let sampling = json!({"type": "number", "minimum": 1, "maximum": 1_000_000});
-    let origin = json!({"requests": count, "sampling": sampling, "endpoints": count, "matched": count});
+    let mut origin = json!({"requests": count, "sampling": sampling, "endpoints": count, "matched": count});
+    origin["latency"] = json!({"$ref": "#/$defs/duration"});
     schema["properties"][provenance::FIELD] = object(origin, &["requests"]);
     schema["properties"]["expect"]["items"]["maxLength"] = json!(limits::TEXT_CHARS);
     // A misspelled "leader" looks like the name of a part, which only a design has.

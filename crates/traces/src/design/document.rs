@@ -1,13 +1,15 @@
 //! Writes the questions' values into a design, and marks where each value came from.
 
 use super::{Question, Setting, Source};
+use crate::Model;
 use netsplit_scenario::design::{Design, Mark, Marks, Origin, Part, StepPath};
 use netsplit_scenario::{Params, Scenario};
 use std::collections::BTreeMap;
 
-pub(super) fn scenario(mut parts: Vec<Part>, questions: &[Question], requests: usize) -> Scenario {
+pub(super) fn scenario(mut parts: Vec<Part>, questions: &[Question], model: &Model) -> Scenario {
     let mut origin = Origin::default();
-    origin.requests = requests as u64;
+    origin.requests = model.summary().traces as u64;
+    origin.latency = model.measured_latency();
     let sampling =
         questions.iter().find(|it| it.setting == Setting::Sampling && it.source == Source::Answered);
     origin.sampling = sampling.and_then(|question| question.value.as_f64());

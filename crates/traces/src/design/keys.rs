@@ -9,7 +9,15 @@ const DEFAULT_TTL: f64 = 60.0;
 const DEFAULT_KEYS: f64 = 1000.0;
 
 /// Asks about keys and caches. `scale` converts a number of traced calls to a rate at the traced load.
-pub(super) fn ask(form: &mut Form<'_>, model: &Model, users: &[String], scale: f64) -> Result<(), Error> {
+///
+/// A cache needs one TTL to reach its steady hit rate, so the guess aims for the seconds of the `warm_up`.
+pub(super) fn ask(
+    form: &mut Form<'_>,
+    model: &Model,
+    users: &[String],
+    scale: f64,
+    warm_up: f64,
+) -> Result<(), Error> {
     let caches = || {
         model
             .parts
@@ -20,7 +28,7 @@ pub(super) fn ask(form: &mut Form<'_>, model: &Model, users: &[String], scale: f
     let Some((busiest, lookups)) = caches().max_by_key(|(_, lookups)| lookups.count) else { return Ok(()) };
     let skew = form.ask(Question::new(None, Setting::Skew).applied_to(users), 1.0)?;
     let answer = form.answers.get(&Question::new(Some(busiest), Setting::Ttl).id);
-    let ttl = answer.and_then(|ttl| Setting::Ttl.read(ttl)).filter(|ttl| *ttl > 0.0).unwrap_or(DEFAULT_TTL);
+    let ttl = answer.and_then(|ttl| Setting::Ttl.read(ttl)).filter(|ttl| *ttl > 0.0).unwrap_or(warm_up);
     let keys = lookups.hit_rate().map_or(DEFAULT_KEYS, |traced| {
         solve(10.0, 1e6, &|keys| hit_rate(keys, skew, lookups.count as f64 * scale * ttl) > traced)
     });

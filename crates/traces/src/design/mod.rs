@@ -21,6 +21,8 @@ const DEFAULT_RATE: f64 = 10.0;
 const RUN_REQUESTS: f64 = 10_000.0;
 /// The most calls in a run, which is within a design's limits on both requests and calls.
 const MAX_RUN_CALLS: f64 = 500_000.0;
+/// The first fifth of a run is its warm-up.
+const WARM_UP_DIVISOR: u64 = 5;
 
 /// A design that was inferred from traces.
 #[derive(Clone, Debug, PartialEq)]
@@ -80,24 +82,26 @@ impl Model {
             }
             measured_parts.push(measured);
         }
-        keys::ask(&mut form, self, &user_names, traced_scale)?;
+        let warm_up = run_seconds(requests * traced_scale) / WARM_UP_DIVISOR as f64;
+        keys::ask(&mut form, self, &user_names, traced_scale, warm_up)?;
 
         let questions = form.questions;
         if let Some(id) = answers.keys().find(|id| questions.iter().all(|question| question.id != **id)) {
             return Err(Error::UnknownQuestion(id.clone()));
         }
-        let mut scenario = document::scenario(parts, &questions, self.summary().traces);
+        let mut scenario = document::scenario(parts, &questions, self);
         let call_rate: f64 = measured_parts.iter().map(|part| part.rate).sum();
-        let seconds = (RUN_REQUESTS / rate)
-            .clamp(30.0, 300.0)
-            .round()
-            .min(rounded(MAX_RUN_CALLS / call_rate.max(rate)));
+        let seconds = run_seconds(rate).min(rounded(MAX_RUN_CALLS / call_rate.max(rate)));
         scenario.duration = Duration::from_millis((seconds * 1000.0).ceil() as u64);
-        scenario.workload.warm_up = Duration(scenario.duration.nanos() / 5);
+        scenario.workload.warm_up = Duration(scenario.duration.nanos() / WARM_UP_DIVISOR);
         scenario.network.latency = Distribution::Constant(self.network_latency);
         let endpoints = self.parts.iter().flat_map(PartModel::measured_endpoints).collect();
         Ok(Import { scenario, parts: measured_parts, endpoints, questions })
     }
+}
+
+fn run_seconds(rate: f64) -> f64 {
+    (RUN_REQUESTS / rate).clamp(30.0, 300.0).round()
 }
 
 fn users_of(model: &PartModel, name: &str) -> Part {

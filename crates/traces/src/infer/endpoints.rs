@@ -3,6 +3,7 @@
 use crate::Caveat;
 use crate::join::graph::{Graph, Identity, Node};
 use crate::span::{Name, Names};
+use netsplit_scenario::design::Endpoint;
 use netsplit_scenario::limits;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -42,15 +43,9 @@ fn new_names(node: &mut Node, names: &mut Names) -> BTreeMap<Name, Name> {
         node.caveats.insert(Caveat::MergedEndpoints);
     }
     let new = paths.iter().map(|path| {
-        // Beside an endpoint `a`, the dotted name of `a.1` would be that of a step.
-        let is_step_of = |other: &&str| {
-            path.strip_prefix(other)
-                .and_then(|rest| rest.strip_prefix('.'))
-                .is_some_and(|rest| rest.starts_with(char::is_numeric))
-        };
         if path.is_empty() || !kept.contains(&path.as_str()) {
             names.intern(OTHER)
-        } else if kept.iter().any(is_step_of) {
+        } else if kept.iter().any(|other| Endpoint::is_step_name(path, other)) {
             names.intern(&path.replace('.', "_"))
         } else {
             names.intern(path)

@@ -89,6 +89,11 @@ impl Model {
         &self.summary
     }
 
+    pub(crate) fn measured_latency(&self) -> Option<Duration> {
+        Some(self.network_latency)
+            .filter(|latency| *latency > Duration::from_micros(MIN_ROUND_TRIP as u64 / 2))
+    }
+
     pub(crate) fn infer(mut graph: Graph, mut names: Names, mut summary: Summary) -> Self {
         let selected = parts::select(&mut graph, &mut summary);
         endpoints::merge_rare(&mut graph, &mut names);

@@ -4,12 +4,14 @@ mod attributes;
 mod formats;
 mod operation;
 mod splitter;
+mod utf16;
 
 use crate::{Error, Model};
 use flate2::write::MultiGzDecoder;
 use formats::Collector;
 use splitter::Splitter;
 use std::io::Write;
+use utf16::Transcoder;
 
 /// The first byte of a gzip file, with which no JSON starts.
 const GZIP_MAGIC: u8 = 0x1f;
@@ -20,6 +22,7 @@ pub struct Reader {
     limit: u64,
     bytes: u64,
     encoding: Option<Encoding>,
+    transcoder: Transcoder,
     splitter: Splitter,
     collector: Collector,
 }
@@ -37,6 +40,7 @@ impl Reader {
             limit,
             bytes: 0,
             encoding: None,
+            transcoder: Transcoder::default(),
             splitter: Splitter::default(),
             collector: Collector::default(),
         }
@@ -67,7 +71,7 @@ impl Reader {
         if self.bytes > self.limit {
             return Err(Error::TooLarge(self.limit));
         }
-        self.splitter.push(text, &mut self.collector)
+        self.splitter.push(&self.transcoder.decode(text), &mut self.collector)
     }
 
     /// Ends the current file. A trace may continue in the next one, which may have another format.
@@ -80,11 +84,17 @@ impl Reader {
             is_intact = decoder.flush().and_then(|()| decoder.try_finish()).is_ok();
             self.push_text(decoder.get_ref())?;
         }
+        self.transcoder = Transcoder::default();
         let mut splitter = std::mem::take(&mut self.splitter);
         if splitter.is_in_document() || !is_intact {
             splitter.break_off(&mut self.collector);
         }
         Ok(())
+    }
+
+    /// Returns the number of spans that have been read.
+    pub fn span_count(&self) -> usize {
+        self.collector.span_count()
     }
 
     /// Ends the last file, and analyzes all traces.

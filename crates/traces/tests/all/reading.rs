@@ -102,3 +102,13 @@ fn bad_input_is_refused_with_its_reason() {
     assert_eq!(error(&[b'['; 500]), Error::RecordTooLarge);
     assert!(matches!(error(zipkin()[1].to_string().as_bytes()), Error::NoUsableTraces(_)));
 }
+
+#[test]
+fn utf_16_is_read_across_chunks() {
+    let span = r#"{"traceId": "a", "id": "1", "kind": "SERVER", "name": "größe🛒", "timestamp": 1, "duration": 5,
+        "localEndpoint": {"serviceName": "shop"}}"#;
+    for encode in [u16::to_le_bytes, u16::to_be_bytes] {
+        let file: Vec<u8> = format!("\u{feff}[{span}]").encode_utf16().flat_map(encode).collect();
+        assert_eq!(part(&read(&[&file], 1).unwrap(), "shop").endpoints[0].name, "größe🛒");
+    }
+}

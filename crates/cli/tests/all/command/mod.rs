@@ -1,6 +1,7 @@
 //! End-to-end tests of the subcommands. `check-history` has its own tests in `history/`.
 
 mod designs;
+mod import;
 mod reports;
 mod review;
 mod search;

@@ -142,7 +142,9 @@ pub(super) fn list(subject: &Subject) -> Assumptions {
     let mut assumptions = Assumptions { notes: notes(subject), ..Assumptions::default() };
     let latency = &subject.document.network.latency;
     let is_written = *latency != Scenario::default().network.latency;
-    assumptions.add(message("review-latency"), format_distribution(latency), is_written, None);
+    let traced = subject.document.origin().and_then(|origin| origin.latency).map(Distribution::Constant);
+    let mark = (traced.as_ref() == Some(latency)).then_some(Mark::Measured);
+    assumptions.add(message("review-latency"), format_distribution(latency), is_written, mark);
     assumptions.add(message("review-arrivals"), message("review-poisson"), false, None);
     if let Some(sampling) = subject.document.origin().and_then(|origin| origin.sampling) {
         let text = translate("review-one-in", &[("number", number(sampling))]);

@@ -1,12 +1,15 @@
 //! The diagnosis of a whole run in words, and the defaults that it depends on.
 
 use netsplit_scenario::Scenario;
+use netsplit_scenario::design::Mark;
 use netsplit_sim::view::Text;
 use serde::Serialize;
 
 use crate::i18n::text::{render_attribute, render_text, translate};
 use crate::run::design::{Incident, Run};
 use crate::run::experiment::Experiment;
+
+const MAX_LISTED_GUESSES: usize = 6;
 
 /// A period of trouble with one cause.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -46,7 +49,7 @@ pub(super) fn in_past_tense(sentences: &[Text]) -> String {
     sentences.iter().map(render).collect::<Vec<_>>().join(" ")
 }
 
-/// States the defaults of a document that differ from what the Build page sets, and from most deployments.
+/// States a document's guesses, and its defaults that differ from what the Build page sets, and from most deployments.
 pub(super) fn assumptions(experiment: &Experiment, run: Run<'_>) -> Vec<String> {
     let mut assumptions = Vec::new();
     if experiment.scenario.network.latency == Scenario::default().network.latency {
@@ -60,6 +63,18 @@ pub(super) fn assumptions(experiment: &Experiment, run: Run<'_>) -> Vec<String> 
         if is_manual && run.present_nodes(index).count() > 1 && !written.params.contains_key("failover") {
             assumptions.push(translate("design-assumes-manual-failover", &[("part", part.title.clone())]));
         }
+    }
+    let mut guesses = document.marked(Mark::Guessed);
+    if !guesses.is_empty() {
+        let count = guesses.len().to_string();
+        // Workers decide the capacity, so they are the guesses to replace first.
+        netsplit_sim::small::sort_by_key(&mut guesses, |name| u64::from(!name.ends_with(".workers")));
+        if guesses.len() > MAX_LISTED_GUESSES {
+            guesses.truncate(MAX_LISTED_GUESSES);
+            guesses.push("…".to_owned());
+        }
+        assumptions
+            .push(translate("design-assumes-guesses", &[("count", count), ("names", guesses.join(", "))]));
     }
     assumptions
 }

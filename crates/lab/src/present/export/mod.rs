@@ -1,6 +1,7 @@
 //! Exports for other programs.
 //!
 //! - [`trace`]: every event as a line of JSON, or as a log with vector clocks for ShiViz.
+//! - [`otlp`]: a design's requests as OpenTelemetry traces.
 //! - [`history`]: client operations as lines of JSON, in Jepsen's format.
 //! - [`metrics`]: the charts as CSV, and the totals in Prometheus' text format.
 //! - [`svg`]: the space-time diagram and the cluster as images.
@@ -10,6 +11,7 @@ pub mod card;
 pub(super) mod code;
 pub mod history;
 pub mod metrics;
+pub mod otlp;
 pub mod poster;
 pub mod svg;
 pub mod trace;

@@ -39,6 +39,9 @@ pub(super) fn check_origin(validator: &mut Validator<'_>, value: &Value) {
             validator.check_integer(&field_path(FIELD, name), count, 0, max.into());
         }
     }
+    if let Some(latency) = map.get("latency") {
+        validator.check_time(&field_path(FIELD, "latency"), latency);
+    }
     if let Some(sampling) = map.get("sampling") {
         validator.check_number(&field_path(FIELD, "sampling"), sampling, 1.0, 1e6);
     }

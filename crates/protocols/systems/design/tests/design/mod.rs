@@ -21,6 +21,7 @@ mod settings;
 mod shards;
 mod steps;
 mod stories;
+mod trace_import;
 
 use netsplit_lab::Experiment;
 use netsplit_system_design::{Run, Totals};

@@ -1,0 +1,198 @@
+//! Exports a design's requests as OTLP JSON, with OpenTelemetry's semantic conventions for HTTP, databases and messaging.
+//!
+//! As in most real systems, users and load balancers have no spans, and databases, caches, queues and external APIs
+//! appear only in their callers' spans.
+
+use netsplit_scenario::design::{Category, Part, is_write_endpoint};
+use netsplit_scenario::json;
+
+use crate::run::design::{Action, Ending, Run, Span, SpanKind, Trace};
+use crate::run::experiment::Experiment;
+
+/// The Unix time of the start of every run: 2025-01-01 00:00 UTC (ns).
+const EPOCH: u64 = 1_735_689_600_000_000_000;
+/// The size at which a node's spans are written, so that the whole export is never held in memory.
+const BATCH_BYTES: usize = 64 << 10;
+const STATUS_CODE_ERROR: u8 = 2;
+
+/// OTLP's `SpanKind`.
+#[derive(Clone, Copy, PartialEq)]
+enum Kind {
+    Server = 2,
+    Client = 3,
+    Producer = 4,
+    Consumer = 5,
+}
+
+/// Writes one JSON document on one line. Of the `latest` requests up to the cursor, it has those that began at
+/// `from_ns` or later and have no work in progress. Writes nothing unless the experiment is a design.
+pub fn write(experiment: &Experiment, from_ns: u64, latest: u32, write: &mut dyn FnMut(&str)) {
+    let (Some(run), Some(design)) = (experiment.design(), experiment.document().design()) else { return };
+    let exporter = Exporter { run, parts: design.parts, run_id: experiment.trace_hash() };
+    write(r#"{"resourceSpans":["#);
+    let mut separator = "";
+    let mut flush = |node: usize, spans: &mut String| {
+        let instance = experiment.node_name(node as u32);
+        let mut resource = Attributes::default();
+        resource.text("service.name", crate::run::setup::part_name(&instance));
+        resource.text("service.instance.id", &instance);
+        let scope = format!(r#"{{"scope":{{"name":"netsplit"}},"spans":[{spans}]}}"#);
+        write(&format!(
+            r#"{separator}{{"resource":{{"attributes":[{}]}},"scopeSpans":[{scope}]}}"#,
+            resource.0
+        ));
+        separator = ",";
+        spans.clear();
+    };
+    let mut batches: Vec<String> = Vec::new();
+    let requests = run.request_count().saturating_sub(latest) + 1..=run.request_count();
+    for trace in requests.filter_map(|request| run.trace(request)) {
+        if trace.root().start < from_ns || trace.spans.iter().any(|(_, span)| span.ending == Ending::Open) {
+            continue;
+        }
+        for (node, span) in exporter.spans(&trace) {
+            batches.resize(batches.len().max(node + 1), String::new());
+            append(&mut batches[node], &span);
+            if batches[node].len() >= BATCH_BYTES {
+                flush(node, &mut batches[node]);
+            }
+        }
+    }
+    for (node, batch) in batches.iter_mut().enumerate().filter(|(_, batch)| !batch.is_empty()) {
+        flush(node, batch);
+    }
+    write("]}\n");
+}
+
+fn append(list: &mut String, item: &str) {
+    list.extend([if list.is_empty() { "" } else { "," }, item]);
+}
+
+/// The items of a JSON list of attributes.
+#[derive(Default)]
+struct Attributes(String);
+
+impl Attributes {
+    fn text(&mut self, key: &str, value: &str) {
+        self.add(key, "stringValue", value);
+    }
+
+    fn integer(&mut self, key: &str, value: u32) {
+        self.add(key, "intValue", &value.to_string());
+    }
+
+    fn add(&mut self, key: &str, kind: &str, value: &str) {
+        let value = json::compact(&value.into());
+        append(&mut self.0, &format!(r#"{{"key":"{key}","value":{{"{kind}":{value}}}}}"#));
+    }
+}
+
+struct Exporter<'a> {
+    run: Run<'a>,
+    parts: Vec<Part>,
+    /// Hexadecimal digits that keep the trace ids of different runs apart.
+    run_id: String,
+}
+
+impl Exporter<'_> {
+    fn category(&self, part: u8) -> Category {
+        self.run.design().parts[usize::from(part)].category
+    }
+
+    /// Returns the node and the JSON of each span. Each attempt by a user starts a new trace.
+    fn spans(&self, trace: &Trace) -> Vec<(usize, String)> {
+        let (mut spans, mut ancestors) = (Vec::new(), Vec::<(usize, u64)>::new());
+        for (depth, span) in &trace.spans {
+            ancestors.retain(|(above, _)| above < depth);
+            let Some(kind) = self.kind(span) else { continue };
+            let parent = ancestors.last().map(|(_, id)| format!("{id:016x}")).unwrap_or_default();
+            ancestors.push((*depth, span.id));
+            let mut attributes = Attributes::default();
+            let name = json::compact(&self.describe(span, kind, &mut attributes).into());
+            let mut status = 0;
+            if span.ending.is_failure() {
+                attributes.text("error.type", span.ending.id());
+                status = STATUS_CODE_ERROR;
+            }
+            let fields = [
+                format!(r#""traceId":"{}{:016x}""#, &self.run_id[..16], ancestors[0].1),
+                format!(r#""spanId":"{:016x}","parentSpanId":"{parent}""#, span.id),
+                format!(r#""name":{name},"kind":{}"#, kind as u8),
+                format!(
+                    r#""startTimeUnixNano":"{}","endTimeUnixNano":"{}""#,
+                    EPOCH + span.start,
+                    EPOCH + span.end
+                ),
+                format!(r#""attributes":[{}],"status":{{"code":{status}}}"#, attributes.0),
+            ];
+            spans.push((span.node as usize, format!("{{{}}}", fields.join(","))));
+        }
+        spans
+    }
+
+    /// Returns `None` for a span that is not exported.
+    fn kind(&self, span: &Span) -> Option<Kind> {
+        match (self.category(span.part), span.kind) {
+            (Category::Processor, SpanKind::Serve) => Some(Kind::Consumer),
+            (Category::Service, SpanKind::Serve) if span.action == Action::Consume => Some(Kind::Consumer),
+            (Category::Service, SpanKind::Attempt) if span.action == Action::Publish => Some(Kind::Producer),
+            (Category::Service | Category::Cdn, SpanKind::Serve) => Some(Kind::Server),
+            (Category::Service | Category::Cdn, SpanKind::Attempt) => Some(Kind::Client),
+            _ => None,
+        }
+    }
+
+    /// Adds a span's attributes, and returns its name.
+    fn describe(&self, span: &Span, kind: Kind, attributes: &mut Attributes) -> String {
+        let (target, category) = (&self.parts[usize::from(span.target)], self.category(span.target));
+        if matches!(kind, Kind::Producer | Kind::Consumer) {
+            let queue = self.parts.iter().find(|part| Some(&part.name) == target.input()).unwrap_or(target);
+            let operation = if kind == Kind::Producer { "send" } else { "process" };
+            attributes.text("messaging.system", &queue.system);
+            attributes.text("messaging.destination.name", &queue.name);
+            attributes.text("messaging.operation.name", operation);
+            attributes.text("messaging.operation.type", operation);
+            return format!("{operation} {}", queue.name);
+        }
+        attributes.text("server.address", &target.name);
+        if matches!(category, Category::Store | Category::Cache) {
+            let operation = match span.action {
+                Action::Read => "SELECT".to_owned(),
+                Action::Write | Action::Undo => "UPDATE".to_owned(),
+                action => action.id().to_ascii_uppercase(),
+            };
+            attributes.text(
+                "db.system.name",
+                if category == Category::Cache { "memcached" } else { &target.system },
+            );
+            attributes.text("db.operation.name", &operation);
+            return format!("{operation} {}", target.name);
+        }
+        if kind == Kind::Client {
+            attributes.text("peer.service", &target.name);
+        }
+        let endpoint = self.run.endpoint_of(span).unwrap_or(&target.name);
+        if let Some((method, route)) = is_write_endpoint(endpoint).and(endpoint.split_once(' ')) {
+            attributes.text("http.request.method", method);
+            attributes.text(if kind == Kind::Server { "http.route" } else { "url.template" }, route);
+            if span.attempt > 0 {
+                attributes.integer("http.request.resend_count", span.attempt.into());
+            }
+            if let Some(status) = http_status(span.ending) {
+                attributes.integer("http.response.status_code", status);
+            }
+        }
+        endpoint.to_owned()
+    }
+}
+
+/// Returns `None` if there was no response.
+fn http_status(ending: Ending) -> Option<u32> {
+    match ending {
+        Ending::Timeout | Ending::Refused | Ending::BreakerOpen | Ending::Crashed => None,
+        Ending::RateLimited => Some(429),
+        Ending::Overload | Ending::Shed => Some(503),
+        Ending::DeadlineExceeded => Some(504),
+        _ => Some(if ending.is_failure() { 500 } else { 200 }),
+    }
+}

@@ -1,0 +1,190 @@
+//! Exports runs as OTLP and imports them again, and tests the marks on guessed values.
+
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
+use netsplit_lab::batch::trace_import::{Answers, Import, MAX_BYTES, Model, Reader, Report};
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::present::export::otlp;
+use netsplit_lab::scenario::design::{Mark, Step};
+use netsplit_lab::scenario::{self, ParamKind, link};
+use netsplit_testkit::documents;
+use serde_json::{Value, json};
+
+use crate::design::design;
+
+static SHOP: LazyLock<Model> = LazyLock::new(|| {
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 50, "keys": 50}, "calls": "lb",
+            "mix": {"GET /item": 3, "POST /order": 1}},
+        {"name": "lb", "system": "haproxy", "calls": "shop"},
+        {"name": "shop", "system": "service", "nodes": 2, "params": {"workers": 50}, "endpoints": [
+            {"name": "GET /item", "work": "5ms", "steps": [
+                {"do": "look_aside", "to": "cache"},
+                {"do": "read", "to": "db", "when": "miss", "query_time": "4ms"},
+                {"do": "parallel", "steps": [{"do": "call", "to": "price"}, {"do": "call", "to": "stock"}]},
+            ]},
+            {"name": "POST /order", "work": "9ms", "steps": [
+                {"do": "call", "to": "price", "repeat": 3},
+                {"do": "write", "to": "db", "query_time": "8ms"},
+                {"do": "publish", "to": "events"},
+            ]},
+        ]},
+        {"name": "price", "system": "service", "params": {"workers": 50, "work": "10ms"}},
+        {"name": "stock", "system": "service", "params": {"workers": 50, "work": "20ms"}},
+        {"name": "mail", "system": "service", "params": {"work": "3ms"}, "steps": [{"do": "consume", "to": "events"}]},
+        {"name": "cache", "system": "cache"},
+        {"name": "db", "system": "postgresql", "nodes": 1, "params": {"cores": 8}},
+        {"name": "events", "system": "kafka"},
+    ]);
+    read(&export(&design("8s", systems, json!([]))))
+});
+
+fn export(document: &Value) -> String {
+    let mut text = String::new();
+    otlp::write(&documents::run(document), 0, u32::MAX, &mut |piece| text.push_str(piece));
+    text
+}
+
+fn read(text: &str) -> Model {
+    let mut reader = Reader::new(MAX_BYTES);
+    reader.push(text.as_bytes()).unwrap();
+    reader.finish().unwrap()
+}
+
+fn start(answers: Value) -> Import {
+    Import::start(&SHOP, &serde_json::from_value(answers).unwrap()).unwrap()
+}
+
+fn outline(steps: &[Step]) -> String {
+    let describe = |step: &Step| {
+        let object =
+            if step.kind.is_group() { format!("[{}]", outline(&step.steps)) } else { step.to.clone() };
+        let params =
+            ["when", "repeat", "probability"].into_iter().filter_map(|id| Some((id, step.params.get(id)?)));
+        params
+            .fold(format!("{} {object}", step.kind.id()), |text, (id, value)| format!("{text} {id}={value}"))
+    };
+    steps.iter().map(describe).collect::<Vec<_>>().join(", ").replace('"', "")
+}
+
+#[test]
+fn a_round_trip_recovers_the_design() {
+    let report = start(json!({})).report().clone();
+    assert!(report.skipped.is_empty(), "{:?}", report.skipped);
+    let design = report.scenario.design().unwrap();
+    let part = |name| design.part(name).unwrap();
+    let [item, order] = &part("shop").endpoints[..] else { panic!("{design:?}") };
+    assert_eq!([&item.name, &order.name], ["GET /item", "POST /order"]);
+    assert_eq!(
+        outline(&item.steps),
+        "look_aside memcached, read postgresql when=miss, parallel [call price, call stock]"
+    );
+    assert_eq!(outline(&order.steps), "call price repeat=3, write postgresql, publish kafka");
+    assert_eq!(outline(&part("mail").steps), "consume kafka");
+    assert_eq!(part("shop").nodes, Some(2));
+    assert_eq!(part("stock").endpoints[0].params["work"], "20ms");
+    assert_eq!(item.params["work"], "5ms");
+    let users = part("users");
+    assert!((2.3..3.9).contains(&(users.weight_of(&item.name) / users.weight_of(&order.name))));
+    assert!((43.0..57.0).contains(&users.params["rate"].as_f64().unwrap()));
+}
+
+#[test]
+fn the_comparison_covers_consumers_and_excludes_the_network() {
+    let mut import = start(json!({"users.rate": 2}));
+    while !import.advance() {}
+    let report = import.report();
+    for (part, work) in [("stock", 20.0), ("mail", 3.0)] {
+        let row = report.endpoints.iter().find(|row| row.part == part).unwrap();
+        assert!((row.simulated.unwrap().p50_ms - work).abs() < 0.01, "{row:?}");
+        assert_eq!(row.differences().unwrap()[0], 0);
+    }
+    // The cache misses more often at the lower rate.
+    let detail = &report.verdict.as_ref().unwrap().detail;
+    assert!(detail.contains("GET /item") && detail.contains("different request rate"), "{detail}");
+    assert_eq!(report.scenario.origin().unwrap().endpoints, Some(5));
+    assert_eq!(serde_json::from_value::<Report>(json!(report)).unwrap(), *report);
+}
+
+#[test]
+fn questions_accept_only_values_that_the_catalog_accepts() {
+    let import = SHOP.import(&Answers::new()).unwrap();
+    let params = import.scenario.design().unwrap().params(catalog().designs().unwrap());
+    for question in import.questions.iter().filter(|question| !question.names.is_empty()) {
+        let range = match params.iter().find(|param| param.id == question.names[0]).unwrap().kind {
+            ParamKind::Int { min, max } => min as f64..=max as f64,
+            ParamKind::Real { min, max } => min..=max,
+            ParamKind::Duration { min, max } => min.as_secs_f64()..=max.as_secs_f64(),
+            _ => panic!("{question:?}"),
+        };
+        assert!(
+            range.contains(question.range.start()) && range.contains(question.range.end()),
+            "{question:?}: {range:?}"
+        );
+    }
+}
+
+#[test]
+fn a_guess_stays_marked_until_it_is_replaced() {
+    let mut scenario = start(json!({"price.workers": 9, "sampling": 2})).report().scenario.clone();
+    for key in ["shop.workers", "shop.GET /item.1.retries"] {
+        assert!(scenario.design().unwrap().marked(Mark::Guessed).contains(&key.to_owned()));
+        scenario.system.params.insert(key.to_owned(), 2.into());
+    }
+    scenario.set_design(&scenario.design().unwrap());
+    let shared = link::extract_json(&link::encode(&scenario)).unwrap().unwrap();
+    let experiment = documents::open(&serde_json::from_str(&shared).unwrap());
+    let design = experiment.document().design().unwrap();
+    let shop = design.part("shop").unwrap();
+    assert_eq!(
+        ["workers", "cpu", "nodes"].map(|id| shop.marks.get(id)),
+        [None, Some(Mark::Guessed), Some(Mark::Measured)]
+    );
+    assert_eq!(shop.endpoints[0].marks.measured, ["work"]);
+    assert_eq!(shop.endpoints[0].steps[0].marks.guessed, ["timeout"]);
+    assert_eq!(experiment.document().origin().unwrap().sampling, Some(2.0));
+    let assumptions = experiment.design_report().unwrap().assumptions.concat();
+    assert!(assumptions.contains("stock.workers") && !assumptions.contains("price.workers"), "{assumptions}");
+}
+
+#[test]
+fn wrong_marks_and_ambiguous_endpoints_are_rejected() {
+    for (endpoints, path) in [
+        (json!([{"name": "GET /v1.1"}, {"name": "GET /v1.json"}, {"name": "GET /v1"}]), "[2].name"),
+        (json!([{"name": "a"}, {"name": "a.2.1"}]), "[1].name"),
+        (json!([{"name": "a", "guessed": ["workers"]}]), "[0].guessed[0]"),
+        (json!([{"name": "a", "guessed": ["work"], "measured": ["work"]}]), "[0].measured[0]"),
+    ] {
+        let document =
+            design("1s", json!([{"name": "shop", "system": "service", "endpoints": endpoints}]), json!([]));
+        let problems = scenario::validate(document, catalog()).unwrap_err().list;
+        let paths: Vec<String> = problems.into_iter().map(|problem| problem.path).collect();
+        assert_eq!(paths, [format!("systems[0].endpoints{path}")]);
+    }
+}
+
+#[test]
+fn an_export_has_valid_ids_and_marks_its_errors() {
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 20}, "calls": "shop"},
+        {"name": "shop", "system": "service", "endpoints": [
+            {"name": "GET /\"a\"", "steps": [{"do": "call", "to": "bank", "timeout": "5ms", "retries": 1}]},
+        ]},
+        {"name": "bank", "system": "api", "params": {"work": "50ms"}},
+    ]);
+    let text = export(&design("2s", systems, json!([])));
+    let document: Value = serde_json::from_str(&text).unwrap();
+    let batches = document["resourceSpans"].as_array().unwrap().iter();
+    let spans: Vec<&Value> =
+        batches.flat_map(|batch| batch["scopeSpans"][0]["spans"].as_array().unwrap()).collect();
+    let id =
+        |span: &Value, field: &str| [&span["traceId"], &span[field]].map(|id| id.as_str().unwrap()).concat();
+    let ids: BTreeSet<String> = spans.iter().map(|span| id(span, "spanId")).collect();
+    assert_eq!(ids.len(), 3 * read(&text).summary().traces);
+    assert!(ids.iter().all(|id| id.len() == 48 && id.bytes().all(|byte| byte.is_ascii_hexdigit())));
+    for span in spans {
+        assert_eq!(span["kind"], if ids.contains(&id(span, "parentSpanId")) { 3 } else { 2 });
+        assert_eq!(span["status"]["code"], 2);
+    }
+}
