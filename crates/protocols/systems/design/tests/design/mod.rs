@@ -2,6 +2,7 @@
 
 mod autoscaling;
 mod balancers;
+mod blueprints;
 mod cores;
 mod diagnosis;
 mod flink;
