@@ -3,9 +3,9 @@
 use std::ops::Range;
 
 use clap::Args;
-use netsplit_lab::catalog::declarations::catalog;
-use netsplit_lab::scenario::{self, Problems, Scenario};
-use serde_json::{Map, Value, json};
+use netsplit_lab::batch::sweep::with_settings;
+use netsplit_lab::scenario::{Problems, Scenario};
+use serde_json::{Map, Value};
 
 use crate::Failure;
 use crate::input::{self, LoadedScenario};
@@ -70,23 +70,8 @@ impl ParamOverrides {
                 return Err(Failure::BadInput(format!("--set: \"{name}\" is set twice")));
             }
         }
-        if scenario.is_design() {
-            // Whether a name is valid depends on the parts, so validate the whole design.
-            scenario.system.params.extend(params);
-            *scenario = scenario::validate(scenario::to_value(scenario), catalog())
-                .map_err(|problems| Failure::invalid_scenario("--set", &problems))?;
-            return Ok(());
-        }
-        // Validating a minimal scenario checks the values and translates product names to netsplit's.
-        let document = json!({"system": {"algorithm": scenario.system.algorithm, "params": params}});
-        let validated = scenario::validate(document, catalog())
+        *scenario = with_settings(scenario, params)
             .map_err(|problems| Failure::invalid_scenario("--set", &problems))?;
-        scenario.system.params.extend(validated.system.params);
-        // A list of values stands for that many nodes, each with an override.
-        if let Some(nodes) = validated.system.nodes {
-            scenario.system.nodes = Some(nodes);
-            scenario.system.overrides = validated.system.overrides;
-        }
         Ok(())
     }
 }

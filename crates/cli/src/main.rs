@@ -47,7 +47,7 @@ enum Command {
     Shrink(shrink::ShrinkArgs),
     /// Combine the parts of a sweep, search or review that ran on several machines, as if it had run on one.
     Merge(merge::MergeArgs),
-    /// Run two variants of a scenario with the same workload and faults, and show how they differ.
+    /// Run two scenarios, or two variants of one with the same workload and faults, and show how they differ.
     Compare(compare::CompareArgs),
     /// Infer a design from OpenTelemetry, Jaeger or Zipkin traces, and compare its latency with theirs.
     Import(import::ImportArgs),

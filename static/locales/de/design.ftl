@@ -52,3 +52,8 @@ design-assumes-guesses = { $count ->
     [one] 1 Einstellung ist noch geschätzt: { $names }
    *[other] { $count } Einstellungen sind noch geschätzt: { $names }
 }
+
+endpoint-metric-goodput = { $endpoint }: Goodput
+endpoint-metric-errors = { $endpoint }: Fehler
+endpoint-metric-p50 = { $endpoint }: Median der Latenz bei Erfolg
+endpoint-metric-p99 = { $endpoint }: p99-Latenz bei Erfolg

@@ -55,3 +55,8 @@ design-assumes-guesses = { $count ->
     [one] 1 setting is still a guess: { $names }
    *[other] { $count } settings are still guesses: { $names }
 }
+
+endpoint-metric-goodput = { $endpoint }: goodput
+endpoint-metric-errors = { $endpoint }: errors
+endpoint-metric-p50 = { $endpoint }: median latency of successes
+endpoint-metric-p99 = { $endpoint }: p99 latency of successes

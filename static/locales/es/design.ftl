@@ -52,3 +52,8 @@ design-assumes-guesses = { $count ->
     [one] 1 ajuste sigue siendo una estimación: { $names }
    *[other] { $count } ajustes siguen siendo estimaciones: { $names }
 }
+
+endpoint-metric-goodput = { $endpoint }: goodput
+endpoint-metric-errors = { $endpoint }: errores
+endpoint-metric-p50 = { $endpoint }: latencia mediana de los éxitos
+endpoint-metric-p99 = { $endpoint }: latencia p99 de los éxitos

@@ -1,23 +1,29 @@
-//! `netsplit compare`: runs two variants of a scenario with the same seed, traffic and faults.
+//! `netsplit compare`: runs two variants of a scenario with the same seed, traffic and faults, or two scenarios.
 
 use std::fmt::Write as _;
 
 use clap::Args;
 use netsplit_lab::Experiment;
-use netsplit_lab::batch::compare::{self, MetricComparison, Pair};
+use netsplit_lab::batch::compare::{self, MetricComparison, Pair, SettingDifference};
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::scenario::{Compare, Scenario};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::EVENTS_PER_BATCH;
-use crate::args::{ParamOverrides, ScenarioArg};
-use crate::{Failure, output};
+use crate::args::ParamOverrides;
+use crate::{Failure, input, output};
+
+/// The number of characters after which a setting's value is cut off.
+const MAX_VALUE_LENGTH: usize = 80;
 
 #[derive(Args)]
 pub(crate) struct CompareArgs {
-    #[command(flatten)]
-    scenario: ScenarioArg,
+    /// The scenario of the first run: a file, a link, `gallery:ID`, or `-` for standard input.
+    scenario: String,
+    /// The scenario of the second run. Without it, the first scenario's `compare` field describes that run.
+    #[arg(conflicts_with = "with")]
+    other: Option<String>,
     /// Use this algorithm, from the same pattern, for the second run. Overrides the scenario's `compare` field.
     #[arg(long, value_name = "ALGORITHM")]
     with: Option<String>,
@@ -28,16 +34,49 @@ pub(crate) struct CompareArgs {
     json: bool,
 }
 
-pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
-    let mut scenario = args.scenario.load()?.scenario;
-    scenario.system.refuse_recording().map_err(|problems| args.scenario.invalid(&problems))?;
-    args.overrides.apply(&mut scenario)?;
-    if let Some(algorithm) = &args.with {
-        scenario.compare = Some(Compare { algorithm: Some(algorithm.clone()), ..Compare::default() });
+impl CompareArgs {
+    fn load(&self, source: &str) -> Result<Scenario, Failure> {
+        let mut scenario = input::load_scenario(source)?.scenario;
+        scenario
+            .system
+            .refuse_recording()
+            .map_err(|problems| Failure::invalid_scenario(source, &problems))?;
+        self.overrides.apply(&mut scenario)?;
+        Ok(scenario)
     }
-    let mut pair = Pair::open(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
-    while !pair.advance(scenario.duration.nanos(), EVENTS_PER_BATCH).done {}
 
+    /// Opens both runs, and names what sets each apart.
+    fn open(&self) -> Result<(Pair, [String; 2]), Failure> {
+        if let Some(other) = &self.other {
+            let open = |source: &str| {
+                let scenario = Scenario { branches: Vec::new(), compare: None, ..self.load(source)? };
+                Experiment::open(&scenario).map_err(|problems| Failure::invalid_scenario(source, &problems))
+            };
+            let titles = (self.scenario.clone(), other.clone());
+            return Ok((
+                Pair { a: open(&self.scenario)?, b: open(other)?, titles: titles.clone() },
+                titles.into(),
+            ));
+        }
+        let mut scenario = self.load(&self.scenario)?;
+        if let Some(algorithm) = &self.with {
+            scenario.compare = Some(Compare { algorithm: Some(algorithm.clone()), ..Compare::default() });
+        }
+        let pair =
+            Pair::open(&scenario).map_err(|problems| Failure::invalid_scenario(&self.scenario, &problems))?;
+        let setups = describe_runs(&scenario, &pair);
+        Ok((pair, setups))
+    }
+}
+
+pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
+    let (mut pair, [setup_a, setup_b]) = args.open()?;
+    for run in [&mut pair.a, &mut pair.b] {
+        while !run.advance(run.duration(), EVENTS_PER_BATCH).done {}
+    }
+
+    let settings = pair.comparison().settings();
+    let notes = caveats(pair.a.document(), pair.b.document());
     let (title_a, title_b) = &pair.titles;
     let metrics = pair.comparison().rows();
     let divergence = pair.comparison().divergence();
@@ -45,13 +84,14 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
         return output::print_json(&json!({
             "a": { "title": title_a, "report": pair.a.extend_report(pair.a.report()) },
             "b": { "title": title_b, "report": pair.b.extend_report(pair.b.report()) },
+            "settings": settings,
+            "notes": notes,
             "differences": metrics,
             "verdicts": pair.comparison().verdicts(),
             "diverges": divergence,
         }));
     }
 
-    let [setup_a, setup_b] = describe_runs(&scenario, &pair);
     let mut rows = vec![[String::new(), "A".to_owned(), "B".to_owned(), "B compared with A".to_owned()]];
     rows.extend(metrics.iter().map(metric_row));
     for (verdict, violations) in pair.comparison().verdicts_with_violations() {
@@ -67,16 +107,55 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
     }
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
     let (label_width, value_width) = (width(0), width(1).max(width(2)));
-    let mut out = output::printable(&format!("A: {setup_a}\nB: {setup_b}\n"));
+    let mut out = format!("A: {setup_a}\nB: {setup_b}\n");
+    if args.other.is_some() {
+        for line in settings.iter().map(describe_setting).chain(notes.into_iter().map(str::to_owned)) {
+            let _ = writeln!(out, "{line}");
+        }
+        out.push('\n');
+    }
     for [label, a, b, difference] in &rows {
         let line = format!("  {label:<label_width$}  {a:>value_width$}  {b:>value_width$}  {difference}");
         let _ = writeln!(out, "{}", line.trim_end());
     }
     match &divergence {
+        Some(divergence) if divergence.a.is_empty() != divergence.b.is_empty() => {
+            let shorter = if divergence.a.is_empty() { "A" } else { "B" };
+            let _ = write!(out, "The two runs have the same events until {shorter} ends.");
+        }
         Some(divergence) => out.push_str(&compare::describe_divergence(divergence)),
         None => out.push_str("The two runs are identical."),
     }
-    output::print_line(&out)
+    output::print_line(&output::printable(&out))
+}
+
+/// The reasons, other than the systems, why the results can differ.
+fn caveats(a: &Scenario, b: &Scenario) -> Vec<&'static str> {
+    let caveats = [
+        (a.seed.value() != b.seed.value(), "The seeds differ, so some differences may be due to chance."),
+        (a.duration != b.duration, "The durations differ, so compare rates instead of counts."),
+        (a.faults != b.faults, "The faults differ, so the systems do not face the same failures."),
+    ];
+    caveats.into_iter().filter_map(|(applies, text)| applies.then_some(text)).collect()
+}
+
+fn describe_setting(setting: &SettingDifference) -> String {
+    let [a, b] = [&setting.a, &setting.b].map(|value| {
+        let text = match value {
+            Value::Null => "not set".to_owned(),
+            Value::String(text) => text.replace('\n', " "),
+            _ => value.to_string(),
+        };
+        match text.char_indices().nth(MAX_VALUE_LENGTH) {
+            Some((end, _)) => format!("{}…", &text[..end]),
+            None => text,
+        }
+    });
+    match (&setting.a, &setting.b) {
+        (Value::Object(_), Value::Null) => format!("  {}: only in A, {a}", setting.name),
+        (Value::Null, Value::Object(_)) => format!("  {}: only in B, {b}", setting.name),
+        _ => format!("  {}: {a} in A, {b} in B", setting.name),
+    }
 }
 
 /// The cells of a metric's row. Counts have no decimals.

@@ -8,10 +8,11 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use netsplit_lab::batch::sweep::{SeedResult, aggregate};
+use netsplit_lab::batch::sweep::SeedResult;
 use serde_json::Value;
 
-use super::sweep::{check_expectations, part_file, print_summary};
+use super::sweep::part_file::{self, Header};
+use super::sweep::report;
 use super::{find, review};
 use crate::args::parse_seed_range;
 use crate::{Failure, output};
@@ -43,42 +44,43 @@ pub(crate) fn run(args: &MergeArgs) -> Result<(), Failure> {
     if args.parts.iter().any(|path| path.is_file() && find::merge::read(path).is_ok()) {
         return find::report::finish(&find::merge::merge(&args.parts, args.seeds.as_ref())?, args.json);
     }
-    let (scenario, all_results) = read_parts(&args.parts)?;
-    let total_count: usize = all_results.values().map(Vec::len).sum();
-    let results = combine_analyses(all_results)?;
-    let gaps = find_gaps(&results, args.seeds.as_ref());
+    let (header, variants) = read_parts(&args.parts)?;
+    let total_count: usize = variants.iter().flat_map(BTreeMap::values).map(Vec::len).sum();
+    let results = variants.into_iter().map(combine_analyses).collect::<Result<Vec<_>, _>>()?;
+    // Every value of a varied setting has the same seeds.
+    let gaps = find_gaps(&results[0], args.seeds.as_ref());
     if !gaps.is_empty() {
         return Err(Failure::BadInput(format!(
             "missing seeds: {}. Run them with `netsplit sweep --out` and merge again.",
             gaps.join(", ")
         )));
     }
-    let duplicate_count = total_count - results.len();
+    let duplicate_count = total_count - results.len() * results[0].len();
     if duplicate_count > 0 {
         eprintln!("note: the parts overlap, so duplicate results were ignored ({duplicate_count} in total)");
     }
 
-    let summary = aggregate(results);
-    print_summary(&summary, args.json)?;
     let expected_promises: Vec<String> =
-        serde_json::from_value(scenario["expect"].clone()).unwrap_or_default();
-    check_expectations(&expected_promises, &summary)
+        serde_json::from_value(header.scenario["expect"].clone()).unwrap_or_default();
+    report(results, header.vary.as_ref(), &expected_promises, args.json)
 }
 
 /// Results by the version of the analysis that produced their metrics and verdicts.
 type ResultsByAnalysis = BTreeMap<u32, Vec<SeedResult>>;
 
-/// Reads all parts, and returns their scenario and their results. Fails if the parts have different scenarios.
-fn read_parts(paths: &[PathBuf]) -> Result<(Value, ResultsByAnalysis), Failure> {
-    let mut first_scenario = None;
-    let mut results = ResultsByAnalysis::new();
-    let mut versions = BTreeSet::new();
-    for path in paths {
-        let (header, part_results) =
-            part_file::read(path).map_err(|error| Failure::with_context(path.display(), error))?;
-        let expected_scenario = first_scenario.get_or_insert_with(|| header.scenario.clone());
-        if header.scenario != *expected_scenario {
-            let fields = differing_fields(expected_scenario, &header.scenario).join(", ");
+/// Reads all parts, and returns the first header and the results for each value of the varied setting. Fails if the
+/// parts belong to different sweeps.
+fn read_parts(paths: &[PathBuf]) -> Result<(Header, Vec<ResultsByAnalysis>), Failure> {
+    let read =
+        |path: &PathBuf| part_file::read(path).map_err(|error| Failure::with_context(path.display(), error));
+    let (first, first_results) = read(&paths[0])?;
+    let mut results: Vec<ResultsByAnalysis> =
+        first_results.into_iter().map(|list| [(first.analysis, list)].into()).collect();
+    let mut versions = BTreeSet::from([first.netsplit.clone()]);
+    for path in &paths[1..] {
+        let (header, part_results) = read(path)?;
+        if header.scenario != first.scenario {
+            let fields = differing_fields(&first.scenario, &header.scenario).join(", ");
             if fields == "semantics" {
                 return Err(different_releases(path, &paths[0]));
             }
@@ -88,8 +90,17 @@ fn read_parts(paths: &[PathBuf]) -> Result<(Value, ResultsByAnalysis), Failure> 
             );
             return Err(Failure::with_context(path.display(), message));
         }
+        if header.vary != first.vary {
+            let message = format!(
+                "its --vary does not match the one in {}. All parts must list the same values in the same order.",
+                paths[0].display()
+            );
+            return Err(Failure::with_context(path.display(), message));
+        }
         versions.insert(header.netsplit);
-        results.entry(header.analysis).or_default().extend(part_results);
+        for (variant, list) in results.iter_mut().zip(part_results) {
+            variant.entry(header.analysis).or_default().extend(list);
+        }
     }
     if versions.len() > 1 {
         let versions = output::printable(&Vec::from_iter(versions).join(", "));
@@ -98,7 +109,7 @@ fn read_parts(paths: &[PathBuf]) -> Result<(Value, ResultsByAnalysis), Failure> 
              but may measure them differently."
         );
     }
-    Ok((first_scenario.unwrap_or_default(), results))
+    Ok((first, results))
 }
 
 /// The error for two parts whose runs cannot be compared, although their scenarios are the same.

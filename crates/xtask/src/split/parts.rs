@@ -34,7 +34,7 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     // A term's tooltip.
     ("glossary", &[], &[]),
     // Witnesses, CAP analyses and sweeps.
-    ("sheets", &["workbench", CATALOG], &[]),
+    ("sheets", &["workbench", CATALOG], &["sweep"]),
     // "Try to break it" and "Show why".
     ("finder", &["workbench", CATALOG], &["counterexample", "explain", "search"]),
     // The checkers of transactions, locks and other objects that are not registers.

@@ -4,6 +4,7 @@
 //! machines and combined with `netsplit merge`.
 
 pub(super) mod part_file;
+mod variation;
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -13,14 +14,17 @@ use std::path::PathBuf;
 use clap::Args;
 use netsplit_lab::Experiment;
 use netsplit_lab::batch::sweep::{self, Rate, SeedResult, Sweep};
+use netsplit_lab::scenario::{Problems, Scenario};
 use rayon::prelude::*;
 use serde::Serialize;
+use serde_json::{Value, json};
 
 use crate::args::{ParamOverrides, ScenarioArg, parse_seed_range};
 use crate::input::LoadedScenario;
 use crate::progress::Progress;
 use crate::{Failure, output};
 use part_file::{Header, PartWriter};
+use variation::Variation;
 
 const MAX_SEEDS: u64 = 1_000_000;
 
@@ -34,6 +38,10 @@ pub(crate) struct SweepArgs {
     /// The seeds to run, from A up to but not including B.
     #[arg(long, value_name = "A..B", value_parser = parse_limited_seed_range)]
     seeds: Range<u64>,
+    /// Run the same seeds with each of these values of a setting, as in `--vary shop.workers=8,16,32`. It takes the
+    /// same names as `--set`, and applies after it.
+    #[arg(long, value_name = "NAME=V1,V2,…", value_parser = Variation::parse)]
+    vary: Option<Variation>,
     #[command(flatten)]
     overrides: ParamOverrides,
     /// The number of seeds to run in parallel. The default is one per core. The results are the same either way.
@@ -63,72 +71,124 @@ pub(crate) fn run(args: &SweepArgs) -> Result<(), Failure> {
     // Errors in the scenario and an unwritable output file are reported before any seed runs.
     let experiment =
         Experiment::open_lightweight(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
-    warnings.extend(experiment.diagnostics().document_warnings());
+    let vary = args.vary.as_ref();
+    let variants = vary.map_or_else(|| Ok(vec![scenario.clone()]), |vary| vary.apply(&scenario))?;
+    let run_count = (args.seeds.end - args.seeds.start) * variants.len() as u64;
+    if run_count > MAX_SEEDS {
+        return Err(Failure::BadInput(format!(
+            "--vary: that makes {run_count} runs, and the limit is {MAX_SEEDS}; split the seeds and use --out"
+        )));
+    }
+    warnings.extend(variant_warnings(&variants, vary).map_err(|problems| args.scenario.invalid(&problems))?);
     output::print_warnings(&warnings);
     let part_writer = args.out.as_deref().map(PartWriter::create).transpose()?;
 
     // Rayon interprets zero threads as one per core.
     let pool = rayon::ThreadPoolBuilder::new().num_threads(args.jobs.unwrap_or(0)).build();
     let pool = pool.map_err(|error| Failure::with_context("--jobs", error))?;
-    let progress = Progress::new(args.seeds.end - args.seeds.start);
-    let run_seed = |seed: u64| {
-        progress.track_seed(|on_progress| sweep::run_seed_with_progress(&scenario, seed, on_progress))
+    let progress = Progress::new(run_count);
+    let run_seeds = |variant: &Scenario| -> Result<Vec<SeedResult>, Problems> {
+        let run_seed = |seed| {
+            progress.track_seed(|on_progress| sweep::run_seed_with_progress(variant, seed, on_progress))
+        };
+        args.seeds.clone().into_par_iter().map(run_seed).collect()
     };
-    let results: Result<Vec<SeedResult>, _> = progress
-        .display_during(|| pool.install(|| args.seeds.clone().into_par_iter().map(run_seed).collect()));
+    let results: Result<Vec<_>, _> =
+        progress.display_during(|| pool.install(|| variants.par_iter().map(run_seeds).collect()));
     let results = results.map_err(|problems| args.scenario.invalid(&problems))?;
 
     if let Some(writer) = part_writer {
-        let header = Header::new(&sweep::without_seed(&experiment.scenario()), args.seeds.clone());
-        return writer.finish(&header, &results);
+        let header =
+            Header::new(&sweep::without_seed(&experiment.scenario()), args.seeds.clone(), vary.cloned());
+        return writer.finish(&header, &results.iter().flatten().collect::<Vec<_>>());
     }
-    let summary = sweep::aggregate(results);
-    print_summary(&summary, args.json)?;
-    check_expectations(&scenario.expect, &summary)
+    report(results, vary, &scenario.expect, args.json)
 }
 
-pub(super) fn print_summary(summary: &Sweep, as_json: bool) -> Result<(), Failure> {
-    #[derive(Serialize)]
-    struct Json<'a> {
-        #[serde(flatten)]
-        summary: &'a Sweep,
-        #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-        rates: Rates<'a>,
+/// The warnings about all variants. A warning names its value unless every value has it.
+fn variant_warnings(variants: &[Scenario], vary: Option<&Variation>) -> Result<Vec<String>, Problems> {
+    let of_variant = |variant| Ok(Experiment::open_lightweight(variant)?.diagnostics().document_warnings());
+    let lists: Vec<Vec<String>> = variants.iter().map(of_variant).collect::<Result<_, Problems>>()?;
+    let is_common = |warning: &&String| lists.iter().all(|list| list.contains(warning));
+    let mut warnings: Vec<String> = lists[0].iter().filter(is_common).cloned().collect();
+    for (index, list) in lists.iter().enumerate() {
+        let specific = list.iter().filter(|warning| !is_common(warning));
+        warnings.extend(specific.map(|warning| with_assignment(warning, vary, index)));
     }
-
-    let rate = |metric| Some((metric, sweep::rate_of(&summary.seeds, metric)?));
-    let rates: Rates<'_> = summary.spreads.keys().map(String::as_str).filter_map(rate).collect();
-    if as_json {
-        output::print_json(&Json { summary, rates })
-    } else {
-        output::print_line((format_table(summary) + &format_rates(&rates)).trim_end())
-    }
+    Ok(warnings)
 }
 
-/// Fails if any seed violated one of the promises in the scenario's `expect` field.
-pub(super) fn check_expectations(expected_promises: &[String], summary: &Sweep) -> Result<(), Failure> {
-    for promise in expected_promises {
-        // `against` lists the properties that a seed violated.
-        let violating: Vec<&SeedResult> =
-            summary.seeds.iter().filter(|result| result.against.contains(promise)).collect();
-        if let Some(first) = violating.first() {
-            return Err(Failure::CheckFailed(Some(format!(
-                "violated: {promise} in {} of {} runs, first with seed {}",
-                violating.len(),
-                summary.seeds.len(),
-                first.seed
-            ))));
+fn with_assignment(text: &str, vary: Option<&Variation>, index: usize) -> String {
+    vary.map_or_else(|| text.to_owned(), |vary| format!("{text} ({})", vary.assignment(index)))
+}
+
+/// A sweep as `--json` prints it.
+#[derive(Serialize)]
+struct SweepJson<'a> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    value: Option<Value>,
+    #[serde(flatten)]
+    summary: &'a Sweep,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    rates: Rates<'a>,
+}
+
+/// Prints the summary, and fails if any run violated an `expected` promise. `results` has one list for each value of
+/// `vary`, or else a single list.
+pub(super) fn report(
+    results: Vec<Vec<SeedResult>>,
+    vary: Option<&Variation>,
+    expected: &[String],
+    as_json: bool,
+) -> Result<(), Failure> {
+    let summaries: Vec<Sweep> = results.into_iter().map(sweep::aggregate).collect();
+    let to_json = |index: usize| SweepJson {
+        value: vary.map(|vary| sweep::parse_value(&vary.values[index])),
+        summary: &summaries[index],
+        rates: rates(&summaries[index]),
+    };
+    let print_text = |text: String| output::print_line(output::printable(&text).trim_end());
+    match vary {
+        Some(vary) if as_json => {
+            let sweeps: Vec<_> = (0..summaries.len()).map(to_json).collect();
+            output::print_json(&json!({"vary": vary.name, "sweeps": sweeps}))
         }
+        None if as_json => output::print_json(&to_json(0)),
+        Some(vary) => print_text(vary.format(&summaries)),
+        None => print_text(format_table(&summaries[0]) + &format_rates(&rates(&summaries[0]))),
+    }?;
+    let describe =
+        |(index, summary)| Some(with_assignment(&first_violation(expected, summary)?, vary, index));
+    let violations: Vec<String> = summaries.iter().enumerate().filter_map(describe).collect();
+    if violations.is_empty() {
+        Ok(())
+    } else {
+        Err(Failure::CheckFailed(Some(output::printable(&violations.join("\n")))))
     }
-    Ok(())
+}
+
+fn rates(summary: &Sweep) -> Rates<'_> {
+    let rate = |metric| Some((metric, sweep::rate_of(&summary.seeds, metric)?));
+    summary.spreads.keys().map(String::as_str).filter_map(rate).collect()
+}
+
+/// Describes the first of the `expected` promises that any seed violated.
+fn first_violation(expected: &[String], summary: &Sweep) -> Option<String> {
+    expected.iter().find_map(|promise| {
+        let mut violating = summary.seeds.iter().filter(|result| result.against.contains(promise));
+        let seed = violating.next()?.seed;
+        let (count, total) = (1 + violating.count(), summary.seeds.len());
+        Some(format!("violated: {promise} in {count} of {total} runs, first with seed {seed}"))
+    })
 }
 
 /// Formats one row per metric with its distribution over the seeds, then one line per promise with its grades.
 fn format_table(summary: &Sweep) -> String {
     let mut out = format!("seeds {}..{}\n", summary.from, summary.to);
+    let width = summary.spreads.keys().map(|metric| metric.chars().count()).fold(32, usize::max);
     let _ = writeln!(
         out,
-        "{:<32} {:>6} {:>12} {:>12} {:>26} {:>12} {:>12} {:>12} {:>12}",
+        "{:<width$} {:>6} {:>12} {:>12} {:>26} {:>12} {:>12} {:>12} {:>12}",
         "", "seeds", "mean", "median", "95% CI of the median", "p90", "p99", "p99.9", "max"
     );
     let distributions = &summary.spreads;
@@ -137,20 +197,21 @@ fn format_table(summary: &Sweep) -> String {
         let interval = format!("{low:.3} – {high:.3}");
         let _ = writeln!(
             out,
-            "{metric:<32} {:>6} {:>12.3} {:>12.3} {interval:>26} {:>12.3} {:>12.3} {:>12.3} {:>12.3}",
+            "{metric:<width$} {:>6} {:>12.3} {:>12.3} {interval:>26} {:>12.3} {:>12.3} {:>12.3} {:>12.3}",
             stats.count, stats.mean, stats.median, stats.p90, stats.p99, stats.p999, stats.max
         );
     }
     for (promise, grade_counts) in &summary.verdicts {
-        let grades: Vec<String> = grade_counts
-            .iter()
-            .map(|(grade, count)| {
-                format!("{} in {count} of {} runs", output::grade_label(grade), summary.seeds.len())
-            })
-            .collect();
-        let _ = writeln!(out, "{promise}: {}", grades.join(", "));
+        let _ = writeln!(out, "{promise}: {}", format_grades(grade_counts, summary.seeds.len()));
     }
     out
+}
+
+fn format_grades(counts: &BTreeMap<String, u64>, total: usize) -> String {
+    let grades = counts
+        .iter()
+        .map(|(grade, count)| format!("{} in {count} of {total} runs", output::grade_label(grade)));
+    grades.collect::<Vec<_>>().join(", ")
 }
 
 /// Formats one line per rate, as a percentage with its standard error.

@@ -1,7 +1,7 @@
 //! Reads and writes *part files*, which hold the results of a range of a sweep's seeds.
 //!
 //! A part file is in JSON Lines format. The first line is a [`Header`], and each further line is the result of one
-//! seed, in ascending order. `docs/sweeps.md` describes the fields.
+//! seed, in ascending order. With `--vary`, the seeds repeat for each value. `docs/sweeps.md` describes the fields.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File, OpenOptions};
@@ -16,6 +16,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use serde_json::value::RawValue;
 
+use super::Variation;
 use crate::Failure;
 
 const FORMAT_VERSION: u32 = 1;
@@ -49,11 +50,15 @@ pub(crate) struct Header {
     to: u64,
     /// The scenario, with the versions of the simulation's behavior (`semantics`) but without a seed.
     pub scenario: Value,
+    /// The setting that the sweep varies. It has at least two values, so a release without this field finds extra lines
+    /// and refuses the file.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub vary: Option<Variation>,
 }
 
 impl Header {
     /// Creates a header. The caller must strip `scenario` of everything that can differ between parts of one sweep.
-    pub(super) fn new(scenario: &Scenario, seeds: Range<u64>) -> Self {
+    pub(super) fn new(scenario: &Scenario, seeds: Range<u64>, vary: Option<Variation>) -> Self {
         Self {
             netsplit_sweep: FORMAT_VERSION,
             netsplit: PROGRAM_VERSION.to_owned(),
@@ -61,6 +66,7 @@ impl Header {
             from: seeds.start,
             to: seeds.end,
             scenario: to_value(scenario),
+            vary,
         }
     }
 }
@@ -108,7 +114,11 @@ impl PartWriter {
     }
 
     /// Writes the contents and moves the file into place.
-    pub(crate) fn finish(mut self, header: &impl Serialize, results: &[impl Serialize]) -> Result<(), Failure> {
+    pub(crate) fn finish(
+        mut self,
+        header: &impl Serialize,
+        results: &[impl Serialize],
+    ) -> Result<(), Failure> {
         self.write_contents(header, results)
             .and_then(|()| fs::rename(&self.temp_path, &self.final_path))
             .map_err(|error| Failure::with_context(self.final_path.display(), error))?;
@@ -144,16 +154,18 @@ pub(crate) fn read_lines(path: &Path) -> Result<impl Iterator<Item = Result<Stri
     Ok(lines.map(|line| line.map_err(|error| encoding::describe_read_error(&error))))
 }
 
-/// Reads a part file, and checks that it is complete. Any version of netsplit may have written it.
-pub(crate) fn read(path: &Path) -> Result<(Header, Vec<SeedResult>), String> {
+/// Reads a part file, and checks that it is complete. Any version of netsplit may have written it. Returns one
+/// list of results for each value of the varied setting, or else a single list.
+pub(crate) fn read(path: &Path) -> Result<(Header, Vec<Vec<SeedResult>>), String> {
     let mut lines = read_lines(path)?;
     let mut next_line = || lines.next().transpose();
 
     let header = parse_header(&next_line()?.unwrap_or_default())?;
     let Header { from, to, .. } = header;
-    let mut results = Vec::new();
+    let mut results = vec![Vec::new(); header.vary.as_ref().map_or(1, |vary| vary.values.len())];
+    let runs = (0..results.len()).flat_map(|variant| (from..to).map(move |seed| (variant, seed)));
     // The header is line 1.
-    for (line_number, seed) in (2..).zip(from..to) {
+    for (line_number, (variant, seed)) in (2..).zip(runs) {
         let line = next_line()?.ok_or_else(|| {
             format!("the file is truncated: it ends before seed {seed} of {from}..{to}. Run this part again.")
         })?;
@@ -164,7 +176,7 @@ pub(crate) fn read(path: &Path) -> Result<(Header, Vec<SeedResult>), String> {
                 result.seed
             ));
         }
-        results.push(result);
+        results[variant].push(result);
     }
     if next_line()?.is_some_and(|line| !line.trim().is_empty()) {
         return Err(format!(
@@ -188,6 +200,9 @@ fn parse_header(line: &str) -> Result<Header, String> {
     let header: Header = serde_json::from_value(json).map_err(|error| format!("line 1: {error}"))?;
     if header.from >= header.to {
         return Err(format!("line 1: the seed range {}..{} is empty", header.from, header.to));
+    }
+    if let Some(vary) = &header.vary {
+        vary.check_count().map_err(|error| format!("line 1: vary: {error}"))?;
     }
     Ok(header)
 }

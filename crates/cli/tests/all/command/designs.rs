@@ -69,3 +69,47 @@ fn a_link_reproduces_a_design() {
     let link = stdout(&netsplit(&["link", "encode", &path]));
     assert_eq!(stdout(&netsplit(&["run", link.trim()])), stdout(&netsplit(&["run", &path])));
 }
+
+/// Writes a design with two endpoints, which needs more than one worker to meet its objective.
+fn two_endpoints(file_name: &str, workers: u32, duration: &str) -> String {
+    let document = json!({"duration": duration, "objectives": ["p50 < 100ms"], "expect": ["p50 < 100ms"], "systems": [
+        {"name": "users", "system": "users", "params": {"rate": 100}, "calls": "shop"},
+        {"name": "shop", "system": "service", "nodes": 1, "params": {"workers": workers},
+         "endpoints": [{"name": "GET /a", "work": "2ms"}, {"name": "GET /b", "work": "40ms"}]}]});
+    temp_file(file_name, &document.to_string())
+}
+
+#[test]
+fn a_varied_sweep_equals_separate_sweeps_and_its_merged_parts() {
+    let path = two_endpoints("vary.json", 4, "2s");
+    let sweep = |options: &[&str]| netsplit(&[&["sweep", path.as_str()], options].concat());
+    let whole = sweep(&["--seeds=0..2", "--vary=shop.workers=1,16", "--json"]);
+    assert_eq!(whole.status.code(), Some(1));
+    assert!(stderr(&whole).ends_with("in 2 of 2 runs, first with seed 0 (shop.workers=1)\n"));
+    let single = sweep(&["--seeds=0..2", "--set=shop.workers=16", "--json"]);
+    let [varied, single] = [&whole, &single].map(|it| serde_json::from_slice::<Value>(&it.stdout).unwrap());
+    assert_eq!(varied["sweeps"][1]["seeds"], single["seeds"]);
+    let goodput = |of: &str| single["seeds"][0]["values"][format!("{of}goodput_per_s")].as_f64().unwrap();
+    assert!((goodput("endpoints.GET /a.") + goodput("endpoints.GET /b.") - goodput("")).abs() < 1e-9);
+
+    let parts = [("0..1", "1,16"), ("1..2", "1,16"), ("1..2", "16,1")].map(|(seeds, values)| {
+        let part = temp_file(&format!("vary-{seeds}-{values}.jsonl"), "");
+        sweep(&["--seeds", seeds, &format!("--vary=shop.workers={values}"), "--out", &part]);
+        part
+    });
+    assert_eq!(netsplit(&["merge", &parts[1], &parts[0], "--json"]).stdout, whole.stdout);
+    assert!(stderr(&netsplit(&["merge", &parts[0], &parts[2]])).contains("--vary does not match"));
+    let invalid = sweep(&["--seeds=0..2", "--vary=shop.workers=1,[2,3]"]);
+    assert!(stderr(&invalid).starts_with("--vary shop.workers=[2,3]:"));
+}
+
+#[test]
+fn compare_says_how_two_files_differ() {
+    let (a, b) = (two_endpoints("short.json", 1, "1s"), two_endpoints("long.json", 16, "2s"));
+    let text = stdout(&netsplit(&["compare", &a, &b]));
+    for expected in ["shop.workers: 1 in A, 16 in B", "The durations differ", "GET /b: goodput"] {
+        assert!(text.contains(expected), "{text}");
+    }
+    assert!(!text.contains("The seeds differ"), "{text}");
+    assert!(stdout(&netsplit(&["compare", &a, &a])).ends_with("The two runs are identical.\n"));
+}

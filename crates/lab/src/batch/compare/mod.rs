@@ -5,11 +5,13 @@
 //! [`Pair`] advances both runs in lockstep, and [`Comparison`] reports how they differ.
 
 mod divergence;
+mod documents;
 
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::{Problems, Scenario};
 use serde::Serialize;
 
+use crate::batch::sweep::measure_endpoints;
 use crate::i18n::labels;
 use crate::i18n::numbers::format_decimal;
 use crate::i18n::text::translate;
@@ -22,6 +24,7 @@ use crate::run::experiment::stepping::Advance;
 use crate::run::recording::LatencyByOutcome;
 
 pub use divergence::{Divergence, describe_divergence};
+pub use documents::SettingDifference;
 
 /// Two runs that advance in lockstep.
 pub struct Pair {
@@ -51,7 +54,7 @@ pub struct MetricComparison {
     pub id: String,
     /// The metric's display name.
     pub label: String,
-    /// `"ms"`, `"/s"`, or empty if the metric has no unit.
+    /// `"ms"`, `"/s"`, `"%"`, or empty if the metric has no unit.
     pub unit: &'static str,
     /// The value in the first run.
     pub a: Option<f64>,
@@ -228,7 +231,7 @@ impl Comparison<'_> {
     }
 
     /// The metrics of both runs up to their cursors: first the common ones, then the system-specific ones
-    /// that both runs have.
+    /// that both runs have, then those of each endpoint.
     #[must_use]
     pub fn rows(&self) -> Vec<MetricComparison> {
         let (a, b) = (self.a.report(), self.b.report());
@@ -237,6 +240,7 @@ impl Comparison<'_> {
         if !self.a.instance().has_clients() {
             rows.retain(|row| a.metrics.own.contains_key(&row.id));
         }
+        rows.extend(compare_endpoints(self.a, self.b));
         rows
     }
 
@@ -300,6 +304,21 @@ fn compare_metrics(
         let label = labels::metric(a_algorithm, id);
         let words = describe_difference(a, b);
         rows.push(MetricComparison { id: id.clone(), label, unit: "", a: Some(a), b: Some(b), words });
+    }
+    rows
+}
+
+/// The metrics of the endpoints that either run has.
+fn compare_endpoints(a: &Experiment, b: &Experiment) -> Vec<MetricComparison> {
+    let runs = [a, b].map(measure_endpoints);
+    let mut rows: Vec<MetricComparison> = Vec::new();
+    for (metric, _) in runs.iter().flatten() {
+        let id = metric.id();
+        let [a, b] = runs.each_ref().map(|run| run.iter().find(|(other, _)| other == metric)?.1);
+        if a.or(b).is_some() && rows.iter().all(|row| row.id != id) {
+            let words = a.zip(b).map_or_else(String::new, |(a, b)| describe_ratio(a, b));
+            rows.push(MetricComparison { id, label: metric.label(), unit: metric.unit(), a, b, words });
+        }
     }
     rows
 }

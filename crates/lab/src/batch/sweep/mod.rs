@@ -4,8 +4,10 @@
 //! parallelize. Each result depends only on the scenario and the seed, and results are combined in seed
 //! order, so the number of threads makes no difference. [`SweepRunner`] is for callers that must not block.
 
+mod endpoints;
 mod rates;
 mod statistics;
+mod variation;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -25,10 +27,13 @@ use crate::run::experiment::Experiment;
 use crate::run::experiment::pacing::WorkLimit;
 use crate::run::setup::part_name;
 
+pub use endpoints::EndpointMetric;
+pub(crate) use endpoints::measure_endpoints;
 pub use rates::{Rate, is_sample_count, rate_of};
 pub use statistics::{
     Histogram, Spread, histogram, metric_names, round_histogram, seeds_by_verdict, spread_of,
 };
+pub use variation::{parse_value, split_values, variant, with_settings};
 
 const EVENTS_PER_PROGRESS_REPORT: u64 = 1 << 20;
 
@@ -131,6 +136,11 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
     }
     for (name, value) in &metrics.own {
         record(name, *value);
+    }
+    for (metric, value) in measure_endpoints(experiment) {
+        if let Some(value) = value {
+            record(&metric.id(), value);
+        }
     }
     let violated = report.verdicts.iter().filter(|verdict| verdict.is_violated());
     let violated_ids = violated.map(|verdict| verdict.promise.clone()).collect();

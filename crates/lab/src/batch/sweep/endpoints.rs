@@ -1,0 +1,82 @@
+//! The metrics of a design's endpoints, over the requests of all its users since the warm-up.
+
+use netsplit_protocols::systems::design::Category;
+
+use crate::i18n::text::translate;
+use crate::run::experiment::Experiment;
+use crate::run::recording::latency::Latency;
+
+/// The last segment of each metric's id, the message that labels it, and its unit.
+const KINDS: [(&str, &str, &str); 4] = [
+    ("goodput_per_s", "endpoint-metric-goodput", "/s"),
+    ("error_percent", "endpoint-metric-errors", "%"),
+    ("ok_p50_ms", "endpoint-metric-p50", "ms"),
+    ("ok_p99_ms", "endpoint-metric-p99", "ms"),
+];
+
+/// A metric of one endpoint, with an id such as `endpoints.GET /cart.ok_p99_ms`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct EndpointMetric<'a> {
+    /// The endpoint's name.
+    pub endpoint: &'a str,
+    kind: usize,
+}
+
+impl<'a> EndpointMetric<'a> {
+    /// An endpoint's goodput, its percentage of errors, and the p50 and p99 latency of its successes.
+    #[must_use]
+    pub fn all(endpoint: &'a str) -> [Self; 4] {
+        std::array::from_fn(|kind| Self { endpoint, kind })
+    }
+
+    /// Returns `None` if `id` belongs to another kind of metric.
+    #[must_use]
+    pub fn from_id(id: &'a str) -> Option<Self> {
+        let (endpoint, suffix) = id.strip_prefix("endpoints.")?.rsplit_once('.')?;
+        Some(Self { endpoint, kind: KINDS.iter().position(|kind| kind.0 == suffix)? })
+    }
+
+    /// The metric's id in sweeps and comparisons.
+    #[must_use]
+    pub fn id(self) -> String {
+        format!("endpoints.{}.{}", self.endpoint, KINDS[self.kind].0)
+    }
+
+    /// The display name, without the unit.
+    #[must_use]
+    pub fn label(self) -> String {
+        translate(KINDS[self.kind].1, &[("endpoint", self.endpoint.to_owned())])
+    }
+
+    /// `"/s"`, `"%"` or `"ms"`.
+    #[must_use]
+    pub fn unit(self) -> &'static str {
+        KINDS[self.kind].2
+    }
+}
+
+/// Measures each endpoint that the users can reach. A value is `None` if there are no requests to compute it from.
+pub(crate) fn measure_endpoints(experiment: &Experiment) -> Vec<(EndpointMetric<'_>, Option<f64>)> {
+    let mut metrics: Vec<(EndpointMetric<'_>, Option<f64>)> = Vec::new();
+    let Some(run) = experiment.design() else { return metrics };
+    let design = run.design();
+    let users = || (0..design.parts.len()).filter(|part| design.parts[*part].category == Category::Users);
+    let seconds = run.now().saturating_sub(design.warm_up).max(1) as f64 / 1e9;
+    for name in users().flat_map(|part| design.endpoints_of(part)) {
+        if metrics.iter().any(|(metric, _)| metric.endpoint == name) {
+            continue;
+        }
+        let successes = || users().flat_map(|part| run.endpoint_latencies(part, name));
+        let succeeded = successes().count() as f64;
+        let failed = users().flat_map(|part| run.endpoint_failure_latencies(part, name)).count() as f64;
+        let latency = Latency::of_successes(successes());
+        let values = [
+            Some(succeeded / seconds),
+            (succeeded + failed > 0.0).then(|| 100.0 * failed / (succeeded + failed)),
+            latency.map(|latency| latency.p50),
+            latency.map(|latency| latency.p99),
+        ];
+        metrics.extend(EndpointMetric::all(name).into_iter().zip(values));
+    }
+    metrics
+}
