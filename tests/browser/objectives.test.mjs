@@ -46,5 +46,5 @@ test('an objective can be added, violated, explained and removed', async () => {
   await chip('p99').waitFor({ state: 'detached' });
   await page.keyboard.press('Control+z');
   await chip('GET /<b>: p99 < 10 ms').waitFor();
-  assert.deepEqual(errors, []);
+  errors.none();
 });

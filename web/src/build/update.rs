@@ -142,7 +142,10 @@ fn apply_edit(editor: &mut Editor, cx: &mut Context, edit: &Edit, msg: &BuildMsg
         return;
     }
     let Some(session) = cx.run.session.as_ref() else { return };
-    let was_playing = session.playback.playing || session.finished();
+    // An objective does not change the run, so the playhead stays.
+    let kept_time = matches!(edit, Edit::Objective(..))
+        .then(|| session.seek_target.unwrap_or(session.experiment().now()));
+    let was_playing = session.playback.playing || (session.finished() && kept_time.is_none());
     let reopened =
         session.reopen_with(&mut |scenario: &mut Scenario| drop(edit.apply_at(scenario, endpoint)));
     let next = match reopened {
@@ -159,6 +162,9 @@ fn apply_edit(editor: &mut Editor, cx: &mut Context, edit: &Edit, msg: &BuildMsg
     let removed = translate("build-removed", &[("part", selection.unwrap_or_default().to_owned())]);
     let deployed = deployment_notice(editor.design(), &edited);
     install_session(cx, next, PlayState::playing_if(was_playing || is_wiring));
+    if let Some((session, time)) = cx.run.session.as_mut().zip(kept_time) {
+        session.seek(time);
+    }
     match edit {
         Edit::Add { .. } => {
             if let Some(part) = edited.design().and_then(|mut design| design.parts.pop()) {
