@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
+import { linkTo } from './links.mjs';
 import { firstOrAll, slowTest } from './slow.mjs';
 import { BASE, CLI, ready, shot, story, suite, workersEnded } from './support.mjs';
 import { openSettings, runMenu } from './workbench.mjs';
@@ -196,3 +197,38 @@ for (const options of firstOrAll([{ colorScheme: 'light' }, { colorScheme: 'dark
     errors.none();
   });
 }
+
+test('a varied setting has a row per value, which opens the same runs as the command line', async () => {
+  const design = { version: 1, duration: '1s', systems: [
+    { name: 'users', system: 'users', params: { rate: 50 }, calls: 'shop' },
+    { name: 'shop', system: 'service', nodes: 1, params: { workers: 4 }, endpoints: [{ name: 'GET /a?b=1,2', work: '40ms' }] }] };
+  const args = ['sweep', '-', '--seeds', '1..51', '--vary', 'shop.workers=1,8', '--json'];
+  const { sweeps } = JSON.parse(execFileSync(CLI, args, { input: JSON.stringify(design) }));
+  const { page, errors } = await site.open(linkTo(design));
+  await open(page);
+  await page.getByRole('combobox', { name: 'Number of seeds' }).selectOption('50');
+  await page.getByRole('combobox', { name: 'Setting to vary' }).selectOption('shop.workers');
+  const values = page.getByRole('textbox', { name: 'Values' });
+  assert.equal(await values.inputValue(), '2; 4; 8');
+  await values.fill('1; -3');
+  await page.getByRole('button', { name: 'Run sweep' }).click();
+  await sheet(page).getByRole('alert').getByText('“-3” can’t be used').waitFor();
+  await values.fill('1, 8');
+  await page.getByRole('button', { name: 'Run sweep' }).click();
+  await finished(page, 100);
+  await page.getByRole('combobox', { name: 'Metric' }).selectOption({ label: 'GET /a?b=1,2: goodput (/s)' });
+  const medians = await page.locator('.sweepvalues td:nth-child(2)').allInnerTexts();
+  assert.deepEqual(medians.map(Number), sweeps.map(({ spreads }) => spreads['endpoints.GET /a?b=1,2.goodput_per_s'].median));
+  await sheet(page).getByRole('button', { name: '8', exact: true }).click();
+  await sheet(page).getByText('Results for “8”').waitFor();
+  await shot(page, 'sweep-varied');
+  const bar = sheet(page).getByRole('toolbar').first().getByRole('button').last();
+  const seed = Number(/Opens seed (\d+)/.exec(await bar.getAttribute('aria-label'))[1]);
+  await bar.click();
+  await sheet(page).waitFor({ state: 'detached' });
+  await page.getByRole('slider', { name: 'Timeline' }).press('End');
+  await page.locator(`[data-hash="${sweeps[1].seeds[seed - 1].trace_hash}"]`).waitFor({ state: 'attached' });
+  await open(page);
+  await sheet(page).getByText('Results for “8”').waitFor();
+  errors.none();
+});

@@ -3,10 +3,12 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use netsplit_lab::batch::sweep::{SeedResult, without_seed};
+use netsplit_lab::batch::sweep::{EndpointMetric, SeedResult, without_seed};
 use netsplit_lab::i18n::text::{lookup, translate};
 use netsplit_lab::scenario::Scenario;
+use netsplit_on_demand::on_demand;
 
+use super::variation::Variation;
 use super::wire;
 use crate::util::format;
 use crate::workers::job::Job;
@@ -26,6 +28,12 @@ pub enum SweepMsg {
     Cancel,
     /// Sets the number of seeds for the next sweep.
     SetSeedCount(u64),
+    /// Chooses the setting that the next sweep varies, or none if the id is empty.
+    SetVariedSetting(String),
+    /// Sets the list of that setting's values, as typed.
+    SetValues(String),
+    /// Shows the results for the value with this index.
+    SelectValue(usize),
     /// Shows the metric with this id.
     SelectMetric(String),
     /// Switches between charts and tables.
@@ -152,32 +160,47 @@ impl Sweep {
     }
 }
 
-impl Job for Sweep {
+/// One sweep for each value of the varied setting, or else a single sweep.
+impl Job for Vec<Sweep> {
     fn is_running(&self) -> bool {
-        self.status == SweepStatus::Running
+        self.iter().any(|sweep| sweep.status == SweepStatus::Running)
     }
 
     fn next_request(&mut self) -> Option<String> {
-        self.take_batch().map(wire::encode_batch)
+        // The values take turns, so that their partial results cover about the same seeds.
+        let (variant, sweep) = self
+            .iter_mut()
+            .enumerate()
+            .min_by_key(|(_, sweep)| (sweep.returned_batches.is_empty(), sweep.next_seed))?;
+        Some(wire::encode_batch(variant, sweep.take_batch()?))
     }
 
     fn on_reply(&mut self, reply: &str) {
-        if let Some(result) = wire::decode_result(reply) {
-            self.add_result(result);
+        if let Some((variant, result)) = wire::decode_result(reply)
+            && let Some(sweep) = self.get_mut(variant)
+        {
+            sweep.add_result(result);
         }
     }
 
     fn on_failure(&mut self, request: &str) {
-        if let Some(batch) = wire::decode_batch(request) {
-            self.return_batch(batch);
+        if let Some((variant, batch)) = wire::decode_batch(request)
+            && let Some(sweep) = self.get_mut(variant)
+        {
+            sweep.return_batch(batch);
         }
     }
 }
 
-/// The state of the sweep sheet: a sweep and the settings for displaying it.
+/// The state of the sweep sheet: its sweeps and the settings for displaying them.
 pub struct SweepSheet {
-    /// The sweep, which is shared with the worker pool.
-    pub sweep: Rc<RefCell<Sweep>>,
+    /// The scenario from which the sweeps were derived, without a seed.
+    scenario: Scenario,
+    /// At least one sweep. They are shared with the worker pool.
+    pub sweeps: Rc<RefCell<Vec<Sweep>>>,
+    /// The index of the sweep whose results are on display.
+    pub selected: usize,
+    pub(super) variation: Variation,
     /// The number of workers that took part, or 0 if the sweep ran on the main thread.
     pub worker_count: usize,
     /// The number of seeds for the next sweep.
@@ -193,28 +216,70 @@ pub struct SweepSheet {
 impl SweepSheet {
     /// Creates a sheet with an idle sweep of `scenario`.
     pub fn new(scenario: &Scenario, seed_count: u64) -> Self {
-        let sweep = Rc::new(RefCell::new(Sweep::new(scenario)));
-        Self { sweep, worker_count: 0, seed_count, metric: String::new(), as_table: false, opened_seed: None }
+        Self {
+            scenario: without_seed(scenario),
+            sweeps: Rc::new(RefCell::new(vec![Sweep::new(scenario)])),
+            selected: 0,
+            variation: Variation::default(),
+            worker_count: 0,
+            seed_count,
+            metric: String::new(),
+            as_table: false,
+            opened_seed: None,
+        }
     }
 
-    /// Calls `read` with the borrowed sweep.
+    /// Returns whether the results belong to `scenario`. They still do after the user opens a run of any value.
+    pub fn matches(&self, scenario: &Scenario) -> bool {
+        self.scenario == without_seed(scenario)
+            || self.sweeps.borrow().iter().any(|sweep| sweep.matches(scenario))
+    }
+
+    /// Starts to sweep `scenario`. Returns `false`, and keeps the old results, if a value is invalid.
+    pub fn start(&mut self, scenario: &Scenario) -> bool {
+        let Some(variants) = self.variation.apply(scenario) else { return false };
+        let mut sweeps: Vec<Sweep> = variants.iter().map(Sweep::new).collect();
+        for sweep in &mut sweeps {
+            sweep.start(self.seed_count);
+        }
+        self.sweeps = Rc::new(RefCell::new(sweeps));
+        self.scenario = without_seed(scenario);
+        (self.selected, self.worker_count) = (0, 0);
+        true
+    }
+
+    /// The status and the progress of all sweeps together.
+    pub fn progress(&self) -> (SweepStatus, SweepProgress) {
+        let (mut status, mut sum) = (SweepStatus::Done, SweepProgress { done: 0, total: 0 });
+        for sweep in self.sweeps.borrow().iter() {
+            if sweep.status != SweepStatus::Done {
+                status = sweep.status;
+            }
+            sum.done += sweep.progress().done;
+            sum.total += sweep.progress().total;
+        }
+        (status, sum)
+    }
+
+    /// Calls `read` with the selected sweep.
     pub fn with_sweep<R>(&self, read: impl FnOnce(&Sweep) -> R) -> R {
-        read(&self.sweep.borrow())
+        read(&self.sweeps.borrow()[self.selected])
     }
 
-    /// Updates the sheet's state. The app is responsible for starting workers and opening runs.
+    /// Updates the sheet's state. The app is responsible for starting sweeps and opening runs.
     pub fn update(&mut self, msg: SweepMsg) {
         match msg {
-            SweepMsg::Start => {
-                self.sweep.borrow_mut().start(self.seed_count);
-                self.worker_count = 0;
+            SweepMsg::Cancel => self.sweeps.borrow_mut().iter_mut().for_each(Sweep::cancel),
+            SweepMsg::SetVariedSetting(id) => {
+                on_demand!("sheets", self.variation.choose(&self.scenario, &id))
             }
-            SweepMsg::Cancel => self.sweep.borrow_mut().cancel(),
+            SweepMsg::SetValues(text) => self.variation.text = text,
+            SweepMsg::SelectValue(index) => self.selected = index.min(self.sweeps.borrow().len() - 1),
             SweepMsg::SetSeedCount(count) => self.seed_count = count,
             SweepMsg::SelectMetric(metric) => self.metric = metric,
             SweepMsg::ToggleTable => self.as_table = !self.as_table,
             SweepMsg::OpenSeed(seed) => self.opened_seed = Some(seed),
-            SweepMsg::SweepGalleryScenario(_) => {}
+            SweepMsg::Start | SweepMsg::SweepGalleryScenario(_) => {}
         }
     }
 }
@@ -223,6 +288,9 @@ impl SweepSheet {
 pub fn metric_label(metric: &str, system_metrics: &[(String, String)]) -> String {
     if let Some((_, name)) = system_metrics.iter().find(|(id, _)| id == metric) {
         return name.clone();
+    }
+    if let Some(metric) = EndpointMetric::from_id(metric) {
+        return format!("{} ({})", metric.label(), metric.unit());
     }
     let latency = |id: &str, statistic: &str| translate(id, &[("which", statistic.to_owned())]);
     match metric.split_once('.') {
@@ -258,10 +326,11 @@ mod tests {
 
     #[test]
     fn results_round_trip_through_the_wire_format() {
-        let result = run_seed(&scenario(), 7).expect("valid");
+        let mut result = run_seed(&scenario(), 7).expect("valid");
         assert!(!result.values.is_empty() && !result.verdicts.is_empty());
-        assert_eq!(decode_result(&encode_result(&result)), Some(result.clone()));
-        for malformed in ["", "7", "7\tx\t1\ta=b\t\t", "done", "7\tx\t1\ta\t\t"] {
+        result.values.insert("endpoints.GET /a?b=1,2.ok_p50_ms".to_owned(), 0.1);
+        assert_eq!(decode_result(&encode_result(2, &result)), Some((2, result.clone())));
+        for malformed in ["", "7", "done", "[[], [], [], []]", r#"[["0", "7", "x", "1"], ["a=b"], [], []]"#] {
             assert_eq!(decode_result(malformed), None, "{malformed}");
         }
     }
@@ -303,9 +372,9 @@ mod tests {
     fn sheet_messages_start_cancel_and_open_a_seed() {
         let mut sweep_sheet = SweepSheet::new(&scenario(), 200);
         sweep_sheet.update(SweepMsg::SetSeedCount(2));
-        sweep_sheet.update(SweepMsg::Start);
-        assert_eq!(sweep_sheet.sweep.borrow_mut().take_batch(), Some(SeedRange { start: 1, end: 3 }));
-        sweep_sheet.sweep.borrow_mut().add_result(run_seed(&scenario(), 1).expect("valid"));
+        assert!(sweep_sheet.start(&scenario()));
+        assert_eq!(sweep_sheet.sweeps.borrow_mut()[0].take_batch(), Some(SeedRange { start: 1, end: 3 }));
+        sweep_sheet.sweeps.borrow_mut()[0].add_result(run_seed(&scenario(), 1).expect("valid"));
         sweep_sheet.update(SweepMsg::Cancel);
         assert_eq!(
             sweep_sheet.with_sweep(|sweep| (sweep.status, sweep.progress())),

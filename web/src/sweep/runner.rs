@@ -8,22 +8,30 @@ use crate::navigation::request::{self, OpenRequest};
 use crate::workers::job::{EVENTS_PER_SLICE, Runner};
 
 struct BatchRunner {
-    scenario: Box<Scenario>,
+    variants: Vec<Scenario>,
+    /// The index of the variant that the batch runs.
+    variant: usize,
     batch: Option<SweepRunner>,
     /// The number of the batch's results that have been sent.
     sent_count: usize,
 }
 
-/// Creates a runner for the scenario in `link`.
-pub fn new_sweep_runner(link: &str) -> Option<Box<dyn Runner>> {
-    let OpenRequest::Scenario(scenario) = request::from_url(link) else { return None };
-    Some(Box::new(BatchRunner { scenario, batch: None, sent_count: 0 }))
+/// Creates a runner for the scenarios in `links`, which has one link per line.
+pub fn new_sweep_runner(links: &str) -> Option<Box<dyn Runner>> {
+    let mut variants = Vec::new();
+    for link in links.lines() {
+        let OpenRequest::Scenario(scenario) = request::from_url(link) else { return None };
+        variants.push(*scenario);
+    }
+    Some(Box::new(BatchRunner { variants, variant: 0, batch: None, sent_count: 0 }))
 }
 
 impl Runner for BatchRunner {
     fn begin(&mut self, request: &str) -> bool {
-        let seeds = wire::decode_batch(request);
-        self.batch = seeds.and_then(|seeds| SweepRunner::new(&self.scenario, seeds.start, seeds.end).ok());
+        let Some((variant, seeds)) = wire::decode_batch(request) else { return false };
+        self.variant = variant;
+        self.batch =
+            self.variants.get(variant).and_then(|it| SweepRunner::new(it, seeds.start, seeds.end).ok());
         self.sent_count = 0;
         self.batch.is_some()
     }
@@ -32,7 +40,7 @@ impl Runner for BatchRunner {
         let Some(batch) = self.batch.as_mut() else { return true };
         let is_finished = batch.advance(EVENTS_PER_SLICE);
         for result in &batch.results()[self.sent_count..] {
-            send(&wire::encode_result(result));
+            send(&wire::encode_result(self.variant, result));
         }
         self.sent_count = batch.results().len();
         is_finished

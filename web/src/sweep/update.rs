@@ -3,6 +3,7 @@
 use netsplit_lab::batch::sweep::with_seed;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::encode;
+use netsplit_on_demand::on_demand;
 
 use super::model::{DEFAULT_SEED_COUNT, SweepMsg, SweepSheet};
 use crate::browser;
@@ -43,15 +44,21 @@ pub fn update_sweep(
     sweep_sheet.update(msg.clone());
     match msg {
         SweepMsg::Start => {
-            let setup = sweep_sheet.with_sweep(|sweep| {
-                let link = format!("#s={}", encode(&sweep.scenario));
-                runner_setup(
-                    SWEEP_RUNNER,
-                    &[systems::for_worker(&sweep.scenario), vec![SHEETS_PART]].concat(),
-                    &link,
-                )
-            });
-            sweep_workers.start(sweep_sheet.sweep.clone(), setup, MAX_WORKERS);
+            let Some(session) = cx.run.session.as_ref() else { return };
+            let document = session.current_branch_document();
+            if !on_demand!("sheets", sweep_sheet.start(&document)) {
+                cx.focus.pending_selector = Some(".sweepvary input");
+                return;
+            }
+            let links: Vec<String> = sweep_sheet
+                .sweeps
+                .borrow()
+                .iter()
+                .map(|sweep| format!("#s={}", encode(&sweep.scenario)))
+                .collect();
+            let parts = [systems::for_worker(&document), vec![SHEETS_PART]].concat();
+            let setup = runner_setup(SWEEP_RUNNER, &parts, &links.join("\n"));
+            sweep_workers.start(sweep_sheet.sweeps.clone(), setup, MAX_WORKERS);
             cx.focus.pending_selector = Some(START_BUTTON_SELECTOR);
         }
         SweepMsg::Cancel => {
@@ -79,8 +86,7 @@ pub fn update_sweep(
 pub fn refresh_sweep(sweep: &mut Option<SweepSheet>, sweep_workers: &mut WorkerPool, cx: &Context) {
     let Some(session) = cx.run.session.as_ref() else { return };
     let document = session.current_branch_document();
-    let is_current = |sweep_sheet: &SweepSheet| sweep_sheet.with_sweep(|sweep| sweep.matches(&document));
-    if !sweep.as_ref().is_some_and(is_current) {
+    if !sweep.as_ref().is_some_and(|sweep_sheet| sweep_sheet.matches(&document)) {
         let seed_count = sweep.as_ref().map_or(DEFAULT_SEED_COUNT, |old| old.seed_count);
         sweep_workers.stop();
         *sweep = Some(SweepSheet::new(&document, seed_count));

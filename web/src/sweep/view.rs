@@ -15,6 +15,7 @@ use super::model::{
     DEFAULT_SEED_COUNT, SEED_COUNTS, SweepMsg, SweepProgress, SweepSheet, SweepStatus, default_metric,
     metric_label,
 };
+use super::variation_view::{value_table, variation_fields};
 use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::run::title::{RunTitle, run_title};
@@ -109,8 +110,7 @@ fn sweep_dropdown(
 /// Renders the sheet that replaces the stage: the toolbar, the progress and the results.
 pub fn sweep_main(run: &Run, sweep_sheet: Option<&SweepSheet>, dispatch: &Callback<Msg>) -> El {
     let Some(sweep_sheet) = sweep_sheet.as_ref() else { return fragment() };
-    let (status, SweepProgress { done, total }) =
-        sweep_sheet.with_sweep(|sweep| (sweep.status, sweep.progress()));
+    let (status, SweepProgress { done, total }) = sweep_sheet.progress();
     let count_options = SEED_COUNTS.map(|count| {
         option(count.to_string(), translate_count("count-seeds", count), count == sweep_sheet.seed_count)
     });
@@ -162,27 +162,38 @@ pub fn sweep_main(run: &Run, sweep_sheet: Option<&SweepSheet>, dispatch: &Callba
         .attr("tabindex", "0")
         .attr("role", "region")
         .attr("aria-label", raw_message("sweep-name"));
-    fragment().child(toolbar).child(sheet.child(progress).child(status_line).child(body))
+    let fields = variation_fields(&run.scenario, &sweep_sheet.variation, dispatch);
+    fragment().child(toolbar).child(sheet.child(progress).child(fields).child(status_line).child(body))
+}
+
+/// The metrics that any value has, so that selecting another value keeps the metric.
+fn all_metrics(sweep_sheet: &SweepSheet) -> Vec<String> {
+    let mut metrics = Vec::new();
+    for sweep in sweep_sheet.sweeps.borrow().iter() {
+        let mut names = metric_names(&sweep.results);
+        names.retain(|name| !metrics.contains(name) && !is_sample_count(&sweep.results, name));
+        metrics.extend(names);
+    }
+    metrics
 }
 
 /// Returns the metric to display: the user's choice if the results include it, or else the default.
-fn selected_metric(run: &Run, sweep_sheet: &SweepSheet, results: &[SeedResult]) -> String {
-    let metrics = metric_names(results);
+fn selected_metric(run: &Run, sweep_sheet: &SweepSheet, metrics: &[String]) -> String {
     if metrics.contains(&sweep_sheet.metric) {
         return sweep_sheet.metric.clone();
     }
     // A rate is what a single run cannot show. Those of attacks sort after the fork rate, which every run has.
-    let rate = metrics.iter().rfind(|metric| rate_of(results, metric).is_some());
-    rate.cloned().unwrap_or_else(|| default_metric(&metrics, &run.scenario.notes))
+    let sweeps = sweep_sheet.sweeps.borrow();
+    let rate = metrics.iter().rfind(|metric| sweeps.iter().any(|it| rate_of(&it.results, metric).is_some()));
+    rate.cloned().unwrap_or_else(|| default_metric(metrics, &run.scenario.notes))
 }
 
 /// Renders the metric dropdown, the metric's statistics and histogram, and the grades of each promise.
 fn results_view(run: &Run, dispatch: &Callback<Msg>, sweep_sheet: &SweepSheet, results: &[SeedResult]) -> El {
     let system_metrics =
         run.session.as_ref().map_or_else(Vec::new, |session| metric_choices(session.experiment()));
-    let mut metrics = metric_names(results);
-    metrics.retain(|metric| !is_sample_count(results, metric));
-    let metric = selected_metric(run, sweep_sheet, results);
+    let metrics = all_metrics(sweep_sheet);
+    let metric = selected_metric(run, sweep_sheet, &metrics);
     let rate = rate_of(results, &metric);
     let to_option = |id: &String| option(id.clone(), metric_label(id, &system_metrics), *id == metric);
     let table_toggle = el("button")
@@ -200,6 +211,7 @@ fn results_view(run: &Run, dispatch: &Callback<Msg>, sweep_sheet: &SweepSheet, r
             metrics.iter().map(to_option).collect(),
         ))
         .child(table_toggle);
+    let header = fragment().child(header).child(value_table(sweep_sheet, &metric, dispatch));
 
     let Some(mut spread) = spread_of(results, &metric) else { return header };
     let data = MetricHistogram {
@@ -247,11 +259,11 @@ fn results_view(run: &Run, dispatch: &Callback<Msg>, sweep_sheet: &SweepSheet, r
         .children(checked_promises(results).iter().map(promise_grades))
 }
 
-fn format_range(from: f64, to: f64) -> String {
+pub(super) fn format_range(from: f64, to: f64) -> String {
     translate("label-range", &[("from", format::number(from)), ("to", format::number(to))])
 }
 
-fn format_rate(rate: Rate) -> String {
+pub(super) fn format_rate(rate: Rate) -> String {
     let percent =
         |fraction: f64| translate("share-in-percent", &[("percent", format::number(fraction * 100.0))]);
     let error = rate.standard_error.map(|error| format!(" ± {}", percent(error)));
@@ -470,8 +482,8 @@ pub fn sweep_side(run: &Run, sweep_sheet: Option<&SweepSheet>, dispatch: &Callba
         .attr("tabindex", "0")
         .attr("aria-label", raw_message("sweep-side"));
     let Some(sweep_sheet) = sweep_sheet else { return panel };
-    let sweep = sweep_sheet.sweep.borrow();
-    let metric = selected_metric(run, sweep_sheet, &sweep.results);
+    let sweep = &sweep_sheet.sweeps.borrow()[sweep_sheet.selected];
+    let metric = selected_metric(run, sweep_sheet, &all_metrics(sweep_sheet));
     let opened_note = sweep_sheet.opened_seed.map(|seed| {
         el("p").class("muted pad").child(translate("sweep-opened", &[("seed", seed.to_string())]))
     });
