@@ -9,13 +9,16 @@ use crate::msg::Msg;
 use crate::trace_import::entry::import_button;
 use crate::widgets::dom::{El, el};
 
-/// The blueprint that is listed first.
-const FEATURED: &str = "web-shop";
+/// The blueprints that are listed first, in this order.
+const FEATURED: [&str; 5] =
+    ["web-shop", "url-shortener", "feed-fan-out", "rate-limited-api", "two-region-failover"];
 
 pub(super) fn start_page(page: &Page<'_>) -> El {
     let mut blueprints: Vec<&GalleryEntry> =
         gallery().iter().filter(|entry| entry.pattern == PATTERN).collect();
-    small::sort_by_key(&mut blueprints, |entry| u64::from(entry.id != FEATURED));
+    small::sort_by_key(&mut blueprints, |entry| {
+        FEATURED.iter().take_while(|id| **id != entry.id).count() as u64
+    });
     let item = |entry: &&GalleryEntry| {
         let button =
             page.button("", Msg::EditGalleryScenario(entry.id.to_owned())).attr("data-scenario", entry.id);

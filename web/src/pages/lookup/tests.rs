@@ -2,6 +2,7 @@
 
 use super::entries::Target;
 use super::index::{Answer, LookupIndex};
+use super::manual::ManualIndex;
 use crate::pages::search::Coverage;
 
 fn index() -> LookupIndex {
@@ -71,7 +72,13 @@ const QUERIES: &[(&str, &str)] = &[
     ("idempotency", "#glossary/idempotence"),
     ("retry storms", "outage-outlives-cause challenge-off-and-on-again"),
     ("circuit breaker", "#glossary/circuit-breaker"),
-    ("rate limiting", "#glossary/throttling"),
+    ("rate limiting", "#glossary/throttling rate-limited-api"),
+    ("rate limiter", "rate-limited-api"),
+    ("token bucket", "rate-limited-api"),
+    ("connection pool", "url-shortener"),
+    ("fan-out", "#glossary/fan-out feed-fan-out"),
+    ("fanout", "feed-fan-out"),
+    ("multi-region", "two-region-failover"),
     ("saga", "^orders-saga"),
     ("outbox pattern", "^orders-dual-write"),
     ("cdn", "cdn-steering cdn-origin-load"),
@@ -143,6 +150,17 @@ fn topics_that_are_not_covered_have_no_results() {
     for query in ["quantum computing", "react hooks", "kafka on mainframes crashes", "xyzzy"] {
         let answer = index.answer(query);
         assert_eq!(answer.coverage, Coverage::NoMatch, "{query}: {:?}", targets(&answer));
+    }
+}
+
+#[test]
+fn tracing_leads_to_the_manual_page_on_importing_traces() {
+    let index = index();
+    let manual = ManualIndex::new(r#"[["import.html", "Importing traces", "", "", "OpenTelemetry"]]"#);
+    for query in ["distributed tracing", "opentelemetry", "otel"] {
+        let mut answer = index.answer(query);
+        manual.extend(&mut answer, query, false);
+        assert!(targets(&answer).concat().iter().any(|target| target == "import.html"), "{query}");
     }
 }
 
