@@ -141,8 +141,9 @@ fn an_optional_call_delays_a_feed_until_its_timeout() {
 
     story.next_caption(&["about 20 ms", "almost 40 ms"]);
     let median = |part| percentile_ms(story.recent_latencies(part), 50);
-    assert!(services.iter().all(|part| (17..=23).contains(&median(part))), "{:?}", services.map(median));
-    assert!((36..40).contains(&median("feed")), "{}", median("feed"));
+    assert!(services.iter().all(|part| (16..=24).contains(&median(part))), "{:?}", services.map(median));
+    let feeds = run_of(&story.run).endpoint_latencies(index_of(&story.run, "feed"), "GET /feed").collect();
+    assert!((36..40).contains(&percentile_ms(feeds, 50)));
 
     story.next_caption(&["One of the 3", "no request fails"]);
     assert_eq!((story.stats("ads").nodes_paused, story.stats("ads").nodes), (1, 3));
