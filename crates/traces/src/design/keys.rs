@@ -34,10 +34,12 @@ pub(super) fn ask(
     });
     let keys = form.ask(Question::new(None, Setting::Keys).applied_to(users), keys)?;
     for (name, lookups) in caches() {
-        let ttl = lookups.hit_rate().map_or(DEFAULT_TTL, |traced| {
+        let fitted = lookups.hit_rate().map_or(DEFAULT_TTL, |traced| {
             solve(0.001, 86_400.0, &|ttl| hit_rate(keys, skew, lookups.count as f64 * scale * ttl) < traced)
         });
-        form.ask(Question::new(Some(name), Setting::Ttl), ttl)?;
+        // Rounding the keys must not turn a round TTL into 60.1 s.
+        let guess = if (fitted / ttl - 1.0).abs() < 0.02 { ttl } else { fitted };
+        form.ask(Question::new(Some(name), Setting::Ttl), guess)?;
         form.ask(Question::new(Some(name), Setting::Capacity), keys)?;
     }
     Ok(())

@@ -3,6 +3,8 @@
 //! As in most real systems, users and load balancers have no spans, and databases, caches, queues and external APIs
 //! appear only in their callers' spans.
 
+use std::collections::BTreeMap;
+
 use netsplit_scenario::design::{Category, Part, is_write_endpoint};
 use netsplit_scenario::json;
 
@@ -14,6 +16,9 @@ const EPOCH: u64 = 1_735_689_600_000_000_000;
 /// The size at which a node's spans are written, so that the whole export is never held in memory.
 const BATCH_BYTES: usize = 64 << 10;
 const STATUS_CODE_ERROR: u8 = 2;
+
+/// The indices of a part and of one of its nodes.
+type Process = (u8, u32);
 
 /// OTLP's `SpanKind`.
 #[derive(Clone, Copy, PartialEq)]
@@ -31,11 +36,10 @@ pub fn write(experiment: &Experiment, from_ns: u64, latest: u32, write: &mut dyn
     let exporter = Exporter { run, parts: design.parts, run_id: experiment.trace_hash() };
     write(r#"{"resourceSpans":["#);
     let mut separator = "";
-    let mut flush = |node: usize, spans: &mut String| {
-        let instance = experiment.node_name(node as u32);
+    let mut flush = |(part, node): Process, spans: &mut String| {
         let mut resource = Attributes::default();
-        resource.text("service.name", crate::run::setup::part_name(&instance));
-        resource.text("service.instance.id", &instance);
+        resource.text("service.name", &exporter.parts[usize::from(part)].name);
+        resource.text("service.instance.id", &experiment.node_name(node));
         let scope = format!(r#"{{"scope":{{"name":"netsplit"}},"spans":[{spans}]}}"#);
         write(&format!(
             r#"{separator}{{"resource":{{"attributes":[{}]}},"scopeSpans":[{scope}]}}"#,
@@ -44,22 +48,22 @@ pub fn write(experiment: &Experiment, from_ns: u64, latest: u32, write: &mut dyn
         separator = ",";
         spans.clear();
     };
-    let mut batches: Vec<String> = Vec::new();
+    let mut batches = BTreeMap::<Process, String>::new();
     let requests = run.request_count().saturating_sub(latest) + 1..=run.request_count();
     for trace in requests.filter_map(|request| run.trace(request)) {
         if trace.root().start < from_ns || trace.spans.iter().any(|(_, span)| span.ending == Ending::Open) {
             continue;
         }
-        for (node, span) in exporter.spans(&trace) {
-            batches.resize(batches.len().max(node + 1), String::new());
-            append(&mut batches[node], &span);
-            if batches[node].len() >= BATCH_BYTES {
-                flush(node, &mut batches[node]);
+        for (process, span) in exporter.spans(&trace) {
+            let batch = batches.entry(process).or_default();
+            append(batch, &span);
+            if batch.len() >= BATCH_BYTES {
+                flush(process, batch);
             }
         }
     }
-    for (node, batch) in batches.iter_mut().enumerate().filter(|(_, batch)| !batch.is_empty()) {
-        flush(node, batch);
+    for (process, batch) in batches.iter_mut().filter(|(_, batch)| !batch.is_empty()) {
+        flush(*process, batch);
     }
     write("]}\n");
 }
@@ -99,8 +103,8 @@ impl Exporter<'_> {
         self.run.design().parts[usize::from(part)].category
     }
 
-    /// Returns the node and the JSON of each span. Each attempt by a user starts a new trace.
-    fn spans(&self, trace: &Trace) -> Vec<(usize, String)> {
+    /// Returns the process and the JSON of each span. Each attempt by a user starts a new trace.
+    fn spans(&self, trace: &Trace) -> Vec<(Process, String)> {
         let (mut spans, mut ancestors) = (Vec::new(), Vec::<(usize, u64)>::new());
         for (depth, span) in &trace.spans {
             ancestors.retain(|(above, _)| above < depth);
@@ -125,7 +129,7 @@ impl Exporter<'_> {
                 ),
                 format!(r#""attributes":[{}],"status":{{"code":{status}}}"#, attributes.0),
             ];
-            spans.push((span.node as usize, format!("{{{}}}", fields.join(","))));
+            spans.push(((span.part, span.node), format!("{{{}}}", fields.join(","))));
         }
         spans
     }

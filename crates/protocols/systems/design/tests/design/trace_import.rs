@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use netsplit_lab::batch::trace_import::{Answers, Import, MAX_BYTES, Model, Reader, Report};
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::present::export::otlp;
-use netsplit_lab::scenario::design::{Mark, Step};
+use netsplit_lab::scenario::design::{Mark, Step, StepKind};
 use netsplit_lab::scenario::{self, ParamKind, link};
 use netsplit_testkit::documents;
 use serde_json::{Value, json};
@@ -58,8 +58,11 @@ fn start(answers: Value) -> Import {
 
 fn outline(steps: &[Step]) -> String {
     let describe = |step: &Step| {
-        let object =
-            if step.kind.is_group() { format!("[{}]", outline(&step.steps)) } else { step.to.clone() };
+        let mut members = step.steps.clone();
+        if step.kind == StepKind::Parallel {
+            members.sort_by_key(|branch| branch.to.clone());
+        }
+        let object = if step.kind.is_group() { format!("[{}]", outline(&members)) } else { step.to.clone() };
         let params =
             ["when", "repeat", "probability"].into_iter().filter_map(|id| Some((id, step.params.get(id)?)));
         params
@@ -84,7 +87,9 @@ fn a_round_trip_recovers_the_design() {
     assert_eq!(outline(&part("mail").steps), "consume kafka");
     assert_eq!(part("shop").nodes, Some(2));
     assert_eq!(part("stock").endpoints[0].params["work"], "20ms");
-    assert_eq!(item.params["work"], "5ms");
+    // With a database, at most 1 ms of the 2 ms round trip counts as network, and the rest as the caller's work.
+    assert_eq!(scenario::to_value(&report.scenario.network.latency), "500us");
+    assert_eq!(item.params["work"], "6ms");
     let users = part("users");
     assert!((2.3..3.9).contains(&(users.weight_of(&item.name) / users.weight_of(&order.name))));
     assert!((43.0..57.0).contains(&users.params["rate"].as_f64().unwrap()));
@@ -92,7 +97,7 @@ fn a_round_trip_recovers_the_design() {
 
 #[test]
 fn the_comparison_covers_consumers_and_excludes_the_network() {
-    let mut import = start(json!({"users.rate": 2}));
+    let mut import = start(json!({"users.rate": 2, "memcached.ttl": "1ms"}));
     while !import.advance() {}
     let report = import.report();
     for (part, work) in [("stock", 20.0), ("mail", 3.0)] {
@@ -100,7 +105,7 @@ fn the_comparison_covers_consumers_and_excludes_the_network() {
         assert!((row.simulated.unwrap().p50_ms - work).abs() < 0.01, "{row:?}");
         assert_eq!(row.differences().unwrap()[0], 0);
     }
-    // The cache misses more often at the lower rate.
+    // With this TTL, every lookup misses.
     let detail = &report.verdict.as_ref().unwrap().detail;
     assert!(detail.contains("GET /item") && detail.contains("different request rate"), "{detail}");
     assert_eq!(report.scenario.origin().unwrap().endpoints, Some(5));
