@@ -162,6 +162,8 @@ impl JobRunner {
         });
         let figure = |metric| measure(experiment, &Objective::new(metric, 1.0)).value.map(Fixed::new);
         let led_parts = experiment.member_names().filter(|name| experiment.part_leader(name).is_some());
+        let at_end = matches!(effect, Some((Outcome::NotRecovered, _)));
+        let cause = cause(run, at_end, violation.is_some() || effect.is_some());
         JobResult {
             run: RunId { key: self.key.clone(), seconds: run.now().div_ceil(SECOND) },
             violation,
@@ -172,21 +174,24 @@ impl JobRunner {
             usages: if effect.is_none() { samples.usages(run) } else { Vec::new() },
             led_parts: led_parts.map(str::to_owned).collect(),
             backlog: samples.backlog(run, repaired_at),
-            cause: cause(run, matches!(effect, Some((Outcome::NotRecovered, _)))),
+            cause,
             effect,
         }
     }
 }
 
 /// Picks the incident that failed the most requests, or else lasted longest. With `at_end`, it must be ongoing.
-fn cause(run: Run<'_>, at_end: bool) -> Option<Cause> {
+/// With `for_users`, consumers and stream processors are ruled out, because no user waits for them.
+fn cause(run: Run<'_>, at_end: bool, for_users: bool) -> Option<Cause> {
     let since = if at_end { run.now() - 3 * SECOND } else { run.design().warm_up };
-    let incidents = run.diagnosis().incidents;
+    let (parts, mut incidents) = (&run.design().parts, run.diagnosis().incidents);
+    let is_asynchronous = |part: usize| parts[part].consumes().or(parts[part].reads_from).is_some();
+    incidents.retain(|incident| !(for_users && incident.part().is_some_and(is_asynchronous)));
     let weight = |incident: &&Incident| (incident.failed_requests, incident.to - incident.from);
     let incident = incidents.iter().filter(|incident| incident.to > since).max_by_key(weight)?;
     let (sentence, no_name) = (&incident.sentence, |_| String::new());
     Some(Cause {
-        part: incident.part().map(|part| run.design().parts[part].name.clone()),
+        part: incident.part().map(|part| parts[part].name.clone()),
         kind: if sentence.id == "design-retry-storm" { "retries" } else { incident.cause() }.to_owned(),
         text: render_attribute(sentence, "past", no_name).unwrap_or_else(|| render_text(sentence, no_name)),
     })

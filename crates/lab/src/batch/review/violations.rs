@@ -183,6 +183,7 @@ fn assess(seconds: &[Count], allowed: f64, repaired_at: usize) -> Assessment {
     }
     let outcome = match periods.last() {
         None if sum(0..repaired_at.max(SETTLED_SECONDS)).good < MIN_REQUESTS => Outcome::Inconclusive,
+        None if end <= repaired_at => Outcome::Inconclusive,
         None => Outcome::Held,
         Some(last) => {
             let improvement = -sum(last.end..end).evidence_above(sum(last.clone()).bad_share().min(0.99));

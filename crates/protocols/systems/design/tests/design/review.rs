@@ -129,16 +129,19 @@ fn retries_make_an_overload_permanent() {
 #[test]
 fn occasional_errors_are_no_violation_but_hung_requests_are() {
     // Every seventh second has a declined request, and with it more than 3% errors.
-    let mut document =
-        single(json!({"rate": 15, "timeout": "1h"}), json!({"workers": 8}), json!(["errors < 3%"]));
+    let mut document = single(
+        json!({"rate": 15, "timeout": "1h"}),
+        json!({"workers": 8}),
+        json!(["errors < 3%", "p90 < 1s"]),
+    );
     document["systems"][1]["steps"] = json!([{"do": "call", "to": "pay"}]);
     let pay = json!({"name": "pay", "system": "api", "params": {"decline_share": 0.01}});
     document["systems"].as_array_mut().unwrap().push(pay);
     let cells = &complete(&document, 1).1.failures.parts[0].cells;
     assert_eq!(cells[2].outcome, Outcome::Held);
-    // After a power cut, requests neither succeed nor time out.
+    // During a power cut, requests neither succeed nor time out.
     for cell in &cells[..2] {
-        assert!(cell.outcome == Outcome::Recovered && (19..=21).contains(&cell.violated_seconds), "{cell:?}");
+        assert!(cell.outcome == Outcome::Recovered && (20..=23).contains(&cell.violated_seconds), "{cell:?}");
     }
 }
 
