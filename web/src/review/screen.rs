@@ -75,7 +75,7 @@ impl ReviewScreen {
             ReviewMsg::Repeat => job.repeat()?,
             ReviewMsg::SetTargetLoad(load) => job.change_options(&|it| it.target_load = Some(load))?,
             ReviewMsg::SetMaxUtilization(percent) => {
-                job.change_options(&|it| it.max_utilization = percent / 100.0)?
+                job.change_options(&|it| it.max_utilization = percent.round() / 100.0)?
             }
             ReviewMsg::ApplySizing => apply_sizing(job, cx)?,
             ReviewMsg::Watch(id) => {
