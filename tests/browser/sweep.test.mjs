@@ -216,6 +216,7 @@ test('a varied setting has a row per value, which opens the same runs as the com
   await values.fill('1, 8');
   await page.getByRole('button', { name: 'Run sweep' }).click();
   await finished(page, 100);
+  assert.match(await told(page).innerText(), /using \d+ workers?$/);
   await page.getByRole('combobox', { name: 'Metric' }).selectOption({ label: 'GET /a?b=1,2: goodput (/s)' });
   const medians = await page.locator('.sweepvalues td:nth-child(2)').allInnerTexts();
   assert.deepEqual(medians.map(Number), sweeps.map(({ spreads }) => spreads['endpoints.GET /a?b=1,2.goodput_per_s'].median));

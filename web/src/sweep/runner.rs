@@ -1,10 +1,10 @@
 //! Simulates batches of a sweep's seeds, usually in a worker. Each seed's result is one reply.
 
 use netsplit_lab::batch::sweep::SweepRunner;
-use netsplit_lab::scenario::Scenario;
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::scenario::{Decoded, Scenario, decode};
 
 use super::wire;
-use crate::navigation::request::{self, OpenRequest};
 use crate::workers::job::{EVENTS_PER_SLICE, Runner};
 
 struct BatchRunner {
@@ -20,7 +20,7 @@ struct BatchRunner {
 pub fn new_sweep_runner(links: &str) -> Option<Box<dyn Runner>> {
     let mut variants = Vec::new();
     for link in links.lines() {
-        let OpenRequest::Scenario(scenario) = request::from_url(link) else { return None };
+        let Decoded::Scenario(scenario) = decode(link, catalog()) else { return None };
         variants.push(*scenario);
     }
     Some(Box::new(BatchRunner { variants, variant: 0, batch: None, sent_count: 0 }))
