@@ -92,7 +92,7 @@ async function readContent(file) {
 async function hasTraces(file) {
   let bytes = await readLimited(file.stream(), SNIFF_BYTES, 0);
   if (startsWith(bytes, GZIP_SIGNATURE)) bytes = await readLimited(file.stream().pipeThrough(new DecompressionStream('gzip')), SNIFF_BYTES, 0);
-  const start = new TextDecoder().decode(bytes.subarray(0, SNIFF_BYTES));
+  const start = new TextDecoder(detectEncoding(bytes)).decode(bytes.subarray(0, SNIFF_BYTES));
   // A scenario or a recording can have a trace id in its messages.
   return /^\s*(\[|\{(?![^]*"(systems?|netsplit_recording)"\s*:))[^]*"(resourceSpans|trace_?id)"\s*:/i.test(start);
 }

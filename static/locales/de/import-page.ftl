@@ -17,13 +17,17 @@ import-page-crashed = Der Import wurde unerwartet beendet. Vielleicht fehlt dem 
 ## The design that was found
 
 import-page-findings = Was die Traces zeigen
+import-page-notes = { $count ->
+    [one] 1 Hinweis
+   *[other] { $count } Hinweise
+}
 import-page-skipped = Was übersprungen wurde
 import-page-caveats = Wo der Entwurf von deinem System abweichen kann
 import-page-repaired = Was repariert wurde
 import-page-design = Der Entwurf aus den Traces
 import-page-rates = Die Raten sind Aufrufe pro Sekunde, anhand des Samplings hochgerechnet.
 import-page-rate = { $rate }/s
-import-page-connection = { $from } sendet an { $to }.
+import-page-caller = Von { $part }
 import-page-hits = { $percent } Treffer
 import-page-repeats = { $times } Aufrufe in Folge
 import-page-repeats-on-miss = { $times } Aufrufe pro Cache-Miss

@@ -17,13 +17,17 @@ import-page-crashed = The import stopped unexpectedly. The browser may have run 
 ## The design that was found
 
 import-page-findings = What the traces show
+import-page-notes = { $count ->
+    [one] 1 note
+   *[other] { $count } notes
+}
 import-page-skipped = What was skipped
 import-page-caveats = Where the design may differ from your system
 import-page-repaired = What was repaired
 import-page-design = The design found in the traces
 import-page-rates = Rates are calls a second, scaled up by the sampling rate.
 import-page-rate = { $rate }/s
-import-page-connection = { $from } sends to { $to }.
+import-page-caller = From { $part }
 import-page-hits = { $percent } hits
 import-page-repeats = { $times } calls in a row
 import-page-repeats-on-miss = { $times } calls per cache miss

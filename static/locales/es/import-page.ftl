@@ -17,13 +17,17 @@ import-page-crashed = La importación se detuvo inesperadamente. Puede que el na
 ## The design that was found
 
 import-page-findings = Lo que muestran las trazas
+import-page-notes = { $count ->
+    [one] 1 nota
+   *[other] { $count } notas
+}
 import-page-skipped = Lo que se omitió
 import-page-caveats = En qué puede diferir el diseño de tu sistema
 import-page-repaired = Lo que se reparó
 import-page-design = El diseño encontrado en las trazas
 import-page-rates = Las tasas son llamadas por segundo, ajustadas según el muestreo.
 import-page-rate = { $rate }/s
-import-page-connection = { $from } envía a { $to }.
+import-page-caller = Desde { $part }
 import-page-hits = { $percent } de aciertos
 import-page-repeats = { $times } llamadas seguidas
 import-page-repeats-on-miss = { $times } veces por fallo de caché

@@ -107,7 +107,7 @@ fn a_reply_to_an_older_answer_does_not_discard_a_newer_one() {
 fn a_bad_file_is_named() {
     let import = Harness::read(&[trace("a"), "hello".into(), trace("b")]).import;
     assert_eq!(import.current_file().unwrap().name, "2.json");
-    assert!(import.error.unwrap().contains("not JSON"));
+    assert!(import.error.unwrap().contains("start with JSON"));
 }
 
 #[test]

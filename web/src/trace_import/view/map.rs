@@ -63,21 +63,27 @@ pub(super) fn map(view: &View<'_>) -> El {
     let labels = edges.iter().enumerate().filter_map(|(index, edge)| {
         let x = right(edge.from) + TRUNK + 20.0;
         let text = el("p").child(el("span").child(label(index)?));
-        Some(html_box(x, grid.rows[edge.to], left(edge.to) - x - 12.0).child(text))
+        Some(html_box(x, grid.rows[edge.to], left(edge.to) - x - 12.0, text))
     });
-    let cards = parts.iter().enumerate().map(|(index, part)| {
+    let card = |index: usize| {
+        let part = &parts[index];
         let rate = translate("import-page-rate", &[("rate", format::number(traffic[index].calls_per_s))]);
-        let card = el("div")
+        el("div")
+            .class("import-card")
             .attr("title", part.label().to_owned())
             .child(icon(icon_of(part), "i16"))
             .child(el("b").child(part.label().to_owned()))
-            .child(el("small").child(rate));
-        html_box(left(index), grid.rows[index], right(index) - left(index)).child(card)
-    });
-    let connections = edges.iter().map(|edge| {
-        let ends =
-            [("from", edge.from), ("to", edge.to)].map(|(name, part)| (name, parts[part].label().to_owned()));
-        el("li").child(translate("import-page-connection", &ends))
+            .child(el("small").child(rate))
+    };
+    let cards = (0..parts.len())
+        .map(|part| html_box(left(part), grid.rows[part], right(part) - left(part), card(part)));
+    // Phones and screen readers get this list instead of the picture.
+    let list = (0..parts.len()).map(|part| {
+        let callers = edges.iter().enumerate().filter(|(_, edge)| edge.to == part).map(|(index, edge)| {
+            let caller = translate("import-page-caller", &[("part", parts[edge.from].label().to_owned())]);
+            el("p").child(caller).child(label(index).map(|text| el("span").child(format!(" · {text}"))))
+        });
+        el("li").child(card(part)).children(callers)
     });
 
     let (width, height) =
@@ -88,6 +94,7 @@ pub(super) fn map(view: &View<'_>) -> El {
         is_in_corner(left(edge.from), grid.rows[edge.from]) || is_in_corner(right(edge.from), row)
     });
     let picture = el("svg")
+        .attr("aria-hidden", true)
         .attr("width", px(width))
         .attr("viewBox", format!("0 0 {} {}", px(width), px(height)))
         .children(wires)
@@ -101,7 +108,7 @@ pub(super) fn map(view: &View<'_>) -> El {
             el("header").child(message("h2", "import-page-design")).child(message("p", "import-page-rates")),
         )
         .child(scroller("", "import-page-design").child(picture))
-        .child(el("ul").class("sr").children(connections))
+        .child(el("ul").children(list))
 }
 
 /// Returns the path from a card along its trunk, to the row that is `drop` further down.
@@ -118,10 +125,12 @@ fn branch(drop: f64) -> String {
     )
 }
 
-fn html_box(x: f64, row: f64, width: f64) -> El {
+fn html_box(x: f64, row: f64, width: f64, content: El) -> El {
     el("foreignObject")
         .attr("x", px(x))
         .attr("y", px(row * ROW_HEIGHT))
         .attr("width", px(width))
         .attr("height", px(CARD_HEIGHT))
+        // Yew would otherwise create the content as SVG elements.
+        .child(content.attr("xmlns", "http://www.w3.org/1999/xhtml"))
 }

@@ -11,6 +11,7 @@ use yew::Callback;
 
 use super::entry::{IMPORT_ICON, ImportMsg};
 use super::model::TraceImport;
+use crate::browser;
 use crate::msg::Msg;
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
@@ -36,9 +37,10 @@ pub fn page(import: Option<&TraceImport>, dispatch: &Callback<Msg>) -> El {
         let report = import.report.as_deref()?;
         Some(View { import, report, design: report.scenario.design()?, dispatch })
     });
-    let actions = view.is_some().then(|| {
+    let actions = view.as_ref().map(|view| {
         fragment()
             .child(message("p", "import-page-private"))
+            .child(notes_button(view.report))
             .child(choose_button("btn line", "import-page-another"))
     });
     let header = el("header")
@@ -128,6 +130,17 @@ fn figure(figure: &Figure) -> El {
         .child(el("b").child(format::count(figure.count)))
         .child(format!(" {}", figure.label));
     el("div").child(term).child(el("dd").child(&figure.detail))
+}
+
+/// Leads to the notes, which are usually out of sight below the table.
+fn notes_button(report: &Report) -> Option<El> {
+    let count = report.skipped.len() + report.caveats.len() + report.repaired.len();
+    let button = el("button")
+        .class("btn")
+        .on_click(Callback::from(|_| browser::scroll_all_into_view(".import-notes")));
+    (count > 0).then(|| {
+        button.child(icon("i-warn", "c-warn")).child(translate_count("import-page-notes", count as u64))
+    })
 }
 
 fn notes(heading_id: &'static str, notes: &[Note]) -> Option<El> {

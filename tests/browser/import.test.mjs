@@ -1,0 +1,68 @@
+// Importing traces: from dropped files, through the questions, to a design whose guesses are marked.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { gzipSync } from 'node:zlib';
+import { axe } from './axe.mjs';
+import { linkTo } from './links.mjs';
+import { fileChooser, ready, suite, workersEnded } from './support.mjs';
+
+const site = suite();
+const DRAFT = { version: 1, title: 'My draft', systems: [{ name: 'api', system: 'service' }] };
+
+/** Returns 50 Zipkin traces, one for each second from `start`. */
+const traces = (start) => JSON.stringify(Array.from({ length: 50 }, (_, index) => ({
+  traceId: `${start + index}`, id: '1', kind: 'SERVER', name: 'get /cart',
+  timestamp: (start + index) * 1e6, duration: 5000, localEndpoint: { serviceName: '<i>shop' },
+})));
+
+const drop = (page, contents) => page.evaluate((files) => {
+  const dataTransfer = new DataTransfer();
+  for (const bytes of files) dataTransfer.items.add(new File([new Uint8Array(bytes)], 'traces'));
+  dispatchEvent(new DragEvent('drop', { dataTransfer }));
+}, contents.map((content) => [...Buffer.from(content)]));
+
+test('traces become a design with marked guesses, and the open design survives', async () => {
+  const { page, errors } = await site.page({ reducedMotion: 'reduce' });
+  const click = (name) => page.getByRole('button', { name, exact: true }).click();
+  const sees = (selector, hasText) => page.locator(selector, { hasText }).waitFor();
+  const field = (setting) => page.locator(`[data-field$="shop.${setting}"]`);
+  await page.goto(site.server.url + linkTo(DRAFT));
+  await ready(page);
+  assert.equal(await page.evaluate('netsplitParts.ready("trace_import")'), false);
+
+  await click('Import traces');
+  const chooser = await fileChooser(page, () => click('Choose files'));
+  await chooser.setFiles({ name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('hello') });
+  await sees('.import [role=alert]', 'start with JSON');
+  await page.keyboard.press('Escape');
+  await sees('.run-bar', 'My draft');
+
+  await drop(page, [gzipSync(traces(100)), traces(150)]);
+  await sees('.import-verdict', 'The endpoint matches');
+  assert.match(await page.locator('.import-latency tbody').innerText(), /<i>shop\s+GET \/cart\s+100\s+5\sms\s+5\sms/);
+  await sees('.import-map svg b', '<i>shop');
+  assert.equal(page.workers().length, 1);
+  assert.deepEqual((await axe(page)).map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`), []);
+
+  await field('nodes').fill('0');
+  await click('Create the design');
+  await sees('.import [aria-invalid=true]:focus');
+  // A second instance needs a load balancer, which the worker has to download first.
+  await field('nodes').fill('2');
+  await click('Create the design');
+  await sees('.run-bar', 'Design from traces');
+  await workersEnded(page);
+
+  await page.getByRole('button', { name: /^<i>shop/ }).first().click();
+  await page.getByRole('menuitem').first().click();
+  assert.equal(await field('nodes').inputValue(), '2');
+  const guesses = page.locator('.build-short [data-guessed=Guessed]');
+  assert.equal(await guesses.count(), 1);
+  await field('workers').press('Enter');
+  await guesses.waitFor({ state: 'detached' });
+
+  await page.goBack();
+  await sees('.run-bar', 'My draft');
+  errors.none();
+});
