@@ -12,7 +12,7 @@ use crate::util::math;
 const MAX_FRAME_MS: f64 = 100.0;
 /// With reduced motion, the interval between events.
 const EVENT_INTERVAL_MS: f64 = 250.0;
-/// With reduced motion and automatic speed, the interval between still frames.
+/// With reduced motion, the interval between still frames.
 const STILL_INTERVAL_MS: f64 = 700.0;
 /// The wall-clock time over which the achieved speed is averaged.
 const LAG_WINDOW_MS: f64 = 600.0;
@@ -81,6 +81,11 @@ impl Playback {
         let whole = step.floor();
         self.carry_ns = step - whole;
         now_ns.saturating_add(whole as u64).min(end_ns)
+    }
+
+    /// With reduced motion, returns the time of the next still frame at the chosen speed.
+    pub fn next_still(&self, now_ns: u64, end_ns: u64) -> u64 {
+        now_ns.saturating_add((STILL_INTERVAL_MS * 1e6 * self.speed).ceil() as u64).min(end_ns)
     }
 
     /// With reduced motion, returns whether it is time for the next event or still frame.

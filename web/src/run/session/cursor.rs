@@ -47,6 +47,10 @@ impl Session {
         if self.playback.reduced_motion {
             // Instead of animating, jump to the next still frame, or to the next event if there is none.
             let next_still = lookahead.map(|lookahead| lookahead.next_still_frame(start));
+            // A run that plays in real time has far too many events to show each.
+            let is_real_time = capabilities_of(&self.scenario).plays_in_real_time;
+            let next_still =
+                next_still.or(is_real_time.then(|| self.playback.next_still(start, self.duration())));
             if self.playback.step_due(wall_ms, next_still.is_some()) {
                 match next_still {
                     Some(time) => {
