@@ -701,8 +701,8 @@ ending-outage-open = { $time } lang war keine Anfrage erfolgreich, und das Syste
 ending-outage = { $time } lang war keine Anfrage erfolgreich.
 ending-served = { $count ->
     [0] Jede Anfrage wurde beantwortet.
-    [one] Es gab keinen Ausfall, aber { $count } Anfrage blieb unbeantwortet.
-   *[other] Es gab keinen Ausfall, aber { $count } Anfragen blieben unbeantwortet.
+    [one] Es gab keinen Ausfall, aber { $count } Anfrage blieb erfolglos.
+   *[other] Es gab keinen Ausfall, aber { $count } Anfragen blieben erfolglos.
  }
 ending-served-after-startup = { $count ->
     [one] Bis auf { $count } Anfrage
@@ -715,7 +715,7 @@ ending-lost = { $count ->
    *[other] { $count } bestätigte Writes gingen
  } verloren.
 ending-dots = Jeder Punkt ist eine Anfrage. Je höher der Punkt, desto länger hat der Client gewartet.
-ending-crosses = Kreuze sind unbeantwortete Anfragen.
+ending-crosses = Kreuze sind erfolglose Anfragen.
 ending-of = { $answered } von { $asked }
 ending-answered = Anfragen beantwortet
 ending-longest = längste Wartezeit

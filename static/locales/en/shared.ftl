@@ -715,8 +715,8 @@ ending-outage = No request succeeded for { $time }.
 # $count is the number of unanswered requests.
 ending-served = { $count ->
     [0] Every request was answered.
-    [one] There was no outage, but { $count } request went unanswered.
-   *[other] There was no outage, but { $count } requests went unanswered.
+    [one] There was no outage, but { $count } request did not succeed.
+   *[other] There was no outage, but { $count } requests did not succeed.
  }
 # Every unanswered request was sent before the first fault and the first success.
 ending-served-after-startup = { $count ->
@@ -730,7 +730,7 @@ ending-lost = { $count ->
    *[other] { $count } acknowledged writes were
  } lost.
 ending-dots = Each dot is a request. The higher the dot, the longer the client waited.
-ending-crosses = Crosses are requests that went unanswered.
+ending-crosses = Crosses are requests that did not succeed.
 ending-of = { $answered } of { $asked }
 # Each of the next four follows a number.
 ending-answered = requests answered

@@ -706,8 +706,8 @@ ending-outage-open = Ninguna petición tuvo éxito durante { $time }, y el siste
 ending-outage = Ninguna petición tuvo éxito durante { $time }.
 ending-served = { $count ->
     [0] Todas las peticiones recibieron respuesta.
-    [one] No hubo interrupción, pero { $count } petición quedó sin respuesta.
-   *[other] No hubo interrupción, pero { $count } peticiones quedaron sin respuesta.
+    [one] No hubo interrupción, pero { $count } petición no tuvo éxito.
+   *[other] No hubo interrupción, pero { $count } peticiones no tuvieron éxito.
  }
 ending-served-after-startup = { $count ->
     [one] Salvo { $count } petición
@@ -720,7 +720,7 @@ ending-lost = { $count ->
    *[other] Se perdieron { $count } escrituras confirmadas
  }.
 ending-dots = Cada punto es una petición. Cuanto más alto está, más esperó el cliente.
-ending-crosses = Las cruces son peticiones sin respuesta.
+ending-crosses = Las cruces son peticiones sin éxito.
 ending-of = { $answered } de { $asked }
 ending-answered = peticiones respondidas
 ending-longest = espera más larga

@@ -101,10 +101,10 @@ fn the_client_impact_matches_the_run() {
 fn gaps_between_successful_requests_are_not_an_outage() {
     for (id, expected) in [
         ("snapshot", "Apart from 2 requests during startup, every request was answered."),
-        ("one-more-shard", "There was no outage, but 2 requests went unanswered."),
+        ("one-more-shard", "There was no outage, but 2 requests did not succeed."),
         (
             "acknowledged-then-gone",
-            "There was no outage, but 6 requests went unanswered. 19 acknowledged writes were lost.",
+            "There was no outage, but 6 requests did not succeed. 19 acknowledged writes were lost.",
         ),
         ("drift-apart", "Every request was answered. Clients saw inconsistent results."),
     ] {

@@ -196,6 +196,10 @@ impl Run<'_> {
             };
             let (target, wait) =
                 whole_run.longest_wait(*part).filter(|(_, wait)| share * held * wait > MOST)?;
+            // If parallel calls to several parts each take most of the time, none of them stands out.
+            if whole_run.wait_shares(*part).filter(|(_, wait)| *wait > MOST).count() > 1 {
+                return None;
+            }
             Some((self.design().routed_service(target).unwrap_or(target), share * held * wait))
         };
         // The first two are the users and the part that they call, which has all of the time.
