@@ -23,6 +23,7 @@ const DEDICATED_MODULES: &[&str] = &[
     "design",
     "build",
     "otlp",
+    "review",
     "trace_import",
     "code",
     "exercise",
@@ -63,7 +64,7 @@ const EXCEPTIONS: &[(&str, usize)] = &[
     ("crates/lab/src/catalog/declarations.rs", 1),
     ("crates/lab/src/catalog/defaults.rs", 1),
     // A design's parameters belong to its parts.
-    ("crates/cli/src/args.rs", 1),
+    ("crates/lab/src/batch/sweep/variation.rs", 1),
     ("crates/cli/src/commands/compare.rs", 1),
     ("crates/lab/src/run/branches/diff.rs", 1),
     ("crates/lab/src/teach/lesson/edits.rs", 1),

@@ -86,6 +86,13 @@ pub fn for_worker(scenario: &Scenario) -> Vec<&'static str> {
     for_scenario(scenario).into_iter().filter(|part| ![BUILD_PART, DASHBOARD_PART].contains(part)).collect()
 }
 
+/// Like [`for_scenario`], but for a page that is saved as one file, which cannot download an editor later.
+pub fn for_saved_page(scenario: &Scenario) -> Vec<&'static str> {
+    let mut parts = for_scenario(scenario);
+    parts.extend(parts.contains(&BUILD_PART).then_some("design_editor"));
+    parts
+}
+
 /// Lists the systems that must be loaded before the CAP analysis can run.
 pub fn cap_systems(session: &Session) -> Vec<&'static str> {
     session.cap_scenarios().iter().flat_map(for_scenario).collect()

@@ -13,8 +13,7 @@ pub fn required_systems(document: &Scenario) -> Vec<&'static str> {
         if let Some(mut scenario) = scenario {
             // The reader can turn on a comparison that is off now.
             scenario.view.compare = true;
-            required.extend(systems::for_scenario(&scenario));
-            required.extend(scenario.is_design().then_some("design_editor"));
+            required.extend(systems::for_saved_page(&scenario));
         }
     };
     add(Some(document.clone()));

@@ -35,7 +35,7 @@ impl Comparison<'_> {
 fn setup(scenario: &Scenario) -> Value {
     let Scenario { seed, duration, system, topology, network, workload, operations, faults, actions, .. } =
         scenario.clone();
-    let mut setup = Scenario {
+    let setup = Scenario {
         seed,
         duration,
         system,
@@ -47,9 +47,6 @@ fn setup(scenario: &Scenario) -> Value {
         actions,
         ..Scenario::default()
     };
-    if let Some(design) = setup.design() {
-        setup.set_design(&design);
-    }
     to_value(&setup)
 }
 

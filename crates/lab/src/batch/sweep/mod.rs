@@ -4,7 +4,7 @@
 //! parallelize. Each result depends only on the scenario and the seed, and results are combined in seed
 //! order, so the number of threads makes no difference. [`SweepRunner`] is for callers that must not block.
 
-mod endpoints;
+mod design;
 mod rates;
 mod statistics;
 mod variation;
@@ -27,8 +27,8 @@ use crate::run::experiment::Experiment;
 use crate::run::experiment::pacing::WorkLimit;
 use crate::run::setup::part_name;
 
-pub use endpoints::EndpointMetric;
-pub(crate) use endpoints::measure_endpoints;
+pub use design::EndpointMetric;
+pub(crate) use design::measure_endpoints;
 pub use rates::{Rate, is_sample_count, rate_of};
 pub use statistics::{
     Histogram, Spread, histogram, metric_names, round_histogram, seeds_by_verdict, spread_of,
