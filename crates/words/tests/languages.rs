@@ -121,7 +121,7 @@ fn the_glossary_has_each_term_in_each_language() {
 }
 
 /// Messages whose count is never one, so that they need no singular form.
-const ALWAYS_PLURAL: [&str; 17] = [
+const ALWAYS_PLURAL: &[&str] = &[
     "breach-lease-holders",
     "breach-spark-files",
     "breach-spark-result-extra-file",
@@ -129,14 +129,18 @@ const ALWAYS_PLURAL: [&str; 17] = [
     "finding-proof",
     "gallery-more-of",
     "home-all-stories",
+    "import-page-files",
     "lanes-held",
     "lanes-held-short",
     "lesson-check-long",
     "manifest-needs-workers",
+    "review-page-range",
+    "review-why-backlog",
     "share-length",
     "share-long",
     "share-short",
     "share-too-long",
+    "traces-long-list",
     "unreached",
     "unreached.detail",
 ];

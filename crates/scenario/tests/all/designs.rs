@@ -240,7 +240,7 @@ fn the_schema_describes_parts_and_steps() {
         &part.unwrap()["properties"]
     };
     assert_eq!(fields("raft")["system"]["enum"], json!(["raft", "postgresql"]));
-    assert_eq!(fields("service")["steps"]["items"]["properties"]["retries"]["maximum"], 10);
+    assert_eq!(schema["$defs"]["steps"]["items"]["anyOf"][0]["properties"]["retries"]["maximum"], 10);
     assert!(fields("round_robin").get("nodes").is_none() && fields("round_robin").get("calls").is_some());
     assert_eq!(fields("kafka")["params"]["properties"], json!({}));
     for reference in schema.to_string().split("\"$ref\":\"#/$defs/").skip(1) {

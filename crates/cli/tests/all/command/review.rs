@@ -2,11 +2,11 @@
 
 use serde_json::{Value, json};
 
-use super::{netsplit, small_scenario, stderr, stdout, temp_file};
+use super::{netsplit, stderr, stdout, temp_file};
 
 #[test]
 fn merged_parts_give_the_same_review_and_its_links_replay() {
-    let document = json!({"objectives": ["p90 < 500ms"], "systems": [
+    let document = json!({"objectives": ["p90 < 500ms", "errors < 10%"], "systems": [
         {"name": "users", "system": "users", "params": {"rate": 10}, "calls": "shop"},
         {"name": "shop", "system": "service", "nodes": 1, "params": {"workers": 2, "work": "100ms"}}]});
     let path = temp_file("review.json", &document.to_string());
@@ -24,12 +24,26 @@ fn merged_parts_give_the_same_review_and_its_links_replay() {
     let report: Value = serde_json::from_str(&whole).unwrap();
     let killed = &report["failures"]["parts"][0]["cells"][0];
     let replay = stdout(&netsplit(&["run", killed["run"]["link"].as_str().unwrap()]));
-    assert!(replay.contains(killed["why"].as_str().unwrap()), "{killed}\n{replay}");
+    assert_eq!(killed["why"], "shop has only one instance.");
+    assert!(replay.contains("shop was the root cause: it was down."), "{replay}");
+}
+
+#[test]
+fn a_review_does_not_overwrite_its_design() {
+    let document = json!({"systems": [
+        {"name": "users", "system": "users", "calls": "shop"}, {"name": "shop", "system": "service"}]});
+    let path = temp_file("review-input.json", &document.to_string());
+    for flag in ["--html", "--markdown", "--out"] {
+        let output = netsplit(&["review", &path, flag, &path]);
+        assert_eq!(output.status.code(), Some(2));
+        assert!(stderr(&output).contains("would overwrite"));
+        assert_eq!(std::fs::read_to_string(&path).unwrap(), document.to_string());
+    }
 }
 
 #[test]
 fn only_a_design_can_be_reviewed() {
-    let output = netsplit(&["review", &small_scenario()]);
+    let output = netsplit(&["review", "gallery:minority-leader"]);
     assert_eq!(output.status.code(), Some(2));
     assert!(stderr(&output).contains("Only a design can be reviewed"));
 }
