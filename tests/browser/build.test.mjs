@@ -193,7 +193,21 @@ test('a node is placed in a zone, and a power cut there takes it down', async ()
   assert.equal(await button(page, 'Zones and machines').count(), 0);
   await choose(page, 'db', 'Edit settings');
   await page.locator('.build-inspector').getByText('Zones and machines').click();
+  await page.getByLabel('Zone of all nodes').selectOption('zone_a');
+  const zones = page.locator('[data-part=db] .build-chips small');
+  await zones.getByText('zone_a').waitFor();
+  assert.equal(await page.getByLabel('Zone of db.n3').inputValue(), 'zone_a');
   await page.getByLabel('Zone of db.n2').selectOption('zone_b');
+  const latency = page.getByRole('textbox', { name: 'Latency between zone_a and zone_b' });
+  await latency.fill('0.04s');
+  await page.keyboard.press('Enter');
+  await page.getByLabel('Zone of db.n3').selectOption('zone_b');
+  await zones.nth(2).waitFor({ state: 'detached' });
+  assert.deepEqual(await zones.allTextContents(), ['a', 'b']);
+  // The new field of a reopened inspector shows the document's value.
+  for (const name of ['Metrics', 'Inspector']) await page.getByRole('tab', { name }).click();
+  await page.locator('.build-inspector').getByText('Zones and machines').click();
+  assert.match(await latency.inputValue(), /^40\s?ms$/);
   await button(page, 'Zones and machines').click();
   for (const name of ['zone_b', 'Power cut']) await menuItem(page, name).click();
   await page.locator('.down[data-node="db.n2"]').waitFor();

@@ -51,6 +51,14 @@ test('a review replays its results, exports them, and follows the design', async
   const [download] = await Promise.all([page.waitForEvent('download'), click('JSON')]);
   assert.equal((await json(await download.createReadStream())).headlines[0].text, original);
 
+  await page.locator('button.review-result').first().click();
+  await page.getByRole('button', { name: 'Back to the review' }).waitFor();
+  await page.getByRole('link', { name: 'Build', exact: true }).click();
+  await page.locator('.review-open').waitFor();
+  assert.equal(await page.locator('.build-card').count(), 2, 'Build returns from a replay to the design');
+  await click('Review');
+  assert.equal(await answer(), original);
+
   await click('Apply');
   await sizes('as now');
   assert.notEqual(await answer(), original);

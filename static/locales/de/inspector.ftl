@@ -15,7 +15,7 @@ build-endpoint-add = Endpunkt hinzufügen
 build-endpoint-edit = Endpunkt bearbeiten
 build-endpoint-remove = Endpunkt entfernen
 build-endpoint-name = Name des Endpunkts
-build-endpoint-name-hint = Beginne mit GET für Reads oder POST für Writes, etwa GET /cart. Ohne HTTP-Methode erhält der Endpunkt beides.
+build-endpoint-name-hint = Beginne mit GET für Reads oder POST für Writes, etwa GET /cart. Ohne HTTP-Methode erhält der Endpunkt beides. Kommt eine Methode hinzu, werden die Schritte, die sie ausschließt, in einen anderen Endpunkt verschoben.
 build-weight = Gewicht im Anfragemix
 build-mix = Anfragemix
 build-mix-hint = Jeder Endpunkt erhält Anfragen im Verhältnis zu seinem Gewicht.
@@ -62,6 +62,15 @@ build-unit-connections = { $count ->
    *[other] Verbindungen pro Instanz
 }
 build-wait-at-most = Wartezeit bis
+build-no-zone = Keine Zone
+build-zone-of = Zone von { $node }
+build-machines = Präfix der Maschinen
+build-machines-hint = Komponenten mit demselben Präfix teilen sich Maschinen. Mit „web“ läuft Knoten 1 jeder Komponente auf web1, Knoten 2 auf web2 und so weiter.
+build-zone-of-all = Zone aller Knoten
+build-zone-mixed = Gemischt
+build-zone-latency = Latenz zwischen { $from } und { $to }
+build-zone-latency-hint = Das ist die Laufzeit jeder Nachricht in eine Richtung. Für Knoten ohne Zone gilt die Latenz des Netzwerks.
+build-rate-limit-hint = Mit 0 ist das Rate-Limit ausgeschaltet.
 build-region-list = Regionen nach Priorität
 build-region-hint = Füge für jede Region den Load Balancer, Cluster oder Dienst hinzu, der ihre Anfragen annimmt.
 build-region-add = { $part } als Region hinzufügen

@@ -15,7 +15,7 @@ build-endpoint-add = Add an endpoint
 build-endpoint-edit = Edit the endpoint
 build-endpoint-remove = Remove the endpoint
 build-endpoint-name = Endpoint name
-build-endpoint-name-hint = Start with GET for reads or POST for writes, as in GET /cart. Without an HTTP method, the endpoint gets both.
+build-endpoint-name-hint = Start with GET for reads or POST for writes, as in GET /cart. Without an HTTP method, the endpoint gets both. When you add a method, the steps that it rules out move to another endpoint.
 build-weight = Weight in the traffic mix
 build-mix = Traffic mix
 build-mix-hint = Each endpoint gets requests in proportion to its weight.
@@ -62,6 +62,15 @@ build-unit-connections = { $count ->
    *[other] connections per instance
 }
 build-wait-at-most = Wait at most
+build-no-zone = No zone
+build-zone-of = Zone of { $node }
+build-machines = Machine name prefix
+build-machines-hint = Parts with the same prefix share machines. For example, with “web,” node 1 of each part runs on machine web1, node 2 on web2, and so on.
+build-zone-of-all = Zone of all nodes
+build-zone-mixed = Mixed
+build-zone-latency = Latency between { $from } and { $to }
+build-zone-latency-hint = This is the one-way delay of each message. Nodes without a zone use the network’s latency.
+build-rate-limit-hint = A limit of 0 turns rate limiting off.
 build-region-list = Regions, in order of preference
 build-region-hint = Add the load balancer, cluster or service at which requests enter each region.
 build-region-add = Add { $part } as a region

@@ -15,7 +15,7 @@ build-endpoint-add = Añadir un endpoint
 build-endpoint-edit = Editar el endpoint
 build-endpoint-remove = Quitar el endpoint
 build-endpoint-name = Nombre del endpoint
-build-endpoint-name-hint = Empieza con GET para lecturas o POST para escrituras, como en GET /cart. Sin método HTTP, el endpoint recibe ambas.
+build-endpoint-name-hint = Empieza con GET para lecturas o POST para escrituras, como en GET /cart. Sin método HTTP, el endpoint recibe ambas. Al añadir un método, los pasos que este excluye pasan a otro endpoint.
 build-weight = Peso en la mezcla de tráfico
 build-mix = Mezcla de tráfico
 build-mix-hint = Cada endpoint recibe peticiones en proporción a su peso.
@@ -62,6 +62,15 @@ build-unit-connections = { $count ->
    *[other] conexiones por instancia
 }
 build-wait-at-most = Espera máxima
+build-no-zone = Sin zona
+build-zone-of = Zona de { $node }
+build-machines = Prefijo de las máquinas
+build-machines-hint = Los componentes con el mismo prefijo comparten máquinas. Con «web», el nodo 1 de cada componente se ejecuta en web1, el nodo 2 en web2, y así sucesivamente.
+build-zone-of-all = Zona de todos los nodos
+build-zone-mixed = Varias
+build-zone-latency = Latencia entre { $from } y { $to }
+build-zone-latency-hint = Es el retardo de cada mensaje en un sentido. Los nodos sin zona usan la latencia de la red.
+build-rate-limit-hint = Con 0 se desactiva el límite de tasa.
 build-region-list = Regiones, por orden de preferencia
 build-region-hint = Añade el balanceador, clúster o servicio por el que entran las peticiones en cada región.
 build-region-add = Añadir { $part } como región

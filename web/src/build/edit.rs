@@ -5,7 +5,7 @@ use netsplit_lab::i18n::text::{problem_sentence, translate};
 use netsplit_lab::scenario::design::{
     Category, Design, Objective, Part, Step, StepKind, StepPath, is_write_endpoint,
 };
-use netsplit_lab::scenario::{Scenario, Target, limits};
+use netsplit_lab::scenario::{Scenario, Target, ZoneLatency, limits};
 use netsplit_on_demand::on_demand;
 use serde_json::Value;
 
@@ -39,11 +39,13 @@ pub enum Edit {
         key: String,
         value: Value,
     },
-    /// Moves a process into a zone, or out of all zones if `zone` is empty.
+    /// Moves a process or a whole part into a zone, or out of all zones if `zone` is empty.
     Place {
         node: String,
         zone: String,
     },
+    /// Replaces the latency between two zones.
+    ZoneLatency(Box<ZoneLatency>),
     /// Replaces or removes the objective with this index, or appends one.
     Objective(usize, Option<Box<Objective>>),
     /// Changes the endpoint or the step at `path`.
@@ -102,7 +104,10 @@ impl Edit {
                 return on_demand!("design_editor", objectives::set(scenario, *index, new.as_deref()))
                     .map(|()| None);
             }
-            Self::Place { node, zone } => placement::place(scenario, &design, node, zone),
+            Self::Place { node, zone } => {
+                on_demand!("design_editor", placement::place(scenario, &design, node, zone))
+            }
+            Self::ZoneLatency(new) => on_demand!("design_editor", placement::set_latency(scenario, new)),
             Self::Service { part, path, edit } => {
                 new_path = on_demand!("design_editor", edit.apply(&mut design, part, path))?;
             }
@@ -116,7 +121,7 @@ impl Edit {
         objectives::follow_endpoints(scenario, &design, new_name);
         forget_replaced_nodes(scenario, &design);
         placement::tidy_zones(scenario, &design);
-        if !matches!(self, Self::Set { .. } | Self::Place { .. }) {
+        if !matches!(self, Self::Set { .. } | Self::Place { .. } | Self::ZoneLatency(_)) {
             // A comparison refers to parts by name and to steps by number.
             scenario.compare.take_if(|compare| !compare.params.is_empty());
             scenario.view.compare &= scenario.compare.is_some();

@@ -78,7 +78,15 @@ impl<'a> Form<'a> {
             ParamKind::Choice { options } => {
                 self.choice(&decl.id, &decl.label, options, value.as_str().unwrap_or_default())
             }
-            ParamKind::Distribution { .. } => self.distribution(decl, value),
+            ParamKind::Distribution { .. } => {
+                self.distribution(&decl.id, &decl.label, value, &self.setter(&decl.id))
+            }
+            _ if decl.id == "rate_limit" => {
+                let decl = &ParamDecl { unit: "1/s".to_owned(), ..decl.clone() };
+                el("div")
+                    .child(row(&decl.label, self.number(decl, value, self.setter(&decl.id))))
+                    .child(el("p").class("hint").child(raw_message("build-rate-limit-hint")))
+            }
             _ => row(&decl.label, self.number(decl, value, self.setter(&decl.id))),
         };
         row.attr("title", &decl.help)
@@ -137,12 +145,12 @@ impl<'a> Form<'a> {
             .child(el("u").child(unit))
     }
 
-    fn distribution(&self, decl: &ParamDecl, value: &Value) -> El {
+    /// Renders the kind and the fields of a distribution, and passes valid values to `set`.
+    pub fn distribution(&self, id: &str, label: &String, value: &Value, set: &Callback<Value>) -> El {
         let distribution: Distribution = from_value(value).unwrap_or_default();
         let (kind, texts) = distributions::to_fields(&distribution);
-        let set = self.setter(&decl.id);
         let options = DISTRIBUTION_KINDS.map(|kind| (kind.id.to_owned(), translate(kind.label_id, &[])));
-        let kinds = select(&decl.label, &options, kind).on_change(set.reform(move |event: Event| {
+        let kinds = select(label, &options, kind).on_change(set.reform(move |event: Event| {
             to_value(&distributions::convert(&distribution, &input_value(&event)).unwrap_or_default())
         }));
         let field = |(index, label_id): (usize, &&'static str)| {
@@ -153,16 +161,13 @@ impl<'a> Form<'a> {
                 let value = distributions::from_fields(kind, &edited).map(|edited| to_value(&edited));
                 commit(&event, value, raw_message("control-a-delay"), &set);
             });
-            let (id, name) = (format!("{}.{index}", decl.id), translate(label_id, &[]));
-            let input = self.input(&id, &format!("{}, {name}", decl.label), text, String::new(), on_change);
+            let (id, name) = (format!("{id}.{index}"), translate(label_id, &[]));
+            let input = self.input(&id, &format!("{label}, {name}"), text, String::new(), on_change);
             row(&name, input)
         };
         let editable = DISTRIBUTION_KINDS.iter().find(|candidate| candidate.id == kind);
         let fields = editable.into_iter().flat_map(|kind| kind.field_ids).enumerate().map(field);
-        el("div")
-            .class("build-distribution")
-            .child(row(&decl.label, dropdown("pick", kinds)))
-            .children(fields)
+        el("div").class("build-distribution").child(row(label, dropdown("pick", kinds))).children(fields)
     }
 }
 

@@ -1,26 +1,17 @@
 //! The zones and the shared machines of a design's nodes.
 
 use netsplit_lab::catalog::design::designs;
-use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::design::{Design, DesignNodes};
-use netsplit_lab::scenario::{Scenario, Target, Zone};
-use yew::Event;
+use netsplit_lab::scenario::{Scenario, Target, Zone, ZoneLatency};
 
-use super::edit::Edit;
-use super::fields::select;
-use super::model::BuildMsg;
 use super::page::Page;
-use super::status::NodeState;
 use crate::faults::tool::{FaultPage, Hit, NodeBox};
 use crate::shell::menu::submenu_item;
 use crate::shell::model::Menu;
-use crate::widgets::controls::{dropdown, input_value};
 use crate::widgets::dom::{El, el, fragment};
 
 /// The message id of the title of the menu that lists the zones and machines.
 pub(super) const DOMAINS_MENU: &str = "build-domains";
-/// The zones that are offered in addition to those of the document.
-const ZONES: [&str; 3] = ["zone_a", "zone_b", "zone_c"];
 
 fn members(zone: &Zone, nodes: &DesignNodes) -> Vec<String> {
     zone.nodes.iter().flat_map(|name| nodes.expand(name)).collect()
@@ -32,17 +23,37 @@ pub(super) fn zone_of<'a>(scenario: &'a Scenario, nodes: &DesignNodes, node: &St
     zone.map_or("", |zone| &zone.name)
 }
 
-/// Moves a process into a zone, or out of all zones if `zone` is empty.
-pub(super) fn place(scenario: &mut Scenario, design: &Design, node: &String, zone: &String) {
+/// Moves a process or a whole part into a zone, or out of all zones if `zone` is empty.
+pub(super) fn place(scenario: &mut Scenario, design: &Design, node: &str, zone: &String) {
     let (nodes, zones) = (design.nodes(designs()), &mut scenario.topology.zones);
-    for old in zones.iter_mut().filter(|old| members(old, &nodes).contains(node)) {
-        old.nodes = members(old, &nodes).into_iter().filter(|other| other != node).collect();
+    let moved = nodes.expand(node);
+    for old in zones.iter_mut() {
+        // A part that stays whole keeps its name in the list, so that its new nodes join the zone.
+        for name in std::mem::take(&mut old.nodes) {
+            let processes = nodes.expand(&name);
+            if processes.iter().any(|process| moved.contains(process)) {
+                old.nodes.extend(processes.into_iter().filter(|process| !moved.contains(process)));
+            } else {
+                old.nodes.push(name);
+            }
+        }
     }
     match zones.iter_mut().find(|other| other.name == *zone) {
-        Some(zone) => zone.nodes.push(node.clone()),
+        Some(zone) => zone.nodes.push(node.to_owned()),
         None if zone.is_empty() => {}
-        None => zones.push(Zone { name: zone.clone(), nodes: vec![node.clone()] }),
+        None => zones.push(Zone { name: zone.clone(), nodes: vec![node.to_owned()] }),
     }
+}
+
+/// Returns whether `entry` applies between two zones, in either direction.
+pub(super) fn joins(entry: &ZoneLatency, a: &str, b: &str) -> bool {
+    [(a, b), (b, a)].contains(&(entry.from.as_str(), entry.to.as_str()))
+}
+
+pub(super) fn set_latency(scenario: &mut Scenario, new: &ZoneLatency) {
+    let entries = &mut scenario.topology.zone_latency;
+    entries.retain(|old| !joins(old, &new.from, &new.to));
+    entries.push(new.clone());
 }
 
 /// Takes the nodes that a design no longer has out of their zones, and removes the zones that this leaves empty.
@@ -55,21 +66,6 @@ pub(super) fn tidy_zones(scenario: &mut Scenario, design: &Design) {
     let exists = |name: &String| topology.zones.iter().any(|zone| zone.name == *name);
     topology.zone_latency.retain(|latency| exists(&latency.from) && exists(&latency.to));
     scenario.faults.retain(|fault| !matches!(&fault.target, Target::Zone(name) if !exists(name)));
-}
-
-/// Renders the list from which a process's zone is chosen.
-pub(super) fn zone_picker(page: &Page<'_>, node: &NodeState) -> El {
-    let zones = &page.run.scenario.topology.zones;
-
-    let unused = ZONES.into_iter().filter(|name| zones.iter().all(|zone| zone.name != *name));
-    let names = zones.iter().map(|zone| zone.name.as_str()).chain(unused);
-    let mut options = vec![(String::new(), translate("build-no-zone", &[]))];
-    options.extend(names.map(|name| (name.to_owned(), name.to_owned())));
-    let label = translate("build-zone-of", &[("node", node.name.clone())]);
-    let list = select(&label, &options, &node.zone);
-    let node = node.name.clone();
-    let place = move |event: Event| Edit::Place { node: node.clone(), zone: input_value(&event) };
-    dropdown("pick", list.on_change(page.dispatch.reform(move |event| BuildMsg::Edit(place(event)).into())))
 }
 
 /// Lists the zones and the shared machines, each with its processes.

@@ -125,6 +125,7 @@ fn select(editor: &mut Editor, cx: &mut Context, name: String) {
     }
     if editor.selected.as_ref() != Some(&name) {
         (editor.selected, editor.open_step, editor.adding_to) = (Some(name), None, None);
+        cx.focus.scroll_to_all = Some(".build-inspector .build-title");
     }
     (cx.ui.selection, cx.ui.tab) = (Selection::None, Tab::Inspector);
 }
@@ -187,7 +188,7 @@ fn apply_edit(editor: &mut Editor, cx: &mut Context, edit: &Edit, msg: &BuildMsg
         Edit::Service { part, path, edit } => {
             cx.focus.pending_selector = follow_edit(editor, part, edit, new_path.unwrap_or(*path.clone()));
         }
-        Edit::Set { .. } | Edit::Place { .. } | Edit::Objective(..) => {}
+        Edit::Set { .. } | Edit::Place { .. } | Edit::ZoneLatency(_) | Edit::Objective(..) => {}
     }
     if let Some(notice) = deployed {
         cx.show_toast(Toast::undoable(notice, NOTICE_MS));

@@ -8,6 +8,7 @@ mod step_form;
 mod step_text;
 mod steps;
 pub(super) mod timing;
+mod zones;
 
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
@@ -63,6 +64,9 @@ fn selected_part(page: &Page<'_>) -> Option<El> {
     };
     let form = Form::of_part(part, page.dispatch);
     let mut decls = designs().params(part);
+    if routing::methods_decide_writes(page, part) {
+        decls.retain(|decl| decl.id != "write_share");
+    }
     let title = el("div")
         .class("build-title")
         .child(icon(icon_of(part), "i20"))

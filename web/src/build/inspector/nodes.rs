@@ -8,11 +8,9 @@ use netsplit_lab::scenario::{Action, Duration, Fault, Target};
 use netsplit_lab::{FaultType, StringId};
 
 use super::section;
-use crate::build::fields::{Form, folded};
+use super::zones::placement;
 use crate::build::kinds::category_of;
-use crate::build::model::can_edit;
 use crate::build::page::Page;
-use crate::build::placement::zone_picker;
 use crate::build::status::NodeState;
 use crate::run::actions::RunMsg;
 use crate::shell::model::{Selection, ShellMsg};
@@ -72,25 +70,4 @@ pub(super) fn worker_list(page: &Page<'_>, cluster: &Part) -> Option<El> {
     let service_name = cluster.calls.as_ref().filter(|_| category_of(cluster) == Category::Cluster)?;
     let mut parts = page.editor.design().parts.iter().zip(&page.editor.runs[0].nodes);
     parts.find(|(part, _)| part.name == *service_name).map(|(service, nodes)| node_list(page, service, nodes))
-}
-
-/// Renders the collapsed settings that put the nodes on shared machines and in zones.
-fn placement(page: &Page<'_>, part: &Part, nodes: &[NodeState]) -> El {
-    let form = Form::of_part(part, page.dispatch);
-    let design_nodes = page.editor.design().nodes(designs());
-    let row = |node: &NodeState| {
-        let machine =
-            design_nodes.machine_of(&node.name).map(|machine| format!(" ({machine})")).unwrap_or_default();
-        el("div")
-            .class("prow build-field")
-            .child(el("span").class("lab").child(format!("{}{machine}", node.name)))
-            .child(zone_picker(page, node))
-    };
-    let machines = part.machines.clone().unwrap_or_default();
-    let fields = el("fieldset")
-        .bool_attr("disabled", !can_edit(page.ui))
-        .children(nodes.iter().map(row))
-        .child(form.text("machines", &translate("build-machines", &[]), machines))
-        .child(el("p").class("hint").child(raw_message("build-machines-hint")));
-    folded(translate("build-domains", &[]), fields)
 }

@@ -3,7 +3,7 @@
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::run::design::Run;
 use netsplit_lab::scenario::catalogue::ParamKind;
-use netsplit_lab::scenario::design::{Category, Part};
+use netsplit_lab::scenario::design::{Category, Part, is_write_endpoint};
 use serde_json::{Map, Value};
 
 use super::{editable, icon_button, part_options, section};
@@ -28,6 +28,12 @@ pub(super) fn traffic_mix(page: &Page<'_>, users: &Part) -> Option<El> {
             .child(editable(page, fragment().children(fields)))
             .child(el("p").class("hint").child(raw_message("build-mix-hint")))
     })
+}
+
+/// Returns whether all of the users' requests go to endpoints with an HTTP method.
+pub(super) fn methods_decide_writes(page: &Page<'_>, users: &Part) -> bool {
+    let names = page.editor.design().endpoints_behind(users.calls.as_deref().unwrap_or_default());
+    !names.is_empty() && names.iter().all(|name| is_write_endpoint(name).is_some())
 }
 
 /// Renders an endpoint's weight, with the share that results from it. An only endpoint has no weight.

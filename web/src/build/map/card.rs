@@ -27,6 +27,9 @@ use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 use crate::widgets::svg::px;
 
+/// A title with more bytes than this is set in smaller type.
+const LONG_TITLE: usize = 14;
+
 /// The load from which it is shown as a warning.
 const HIGH_LOAD: f64 = 0.9;
 /// The share of errors from which it is shown as a problem.
@@ -80,7 +83,12 @@ impl Card<'_> {
             .attr("data-name", &part.name)
             .attr("aria-pressed", self.is_selected(part))
             .child(icon(icon_of(part), "i20"))
-            .child(el("b").attr("title", part.label().to_owned()).child(part.label().to_owned()))
+            .child(
+                el("b")
+                    .bool_attr("data-long", part.label().len() > LONG_TITLE)
+                    .attr("title", part.label().to_owned())
+                    .child(part.label().to_owned()),
+            )
             .child(el("small").class(if stats.nodes_up < stats.nodes { "c-bad" } else { "" }).child(subtitle))
             .child(is_wired.then_some(bar))
             .child(el("span").class("build-figures").children(figures.iter().map(figure)))

@@ -56,11 +56,13 @@ pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], category: Categor
                 None => fragment().child(node.short_name().to_owned()),
             })
     };
+    // A card has no room for several full names.
+    let prefix = if nodes.iter().all(|node| node.zone == nodes[0].zone) { "" } else { "zone_" };
     let mut zone = "";
     let mut chips = Vec::new();
     for node in visible_nodes {
         if std::mem::replace(&mut zone, &node.zone) != node.zone {
-            chips.push(el("small").child(&node.zone));
+            chips.push(el("small").child(zone.strip_prefix(prefix).unwrap_or(zone).to_owned()));
         }
         chips.extend(has_names.then(|| chip(node)));
     }

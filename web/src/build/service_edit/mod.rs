@@ -1,5 +1,7 @@
 //! The edits of a service's endpoints and of their trees of steps.
 
+mod method;
+
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::scenario::design::{Design, Endpoint, Part, Step, StepKind, StepPath};
 use serde_json::Value;
@@ -12,6 +14,7 @@ use super::kinds::Offer;
 pub enum ServiceEdit {
     /// Appends an endpoint. The first one takes over the service's own steps.
     AddEndpoint,
+    /// Renames the endpoint, and fits its steps to a new HTTP method.
     RenameEndpoint(String),
     /// Removes the endpoint. The last one hands its steps back to the service.
     RemoveEndpoint,
@@ -40,7 +43,8 @@ impl ServiceEdit {
             Self::AddEndpoint => return Ok(add_endpoint(design, service)),
             Self::AddGroup(kind) => return Ok(append(part, path, Step::group(*kind, Vec::new()))),
             Self::MoveStep(indices) => return Ok(move_step(part, path, indices)),
-            Self::RenameEndpoint(name) => rename_endpoint(design, service, path, name),
+            Self::RenameEndpoint(name) => rename_endpoint(design, service, path, name)
+                .and_then(|old| method::fit_steps(design, service, path.endpoint?, &old)),
             Self::RemoveEndpoint => remove_endpoint(part, path),
             Self::AddStep(kind, to) => add_step(design, service, path, Step::new(*kind, to)),
             Self::CallNew(offer) => {
@@ -84,7 +88,8 @@ fn add_endpoint(design: &mut Design, service: &str) -> Option<StepPath> {
 }
 
 /// Renames an endpoint and the references to it. The old name stays in use where another region still has it.
-fn rename_endpoint(design: &mut Design, service: &str, path: &StepPath, new: &str) -> Option<()> {
+/// Returns the old name.
+fn rename_endpoint(design: &mut Design, service: &str, path: &StepPath, new: &str) -> Option<String> {
     let endpoint = design.part_mut(service)?.endpoints.get_mut(path.endpoint?)?;
     let old = std::mem::replace(&mut endpoint.name, new.to_owned());
     let renamed = design.clone();
@@ -102,7 +107,7 @@ fn rename_endpoint(design: &mut Design, service: &str, path: &StepPath, new: &st
             }
         });
     }
-    Some(())
+    Some(old)
 }
 
 fn remove_endpoint(part: &mut Part, path: &StepPath) -> Option<()> {

@@ -110,3 +110,22 @@ fn the_bars_add_up_repetitions_unless_they_overlap() {
     let millis: Vec<_> = bars.iter().map(|bar| (bar.start / 1_000_000, bar.duration / 1_000_000)).collect();
     assert_eq!(millis, [(0, 2), (2, 20), (22, 10), (22, 1), (32, 10)]);
 }
+
+#[test]
+fn a_method_separates_the_reads_from_the_writes() {
+    let scenario = &mut open(
+        r#"{"systems": [{"name": "users", "system": "users", "calls": "shop"}, {"name": "shop", "system": "service"},
+            {"name": "cache", "system": "cache"}, {"name": "db", "system": "postgresql"}]}"#,
+    );
+    for to in ["cache", "db"] {
+        Edit::Connect { from: "shop".to_owned(), to: to.to_owned() }.apply(scenario).expect("possible");
+    }
+    for (index, name) in [(0, "GET /a"), (2, "PUT /b")] {
+        edit(scenario, "shop", &[], ServiceEdit::AddEndpoint);
+        let (path, edit) =
+            (Box::new(StepPath::root(Some(index))), ServiceEdit::RenameEndpoint(name.to_owned()));
+        Edit::Service { part: "shop".to_owned(), path, edit }.apply(scenario).expect("possible");
+    }
+    assert_eq!(part(scenario, "shop").endpoints[1].name, "POST /a");
+    assert_eq!(outline(scenario), "1 look_aside, 2 read, 1 write, 2 invalidate, 1 write, 2 invalidate");
+}

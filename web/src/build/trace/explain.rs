@@ -124,6 +124,10 @@ impl Explainer<'_> {
         // An error that only passes on the failure of a nested call adds nothing.
         let mut nested = case.rows[index + 1..].iter().take_while(|other| other.depth > row.depth);
         let is_cause = span.kind != SpanKind::Request && !nested.any(|other| other.span.ending.is_failure());
+        let is_same_step = |other: &Row| (other.span.parent, other.span.step) == (span.parent, span.step);
+        let has_step_failed = span.ending.is_failure() && !case.rows[index + 1..].iter().any(is_same_step);
+        // In a failed request, this would otherwise look like the cause.
+        let is_tolerated = case.subject == Subject::Failed && row.is_optional && has_step_failed;
         if row.has_timed_out() {
             let name = if span.attempt == 0 { "timeout" } else { "timeout-again" };
             // Clock drift can end a timeout of 1 s a few microseconds early.
@@ -136,7 +140,11 @@ impl Explainer<'_> {
             self.bottleneck_behind(row).filter(|_| row.work_ending() == Some(Ending::Overload))
         {
             self.add(index, Anchor::End, "rejected", &[bottleneck]);
-        } else if span.ending.is_failure() && is_cause && span.ending != Ending::DeadlineExceeded {
+        } else if span.ending.is_failure()
+            && is_cause
+            && !is_tolerated
+            && span.ending != Ending::DeadlineExceeded
+        {
             let ending = row.work_ending().filter(|_| row.was_rejected()).unwrap_or(row.ending);
             self.add(index, Anchor::End, "failed", &[("ending", ending.id().to_owned())]);
         } else if span.ending == Ending::Hit && case.subject == Subject::StaleRead {
@@ -149,13 +157,10 @@ impl Explainer<'_> {
         if row.work_ending() == Some(Ending::DeadlineExceeded) {
             self.add(index, Anchor::End, "deadline", &[]);
         }
-        let is_same_step = |other: &Row| (other.span.parent, other.span.step) == (span.parent, span.step);
         let is_dispensable = row.step.is_some() && (row.is_optional || span.is_background);
-        if case.subject == Subject::Slow
-            && is_dispensable
-            && span.ending.is_failure()
-            && !case.rows[index + 1..].iter().any(is_same_step)
-        {
+        if is_tolerated {
+            self.add(index, Anchor::End, "tolerated", &[]).at = span.end;
+        } else if case.subject == Subject::Slow && is_dispensable && has_step_failed {
             self.add(index, Anchor::End, "optional", &[]).at = span.end + 1;
         }
         if index == 0 && span.ending.is_failure() {

@@ -137,14 +137,17 @@ impl Table<'_> {
                 .unwrap_or_else(|| translate(&format!("design-action-{}", span.action.id()), &[]));
             let repetition =
                 row.repetition.map(|number| translate("build-repetition", &[("number", number.to_string())]));
-            let timing = match span.is_background && row.step.is_some() {
+            let timing = match row.is_detached {
                 true => Some(translate("build-not-awaited", &[])),
                 false => row.is_parallel.then(|| translate("build-in-parallel", &[])),
             };
             let retry =
                 (span.attempt > 0).then(|| translate("build-retry", &[("number", span.attempt.to_string())]));
-            let details: Vec<String> =
-                [Some(action), repetition, retry, timing, row.node.clone()].into_iter().flatten().collect();
+            let optional = row.is_optional.then(|| translate("build-row-optional", &[]));
+            let details: Vec<String> = [Some(action), repetition, retry, optional, timing, row.node.clone()]
+                .into_iter()
+                .flatten()
+                .collect();
             let part = &self.parts[row.part()];
             (icon_of(part), part.label().to_owned(), details.join(", "))
         };

@@ -160,3 +160,13 @@ fn each_limit_has_its_own_explanation_and_a_fix_that_applies() {
         assert!(Experiment::open(&scenario).is_ok(), "{key}");
     }
 }
+
+#[test]
+fn a_failed_group_tells_optional_calls_from_required_ones() {
+    let steps = r#""steps": [{"do": "parallel", "steps": [{"do": "call", "to": "slow"},
+        {"do": "call", "to": "fast", "timeout": "10ms", "on_failure": "continue"},
+        {"do": "call", "to": "slow", "timeout": "20ms"}]}]"#;
+    let sheet = find(Subject::Failed, &run_for(&shop("", steps), 1));
+    assert!(titles(&sheet).contains(&"The optional call to fast fails."), "{:?}", titles(&sheet));
+    assert!(sheet.rows.iter().all(|row| !row.is_detached));
+}

@@ -33,6 +33,8 @@ pub struct Row {
     /// Its number, from 1, if it is the first attempt of a repeated step.
     pub repetition: Option<usize>,
     pub is_parallel: bool,
+    /// Whether its caller never meant to wait for it, unlike a parallel call that outlasts its group.
+    pub is_detached: bool,
     /// Whether its step is optional, or belongs to an optional group.
     pub is_optional: bool,
     /// Whether it delayed the answer, which neither background work nor the faster one of two parallel calls does.
@@ -122,6 +124,10 @@ pub fn rows(trace: &Trace, experiment: &Experiment, design: &Design) -> Vec<Row>
             step: step.cloned(),
             repetition: is_repeated.then(|| rows.iter().filter(|row| is_round(&row.span)).count() + 1),
             is_parallel,
+            is_detached: span.is_background
+                && step.is_some()
+                && (!is_parallel
+                    || chain.iter().any(|step| step.params.get("background").is_some_and(|it| *it == true))),
             is_optional: chain
                 .iter()
                 .any(|step| step.params.get("on_failure").is_some_and(|it| it == "continue")),

@@ -1,0 +1,82 @@
+//! Fits an endpoint's steps to the HTTP method in its new name.
+
+use netsplit_lab::scenario::design::{Design, Endpoint, Part, Step, StepKind, is_write_endpoint};
+use netsplit_lab::scenario::limits;
+
+use super::{add_endpoint, rename_endpoint};
+use crate::build::edit::WHEN;
+
+/// Adapts a renamed endpoint, unless that would exceed the limits of a service.
+pub(super) fn fit_steps(design: &mut Design, service: &str, index: usize, old_name: &str) -> Option<()> {
+    let mut fitted = design.clone();
+    let part = fitted.part_mut(service)?;
+    let old_writes = is_write_endpoint(old_name);
+    let writes =
+        is_write_endpoint(&part.endpoints[index].name).filter(|writes| Some(*writes) != old_writes)?;
+    if writes && part.endpoints[index].steps.is_empty() {
+        part.endpoints[index].steps = usual_writes(part)?;
+    } else if old_writes.is_none() {
+        split(&mut fitted, service, index, writes)?;
+    }
+    let part = fitted.part(service)?;
+    (part.step_tree().len() <= limits::SERVICE_STEPS && part.endpoints.len() <= limits::ENDPOINTS)
+        .then(|| *design = fitted)
+}
+
+/// Returns the database writes and cache invalidations of the first endpoint that has any.
+fn usual_writes(service: &Part) -> Option<Vec<Step>> {
+    service.endpoints.iter().find_map(|endpoint| {
+        let mut steps = endpoint.steps.clone();
+        steps.retain(|step| matches!(step.kind, StepKind::Write | StepKind::Invalidate));
+        Some(steps_for(&steps, true, &mut Vec::new())).filter(|steps| !steps.is_empty())
+    })
+}
+
+/// Hands the requests that an endpoint no longer gets to one with the other method, if they have steps of their own.
+fn split(design: &mut Design, service: &str, index: usize, writes: bool) -> Option<()> {
+    let endpoints = &mut design.part_mut(service)?.endpoints;
+    let mut sibling = endpoints[index].clone();
+    let [kept, moved] = [writes, !writes].map(|writes| steps_for(&sibling.steps, writes, &mut Vec::new()));
+    if kept == sibling.steps {
+        return None;
+    }
+    endpoints[index].steps = kept;
+    let fits = |other: &&mut Endpoint| {
+        is_write_endpoint(&other.name) == Some(!writes) && (other.steps.is_empty() || other.steps == moved)
+    };
+    if let Some(other) = endpoints.iter_mut().find(fits) {
+        other.steps = moved;
+        return Some(());
+    }
+    let route = sibling.name.split_once(' ').map_or("/", |(_, route)| route);
+    let name = format!("{} {route}", if writes { "GET" } else { "POST" });
+    sibling.name = (1..)
+        .map(|number| if number == 1 { name.clone() } else { format!("{name}{number}") })
+        .find(|name| endpoints.iter().all(|other| other.name != *name))?;
+    sibling.steps = moved;
+    let path = add_endpoint(design, service)?;
+    rename_endpoint(design, service, &path, &sibling.name)?;
+    design.part_mut(service)?.endpoints[path.endpoint?] = sibling;
+    Some(())
+}
+
+/// Returns the steps that can run for writes, or for reads. `earlier` collects their kinds.
+fn steps_for(steps: &[Step], writes: bool, earlier: &mut Vec<StepKind>) -> Vec<Step> {
+    let mut steps = steps.to_vec();
+    steps.retain_mut(|step| {
+        let can_run = match step.params.get(WHEN).and_then(|when| when.as_str()) {
+            Some("read") => !writes,
+            Some("write") => writes,
+            Some("miss") => earlier.contains(&StepKind::LookAside),
+            Some("marked") => earlier.contains(&StepKind::CheckMarker),
+            _ => true,
+        };
+        if can_run && !step.steps.is_empty() {
+            step.steps = steps_for(&step.steps, writes, earlier);
+            return !step.steps.is_empty();
+        }
+        earlier.extend(can_run.then_some(step.kind));
+        can_run
+    });
+    steps
+}
