@@ -13,7 +13,7 @@ pub struct Summary {
     pub spans: usize,
     /// The number of traces that were used.
     pub traces: usize,
-    /// The start of the first of those traces, since the Unix epoch.
+    /// The start of the first trace that counts as traffic, since the Unix epoch.
     pub start: Duration,
     /// The start of the last one.
     pub end: Duration,
@@ -105,6 +105,8 @@ pub enum Repair {
     MissingServerSpan,
     /// A call repeated a failed call, and counts as its retry.
     Retry,
+    /// A trace was broken, but no complete trace had its endpoint. The time of its lost calls counts as work.
+    PartialTrace,
 }
 
 impl Repair {
@@ -121,6 +123,7 @@ impl Repair {
             Self::FollowUp => "follow-up",
             Self::MissingServerSpan => "missing-server-span",
             Self::Retry => "retry",
+            Self::PartialTrace => "partial-trace",
         }
     }
 }

@@ -22,6 +22,7 @@ import-page-notes = { $count ->
    *[other] { $count } Hinweise
 }
 import-page-skipped = Was übersprungen wurde
+import-page-assumptions = Was der Entwurf annimmt
 import-page-caveats = Wo der Entwurf von deinem System abweichen kann
 import-page-repaired = Was repariert wurde
 import-page-design = Der Entwurf aus den Traces

@@ -105,6 +105,15 @@ traces-repair-retry = { $count ->
     [one] 1 Aufruf folgt auf einen fehlgeschlagenen und gilt als Wiederholung.
    *[other] { $count } Aufrufe folgen auf fehlgeschlagene und gelten als Wiederholungen.
 }
+traces-repair-partial-trace = { $count ->
+    [one] 1 fehlerhafter Trace wurde verwendet, weil es für seinen Endpunkt keinen vollständigen gibt. Die Zeit verlorener Aufrufe zählt als Arbeit.
+   *[other] { $count } fehlerhafte Traces wurden verwendet, weil es für ihre Endpunkte keine vollständigen gibt. Die Zeit verlorener Aufrufe zählt als Arbeit.
+}
+
+## Assumptions
+
+traces-assumed-objectives = Der Entwurf beginnt mit den Zielen { $objectives }. Die Latenzgrenze ist etwa das Doppelte des gemessenen p99. Ersetze sie durch deine eigenen Ziele.
+traces-assumed-cpu = Das CPU-Limit von { $parts } ist großzügig geschätzt, daher erhöhen mehr Worker die Kapazität, bis alle Kerne ausgelastet sind. Gib die echte Zahl der Kerne an, wenn die Arbeit CPU-lastig ist.
 
 ## Caveats
 
@@ -142,7 +151,7 @@ traces-ask-nodes = Instanzen
 traces-ask-workers = Worker
     .help = Worker gelten pro Instanz und sind so geschätzt, dass die Auslastung unter 50 % bleibt.
 traces-ask-cpu = CPU-Kerne
-    .help = Traces unterscheiden Rechnen nicht von Warten, daher wird ein Kern pro Worker geschätzt.
+    .help = Traces unterscheiden Rechnen nicht von Warten, daher wird großzügig geschätzt: vier Kerne pro Worker, mindestens aber 64.
 traces-ask-cores = Datenbank-Kerne
     .help = Kerne gelten pro Server und sind so geschätzt, dass die Auslastung unter 50 % bleibt.
 traces-ask-queue-limit = Warteschlangenlimit

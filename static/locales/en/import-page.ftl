@@ -22,6 +22,7 @@ import-page-notes = { $count ->
    *[other] { $count } notes
 }
 import-page-skipped = What was skipped
+import-page-assumptions = What the design assumes
 import-page-caveats = Where the design may differ from your system
 import-page-repaired = What was repaired
 import-page-design = The design found in the traces

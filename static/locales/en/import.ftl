@@ -105,6 +105,15 @@ traces-repair-retry = { $count ->
     [one] 1 call repeats a failed call, and counts as a retry.
    *[other] { $count } calls repeat failed calls, and count as retries.
 }
+traces-repair-partial-trace = { $count ->
+    [one] 1 broken trace was used because its endpoint has no complete trace. The time of any lost calls counts as work.
+   *[other] { $count } broken traces were used because their endpoints have no complete trace. The time of any lost calls counts as work.
+}
+
+## Assumptions
+
+traces-assumed-objectives = The design starts with the objectives { $objectives }. The latency limit is about twice the traced p99. Replace them with your own.
+traces-assumed-cpu = The CPU limit of { $parts } is a generous guess, so more workers add capacity until all cores are busy. Enter the real number of cores if the work is CPU-bound.
 
 ## Caveats
 
@@ -142,7 +151,7 @@ traces-ask-nodes = Instances
 traces-ask-workers = Workers
     .help = Workers are per instance, and guessed to keep the load below 50%.
 traces-ask-cpu = CPU cores
-    .help = Traces do not distinguish computing from waiting, so the guess is one core per worker.
+    .help = Traces do not distinguish computing from waiting, so the guess is generous: four cores per worker, and at least 64.
 traces-ask-cores = Database cores
     .help = Cores are per server, and guessed to keep the load below 50%.
 traces-ask-queue-limit = Queue limit

@@ -22,6 +22,7 @@ import-page-notes = { $count ->
    *[other] { $count } notas
 }
 import-page-skipped = Lo que se omitió
+import-page-assumptions = Qué supone el diseño
 import-page-caveats = En qué puede diferir el diseño de tu sistema
 import-page-repaired = Lo que se reparó
 import-page-design = El diseño encontrado en las trazas

@@ -105,6 +105,15 @@ traces-repair-retry = { $count ->
     [one] 1 llamada repite otra fallida y cuenta como reintento.
    *[other] { $count } llamadas repiten otras fallidas y cuentan como reintentos.
 }
+traces-repair-partial-trace = { $count ->
+    [one] Se usó 1 traza defectuosa porque su endpoint no tiene ninguna completa. El tiempo de las llamadas perdidas cuenta como trabajo.
+   *[other] Se usaron { $count } trazas defectuosas porque sus endpoints no tienen ninguna completa. El tiempo de las llamadas perdidas cuenta como trabajo.
+}
+
+## Assumptions
+
+traces-assumed-objectives = El diseño empieza con los objetivos { $objectives }. El límite de latencia es aproximadamente el doble del p99 medido. Sustitúyelos por los tuyos.
+traces-assumed-cpu = El límite de CPU de { $parts } es una estimación generosa, así que añadir workers aumenta la capacidad hasta ocupar todos los núcleos. Indica los núcleos reales si el trabajo depende de la CPU.
 
 ## Caveats
 
@@ -142,7 +151,7 @@ traces-ask-nodes = Instancias
 traces-ask-workers = Workers
     .help = Los workers son por instancia y se estiman para que la carga quede por debajo del 50 %.
 traces-ask-cpu = Núcleos de CPU
-    .help = Las trazas no distinguen el cálculo de la espera, así que se estima un núcleo por worker.
+    .help = Las trazas no distinguen el cálculo de la espera, así que la estimación es generosa: cuatro núcleos por worker, y al menos 64.
 traces-ask-cores = Núcleos de la base de datos
     .help = Los núcleos son por servidor y se estiman para que la carga quede por debajo del 50 %.
 traces-ask-queue-limit = Límite de la cola

@@ -37,6 +37,13 @@ pub struct Draft {
     pub error: Option<String>,
 }
 
+/// An answer that outlives its import, to be used again for other traces of the same system.
+pub struct SavedAnswer {
+    draft: Draft,
+    /// The services in the traces that it was typed for.
+    services: Vec<String>,
+}
+
 #[derive(Default)]
 pub struct TraceImport {
     pub files: Vec<TraceFile>,
@@ -47,6 +54,8 @@ pub struct TraceImport {
     pub error: Option<String>,
     /// At most one for each question, in the order in which they were typed.
     pub drafts: Vec<Draft>,
+    /// The accepted answers, and those from earlier imports that do not apply to this one.
+    pub saved_answers: Vec<SavedAnswer>,
     /// The answer that the runner is checking.
     sent_answer: Option<(String, Value)>,
     must_retry: bool,
@@ -112,7 +121,10 @@ impl TraceImport {
             |draft: &Draft| sent.as_ref().is_some_and(|(id, value)| (id, value) == (&draft.id, &draft.value));
         match decode(reply) {
             Some(Reply::Report(report)) => {
-                self.drafts.retain(|draft| !is_sent(draft));
+                self.save_drafts(&is_sent);
+                if self.report.is_none() {
+                    self.restore_answers(&report);
+                }
                 self.report = Some(report);
             }
             Some(Reply::Refused(reason)) if sent.is_some() => {
@@ -125,6 +137,32 @@ impl TraceImport {
             None => self.fail(translate("import-page-crashed", &[])),
         }
         self.needs_render = true;
+    }
+
+    /// Removes and returns all answers that were not refused, for the next import.
+    pub fn take_answers(&mut self) -> Vec<SavedAnswer> {
+        self.save_drafts(&|draft| draft.error.is_none());
+        take(&mut self.saved_answers)
+    }
+
+    fn save_drafts(&mut self, is_selected: &dyn Fn(&Draft) -> bool) {
+        let Some(report) = &self.report else { return };
+        for draft in self.drafts.extract_if(.., |draft| is_selected(draft)) {
+            self.saved_answers.retain(|saved| saved.draft.id != draft.id);
+            if !draft.value.is_null() {
+                let services = report.endpoints.iter().map(|row| row.part.clone()).collect();
+                self.saved_answers.push(SavedAnswer { draft, services });
+            }
+        }
+    }
+
+    /// Queues the saved answers that apply. Every import asks for `sampling`, so a service has to match as well.
+    fn restore_answers(&mut self, report: &Report) {
+        let applicable = self.saved_answers.extract_if(.., |saved| {
+            report.questions.iter().any(|question| question.id == saved.draft.id)
+                && report.endpoints.iter().any(|row| saved.services.contains(&row.part))
+        });
+        self.drafts.extend(applicable.map(|saved| saved.draft));
     }
 
     pub fn unchecked_draft(&self) -> Option<&Draft> {

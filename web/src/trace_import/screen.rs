@@ -7,7 +7,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 
 use super::entry::{IMPORT_PART, ImportMsg};
-use super::model::TraceImport;
+use super::model::{SavedAnswer, TraceImport};
 use super::transfer::Transfer;
 use super::view;
 use crate::browser;
@@ -33,6 +33,8 @@ struct ImportScreen {
     /// Whether to open the design as soon as the runner has checked all answers.
     wants_design: bool,
     workers: WorkerPool,
+    /// The answers from earlier imports, while there is no transfer to hold them.
+    saved_answers: Vec<SavedAnswer>,
 }
 
 pub fn new_screen() -> Box<dyn Screen> {
@@ -54,7 +56,11 @@ impl ImportScreen {
 
     fn close(&mut self) {
         self.workers.stop();
-        *self = Self::default();
+        let saved_answers = match &self.transfer {
+            Some(transfer) => transfer.borrow_mut().import.take_answers(),
+            None => take(&mut self.saved_answers),
+        };
+        *self = Self { saved_answers, ..Self::default() };
     }
 
     fn edit(&self, edit: impl FnOnce(&mut TraceImport)) {
@@ -74,6 +80,7 @@ impl Screen for ImportScreen {
                 self.open(cx);
                 let transfer =
                     Rc::new(RefCell::new(Transfer::new(files.unchecked_ref(), self.workers.waker())));
+                transfer.borrow_mut().import.saved_answers = take(&mut self.saved_answers);
                 self.workers.start(transfer.clone(), runner_setup(IMPORT_RUNNER, &[IMPORT_PART], ""), 1);
                 self.transfer = Some(transfer);
             }

@@ -4,7 +4,7 @@ use netsplit_lab::batch::trace_import::{MAX_BYTES, Source};
 use serde_json::{Value, json};
 
 use super::layout::{Grid, Route};
-use super::model::{CHUNK_BYTES, Step, TraceFile, TraceImport};
+use super::model::{CHUNK_BYTES, SavedAnswer, Step, TraceFile, TraceImport};
 use super::runner::{chunk_request, new_runner};
 use crate::build::graph::Edge;
 use crate::workers::job::Runner;
@@ -17,11 +17,16 @@ struct Harness {
 
 impl Harness {
     fn read(files: &[String]) -> Self {
+        Self::read_with(files, Vec::new())
+    }
+
+    fn read_with(files: &[String], answers: Vec<SavedAnswer>) -> Self {
         let list = (1..)
             .zip(files)
             .map(|(number, text)| TraceFile { name: format!("{number}.json"), size: text.len() as u64 });
         let mut harness =
             Self { files: files.to_vec(), import: TraceImport::new(list.collect()), runner: new_runner() };
+        harness.import.saved_answers = answers;
         harness.settle();
         harness
     }
@@ -100,6 +105,33 @@ fn a_reply_to_an_older_answer_does_not_discard_a_newer_one() {
         harness.import.answer("shop.workers".into(), "7".into());
         harness.execute(step);
         assert_eq!(harness.import.unchecked_draft().unwrap().text, "7");
+    }
+}
+
+#[test]
+fn answers_return_with_other_traces_of_the_same_service() {
+    let mut harness = Harness::read(&[trace("a")]);
+    let typed = [
+        ("users.rate", "1"),
+        ("shop.workers", "9"),
+        ("shop.workers", "0"),
+        ("shop.cpu", "2"),
+        ("shop.cpu", ""),
+    ];
+    for (id, text) in typed {
+        harness.answer(id, text);
+    }
+    harness.import.answer("users.timeout".into(), "7".into());
+    for (file, expected) in [
+        ("hello".to_owned(), json!([])),
+        (trace("b").replace("shop", "bank"), json!([])),
+        (trace("c"), json!([1, "7s", 9])),
+    ] {
+        harness = Harness::read_with(&[file], harness.import.take_answers());
+        let questions = harness.import.report.iter().flat_map(|report| &report.questions);
+        let answers = questions.filter(|it| it.source == Source::Answered).map(|it| it.value.clone());
+        assert_eq!(answers.collect::<Value>(), expected);
+        assert!(harness.import.drafts.is_empty());
     }
 }
 

@@ -3,6 +3,7 @@
 mod document;
 mod keys;
 mod measured;
+mod objectives;
 mod question;
 mod resources;
 
@@ -62,7 +63,9 @@ impl Model {
             parts.push(users_of(model, &name));
             user_names.push(name);
         }
-        let (scale, mut measured_parts) = (rate / requests, Vec::new());
+        // Skipped traces count toward the rate, but their calls were not counted.
+        let used_requests = self.user_latency.count as f64;
+        let (scale, mut measured_parts) = (rate / used_requests, Vec::new());
         for model in &self.parts {
             let (part, instances) = resources::ask(&mut form, self, model, scale)?;
             if instances > 1.0
@@ -83,7 +86,7 @@ impl Model {
             measured_parts.push(measured);
         }
         let warm_up = run_seconds(requests * traced_scale) / WARM_UP_DIVISOR as f64;
-        keys::ask(&mut form, self, &user_names, traced_scale, warm_up)?;
+        keys::ask(&mut form, self, &user_names, traced_scale * (requests / used_requests), warm_up)?;
 
         let questions = form.questions;
         if let Some(id) = answers.keys().find(|id| questions.iter().all(|question| question.id != **id)) {
@@ -95,6 +98,7 @@ impl Model {
         scenario.duration = Duration::from_millis((seconds * 1000.0).ceil() as u64);
         scenario.workload.warm_up = Duration(scenario.duration.nanos() / WARM_UP_DIVISOR);
         scenario.network.latency = Distribution::Constant(self.network_latency);
+        scenario.set_objectives(&objectives::starting(self));
         let endpoints = self.parts.iter().flat_map(PartModel::measured_endpoints).collect();
         Ok(Import { scenario, parts: measured_parts, endpoints, questions })
     }

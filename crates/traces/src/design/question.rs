@@ -55,7 +55,7 @@ pub enum Setting {
     Instances,
     /// The workers of each instance. The guess keeps them less than half busy.
     Workers,
-    /// The cores of each instance. Traces do not tell computing from waiting, so the guess is one for each worker.
+    /// The cores of each instance. Traces do not tell computing from waiting, so the guess leaves room for more workers.
     Cpu,
     /// The cores of each database server. The guess keeps them less than half busy.
     Cores,

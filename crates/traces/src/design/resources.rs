@@ -10,6 +10,9 @@ use std::ops::RangeInclusive;
 
 /// The most nodes that a database or a queue has by default, including controllers and routers.
 const CLUSTER_NODES: usize = 6;
+/// Traces are no evidence of a CPU bottleneck, so the guess is a large server, with room for more workers.
+const MIN_CORES: f64 = 64.0;
+const CORES_PER_WORKER: f64 = 4.0;
 
 /// Asks about one part, and returns it with its number of instances. `scale` converts traced calls to a rate.
 pub(super) fn ask(
@@ -32,7 +35,7 @@ pub(super) fn ask(
         Role::Service => {
             let workers =
                 form.ask(question(Setting::Workers), slots(busy(part_model) / instances, usage.peak))?;
-            form.ask(question(Setting::Cpu), workers)?;
+            form.ask(question(Setting::Cpu), (CORES_PER_WORKER * workers).max(MIN_CORES))?;
             if part.consume_step().is_none() {
                 form.ask(question(Setting::QueueLimit), workers.max(100.0))?;
             }

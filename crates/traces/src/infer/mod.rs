@@ -36,6 +36,8 @@ pub struct Model {
     pub(crate) network_latency: Duration,
     /// The seconds of traffic that the traces cover, or `None` if they are too few to tell.
     pub(crate) period: Option<f64>,
+    /// The users' requests, without those in skipped traces.
+    pub(crate) user_latency: Latency,
 }
 
 #[derive(Clone, Debug)]
@@ -112,13 +114,14 @@ impl Model {
         let mut lookups = BTreeMap::new();
         for (id, model) in parts.iter_mut().filter(|(_, model)| model.role == Role::Service) {
             service::infer(&mut graph.nodes[*id], model, &context, &mut lookups);
-            traffic::add_skipped_requests(&graph, *id, model, &context.names);
         }
         for (id, lookups) in lookups {
             parts.entry(id).and_modify(|model| model.usage.lookups = lookups);
         }
+        let from_users = graph.nodes.iter().flat_map(|node| &node.requests).filter(|it| it.is_from_users);
         Self {
             summary,
+            user_latency: Latency::of(from_users.map(|it| (it.end - it.start, it.failed))),
             parts: parts::in_use(parts.into_values().collect()),
             network_latency: Duration::from_micros(round_trip as u64 / 2),
             period: traffic::period(&graph.arrivals),

@@ -30,7 +30,11 @@ pub(super) fn infer(
         model.endpoints.push(EndpointModel {
             name: (name != Name::NONE).then(|| context.names.text(name).to_owned()),
             latency,
-            user_requests: requests.iter().filter(|request| request.is_from_users).count(),
+            user_requests: requests
+                .iter()
+                .filter(|request| request.is_from_users)
+                .map(|request| 1 + request.skipped_requests)
+                .sum(),
         });
         // A request that failed may have skipped steps.
         let requests =

@@ -49,6 +49,8 @@ pub(crate) struct Request {
     pub end: Micros,
     pub failed: bool,
     pub is_from_users: bool,
+    /// The number of requests in skipped traces that it also stands for in the rate and the mix.
+    pub skipped_requests: usize,
     /// Its calls, in the order in which they started.
     pub calls: Vec<Call>,
 }
@@ -88,10 +90,8 @@ pub(crate) struct Graph {
     ids: BTreeMap<(Identity, u8), NodeId>,
     /// The callee that answered a caller's endpoint at an address.
     pub(super) answered: BTreeMap<(NodeId, Name, Peer), (NodeId, Name)>,
-    /// The start of each trace.
+    /// The start of each trace that counts as traffic.
     pub arrivals: Vec<Micros>,
-    /// The service, operation and start of the user requests in skipped traces, which still count as traffic.
-    pub skipped_entries: Vec<(Name, Name, Micros)>,
 }
 
 impl Graph {

@@ -1,11 +1,13 @@
 //! Joins spans into traces, and traces into a graph of parts.
 
+mod broken;
 pub(crate) mod graph;
 mod tree;
 mod walk;
 
 use crate::span::{Kind, Name, Span};
 use crate::{Repair, Skip, Summary};
+use broken::KnownEntries;
 use graph::Graph;
 use netsplit_scenario::Duration;
 use std::collections::BTreeMap;
@@ -32,7 +34,8 @@ pub(crate) fn join(mut spans: Vec<Span>, summary: &mut Summary) -> Graph {
             || span.kind == Kind::Consumer
             || (span.kind == Kind::Server && orphan_votes[&(span.service, span.operation)] > 0)
     };
-    let mut graph = Graph::default();
+    let is_command = |span: &Span| span.kind == Kind::Client && span.peer.product.is_some();
+    let (mut graph, mut broken) = (Graph::default(), Vec::new());
     for trace in traces {
         let tree = Tree::new(trace);
         let roots = || tree.roots.iter().map(|root| &trace[*root]);
@@ -40,16 +43,43 @@ pub(crate) fn join(mut spans: Vec<Span>, summary: &mut Summary) -> Graph {
             (tree.is_too_deep(), Skip::TooDeep),
             (!roots().all(is_entry), Skip::MissingParent),
             (roots().any(|root| !root.is_timed), Skip::MissingTime),
-            (roots().all(|root| root.kind == Kind::Client && root.peer.product.is_some()), Skip::NoRequest),
+            (roots().all(is_command), Skip::NoRequest),
         ];
         if let Some((_, reason)) = skip.into_iter().find(|(applies, _)| *applies) {
-            *summary.skipped.entry(reason).or_default() += 1;
-            let entries = roots().filter(|root| root.kind == Kind::Server && is_entry(root));
-            graph.skipped_entries.extend(entries.map(|root| (root.service, root.operation, root.start)));
+            broken.push((trace, reason));
             continue;
         }
         summary.traces += 1;
         graph.arrivals.extend(roots().map(|root| root.start).min());
+        walk::add_trace(&tree, &mut graph, summary);
+    }
+    let known = KnownEntries::of(&graph);
+    for (trace, reason) in broken {
+        let (mut tree, mut arrival) = (Tree::new(trace), None);
+        for (position, root) in std::mem::take(&mut tree.roots).into_iter().enumerate() {
+            let span = &trace[root];
+            if !is_entry(span) || is_command(span) {
+                continue;
+            }
+            if !known.count(&tree, root, &mut graph) {
+                // An orphan in the middle of a broken trace is no evidence of another entry point.
+                if !span.is_timed || (span.parent != 0 && position > 0) {
+                    continue;
+                }
+                tree.roots.push(root);
+            }
+            arrival = arrival.or((span.start > 0).then_some(span.start));
+        }
+        graph.arrivals.extend(arrival);
+        if tree.roots.is_empty() {
+            *summary.skipped.entry(reason).or_default() += 1;
+            continue;
+        }
+        if reason == Skip::TooDeep {
+            tree.children.fill(Vec::new());
+        }
+        summary.traces += 1;
+        summary.count(Repair::PartialTrace);
         walk::add_trace(&tree, &mut graph, summary);
     }
     graph.resolve_unanswered_calls(summary);

@@ -88,7 +88,16 @@ impl<'a> Walk<'a> {
                 self.children(index).filter(|(_, child)| child.service == span.service && child.is_timed);
             end = local.map(|(_, child)| child.end).fold(end, Micros::max);
         }
-        let request = Request { endpoint, instance, start, end, failed, is_from_users, calls: Vec::new() };
+        let request = Request {
+            endpoint,
+            instance,
+            start,
+            end,
+            failed,
+            is_from_users,
+            skipped_requests: 0,
+            calls: Vec::new(),
+        };
         let mut handler = Handler { node, span, request };
         if matches!(span.kind, Kind::Client | Kind::Producer) {
             self.visit(index, &mut handler);

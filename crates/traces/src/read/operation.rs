@@ -23,13 +23,24 @@ pub(super) fn operation_name(name: &str, route: &str) -> String {
 
 fn without_ids(word: &str) -> String {
     const SEPARATORS: [char; 4] = ['/', ':', '=', '#'];
-    let path =
-        word.split_once("://").map_or(word, |(_, rest)| rest.find('/').map_or("/", |start| &rest[start..]));
-    let pieces = path.split_inclusive(SEPARATORS).flat_map(|piece| {
+    let pieces = without_host(word).split_inclusive(SEPARATORS).flat_map(|piece| {
         let segment = piece.trim_end_matches(SEPARATORS);
         [if is_id(segment) { "{id}" } else { segment }, &piece[segment.len()..]]
     });
     pieces.collect()
+}
+
+/// Reduces a URL to its path, even without a scheme, as in Istio's `reviews.default.svc.cluster.local:9080/*`.
+fn without_host(word: &str) -> &str {
+    let after_scheme = word.split_once("://").map(|(_, rest)| rest);
+    let address = after_scheme.unwrap_or(word);
+    let (host, path) = address.find('/').map_or((address, "/"), |start| address.split_at(start));
+    // Dots alone do not make a host, because gRPC methods have them too.
+    let has_port = host.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok());
+    let is_host = after_scheme.is_some()
+        || (has_port && address.contains(['.', '/']))
+        || [".local", ".internal", ".svc"].iter().any(|suffix| host.ends_with(suffix));
+    if is_host { path } else { word }
 }
 
 /// Recognizes numbers, UUIDs, tokens and email addresses, but not `v2` or `oauth2`.
@@ -55,6 +66,10 @@ mod tests {
             ("GET /users/ann", "/users/:name", "GET /users/:name"),
             ("shop.v1.Cart/AddItem", "", "shop.v1.Cart/AddItem"),
             ("delete from users where name = 'ann'", "", "DELETE"),
+            ("reviews.corp.svc.cluster.local:9080/*", "", "/*"),
+            ("get reviews:9080/stars/7", "", "GET /stars/{id}"),
+            ("egress reviews.corp.svc.cluster.local", "", "egress /"),
+            ("job:17", "", "job:{id}"),
             ("größe 12", "", "größe {id}"),
         ] {
             assert_eq!(operation_name(name, route), expected);

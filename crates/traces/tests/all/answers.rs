@@ -53,3 +53,25 @@ fn wrong_answers_are_refused() {
         );
     }
 }
+
+#[test]
+fn the_guessed_cpu_leaves_room_for_more_workers() {
+    for (workers, cores) in [(4, 64), (50, 200), (500, 1024)] {
+        let import = answer(json!({"shop.workers": workers})).unwrap();
+        let cpu = question(&import, "shop.cpu");
+        assert_eq!((cpu.source, &cpu.value), (Source::Guessed, &json!(cores)));
+    }
+}
+
+#[test]
+fn the_objectives_allow_about_twice_the_traced_p99() {
+    for (slow_ms, expected) in [(140, "p99 < 300ms"), (930, "p99 < 2s")] {
+        let model = traces(100, |trace| match trace.number {
+            0 => trace.spans[0]["duration"] = 9_000_000.into(),
+            1..5 => trace.spans[0]["duration"] = (slow_ms * 1000).into(),
+            _ => {}
+        });
+        let objectives = guessed(&model).scenario.objectives();
+        assert_eq!(objectives.iter().map(ToString::to_string).collect::<Vec<_>>(), [expected, "errors < 1%"]);
+    }
+}

@@ -22,6 +22,30 @@ fn broken_traces_are_skipped_but_still_count_as_traffic() {
 }
 
 #[test]
+fn every_root_span_counts_and_an_endpoint_with_only_broken_traces_survives() {
+    for kind in ["SERVER", "INTERNAL"] {
+        let model = traces(100, |trace| {
+            let server = trace.span(Some(0), "SERVER", "stock", 10..30);
+            trace.spans[0]["kind"] = kind.into();
+            if trace.number >= 50 {
+                trace.spans[server]["parentId"] = "ff".into();
+            }
+            if trace.number >= 80 {
+                trace.spans[0]["name"] = "GET /new".into();
+            }
+        });
+        let users = part(&model, "users");
+        assert_eq!(users.params["rate"], 5);
+        assert_eq!(json!(["GET /", "GET /new"].map(|name| users.weight_of(name))), json!([80.0, 20.0]));
+        assert!((guessed(&model).parts[0].rate - 5.0).abs() < 0.01);
+        assert_eq!(outline(&model, "shop"), "call stock");
+        assert_eq!(part(&model, "shop").endpoints[1].params["work"], "100ms");
+        assert_eq!(model.summary().skipped, [(Skip::MissingParent, 30)].into());
+        assert_eq!(model.summary().repaired, [(Repair::PartialTrace, 20)].into());
+    }
+}
+
+#[test]
 fn an_untraced_proxy_shared_ids_and_a_skewed_clock_change_nothing() {
     let build = |is_messy: bool| {
         traces(10, |trace| {

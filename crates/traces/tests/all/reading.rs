@@ -22,14 +22,14 @@ fn jaeger() -> Value {
          "references": [{"refType": "CHILD_OF", "spanID": "1"}], "tags": [{"key": "db.type", "value": "mysql"}]},
         {"traceID": "a", "spanID": "1", "operationName": "GET /a/8", "startTime": 1000, "duration": 9000,
          "processID": "p1", "tags": null}],
-        "processes": {"p1": {"serviceName": "shop"}}}]})
+        "processes": {"p1": {"serviceName": "shop", "tags": [{"key": "hostname", "value": "secret"}]}}}]})
 }
 
 fn zipkin() -> Value {
     let shop = json!({"serviceName": "shop"});
     json!([
         {"traceId": "a", "id": "1", "kind": "SERVER", "name": "get /a/9", "timestamp": 1000, "duration": 9000,
-         "localEndpoint": shop},
+         "localEndpoint": shop, "tags": {"host.name": "secret"}},
         {"traceId": "a", "id": "2", "parentId": "1", "kind": "CLIENT", "name": SQL, "timestamp": 2000,
          "duration": 4000, "localEndpoint": shop, "remoteEndpoint": {"serviceName": "mysql"}}])
 }

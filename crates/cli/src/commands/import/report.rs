@@ -10,9 +10,12 @@ pub(super) fn format(report: &Report) -> String {
     for figure in &report.summary {
         let _ = writeln!(out, "  {} {} ({})", format_count(figure.count), figure.label, figure.detail);
     }
-    for (label, notes) in
-        [("skipped", &report.skipped), ("repaired", &report.repaired), ("caveat", &report.caveats)]
-    {
+    for (label, notes) in [
+        ("skipped", &report.skipped),
+        ("repaired", &report.repaired),
+        ("caveat", &report.caveats),
+        ("assumed", &report.assumptions),
+    ] {
         for note in notes {
             let _ = writeln!(out, "  {label}: {}", note.text);
         }

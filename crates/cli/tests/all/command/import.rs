@@ -12,6 +12,7 @@ fn the_design_goes_to_standard_output_or_to_a_file() {
     let (traces, out) = (temp_file("import.json", TRACE), temp_file("imported.json", ""));
     let piped = netsplit(&["import", &traces, "--set", "users.rate=1"]);
     assert!(stderr(&piped).contains("workers=4?"), "{}", stderr(&piped));
+    assert!(stderr(&piped).contains("objectives p99 < 15ms and errors < 1%"), "{}", stderr(&piped));
     let report = stdout(&netsplit(&["import", &traces, "--set", "users.rate=1", "--json", "--out", &out]));
     assert_eq!(std::fs::read_to_string(&out).unwrap(), stdout(&piped));
     assert_eq!(serde_json::from_str::<Value>(&report).unwrap()["verdict"]["is_match"], true);

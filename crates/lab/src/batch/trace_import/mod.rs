@@ -52,6 +52,9 @@ pub struct Report {
     pub repaired: Vec<Note>,
     /// The ways in which the design may differ from the real system.
     pub caveats: Vec<Note>,
+    /// The starting objectives, and the effect of any guessed CPU limits.
+    #[serde(default)]
+    pub assumptions: Vec<Note>,
     /// The traffic of each part, in the order of the design.
     pub parts: Vec<PartRow>,
     /// The values that traces cannot reveal.
@@ -86,6 +89,7 @@ impl Import {
                 skipped: summary::omissions(input),
                 repaired: summary::repairs(input),
                 caveats: summary::caveats(&import),
+                assumptions: summary::assumptions(&import),
                 parts: summary::parts(&import, &design),
                 questions: import.questions.iter().map(Question::new).collect(),
                 endpoints: import.endpoints.iter().map(EndpointRow::new).collect(),

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use netsplit_scenario::Duration;
 use netsplit_scenario::design::{Category, Design, Part};
-use netsplit_traces::{Import, Skip, Summary};
+use netsplit_traces::{Import, Setting, Skip, Source, Summary};
 use serde::{Deserialize, Serialize};
 
 use super::name_list;
@@ -24,7 +24,7 @@ pub struct Figure {
     pub detail: String,
 }
 
-/// One reason for skipping traces, one kind of repair, or one caveat.
+/// One reason for skipping traces, one kind of repair, one caveat or one assumption.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Note {
@@ -118,6 +118,17 @@ pub(super) fn caveats(import: &Import) -> Vec<Note> {
         part.caveats.iter().for_each(|caveat| parts.entry(*caveat).or_default().push(part.name.clone()));
     }
     parts.into_iter().map(|(caveat, parts)| note("caveat", caveat.id(), parts.len(), parts)).collect()
+}
+
+pub(super) fn assumptions(import: &Import) -> Vec<Note> {
+    let objectives: Vec<String> = import.scenario.objectives().iter().map(ToString::to_string).collect();
+    let text = translate("traces-assumed-objectives", &[("objectives", name_list(&objectives))]);
+    let mut notes = vec![Note { id: "objectives".to_owned(), count: 0, parts: Vec::new(), text }];
+    let guesses =
+        import.questions.iter().filter(|it| it.setting == Setting::Cpu && it.source == Source::Guessed);
+    let parts: Vec<String> = guesses.filter_map(|question| question.part.clone()).collect();
+    notes.extend((!parts.is_empty()).then(|| note("assumed", "cpu", parts.len(), parts)));
+    notes
 }
 
 pub(super) fn parts(import: &Import, design: &Design) -> Vec<PartRow> {
