@@ -222,7 +222,9 @@ impl Builder<'_> {
                 nodes.map(|node| Role::Cdn(Edge::new(config.clone(), caller(node, policy())))).collect()
             }
             Category::Cache => {
-                let shard = |index| Shard { index, servers: part.nodes, keys: design.keys() };
+                let users = design.parts.iter().find(|part| part.category == Category::Users);
+                let skew = users.map_or(0.0, |users| UsersConfig::of(&users.settings).skew);
+                let shard = |index| Shard { index, servers: part.nodes, keys: design.keys(), skew };
                 (0..part.nodes)
                     .map(|index| Role::Cache(Cache::new(CacheConfig::of(settings), shard(index))))
                     .collect()

@@ -163,6 +163,10 @@ parameters! {
         /// memcached's default number of threads (`-t`).
         workers: u32 = count(4, 1, 100_000),
         work: Distribution = distribution(Constant(100 * MICROSECOND), HOUR),
+        /// The lookups per second before the run. Above 0, a warm cache starts in the steady state of that traffic.
+        prior_lookups: f64 = real(0.0, 0.0, 1e9),
+        /// The invalidations per second in that traffic.
+        prior_invalidations: f64 = real(0.0, 0.0, 1e9),
     }
 }
 

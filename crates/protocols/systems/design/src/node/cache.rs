@@ -8,6 +8,7 @@
 use std::collections::BTreeMap;
 
 use netsplit_sim::draw::{self, Purpose};
+use netsplit_sim::math;
 use netsplit_sim::time::{Nanos, SECOND};
 
 use super::Io;
@@ -21,6 +22,8 @@ use crate::params::CacheConfig;
 
 const LEASE_TIME: Nanos = 10 * SECOND;
 const AGE: Purpose = Purpose::named("design.age");
+const PRESENT: Purpose = Purpose::named("design.present");
+const LAST_USE: Purpose = Purpose::named("design.last_use");
 
 /// The leases of one missing key.
 #[derive(Clone, Debug, Default)]
@@ -38,6 +41,8 @@ pub(crate) struct Shard {
     pub servers: u32,
     /// The number of keys of all servers together.
     pub keys: u64,
+    /// The Zipf exponent of their popularity.
+    pub skew: f64,
 }
 
 #[derive(Clone, Debug)]
@@ -60,11 +65,44 @@ impl Cache {
         if !self.config.warm || io.ctx.incarnation() > 0 {
             return;
         }
-        let Shard { index, servers, keys } = self.shard;
+        if self.config.prior_lookups > 0.0 {
+            return self.fill_to_steady_state(io);
+        }
+        let Shard { index, servers, keys, .. } = self.shard;
         let own = (0..keys).filter(|key| shard_of(*key, servers) == index);
         // Key 0 is the most popular, so it goes in last. Random ages keep the entries from expiring together.
         for key in own.take(self.config.capacity as usize).collect::<Vec<_>>().into_iter().rev() {
             self.entries.set_aged(key, 0, 0, draw::unit(io.ctx.draw(AGE, key)));
+        }
+    }
+
+    /// Stores the entries that a long period of the prior traffic would have left.
+    ///
+    /// A key with the lookup rate λ is missing for 1/λ on average, and then present for a mean lifetime L, until it
+    /// expires or is invalidated. So it is present with the probability λL / (1 + λL).
+    fn fill_to_steady_state(&mut self, io: &mut Io<'_, '_>) {
+        let Shard { index, servers, keys, skew } = self.shard;
+        let weight = |key: u64| math::pow((key + 1) as f64, -skew);
+        let total: f64 = (0..keys).map(weight).sum();
+        let ttl = if self.entries.expires() { self.config.ttl } else { Nanos::MAX } as f64 / SECOND as f64;
+        let mut present = Vec::new();
+        for key in (0..keys).filter(|key| shard_of(*key, servers) == index) {
+            let share = weight(key) / total;
+            let lookups = self.config.prior_lookups * share;
+            // The expected invalidations within one time to live, and the probability of at least one.
+            let invalidations = (self.config.prior_invalidations * share * ttl).max(1e-6);
+            let invalidated = 1.0 - math::exp(-invalidations);
+            let hits = lookups * ttl * invalidated / invalidations;
+            if draw::chance(io.ctx.draw(PRESENT, key), hits / (1.0 + hits)) {
+                let age = -math::ln(1.0 - draw::unit(io.ctx.draw(AGE, key)) * invalidated) / invalidations;
+                let idle = -math::ln(1.0 - draw::unit(io.ctx.draw(LAST_USE, key))) / lookups;
+                present.push(((idle.min(age * ttl) * 1e6) as u64, key, age.min(1.0)));
+            }
+        }
+        // Only the most recently used entries fit.
+        netsplit_sim::small::sort_by_key(&mut present, |entry| entry.0);
+        for (_, key, age) in present.into_iter().take(self.config.capacity as usize).rev() {
+            self.entries.set_aged(key, 0, 0, age);
         }
     }
 
