@@ -16,7 +16,7 @@ pub(crate) struct ScenarioArg {
     /// A file, a link, `gallery:ID`, or `-` for standard input. The file can be a scenario in JSON or YAML, a
     /// Kubernetes manifest or a Prometheus rule file.
     #[arg(value_name = "SCENARIO")]
-    source: String,
+    pub source: String,
 }
 
 impl ScenarioArg {

@@ -4,7 +4,7 @@ pub(super) mod parts;
 mod workers;
 
 use std::ops::Range;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::Args;
 use netsplit_lab::Experiment;
@@ -62,6 +62,11 @@ impl Exports {
         self.html.is_some() || self.markdown.is_some()
     }
 
+    fn protect(&self, input: &Path) -> Result<(), Failure> {
+        refuse_overwrite("--html", self.html.as_deref(), input)?;
+        refuse_overwrite("--markdown", self.markdown.as_deref(), input)
+    }
+
     /// Prints the report before it writes the files, so that a bad path does not lose the results.
     fn write(&self, review: &Review, as_json: bool) -> Result<(), Failure> {
         output::print(&review.export(if as_json { Format::Json } else { Format::Text }, &self.url))?;
@@ -74,7 +79,19 @@ impl Exports {
     }
 }
 
+fn refuse_overwrite(flag: &str, output: Option<&Path>, input: &Path) -> Result<(), Failure> {
+    if let Some(output) = output.and_then(|path| path.canonicalize().ok())
+        && input.canonicalize().is_ok_and(|input| input == output)
+    {
+        return Err(Failure::BadInput(format!("{flag}: the review would overwrite its input file")));
+    }
+    Ok(())
+}
+
 pub(crate) fn run(args: &ReviewArgs) -> Result<(), Failure> {
+    let input = Path::new(&args.scenario.source);
+    args.exports.protect(input)?;
+    refuse_overwrite("--out", args.out.as_deref(), input)?;
     let LoadedScenario { mut scenario, mut warnings } = args.scenario.load()?;
     args.overrides.apply(&mut scenario)?;
     let mut options = Options::default();

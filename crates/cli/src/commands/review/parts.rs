@@ -18,7 +18,7 @@ use crate::Failure;
 use crate::commands::sweep::part_file::{ANALYSIS_VERSION, PartWriter, read_lines};
 
 /// Raise this when the format changes, or when a job gives another result for the same design.
-const FORMAT_VERSION: u32 = 1;
+const FORMAT_VERSION: u32 = 2;
 const OTHER_VERSION: &str =
     "another version of netsplit wrote this part. Merge with that version, or run the part again.";
 
@@ -91,6 +91,7 @@ pub(in crate::commands) fn merge(
     exports: &Exports,
     as_json: bool,
 ) -> Result<(), Failure> {
+    paths.iter().try_for_each(|path| exports.protect(path))?;
     let parts =
         paths.iter().map(|path| read(path).map_err(|error| Failure::with_context(path.display(), error)));
     let parts = parts.collect::<Result<Vec<_>, _>>()?;
