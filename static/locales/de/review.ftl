@@ -13,12 +13,13 @@ review-invalid-target = Die Ziellast muss zwischen 0,01 und 1.000.000 Anfragen p
 review-invalid-utilization = Die maximale Auslastung muss zwischen 1 % und 100 % liegen.
 review-refused = Der dafür nötige Lauf würde eine Grenze überschreiten: { $why }.
 review-violation = Das Ziel „{ $name }“ wird verfehlt. { $verdict }
-review-undecided = Die Läufe haben zu wenige Anfragen, um das Ziel „{ $name }“ zu beurteilen.
+review-violated-defaults = Der Entwurf verfehlt automatisch ergänzte Standardziele: { $objectives }.
+review-undecided = Bei { $load } Anfragen pro Sekunde haben die Läufe zu wenige Anfragen, um das Ziel „{ $name }“ zu beurteilen.
 
 review-capacity = Kapazität
-review-capacity-pending = Die höchste Last wird gesucht …
-review-capacity-so-far = Der Entwurf erfüllt seine Ziele bei **{ $load } Anfragen pro Sekunde**. Höhere Lasten werden geprüft …
-review-capacity-violated-so-far = Der Entwurf **verfehlt seine Ziele bei der heutigen Last**. Niedrigere Lasten werden geprüft …
+review-capacity-pending = Die höchste Last ist noch nicht bekannt.
+review-capacity-so-far = Der Entwurf erfüllt seine Ziele bei **{ $load } Anfragen pro Sekunde**. Die höchste Last ist noch nicht bekannt.
+review-capacity-violated-so-far = Der Entwurf **verfehlt seine Ziele bei der heutigen Last**. Die höchste Last ist noch nicht bekannt.
 review-capacity-above = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, { $headroom } über der heutigen Last{ $limit ->
     [saturates] , und **{ $part }** ist zuerst ausgelastet.
     [pool] , und ein **Verbindungspool von { $part }** ist zuerst ausgelastet.
@@ -46,7 +47,9 @@ review-capacity-below = Der Entwurf erfüllt seine Ziele nur bis **{ $load } Anf
 review-capacity-none = Der Entwurf **verfehlt seine Ziele bei der heutigen Last** und hat sie bei keiner Last bis hinab zu { $load } Anfragen pro Sekunde erfüllt.
 review-capacity-undecided = Die Läufe haben **zu wenige Anfragen**, um zu zeigen, dass der Entwurf seine Ziele erfüllt.
 review-capacity-behind = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, aber schon bei **{ $behind }** kommen die Consumer von **{ $part }** nicht mehr nach.
+review-capacity-background = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, aber **{ $part }** ist schon bei **{ $behind }** ausgelastet, und die Ziele zählen dort fehlgeschlagene Aufrufe nicht.
 review-capacity-unlimited = Der Entwurf erfüllt seine Ziele bis **mindestens { $load } Anfragen pro Sekunde**. Die doppelte Last ist für die Simulation zu groß.
+review-capacity-unsettled = Die tatsächliche Grenze kann niedriger sein, weil die langfristige Trefferquote von { $part } nur grob geschätzt ist.
 review-capacity-summary = Die höchste geprüfte Last, bei der { $count ->
     [one] der eine Seed die Ziele erfüllt
    *[other] alle { $count } Seeds die Ziele erfüllen
@@ -54,6 +57,7 @@ review-capacity-summary = Die höchste geprüfte Last, bei der { $count ->
 review-capacity-summary-none = Keine geprüfte Last hat die Ziele mit jedem Seed erfüllt.
 review-capacity-violation = Ein Lauf mit { $load } Anfragen pro Sekunde zeigt, woran es scheitert. { $why }
 review-capacity-peak = Die Lastspitzen des Entwurfs erreichen { $load } Anfragen pro Sekunde und damit mehr, als er dauerhaft bewältigt.
+review-capacity-p99-falls = Die p99-Latenz zählt nur erfolgreiche Anfragen und kann daher bei Lasten sinken, bei denen Anfragen fehlschlagen.
 review-p99 = p99-Latenz
 review-p99-unit = der erfolgreichen Anfragen, in ms
 review-goodput = Goodput
@@ -66,20 +70,20 @@ review-spread = Jeder Wert ist der Median über die Seeds, mit ihrer Spannweite.
 review-load = Last
 review-errors = Fehler
 review-objectives = Ziele
-review-seeds-violated = { $count ->
-    [0] Nicht verfehlt
-   *[other] Verfehlt in { $count } von { $all }
-}
+review-seeds-violated = Verfehlt in { $count } von { $all }: { $objectives }
+review-seeds-met = Erfüllt
+review-seeds-undecided = Zu wenige Anfragen für ein Urteil: { $objectives }
 review-saturation = Welche Komponente zuerst ausgelastet ist
 review-saturation-summary = Diese Schätzungen nehmen an, dass die Last jeder Komponente proportional zum Verkehr wächst.
 review-part = Komponente
 review-load-today = Last heute
 review-saturates-at = Ausgelastet bei
+review-saturated = Schon ausgelastet
 review-pool = Pool: { $part } → { $store }
 
 review-sizing = Dimensionierung
 review-sizing-goal = Die wenigsten Instanzen für { $load } Anfragen pro Sekunde, mit höchstens { $share } Last je Dienst und ohne Reserve für Ausfälle.
-review-sizing-pending = Größen werden geprüft …
+review-sizing-pending = Die Größen sind noch nicht bekannt.
 review-sizing-no-services = Der Entwurf hat keine Dienste, die sich dimensionieren lassen.
 review-sizing-failed = Die Prüfung hat keine Größen gefunden, die diese Last bewältigen. { $why }
 review-sizing-too-busy = Ein Dienst blieb über der maximalen Auslastung.
@@ -101,6 +105,9 @@ review-size-usage = { $busy } von { $total } { $resource ->
     [connections] Verbindungen
    *[other] Workern
 } belegt, { $share } Last
+review-size-standby = Die Größe bleibt, weil im Normalbetrieb kein Verkehr ankommt.
+review-size-named = Der Entwurf nennt diese Instanzen beim Namen.
+review-size-grown = Ein Lauf mit weniger Instanzen verfehlte ein Ziel oder baute einen Rückstau auf.
 review-instances = Instanzen
 
 review-failures = Einzelne Ausfälle
@@ -119,7 +126,7 @@ review-failures-inconclusive = Die Ziele werden bei **{ $held } von { $all } ein
 review-failures-recovered = **{ $count } von { $all } einzelnen Ausfällen** { $count ->
     [one] verletzt
    *[other] verletzen
-} die Ziele, und danach erfüllt der Entwurf sie von selbst wieder.
+} die Ziele, und spätestens nach der Reparatur erfüllt der Entwurf sie wieder.
 review-failures-stuck = **{ $count } von { $all } einzelnen Ausfällen** { $count ->
     [one] verletzt
    *[other] verletzen
@@ -149,7 +156,7 @@ review-inconclusive = Unklar
 review-same-as-killed = Wie beendet
 review-not-run = Nicht geprüft
 review-pending = Ausstehend
-review-recovered = Von selbst erholt
+review-recovered = Nach der Reparatur erholt
 review-recovered-yes = Ja
 review-recovered-no = Nein
 review-recovered-not-needed = Nicht nötig
@@ -160,11 +167,19 @@ review-why-held = Im ganzen Lauf lag p99 bei { $latency } und die Fehlerquote be
 review-why-optional = Aufrufe an { $part } sind optional, daher gelingen Anfragen auch ohne sie.
 review-why-backlog = Die Nutzer bekamen ihre Antworten, aber bis zu { $count } Nachrichten warteten in { $part }.
 review-why-inconclusive = Der Lauf hat zu wenige Anfragen oder liegt zu nah an einem Ziel, um Zufall auszuschließen.
+review-why-one-instance = { $part } hat nur eine Instanz.
+review-why-one-zone = { $part } hat keine Instanz außerhalb dieser Zone.
+review-why-no-failover = { $part } hat kein automatisches Failover und daher bis zur Reparatur keinen Primary.
+review-why-round-robin = Aufrufer nutzen die Instanzen von { $part } reihum, ohne Health Checks oder Wiederholungen, daher erhält die ausgefallene weiter ihren Anteil der Aufrufe.
+review-why-timeout = Eine Maschine ohne Strom antwortet nicht, daher warten Aufrufe auf ihr Timeout von { $seconds } s, was für das Latenzziel zu lang ist.
+review-why-health-checks = Die Health Checks von { $part } erkennen einen Ausfall nach bis zu { $seconds } s, oder später, wenn sie auf ihr Timeout warten.
+review-why-no-health-checks = { $part } hat keine aktiven Health Checks, daher gehen weiter Anfragen an die ausgefallene Instanz.
+review-why-endpoints = Anfragen an { $names } brauchen { $part }.
 review-why-unknown = Die Diagnose weist auf keine einzelne Komponente hin.
 
 review-assumptions = Annahmen
 review-measured = Aus Traces gemessen
-review-typed = Eingegeben
+review-typed = Im Entwurf festgelegt
 review-defaults = Standardwerte und Schätzungen
 review-guessed = Geschätzt
 review-values = Werte
@@ -176,6 +191,8 @@ review-one-in = 1 von { $number }
 review-arrivals = Ankünfte
 review-poisson = Poisson-Prozess
 review-mean = im Mittel { $time }
+review-step = { $connection }, Schritt { $step }
+review-unlimited = unbegrenzt
 review-on = an
 review-off = aus
 review-note-traces = Die gemessenen Werte stammen aus { $count } aufgezeichneten { $count ->
@@ -187,6 +204,8 @@ review-note-match = Beim Import wichen p50 und p99 bei { $matched } von { $all }
    *[other] Endpunkten
 } um höchstens { $share } von den Traces ab.
 review-note-objectives = Der Entwurf hat keine Ziele, daher gelten diese Standardwerte: { $objectives }.
+review-note-error-objective = Der Entwurf hat kein Ziel für Fehler, daher gilt zusätzlich dieser Standardwert: { $objectives }.
+review-note-caches = Caches starten im geschätzten stationären Zustand der jeweiligen Last.
 review-note-length = Ein Lauf bei der heutigen Last wird nach { $start } s Aufwärmphase { $seconds } s lang gemessen, sodass langsamere Effekte nicht sichtbar werden.
 review-note-faults = Die eigenen Fehler und Aktionen des Entwurfs entfallen.
 review-note-peaks = Die heutige Last ist die Rate außerhalb der Spitzen, und eine Spitze wird als einzelner Ausfall geprüft.

@@ -14,13 +14,14 @@ review-invalid-target = The target load must be between 0.01 and 1,000,000 reque
 review-invalid-utilization = The maximum utilization must be between 1% and 100%.
 review-refused = The run that this needs would exceed a limit: { $why }.
 review-violation = The objective “{ $name }” is violated. { $verdict }
-review-undecided = The runs have too few requests to decide the objective “{ $name }”.
+review-violated-defaults = The design violates default objectives that the review added: { $objectives }.
+review-undecided = At { $load } requests a second, the runs have too few requests to decide the objective “{ $name }”.
 
 # Capacity
 review-capacity = Capacity
-review-capacity-pending = Searching for the highest load…
-review-capacity-so-far = The design meets its objectives at **{ $load } requests a second**. Trying higher loads…
-review-capacity-violated-so-far = The design **violates its objectives at today’s load**. Trying lower loads…
+review-capacity-pending = The highest load is not known yet.
+review-capacity-so-far = The design meets its objectives at **{ $load } requests a second**. The highest load is not known yet.
+review-capacity-violated-so-far = The design **violates its objectives at today’s load**. The highest load is not known yet.
 review-capacity-above = The design meets its objectives up to **{ $load } requests a second**, { $headroom } above today’s load{ $limit ->
     [saturates] , and **{ $part }** saturates first.
     [pool] , and a **connection pool of { $part }** saturates first.
@@ -48,7 +49,9 @@ review-capacity-below = The design meets its objectives only up to **{ $load } r
 review-capacity-none = The design **violates its objectives at today’s load**, and met them at no load down to { $load } requests a second.
 review-capacity-undecided = The runs have **too few requests** to show that the design meets its objectives.
 review-capacity-behind = The design meets its objectives up to **{ $load } requests a second**, but at **{ $behind }** the consumers of **{ $part }** already fall behind.
+review-capacity-background = The design meets its objectives up to **{ $load } requests a second**, but **{ $part }** is already saturated at **{ $behind }**, and the objectives do not count its failed calls.
 review-capacity-unlimited = The design meets its objectives up to **at least { $load } requests a second**. Twice that load is too much to simulate.
+review-capacity-unsettled = The real limit may be lower, because the long-term hit rate of { $part } is only a rough estimate.
 review-capacity-summary = The highest tested load at which { $count ->
     [one] the one seed meets
    *[other] all { $count } seeds meet
@@ -56,6 +59,7 @@ review-capacity-summary = The highest tested load at which { $count ->
 review-capacity-summary-none = No tested load met the objectives with every seed.
 review-capacity-violation = A run at { $load } requests a second shows what goes wrong. { $why }
 review-capacity-peak = The design’s traffic peaks reach { $load } requests a second, which is more than it can sustain.
+review-capacity-p99-falls = The p99 latency counts only successful requests, so it can fall at loads where requests fail.
 review-p99 = p99 latency
 review-p99-unit = of successful requests, in ms
 review-goodput = Goodput
@@ -68,21 +72,21 @@ review-spread = Each figure is the median over the seeds, with their range.
 review-load = Load
 review-errors = Errors
 review-objectives = Objectives
-review-seeds-violated = { $count ->
-    [0] Not violated
-   *[other] Violated in { $count } of { $all }
-}
+review-seeds-violated = Violated in { $count } of { $all }: { $objectives }
+review-seeds-met = Met
+review-seeds-undecided = Too few requests to decide: { $objectives }
 review-saturation = Which part saturates first
 review-saturation-summary = These estimates assume that each part’s load grows in proportion to the traffic.
 review-part = Part
 review-load-today = Load today
 review-saturates-at = Saturates at
+review-saturated = Already saturated
 review-pool = Pool: { $part } → { $store }
 
 # Sizing
 review-sizing = Sizing
 review-sizing-goal = The fewest instances for { $load } requests a second, with no service above { $share } load and no spare for failures.
-review-sizing-pending = Testing sizes…
+review-sizing-pending = The sizes are not known yet.
 review-sizing-no-services = The design has no services to size.
 review-sizing-failed = The review found no sizes that handle this load. { $why }
 review-sizing-too-busy = A service stayed above the maximum utilization.
@@ -104,12 +108,15 @@ review-size-usage = { $busy } of { $total } { $resource ->
     [connections] connections
    *[other] workers
 } busy, { $share } load
+review-size-standby = It keeps its size, because it gets no traffic in normal operation.
+review-size-named = The design refers to these instances by name.
+review-size-grown = A run with fewer instances violated an objective or built up a backlog.
 review-instances = Instances
 
 # Single failures
 review-failures = Single failures
 review-failures-summary = Each failure is injected at today’s load and repaired after { $fault } s. The run continues for up to { $recovery } s more.
-review-failures-footnote = The objectives are checked every second, and “+” means that they were still violated when the run ended. In a part with a leader or primary, that is the failed instance. A slowdown affects all instances. { $count ->
+review-failures-footnote = The objectives are checked every second, and “+” means that they were still violated when the run ended. If a part has a leader or primary, the review kills that instance or cuts its power. A slowdown affects all instances. { $count ->
     [one] Each failure runs with one seed.
    *[other] Each failure runs with { $count } seeds, and the worst one counts.
 }
@@ -123,7 +130,7 @@ review-failures-inconclusive = The objectives hold in **{ $held } of { $all } si
 review-failures-recovered = **{ $count } of { $all } single failures** { $count ->
     [one] violates
    *[other] violate
-} the objectives, and the design meets them again by itself afterward.
+} the objectives, and the design meets them again once the fault is repaired, if not sooner.
 review-failures-stuck = **{ $count } of { $all } single failures** { $count ->
     [one] violates
    *[other] violate
@@ -153,7 +160,7 @@ review-inconclusive = Inconclusive
 review-same-as-killed = Same as killed
 review-not-run = Not run
 review-pending = Pending
-review-recovered = Recovered by itself
+review-recovered = Recovered after the repair
 review-recovered-yes = Yes
 review-recovered-no = No
 review-recovered-not-needed = Not needed
@@ -164,12 +171,20 @@ review-why-held = Over the whole run, p99 was { $latency } and errors were { $er
 review-why-optional = Calls to { $part } are optional, so requests succeed without it.
 review-why-backlog = Users got their answers, but up to { $count } messages waited in { $part }.
 review-why-inconclusive = The run has too few requests, or is too close to an objective, to rule out chance.
+review-why-one-instance = { $part } has only one instance.
+review-why-one-zone = { $part } has no instance outside this zone.
+review-why-no-failover = { $part } has no automatic failover, so it has no primary until the repair.
+review-why-round-robin = Callers use the instances of { $part } in turn, without health checks or retries, so the failed one still gets its share of the calls.
+review-why-timeout = A machine without power does not answer, so calls wait for their timeout of { $seconds } s, which is too long for the latency objective.
+review-why-health-checks = The health checks of { $part } take up to { $seconds } s to detect a failure, or longer if they have to time out.
+review-why-no-health-checks = { $part } has no active health checks, so requests still reach the failed instance.
+review-why-endpoints = Requests to { $names } need { $part }.
 review-why-unknown = The diagnosis does not point to one part.
 
 # Assumptions
 review-assumptions = Assumptions
 review-measured = Measured from traces
-review-typed = Typed in
+review-typed = Set in the design
 review-defaults = Defaults and guesses
 review-guessed = Guessed
 review-values = Values
@@ -181,6 +196,8 @@ review-one-in = 1 in { $number }
 review-arrivals = Arrivals
 review-poisson = Poisson process
 review-mean = mean { $time }
+review-step = { $connection }, step { $step }
+review-unlimited = unlimited
 review-on = on
 review-off = off
 review-note-traces = Measured values come from { $count } traced { $count ->
@@ -192,6 +209,8 @@ review-note-match = When the design was imported, its p50 and p99 were within { 
    *[other] endpoints
 }.
 review-note-objectives = The design has no objectives, so the review uses these defaults: { $objectives }.
+review-note-error-objective = The design has no objective for errors, so the review adds this default: { $objectives }.
+review-note-caches = Caches start in their estimated steady state for each load.
 review-note-length = A run at today’s load is measured for { $seconds } s after a warm-up of { $start } s, so slower effects do not show.
 review-note-faults = The design’s own faults and actions are left out.
 review-note-peaks = Today’s load is the rate outside peaks, and a peak is tested as a single failure.

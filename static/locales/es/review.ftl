@@ -13,12 +13,13 @@ review-invalid-target = La carga prevista debe estar entre 0,01 y 1.000.000 peti
 review-invalid-utilization = La utilización máxima debe estar entre el 1 % y el 100 %.
 review-refused = La ejecución necesaria superaría un límite: { $why }.
 review-violation = Se incumple el objetivo «{ $name }». { $verdict }
-review-undecided = Las ejecuciones tienen muy pocas peticiones para decidir el objetivo «{ $name }».
+review-violated-defaults = El diseño incumple objetivos predeterminados que añadió la revisión: { $objectives }.
+review-undecided = Con { $load } peticiones por segundo, las ejecuciones tienen muy pocas peticiones para decidir el objetivo «{ $name }».
 
 review-capacity = Capacidad
-review-capacity-pending = Buscando la carga máxima…
-review-capacity-so-far = El diseño cumple sus objetivos con **{ $load } peticiones por segundo**. Probando cargas mayores…
-review-capacity-violated-so-far = El diseño **incumple sus objetivos con la carga actual**. Probando cargas menores…
+review-capacity-pending = Aún no se conoce la carga máxima.
+review-capacity-so-far = El diseño cumple sus objetivos con **{ $load } peticiones por segundo**. Aún no se conoce la carga máxima.
+review-capacity-violated-so-far = El diseño **incumple sus objetivos con la carga actual**. Aún no se conoce la carga máxima.
 review-capacity-above = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, un { $headroom } más que la carga actual{ $limit ->
     [saturates] , y **{ $part }** se satura primero.
     [pool] , y un **pool de conexiones de { $part }** se satura primero.
@@ -46,7 +47,9 @@ review-capacity-below = El diseño solo cumple sus objetivos hasta **{ $load } p
 review-capacity-none = El diseño **incumple sus objetivos con la carga actual** y no los cumplió ni al bajar a { $load } peticiones por segundo.
 review-capacity-undecided = Las ejecuciones tienen **muy pocas peticiones** para mostrar que el diseño cumple sus objetivos.
 review-capacity-behind = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, pero con **{ $behind }** los consumidores de **{ $part }** ya se quedan atrás.
+review-capacity-background = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, pero **{ $part }** ya se satura con **{ $behind }**, y los objetivos no cuentan sus llamadas fallidas.
 review-capacity-unlimited = El diseño cumple sus objetivos hasta **al menos { $load } peticiones por segundo**. El doble de esa carga es demasiado para simularlo.
+review-capacity-unsettled = El límite real puede ser menor, porque la tasa de aciertos de { $part } a largo plazo es solo una estimación aproximada.
 review-capacity-summary = La mayor carga probada con la que { $count ->
     [one] la única semilla cumple
    *[other] las { $count } semillas cumplen
@@ -54,6 +57,7 @@ review-capacity-summary = La mayor carga probada con la que { $count ->
 review-capacity-summary-none = Ninguna carga probada cumplió los objetivos con todas las semillas.
 review-capacity-violation = Una ejecución con { $load } peticiones por segundo muestra qué falla. { $why }
 review-capacity-peak = Los picos de tráfico del diseño llegan a { $load } peticiones por segundo, más de lo que puede sostener.
+review-capacity-p99-falls = La latencia p99 solo cuenta las peticiones con éxito, así que puede bajar con cargas en las que fallan peticiones.
 review-p99 = Latencia p99
 review-p99-unit = de las peticiones exitosas, en ms
 review-goodput = Goodput
@@ -66,20 +70,20 @@ review-spread = Cada cifra es la mediana de las semillas, con su rango.
 review-load = Carga
 review-errors = Errores
 review-objectives = Objetivos
-review-seeds-violated = { $count ->
-    [0] Sin incumplir
-   *[other] Incumplidos en { $count } de { $all }
-}
+review-seeds-violated = Incumplidos en { $count } de { $all }: { $objectives }
+review-seeds-met = Cumplidos
+review-seeds-undecided = Muy pocas peticiones para decidir: { $objectives }
 review-saturation = Qué componente se satura primero
 review-saturation-summary = Estas estimaciones suponen que la carga de cada componente crece en proporción al tráfico.
 review-part = Componente
 review-load-today = Carga actual
 review-saturates-at = Se satura con
+review-saturated = Ya saturado
 review-pool = Pool: { $part } → { $store }
 
 review-sizing = Dimensionamiento
 review-sizing-goal = El mínimo de instancias para { $load } peticiones por segundo, sin ningún servicio por encima del { $share } de carga y sin reserva para fallos.
-review-sizing-pending = Probando tamaños…
+review-sizing-pending = Aún no se conocen los tamaños.
 review-sizing-no-services = El diseño no tiene servicios que dimensionar.
 review-sizing-failed = La revisión no encontró tamaños que soporten esta carga. { $why }
 review-sizing-too-busy = Un servicio siguió por encima de la utilización máxima.
@@ -101,6 +105,9 @@ review-size-usage = { $busy } de { $total } { $resource ->
     [connections] conexiones
    *[other] workers
 } en uso, { $share } de carga
+review-size-standby = Conserva su tamaño porque no recibe tráfico en condiciones normales.
+review-size-named = El diseño se refiere a estas instancias por su nombre.
+review-size-grown = Una ejecución con menos instancias incumplió un objetivo o acumuló mensajes.
 review-instances = Instancias
 
 review-failures = Fallos individuales
@@ -119,7 +126,7 @@ review-failures-inconclusive = Los objetivos se cumplen en **{ $held } de { $all
 review-failures-recovered = **{ $count } de { $all } fallos individuales** { $count ->
     [one] incumple
    *[other] incumplen
-} los objetivos, y después el diseño vuelve a cumplirlos por sí solo.
+} los objetivos, y el diseño vuelve a cumplirlos, a más tardar, tras reparar el fallo.
 review-failures-stuck = **{ $count } de { $all } fallos individuales** { $count ->
     [one] incumple
    *[other] incumplen
@@ -149,7 +156,7 @@ review-inconclusive = No concluyente
 review-same-as-killed = Igual que terminada
 review-not-run = Sin ejecutar
 review-pending = Pendiente
-review-recovered = Se recuperó solo
+review-recovered = Se recuperó tras la reparación
 review-recovered-yes = Sí
 review-recovered-no = No
 review-recovered-not-needed = No hizo falta
@@ -160,11 +167,19 @@ review-why-held = En toda la ejecución, el p99 fue de { $latency } y hubo un { 
 review-why-optional = Las llamadas a { $part } son opcionales, así que las peticiones tienen éxito sin ellas.
 review-why-backlog = Los usuarios recibieron sus respuestas, pero hasta { $count } mensajes esperaron en { $part }.
 review-why-inconclusive = La ejecución tiene muy pocas peticiones, o está demasiado cerca de un objetivo, para descartar el azar.
+review-why-one-instance = { $part } solo tiene una instancia.
+review-why-one-zone = { $part } no tiene ninguna instancia fuera de esta zona.
+review-why-no-failover = { $part } no tiene failover automático, así que se queda sin primario hasta la reparación.
+review-why-round-robin = Las instancias de { $part } se usan por turnos, sin comprobaciones de estado ni reintentos, así que la que falló sigue recibiendo su parte de las llamadas.
+review-why-timeout = Una máquina sin corriente no responde, así que las llamadas agotan su timeout de { $seconds } s, demasiado largo para el objetivo de latencia.
+review-why-health-checks = Las comprobaciones de estado de { $part } tardan hasta { $seconds } s en detectar un fallo, o más si agotan su timeout.
+review-why-no-health-checks = { $part } no tiene comprobaciones de estado activas, así que siguen llegando peticiones a la instancia que falló.
+review-why-endpoints = Las peticiones a { $names } necesitan { $part }.
 review-why-unknown = El diagnóstico no señala a un componente concreto.
 
 review-assumptions = Supuestos
 review-measured = Medido en las trazas
-review-typed = Introducido
+review-typed = Definido en el diseño
 review-defaults = Valores predeterminados y estimaciones
 review-guessed = Estimado
 review-values = Valores
@@ -176,6 +191,8 @@ review-one-in = 1 de cada { $number }
 review-arrivals = Llegadas
 review-poisson = Proceso de Poisson
 review-mean = media de { $time }
+review-step = { $connection }, paso { $step }
+review-unlimited = sin límite
 review-on = activado
 review-off = desactivado
 review-note-traces = Los valores medidos proceden de las trazas de { $count } { $count ->
@@ -187,6 +204,8 @@ review-note-match = Al importar el diseño, su p50 y su p99 diferían como mucho
    *[other] endpoints
 }.
 review-note-objectives = El diseño no tiene objetivos, así que se usan estos valores predeterminados: { $objectives }.
+review-note-error-objective = El diseño no tiene un objetivo de errores, así que se añade este valor predeterminado: { $objectives }.
+review-note-caches = Las cachés empiezan en su estado estacionario estimado para cada carga.
 review-note-length = Una ejecución con la carga actual se mide durante { $seconds } s tras { $start } s de calentamiento, así que no se ven los efectos más lentos.
 review-note-faults = Se omiten los fallos y las acciones del propio diseño.
 review-note-peaks = La carga actual es la tasa fuera de los picos, y un pico se prueba como un fallo individual.

@@ -51,11 +51,13 @@ fn saturation_table(rows: &[Saturation]) -> El {
         .child(column_heading("review-load-today").attr("colspan", "2"))
         .child(column_heading("review-saturates-at"));
     let row = |row: &Saturation| {
+        let no_estimate =
+            if row.is_saturated { translate("review-saturated", &[]) } else { NO_VALUE.to_owned() };
         el("tr")
             .child(row_heading().child(&row.label))
             .child(el("td").child(meter(row.utilization)))
             .child(el("td").child(format::percent((row.utilization * 100.0).round() / 100.0)))
-            .child(el("td").child(row.saturates_at.map_or(NO_VALUE.to_owned(), rate)))
+            .child(el("td").child(row.saturates_at.map_or(no_estimate, rate)))
     };
     let table =
         el("table").child(el("thead").child(headings)).child(el("tbody").children(rows.iter().map(row)));
@@ -73,12 +75,11 @@ fn load_table(view: &View<'_>) -> El {
         if min == max { median + unit } else { format!("{median}{unit} ({min}–{max})") }
     };
     let row = |point: &LoadPoint| {
-        let seeds = [("count", point.violating_seeds.to_string()), ("all", report.seeds.to_string())];
         let cells = [
             point.p99_ms.map_or(NO_VALUE.to_owned(), |p99| spread(p99, " ms")),
             spread(point.goodput, "/s"),
             spread(point.error_percent, &translate("share-in-percent", &[("percent", String::new())])),
-            translate("review-seeds-violated", &seeds),
+            point.verdict.clone(),
         ];
         el("tr")
             .child(row_heading().child(rate(point.load)))

@@ -107,10 +107,11 @@ fn export_buttons(view: &View<'_>) -> El {
     fragment().child(print.child(raw_message("review-page-print"))).child(exports)
 }
 
-/// Renders what follows the chips: the default objectives if the design has none, and "Review again".
+/// Renders what follows the chips: the default objectives that the review has added, and "Review again".
 fn setup_tools(view: &View<'_>) -> El {
-    let defaults = view.job.subject.objectives().is_empty().then(|| {
-        let objectives = view.job.report.objectives.join(", ");
+    let added = view.job.report.objectives.get(view.job.subject.objectives().len()..).unwrap_or_default();
+    let defaults = (!added.is_empty()).then(|| {
+        let objectives = added.join(", ");
         el("p").child(translate("review-page-default-objectives", &[("objectives", objectives)]))
     });
     let repeat = view

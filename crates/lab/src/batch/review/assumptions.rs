@@ -1,6 +1,6 @@
 //! Lists the settings that a review's results depend on, by their origin.
 
-use netsplit_scenario::design::{Category, Mark, Marks, Origin, Part};
+use netsplit_scenario::design::{Category, Mark, Marks, Origin, Part, Step};
 use netsplit_scenario::{Distribution, ParamDecl, ParamKind, ParamValue, Params, Scenario};
 
 use super::job::Case;
@@ -28,8 +28,9 @@ const KEY_PARAMS: [&str; 13] = [
     "fall",
     "replicas",
 ];
-/// The parameters that are part of a design's structure, and so are no assumptions.
-const STRUCTURAL_PARAMS: [&str; 4] = ["when", "shard", "shards", "effect"];
+/// The parameters that are part of a design's structure or that the review sets, and so are no assumptions.
+const STRUCTURAL_PARAMS: [&str; 7] =
+    ["when", "shard", "shards", "effect", "warm", "prior_lookups", "prior_invalidations"];
 
 impl Assumptions {
     /// Adds one value of a setting to the column of its origin.
@@ -78,7 +79,7 @@ impl Assumptions {
             let endpoints = subject.design.endpoints_behind(part.calls.as_deref().unwrap_or_default());
             let total: f64 = endpoints.iter().map(|name| part.weight_of(name)).sum();
             for name in endpoints {
-                let text = format!("{name}: {}", percent(100.0 * part.weight_of(name) / total));
+                let text = format!("{owner} → {name}: {}", percent(100.0 * part.weight_of(name) / total));
                 self.add(message("review-traffic"), text, !part.mix.is_empty(), marks.get("mix"));
             }
         } else if subject.design.cluster_of(catalog, &part.name).is_none()
@@ -106,10 +107,20 @@ impl Assumptions {
                 &endpoint.marks,
             );
         }
+        let leaves = part.leaf_steps();
         for (path, step) in part.step_tree() {
             let target = if step.kind.is_group() { path.number() } else { subject.label(&step.to) };
-            let mut decls = catalog.step_params().iter().filter(|decl| step.kind.has_param(&decl.id));
-            self.add_params(&format!("{owner} → {target}"), &mut decls, &step.params, &step.marks);
+            let connection = format!("{owner} → {target}");
+            let args = [("connection", connection.clone()), ("step", part.step_label(&path))];
+            for decl in catalog.step_params().iter().filter(|decl| step.kind.has_param(&decl.id)) {
+                // A value that all steps to the part share is listed once.
+                let differs = |other: &&Step| {
+                    other.to == step.to && other.params.get(&decl.id) != step.params.get(&decl.id)
+                };
+                let names_step = decl.id == "query_time" || leaves.iter().any(differs);
+                let name = if names_step { translate("review-step", &args) } else { connection.clone() };
+                self.add_params(&name, &mut std::iter::once(decl), &step.params, &step.marks);
+            }
         }
     }
 }
@@ -127,6 +138,9 @@ fn format_value(decl: &ParamDecl, params: &Params) -> Option<String> {
     let with_unit = |value| format!("{} {}", number(value), decl.unit).trim_end().to_owned();
     Some(match (decl.value(params), &decl.kind) {
         (ParamValue::Bool(is_on), _) => message(if is_on { "review-on" } else { "review-off" }),
+        (ParamValue::Int(0), _) if ["queue_limit", "pool_size"].contains(&decl.id.as_str()) => {
+            message("review-unlimited")
+        }
         (ParamValue::Int(value), _) => with_unit(value as f64),
         (ParamValue::Real(value), _) => with_unit(value),
         (ParamValue::Duration(duration), _) => format_duration(duration.nanos()),
@@ -164,7 +178,14 @@ fn notes(subject: &Subject) -> Vec<String> {
         ("matched", origin.matched.unwrap_or(0).to_string()),
         ("all", origin.endpoints.unwrap_or(0).to_string()),
         ("share", percent(Origin::TOLERANCE_PERCENT.into())),
-        ("objectives", subject.objectives.iter().map(objectives::label).collect::<Vec<_>>().join(", ")),
+        (
+            "objectives",
+            subject.objectives[subject.first_default..]
+                .iter()
+                .map(objectives::label)
+                .collect::<Vec<_>>()
+                .join(", "),
+        ),
         ("seconds", subject.measured_seconds(&today).to_string()),
         ("start", subject.warm_up(&today).to_string()),
         ("scaling", subject.warm_up(&Case::Autoscaled).to_string()),
@@ -173,6 +194,8 @@ fn notes(subject: &Subject) -> Vec<String> {
         ("review-note-traces", origin.requests > 0),
         ("review-note-match", origin.matched.and(origin.endpoints).is_some()),
         ("review-note-objectives", document.objectives().is_empty()),
+        ("review-note-error-objective", (1..subject.objectives.len()).contains(&subject.first_default)),
+        ("review-note-caches", subject.caches().next().is_some()),
         ("review-note-length", true),
         ("review-note-faults", !document.faults.is_empty() || !document.actions.is_empty()),
         ("review-note-peaks", subject.peak.is_some()),

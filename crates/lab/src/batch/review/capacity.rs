@@ -6,7 +6,7 @@
 use super::job::{Case, Fixed, JobResult, Load};
 use super::report::{Capacity, Headline, LoadPoint, Saturation, Tone};
 use super::results::{Lookup, Runs};
-use super::saturation::SATURATED;
+use super::saturation::{MEASURABLE, SATURATED};
 use super::subject::Subject;
 use super::text::{Sentence, message, number, share};
 use crate::i18n::text::translate;
@@ -25,8 +25,9 @@ struct Search<'a> {
     met: Option<(Load, &'a [String])>,
     /// The lowest load with a violation, and its first such run.
     violated: Option<(Load, &'a JobResult)>,
-    /// The lowest load at which a queue kept growing with every seed although the objectives held, and that queue.
-    behind: Option<(Load, &'a str)>,
+    /// The lowest load at which a part could not keep up with any seed although the objectives held, that part, and
+    /// the headline's message.
+    behind: Option<(Load, &'a str, &'static str)>,
     points: Vec<LoadPoint>,
     is_done: bool,
 }
@@ -34,14 +35,14 @@ struct Search<'a> {
 impl<'a> Search<'a> {
     fn run(subject: &Subject, today: &Runs<'a>, lookup: &mut Lookup<'a>) -> Self {
         let mut search = Self::default();
-        let (mut is_decided, mut steps) = (search.add(subject.load, today), 0);
+        let (mut is_decided, mut steps) = (search.add(subject, subject.load, today), 0);
         while is_decided && let Some(load) = search.next_load(subject.load) {
             lookup.is_deferring = load.0 > SLOW_MULTIPLE * subject.load.0;
             let runs = lookup.all_seeds(&Case::Load(load));
             if runs.refusal.is_some() {
                 break;
             }
-            (is_decided, steps) = (search.add(load, &runs), steps + 1);
+            (is_decided, steps) = (search.add(subject, load, &runs), steps + 1);
         }
         search.is_done = is_decided;
         if !is_decided {
@@ -51,7 +52,7 @@ impl<'a> Search<'a> {
         if today.is_complete && today.first_violation().is_none() {
             // This load only extends the charts to the left.
             let low = Load(subject.load.0 / 4).rounded();
-            search.plot(low, &lookup.all_seeds(&Case::Load(low)));
+            search.plot(subject, low, &lookup.all_seeds(&Case::Load(low)));
         }
         search
     }
@@ -68,8 +69,8 @@ impl<'a> Search<'a> {
     }
 
     /// Narrows the search. Returns false if the load has no verdict yet.
-    fn add(&mut self, load: Load, runs: &Runs<'a>) -> bool {
-        self.plot(load, runs);
+    fn add(&mut self, subject: &Subject, load: Load, runs: &Runs<'a>) -> bool {
+        self.plot(subject, load, runs);
         if let Some(result) = runs.first_violation() {
             self.violated = Some((load, result));
             return true;
@@ -78,19 +79,39 @@ impl<'a> Search<'a> {
             let undecided = runs.finished.iter().map(|result| result.undecided.as_slice());
             self.met = Some((load, undecided.max_by_key(|names| names.len()).unwrap_or_default()));
             let queue = runs.finished.iter().map(|result| result.growing_queue()).min().flatten();
-            self.behind = self.behind.or(queue.map(|queue| (load, queue)));
+            let saturated =
+                runs.finished.iter().map(|result| saturated_optional_part(subject, result)).min().flatten();
+            self.behind = self
+                .behind
+                .or(queue.map(|queue| (load, queue, "review-capacity-behind")))
+                .or(saturated.map(|part| (load, part, "review-capacity-background")));
         }
         runs.is_complete
     }
 
-    fn plot(&mut self, load: Load, runs: &Runs<'_>) {
+    fn plot(&mut self, subject: &Subject, load: Load, runs: &Runs<'_>) {
         let Some(first) = runs.finished.first().filter(|_| runs.is_complete) else { return };
+        let violating_seeds = runs.finished.iter().filter(|result| result.violation.is_some()).count();
+        let (tone, id, names) = match runs.finished.iter().find(|result| !result.undecided.is_empty()) {
+            _ if violating_seeds > 0 => {
+                (Tone::Warning, "review-seeds-violated", subject.violated_names(&runs.finished, 0))
+            }
+            Some(result) => (Tone::Neutral, "review-seeds-undecided", result.undecided.join(", ")),
+            None => (Tone::Good, "review-seeds-met", String::new()),
+        };
+        let args = [
+            ("count", violating_seeds.to_string()),
+            ("all", runs.finished.len().to_string()),
+            ("objectives", names),
+        ];
         let point = LoadPoint {
             load: load.per_second(),
             p99_ms: runs.spread(&|result| result.p99_ms.map(Fixed::get)),
             goodput: runs.spread(&|result| Some(result.goodput.get())).unwrap_or_default(),
             error_percent: runs.spread(&|result| Some(result.error_percent.get())).unwrap_or_default(),
-            violating_seeds: runs.finished.iter().filter(|result| result.violation.is_some()).count(),
+            violating_seeds,
+            verdict: translate(id, &args),
+            tone,
             run: runs.first_violation().unwrap_or(first).run.clone(),
         };
         self.points.insert(self.points.partition_point(|other| other.load < point.load), point);
@@ -98,7 +119,7 @@ impl<'a> Search<'a> {
 
     /// A load with too few requests for every objective has not met them.
     fn highest(&self, subject: &Subject) -> Option<Load> {
-        self.met.filter(|(_, undecided)| undecided.len() < subject.objectives.len()).map(|(load, _)| load)
+        self.met.filter(|(_, undecided)| !subject.is_undecided(undecided)).map(|(load, _)| load)
     }
 
     /// Returns what sets the limit, as the variant of a message and the name of a part.
@@ -133,10 +154,10 @@ impl<'a> Search<'a> {
             (None, _) if is_violated_today => (Tone::Bad, "review-capacity-none"),
             (None, _) => (Tone::Warning, "review-capacity-undecided"),
             _ if is_violated_today => (Tone::Bad, "review-capacity-below"),
-            (_, Some((load, queue))) => {
+            (_, Some((load, behind, id))) => {
                 args.push(("behind", number(load.per_second())));
-                part = subject.label(queue);
-                (if load <= subject.load { Tone::Bad } else { Tone::Warning }, "review-capacity-behind")
+                part = subject.label(behind);
+                (if load <= subject.load { Tone::Bad } else { Tone::Warning }, id)
             }
             _ if self.violated.is_none() => (Tone::Good, "review-capacity-unlimited"),
             _ if highest == Some(subject.load) => (Tone::Warning, "review-capacity-exact"),
@@ -150,7 +171,15 @@ impl<'a> Search<'a> {
             }
         };
         args.push(("part", part));
-        Headline { tone, text: Sentence::new(id, &args) }
+        let mut text = Sentence::new(id, &args);
+        if let Some((_, result)) = self.violated.filter(|_| is_violated_today) {
+            subject.mention_defaults(&mut text, &[result]);
+        }
+        let Some(cache) = subject.unsettled_cache().filter(|_| highest.is_some()) else {
+            return Headline { tone, text };
+        };
+        text.append("review-capacity-unsettled", &[("part", cache.label().to_owned())]);
+        Headline { tone: if tone == Tone::Good { Tone::Warning } else { tone }, text }
     }
 
     fn notes(&self, subject: &Subject) -> Vec<String> {
@@ -161,10 +190,23 @@ impl<'a> Search<'a> {
             let peak = subject.peak.filter(|(peak, _)| *peak >= load.per_second());
             notes.extend(peak.map(|(peak, _)| translate("review-capacity-peak", &[("load", number(peak))])));
         }
-        let undecided = self.met.iter().flat_map(|(_, names)| *names);
-        notes.extend(undecided.map(|name| translate("review-undecided", &[("name", name.clone())])));
+        if let Some((load, names)) = self.met {
+            let args = |name: &String| [("name", name.clone()), ("load", number(load.per_second()))];
+            notes.extend(names.iter().map(|name| translate("review-undecided", &args(name))));
+        }
+        let p99 = |point: &LoadPoint| point.p99_ms.map(|spread| spread.median);
+        let falls = |pair: &[LoadPoint]| {
+            pair[1].error_percent.median >= 1.0 && p99(&pair[1]) < p99(&pair[0]).map(|ms| ms * 0.95)
+        };
+        notes.extend(self.points.windows(2).any(falls).then(|| message("review-capacity-p99-falls")));
         notes
     }
+}
+
+/// Returns a saturated part whose failures the users do not see, such as a service that is called in the background.
+fn saturated_optional_part<'a>(subject: &Subject, result: &'a JobResult) -> Option<&'a str> {
+    let saturated = result.usages.iter().filter(|usage| usage.busiest_node.get() >= MEASURABLE.end);
+    saturated.map(|usage| usage.part.as_str()).find(|part| !subject.is_required(part))
 }
 
 pub(super) fn find<'a>(

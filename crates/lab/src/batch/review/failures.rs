@@ -4,6 +4,7 @@ use netsplit_scenario::LEADER;
 use netsplit_scenario::design::{Category, Part};
 
 use super::job::{Case, JobResult};
+use super::mechanisms::explain;
 use super::report::{FailureCell, FailureKind, FailureRow, Failures, Headline, Outcome, Tone};
 use super::results::{Lookup, Runs};
 use super::subject::{FAULT_SECONDS, RECOVERY_SECONDS, SPIKE_FACTOR, SPIKE_SECONDS, Subject, is_any};
@@ -155,8 +156,8 @@ impl Table<'_, '_> {
         };
         let (id, why) = match outcome {
             Outcome::Held => ("review-held", self.why_held(worst, target)),
-            Outcome::Recovered => ("review-violated", why_violated(worst)),
-            Outcome::NotRecovered => ("review-still-violated", why_violated(worst)),
+            Outcome::Recovered => ("review-violated", explain(self.subject, kind, target, worst)),
+            Outcome::NotRecovered => ("review-still-violated", explain(self.subject, kind, target, worst)),
             _ => ("review-inconclusive", message("review-why-inconclusive")),
         };
         let text = translate(id, &[("seconds", seconds)]);
@@ -239,11 +240,10 @@ impl Table<'_, '_> {
             ("cause", cause.to_owned()),
             ("part", self.subject.label(part)),
         ];
-        Headline { tone, text: Sentence::new(id, &args) }
+        let mut text = Sentence::new(id, &args);
+        if violating > 0 {
+            self.subject.mention_defaults(&mut text, &self.worst_runs);
+        }
+        Headline { tone, text }
     }
-}
-
-fn why_violated(result: &JobResult) -> String {
-    let diagnosis = result.cause.as_ref().map(|cause| &cause.text);
-    diagnosis.or(result.violation.as_ref()).cloned().unwrap_or_else(|| message("review-why-unknown"))
 }

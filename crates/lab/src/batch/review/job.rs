@@ -110,6 +110,8 @@ pub struct JobResult {
     pub(super) run: RunId,
     /// The verdict on the first objective that the whole run violates.
     pub(super) violation: Option<String>,
+    /// The indices of the objectives that the whole run violates, or any period of a failure.
+    pub(super) violated: Vec<usize>,
     /// The display names of the objectives with too few requests for a verdict.
     pub(super) undecided: Vec<String>,
     pub(super) p99_ms: Option<Fixed>,

@@ -160,6 +160,10 @@ impl JobRunner {
             let outcome = if violation.is_some() { outcome.max(Outcome::Inconclusive) } else { outcome };
             (outcome, (0..samples.seconds as usize).filter(is_violated).count() as u64)
         });
+        let violated = (0..verdicts.len()).filter(|index| {
+            verdicts[*index].grade == Grade::Broken
+                || assessments.get(*index).is_some_and(|it| it.outcome >= Outcome::Recovered)
+        });
         let figure = |metric| measure(experiment, &Objective::new(metric, 1.0)).value.map(Fixed::new);
         let led_parts = experiment.member_names().filter(|name| experiment.part_leader(name).is_some());
         let at_end = matches!(effect, Some((Outcome::NotRecovered, _)));
@@ -167,6 +171,7 @@ impl JobRunner {
         JobResult {
             run: RunId { key: self.key.clone(), seconds: run.now().div_ceil(SECOND) },
             violation,
+            violated: violated.collect(),
             undecided: graded(Grade::Undecided).map(|verdict| label(&verdict.objective)).collect(),
             p99_ms: figure(Metric::Latency(99.0)),
             goodput: Fixed::new(samples.successes / samples.seconds.max(1) as f64),

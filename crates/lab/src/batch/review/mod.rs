@@ -27,6 +27,7 @@ mod export;
 mod failures;
 mod job;
 mod measure;
+mod mechanisms;
 mod report;
 mod results;
 mod saturation;
@@ -34,6 +35,7 @@ mod services;
 mod sizing;
 mod subject;
 mod text;
+mod traffic;
 mod violations;
 
 use std::ops::Range;
@@ -112,7 +114,7 @@ impl Review {
         options.check().map(|()| self.options = options.clone())
     }
 
-    /// Returns the scenario's objectives, or the defaults if it has none.
+    /// Returns the scenario's objectives, followed by the defaults that the review has added.
     #[must_use]
     pub fn objectives(&self) -> &[Objective] {
         &self.subject.objectives

@@ -96,6 +96,10 @@ pub struct LoadPoint {
     pub error_percent: Spread,
     /// The number of seeds that violated an objective.
     pub violating_seeds: usize,
+    /// The verdict in words, which names the violated or undecided objectives.
+    pub verdict: String,
+    /// How good the verdict is.
+    pub tone: Tone,
     /// The first run that violated an objective, or else the first run.
     pub run: RunId,
 }
@@ -126,6 +130,8 @@ pub struct Saturation {
     pub utilization: f64,
     /// The load at which that would reach 1 if it grew in proportion. `None` if it is idle or already saturated.
     pub saturates_at: Option<f64>,
+    /// Whether it is saturated at today's load.
+    pub is_saturated: bool,
 }
 
 /// The fewest instances for a target load.
@@ -162,7 +168,7 @@ pub struct ServiceSize {
     pub utilization: f64,
     /// For example, "**4** instances, 1 more than now".
     pub change: Sentence,
-    /// For example, "35 of 48 workers busy, 73% load".
+    /// For example, "35 of 48 workers busy, 73% load", with the reason if utilization alone needs fewer instances.
     pub usage: String,
 }
 

@@ -8,7 +8,7 @@ use crate::i18n::text::translate;
 /// The utilization from which a resource counts as saturated.
 pub(super) const SATURATED: f64 = 0.85;
 /// The utilizations that can be extrapolated. Below them a resource is idle, and above them its demand is unknown.
-const MEASURABLE: std::ops::Range<f64> = 0.001..0.98;
+pub(super) const MEASURABLE: std::ops::Range<f64> = 0.001..0.98;
 
 /// Averages each resource's utilization over some runs of one case.
 pub(super) fn mean_usages(results: &[&JobResult]) -> Vec<Usage> {
@@ -48,6 +48,7 @@ pub(super) fn rank(subject: &Subject, today: &[&JobResult]) -> Vec<Saturation> {
             resource: usage.resource.clone(),
             utilization,
             saturates_at: MEASURABLE.contains(&utilization).then(extrapolate),
+            is_saturated: utilization >= MEASURABLE.end,
         });
     }
     rows

@@ -25,6 +25,11 @@ fn busiest_resources(subject: &Subject, results: &[&JobResult]) -> Vec<Usage> {
     subject.services.iter().map(|service| busiest(service).cloned().unwrap_or_default()).collect()
 }
 
+/// Whether a service gets no traffic without a failure, so that its utilization says nothing about its size.
+fn is_standby(subject: &Subject, service: &Service) -> bool {
+    subject.flows_to(&service.name).next().is_none()
+}
+
 fn has_failed(result: &JobResult) -> bool {
     result.violation.is_some() || result.growing_queue().is_some()
 }
@@ -49,6 +54,8 @@ struct Search<'a> {
     counts: Vec<u32>,
     /// For each service, the fewest instances that no run has ruled out.
     floors: Vec<u32>,
+    /// The services that have made a run fail.
+    grown: Vec<String>,
 }
 
 impl Search<'_> {
@@ -77,6 +84,7 @@ impl Search<'_> {
         };
         // The requests that failed are missing from the measured utilization.
         let factor = 1.0 / (1.0 - failed.error_percent.get() / 100.0).max(0.5);
+        self.grown.push(self.subject.services[index].name.clone());
         self.floors[index] = self.counts[index] + 1;
         self.counts[index] =
             self.estimate(usages, factor)[index].max((f64::from(self.counts[index]) * factor) as u32);
@@ -104,8 +112,10 @@ pub(super) fn find(
         lookup.foreseen += lookup.seed_count() as usize;
         return pending;
     }
-    let floors = subject.services.iter().map(|service| service.fewest).collect();
-    let mut search = Search { subject, max_utilization, counts: Vec::new(), floors };
+    let floor =
+        |service: &Service| if is_standby(subject, service) { service.instances } else { service.fewest };
+    let floors = subject.services.iter().map(floor).collect();
+    let mut search = Search { subject, max_utilization, counts: Vec::new(), floors, grown: Vec::new() };
     search.counts = search
         .estimate(&busiest_resources(subject, &today.finished), target_load / subject.load.per_second());
     if today.first_violation().is_some() {
@@ -140,14 +150,17 @@ pub(super) fn find(
         }
         let first = runs.finished[0];
         run = Some(first.run.clone());
-        if first.undecided.len() == subject.objectives.len() {
-            why = translate("review-undecided", &[("name", first.undecided[0].clone())]);
+        if subject.is_undecided(&first.undecided) {
+            why = translate(
+                "review-undecided",
+                &[("name", first.undecided[0].clone()), ("load", number(target_load))],
+            );
             break;
         }
         let too_busy: Vec<_> =
             (0..usages.len()).filter(|index| usages[*index].mean.get() > max_utilization).collect();
         if too_busy.is_empty() {
-            let sizing = describe(subject, &search.counts, &usages, &runs);
+            let sizing = describe(&search, &usages, &runs);
             (best, best_total) =
                 (Some(Sizing { target_load, max_utilization, run: run.clone(), ..sizing }), total);
         }
@@ -160,7 +173,8 @@ pub(super) fn find(
     best.unwrap_or_else(|| Sizing { run, ..without_sizes("review-sizing-failed", why.trim().to_owned()) })
 }
 
-fn describe(subject: &Subject, counts: &[u32], usages: &[Usage], runs: &Runs<'_>) -> Sizing {
+fn describe(search: &Search<'_>, usages: &[Usage], runs: &Runs<'_>) -> Sizing {
+    let Search { subject, counts, .. } = search;
     let median = |figure: fn(&JobResult) -> Option<Fixed>| {
         runs.spread(&|result| figure(result).map(Fixed::get)).unwrap_or_default().median
     };
@@ -175,13 +189,14 @@ fn describe(subject: &Subject, counts: &[u32], usages: &[Usage], runs: &Runs<'_>
         overrides: sizes.clone().flat_map(|(service, count)| service.resized(*count)).collect(),
         services: sizes
             .zip(usages)
-            .map(|((service, count), usage)| service_size(subject, service, *count, usage))
+            .map(|((service, count), usage)| service_size(search, service, *count, usage))
             .collect(),
         ..Sizing::default()
     }
 }
 
-fn service_size(subject: &Subject, service: &Service, instances: u32, usage: &Usage) -> ServiceSize {
+fn service_size(search: &Search<'_>, service: &Service, instances: u32, usage: &Usage) -> ServiceSize {
+    let subject = search.subject;
     let setting = if usage.store.is_some() { "pool_size" } else { &usage.resource };
     let each = subject.design.part(&service.name).map_or(0.0, |part| number_setting(part, setting));
     let (total, utilization) = (each * f64::from(usage.instances), usage.mean.get());
@@ -200,6 +215,16 @@ fn service_size(subject: &Subject, service: &Service, instances: u32, usage: &Us
         ("total", number(total)),
         ("share", share(utilization)),
     ];
+    let has_spare = instances > 1
+        && utilization * f64::from(instances) <= search.max_utilization * f64::from(instances - 1);
+    let reason = if is_standby(subject, service) {
+        Some("review-size-standby")
+    } else if instances == service.fewest {
+        has_spare.then_some("review-size-named")
+    } else {
+        (has_spare && search.grown.contains(&service.name)).then_some("review-size-grown")
+    };
+    let usage = translate("review-size-usage", &args);
     ServiceSize {
         part: service.name.clone(),
         label: subject.label(&service.name),
@@ -207,6 +232,6 @@ fn service_size(subject: &Subject, service: &Service, instances: u32, usage: &Us
         instances,
         utilization,
         change: Sentence::new("review-size-change", &args),
-        usage: translate("review-size-usage", &args),
+        usage: reason.map(|id| format!("{usage}. {}", message(id))).unwrap_or(usage),
     }
 }

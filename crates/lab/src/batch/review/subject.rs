@@ -1,17 +1,21 @@
 //! The design under review, and the scenario of each of its runs. Times are in seconds.
 
 use netsplit_protocols::systems::design::PURGE;
-use netsplit_scenario::design::{Category, Design, DesignCatalog, DesignNodes, Metric, Objective, Part};
+use netsplit_scenario::design::{
+    Category, Design, DesignCatalog, DesignNodes, Metric, Objective, Part, StepKind,
+};
 use netsplit_scenario::{Action, Duration, Fault, Problems, Scenario, Seed, Target, limits};
 use serde_json::Value;
 
-use super::job::{Case, Fixed, Job, Key, Load};
+use super::job::{Case, Fixed, Job, JobResult, Key, Load};
 use super::report::FailureKind;
 use super::services::Service;
-use super::text::problem;
+use super::text::{Sentence, problem};
+use super::traffic::{self, Flow};
 use super::violations::allowed_share;
 use crate::catalog::declarations::catalog;
 use crate::catalog::ids::{FaultType, StringId};
+use crate::check::objectives::label;
 use crate::run::experiment::Experiment;
 
 pub(super) const FAULT_SECONDS: u64 = 20;
@@ -21,6 +25,8 @@ pub(super) const SPIKE_SECONDS: u64 = 5;
 pub(super) const SPIKE_FACTOR: f64 = 2.0;
 const SLOW_FACTOR: f64 = 5.0;
 const MAX_PEAK_SECONDS: u64 = 60;
+/// The upper limit of a cache's `prior_lookups` and `prior_invalidations`.
+const MAX_CACHE_RATE: f64 = 1e9;
 
 const WARM_UP: u64 = 3;
 /// The warm-up if consumers have to join their group, a job has to start, or a CDN has to fill.
@@ -48,7 +54,10 @@ pub(super) fn setting(part: &Part, id: &str) -> Value {
 
 /// Returns a numeric parameter, or a duration in seconds.
 pub(super) fn number_setting(part: &Part, id: &str) -> f64 {
-    let value = setting(part, id);
+    to_number(&setting(part, id))
+}
+
+pub(super) fn to_number(value: &Value) -> f64 {
     value.as_f64().or_else(|| Some(value.as_str()?.parse::<Duration>().ok()?.as_secs_f64())).unwrap_or(0.0)
 }
 
@@ -56,7 +65,7 @@ pub(super) fn is_any(part: &Part, categories: &[Category]) -> bool {
     design_catalog().category(part).is_some_and(|category| categories.contains(&category))
 }
 
-fn users(design: &Design) -> impl Iterator<Item = &Part> {
+pub(super) fn users(design: &Design) -> impl Iterator<Item = &Part> {
     design.parts.iter().filter(|part| is_any(part, &[Category::Users]) && part.calls.is_some())
 }
 
@@ -68,7 +77,10 @@ pub(super) struct Subject {
     pub document: Scenario,
     pub design: Design,
     pub nodes: DesignNodes,
+    /// The document's objectives, and then the defaults from the index `first_default` on.
     pub objectives: Vec<Objective>,
+    pub first_default: usize,
+    pub flows: Vec<Flow>,
     pub services: Vec<Service>,
     /// Today's load, outside peaks.
     pub load: Load,
@@ -95,20 +107,73 @@ impl Subject {
             .map(|seconds| (load.per_second() + extra.sum::<f64>(), seconds.min(MAX_PEAK_SECONDS)));
 
         let mut objectives = document.objectives();
+        let first_default = objectives.len();
         if objectives.is_empty() {
-            objectives =
-                vec![Objective::new(Metric::Latency(99.0), 500.0), Objective::new(Metric::Errors, 1.0)];
+            objectives.push(Objective::new(Metric::Latency(99.0), 500.0));
+        }
+        // Latency counts only successes, so it can hold while many requests fail.
+        if objectives.iter().all(|objective| objective.metric != Metric::Errors) {
+            objectives.push(Objective::new(Metric::Errors, 1.0));
         }
         let services = design.parts.iter().filter(|part| is_any(part, &[Category::Service]));
         let services = services.map(|part| Service::new(&document, &design, part)).collect();
         let nodes = design.nodes(design_catalog());
-        let subject = Self { document, design, nodes, objectives, services, load, peak };
+        let flows = traffic::flows(&design);
+        let subject =
+            Self { document, design, nodes, objectives, first_default, flows, services, load, peak };
         Experiment::check(subject.job(Key { case: Case::Load(load), seed: 0 }).scenario())?;
         Ok(subject)
     }
 
     pub fn label(&self, part: &str) -> String {
         self.design.part(part).map_or(part, Part::label).to_owned()
+    }
+
+    /// Lists the objectives, from the index `first` on, that any of these runs violated.
+    pub fn violated_names(&self, results: &[&JobResult], first: usize) -> String {
+        let violated = (first..self.objectives.len())
+            .filter(|index| results.iter().any(|it| it.violated.contains(index)));
+        violated.map(|index| label(&self.objectives[index])).collect::<Vec<_>>().join(", ")
+    }
+
+    /// Adds to a headline which of the violated objectives are only defaults.
+    pub fn mention_defaults(&self, headline: &mut Sentence, results: &[&JobResult]) {
+        let names = self.violated_names(results, self.first_default);
+        if !names.is_empty() {
+            headline.append("review-violated-defaults", &[("objectives", names)]);
+        }
+    }
+
+    /// Whether these undecided objectives leave no verdict. A default cannot stand in for the document's own.
+    pub fn is_undecided(&self, names: &[String]) -> bool {
+        let count = if self.first_default > 0 { self.first_default } else { self.objectives.len() };
+        self.objectives[..count].iter().all(|objective| names.contains(&label(objective)))
+    }
+
+    pub fn flows_to<'a>(&'a self, part: &'a str) -> impl Iterator<Item = &'a Flow> {
+        self.flows.iter().filter(move |flow| flow.to == part)
+    }
+
+    /// Whether some of the users' requests need a part to succeed.
+    pub fn is_required(&self, part: &str) -> bool {
+        self.flows_to(part).any(|flow| !flow.is_optional)
+    }
+
+    /// Iterates over the caches that lookups fill, which excludes those that only hold markers.
+    pub fn caches(&self) -> impl Iterator<Item = &Part> {
+        self.design.parts.iter().filter(|cache| {
+            let mut steps = self.design.parts.iter().flat_map(Part::leaf_steps);
+            is_any(cache, &[Category::Cache])
+                && steps.any(|it| it.kind == StepKind::LookAside && it.to == cache.name)
+        })
+    }
+
+    /// Returns a cache whose steady state is neither known in advance nor reached during the warm-up.
+    pub fn unsettled_cache(&self) -> Option<&Part> {
+        let warm_up = self.warm_up(&Case::Load(self.load)) as f64;
+        self.caches().find(|cache| {
+            number_setting(cache, "ttl") > warm_up && self.flows_to(&cache.name).any(|flow| flow.is_rough)
+        })
     }
 
     pub fn autoscales(&self) -> bool {
@@ -209,6 +274,18 @@ impl Subject {
 
     fn set_traffic(&self, scenario: &mut Scenario, case: &Case) {
         let factor = self.load_of(case) / self.load.per_second();
+        for cache in self.caches() {
+            let rate = |kind| {
+                let flows = self.flows_to(&cache.name).filter(|flow| flow.kind == kind);
+                Fixed::new(flows.map(|flow| flow.rate * factor).sum::<f64>().min(MAX_CACHE_RATE)).get()
+            };
+            let mut set =
+                |id: &str, value: Value| scenario.system.params.insert(format!("{}.{id}", cache.name), value);
+            // A standby's cache gets no lookups, so it is empty.
+            set("warm", (rate(StepKind::LookAside) > 0.0).into());
+            set("prior_lookups", rate(StepKind::LookAside).into());
+            set("prior_invalidations", rate(StepKind::Invalidate).into());
+        }
         for part in users(&self.design) {
             let mut set =
                 |id: &str, value: Value| scenario.system.params.insert(format!("{}.{id}", part.name), value);

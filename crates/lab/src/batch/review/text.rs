@@ -23,6 +23,13 @@ impl Sentence {
         Self(translate(id, &args).split("**").map(|span| span.replace(ESCAPED_ASTERISK, "*")).collect())
     }
 
+    /// Adds a further sentence, without emphasis.
+    pub(super) fn append(&mut self, id: &str, args: &[(&str, String)]) {
+        if let Some(last) = self.0.last_mut() {
+            *last = format!("{last} {}", translate(id, args));
+        }
+    }
+
     pub(super) fn plain(text: &str) -> Self {
         Self(vec![text.to_owned()])
     }

@@ -79,7 +79,7 @@ pub(super) fn blocks(report: &Report) -> Vec<Block<'_>> {
     out.section("review-capacity", &capacity.summary);
     out.0.push(Block::Charts);
     let header = ["review-load", "review-p99", "review-goodput", "review-errors", "review-objectives"];
-    out.table(&header, capacity.points.iter().map(|point| load_row(point, report.seeds)).collect());
+    out.table(&header, capacity.points.iter().map(load_row).collect());
     out.paragraph(&message("review-spread"));
     out.paragraph(&capacity.notes.join(" "));
 
@@ -130,27 +130,23 @@ fn rate<'a>(load: Option<f64>) -> Inline<'a> {
     plain(&load.map_or("–".to_owned(), |load| format!("{}/s", number(load))))
 }
 
-fn load_row(point: &LoadPoint, seeds: u64) -> Vec<Inline<'_>> {
+fn load_row(point: &LoadPoint) -> Vec<Inline<'_>> {
     let spread = |spread: Spread, format: fn(f64) -> String| {
         let (median, min, max) = (format(spread.median), number(spread.min), number(spread.max));
         plain(&if min == max { median } else { format!("{median} ({min}–{max})") })
     };
-    let verdict = translate(
-        "review-seeds-violated",
-        &[("count", point.violating_seeds.to_string()), ("all", seeds.to_string())],
-    );
-    let tone = if point.violating_seeds == 0 { Tone::Good } else { Tone::Warning };
     vec![
         rate(Some(point.load)),
         point.p99_ms.map_or(plain("–"), |p99| spread(p99, millis)),
         spread(point.goodput, |value| format!("{}/s", number(value))),
         spread(point.error_percent, percent),
-        Inline { tone, run: Some(&point.run), ..plain(&verdict) },
+        Inline { tone: point.tone, run: Some(&point.run), ..plain(&point.verdict) },
     ]
 }
 
 fn saturation_row(row: &Saturation) -> Vec<Inline<'_>> {
-    vec![plain(&row.label), plain(&share(row.utilization)), rate(row.saturates_at)]
+    let limit = if row.is_saturated { plain(&message("review-saturated")) } else { rate(row.saturates_at) };
+    vec![plain(&row.label), plain(&share(row.utilization)), limit]
 }
 
 fn size_row(size: &ServiceSize) -> Vec<Inline<'_>> {

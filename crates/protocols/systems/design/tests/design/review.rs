@@ -195,6 +195,61 @@ fn a_consumer_that_falls_behind_is_reported_although_users_do_not_notice() {
 }
 
 #[test]
+fn caches_start_in_their_steady_state() {
+    // Each key has λT = 10 / 900 × 600 = 6.67, so 13% of the lookups miss. If half of the requests invalidate their
+    // key instead, λL = 1 − exp(−3.33), so 51% of the other half miss. The origin could just serve every request.
+    for (write_share, misses) in [(0.0, 0.13), (0.5, 0.255)] {
+        let users = json!({"rate": 10, "keys": 900, "skew": 0, "write_share": write_share});
+        let mut document = single(users, json!({}), json!(["errors < 3%"]));
+        document["systems"][1]["steps"] = json!([
+            {"do": "look_aside", "to": "cache", "when": "read"},
+            {"do": "call", "to": "origin", "when": "miss"},
+            {"do": "invalidate", "to": "cache", "when": "write"},
+        ]);
+        document["systems"].as_array_mut().unwrap().extend([
+            json!({"name": "cache", "system": "cache", "params": {"ttl": "10m"}}),
+            json!({"name": "origin", "system": "service", "nodes": 1, "params": {"workers": 1, "work": "100ms"}}),
+        ]);
+        let mut review = plan(&document, 1);
+        let today = review.next_job().unwrap();
+        review.accept(today.run().unwrap());
+        let origin = review.report().saturation.into_iter().find(|row| row.part == "origin").unwrap();
+        assert!((origin.utilization - misses).abs() < 0.035, "{origin:?}");
+    }
+}
+
+#[test]
+fn errors_count_even_without_an_objective_for_them() {
+    let mut document = half_loaded();
+    document["objectives"] = json!(["p90 < 500ms"]);
+    document["systems"][1]["nodes"] = json!(2);
+    let (_, report) = complete(&document, 1);
+    let killed = &report.failures.parts[0].cells[0];
+    assert!(killed.outcome == Outcome::Recovered && killed.why.contains("in turn"), "{killed:?}");
+    let headline = report.headlines[1].text.to_string();
+    assert!(headline.contains("default") && headline.contains(&report.objectives[1]), "{headline}");
+}
+
+#[test]
+fn sizing_keeps_a_standby_and_the_headline_names_a_saturated_background_service() {
+    let mut document = half_loaded();
+    document["systems"][0]["calls"] = json!("global");
+    document["systems"][1]["steps"] = json!([{"do": "call", "to": "mail", "background": true}]);
+    document["systems"].as_array_mut().unwrap().extend([
+        json!({"name": "global", "system": "global_balancer", "regions": ["shop", "standby"]}),
+        json!({"name": "standby", "system": "service", "nodes": 3}),
+        json!({"name": "mail", "system": "service", "nodes": 1, "params": {"workers": 1, "work": "150ms"}}),
+    ]);
+    let (_, report) = complete(&document, 1);
+    assert_eq!(report.sizing.services[1].instances, 3, "{:?}", report.sizing);
+    let headline = &report.headlines[0];
+    assert!(
+        headline.tone == Tone::Bad && headline.text.to_string().contains("mail is already saturated"),
+        "{headline:?}"
+    );
+}
+
+#[test]
 fn names_stay_text_in_exports() {
     let mut document = half_loaded();
     let name = "<i>a</i> | **b** [c](d)";

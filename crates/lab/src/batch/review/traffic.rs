@@ -1,0 +1,139 @@
+//! Follows the users' requests through a design without failures, to find what reaches each part at today's load.
+
+use netsplit_scenario::design::{Category, Design, Part, Step, StepKind, is_write_endpoint};
+use serde_json::Value;
+
+use super::subject::{design_catalog, is_any, number_setting, setting, to_number, users};
+
+/// Queues can form cycles, and the number of paths can grow exponentially.
+const MAX_DEPTH: u32 = 32;
+const MAX_FLOWS: usize = 20_000;
+
+/// The requests that reach a part along one path.
+#[derive(Clone, Default)]
+pub(super) struct Flow {
+    /// The endpoint that the users asked for, if it has a name.
+    pub entry: Option<String>,
+    pub from: String,
+    pub to: String,
+    pub kind: StepKind,
+    pub rate: f64,
+    /// Whether the rate or the keys are only a rough estimate, for example because they depend on a hit rate.
+    pub is_rough: bool,
+    /// Whether the users' requests succeed without it.
+    pub is_optional: bool,
+    /// The caller's timeout in seconds, and whether it retries. Both apply only to users and services.
+    pub timeout: f64,
+    pub has_retries: bool,
+    write_share: f64,
+    depth: u32,
+}
+
+pub(super) fn flows(design: &Design) -> Vec<Flow> {
+    let mut walk = Walk { design, flows: Vec::new(), is_cut_off: false };
+    let keys = |part| ["keys", "skew"].map(|id| number_setting(part, id).to_bits());
+    for part in users(design) {
+        let to = part.calls.as_deref().unwrap_or_default();
+        let flow = Flow {
+            from: part.name.clone(),
+            to: to.to_owned(),
+            kind: StepKind::Call,
+            rate: number_setting(part, "rate"),
+            is_rough: users(design).any(|other| keys(other) != keys(part)),
+            timeout: number_setting(part, "timeout"),
+            has_retries: number_setting(part, "retries") > 0.0,
+            write_share: number_setting(part, "write_share"),
+            ..Flow::default()
+        };
+        let endpoints = design.endpoints_behind(to);
+        let total: f64 = endpoints.iter().map(|name| part.weight_of(name)).sum();
+        for &name in &endpoints {
+            let rate = flow.rate * part.weight_of(name) / total;
+            walk.arrive(Flow { entry: Some(name.to_owned()), rate, ..flow.clone() }, Some(name));
+        }
+        if endpoints.is_empty() {
+            walk.arrive(flow, None);
+        }
+    }
+    for flow in &mut walk.flows {
+        flow.is_rough |= walk.is_cut_off;
+    }
+    walk.flows
+}
+
+struct Walk<'a> {
+    design: &'a Design,
+    flows: Vec<Flow>,
+    is_cut_off: bool,
+}
+
+impl Walk<'_> {
+    fn arrive(&mut self, mut flow: Flow, endpoint: Option<&str>) {
+        let design = self.design;
+        let Some(part) = design.part(&flow.to).filter(|_| flow.rate > 0.0) else { return };
+        if flow.depth > MAX_DEPTH || self.flows.len() > MAX_FLOWS {
+            self.is_cut_off = true;
+            return;
+        }
+        self.flows.push(flow.clone());
+        (flow.from, flow.depth) = (part.name.clone(), flow.depth + 1);
+        flow.write_share = endpoint.and_then(is_write_endpoint).map_or(flow.write_share, f64::from);
+        let served =
+            part.endpoints.iter().find(|it| Some(it.name.as_str()) == endpoint).or(part.endpoints.first());
+        self.run_steps(served.map_or(&part.steps, |it| &it.steps), &flow);
+
+        let routing = if part.regions.is_empty() { Value::Null } else { setting(part, "routing") };
+        let active = if routing == "failover" { 1 } else { part.callees().count() };
+        flow.is_rough |= routing == "nearest" || is_any(part, &[Category::Cdn, Category::Processor]);
+        for callee in part.callees().take(active) {
+            self.arrive(
+                Flow { to: callee.clone(), rate: flow.rate / active as f64, ..flow.clone() },
+                endpoint,
+            );
+        }
+        let consumers = design.parts.iter().filter(|other| other.input() == Some(&part.name));
+        for next in consumers.map(|it: &Part| &it.name).chain(&part.writes_to) {
+            self.arrive(Flow { to: next.clone(), is_optional: true, ..flow.clone() }, None);
+        }
+    }
+
+    fn run_steps(&mut self, steps: &[Step], outer: &Flow) {
+        for step in steps.iter().filter(|step| step.kind != StepKind::Consume) {
+            let value = |id: &str| {
+                let default =
+                    || design_catalog().step_params().iter().find(|it| it.id == id).map(|it| &it.default);
+                step.params.get(id).or_else(default).cloned().unwrap_or_default()
+            };
+            let number = |id| to_number(&value(id));
+            let (share, write_share, is_rough) = match value("when").as_str() {
+                Some("read") => (1.0 - outer.write_share, 0.0, false),
+                Some("write") => (outer.write_share, 1.0, false),
+                Some("error") => continue,
+                when => (1.0, outer.write_share, when != Some("always")),
+            };
+            let (fewest, most) = step.repeats();
+            let rounds = number("probability") * (fewest + most) as f64 / 2.0 / number("shards");
+            let flow = Flow {
+                to: step.to.clone(),
+                kind: step.kind,
+                rate: outer.rate * share * rounds,
+                is_rough: outer.is_rough || is_rough || number("shards") > 1.0,
+                is_optional: outer.is_optional
+                    || matches!(step.kind, StepKind::LookAside | StepKind::CheckMarker)
+                    || step.fallback.is_some()
+                    || value("background") == true
+                    || value("on_failure") == "continue"
+                    || (1..step.steps.len()).contains(&(number("wait_for") as usize)),
+                timeout: number("timeout"),
+                has_retries: number("retries") > 0.0,
+                write_share,
+                ..outer.clone()
+            };
+            self.run_steps(&step.steps, &flow);
+            if let Some(queue) = &step.queue {
+                self.arrive(Flow { to: queue.clone(), is_optional: true, ..flow.clone() }, None);
+            }
+            self.arrive(flow, step.endpoint.as_deref());
+        }
+    }
+}
