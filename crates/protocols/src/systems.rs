@@ -24,9 +24,9 @@ macro_rules! systems {
         /// The records of every system. The first algorithm of a pattern is that pattern's default.
         pub static SYSTEMS: &[&[&Algorithm]] = &[$($folder::RECORDS),*];
         /// The declarations of every system, in the same order as [`SYSTEMS`]. The page reads them only through these
-        /// functions, so that it downloads them with their system, or all together as the catalog.
+        /// functions, so that it downloads them with their system, or all together as one part.
         pub(crate) static DECLARATIONS: &[fn() -> Declarations] = &[$(|| {
-            on_demand!(concat!(stringify!($folder), " catalog"), Declarations {
+            on_demand!(concat!(stringify!($folder), " declarations"), Declarations {
                 records: $folder::RECORDS,
                 fault_model: &$folder::FAULT_MODEL,
                 capabilities: &$folder::CAPABILITIES,

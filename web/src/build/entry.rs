@@ -1,5 +1,6 @@
 //! The link to the Build page, and its connection to the rest of the app.
 
+use netsplit_lab::catalog::declarations::folder;
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::catalogue::ParamDecl;
@@ -10,6 +11,7 @@ use super::model::{BuildMsg, Editor, can_edit};
 use super::page::Page;
 use super::{image, inspector, map, palette, placement, tools, trace, update, verdict};
 use crate::context::Context;
+use crate::loading::parts::CATALOG_PART;
 use crate::loading::systems;
 use crate::msg::Msg;
 use crate::navigation::Destination;
@@ -144,6 +146,15 @@ pub fn member_systems(scenario: &Scenario) -> Vec<&'static str> {
         systems_of(&parts)
     };
     on_demand!("build", find(scenario))
+}
+
+/// Returns the page's parts with the messages for validating a design that names these systems.
+pub fn parts_for_systems(names: &mut dyn Iterator<Item = &str>) -> Vec<&'static str> {
+    let part_of = |name: &str| match designs().find(name) {
+        Some(decl) => folder(decl.pattern.as_ref()?, &decl.algorithm.id),
+        None => Some(CATALOG_PART),
+    };
+    on_demand!("build", names.filter_map(part_of).collect())
 }
 
 /// Returns the existing systems that these parts run.

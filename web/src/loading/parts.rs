@@ -13,7 +13,7 @@ use crate::browser;
 pub const VIEWER_PART: &str = "viewer";
 /// The part that changes or inspects a run.
 pub const WORKBENCH_PART: &str = "workbench";
-/// The part with the declarations of all systems.
+/// The part with the declarations and messages of all systems.
 pub const CATALOG_PART: &str = "catalog";
 /// The part with all texts, and with the list of scenarios and lessons.
 pub const LIBRARY_PART: &str = "library";

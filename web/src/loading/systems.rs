@@ -6,7 +6,7 @@ use netsplit_lab::scenario::Scenario;
 
 use super::parts::{self, CATALOG_PART, WORKBENCH_PART};
 use super::words::part_of_document;
-use crate::build::entry::{BUILD_PART, mentions_design};
+use crate::build::entry::{BUILD_PART, mentions_design, parts_for_systems};
 use crate::lesson::entry::{first_scenario, has_lesson};
 use crate::monitoring::entry::DASHBOARD_PART;
 use crate::navigation::request::OpenRequest;
@@ -29,7 +29,12 @@ fn for_document(text: &str, has_catalog: bool) -> Vec<&'static str> {
     let mut systems: Vec<_> = string_fields(text, "\"algorithm\"").map(folder).collect();
     systems.dedup();
     let mut required = match systems[..] {
-        _ if mentions_design(text) => vec![BUILD_PART],
+        _ if mentions_design(text) && (has_catalog || !parts::is_loaded(BUILD_PART)) => vec![BUILD_PART],
+        // The pattern also finds overrides such as "db.system".
+        _ if mentions_design(text) && systems.is_empty() => {
+            parts_for_systems(&mut string_fields(text, "system\""))
+        }
+        _ if mentions_design(text) => vec![CATALOG_PART],
         [Some(system)] if !has_catalog => vec![system],
         _ => vec![CATALOG_PART],
     };
@@ -112,7 +117,9 @@ mod tests {
             (r#"{"system": {"algorithm": "raft"}, "compare": {"algorithm": "bully"}}"#, CATALOG_PART),
             (r#"{"system": {"algorithm": "nginx"}}"#, CATALOG_PART),
             (r#"{"system": "raft", "title": "algorithm"}"#, CATALOG_PART),
-            (r#"{"systems": []}"#, BUILD_PART),
+            (r#"{"systems": [{"system": "users"}, {"system": "haproxy"}]}"#, "load_balancing"),
+            (r#"{"systems": [], "compare": {"params": {"db.system": "mysql"}}}"#, "single_leader"),
+            (r#"{"systems": [{"system": "raft"}]}"#, CATALOG_PART),
         ] {
             assert_eq!(for_document(text, false), [part], "{text}");
         }

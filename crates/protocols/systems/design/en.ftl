@@ -235,7 +235,7 @@ design-ending-locked = Locked by another order
 design-ending-crashed = Crashed
 
 # The diagnosis. The page shows a message about the last second, and a report on the whole run uses its .past.
-design-idle = The system is idle because users are not sending any requests.
+design-idle = The system is idle because no requests are reaching it.
 design-no-bottleneck = Traffic is flowing, and nothing is overloaded or failing.
     .past = There was no bottleneck.
 design-healthy = There is no bottleneck. The busiest part is { $part }, at { $load }% load.
@@ -296,7 +296,7 @@ design-limit-rates = { $part } is the bottleneck: it rejects the calls to { $end
     .past = { $part } was the bottleneck: it rejected the calls to { $endpoint } beyond that endpoint’s rate_limit of { $value }/s or the service’s rate_limit of { $shared }/s.
 design-deadline = Calls to { $part } exceed their deadline of { $timeout } from { $caller }, although { $part } is not overloaded. Either its work and its steps take too long, or the timeout is too short.
     .past = Calls to { $part } exceeded their deadline of { $timeout } from { $caller }, although { $part } was not overloaded. Either its work and its steps take too long, or the timeout is too short.
-design-region-avoided = There is no bottleneck, although { $region } has failed its health checks, so { $part } is sending requests elsewhere.
+design-region-avoided = { $region } has failed its health checks, so { $part } is sending requests to another region.
 design-queue-limit = { $part } is the bottleneck: it rejects calls when a burst exceeds its workers and its queue_limit of { $value }, although its average load is only { $load }%.
     .past = { $part } was the bottleneck: it rejected calls when a burst exceeded its workers and its queue_limit of { $value }, although its average load was only { $load }%.
 design-cache-full = { $part } is the bottleneck: it gets the lookups that miss { $cache }, which is full at its capacity of { $value } and has a hit rate of only { $hits }%.

@@ -8,7 +8,7 @@ use crate::workspace::root;
 
 /// The name of the main module, wherever it is listed with the parts.
 pub const MAIN: &str = "main";
-/// The part with the declarations and messages of every system.
+/// The part with the messages of every system. It loads with their declarations.
 pub const CATALOG: &str = "catalog";
 /// The folder with the systems' crates.
 pub const SYSTEMS_FOLDER: &str = "crates/protocols/systems";
@@ -24,7 +24,9 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     ("styles", &[], &[]),
     // Changes or inspects a run: menus, dialogs, drawers and lessons.
     ("workbench", &["compare", "styles"], &["files", "lesson", "results"]),
-    (CATALOG, &[], &[]),
+    // The records of all systems. A design reads them all, but needs only the messages of its own parts.
+    ("declarations", &[], &[]),
+    (CATALOG, &["declarations"], &[]),
     // It has no code. Its text is the whole language bundle, with the gallery.
     ("library", &[], &[]),
     // The lookup, the course, the gallery, the glossary and the lower half of the home page.
@@ -39,15 +41,15 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     ("finder", &["workbench", CATALOG], &["counterexample", "explain", "search"]),
     // The checkers of transactions, locks and other objects that are not registers.
     ("checkers", &[], &[]),
-    ("design", &["viewer", CATALOG], &["design"]),
+    ("design", &["viewer", "declarations"], &["design"]),
     ("build", &["design", "styles"], &["build", "trace"]),
     // The palette, the inspector and their edits.
-    ("design_editor", &["build", "workbench"], &["inspector"]),
+    ("design_editor", &["build", "workbench", CATALOG], &["inspector"]),
     // Infers a design from traces.
-    ("trace_import", &["design"], &["import"]),
+    ("trace_import", &["design", CATALOG], &["import"]),
     ("import_page", &["trace_import", "design_editor"], &["import-page"]),
     // The runs of a design's review, which workers load without its screen.
-    ("review", &["design"], &["review"]),
+    ("review", &["design", CATALOG], &["review"]),
     ("review_page", &["review", "design_editor"], &["review-page"]),
     ("kubernetes", &["viewer", "styles"], &["kubectl"]),
     ("manifest", &["kubernetes", "workbench", CATALOG], &[]),
