@@ -66,7 +66,7 @@ pub(crate) enum Role {
     Queue,
 }
 
-/// What a call asks for.
+/// The operation that a call asks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Action {
     Call,

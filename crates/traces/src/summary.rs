@@ -1,4 +1,4 @@
-//! What the traces contained, and what was skipped, repaired or simplified.
+//! Counts the contents of the traces, and everything that was skipped, repaired or simplified.
 
 use netsplit_scenario::Duration;
 use std::collections::{BTreeMap, BTreeSet};

@@ -10,7 +10,7 @@ use std::str::FromStr;
 /// The name of the top-level field. In `expect`, it stands for all objectives.
 pub(crate) const FIELD: &str = "objectives";
 
-/// What an [`Objective`] limits.
+/// The figure that an [`Objective`] limits.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum Metric {
@@ -34,7 +34,7 @@ pub enum Metric {
 pub struct Objective {
     /// The endpoint that users ask for, or `None` for all of their requests.
     pub endpoint: Option<String>,
-    /// What is measured.
+    /// The figure that is measured.
     pub metric: Metric,
     /// The exclusive upper limit, in the metric's unit.
     pub limit: f64,

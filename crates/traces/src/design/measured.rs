@@ -15,7 +15,7 @@ pub struct MeasuredPart {
     pub rate: f64,
     /// The fraction of lookups that hit, for a look-aside cache.
     pub hit_rate: Option<f64>,
-    /// What was simplified, or may be inaccurate.
+    /// Its simplifications and possible inaccuracies.
     pub caveats: BTreeSet<Caveat>,
 }
 

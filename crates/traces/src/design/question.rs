@@ -17,7 +17,7 @@ pub struct Question {
     pub id: String,
     /// The name of the part, or `None` if the question is about the whole design.
     pub part: Option<String>,
-    /// What is asked for.
+    /// The value that is asked for.
     pub setting: Setting,
     /// The value in the scenario.
     pub value: Value,

@@ -78,7 +78,7 @@ pub(crate) struct EndpointModel {
     pub user_requests: usize,
 }
 
-/// What the inference of one service needs to know about the whole design.
+/// The facts about the whole design that the inference of one service needs.
 struct Context {
     names: Names,
     part_names: BTreeMap<NodeId, String>,

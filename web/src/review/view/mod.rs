@@ -29,7 +29,7 @@ const PRINT_ICON: &str = "M7 8.5V4h10v4.5M7 16.5H4v-8h16v8h-3M7 13.5h10V20H7z";
 /// Stands in for an element while a message is translated. It surrounds the argument's name.
 const SLOT: char = '\u{fffc}';
 
-/// What the sections read.
+/// The state that the sections read.
 pub struct View<'a> {
     pub job: &'a ReviewJob,
     pub watched: Option<ResultId>,

@@ -18,7 +18,7 @@ use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::{icon, path_icon};
 
-/// What the sections read.
+/// The state that the sections read.
 struct View<'a> {
     import: &'a TraceImport,
     report: &'a Report,

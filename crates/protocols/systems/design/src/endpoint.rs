@@ -13,7 +13,7 @@ pub struct Endpoint {
     pub name: String,
     /// Its parameters.
     pub config: EndpointConfig,
-    /// What it does after its own work, in order.
+    /// The steps and groups that follow its own work, in order.
     pub flow: Vec<Flow>,
 }
 
