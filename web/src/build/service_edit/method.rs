@@ -1,5 +1,6 @@
 //! Fits an endpoint's steps to the HTTP method in its new name.
 
+use netsplit_lab::catalog::design::designs;
 use netsplit_lab::scenario::design::{Design, Endpoint, Part, Step, StepKind, is_write_endpoint};
 use netsplit_lab::scenario::limits;
 
@@ -54,10 +55,33 @@ fn split(design: &mut Design, service: &str, index: usize, writes: bool) -> Opti
         .map(|number| if number == 1 { name.clone() } else { format!("{name}{number}") })
         .find(|name| endpoints.iter().all(|other| other.name != *name))?;
     sibling.steps = moved;
+    let (own_name, before) = (endpoints[index].name.clone(), design.clone());
     let path = add_endpoint(design, service)?;
     rename_endpoint(design, service, &path, &sibling.name)?;
+    for (users, old) in design.parts.iter_mut().zip(&before.parts) {
+        let (names, Some(write_share)) = (before.endpoints_behind(&old.name), write_share(old)) else {
+            continue;
+        };
+        if !names.contains(&own_name.as_str()) {
+            continue;
+        }
+        // The two endpoints divide the old one's traffic as the reads and the writes did.
+        let to_percent = 100.0 / names.iter().map(|name| old.weight_of(name)).sum::<f64>();
+        let own_share = if writes { write_share } else { 1.0 - write_share };
+        let halves = [(&own_name, own_share), (&sibling.name, 1.0 - own_share)];
+        let halves = halves.map(|(name, share)| (name.as_str(), share * old.weight_of(&own_name)));
+        for (name, weight) in names.iter().map(|name| (*name, old.weight_of(name))).chain(halves) {
+            users.mix.insert(name.to_owned(), ((weight * to_percent * 1e3).round() / 1e3).into());
+        }
+    }
     design.part_mut(service)?.endpoints[path.endpoint?] = sibling;
     Some(())
+}
+
+/// Returns the share of writes that a part sends, if it is users.
+fn write_share(part: &Part) -> Option<f64> {
+    let decl = designs().params(part).into_iter().find(|decl| decl.id == "write_share")?;
+    part.params.get(&decl.id).unwrap_or(&decl.default).as_f64()
 }
 
 /// Returns the steps that can run for writes, or for reads. `earlier` collects their kinds.

@@ -127,5 +127,7 @@ fn a_method_separates_the_reads_from_the_writes() {
         Edit::Service { part: "shop".to_owned(), path, edit }.apply(scenario).expect("possible");
     }
     assert_eq!(part(scenario, "shop").endpoints[1].name, "POST /a");
+    let [reads, writes] = ["GET /a", "POST /a"].map(|name| part(scenario, "users").weight_of(name));
+    assert!((reads / writes - 9.0).abs() < 0.01, "{reads} and {writes}");
     assert_eq!(outline(scenario), "1 look_aside, 2 read, 1 write, 2 invalidate, 1 write, 2 invalidate");
 }
