@@ -13,7 +13,7 @@ review-invalid-target = Die Ziellast muss zwischen 0,01 und 1.000.000 Anfragen p
 review-invalid-utilization = Die maximale Auslastung muss zwischen 1 % und 100 % liegen.
 review-refused = Der dafür nötige Lauf würde eine Grenze überschreiten: { $why }.
 review-violation = Das Ziel „{ $name }“ wird verfehlt. { $verdict }
-review-violated-defaults = Der Entwurf verfehlt automatisch ergänzte Standardziele: { $objectives }.
+review-violated-defaults = Einige Läufe verfehlen automatisch ergänzte Standardziele: { $objectives }.
 review-undecided = Bei { $load } Anfragen pro Sekunde haben die Läufe zu wenige Anfragen, um das Ziel „{ $name }“ zu beurteilen.
 
 review-capacity = Kapazität
@@ -54,7 +54,7 @@ review-capacity-summary = Die höchste geprüfte Last, bei der { $count ->
     [one] der eine Seed die Ziele erfüllt
    *[other] alle { $count } Seeds die Ziele erfüllen
 }, beträgt { $load } Anfragen pro Sekunde.
-review-capacity-summary-none = Keine geprüfte Last hat die Ziele mit jedem Seed erfüllt.
+review-capacity-summary-none = Für keine geprüfte Last ließ sich zeigen, dass sie die Ziele mit jedem Seed erfüllt.
 review-capacity-violation = Ein Lauf mit { $load } Anfragen pro Sekunde zeigt, woran es scheitert. { $why }
 review-capacity-peak = Die Lastspitzen des Entwurfs erreichen { $load } Anfragen pro Sekunde und damit mehr, als er dauerhaft bewältigt.
 review-capacity-p99-falls = Die p99-Latenz zählt nur erfolgreiche Anfragen und kann daher bei Lasten sinken, bei denen Anfragen fehlschlagen.
@@ -74,7 +74,7 @@ review-seeds-violated = Verfehlt in { $count } von { $all }: { $objectives }
 review-seeds-met = Erfüllt
 review-seeds-undecided = Zu wenige Anfragen für ein Urteil: { $objectives }
 review-saturation = Welche Komponente zuerst ausgelastet ist
-review-saturation-summary = Diese Schätzungen nehmen an, dass die Last jeder Komponente proportional zum Verkehr wächst.
+review-saturation-summary = Diese Schätzungen nehmen an, dass die Last jeder Komponente proportional zum Verkehr wächst, und ignorieren Rate Limits.
 review-part = Komponente
 review-load-today = Last heute
 review-saturates-at = Ausgelastet bei
@@ -85,7 +85,7 @@ review-sizing = Dimensionierung
 review-sizing-goal = Die wenigsten Instanzen für { $load } Anfragen pro Sekunde, mit höchstens { $share } Last je Dienst und ohne Reserve für Ausfälle.
 review-sizing-pending = Die Größen sind noch nicht bekannt.
 review-sizing-no-services = Der Entwurf hat keine Dienste, die sich dimensionieren lassen.
-review-sizing-failed = Die Prüfung hat keine Größen gefunden, die diese Last bewältigen. { $why }
+review-sizing-failed = Die Prüfung konnte für diese Last keine Größen bestätigen. { $why }
 review-sizing-too-busy = Ein Dienst blieb über der maximalen Auslastung.
 review-sizing-result = Mit { $count ->
     [one] dieser Instanz
@@ -164,14 +164,16 @@ review-recovered-backlog = Rückstau bleibt
 review-why = Warum
 review-why-featured = Warum, für das hervorgehobene Ergebnis
 review-why-held = Im ganzen Lauf lag p99 bei { $latency } und die Fehlerquote bei { $errors }.
-review-why-optional = Aufrufe an { $part } sind optional, daher gelingen Anfragen auch ohne sie.
+review-why-optional = Aufrufe an { $part } sind optional oder laufen im Hintergrund, daher gelingen Anfragen auch ohne sie. Die Arbeit jedes gescheiterten Aufrufs geht verloren.
 review-why-backlog = Die Nutzer bekamen ihre Antworten, aber bis zu { $count } Nachrichten warteten in { $part }.
 review-why-inconclusive = Der Lauf hat zu wenige Anfragen oder liegt zu nah an einem Ziel, um Zufall auszuschließen.
 review-why-one-instance = { $part } hat nur eine Instanz.
 review-why-one-zone = { $part } hat keine Instanz außerhalb dieser Zone.
 review-why-no-failover = { $part } hat kein automatisches Failover und daher bis zur Reparatur keinen Primary.
 review-why-round-robin = Aufrufer nutzen die Instanzen von { $part } reihum, ohne Health Checks oder Wiederholungen, daher erhält die ausgefallene weiter ihren Anteil der Aufrufe.
-review-why-timeout = Eine Maschine ohne Strom antwortet nicht, daher warten Aufrufe auf ihr Timeout von { $seconds } s, was für das Latenzziel zu lang ist.
+review-why-timeout = Eine Maschine ohne Strom antwortet nicht, daher scheitern Aufrufe an sie erst nach ihrem Timeout von { $seconds } s.
+review-why-failover = { $part } verliert seinen Leader oder Primary, und das Failover braucht Zeit.
+review-why-survivors = Die Health Checks von { $part } entfernen die Instanz innerhalb von { $seconds } s, aber der Entwurf verfehlt seine Ziele auch mit den übrigen Instanzen.
 review-why-health-checks = Die Health Checks von { $part } erkennen einen Ausfall nach bis zu { $seconds } s, oder später, wenn sie auf ihr Timeout warten.
 review-why-no-health-checks = { $part } hat keine aktiven Health Checks, daher gehen weiter Anfragen an die ausgefallene Instanz.
 review-why-endpoints = Anfragen an { $names } brauchen { $part }.

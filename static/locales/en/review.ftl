@@ -14,7 +14,7 @@ review-invalid-target = The target load must be between 0.01 and 1,000,000 reque
 review-invalid-utilization = The maximum utilization must be between 1% and 100%.
 review-refused = The run that this needs would exceed a limit: { $why }.
 review-violation = The objective “{ $name }” is violated. { $verdict }
-review-violated-defaults = The design violates default objectives that the review added: { $objectives }.
+review-violated-defaults = Some runs violate default objectives that the review added: { $objectives }.
 review-undecided = At { $load } requests a second, the runs have too few requests to decide the objective “{ $name }”.
 
 # Capacity
@@ -56,7 +56,7 @@ review-capacity-summary = The highest tested load at which { $count ->
     [one] the one seed meets
    *[other] all { $count } seeds meet
 } the objectives is { $load } requests a second.
-review-capacity-summary-none = No tested load met the objectives with every seed.
+review-capacity-summary-none = No tested load was shown to meet the objectives with every seed.
 review-capacity-violation = A run at { $load } requests a second shows what goes wrong. { $why }
 review-capacity-peak = The design’s traffic peaks reach { $load } requests a second, which is more than it can sustain.
 review-capacity-p99-falls = The p99 latency counts only successful requests, so it can fall at loads where requests fail.
@@ -76,7 +76,7 @@ review-seeds-violated = Violated in { $count } of { $all }: { $objectives }
 review-seeds-met = Met
 review-seeds-undecided = Too few requests to decide: { $objectives }
 review-saturation = Which part saturates first
-review-saturation-summary = These estimates assume that each part’s load grows in proportion to the traffic.
+review-saturation-summary = These estimates assume that each part’s load grows in proportion to the traffic, and they ignore rate limits.
 review-part = Part
 review-load-today = Load today
 review-saturates-at = Saturates at
@@ -88,7 +88,7 @@ review-sizing = Sizing
 review-sizing-goal = The fewest instances for { $load } requests a second, with no service above { $share } load and no spare for failures.
 review-sizing-pending = The sizes are not known yet.
 review-sizing-no-services = The design has no services to size.
-review-sizing-failed = The review found no sizes that handle this load. { $why }
+review-sizing-failed = The review could not confirm any sizes for this load. { $why }
 review-sizing-too-busy = A service stayed above the maximum utilization.
 review-sizing-result = With { $count ->
     [one] this instance
@@ -168,14 +168,16 @@ review-recovered-backlog = Backlog remains
 review-why = Why
 review-why-featured = Why, for the highlighted result
 review-why-held = Over the whole run, p99 was { $latency } and errors were { $errors }.
-review-why-optional = Calls to { $part } are optional, so requests succeed without it.
+review-why-optional = Calls to { $part } are optional or sent without waiting, so requests succeed without it. The work of each failed call is lost.
 review-why-backlog = Users got their answers, but up to { $count } messages waited in { $part }.
 review-why-inconclusive = The run has too few requests, or is too close to an objective, to rule out chance.
 review-why-one-instance = { $part } has only one instance.
 review-why-one-zone = { $part } has no instance outside this zone.
 review-why-no-failover = { $part } has no automatic failover, so it has no primary until the repair.
 review-why-round-robin = Callers use the instances of { $part } in turn, without health checks or retries, so the failed one still gets its share of the calls.
-review-why-timeout = A machine without power does not answer, so calls wait for their timeout of { $seconds } s, which is too long for the latency objective.
+review-why-timeout = A machine without power does not answer, so calls to it fail only after their timeout of { $seconds } s.
+review-why-failover = { $part } loses its leader or primary, and the failover takes time.
+review-why-survivors = The health checks of { $part } remove the instance within { $seconds } s, but the design still violates its objectives with the remaining instances.
 review-why-health-checks = The health checks of { $part } take up to { $seconds } s to detect a failure, or longer if they have to time out.
 review-why-no-health-checks = { $part } has no active health checks, so requests still reach the failed instance.
 review-why-endpoints = Requests to { $names } need { $part }.

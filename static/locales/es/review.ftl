@@ -13,7 +13,7 @@ review-invalid-target = La carga prevista debe estar entre 0,01 y 1.000.000 peti
 review-invalid-utilization = La utilización máxima debe estar entre el 1 % y el 100 %.
 review-refused = La ejecución necesaria superaría un límite: { $why }.
 review-violation = Se incumple el objetivo «{ $name }». { $verdict }
-review-violated-defaults = El diseño incumple objetivos predeterminados que añadió la revisión: { $objectives }.
+review-violated-defaults = Algunas ejecuciones incumplen objetivos predeterminados que añadió la revisión: { $objectives }.
 review-undecided = Con { $load } peticiones por segundo, las ejecuciones tienen muy pocas peticiones para decidir el objetivo «{ $name }».
 
 review-capacity = Capacidad
@@ -54,7 +54,7 @@ review-capacity-summary = La mayor carga probada con la que { $count ->
     [one] la única semilla cumple
    *[other] las { $count } semillas cumplen
 } los objetivos es de { $load } peticiones por segundo.
-review-capacity-summary-none = Ninguna carga probada cumplió los objetivos con todas las semillas.
+review-capacity-summary-none = No se pudo demostrar que alguna carga probada cumpla los objetivos con todas las semillas.
 review-capacity-violation = Una ejecución con { $load } peticiones por segundo muestra qué falla. { $why }
 review-capacity-peak = Los picos de tráfico del diseño llegan a { $load } peticiones por segundo, más de lo que puede sostener.
 review-capacity-p99-falls = La latencia p99 solo cuenta las peticiones con éxito, así que puede bajar con cargas en las que fallan peticiones.
@@ -74,7 +74,7 @@ review-seeds-violated = Incumplidos en { $count } de { $all }: { $objectives }
 review-seeds-met = Cumplidos
 review-seeds-undecided = Muy pocas peticiones para decidir: { $objectives }
 review-saturation = Qué componente se satura primero
-review-saturation-summary = Estas estimaciones suponen que la carga de cada componente crece en proporción al tráfico.
+review-saturation-summary = Estas estimaciones suponen que la carga de cada componente crece en proporción al tráfico, e ignoran los límites de tasa.
 review-part = Componente
 review-load-today = Carga actual
 review-saturates-at = Se satura con
@@ -85,7 +85,7 @@ review-sizing = Dimensionamiento
 review-sizing-goal = El mínimo de instancias para { $load } peticiones por segundo, sin ningún servicio por encima del { $share } de carga y sin reserva para fallos.
 review-sizing-pending = Aún no se conocen los tamaños.
 review-sizing-no-services = El diseño no tiene servicios que dimensionar.
-review-sizing-failed = La revisión no encontró tamaños que soporten esta carga. { $why }
+review-sizing-failed = La revisión no pudo confirmar ningún tamaño para esta carga. { $why }
 review-sizing-too-busy = Un servicio siguió por encima de la utilización máxima.
 review-sizing-result = Con { $count ->
     [one] esta instancia
@@ -164,14 +164,16 @@ review-recovered-backlog = Quedan mensajes
 review-why = Por qué
 review-why-featured = Por qué, para el resultado destacado
 review-why-held = En toda la ejecución, el p99 fue de { $latency } y hubo un { $errors } de errores.
-review-why-optional = Las llamadas a { $part } son opcionales, así que las peticiones tienen éxito sin ellas.
+review-why-optional = Las llamadas a { $part } son opcionales o se envían sin esperar, así que las peticiones tienen éxito sin ellas. El trabajo de cada llamada fallida se pierde.
 review-why-backlog = Los usuarios recibieron sus respuestas, pero hasta { $count } mensajes esperaron en { $part }.
 review-why-inconclusive = La ejecución tiene muy pocas peticiones, o está demasiado cerca de un objetivo, para descartar el azar.
 review-why-one-instance = { $part } solo tiene una instancia.
 review-why-one-zone = { $part } no tiene ninguna instancia fuera de esta zona.
 review-why-no-failover = { $part } no tiene failover automático, así que se queda sin primario hasta la reparación.
 review-why-round-robin = Las instancias de { $part } se usan por turnos, sin comprobaciones de estado ni reintentos, así que la que falló sigue recibiendo su parte de las llamadas.
-review-why-timeout = Una máquina sin corriente no responde, así que las llamadas agotan su timeout de { $seconds } s, demasiado largo para el objetivo de latencia.
+review-why-timeout = Una máquina sin corriente no responde, así que las llamadas solo fallan tras su timeout de { $seconds } s.
+review-why-failover = { $part } pierde su líder o primario, y el failover lleva tiempo.
+review-why-survivors = Los health checks de { $part } retiran la instancia en { $seconds } s como máximo, pero el diseño sigue incumpliendo sus objetivos con las instancias restantes.
 review-why-health-checks = Las comprobaciones de estado de { $part } tardan hasta { $seconds } s en detectar un fallo, o más si agotan su timeout.
 review-why-no-health-checks = { $part } no tiene comprobaciones de estado activas, así que siguen llegando peticiones a la instancia que falló.
 review-why-endpoints = Las peticiones a { $names } necesitan { $part }.

@@ -173,9 +173,10 @@ impl Table<'_, '_> {
         let steps: Vec<_> =
             parts.iter().flat_map(Part::leaf_steps).filter(|step| step.to == target).collect();
         let is_optional = !steps.is_empty()
-            && steps
-                .iter()
-                .all(|step| step.params.get("on_failure").is_some_and(|value| value == "continue"))
+            && steps.iter().all(|step| {
+                step.params.get("on_failure").is_some_and(|value| value == "continue")
+                    || step.params.get("background").is_some_and(|value| value == true)
+            })
             && !parts.iter().flat_map(Part::callees).any(|callee| callee == target);
         if is_optional {
             return translate("review-why-optional", &[("part", self.subject.label(target))]);

@@ -5,7 +5,7 @@ use netsplit_scenario::design::{Category, Metric, Part};
 
 use super::job::JobResult;
 use super::report::FailureKind;
-use super::subject::{Subject, design_catalog, is_any, number_setting, setting};
+use super::subject::{FAULT_SECONDS, Subject, design_catalog, is_any, number_setting, setting};
 use super::text::{message, number};
 use super::traffic::Flow;
 use crate::i18n::text::translate;
@@ -30,12 +30,13 @@ pub(super) fn explain(subject: &Subject, kind: FailureKind, target: &str, result
         }
     } else if let Some(part) = down.filter(|part| target.split('.').next() == Some(&part.name)) {
         if kind != FailureKind::AllDown
-            && let Some(reason) = missing_redundancy(subject, part)
+            && let Some(reason) = missing_redundancy(subject, part, result)
         {
             sentences[0] = reason;
         }
         sentences.extend(long_timeout(subject, part, result).filter(|_| kind == FailureKind::PowerCut));
-        sentences.extend(subject.flows_to(&part.name).find_map(|flow| health_checks(subject, flow, kind)));
+        sentences
+            .extend(subject.flows_to(&part.name).find_map(|flow| health_checks(subject, flow, kind, result)));
         sentences.extend(dependent_endpoints(subject, part));
     }
     sentences.join(" ")
@@ -43,6 +44,10 @@ pub(super) fn explain(subject: &Subject, kind: FailureKind, target: &str, result
 
 fn about(part: &Part, id: &str) -> String {
     translate(id, &[("part", part.label().to_owned())])
+}
+
+fn violated_seconds(result: &JobResult) -> u64 {
+    result.effect.map_or(0, |(_, seconds)| seconds)
 }
 
 fn lacks_failover(part: &Part) -> bool {
@@ -56,7 +61,7 @@ fn direct_flows<'a>(subject: &'a Subject, part: &'a Part) -> impl Iterator<Item 
     })
 }
 
-fn missing_redundancy(subject: &Subject, part: &Part) -> Option<String> {
+fn missing_redundancy(subject: &Subject, part: &Part, result: &JobResult) -> Option<String> {
     let has_other_size = |name: &str| {
         subject
             .services
@@ -67,6 +72,8 @@ fn missing_redundancy(subject: &Subject, part: &Part) -> Option<String> {
         "review-why-one-instance"
     } else if lacks_failover(part) {
         "review-why-no-failover"
+    } else if result.led_parts.contains(&part.name) && violated_seconds(result) < FAULT_SECONDS {
+        "review-why-failover"
     } else if is_any(part, &[Category::Service, Category::Api])
         && direct_flows(subject, part).any(|flow| !flow.is_optional && !flow.has_retries)
     {
@@ -87,7 +94,7 @@ fn long_timeout(subject: &Subject, part: &Part, result: &JobResult) -> Option<St
 }
 
 /// Applies if the flow comes from a balancer that has somewhere else to send it.
-fn health_checks(subject: &Subject, flow: &Flow, kind: FailureKind) -> Option<String> {
+fn health_checks(subject: &Subject, flow: &Flow, kind: FailureKind, result: &JobResult) -> Option<String> {
     let balancer = subject.design.part(&flow.from)?;
     let has_survivors = kind != FailureKind::AllDown && subject.nodes.expand(&flow.to).len() > 1;
     let threshold = match design_catalog().category(balancer)? {
@@ -96,7 +103,16 @@ fn health_checks(subject: &Subject, flow: &Flow, kind: FailureKind) -> Option<St
         _ => return None,
     };
     let seconds = number_setting(balancer, "check_interval") * number_setting(balancer, threshold);
-    let id = if seconds > 0.0 { "review-why-health-checks" } else { "review-why-no-health-checks" };
+    // A killed instance refuses each check at once, so the time to detect it is known.
+    let outlasts_checks = kind == FailureKind::Killed
+        && has_survivors
+        && violated_seconds(result) >= FAULT_SECONDS
+        && 2.0 * seconds < FAULT_SECONDS as f64;
+    let id = match (seconds > 0.0, outlasts_checks) {
+        (false, _) => "review-why-no-health-checks",
+        (true, false) => "review-why-health-checks",
+        (true, true) => "review-why-survivors",
+    };
     Some(translate(id, &[("part", balancer.label().to_owned()), ("seconds", number(seconds))]))
 }
 
