@@ -87,7 +87,7 @@ fn every_group_receives_every_message_once() {
             assert_receives_all(&experiment, service, 4 * SECOND, 13 * SECOND);
         }
         let topic = checked_topic(&mut experiment);
-        assert_eq!([metric(&topic, "again"), metric(&topic, "skipped")], [0.0; 2], "{sharing}");
+        assert_eq!(["again", "skipped"].map(|id| metric(&topic, id) as u64), [0; 2], "{sharing}");
     }
 }
 
