@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { axe } from './axe.mjs';
-import { ready, suite } from './support.mjs';
+import { suite } from './support.mjs';
 
 const site = suite();
 const PART = /netsplit-web_pages\.wasm/;
@@ -91,11 +91,8 @@ test('it understands German and Spanish, and English terms in both', async () =>
 });
 
 test('a failed download is reported, and the next try works', async () => {
-  const { page } = await site.page();
-  // The page would otherwise prefetch the part before it is blocked.
+  const { page } = await site.open('?scenario=lesson-cap');
   await page.route(PART, (route) => route.abort());
-  await page.goto(`${site.server.url}?scenario=lesson-cap`);
-  await ready(page);
   await page.keyboard.press('Control+k');
   await page.getByText('Part of netsplit failed to load.').first().waitFor();
   await page.unroute(PART);
