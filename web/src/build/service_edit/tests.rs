@@ -49,10 +49,10 @@ fn mixes_and_calls_follow_their_endpoints() {
         ["GET /a", "GET /c", "GET /path3"].map(|name| part(scenario, "users").weight_of(name))
     };
     edit(scenario, "shop", &[], rename());
-    assert_eq!(weights(scenario), [3.0, 3.0, 0.0], "the other region still has the old name");
+    assert_eq!(weights(scenario).to_vec(), [3.0, 3.0, 0.0], "the other region still has the old name");
     edit(scenario, "west", &[], rename());
     edit(scenario, "shop", &[], ServiceEdit::AddEndpoint);
-    assert_eq!(weights(scenario), [0.0, 3.0, 1.0]);
+    assert_eq!(weights(scenario).to_vec(), [0.0, 3.0, 1.0]);
     edit(scenario, "ads", &[], rename());
     assert_eq!(part(scenario, "shop").leaf_steps()[0].endpoint.as_deref(), Some("GET /c"));
     edit(scenario, "ads", &[], ServiceEdit::RemoveEndpoint);
