@@ -9,6 +9,7 @@
 //! - `modes` and `dialog` change what covers or surrounds the run.
 
 pub mod bookmarks;
+mod design;
 pub mod dialog;
 pub mod edit;
 pub mod history;

@@ -4,10 +4,9 @@
 
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
 
+use super::design::return_to_design;
 use super::dialog::{requested_route, set_dialog};
-use super::history::{
-    WELCOME_HISTORY_PREFIX, restore_cursor, save_as_new_history_entry, save_position, save_run_to_history,
-};
+use super::history::{WELCOME_HISTORY_PREFIX, restore_cursor, save_position};
 use super::modes::{choose_story_mode, leave_welcome};
 use super::open::{open_paused, open_request, return_to_welcome};
 use super::request::{self, OpenRequest};
@@ -18,7 +17,6 @@ use crate::build::entry::BUILD_FRAGMENT;
 use crate::code::entry::is_exercise_url;
 use crate::context::Context;
 use crate::lesson::entry::enter_lesson;
-use crate::review::entry::ReviewMsg;
 use crate::shell::mode::{Mode, UrlOptions};
 use crate::shell::model::Dialog;
 
@@ -65,30 +63,6 @@ pub fn on_url_changed(cx: &mut Context) {
             browser::set_scenario_url(&id);
         }
     }
-}
-
-/// Shows the design that a replay has suspended or that a screen covers. Returns whether there is one.
-fn return_to_design(cx: &mut Context) -> bool {
-    if cx.run.suspended.first().is_some_and(|run| run.lesson.is_none() && run.session.scenario.is_design()) {
-        if cx.run.screen_layout.way_back.is_some() {
-            cx.route(ReviewMsg::Close.into());
-        }
-        browser::save_cursor();
-        cx.run.suspended.truncate(1);
-        resume_suspended_run(cx);
-        save_run_to_history(cx);
-        return true;
-    }
-    let is_covered = cx.run.screen_layout.replaces_page
-        && cx.ui.mode == Mode::Workbench
-        && cx.ui.lesson.is_none()
-        && cx.run.scenario.is_design();
-    if is_covered {
-        // The screen belongs to the previous history id, so it closes.
-        save_position(cx);
-        save_as_new_history_entry(cx);
-    }
-    is_covered
 }
 
 /// Returns whether the current history entry, whose URL ends in `suffix`, is the home page's.
