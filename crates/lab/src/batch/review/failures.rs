@@ -1,7 +1,7 @@
 //! Builds the table of single failures.
 
 use netsplit_scenario::LEADER;
-use netsplit_scenario::design::{Category, Part};
+use netsplit_scenario::design::{Category, Part, StepKind};
 
 use super::job::{Case, JobResult};
 use super::mechanisms::explain;
@@ -170,8 +170,11 @@ impl Table<'_, '_> {
             return translate("review-why-backlog", &args);
         }
         let parts = &self.subject.design.parts;
-        let steps: Vec<_> =
-            parts.iter().flat_map(Part::leaf_steps).filter(|step| step.to == target).collect();
+        let steps: Vec<_> = parts
+            .iter()
+            .flat_map(Part::leaf_steps)
+            .filter(|step| step.to == target && step.kind != StepKind::Consume)
+            .collect();
         let is_optional = !steps.is_empty()
             && steps.iter().all(|step| {
                 step.params.get("on_failure").is_some_and(|value| value == "continue")
