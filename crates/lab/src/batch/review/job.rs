@@ -104,7 +104,7 @@ impl Job {
     }
 }
 
-/// What a [`Job`] has measured. Its sentences are in the language that was active where the job ran.
+/// The measurements of a [`Job`]. Its sentences are in the language that was active where the job ran.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JobResult {
     pub(super) run: RunId,

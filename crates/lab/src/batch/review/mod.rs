@@ -15,7 +15,7 @@
 //! # }
 //! ```
 //!
-//! Each section of the report is a pure function of the results so far, and the results that it looks up in vain
+//! Each section of the report is a pure function of the results so far, and the missing results that it asks for
 //! are the next jobs. So the final report depends neither on the number of workers nor on their timing.
 //!
 //! Nothing else in the lab calls this module. The page enters it through the part `review`, which has `review.ftl`.

@@ -8,7 +8,7 @@ use serde::Serialize;
 use super::job::RunId;
 use super::text::Sentence;
 
-/// What a review has found so far.
+/// The findings of a review so far.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct Report {
@@ -37,7 +37,7 @@ pub struct Report {
     pub sizing: Sizing,
     /// The single failures.
     pub failures: Failures,
-    /// What the results depend on.
+    /// The assumptions behind the results.
     pub assumptions: Assumptions,
 }
 
@@ -76,7 +76,7 @@ pub struct Capacity {
     pub violated_at: Option<f64>,
     /// The sentence beside the heading.
     pub summary: String,
-    /// What goes wrong above the highest load, and any caveats.
+    /// The problems above the highest load, and any caveats.
     pub notes: Vec<String>,
     /// The loads at which all seeds have run, lowest first.
     pub points: Vec<LoadPoint>,
@@ -194,7 +194,7 @@ pub struct FailureRow {
     pub subject: String,
     /// The row's heading.
     pub label: String,
-    /// What happens, for a failure of the whole system.
+    /// The description of a failure of the whole system.
     pub description: String,
     /// The results.
     pub cells: Vec<FailureCell>,
