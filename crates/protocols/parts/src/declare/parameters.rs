@@ -69,12 +69,13 @@ impl Setting for Distribution {
 pub struct Parameter<T> {
     kind: Kind,
     group: &'static str,
+    unit: &'static str,
     value: PhantomData<fn() -> T>,
 }
 
 impl<T: Setting> Parameter<T> {
     const fn new(kind: Kind) -> Self {
-        Self { kind, group: "", value: PhantomData }
+        Self { kind, group: "", unit: "", value: PhantomData }
     }
 
     /// Displays the parameter under the heading with the Fluent id `group-…`.
@@ -83,11 +84,17 @@ impl<T: Setting> Parameter<T> {
         Self { group, ..self }
     }
 
+    /// Gives the parameter a unit that needs no translation, such as `1/s`.
+    #[must_use]
+    pub const fn with_unit(self, unit: &'static str) -> Self {
+        Self { unit, ..self }
+    }
+
     /// Returns the untyped declaration that frontends read.
     #[must_use]
     pub const fn param(&self, id: &'static str) -> Param {
         // The label and help text come from the system's Fluent file.
-        Param { id, label: "", unit: "", group: self.group, kind: self.kind, help: "" }
+        Param { id, label: "", unit: self.unit, group: self.group, kind: self.kind, help: "" }
     }
 
     /// Returns the configured value, or the default if it is missing or has the wrong type.

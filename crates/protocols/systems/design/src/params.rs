@@ -14,7 +14,7 @@ pub(crate) const MAX_KEYS: u64 = 1_000_000;
 const MAX_SHARDS: u64 = 60;
 const MAX_REPEATS: u64 = 1000;
 const SERVICE_WORK: Parameter<Distribution> = distribution(Exponential(5 * MILLISECOND), HOUR);
-const RATE_LIMIT: Parameter<f64> = real(0.0, 0.0, 1_000_000.0);
+const RATE_LIMIT: Parameter<f64> = real(0.0, 0.0, 1_000_000.0).with_unit("1/s");
 const BURST: Parameter<u32> = count(10, 1, 1_000_000);
 
 parameters! {
