@@ -35,7 +35,7 @@ pub const ENDPOINTS: usize = 50;
 /// The weight of an endpoint in the users' mix.
 pub(crate) const MIX_WEIGHT: f64 = 1e9;
 /// The number of times that a step runs for one request, counting the repetitions of its groups.
-pub(crate) const STEP_REPEATS: u64 = 1000;
+pub(crate) const STEP_REPEATS: u64 = crate::design::ranges::MAX_REPEATS;
 /// The expected number of calls in a run of a design that has repeated steps. Their traces take about as much memory
 /// as those of [`DESIGN_REQUESTS`].
 pub(crate) const DESIGN_CALLS: u64 = 5_000_000;

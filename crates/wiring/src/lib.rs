@@ -2,6 +2,8 @@
 //!
 //! The document format and the system that runs designs both use these terms, and neither depends on the other.
 
+pub mod ranges;
+
 /// The algorithms that can be a design's database.
 const STORES: [&str; 8] = [
     "single_leader",

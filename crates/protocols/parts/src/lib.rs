@@ -230,6 +230,7 @@
 
 pub mod aliases;
 pub use netsplit_sim::chunked;
+pub use netsplit_wiring::ranges;
 pub mod autoscaling;
 pub mod capabilities;
 pub mod client;

@@ -30,12 +30,16 @@ pub(super) fn ask(
     let answer = form.answers.get(&Question::new(Some(busiest), Setting::Ttl).id);
     let ttl = answer.and_then(|ttl| Setting::Ttl.read(ttl)).filter(|ttl| *ttl > 0.0).unwrap_or(warm_up);
     let keys = lookups.hit_rate().map_or(DEFAULT_KEYS, |traced| {
-        solve(10.0, 1e6, &|keys| hit_rate(keys, skew, lookups.count as f64 * scale * ttl) > traced)
+        solve(10.0, *Setting::Keys.range().end(), &|keys| {
+            hit_rate(keys, skew, lookups.count as f64 * scale * ttl) > traced
+        })
     });
     let keys = form.ask(Question::new(None, Setting::Keys).applied_to(users), keys)?;
     for (name, lookups) in caches() {
         let fitted = lookups.hit_rate().map_or(DEFAULT_TTL, |traced| {
-            solve(0.001, 86_400.0, &|ttl| hit_rate(keys, skew, lookups.count as f64 * scale * ttl) < traced)
+            solve(0.001, *Setting::Ttl.range().end(), &|ttl| {
+                hit_rate(keys, skew, lookups.count as f64 * scale * ttl) < traced
+            })
         });
         // Rounding the keys must not turn a round TTL into 60.1 s.
         let guess = if (fitted / ttl - 1.0).abs() < 0.02 { ttl } else { fitted };

@@ -1,6 +1,7 @@
 //! The settings that traces cannot reveal.
 
 use crate::Error;
+use netsplit_scenario::design::ranges;
 use netsplit_scenario::{Duration, from_value, to_value};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -109,20 +110,24 @@ impl Setting {
     fn declaration(self) -> (&'static str, Unit, RangeInclusive<f64>) {
         match self {
             Self::Sampling => ("sampling", Unit::Real, 1.0..=1e6),
-            Self::Rate => ("rate", Unit::Real, 0.0..=1e5),
-            Self::Instances => ("nodes", Unit::Count, 1.0..=50.0),
-            Self::Workers => ("workers", Unit::Count, 1.0..=1e5),
-            Self::Cpu => ("cpu", Unit::Real, 0.0..=1024.0),
-            Self::Cores => ("cores", Unit::Count, 1.0..=256.0),
-            Self::QueueLimit => ("queue_limit", Unit::Count, 0.0..=1e6),
-            Self::PoolSize => ("pool_size", Unit::Count, 0.0..=1e4),
-            Self::Partitions => ("partitions", Unit::Count, 1.0..=200.0),
-            Self::Timeout => ("timeout", Unit::Seconds, 0.001..=3600.0),
-            Self::Retries => ("retries", Unit::Count, 0.0..=10.0),
-            Self::Ttl => ("ttl", Unit::Seconds, 0.0..=86_400.0),
-            Self::Capacity => ("capacity", Unit::Count, 1.0..=1e6),
-            Self::Keys => ("keys", Unit::Count, 1.0..=1e6),
-            Self::Skew => ("skew", Unit::Real, 0.0..=5.0),
+            Self::Rate => ("rate", Unit::Real, 0.0..=ranges::MAX_RATE),
+            Self::Instances => ("nodes", Unit::Count, 1.0..=ranges::MAX_INSTANCES.into()),
+            Self::Workers => ("workers", Unit::Count, 1.0..=ranges::MAX_WORKERS as f64),
+            Self::Cpu => ("cpu", Unit::Real, 0.0..=ranges::MAX_CPU),
+            Self::Cores => ("cores", Unit::Count, 1.0..=ranges::MAX_CORES as f64),
+            Self::QueueLimit => ("queue_limit", Unit::Count, 0.0..=ranges::MAX_QUEUE_LIMIT as f64),
+            Self::PoolSize => ("pool_size", Unit::Count, 0.0..=ranges::MAX_POOL_SIZE as f64),
+            Self::Partitions => ("partitions", Unit::Count, 1.0..=ranges::MAX_PARTITIONS as f64),
+            Self::Timeout => (
+                "timeout",
+                Unit::Seconds,
+                ranges::MIN_TIMEOUT as f64 / 1e9..=ranges::MAX_TIMEOUT as f64 / 1e9,
+            ),
+            Self::Retries => ("retries", Unit::Count, 0.0..=ranges::MAX_RETRIES as f64),
+            Self::Ttl => ("ttl", Unit::Seconds, 0.0..=ranges::MAX_TTL as f64 / 1e9),
+            Self::Capacity => ("capacity", Unit::Count, 1.0..=ranges::MAX_KEYS as f64),
+            Self::Keys => ("keys", Unit::Count, 1.0..=ranges::MAX_KEYS as f64),
+            Self::Skew => ("skew", Unit::Real, 0.0..=ranges::MAX_SKEW),
         }
     }
 

@@ -4,7 +4,7 @@ use super::question::{Form, Question, Setting};
 use crate::infer::{Latency, PartModel};
 use crate::span::Role;
 use crate::{Error, Model};
-use netsplit_scenario::design::{Mark, Part, StepKind};
+use netsplit_scenario::design::{Mark, Part, StepKind, ranges};
 use netsplit_scenario::limits;
 use std::ops::RangeInclusive;
 
@@ -107,19 +107,21 @@ pub(super) fn timeout(latency: &Latency) -> f64 {
     [0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0, 30.0, 60.0, 300.0]
         .into_iter()
         .find(|round| *round >= needed)
-        .unwrap_or(3600.0)
+        .unwrap_or(*Setting::Timeout.range().end())
 }
 
 fn node_range(system: &str) -> RangeInclusive<f64> {
-    match system {
-        "postgresql" | "mysql" => 1.0..=15.0,
-        "mongodb" => 1.0..=7.0,
-        "etcd" | "rabbitmq" => 1.0..=9.0,
-        "kafka" => 1.0..=30.0,
-        "dynamodb" => 3.0..=18.0,
-        "cassandra" => 3.0..=50.0,
-        _ => Setting::Instances.range(),
-    }
+    let (min, max, _) = match system {
+        "postgresql" | "mysql" => ranges::SINGLE_LEADER_NODES,
+        "mongodb" => ranges::MONGODB_NODES,
+        "etcd" => ranges::ETCD_NODES,
+        "rabbitmq" => ranges::RABBITMQ_NODES,
+        "kafka" => ranges::KAFKA_NODES,
+        "dynamodb" => ranges::DYNAMODB_NODES,
+        "cassandra" => ranges::CASSANDRA_NODES,
+        _ => return Setting::Instances.range(),
+    };
+    min.into()..=max.into()
 }
 
 /// Returns the most instances per service with which the design stays within its limit on nodes.
@@ -131,5 +133,5 @@ pub(super) fn instance_limit(model: &Model) -> usize {
     let fits = |limit: &usize| {
         model.parts.iter().map(|part| nodes(part, *limit)).sum::<usize>() <= limits::DESIGN_NODES
     };
-    (1..=*Setting::Instances.range().end() as usize).rfind(fits).unwrap_or(1)
+    (1..=ranges::MAX_INSTANCES as usize).rfind(fits).unwrap_or(1)
 }

@@ -7,9 +7,6 @@ use super::slots::Run;
 use super::steps::{in_sequence, with, with_probability};
 use netsplit_scenario::design::{Step, StepKind};
 
-/// The number of times that a design lets a step run for one request, counting the repetitions of its groups.
-pub(super) const MAX_REPEATS: usize = 1000;
-
 /// Returns steps that repeat `step` as the runs did, but at most `limit` times.
 pub(super) fn repeated(step: Step, runs: &[Run<'_>], limit: usize) -> Vec<Step> {
     let counts = |lanes: usize| -> Vec<f64> {

@@ -8,7 +8,7 @@ use super::{Context, EndpointModel, PartModel, load};
 use crate::Caveat;
 use crate::join::graph::{Call, Node, NodeId, Request};
 use crate::span::{Action, Micros, Name};
-use netsplit_scenario::design::{Endpoint, Step};
+use netsplit_scenario::design::{Endpoint, Step, ranges};
 use netsplit_scenario::{limits, to_value};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -133,7 +133,7 @@ impl<'a> Draft<'a> {
     fn build(&mut self) {
         let calls: Vec<&[Call]> = self.requests.iter().map(|request| &request.calls[..]).collect();
         self.builder.caveats.clear();
-        self.steps = self.builder.steps(&calls, super::repeats::MAX_REPEATS);
+        self.steps = self.builder.steps(&calls, ranges::MAX_REPEATS as usize);
     }
 
     fn simplify(&mut self) -> Caveat {

@@ -98,7 +98,7 @@ pub static CASSANDRA: Algorithm = Algorithm {
     semantics: 3,
     pattern: SHARDING,
     also: &[REPLICATION, EVENTUAL_CONSISTENCY],
-    nodes: (3, 50, 6),
+    nodes: netsplit_parts::ranges::CASSANDRA_NODES,
     spares: 2,
     params: Config::TABLE,
     aliases: aliases::ALIASES,

@@ -5,14 +5,16 @@ use netsplit_parts::{choices, parameters};
 use netsplit_sim::declare::DefaultDistribution::{Constant, Exponential, LogNormal};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MICROSECOND, MILLISECOND, Nanos, SECOND};
+pub(crate) use netsplit_wiring::ranges::MAX_KEYS;
+use netsplit_wiring::ranges::{
+    MAX_CORES, MAX_CPU, MAX_POOL_SIZE, MAX_QUEUE_LIMIT, MAX_RATE, MAX_REPEATS, MAX_RETRIES, MAX_SKEW,
+    MAX_TIMEOUT, MAX_TTL, MAX_WORKERS, MIN_TIMEOUT,
+};
 
 const HOUR: Nanos = 3600 * SECOND;
 const DAY: Nanos = 24 * HOUR;
-/// The number of keys that users can ask for. Larger keys are free for outbox tables.
-pub(crate) const MAX_KEYS: u64 = 1_000_000;
 /// The number of shards that a service can use.
 const MAX_SHARDS: u64 = 60;
-const MAX_REPEATS: u64 = 1000;
 const SERVICE_WORK: Parameter<Distribution> = distribution(Exponential(5 * MILLISECOND), HOUR);
 const RATE_LIMIT: Parameter<f64> = real(0.0, 0.0, 1_000_000.0).with_unit("1/s");
 const BURST: Parameter<u32> = count(10, 1, 1_000_000);
@@ -22,18 +24,18 @@ parameters! {
     #[non_exhaustive]
     pub struct UsersConfig {
         /// New requests per second outside peaks, from all of the part's nodes together.
-        rate: f64 = real(100.0, 0.0, 100_000.0),
+        rate: f64 = real(100.0, 0.0, MAX_RATE),
         traffic: Traffic = Traffic::OPTION,
         /// The fraction of requests that change something, such as placing an order.
         write_share: f64 = real(0.1, 0.0, 1.0),
-        timeout: Nanos = duration(5 * SECOND, MILLISECOND, HOUR),
-        retries: u32 = count(0, 0, 10),
+        timeout: Nanos = duration(5 * SECOND, MIN_TIMEOUT, MAX_TIMEOUT),
+        retries: u32 = count(0, 0, MAX_RETRIES),
         backoff: Nanos = duration(0, 0, HOUR),
         /// Whether each attempt carries its timeout as a deadline.
         propagate_deadline: bool = switch(false),
         keys: u64 = count(1000, 1, MAX_KEYS).in_group("design_keys"),
         /// The Zipf exponent of key popularity.
-        skew: f64 = real(1.0, 0.0, 5.0).in_group("design_keys"),
+        skew: f64 = real(1.0, 0.0, MAX_SKEW).in_group("design_keys"),
         peak_factor: f64 = real(5.0, 0.0, 100.0).in_group("design_peaks"),
         peak_at: Nanos = duration(10 * SECOND, 0, DAY).in_group("design_peaks"),
         peak_for: Nanos = duration(5 * SECOND, MILLISECOND, DAY).in_group("design_peaks"),
@@ -59,15 +61,15 @@ parameters! {
     /// One instance of a service. A request holds a worker until its last step has ended.
     #[non_exhaustive]
     pub struct ServiceConfig {
-        workers: u32 = count(32, 1, 100_000),
+        workers: u32 = count(32, 1, MAX_WORKERS),
         /// The number of requests that can wait for a worker, or 0 for no limit.
-        queue_limit: u32 = count(100, 0, 1_000_000),
+        queue_limit: u32 = count(100, 0, MAX_QUEUE_LIMIT),
         /// The service's own processing time, before its first step.
         work: Distribution = SERVICE_WORK,
         /// The cores on which that work runs, or 0 for no limit.
-        cpu: f64 = real(0.0, 0.0, 1024.0),
+        cpu: f64 = real(0.0, 0.0, MAX_CPU),
         /// The connections to each database, or 0 for no limit.
-        pool_size: u32 = count(0, 0, 10_000).in_group("design_pool"),
+        pool_size: u32 = count(0, 0, MAX_POOL_SIZE).in_group("design_pool"),
         /// The longest wait for a connection, or 0 for no limit. The default is HikariCP's `connectionTimeout`.
         pool_timeout: Nanos = duration(30 * SECOND, 0, HOUR).in_group("design_pool"),
         /// The requests per second that the instance admits, or 0 for no limit.
@@ -124,7 +126,7 @@ parameters! {
         unhealthy_threshold: u32 = count(2, 1, 10),
         healthy_threshold: u32 = count(2, 1, 10),
         /// How long the edge waits for a region's answer.
-        timeout: Nanos = duration(30 * SECOND, MILLISECOND, HOUR),
+        timeout: Nanos = duration(30 * SECOND, MIN_TIMEOUT, MAX_TIMEOUT),
     }
 }
 
@@ -146,7 +148,7 @@ parameters! {
     #[non_exhaustive]
     pub struct StoreConfig {
         /// The number of queries that each server runs at the same time.
-        cores: u32 = count(1, 1, 256),
+        cores: u32 = count(1, 1, MAX_CORES),
     }
 }
 
@@ -156,12 +158,12 @@ parameters! {
     pub struct CacheConfig {
         capacity: u32 = count(10_000, 1, MAX_KEYS),
         /// The time to live of an entry, or 0 for no expiry.
-        ttl: Nanos = duration(60 * SECOND, 0, DAY),
+        ttl: Nanos = duration(60 * SECOND, 0, MAX_TTL),
         /// Whether the cache holds the most popular keys when the run starts.
         warm: bool = switch(true),
         leases: bool = switch(false),
         /// memcached's default number of threads (`-t`).
-        workers: u32 = count(4, 1, 100_000),
+        workers: u32 = count(4, 1, MAX_WORKERS),
         work: Distribution = distribution(Constant(100 * MICROSECOND), HOUR),
         /// The lookups per second before the run. Above 0, a warm cache starts in the steady state of that traffic.
         prior_lookups: f64 = real(0.0, 0.0, 1e9),
@@ -176,14 +178,14 @@ parameters! {
     pub struct CdnConfig {
         capacity: u32 = count(10_000, 1, MAX_KEYS),
         /// The time to live of a fetched object, or 0 for no expiry.
-        ttl: Nanos = duration(60 * SECOND, 0, DAY),
+        ttl: Nanos = duration(60 * SECOND, 0, MAX_TTL),
         /// Whether concurrent misses for one object share a single fetch from the origin.
         collapse: bool = switch(true),
         /// The number of most popular objects that are on the edge's disk in advance.
         preposition: u64 = count(0, 0, MAX_KEYS),
         /// How long the edge waits for the origin.
-        timeout: Nanos = duration(5 * SECOND, MILLISECOND, HOUR),
-        workers: u32 = count(1000, 1, 100_000),
+        timeout: Nanos = duration(5 * SECOND, MIN_TIMEOUT, MAX_TIMEOUT),
+        workers: u32 = count(1000, 1, MAX_WORKERS),
         work: Distribution = distribution(Constant(MILLISECOND), HOUR),
     }
 }
@@ -194,9 +196,9 @@ parameters! {
     pub struct ApiConfig {
         effect: Effect = Effect::OPTION,
         work: Distribution = distribution(LogNormal(100 * MILLISECOND, 0.3), HOUR),
-        workers: u32 = count(100, 1, 100_000),
+        workers: u32 = count(100, 1, MAX_WORKERS),
         /// The number of requests that can wait for a worker, or 0 for no limit.
-        queue_limit: u32 = count(0, 0, 1_000_000),
+        queue_limit: u32 = count(0, 0, MAX_QUEUE_LIMIT),
         /// The fraction of orders that the API declines, however often they are retried.
         decline_share: f64 = real(0.0, 0.0, 1.0),
         /// For a charge, the time within which the order has to be shipped or refunded.
@@ -240,10 +242,10 @@ parameters! {
         /// The time for which a query occupies a core of the database, or 0 for the database's own setting.
         query_time: Distribution = distribution(Constant(0), HOUR),
         /// The time limit of each attempt.
-        timeout: Nanos = duration(SECOND, MILLISECOND, HOUR),
+        timeout: Nanos = duration(SECOND, MIN_TIMEOUT, MAX_TIMEOUT),
         /// Whether each attempt carries its timeout as a deadline. Services pass a deadline on.
         propagate_deadline: bool = switch(false),
-        retries: u32 = count(0, 0, 10),
+        retries: u32 = count(0, 0, MAX_RETRIES),
         /// The pause before the first retry. It doubles with each further retry.
         backoff: Nanos = duration(0, 0, HOUR),
         /// Whether each pause is drawn uniformly between 0 and its full length.

@@ -6,6 +6,7 @@ use netsplit_parts::record::Algorithm;
 use netsplit_parts::workload::Workload;
 use netsplit_sim::declare::{Param, Settings, Value};
 use netsplit_sim::time::{MICROSECOND, Nanos};
+use netsplit_wiring::ranges::MAX_INSTANCES;
 pub use netsplit_wiring::{Category, StepKind as Verb};
 
 pub use crate::endpoint::{Endpoint, Flow};
@@ -40,8 +41,18 @@ pub struct PartKind {
 /// The kinds of part that this crate simulates.
 pub static PART_KINDS: &[PartKind] = &[
     PartKind { category: Category::Users, nodes: (1, 20, 1), prefix: "c", params: UsersConfig::TABLE },
-    PartKind { category: Category::Service, nodes: (1, 50, 2), prefix: "n", params: ServiceConfig::TABLE },
-    PartKind { category: Category::Cache, nodes: (1, 50, 1), prefix: "n", params: CacheConfig::TABLE },
+    PartKind {
+        category: Category::Service,
+        nodes: (1, MAX_INSTANCES, 2),
+        prefix: "n",
+        params: ServiceConfig::TABLE,
+    },
+    PartKind {
+        category: Category::Cache,
+        nodes: (1, MAX_INSTANCES, 1),
+        prefix: "n",
+        params: CacheConfig::TABLE,
+    },
     PartKind { category: Category::Cdn, nodes: (1, 50, 2), prefix: "n", params: CdnConfig::TABLE },
     PartKind { category: Category::Api, nodes: (1, 1, 1), prefix: "n", params: ApiConfig::TABLE },
     PartKind {

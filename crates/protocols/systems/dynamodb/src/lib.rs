@@ -97,7 +97,7 @@ pub static DYNAMODB: Algorithm = Algorithm {
     semantics: 4,
     pattern: EVENTUAL_CONSISTENCY,
     also: &[REPLICATION, SHARDING],
-    nodes: (3, 18, 3),
+    nodes: netsplit_parts::ranges::DYNAMODB_NODES,
     params: Config::TABLE,
     aliases: aliases::ALIASES,
     leader: netsplit_parts::record::Leader::OfKey,

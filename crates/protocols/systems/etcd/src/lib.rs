@@ -56,7 +56,7 @@ pub static ETCD: Algorithm = Algorithm {
     pattern: LEADER_ELECTION,
     also: &[REPLICATION],
     semantics: 6,
-    nodes: (1, 9, 3),
+    nodes: netsplit_parts::ranges::ETCD_NODES,
     params: Config::TABLE,
     aliases: aliases::ALIASES,
     leader: netsplit_parts::record::Leader::Marked("server"),

@@ -123,7 +123,7 @@ pub static KAFKA: Algorithm = Algorithm {
     id: "kafka",
     semantics: 6,
     also: &[SHARDING, LEADER_ELECTION],
-    nodes: (1, 30, 3),
+    nodes: netsplit_parts::ranges::KAFKA_NODES,
     params: params::PARAMS,
     aliases: aliases::ALIASES,
     leader: Leader::OfKey,

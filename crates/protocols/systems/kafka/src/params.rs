@@ -83,7 +83,7 @@ choices! {
 parameters! {
     /// Settings of all nodes.
     pub struct Config {
-        partitions: u32 = count(3, 1, 200),
+        partitions: u32 = count(3, 1, netsplit_parts::ranges::MAX_PARTITIONS),
         replication: u32 = count(3, 1, 9),
         min_insync: u32 = count(1, 1, 9),
         unclean: bool = switch(false),

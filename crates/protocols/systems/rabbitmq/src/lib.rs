@@ -100,7 +100,7 @@ pub static RABBITMQ: Algorithm = Algorithm {
     id: "rabbitmq",
     semantics: 5,
     also: &[LEADER_ELECTION],
-    nodes: (1, 9, 3),
+    nodes: netsplit_parts::ranges::RABBITMQ_NODES,
     params: Config::TABLE,
     aliases: aliases::ALIASES,
     leader: netsplit_parts::record::Leader::InState(&["role-leader", "role-rabbitmq-home"]),

@@ -68,7 +68,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
 pub static SINGLE_LEADER: Algorithm = Algorithm {
     id: "single_leader",
     semantics: 3,
-    nodes: (1, 15, 3),
+    nodes: netsplit_parts::ranges::SINGLE_LEADER_NODES,
     params: Config::TABLE,
     aliases: aliases::ALIASES,
     products: &[("postgres", "postgres_local"), ("postgresql", "postgres_local"), ("mysql", "alone")],
