@@ -251,6 +251,12 @@ impl Span {
         }
     }
 
+    /// Identifies the node of the users that started its request, as a rate limit by client does.
+    #[must_use]
+    pub fn client(&self) -> u64 {
+        self.order >> crate::node::NODE_SHIFT
+    }
+
     /// Limits the span's times to `now`.
     pub(crate) fn until(self, now: Nanos) -> Self {
         Self {
