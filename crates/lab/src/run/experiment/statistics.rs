@@ -10,7 +10,7 @@ use netsplit_sim::time::SECOND;
 
 use crate::run::experiment::Experiment;
 use crate::run::recording::last_second::LastSecond;
-use crate::run::recording::latency::LatencyByOutcome;
+use crate::run::recording::latency::{Latency, LatencyByOutcome};
 use crate::run::recording::metrics::{Bucket, EndedRequest, OperationMetrics};
 use crate::run::recording::recorder::OperationCounter;
 use crate::run::time_travel::replay::Replay;
@@ -93,6 +93,12 @@ impl Experiment {
         }
         let counts = self.metrics().operations();
         (counts.ok, counts.failed + counts.timed_out, self.overdue_count())
+    }
+
+    /// The latency of all operations up to the cursor, as in the report. It is `None` if none has ended or is overdue.
+    #[must_use]
+    pub fn overall_latency(&self) -> Option<Latency> {
+        self.metrics().latency(self.tally(), self.now(), self.overdue_count()).0
     }
 
     /// The latency of the successful and of the unsuccessful operations up to the cursor, excluding the warm-up.

@@ -15,7 +15,33 @@ const AXIS_STEP: u64 = 100;
 /// A part that keeps up is always a few records behind.
 const NOTABLE_BACKLOG: u64 = 20;
 
-pub(crate) fn draw(run: &Run<'_>, delivery: &Delivery, scene: &mut Scene) {
+/// Replaces the scene's board, if the design has any pipelines.
+pub(crate) fn draw(run: &Run<'_>, scene: &mut Scene) {
+    let deliveries = &run.ledger().streams.deliveries;
+    let Some(published) = deliveries.iter().map(|it| u64::from(it.published)).max() else { return };
+    let mut board =
+        Tracks::new(text!("scene-design-records"), 0, (published + 1).next_multiple_of(AXIS_STEP))
+            .axis(text!("scene-design-record-number"));
+    let mut previous_job = None;
+    for delivery in deliveries {
+        let [input, job, consumer] = rows(run, delivery);
+        // The consumers of one job's results share the rows above them.
+        if previous_job.replace(delivery.pipeline.job) != Some(delivery.pipeline.job) {
+            board.rows.extend([input, job]);
+        }
+        board.rows.push(consumer);
+    }
+    scene.board = Some(Board::Logs(board));
+    scene.legend = vec![
+        Chip::new(text!("scene-design-legend-once")).hue(HUE),
+        Chip::new(text!("scene-design-legend-reread")).tone(Tone::Warning),
+        Chip::new(text!("scene-design-legend-duplicate")).tone(Tone::Bad),
+        Chip::new(text!("scene-design-missing")).fill(Fill::Lost),
+    ];
+}
+
+/// Returns the rows of a pipeline's topic, job and consumer.
+fn rows(run: &Run<'_>, delivery: &Delivery) -> [Track; 3] {
     let pipeline = delivery.pipeline;
     let published = u64::from(delivery.published);
     let row = |part: usize, note: String, ranges: &Ranges| {
@@ -42,18 +68,7 @@ pub(crate) fn draw(run: &Run<'_>, delivery: &Delivery, scene: &mut Scene) {
     let missing = delivery.missing().map(|(.., number)| gaps.add(number)).count() as u64;
     let note = Note::new(text!("scene-design-missing-note", count = count(missing)), Tone::Bad);
     mark(&mut consumer, &gaps, &|span| span.id("missing").fill(Fill::Lost), note);
-
-    let mut board =
-        Tracks::new(text!("scene-design-records"), 0, (published + 1).next_multiple_of(AXIS_STEP))
-            .axis(text!("scene-design-record-number"));
-    board.rows = vec![input, job, consumer];
-    scene.board = Some(Board::Logs(board));
-    scene.legend = vec![
-        Chip::new(text!("scene-design-legend-once")).hue(HUE),
-        Chip::new(text!("scene-design-legend-reread")).tone(Tone::Warning),
-        Chip::new(text!("scene-design-legend-duplicate")).tone(Tone::Bad),
-        Chip::new(text!("scene-design-missing")).fill(Fill::Lost),
-    ];
+    [input, job, consumer]
 }
 
 /// Draws ranges over a row, and gives it the note if there are any.

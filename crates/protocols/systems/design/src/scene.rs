@@ -111,9 +111,7 @@ fn build(run: &Run<'_>, stats: &dyn Fn(usize) -> PartStats) -> Scene {
         Chip::new(text!("scene-design-legend-bottleneck")),
         Chip::new(text!("scene-design-legend-part")).fill(Fill::Tinted),
     ];
-    if let Some(delivery) = run.ledger().streams.deliveries.first() {
-        record_board::draw(run, delivery, &mut scene);
-    }
+    record_board::draw(run, &mut scene);
     scene.counters = counters(run, stats);
     scene
 }

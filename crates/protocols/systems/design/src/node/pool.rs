@@ -175,6 +175,20 @@ impl Pool {
         self.instances.iter().map(|instance| instance.cores.occupancy()).sum()
     }
 
+    /// Visits each token bucket that has been used, with its client and its endpoint. Either is 0 if all share the bucket.
+    pub(crate) fn visit_buckets(&self, now: Nanos, visit: &mut dyn FnMut(u64, EndpointId, Occupancy)) {
+        for (index, handler) in self.handlers.iter().enumerate() {
+            for limit in handler.rate_limits.iter().filter(|(endpoint, _)| index == 0 || *endpoint != 0) {
+                for instance in &self.instances {
+                    instance
+                        .buckets
+                        .levels(*limit, now)
+                        .for_each(|(client, level)| visit(client, limit.0, level));
+                }
+            }
+        }
+    }
+
     pub(crate) fn busy(&self) -> u32 {
         self.running.len() as u32
     }

@@ -3,6 +3,7 @@
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{Nanos, SECOND, nanos_from_f64};
 
+use super::slots::Occupancy;
 use crate::endpoint::EndpointId;
 
 #[derive(Clone, Copy, Debug)]
@@ -37,5 +38,17 @@ impl Buckets {
             *full_at = now.max(*full_at).saturating_add(limit.interval);
         }
         has_tokens
+    }
+
+    /// Iterates over the clients that have used a limit, each with the tokens that are missing from its bucket.
+    pub(crate) fn levels(
+        &self,
+        (endpoint, limit): (EndpointId, RateLimit),
+        now: Nanos,
+    ) -> impl Iterator<Item = (u64, Occupancy)> {
+        self.0.iter().filter(move |(key, _)| **key as EndpointId == endpoint).map(move |(key, full_at)| {
+            let missing = full_at.saturating_sub(now).div_ceil(limit.interval) as u32;
+            (key >> EndpointId::BITS, Occupancy { total: limit.burst, busy: missing, waiting: 0 })
+        })
     }
 }

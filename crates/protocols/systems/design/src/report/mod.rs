@@ -11,6 +11,7 @@ mod node_cpu;
 mod resources;
 mod stats;
 mod streams;
+mod tokens;
 mod trace;
 
 use std::ops::Range;
@@ -33,6 +34,7 @@ pub(crate) use node_cpu::NodeCpu;
 pub use resources::ResourceLoad;
 pub use stats::{PartStats, Workers};
 pub use streams::JobTotals;
+pub use tokens::Tokens;
 pub use trace::{Segment, SegmentKind, Trace};
 
 /// A view of a design's simulation at its current time.

@@ -170,6 +170,10 @@ fn a_job_reads_beside_the_groups_and_each_of_its_consumers_is_checked() {
     let duplicates = run_of(&experiment).findings(Finding::CountedTwice).count() as u64;
     assert!(duplicates > 0);
     assert_eq!(received("archive"), received("dashboard") + duplicates);
+    let snapshot = experiment.stage_snapshot(&experiment.frame(), None, &[]);
+    let Some(Board::Logs(board)) = &snapshot.scene.board else { panic!("no record board") };
+    let has_duplicates = board.rows.iter().map(|row| row.spans.iter().any(|span| span.id == "duplicates"));
+    assert_eq!(Vec::from_iter(has_duplicates), [false, false, false, true]);
 }
 
 #[test]
