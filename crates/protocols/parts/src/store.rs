@@ -11,19 +11,37 @@ use crate::client::Answer;
 
 /// The number of answers that a session keeps for retries.
 const MAX_CACHED_ANSWERS: usize = 256;
+/// The number of 64-bit bitmaps in which [`Store::apply_in_any_order`] remembers the commands before those.
+const MAX_BITMAPS: usize = 1024;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Session {
     /// Recent answers by operation number.
     answers: Window<Option<u64>>,
-    /// The highest operation number whose answer has been evicted. Commands up to it may be duplicates, so
-    /// they are never applied.
-    last_evicted: Option<u64>,
+    /// The commands whose answers have been evicted, as one bitmap for each 64 operation numbers.
+    evicted: Window<u64>,
+    /// The highest operation number that has been forgotten. Commands up to it may be duplicates, so they are
+    /// never applied.
+    last_forgotten: Option<u64>,
 }
 
 impl Session {
     fn is_expired(&self, number: u64) -> bool {
-        self.last_evicted.is_some_and(|evicted| number <= evicted)
+        self.last_forgotten.is_some_and(|forgotten| number <= forgotten)
+            || self.evicted.get(number / 64).is_some_and(|bits| bits >> (number % 64) & 1 == 1)
+    }
+
+    fn evict_oldest_answer(&mut self, max_bitmaps: usize) {
+        let Some((number, _)) = self.answers.pop_first() else { return };
+        let bit = 1 << (number % 64);
+        match self.evicted.get_mut(number / 64) {
+            Some(bits) => *bits |= bit,
+            None => self.evicted.add(number / 64, bit),
+        }
+        if self.evicted.len() > max_bitmaps {
+            let highest = self.evicted.pop_first().map(|(index, bits)| index * 64 + u64::from(bits.ilog2()));
+            self.last_forgotten = highest.max(self.last_forgotten);
+        }
     }
 }
 
@@ -66,6 +84,16 @@ pub struct Store {
 impl Store {
     /// Applies a command from the client with this node number, unless it is a duplicate or has expired.
     pub fn apply(&mut self, client: u32, operation: &Operation) -> Applied {
+        self.apply_with(client, operation, 0)
+    }
+
+    /// Like [`Self::apply`], for a server that runs a client's commands concurrently. A command expires only if
+    /// about 65,000 later ones overtake it, instead of 256.
+    pub fn apply_in_any_order(&mut self, client: u32, operation: &Operation) -> Applied {
+        self.apply_with(client, operation, MAX_BITMAPS)
+    }
+
+    fn apply_with(&mut self, client: u32, operation: &Operation, max_bitmaps: usize) -> Applied {
         let number = operation.number;
         let session = self.sessions.get_or_insert_with(session_id(client, number), Session::default);
         if let Some(answer) = session.answers.get(number) {
@@ -97,8 +125,7 @@ impl Store {
         };
         session.answers.add(number, answer);
         if session.answers.len() > MAX_CACHED_ANSWERS {
-            session.last_evicted =
-                session.answers.pop_first().map(|(number, _)| number).max(session.last_evicted);
+            session.evict_oldest_answer(max_bitmaps);
         }
         Applied::Fresh(answer)
     }
@@ -149,9 +176,9 @@ impl Store {
     /// Estimates the heap bytes that a clone allocates.
     #[must_use]
     pub fn heap(&self) -> usize {
-        // About 24 bytes per cached answer, 64 per session and 16 per key.
-        let answers: usize = self.sessions.values().map(|session| 24 * session.answers.len() + 64).sum();
-        16 * self.values.len() + answers
+        // About 24 bytes per cached answer, 64 per session and 16 per key or bitmap.
+        let size = |session: &Session| 24 * session.answers.len() + 16 * session.evicted.len() + 64;
+        16 * self.values.len() + self.sessions.values().map(size).sum::<usize>()
     }
 
     /// Hashes the data and the number of applied commands.
@@ -161,5 +188,31 @@ impl Store {
             .add(self.applied_count)
             .all(self.values.iter().flat_map(|(key, value)| [*key, *value]))
             .end()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Applied, Function, Operation, Store};
+
+    fn write(number: u64) -> Operation {
+        Operation { number, function: Function::Write, key: 0, value: number, expected: 0 }
+    }
+
+    #[test]
+    fn an_overtaken_command_is_applied_at_most_once() {
+        let (mut strict, mut lenient) = (Store::default(), Store::default());
+        for number in (0..1000).filter(|number| *number != 70) {
+            strict.apply(0, &write(number));
+            lenient.apply_in_any_order(0, &write(number));
+        }
+        assert_eq!(strict.apply(0, &write(70)), Applied::Expired);
+        assert_eq!(lenient.apply_in_any_order(0, &write(70)), Applied::Fresh(None));
+        for number in 1000..70_000 {
+            lenient.apply_in_any_order(0, &write(number));
+        }
+        assert!(
+            (0..70_000).all(|number| lenient.apply_in_any_order(0, &write(number)) != Applied::Fresh(None))
+        );
     }
 }

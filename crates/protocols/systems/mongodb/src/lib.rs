@@ -98,7 +98,7 @@ const INITIATE: ActionKind = ActionKind { id: "initiate", label: "", on_node: tr
 /// A replica set.
 pub static MONGODB: Algorithm = Algorithm {
     id: "mongodb",
-    semantics: 2,
+    semantics: 3,
     also: &[LEADER_ELECTION],
     nodes: (1, 7, 3),
     params: Config::TABLE,

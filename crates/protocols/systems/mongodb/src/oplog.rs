@@ -56,7 +56,7 @@ impl Entry {
     /// Applies the entry to a member's data. Applying it again has no effect.
     pub fn apply(&self, store: &mut Store) {
         if let Op::Write(client, operation) = &self.op {
-            store.apply(client.0, operation);
+            store.apply_in_any_order(client.0, operation);
         }
     }
 }

@@ -154,3 +154,10 @@ fn a_failover_with_many_cores_keeps_the_guarantees_and_replays_exactly() {
         results::assert_no_broken_promise(&experiment);
     }
 }
+
+#[test]
+fn a_write_succeeds_although_hundreds_of_later_ones_overtake_it() {
+    let db = json!({"system": "mongodb", "params": {"cores": 128}});
+    let users = super::totals(&documents::run(&shop("2s", 1000, "write", exponential("80ms"), db)), "users");
+    assert!(users.succeeded > 1500 && users.failed == 0, "{users:?}");
+}

@@ -73,7 +73,7 @@ use netsplit_parts::{build_on_demand, choices, parameters, roles};
 /// The sharded cluster.
 pub static SHARDED: Algorithm = Algorithm {
     id: "mongodb_sharded",
-    semantics: 2,
+    semantics: 3,
     pattern: SHARDING,
     nodes: (1, 15, 6),
     params: Config::TABLE,
