@@ -15,8 +15,8 @@ impl Engine<'_> {
     /// `Continue(job_slot)` instead, so that the caller handles it like a timer.
     pub(super) fn dispatch_input(&mut self, slot: u32, event: Event) -> ControlFlow<bool, u32> {
         let Some((input, source)) = self.core.take_input(slot) else { return ControlFlow::Break(false) };
-        if let Inbound::Finish { job, succeeded } = input {
-            let Some(job_slot) = self.core.finish_delegated(job, succeeded) else {
+        if let Inbound::Finish { job, end } = input {
+            let Some(job_slot) = self.core.finish_delegated(job, end) else {
                 return ControlFlow::Break(false);
             };
             self.core.set_next_source(source);

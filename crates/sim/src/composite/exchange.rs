@@ -1,6 +1,6 @@
 //! The calls and jobs between a composite's front and its members, and their [`Context`] methods.
 
-use crate::core::port::Outbound;
+use crate::core::port::{JobEnd, Outbound};
 use crate::history::{Function, Outcome};
 use crate::node::{Context, Message, NodeId};
 use crate::time::Nanos;
@@ -76,6 +76,8 @@ pub struct Finished {
     pub token: u64,
     /// Whether the front processed it successfully.
     pub succeeded: bool,
+    /// Whether it failed because the front [throttled](Context::throttle_job) it.
+    pub is_throttled: bool,
 }
 
 impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
@@ -99,7 +101,13 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
 
     /// In the front: reports the end of an [`Input::Job`] to its member.
     pub fn finish_job(&mut self, job: JobId, succeeded: bool) {
-        self.core.port.outputs.push((self.me, Outbound::Finish { job, succeeded }));
+        let end = if succeeded { JobEnd::Succeeded } else { JobEnd::Failed };
+        self.core.port.outputs.push((self.me, Outbound::Finish { job, end }));
+    }
+
+    /// In the front: fails an [`Input::Job`] because of a rate limit, which says nothing about this node's health.
+    pub fn throttle_job(&mut self, job: JobId) {
+        self.core.port.outputs.push((self.me, Outbound::Finish { job, end: JobEnd::Throttled }));
     }
 
     /// In a member: returns true if this node is part of a process of the front. Such a node should

@@ -8,7 +8,7 @@ use super::{Body, Call, HANDOVER, Input, JobId, QueueWait, Signal, Utilization, 
 use crate::chunked::Chunked;
 use crate::cluster::Simulation;
 use crate::core::Core;
-use crate::core::port::{Delivery, Inbound, Outbound};
+use crate::core::port::{Delivery, Inbound, JobEnd, Outbound};
 use crate::history::{Cause, Function, Observation, ObservationKind, Outcome};
 use crate::instance::{InstanceEvent, NestedObservation};
 use crate::node::NodeId;
@@ -224,13 +224,8 @@ impl Member {
         self.deliver(node, incarnation, operation, front);
     }
 
-    pub(super) fn finish(&mut self, job: JobId, succeeded: bool, front: &Core) {
-        self.deliver(
-            NodeId(job.node),
-            job.incarnation,
-            Inbound::Finish { job: job.number, succeeded },
-            front,
-        );
+    pub(super) fn finish(&mut self, job: JobId, end: JobEnd, front: &Core) {
+        self.deliver(NodeId(job.node), job.incarnation, Inbound::Finish { job: job.number, end }, front);
     }
 
     /// Runs the event at `time`, and passes its results to the front.

@@ -179,8 +179,8 @@ impl<N: Host> Composite<N> {
                 Outbound::Call(call, query_time) => {
                     self.members[call.member as usize].call(node, call, query_time, core);
                 }
-                Outbound::Finish { job, succeeded } => {
-                    self.members[job.member as usize].finish(job, succeeded, core);
+                Outbound::Finish { job, end } => {
+                    self.members[job.member as usize].finish(job, end, core);
                 }
                 Outbound::SignalMember { member, words, body } => {
                     self.members[member as usize].signal(node, words, body, core);

@@ -28,7 +28,7 @@ pub(crate) enum Inbound {
         query_time: Nanos,
     },
     /// A job that a member's node delegated has ended.
-    Finish { job: u64, succeeded: bool },
+    Finish { job: u64, end: JobEnd },
     /// An input for a node of the front.
     Front(Input),
     /// A container on a node of the front has started or exited.
@@ -37,6 +37,14 @@ pub(crate) enum Inbound {
     MemberSignal(Signal),
     /// A signal for a node of the front.
     HostSignal { member: u32, words: Words, body: Option<(Body, Nanos)> },
+}
+
+/// The result of a delegated job.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum JobEnd {
+    Failed,
+    Succeeded,
+    Throttled,
 }
 
 /// An input with its destination. A member's run is a function of these and its faults.
@@ -57,7 +65,7 @@ pub(crate) enum Outbound {
     /// A node of the front calls a member, with this query time.
     Call(Call, Nanos),
     /// A node of the front has ended a job.
-    Finish { job: JobId, succeeded: bool },
+    Finish { job: JobId, end: JobEnd },
     /// A member's client started the operation for this ticket under this number, or does not offer it.
     Started { ticket: u64, number: Option<u64> },
     /// A member's node hands over the request or message with this token.
@@ -151,9 +159,11 @@ impl Core {
     }
 
     /// Ends a delegated job, and returns the slot whose timer the next event must fire.
-    pub(crate) fn finish_delegated(&mut self, job: u64, succeeded: bool) -> Option<u32> {
+    pub(crate) fn finish_delegated(&mut self, job: u64, end: JobEnd) -> Option<u32> {
         let Delegated { slot, token } = self.port.delegated.remove(&job)?;
-        self.port.finished = Some((self.events + 1, Finished { token, succeeded }));
+        let finished =
+            Finished { token, succeeded: end == JobEnd::Succeeded, is_throttled: end == JobEnd::Throttled };
+        self.port.finished = Some((self.events + 1, finished));
         Some(slot)
     }
 
@@ -182,7 +192,7 @@ impl Inbound {
         let body = |body: Option<Body>| body.map_or(0, |body| crate::digest::of(&body.0));
         match *self {
             Self::Operation { function, key, value, .. } => crate::digest::of(&[function as u64, key, value]),
-            Self::Finish { job, succeeded } => crate::digest::of(&[job, u64::from(succeeded)]),
+            Self::Finish { job, end } => crate::digest::of(&[job, end as u64]),
             Self::Front(Input::Returned { ticket, value, .. }) => crate::digest::of(&[ticket, body(value)]),
             Self::Front(Input::Job { body: job_body, .. }) => body(job_body),
             Self::Container { key, is_running } => crate::digest::of(&[key, u64::from(is_running)]),

@@ -106,3 +106,15 @@ fn hashing_by_key_sends_one_key_to_one_instance() {
         assert!(nodes.len() > 10 && nodes.iter().all(|node| *node == nodes[0]), "{algorithm}: {nodes:?}");
     }
 }
+
+#[test]
+fn a_rate_limit_causes_no_retry_and_no_ejection() {
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 200}, "calls": "lb"},
+        {"name": "lb", "system": "envoy", "params": {"retries": 2, "retry_on": "error", "outlier_errors": 5}, "calls": "api"},
+        {"name": "api", "system": "service", "nodes": 2, "params": {"rate_limit": 10, "burst": 2}}]);
+    let experiment = run(&design("5s", systems, json!([])));
+    let [users, api] = ["users", "api"].map(|name| totals(&experiment, name));
+    assert!(api.calls <= users.calls, "{api:?}, {users:?}");
+    assert!((98..=104).contains(&users.succeeded), "{users:?}");
+}

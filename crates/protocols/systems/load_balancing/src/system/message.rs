@@ -16,6 +16,10 @@ use netsplit_parts::declare::{concat_kinds, message_kind};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::messages;
 
+/// A backend's response with status 429. NGINX, HAProxy and Envoy pass it on like a success: it is not among the
+/// 5xx responses that they retry or count against a backend.
+pub(super) const THROTTLED: Answer = Answer::Ok(Some(429));
+
 /// A request on its way to a backend or to the database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Work {
@@ -84,6 +88,7 @@ impl Message for Hop {
     fn exchange(&self) -> Option<Exchange> {
         match self {
             Self::Forward(work) => Some(Exchange::Request(work.ticket)),
+            Self::Response(ticket, Some(THROTTLED)) => Some(Exchange::Response(*ticket, 429)),
             Self::Response(ticket, Some(answer)) => Some(Exchange::Response(*ticket, answer.status())),
             _ => None,
         }

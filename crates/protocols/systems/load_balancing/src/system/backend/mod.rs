@@ -17,7 +17,7 @@ use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::{Nanos, SECOND, nanos_from_f64};
 use netsplit_sim::view::{Detail, NodeView, Text};
 
-use super::message::{Hop, Wire, Work};
+use super::message::{Hop, THROTTLED, Wire, Work};
 use super::params::{Abandoned, BackendSettings, Check, Discipline};
 use super::rate::Rate;
 use super::tier::{Tier, TierTimer};
@@ -328,8 +328,12 @@ impl Backend {
                 ctx.send(database, Envelope::Server(Hop::Forward(work)));
             }
             _ => {
-                let failed = self.failing || ctx.finished_job().is_some_and(|job| !job.succeeded);
-                let answer = if failed { Answer::Refused(Cause::Error) } else { Answer::Ok(None) };
+                let answer = match ctx.finished_job() {
+                    _ if self.failing => Answer::Refused(Cause::Error),
+                    Some(job) if job.is_throttled => THROTTLED,
+                    Some(job) if !job.succeeded => Answer::Refused(Cause::Error),
+                    _ => Answer::Ok(None),
+                };
                 self.finish(number, answer, ctx);
             }
         }
@@ -347,7 +351,7 @@ impl Backend {
     fn finish(&mut self, number: u64, answer: Answer, ctx: &mut Ctx<'_, Tier>) {
         let Some(running) = self.running.remove(number) else { return };
         if !running.job.is_probe {
-            if let Answer::Ok(_) = answer {
+            if answer == Answer::Ok(None) {
                 self.served += 1;
             } else {
                 self.errors += 1;

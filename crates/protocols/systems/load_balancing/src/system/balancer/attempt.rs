@@ -7,7 +7,7 @@ use netsplit_sim::node::Ctx;
 use netsplit_sim::time::{Nanos, nanos_from_f64};
 use netsplit_sim::view::{Arg, Text};
 
-use super::super::message::{Hop, Work};
+use super::super::message::{Hop, THROTTLED, Work};
 use super::super::params::{Abandoned, Hedge, PlantedBug, RetryOn};
 use super::super::tier::{Tier, TierTimer};
 use super::call::{ATTEMPT_BITS, Attempt, AttemptOutcome, MAX_TRIED_BACKENDS, Phase};
@@ -154,6 +154,10 @@ impl Balancer {
         let has_other_attempt = self.calls.get(number).is_some_and(|call| call.in_flight().next().is_some());
         let will_retry = !is_success && !has_other_attempt && self.may_retry(number, outcome, ctx);
         self.record_outcome(&attempt, outcome, will_retry, now, ctx);
+        if outcome == AttemptOutcome::Answered(THROTTLED) {
+            self.ledger.tries_failed += 1;
+            return self.finish_call(number, Some(Answer::Refused(Cause::Error)), ctx);
+        }
         if is_success {
             self.ledger.tries_answered += 1;
             self.finish_call(number, Some(Answer::Ok(None)), ctx);
