@@ -7,3 +7,21 @@ pub mod review;
 pub mod search;
 pub mod sweep;
 pub mod trace_import;
+
+use netsplit_scenario::Scenario;
+
+/// The scenario with only the fields that determine its main run.
+fn run_inputs(scenario: Scenario) -> Scenario {
+    Scenario {
+        seed: scenario.seed,
+        duration: scenario.duration,
+        system: scenario.system,
+        topology: scenario.topology,
+        network: scenario.network,
+        workload: scenario.workload,
+        operations: scenario.operations,
+        faults: scenario.faults,
+        actions: scenario.actions,
+        ..Scenario::default()
+    }
+}

@@ -1,10 +1,11 @@
 //! Lists the settings in which the scenarios of two runs differ.
 
-use netsplit_scenario::{Scenario, to_value};
+use netsplit_scenario::to_value;
 use serde::Serialize;
 use serde_json::{Map, Value};
 
 use crate::batch::compare::Comparison;
+use crate::batch::run_inputs;
 
 /// The fields that a dotted name skips, as in `shop.GET /cart.2.retries`.
 const CONTAINERS: [&str; 4] = ["systems", "params", "endpoints", "steps"];
@@ -26,28 +27,11 @@ impl Comparison<'_> {
     #[must_use]
     pub fn settings(&self) -> Vec<SettingDifference> {
         let mut differences = Vec::new();
-        collect("", &setup(self.a.document()), &setup(self.b.document()), &mut differences);
+        // Writing a design folds its overrides into its parts.
+        let [a, b] = [self.a.document(), self.b.document()].map(|it| to_value(&run_inputs(it.clone())));
+        collect("", &a, &b, &mut differences);
         differences
     }
-}
-
-/// The fields that determine a run, with a design's overrides folded into its parts.
-fn setup(scenario: &Scenario) -> Value {
-    let Scenario { seed, duration, system, topology, network, workload, operations, faults, actions, .. } =
-        scenario.clone();
-    let setup = Scenario {
-        seed,
-        duration,
-        system,
-        topology,
-        network,
-        workload,
-        operations,
-        faults,
-        actions,
-        ..Scenario::default()
-    };
-    to_value(&setup)
 }
 
 /// The fields of an object, or the items of a list by their names or numbers. Null has none, and a scalar gives `None`.

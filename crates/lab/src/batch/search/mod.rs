@@ -37,6 +37,7 @@ mod random_fault;
 mod recovery;
 mod schedule;
 mod shrink;
+mod users;
 
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::design::Objective;
@@ -45,6 +46,7 @@ use netsplit_sim::declare::Aspect;
 use netsplit_sim::time::SECOND;
 use serde::{Deserialize, Serialize};
 
+use crate::batch::run_inputs;
 use crate::catalog::declarations::capabilities_of;
 use crate::check::grade::Grade;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_declared, check_one};
@@ -202,8 +204,13 @@ impl Search {
             _ if !is_named && fairness::excuses(&self.base, &result.id) => {
                 *experiment.document() == self.base
             }
-            // In a shorter run, the same bad requests would be a larger share.
-            _ if Objective::is_id(&result.id) => experiment.now() >= self.base.duration.0,
+            _ if Objective::is_id(&result.id) => {
+                let mut added =
+                    experiment.document().faults.iter().filter(|it| !self.base.faults.contains(it));
+                // In a shorter run, the same bad requests would be a larger share.
+                experiment.now() >= self.base.duration.0
+                    && !added.any(|fault| users::are_hit(experiment, fault))
+            }
             Grade::NeverPromised => is_named,
             Grade::AssumptionBroken if is_named => self.attacks.iter().any(is_outside),
             // Almost any long fault stalls requests, which is of no interest unless the user asked about it.
@@ -228,32 +235,8 @@ fn scenario_as_run(experiment: &Experiment) -> Scenario {
 /// The scenario's main timeline, with its chaos entries expanded and without anything that only presents it.
 fn plain_scenario(scenario: &Scenario) -> Result<Scenario, SearchError> {
     scenario.system.refuse_recording()?;
-    let Scenario {
-        seed,
-        duration,
-        system,
-        topology,
-        network,
-        workload,
-        operations,
-        faults,
-        actions,
-        expect,
-        ..
-    } = Experiment::open_lightweight(scenario)?.expanded_scenario();
-    Ok(Scenario {
-        seed,
-        duration,
-        system,
-        topology,
-        network,
-        workload,
-        operations,
-        faults,
-        actions,
-        expect,
-        ..Scenario::default()
-    })
+    let expanded = Experiment::open_lightweight(scenario)?.expanded_scenario();
+    Ok(Scenario { expect: expanded.expect.clone(), ..run_inputs(expanded) })
 }
 
 /// Runs a scenario to its end, with everything enabled that can affect a grade.

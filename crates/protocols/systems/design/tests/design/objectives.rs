@@ -116,6 +116,25 @@ fn a_search_finds_one_fault_and_keeps_the_length_of_the_run() {
 }
 
 #[test]
+fn a_search_does_not_cut_off_the_users_unless_the_scenario_does() {
+    let finds = |nodes: u32, faults: Value| {
+        let systems = json!([
+            {"name": "users", "system": "users", "params": {"rate": 30, "timeout": "100ms"}, "calls": "api"},
+            {"name": "api", "system": "service", "nodes": nodes},
+        ]);
+        let mut document = design("3s", systems, faults);
+        document["objectives"] = json!(["errors < 5%"]);
+        let mut query = Query::default();
+        query.faults = Some(["partition", "cut", "loss"].map(String::from).into());
+        let search = Search::new(&read(document), &query).unwrap();
+        (0..40).any(|seed| search.attempt(seed).is_some())
+    };
+    assert!(!finds(1, json!([])));
+    assert!(finds(2, json!([])));
+    assert!(finds(1, json!([{"at": "1s", "kind": "partition", "groups": [["users"]]}])));
+}
+
+#[test]
 fn an_explanation_names_the_queue_and_adds_capacity() {
     let mut document = shop(json!(["p90 < 400ms"]), json!([]));
     document["systems"][2]["params"]["workers"] = json!(1);
