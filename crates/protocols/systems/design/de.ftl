@@ -258,41 +258,48 @@ design-saturated = { $part } ist der Engpass: { $load } % Last, { $rate } Aufruf
     .past = { $part } war der Engpass: { $load } % Last, bis zu { $rate } Aufrufe pro Sekunde und bis zu { $count } in der Queue.
 design-saturated-behind = { $part } ist der Engpass: { $load } % Last, { $rate } Aufrufe pro Sekunde und { $count } in der eigenen Queue oder in { $router }.
     .past = { $part } war der Engpass: { $load } % Last, bis zu { $rate } Aufrufe pro Sekunde und bis zu { $count } in der eigenen Queue oder in { $router }.
-design-saturated-cpu = { $part } ist der Engpass: Das Limit cpu ({ $value } pro Instanz) ist zu { $load } % ausgelastet.
-    .past = { $part } war der Engpass: Das Limit cpu ({ $value } pro Instanz) war zu { $load } % ausgelastet.
-design-saturated-cpu-shedding = { $part } ist der Engpass: Das Limit cpu ({ $value } pro Instanz) ist zu { $load } % ausgelastet, und Aufrufe, die länger als max_queue_wait ({ $timeout }) warten, werden verworfen.
-    .past = { $part } war der Engpass: Das Limit cpu ({ $value } pro Instanz) war zu { $load } % ausgelastet, und Aufrufe, die länger als max_queue_wait ({ $timeout }) warteten, wurden verworfen.
-design-saturated-shedding = { $part } ist der Engpass: Bei { $load } % Last werden Aufrufe verworfen, die länger als max_queue_wait ({ $timeout }) auf einen Worker warten.
-    .past = { $part } war der Engpass: Bei { $load } % Last wurden Aufrufe verworfen, die länger als max_queue_wait ({ $timeout }) auf einen Worker warteten.
+design-saturated-cpu = { $part } ist der Engpass: Das CPU-Limit ({ $value } pro Instanz) ist zu { $load } % ausgelastet.
+    .past = { $part } war der Engpass: Das CPU-Limit ({ $value } pro Instanz) war zu { $load } % ausgelastet.
+design-saturated-cpu-shedding = { $part } ist der Engpass: Aufrufe stauen sich am CPU-Limit ({ $value } pro Instanz) und werden verworfen, wenn sie länger als max_queue_wait ({ $timeout }) warten.
+    .past = { $part } war der Engpass: Aufrufe stauten sich am CPU-Limit ({ $value } pro Instanz) und wurden verworfen, wenn sie länger als max_queue_wait ({ $timeout }) warteten.
+design-saturated-shedding = { $part } ist der Engpass: Aufrufe, die länger als max_queue_wait ({ $timeout }) auf einen Worker warten, werden verworfen.
+    .past = { $part } war der Engpass: Aufrufe, die länger als max_queue_wait ({ $timeout }) auf einen Worker warteten, wurden verworfen.
 design-saturated-pool = { $part } ist der Engpass: Wegen pool_size ({ $value } pro Instanz) müssen Abfragen auf eine Verbindung zu { $target } warten, obwohl dort keine Überlast herrscht.
     .past = { $part } war der Engpass: Wegen pool_size ({ $value } pro Instanz) mussten Abfragen auf eine Verbindung zu { $target } warten, obwohl dort keine Überlast herrschte.
 design-saturated-pool-timeout = { $part } ist der Engpass: Wegen pool_size ({ $value } pro Instanz) müssen Abfragen auf eine Verbindung zu { $target } warten, obwohl dort keine Überlast herrscht. Manche scheitern an pool_timeout ({ $timeout }).
     .past = { $part } war der Engpass: Wegen pool_size ({ $value } pro Instanz) mussten Abfragen auf eine Verbindung zu { $target } warten, obwohl dort keine Überlast herrschte. Manche scheiterten an pool_timeout ({ $timeout }).
-design-limit-rate = { $part } ist der Engpass: Aufrufe über rate_limit ({ $value }/s { $scope ->
-            [client] pro Client und Instanz
-            [all] insgesamt
-           *[instance] pro Instanz
-        }) und burst ({ $burst }) hinaus werden abgewiesen.
-    .past = { $part } war der Engpass: Aufrufe über rate_limit ({ $value }/s { $scope ->
-            [client] pro Client und Instanz
-            [all] insgesamt
-           *[instance] pro Instanz
-        }) und burst ({ $burst }) hinaus wurden abgewiesen.
-design-limit-endpoint-rate = { $part } ist der Engpass: Aufrufe an { $endpoint } über rate_limit ({ $value }/s { $scope ->
-            [client] pro Client und Instanz
-            [all] insgesamt
-           *[instance] pro Instanz
-        }) und burst ({ $burst }) dieses Endpunkts hinaus werden abgewiesen.
-    .past = { $part } war der Engpass: Aufrufe an { $endpoint } über rate_limit ({ $value }/s { $scope ->
-            [client] pro Client und Instanz
-            [all] insgesamt
-           *[instance] pro Instanz
-        }) und burst ({ $burst }) dieses Endpunkts hinaus wurden abgewiesen.
-design-limit-rates = { $part } ist der Engpass: Aufrufe an { $endpoint } über das rate_limit des Endpunkts ({ $value }/s) oder des Service ({ $shared }/s) hinaus werden abgewiesen.
-    .past = { $part } war der Engpass: Aufrufe an { $endpoint } über das rate_limit des Endpunkts ({ $value }/s) oder des Service ({ $shared }/s) hinaus wurden abgewiesen.
+design-limit-rate = { $part } ist der Engpass: Das Rate-Limit weist Aufrufe ab. { $scope ->
+            [client] Jede Instanz erlaubt jedem Client
+            [all] Erlaubt sind
+           *[instance] Jede Instanz erlaubt
+        } { $value }/s (rate_limit) und bis zu { $burst } auf einmal (burst).
+    .past = { $part } war der Engpass: Das Rate-Limit wies Aufrufe ab. { $scope ->
+            [client] Jede Instanz erlaubt jedem Client
+            [all] Erlaubt sind
+           *[instance] Jede Instanz erlaubt
+        } { $value }/s (rate_limit) und bis zu { $burst } auf einmal (burst).
+design-limit-endpoint-rate = { $part } ist der Engpass: Das Rate-Limit für { $endpoint } weist Aufrufe ab. { $scope ->
+            [client] Jede Instanz erlaubt jedem Client
+            [all] Erlaubt sind
+           *[instance] Jede Instanz erlaubt
+        } { $value }/s (rate_limit) und bis zu { $burst } auf einmal (burst).
+    .past = { $part } war der Engpass: Das Rate-Limit für { $endpoint } wies Aufrufe ab. { $scope ->
+            [client] Jede Instanz erlaubt jedem Client
+            [all] Erlaubt sind
+           *[instance] Jede Instanz erlaubt
+        } { $value }/s (rate_limit) und bis zu { $burst } auf einmal (burst).
+design-limit-rates = { $part } ist der Engpass: Ein Rate-Limit weist Aufrufe an { $endpoint } ab. rate_limit beträgt { $value }/s für diesen Endpunkt und { $shared }/s für alle Endpunkte zusammen.
+    .past = { $part } war der Engpass: Ein Rate-Limit wies Aufrufe an { $endpoint } ab. rate_limit beträgt { $value }/s für diesen Endpunkt und { $shared }/s für alle Endpunkte zusammen.
 design-deadline = Aufrufe an { $part } überschreiten die von { $caller } gesetzte Deadline von { $timeout }, obwohl { $part } nicht überlastet ist. Entweder dauern die Verarbeitung und die Schritte zu lange, oder das Timeout ist zu kurz.
     .past = Aufrufe an { $part } überschritten die von { $caller } gesetzte Deadline von { $timeout }, obwohl { $part } nicht überlastet war. Entweder dauern die Verarbeitung und die Schritte zu lange, oder das Timeout ist zu kurz.
 design-region-avoided = { $region } hat die Health Checks nicht bestanden, sodass { $part } die Anfragen an andere Regionen schickt.
+design-no-healthy-region = { $router } hat keine gesunde Region mehr und kann { $cause ->
+            [down] den Ausfall von
+            [partition] die Netzwerkpartition bei
+           *[other] das Problem in
+        } { $part } deshalb nicht umgehen.
+    .past = { $router } hatte keine gesunde Region mehr und konnte das Problem deshalb nicht umgehen.
+design-regions-fail-open = Keine Region hat die Health Checks bestanden, sodass { $part } die Anfragen verteilt, als wären alle gesund.
 design-queue-limit = { $part } ist der Engpass: Aufrufe werden abgewiesen, wenn eine Lastspitze die Worker und queue_limit ({ $value }) übersteigt, obwohl die mittlere Last nur { $load } % beträgt.
     .past = { $part } war der Engpass: Aufrufe wurden abgewiesen, wenn eine Lastspitze die Worker und queue_limit ({ $value }) überstieg, obwohl die mittlere Last nur { $load } % betrug.
 design-cache-full = { $part } ist der Engpass: Dort landen die Cache-Misses von { $cache }, dessen Kapazität (capacity) von { $value } erschöpft ist und dessen Trefferquote nur { $hits } % beträgt.
@@ -301,8 +308,10 @@ design-retry-storm = { $part } ist der Engpass: { $load } % Last und { $rate } A
     .past = { $part } war der Engpass: { $load } % Last und { $rate } Aufrufe pro Sekunde, davon { $share } % Wiederholungen.
 design-fallback-saturated = { $part } ist mit { $load } % Auslastung der Engpass: Es springt für { $primary } ein, dessen Aufrufe fehlschlagen.
     .past = { $part } war mit { $load } % Auslastung der Engpass: Es sprang für { $primary } ein, dessen Aufrufe fehlschlugen.
-design-queueing = { $part } ist der Engpass: Eine Lastspitze belegt alle Worker, obwohl die mittlere Last nur { $load } % beträgt.
-    .past = { $part } war der Engpass: Eine Lastspitze belegte alle Worker, obwohl die mittlere Last nur { $load } % betrug.
+design-queueing = Eine Lastspitze belegt alle Worker von { $part }, obwohl die mittlere Last nur { $load } % beträgt.
+    .past = Eine Lastspitze belegte alle Worker von { $part }, obwohl die mittlere Last nur { $load } % betrug.
+design-queueing-cpu = Eine Lastspitze staut sich vor der CPU von { $part }, obwohl die mittlere Last nur { $load } % beträgt.
+    .past = Eine Lastspitze staute sich vor der CPU von { $part }, obwohl die mittlere Last nur { $load } % betrug.
 design-few-workers = { $part } ist der Engpass: Es gibt zu wenige Worker. Sie warten { $share } % ihrer Zeit auf { $target }, obwohl dort keine Überlast herrscht.
     .past = { $part } war der Engpass: Es gab zu wenige Worker. Sie warteten { $share } % ihrer Zeit auf { $target }, obwohl dort keine Überlast herrschte.
 design-node-full = { $part } ist der Engpass: Bei { $node } stauen sich Aufrufe, obwohl andere Knoten freie Worker haben.
@@ -682,6 +691,7 @@ design-part-unconnected = { $part } ist mit keiner anderen Komponente verbunden 
 design-part-unreached = Nichts sendet Anfragen oder Nachrichten an { $part }, deshalb gibt die Komponente auch keine weiter.
 design-balancer-calls-nothing = { $part } ruft keinen Dienst auf, deshalb schlägt jede Anfrage fehl.
 design-no-regions = { $part } hat keine Regionen, deshalb schlägt jede Anfrage fehl.
+    .past = { $part } hatte keine Regionen, deshalb schlug jede Anfrage fehl.
 design-step-empty-group = Diese Gruppe hat keine Schritte.
 design-step-other-method = Der Schritt läuft nie, weil die HTTP-Methode im Namen des Endpunkts bestimmt, ob eine Anfrage liest oder schreibt.
 design-ignored-methods = { $setting } hat keine Wirkung, weil die HTTP-Methode im Namen jedes Endpunkts bestimmt, ob eine Anfrage schreibt.

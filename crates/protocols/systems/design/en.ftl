@@ -262,41 +262,48 @@ design-saturated = { $part } is the bottleneck at { $load }% load, with calls ar
     .past = { $part } was the bottleneck at { $load }% load, with calls arriving at up to { $rate }/s and up to { $count } waiting in its queue.
 design-saturated-behind = { $part } is the bottleneck at { $load }% load, with calls arriving at { $rate }/s and { $count } waiting in its queue or in { $router }.
     .past = { $part } was the bottleneck at { $load }% load, with calls arriving at up to { $rate }/s and up to { $count } waiting in its queue or in { $router }.
-design-saturated-cpu = { $part } is the bottleneck: it runs at { $load }% of its cpu limit of { $value } per instance.
-    .past = { $part } was the bottleneck: it ran at { $load }% of its cpu limit of { $value } per instance.
-design-saturated-cpu-shedding = { $part } is the bottleneck: it runs at { $load }% of its cpu limit of { $value } per instance, and sheds the calls that wait longer than its max_queue_wait of { $timeout }.
-    .past = { $part } was the bottleneck: it ran at { $load }% of its cpu limit of { $value } per instance, and shed the calls that waited longer than its max_queue_wait of { $timeout }.
-design-saturated-shedding = { $part } is the bottleneck at { $load }% load: it sheds the calls that wait for a worker longer than its max_queue_wait of { $timeout }.
-    .past = { $part } was the bottleneck at { $load }% load: it shed the calls that waited for a worker longer than its max_queue_wait of { $timeout }.
+design-saturated-cpu = { $part } is the bottleneck: it runs at { $load }% of its CPU limit of { $value } per instance.
+    .past = { $part } was the bottleneck: it ran at { $load }% of its CPU limit of { $value } per instance.
+design-saturated-cpu-shedding = { $part } is the bottleneck: calls queue at its CPU limit of { $value } per instance, and it sheds those that wait longer than its max_queue_wait of { $timeout }.
+    .past = { $part } was the bottleneck: calls queued at its CPU limit of { $value } per instance, and it shed those that waited longer than its max_queue_wait of { $timeout }.
+design-saturated-shedding = { $part } is the bottleneck: it sheds the calls that wait for a worker longer than its max_queue_wait of { $timeout }.
+    .past = { $part } was the bottleneck: it shed the calls that waited for a worker longer than its max_queue_wait of { $timeout }.
 design-saturated-pool = { $part } is the bottleneck: its pool_size of { $value } per instance makes queries wait for a connection to { $target }, which is not overloaded.
     .past = { $part } was the bottleneck: its pool_size of { $value } per instance made queries wait for a connection to { $target }, which was not overloaded.
 design-saturated-pool-timeout = { $part } is the bottleneck: its pool_size of { $value } per instance makes queries wait for a connection to { $target }, which is not overloaded. Some fail at its pool_timeout of { $timeout }.
     .past = { $part } was the bottleneck: its pool_size of { $value } per instance made queries wait for a connection to { $target }, which was not overloaded. Some failed at its pool_timeout of { $timeout }.
-design-limit-rate = { $part } is the bottleneck: it rejects the calls beyond its rate_limit of { $value }/s { $scope ->
-            [client] per client and instance
-            [all] in total
-           *[instance] per instance
-        } and its burst of { $burst }.
-    .past = { $part } was the bottleneck: it rejected the calls beyond its rate_limit of { $value }/s { $scope ->
-            [client] per client and instance
-            [all] in total
-           *[instance] per instance
-        } and its burst of { $burst }.
-design-limit-endpoint-rate = { $part } is the bottleneck: it rejects the calls to { $endpoint } beyond that endpoint’s rate_limit of { $value }/s { $scope ->
-            [client] per client and instance
-            [all] in total
-           *[instance] per instance
-        } and its burst of { $burst }.
-    .past = { $part } was the bottleneck: it rejected the calls to { $endpoint } beyond that endpoint’s rate_limit of { $value }/s { $scope ->
-            [client] per client and instance
-            [all] in total
-           *[instance] per instance
-        } and its burst of { $burst }.
-design-limit-rates = { $part } is the bottleneck: it rejects the calls to { $endpoint } beyond that endpoint’s rate_limit of { $value }/s or the service’s rate_limit of { $shared }/s.
-    .past = { $part } was the bottleneck: it rejected the calls to { $endpoint } beyond that endpoint’s rate_limit of { $value }/s or the service’s rate_limit of { $shared }/s.
+design-limit-rate = { $part } is the bottleneck: its rate limit is rejecting calls. { $scope ->
+            [client] Each instance allows each client
+            [all] It allows
+           *[instance] Each instance allows
+        } { $value }/s (rate_limit), with bursts of up to { $burst } (burst).
+    .past = { $part } was the bottleneck: its rate limit rejected calls. { $scope ->
+            [client] Each instance allows each client
+            [all] It allows
+           *[instance] Each instance allows
+        } { $value }/s (rate_limit), with bursts of up to { $burst } (burst).
+design-limit-endpoint-rate = { $part } is the bottleneck: the rate limit on { $endpoint } is rejecting calls. { $scope ->
+            [client] Each instance allows each client
+            [all] It allows
+           *[instance] Each instance allows
+        } { $value }/s (rate_limit), with bursts of up to { $burst } (burst).
+    .past = { $part } was the bottleneck: the rate limit on { $endpoint } rejected calls. { $scope ->
+            [client] Each instance allows each client
+            [all] It allows
+           *[instance] Each instance allows
+        } { $value }/s (rate_limit), with bursts of up to { $burst } (burst).
+design-limit-rates = { $part } is the bottleneck: a rate limit is rejecting calls to { $endpoint }. The rate_limit is { $value }/s for that endpoint and { $shared }/s for all endpoints together.
+    .past = { $part } was the bottleneck: a rate limit rejected calls to { $endpoint }. The rate_limit is { $value }/s for that endpoint and { $shared }/s for all endpoints together.
 design-deadline = Calls to { $part } exceed their deadline of { $timeout } from { $caller }, although { $part } is not overloaded. Either its work and its steps take too long, or the timeout is too short.
     .past = Calls to { $part } exceeded their deadline of { $timeout } from { $caller }, although { $part } was not overloaded. Either its work and its steps take too long, or the timeout is too short.
 design-region-avoided = { $region } has failed its health checks, so { $part } is sending requests to another region.
+design-no-healthy-region = { $router } has no healthy region left, so it cannot route around { $cause ->
+            [down] the outage of
+            [partition] the network partition that affects
+           *[other] the problem in
+        } { $part }.
+    .past = { $router } had no healthy region left, so it could not route around the problem.
+design-regions-fail-open = Every region has failed its health checks, so { $part } is routing requests as if all were healthy.
 design-queue-limit = { $part } is the bottleneck: it rejects calls when a burst exceeds its workers and its queue_limit of { $value }, although its average load is only { $load }%.
     .past = { $part } was the bottleneck: it rejected calls when a burst exceeded its workers and its queue_limit of { $value }, although its average load was only { $load }%.
 design-cache-full = { $part } is the bottleneck: it gets the lookups that miss { $cache }, which is full at its capacity of { $value } and has a hit rate of only { $hits }%.
@@ -305,8 +312,10 @@ design-retry-storm = { $part } is the bottleneck at { $load }% load: calls are a
     .past = { $part } was the bottleneck at { $load }% load: calls arrived at { $rate }/s, and { $share }% of them were retries.
 design-fallback-saturated = { $part } is the bottleneck at { $load }% load: it is the fallback for { $primary }, whose calls are failing.
     .past = { $part } was the bottleneck at { $load }% load: it was the fallback for { $primary }, whose calls were failing.
-design-queueing = { $part } is the bottleneck: a burst of calls has used up its workers, although its average load is only { $load }%.
-    .past = { $part } was the bottleneck: a burst of calls used up its workers, although its average load was only { $load }%.
+design-queueing = A burst of calls has used up the workers of { $part }, although its average load is only { $load }%.
+    .past = A burst of calls used up the workers of { $part }, although its average load was only { $load }%.
+design-queueing-cpu = A burst of calls has had to wait for the CPU of { $part }, although its average load is only { $load }%.
+    .past = A burst of calls had to wait for the CPU of { $part }, although its average load was only { $load }%.
 design-few-workers = { $part } is the bottleneck: it has too few workers. They spend { $share }% of their time waiting for { $target }, which is not overloaded.
     .past = { $part } was the bottleneck: it had too few workers. They spent { $share }% of their time waiting for { $target }, which was not overloaded.
 design-node-full = { $part } is the bottleneck: calls are queueing at { $node }, although other nodes have free workers.
@@ -692,6 +701,7 @@ design-part-unconnected = { $part } is not connected to another part, so it gets
 design-part-unreached = Nothing sends requests or messages to { $part }, so it passes none on.
 design-balancer-calls-nothing = { $part } calls no service, so it fails every request.
 design-no-regions = { $part } has no regions, so it fails every request.
+    .past = { $part } had no regions, so it failed every request.
 design-step-empty-group = This group has no steps.
 design-step-other-method = The step never runs, because the HTTP method in the endpoint’s name decides whether a request is a read or a write.
 design-ignored-methods = { $setting } has no effect, because the HTTP method in each endpoint’s name decides whether a request is a write.

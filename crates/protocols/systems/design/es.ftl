@@ -255,41 +255,48 @@ design-saturated = { $part } es el cuello de botella: está al { $load } % de ca
     .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con hasta { $rate } llamadas por segundo y hasta { $count } en su cola.
 design-saturated-behind = { $part } es el cuello de botella: está al { $load } % de carga, con { $rate } llamadas por segundo y { $count } en su cola o en { $router }.
     .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con hasta { $rate } llamadas por segundo y hasta { $count } en su cola o en { $router }.
-design-saturated-cpu = { $part } es el cuello de botella: está al { $load } % de su límite cpu de { $value } por instancia.
-    .past = { $part } fue el cuello de botella: estaba al { $load } % de su límite cpu de { $value } por instancia.
-design-saturated-cpu-shedding = { $part } es el cuello de botella: está al { $load } % de su límite cpu de { $value } por instancia y descarta las llamadas que esperan más que su max_queue_wait de { $timeout }.
-    .past = { $part } fue el cuello de botella: estaba al { $load } % de su límite cpu de { $value } por instancia y descartaba las llamadas que esperaban más que su max_queue_wait de { $timeout }.
-design-saturated-shedding = { $part } es el cuello de botella: está al { $load } % de carga y descarta las llamadas que esperan un worker más que su max_queue_wait de { $timeout }.
-    .past = { $part } fue el cuello de botella: estaba al { $load } % de carga y descartaba las llamadas que esperaban un worker más que su max_queue_wait de { $timeout }.
+design-saturated-cpu = { $part } es el cuello de botella: está al { $load } % de su límite de CPU de { $value } por instancia.
+    .past = { $part } fue el cuello de botella: estaba al { $load } % de su límite de CPU de { $value } por instancia.
+design-saturated-cpu-shedding = { $part } es el cuello de botella: las llamadas hacen cola por su límite de CPU de { $value } por instancia, y descarta las que esperan más que su max_queue_wait de { $timeout }.
+    .past = { $part } fue el cuello de botella: las llamadas hacían cola por su límite de CPU de { $value } por instancia, y descartaba las que esperaban más que su max_queue_wait de { $timeout }.
+design-saturated-shedding = { $part } es el cuello de botella: descarta las llamadas que esperan un worker más que su max_queue_wait de { $timeout }.
+    .past = { $part } fue el cuello de botella: descartaba las llamadas que esperaban un worker más que su max_queue_wait de { $timeout }.
 design-saturated-pool = { $part } es el cuello de botella: su pool_size de { $value } por instancia obliga a las consultas a esperar una conexión con { $target }, que no está sobrecargado.
     .past = { $part } fue el cuello de botella: su pool_size de { $value } por instancia obligaba a las consultas a esperar una conexión con { $target }, que no estaba sobrecargado.
 design-saturated-pool-timeout = { $part } es el cuello de botella: su pool_size de { $value } por instancia obliga a las consultas a esperar una conexión con { $target }, que no está sobrecargado. Algunas fallan al agotar su pool_timeout de { $timeout }.
     .past = { $part } fue el cuello de botella: su pool_size de { $value } por instancia obligaba a las consultas a esperar una conexión con { $target }, que no estaba sobrecargado. Algunas fallaban al agotar su pool_timeout de { $timeout }.
-design-limit-rate = { $part } es el cuello de botella: rechaza las llamadas que superan su rate_limit de { $value }/s { $scope ->
-            [client] por cliente e instancia
-            [all] en total
-           *[instance] por instancia
-        } y su burst de { $burst }.
-    .past = { $part } fue el cuello de botella: rechazaba las llamadas que superaban su rate_limit de { $value }/s { $scope ->
-            [client] por cliente e instancia
-            [all] en total
-           *[instance] por instancia
-        } y su burst de { $burst }.
-design-limit-endpoint-rate = { $part } es el cuello de botella: rechaza las llamadas a { $endpoint } que superan el rate_limit de { $value }/s { $scope ->
-            [client] por cliente e instancia
-            [all] en total
-           *[instance] por instancia
-        } y el burst de { $burst } de ese endpoint.
-    .past = { $part } fue el cuello de botella: rechazaba las llamadas a { $endpoint } que superaban el rate_limit de { $value }/s { $scope ->
-            [client] por cliente e instancia
-            [all] en total
-           *[instance] por instancia
-        } y el burst de { $burst } de ese endpoint.
-design-limit-rates = { $part } es el cuello de botella: rechaza las llamadas a { $endpoint } que superan el rate_limit del endpoint ({ $value }/s) o el del servicio ({ $shared }/s).
-    .past = { $part } fue el cuello de botella: rechazaba las llamadas a { $endpoint } que superaban el rate_limit del endpoint ({ $value }/s) o el del servicio ({ $shared }/s).
+design-limit-rate = { $part } es el cuello de botella: su límite de tasa rechaza llamadas. { $scope ->
+            [client] Cada instancia permite a cada cliente
+            [all] Permite
+           *[instance] Cada instancia permite
+        } { $value }/s (rate_limit), con ráfagas de hasta { $burst } (burst).
+    .past = { $part } fue el cuello de botella: su límite de tasa rechazaba llamadas. { $scope ->
+            [client] Cada instancia permite a cada cliente
+            [all] Permite
+           *[instance] Cada instancia permite
+        } { $value }/s (rate_limit), con ráfagas de hasta { $burst } (burst).
+design-limit-endpoint-rate = { $part } es el cuello de botella: el límite de tasa de { $endpoint } rechaza llamadas. { $scope ->
+            [client] Cada instancia permite a cada cliente
+            [all] Permite
+           *[instance] Cada instancia permite
+        } { $value }/s (rate_limit), con ráfagas de hasta { $burst } (burst).
+    .past = { $part } fue el cuello de botella: el límite de tasa de { $endpoint } rechazaba llamadas. { $scope ->
+            [client] Cada instancia permite a cada cliente
+            [all] Permite
+           *[instance] Cada instancia permite
+        } { $value }/s (rate_limit), con ráfagas de hasta { $burst } (burst).
+design-limit-rates = { $part } es el cuello de botella: un límite de tasa rechaza llamadas a { $endpoint }. El rate_limit es de { $value }/s para ese endpoint y de { $shared }/s para todos los endpoints juntos.
+    .past = { $part } fue el cuello de botella: un límite de tasa rechazaba llamadas a { $endpoint }. El rate_limit es de { $value }/s para ese endpoint y de { $shared }/s para todos los endpoints juntos.
 design-deadline = Las llamadas a { $part } superan el plazo de { $timeout } fijado por { $caller }, aunque { $part } no está sobrecargado. O su trabajo y sus pasos tardan demasiado, o el timeout es demasiado corto.
     .past = Las llamadas a { $part } superaban el plazo de { $timeout } fijado por { $caller }, aunque { $part } no estaba sobrecargado. O su trabajo y sus pasos tardan demasiado, o el timeout es demasiado corto.
 design-region-avoided = { $region } no ha superado los health checks, así que { $part } envía las peticiones a otras regiones.
+design-no-healthy-region = A { $router } no le queda ninguna región sana, así que no puede evitar { $cause ->
+            [down] la caída de
+            [partition] la partición de red que afecta a
+           *[other] el problema de
+        } { $part }.
+    .past = A { $router } no le quedaba ninguna región sana, así que no pudo evitar el problema.
+design-regions-fail-open = Ninguna región ha superado los health checks, así que { $part } enruta las peticiones como si todas estuvieran sanas.
 design-queue-limit = { $part } es el cuello de botella: rechaza llamadas cuando una ráfaga supera sus workers y su queue_limit de { $value }, aunque su carga media es solo del { $load } %.
     .past = { $part } fue el cuello de botella: rechazaba llamadas cuando una ráfaga superaba sus workers y su queue_limit de { $value }, aunque su carga media era solo del { $load } %.
 design-cache-full = { $part } es el cuello de botella: recibe las consultas que fallan en { $cache }, que ha agotado su capacidad (capacity) de { $value } y cuya tasa de aciertos es solo del { $hits } %.
@@ -298,8 +305,10 @@ design-retry-storm = { $part } es el cuello de botella: está al { $load } % de 
     .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con { $rate } llamadas por segundo, y el { $share } % eran reintentos.
 design-fallback-saturated = { $part } es el cuello de botella, con una carga del { $load } %: es la alternativa a { $primary }, cuyas llamadas fallan.
     .past = { $part } fue el cuello de botella, con una carga del { $load } %: era la alternativa a { $primary }, cuyas llamadas fallaban.
-design-queueing = { $part } es el cuello de botella: una ráfaga de llamadas ha agotado sus workers, aunque su carga media es solo del { $load } %.
-    .past = { $part } fue el cuello de botella: una ráfaga de llamadas agotó sus workers, aunque su carga media era solo del { $load } %.
+design-queueing = Una ráfaga de llamadas ha agotado los workers de { $part }, aunque su carga media es solo del { $load } %.
+    .past = Una ráfaga de llamadas agotó los workers de { $part }, aunque su carga media era solo del { $load } %.
+design-queueing-cpu = Una ráfaga de llamadas ha tenido que esperar la CPU de { $part }, aunque su carga media es solo del { $load } %.
+    .past = Una ráfaga de llamadas tuvo que esperar la CPU de { $part }, aunque su carga media era solo del { $load } %.
 design-few-workers = { $part } es el cuello de botella: tiene muy pocos workers. Pasan el { $share } % del tiempo esperando a { $target }, que no está sobrecargado.
     .past = { $part } fue el cuello de botella: tenía muy pocos workers. Pasaban el { $share } % del tiempo esperando a { $target }, que no estaba sobrecargado.
 design-node-full = { $part } es el cuello de botella: las llamadas hacen cola en { $node }, aunque otros nodos tienen workers libres.
@@ -679,6 +688,7 @@ design-part-unconnected = { $part } no tiene conexión con otro componente, así
 design-part-unreached = Nada envía peticiones ni mensajes a { $part }, así que tampoco reenvía ninguno.
 design-balancer-calls-nothing = { $part } no llama a ningún servicio, así que todas las peticiones fallan.
 design-no-regions = { $part } no tiene regiones, así que todas las peticiones fallan.
+    .past = { $part } no tenía regiones, así que todas las peticiones fallaban.
 design-step-empty-group = Este grupo no tiene pasos.
 design-step-other-method = El paso nunca se ejecuta, porque el método HTTP del nombre del endpoint decide si una petición es una lectura o una escritura.
 design-ignored-methods = { $setting } no tiene efecto, porque el método HTTP del nombre de cada endpoint decide si una petición es una escritura.

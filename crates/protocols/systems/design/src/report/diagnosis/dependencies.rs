@@ -5,13 +5,13 @@ use std::cell::OnceCell;
 use super::symptoms::Evidence;
 use crate::endpoint::Placement;
 use crate::ledger::activity::Sum;
-use crate::spec::Category;
 
 /// The results that are computed at most once for each part, because exponentially many paths can lead to it.
 #[derive(Clone, Default)]
 pub(super) struct Memo {
     placements: OnceCell<Vec<Placement>>,
     is_essential: OnceCell<bool>,
+    is_awaited: OnceCell<bool>,
     pub has_slow_step: OnceCell<bool>,
 }
 
@@ -39,6 +39,23 @@ impl Evidence<'_> {
             callers.peek().is_none()
                 || self.spec(part).consumes().is_some()
                 || callers.any(|caller| self.fails_with(caller, part) && self.is_essential(caller))
+        })
+    }
+
+    /// Returns true if requests wait for a part, as they do for an optional step unless it runs in the background or in
+    /// a redundant branch.
+    pub(super) fn is_awaited(&self, part: usize) -> bool {
+        let waits = |caller: usize| {
+            let mut steps =
+                self.spec(caller).steps.iter().zip(self.placements(caller)).zip(&self.sums(caller).waits);
+            self.spec(caller).calls == Some(part)
+                || steps.any(|((step, at), wait)| {
+                    *wait > 0 && !at.is_redundant && step.targets().any(|to| to == part)
+                })
+        };
+        *self.memos[part].is_awaited.get_or_init(|| {
+            self.is_essential(part)
+                || (0..self.parts.len()).any(|caller| waits(caller) && self.is_awaited(caller))
         })
     }
 
@@ -73,23 +90,5 @@ impl Evidence<'_> {
     pub(super) fn longest_wait(&self, part: usize) -> Option<(usize, f64)> {
         let (step, share) = self.wait_shares(part).max_by(|a, b| a.1.total_cmp(&b.1))?;
         Some((self.target_of(part, step)?, share))
-    }
-
-    /// Iterates over the regions that have failed their health checks, as `(global balancer, its step)`.
-    pub(super) fn unhealthy_regions(&self) -> impl Iterator<Item = (usize, usize)> {
-        let balancers =
-            (0..self.parts.len()).filter(|part| self.spec(*part).category == Category::GlobalBalancer);
-        let regions =
-            balancers.flat_map(|part| (0..self.spec(part).steps.len()).map(move |step| (part, step)));
-        regions.filter(|(part, step)| self.run.is_region_unhealthy(*part, *step))
-    }
-
-    /// Returns a global balancer, and the entry point of an unhealthy region that gets none of its requests.
-    pub(super) fn avoided_region(&self) -> Option<(usize, usize)> {
-        let (part, step) = self.unhealthy_regions().find(|(part, step)| {
-            let waits = &self.sums(*part).waits;
-            waits[*step] == 0 && waits.iter().any(|wait| *wait > 0)
-        })?;
-        Some((part, self.target_of(part, step)?))
     }
 }

@@ -1,6 +1,7 @@
 //! Joins the findings of consecutive seconds into incidents. Several can be open at once.
 
 use std::cmp::Ordering;
+use std::ops::Range;
 use std::sync::Arc;
 
 use netsplit_sim::time::{Nanos, SECOND};
@@ -46,6 +47,10 @@ pub struct Incident {
     replaced_part: Option<usize>,
     /// Whether it began while a global balancer considered a region unhealthy that it had been using.
     follows_failover: bool,
+    /// The outages that were over by the end of its first second, each with its part and the time that it lasted.
+    past_outages: Vec<(usize, Range<Nanos>)>,
+    /// The sentence that says that no healthy region was left, if that was so at any time.
+    pub(super) missing_failover: Option<Text>,
     /// Whether no request depends on its part, and that part takes no load off others as a cache does.
     is_optional: bool,
     /// One bit for each part that has had a backlog during it.
@@ -121,14 +126,29 @@ impl Incident {
         let is_harmless =
             before.is_optional && before.harm <= 2.0 * HARM_OF_TOLERATED_FAILURES * f64::from(before.seconds);
         // Limits, circuit breakers and health checks hold load back, so they cannot overload another part.
-        let is_trigger = before.part().is_some()
+        let is_trigger = (before.part().is_some()
+            || matches!(before.finding.cause, Cause::DelayedBehind(..)))
             && !is_harmless
             && before.cause() != self.cause()
             && !before.finding.cause.is_reaction()
             && !matches!(before.finding.cause, Cause::Limit(_) | Cause::LimitOrOutage(_));
+        let release = self.end_of_outage(before).unwrap_or(before.to);
         // Requests in the failed region still time out while the others already get its traffic.
-        let earliest = if self.follows_failover { before.from + 1 } else { before.to };
-        can_follow && is_trigger && (earliest..=before.to + BUILD_UP).contains(&self.from)
+        let earliest =
+            if self.follows_failover { before.from + 1 } else { before.to.min(release).max(before.from + 1) };
+        let follows = (earliest..=before.to + BUILD_UP).contains(&self.from)
+            || (release..=release + BUILD_UP).contains(&self.from);
+        can_follow && is_trigger && follows
+    }
+
+    /// Returns the start of the second in which the outage behind an earlier incident ended. The calls that it held back
+    /// then arrive all at once, whether its other effects have already ended or still go on.
+    fn end_of_outage(&self, before: &Self) -> Option<Nanos> {
+        let (_, outage) = self.past_outages.iter().find(|(part, _)| *part == before.finding.part)?;
+        let is_its_cause = matches!(before.finding.cause, Cause::Outage(_))
+            && outage.start <= before.to
+            && before.from < self.from;
+        is_its_cause.then_some((outage.end + TICK) / SECOND * SECOND)
     }
 
     /// Adds the effects of an incident that this one has triggered.
@@ -168,6 +188,8 @@ impl Incident {
             && match (cause, next_cause) {
                 // A circuit breaker opens only because of earlier trouble.
                 (_, Cause::Breaker(..)) => true,
+                // The calls that were waiting time out after the part has caught up.
+                (Cause::Saturated(_) | Cause::Slow(..), Cause::Unanswered) => next.from == self.to,
                 // The setting behind these symptoms may show only later.
                 (Cause::NoBackend, Cause::Limit(limit)) => limit.is_timeout(),
                 (Cause::LimitOrOutage(_), Cause::Limit(_)) => true,
@@ -218,12 +240,13 @@ impl Incident {
         };
         if is_more_telling {
             if next.finding.part != self.finding.part {
-                self.longest_queue = 0;
+                (self.longest_queue, self.missing_failover) = (0, None);
             }
             (self.finding, self.sentence, self.severity) = (next.finding, next.sentence, next.severity);
             self.is_optional = next.is_optional;
         }
         if next.finding.part == self.finding.part {
+            self.missing_failover = self.missing_failover.take().or(next.missing_failover);
             self.note_queue(next.longest_queue);
         }
     }
@@ -276,6 +299,10 @@ impl Incidents {
         let backlogs = behind.map(|part| 1 << part).sum();
         let failures =
             divide_failures(evidence, &findings, start.time, end.measured_failures - start.measured_failures);
+        let past_outage = |part: usize| {
+            let suspect = evidence.parts[part].suspect.filter(|suspect| suspect.outage.is_over)?;
+            Some((part, suspect.since..suspect.last_seen))
+        };
         let seconds = findings.iter().zip(failures).map(|(finding, failed_requests)| Incident {
             from,
             to,
@@ -293,6 +320,8 @@ impl Incidents {
             follows_failover: evidence
                 .unhealthy_regions()
                 .any(|(balancer, region)| evidence.run.ledger().activity.parts[balancer].waits[region] > 0),
+            past_outages: (0..evidence.parts.len()).filter_map(past_outage).collect(),
+            missing_failover: evidence.describe_missing_failover(finding),
             saw_failures: failed > 0,
             is_ongoing: false,
             confirmed_at: to,
@@ -347,7 +376,7 @@ impl Incidents {
             incident.saw_failures |=
                 failure_periods.iter().any(|(from, to)| incident.from <= *from && *to <= incident.to);
             let is_brief = !incident.is_ongoing && incident.to <= incident.from + AFTERMATH;
-            match incidents.iter_mut().find(|before| incident.is_triggered_by(before)) {
+            match incidents.iter_mut().rfind(|before| incident.is_triggered_by(before)) {
                 Some(trigger) if is_brief => trigger.absorb(&incident),
                 Some(trigger) => {
                     trigger.saw_failures |= incident.saw_failures;

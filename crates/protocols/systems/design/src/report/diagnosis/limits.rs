@@ -95,7 +95,7 @@ pub(super) struct LimitSymptoms {
     /// That limit accounts for most of the failed calls, if there are any.
     explains_failures: bool,
     /// It has rejected calls because no instance was in rotation.
-    has_no_backend: bool,
+    pub has_no_backend: bool,
 }
 
 /// The past of one part's limits.

@@ -20,6 +20,7 @@ mod limits;
 mod links;
 mod observer;
 mod outage;
+mod regions;
 mod search;
 mod sentence;
 mod summary;
@@ -217,7 +218,10 @@ impl Run<'_> {
                 None => Bottleneck {
                     part: finding.culprit(),
                     blocked: finding.blocked,
-                    sentence: evidence.describe(finding),
+                    sentence: evidence
+                        .describe_missing_failover(finding)
+                        .filter(|_| matches!(finding.cause, Cause::Outage(Outage { is_over: false, .. })))
+                        .unwrap_or_else(|| evidence.describe(finding)),
                 },
             },
             None => Bottleneck { part: None, blocked: None, sentence: evidence.describe_health() },

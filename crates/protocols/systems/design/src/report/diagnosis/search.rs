@@ -244,14 +244,18 @@ impl Evidence<'_> {
     fn explain_saturation(&self, part: usize) -> Option<Finding> {
         let symptoms = &self.parts[part];
         let usage = symptoms.saturated?;
-        // A cache that fails sends all of its lookups to the parts behind it.
-        let failing_cache = self.cache_before(part).filter(|cache| {
+        // A cache that fails sends all of its lookups to the part behind it, through the pools that lead there.
+        let target = usage.store.unwrap_or(part);
+        let failing_cache = self.cache_before(target).filter(|cache| {
             let sums = self.sums(*cache);
             (sums[Sum::Failed] + sums[Sum::Blocked]) as f64
-                > MANY_FAILURES * self.sums(part)[Sum::Calls] as f64
+                > MANY_FAILURES * self.sums(target)[Sum::Calls] as f64
         });
-        if let Some(outage) = failing_cache.and_then(|cache| self.outage_of(cache)) {
-            return Some(outage);
+        let delayed = |cache: usize| Some(Finding::new(cache, Cause::Delayed(self.parts[cache].delay?)));
+        if let Some(finding) =
+            failing_cache.and_then(|cache| self.outage_of(cache).or_else(|| delayed(cache)))
+        {
+            return Some(finding);
         }
         let overload = &self.run.ledger().observer.parts[part].overload;
         let has_lost_workers = self.run.member(part).is_none()
@@ -350,6 +354,8 @@ impl Evidence<'_> {
         let (symptoms, router) = (&self.parts[part], self.run.design().router_of(part));
         let system = match self.spec(part).consumes() {
             Some(queue) if symptoms.is_behind => queue,
+            // Late health checks make a load balancer reject calls at once, so those show no delay.
+            _ if router.is_some_and(|router| self.parts[router].limits.has_no_backend) => router?,
             _ => symptoms.delay.map(|_| router.unwrap_or(part))?,
         };
         let mut peers = self.run.peers_with_late_messages(system);

@@ -54,10 +54,15 @@ impl Evidence<'_> {
         at_router.or_else(|| self.run.stats(part).errors)
     }
 
-    /// Returns the sentence for a failing part that no request depends on, if nothing else suffers from its failures.
+    /// Returns the sentence for a failing part that no request depends on, if its failures neither slow requests down
+    /// nor harm another part.
     pub(super) fn describe_tolerated(&self, finding: &Finding) -> Option<Text> {
         let is_harmless = |(part, symptoms): (usize, &Symptoms)| {
-            !self.is_essential(part) && symptoms.saturated.is_none() || !symptoms.is_troubled()
+            let takes_time = symptoms.has_timeouts || symptoms.is_slow() || self.sums(part)[Sum::Retries] > 0;
+            let is_felt = self.is_essential(part)
+                || symptoms.saturated.is_some()
+                || (takes_time && self.is_awaited(part));
+            !(is_felt && symptoms.is_troubled())
         };
         let errors = self.error_share(finding.part).filter(|share| *share > 0.0)?;
         let mut users = (0..self.parts.len()).filter(|part| self.spec(*part).category == Category::Users);
@@ -96,6 +101,12 @@ impl Evidence<'_> {
                     .with("node", self.node_name(usage.node))
             }
             Cause::Saturated(usage) => self.describe_saturation(part, usage),
+            Cause::Errors
+                if self.spec(part).category == Category::GlobalBalancer
+                    && self.spec(part).steps.is_empty() =>
+            {
+                Text::new("design-no-regions")
+            }
             Cause::Errors => match self.spec(part).settings.real("decline_share") {
                 share if share > 0.0 => with_errors("design-declining").with("value", share.to_string()),
                 _ => with_errors("design-failing"),
@@ -332,6 +343,7 @@ impl Evidence<'_> {
                 .with("value", self.value_of(part, "pool_size"))
                 .with("timeout", self.value_of(part, "pool_timeout"))
             }
+            (Resource::Cpu, ..) if usage.load < SATURATED && !sheds => Text::new("design-queueing-cpu"),
             (Resource::Cpu, ..) if !self.run.stores_data(part) => {
                 Text::new(if sheds { "design-saturated-cpu-shedding" } else { "design-saturated-cpu" })
                     .with("value", self.value_of(part, "cpu"))
@@ -362,17 +374,12 @@ impl Evidence<'_> {
 
     /// Returns the sentence for a window in which no part has a symptom.
     pub(super) fn describe_health(&self) -> Text {
-        if let Some(sentence) = self.run.explain_overdue() {
+        if let Some(sentence) = self.run.explain_overdue().or_else(|| self.describe_regions()) {
             return sentence;
         }
         let is_used = |part: &usize| self.sums(*part)[Sum::Calls] + self.sums(*part)[Sum::Served] > 0;
         let used =
             (0..self.parts.len()).filter(|part| self.spec(*part).category != Category::Users).filter(is_used);
-        if let Some((part, region)) = self.avoided_region() {
-            return Text::new("design-region-avoided")
-                .with("part", self.title(part))
-                .with("region", self.title(region));
-        }
         let is_down = |outage: &Outage| {
             matches!(outage.kind, OutageKind::Crashed | OutageKind::Paused | OutageKind::ShutDown)
                 && !outage.is_over

@@ -91,6 +91,7 @@ impl Run<'_> {
         if let Some(main) = main {
             let (mut whole, has_total) = (incidents[main].clone(), !summary.is_empty());
             summary.push(whole.sentence.clone());
+            summary.extend(whole.missing_failover.take());
             let is_consequence = |index: &usize| {
                 roots[*index] == roots[main] && incidents[*index].is_triggered_by(&incidents[main])
             };

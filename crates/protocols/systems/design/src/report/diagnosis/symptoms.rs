@@ -100,10 +100,13 @@ impl Symptoms {
         self.slow_node.filter(|(_, slowdown)| slowdown.mean >= slowdown.usual + NOTICEABLE_DELAY)
     }
 
+    pub(super) fn is_slow(&self) -> bool {
+        self.delay.is_some() || self.noticeably_slow_node().is_some()
+    }
+
     pub(super) fn is_troubled(&self) -> bool {
-        let is_slow = self.delay.is_some() || self.noticeably_slow_node().is_some();
         self.is_failing
-            || is_slow
+            || self.is_slow()
             || self.saturated.is_some()
             || self.is_behind
             || self.limits.limit.is_some()

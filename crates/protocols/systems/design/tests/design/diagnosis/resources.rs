@@ -127,6 +127,97 @@ fn the_outage_of_a_region_ends_with_the_failover_unless_that_overloads_another()
 }
 
 #[test]
+fn a_global_balancer_without_a_healthy_region_is_named() {
+    let with = |regions: Value, timeout: &str, faults: Value| {
+        let params = json!({"check_interval": "500ms", "check_timeout": timeout});
+        let systems = json!([
+            {"name": "users", "system": "users", "params": {"rate": 30}, "calls": "global"},
+            {"name": "global", "system": "global_balancer", "params": params, "regions": regions},
+            {"name": "east", "system": "service"},
+            {"name": "west", "system": "service"},
+        ]);
+        let mut document = design("4s", systems, faults);
+        document["network"] = json!({"latency": "2ms"});
+        report(&document)
+    };
+    let both = || json!(["east", "west"]);
+    let down = with(both(), "500ms", json!([{"at": "1s", "kind": "crash", "nodes": both()}]));
+    super::assert_blames(&down, "east", "were down. global had no healthy region left");
+    assert!(down.current_summary.ends_with("cannot route around the outage of east."));
+    assert!(with(both(), "1ms", json!([])).current_summary.ends_with("as if all were healthy."));
+    super::assert_blames(&with(json!([]), "500ms", json!([])), "global", "had no regions");
+}
+
+#[test]
+fn late_health_checks_are_blamed_on_the_network() {
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 20, "timeout": "1s"}, "calls": "lb"},
+        {"name": "lb", "system": "haproxy", "calls": "shop"},
+        {"name": "shop", "system": "service"},
+    ]);
+    let experiment =
+        run(&design("30s", systems, json!([{"at": "3s", "kind": "latency", "node": "shop", "add": "6s"}])));
+    assert_eq!(run_of(&experiment).bottleneck().sentence.id, "design-slow-link");
+}
+
+#[test]
+fn an_optional_call_that_times_out_is_harmless_only_if_nothing_waits_for_it() {
+    for (background, expected) in [(false, Some("x")), (true, None)] {
+        let call = json!({"do": "call", "to": "x", "timeout": "100ms", "on_failure": "continue", "background": background});
+        let faults = json!([{"at": "1s", "kind": "pause", "node": "x"}]);
+        let report = report(&design("3s", shop(json!({"steps": [call]})), faults));
+        assert_eq!(report.current_bottleneck.as_deref(), expected, "{}", report.current_summary);
+    }
+}
+
+#[test]
+fn a_full_pool_is_not_blamed_for_the_cache_before_it() {
+    for (fault, id) in [
+        (json!({"at": "1s", "kind": "crash", "node": "cache"}), "only-node-down"),
+        (json!({"at": "1s", "kind": "latency", "node": "cache", "add": "200ms"}), "delayed-in-transit"),
+    ] {
+        let query = json!({"do": "read", "to": "db", "when": "miss", "query_time": "20ms"});
+        let steps = json!([{"do": "look_aside", "to": "cache", "timeout": "50ms"}, query]);
+        let mut systems = shop(json!({"params": {"pool_size": 1, "pool_timeout": "100ms"}, "steps": steps}));
+        systems[0]["params"]["write_share"] = json!(0);
+        systems[3]["params"] = json!({"capacity": 1000});
+        assert_cause(systems, json!([fault]), "cache", id);
+    }
+}
+
+#[test]
+fn a_burst_is_not_called_a_saturated_cpu() {
+    let mut systems = shop(json!({"params": {"cpu": 1, "work": "2ms", "queue_limit": 20}}));
+    systems[0]["params"] = json!({"rate": 100, "traffic": "flash_sale", "peak_factor": 20, "peak_at": "1s", "peak_for": "100ms"});
+    super::assert_blames(
+        &report(&design("3s", systems, json!([]))),
+        "shop",
+        "A burst of calls had to wait for the CPU",
+    );
+}
+
+#[test]
+fn the_calls_that_a_fault_held_back_are_no_separate_incident() {
+    let regions = include_str!("../../../stories/two-region-failover.json");
+    let api = include_str!("../../../stories/rate-limited-api.json");
+    for (blueprint, duration, fault) in [
+        (regions, "25s", json!({"at": "3s", "for": "20s", "kind": "pause", "node": "global.n1"})),
+        (regions, "27s", json!({"at": "3s", "for": "20s", "kind": "pause", "node": "db.n1"})),
+        (api, "9s", json!({"at": "3s", "for": "4s", "kind": "latency", "node": "lb", "add": "200ms"})),
+        (api, "9s", json!({"at": "3s", "for": "4s", "kind": "slow", "node": "db", "factor": 30})),
+    ] {
+        let mut systems = serde_json::from_str::<Value>(blueprint).unwrap()["systems"].take();
+        if blueprint == api {
+            systems[1]["params"] = json!({"rate": 20});
+        }
+        let network = json!({"latency": "500us"});
+        let incidents = report(&json!({"seed": 1, "duration": duration, "network": network, "systems": systems, "faults": [fault]})).incidents;
+        let first = incidents[0].cause;
+        assert!(incidents.iter().all(|incident| incident.cause == first), "{incidents:?}");
+    }
+}
+
+#[test]
 fn a_design_with_a_billion_paths_is_diagnosed() {
     let call = |(to, share): (u32, f64)| json!({"do": "call", "to": format!("s{to}"), "probability": share});
     let optional = json!({"do": "call", "to": "s0", "on_failure": "continue"});
