@@ -24,6 +24,10 @@ pub enum Error {
     UnknownQuestion(String),
     /// The answer with this id has the wrong type, or is outside its question's range.
     InvalidAnswer(String),
+    /// A file breaks off before it has given any span and that span's service.
+    Truncated,
+    /// Every record is invalid JSON, or lacks an id or a service.
+    InvalidSpans,
 }
 
 impl fmt::Display for Error {
@@ -36,6 +40,10 @@ impl fmt::Display for Error {
             Self::CorruptGzip => f.write_str("the gzip data is corrupt"),
             Self::NotJson => f.write_str("the file is not JSON"),
             Self::NoSpans => f.write_str("there are no spans in OTLP JSON, Jaeger JSON or Zipkin v2 format"),
+            Self::Truncated => f.write_str("the file breaks off before its first complete trace"),
+            Self::InvalidSpans => {
+                f.write_str("no span is valid JSON with a trace id, a span id and a service")
+            }
             Self::NoUsableTraces(_) => f.write_str("no trace contains a complete request"),
             Self::UnknownQuestion(id) => write!(f, "there is no question {id:?}"),
             Self::InvalidAnswer(id) => write!(f, "the value of {id:?} has the wrong type or is out of range"),

@@ -1,6 +1,6 @@
 //! The compact form of a span, which is the same for all formats.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// A time since the Unix epoch, or a duration, in microseconds.
@@ -22,8 +22,8 @@ pub(crate) struct Span {
     pub operation: Name,
     /// A hash of the process's identity, or 0.
     pub instance: u32,
-    /// A hash of Jaeger's `processID`, or 0.
-    pub process: u32,
+    /// A hash of Jaeger's `processID`, or 0. It is `None` once the process has been looked up.
+    pub process: Option<u32>,
     pub peer: Peer,
     pub action: Action,
     /// A hash of a database statement without its literals, or 0.
@@ -90,6 +90,8 @@ impl Name {
 pub(crate) struct Names {
     texts: Vec<Arc<str>>,
     ids: BTreeMap<Arc<str>, Name>,
+    /// The operations that come from `http.route`, and so have no ids.
+    pub routes: BTreeSet<Name>,
 }
 
 impl Names {
@@ -97,7 +99,10 @@ impl Names {
     const MAX_CHARS: usize = 120;
 
     pub fn intern(&mut self, text: &str) -> Name {
-        let text: String = text.chars().filter(|c| !c.is_control()).take(Self::MAX_CHARS).collect();
+        // Directional overrides would reorder the text around a name.
+        let is_hidden =
+            |c: char| c.is_control() || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+        let text: String = text.chars().filter(|c| !is_hidden(*c)).take(Self::MAX_CHARS).collect();
         if text.trim().is_empty() {
             return Name::NONE;
         }

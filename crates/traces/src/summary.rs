@@ -160,6 +160,10 @@ pub enum Caveat {
     NoLookAside,
     /// The part's instances, rate or repetitions were reduced to the limit of a design.
     Capped,
+    /// Some words in the service's paths varied like ids, so those paths were merged.
+    GuessedIds,
+    /// Some of the service's calls occurred only in requests that failed, and are not in the design.
+    CallsInFailedRequests,
 }
 
 impl Caveat {
@@ -179,6 +183,8 @@ impl Caveat {
             Self::ExclusiveSteps => "exclusive-steps",
             Self::NoLookAside => "no-look-aside",
             Self::Capped => "capped",
+            Self::GuessedIds => "guessed-ids",
+            Self::CallsInFailedRequests => "calls-in-failed-requests",
         }
     }
 }

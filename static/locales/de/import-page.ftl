@@ -31,6 +31,7 @@ import-page-rate = { $rate }/s
 import-page-caller = Von { $part }
 import-page-hits = { $percent } Treffer
 import-page-repeats = { $times } Aufrufe in Folge
+import-page-repeats-parallel = { $times } parallele Aufrufe
 import-page-repeats-on-miss = { $times } Aufrufe pro Cache-Miss
 import-page-on-miss = bei einem Cache-Miss
 import-page-background = im Hintergrund

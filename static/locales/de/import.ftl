@@ -138,6 +138,8 @@ traces-caveat-merged-steps = Ähnliche Aufrufe wurden zusammengefasst, um die Ob
 traces-caveat-omitted-calls = Einige Aufrufe passten nicht in den Entwurf, daher zählt ihre Zeit als Arbeit des Aufrufers. Das betrifft { $parts }.
 traces-caveat-exclusive-steps = Einige Schritte liefen nie für dieselbe Anfrage, aber der Entwurf wählt sie unabhängig voneinander. Das betrifft { $parts }.
 traces-caveat-no-look-aside = Einige Cache-Befehle folgen keinem Look-aside-Muster, daher lösen ihre Misses im Entwurf keine weiteren Aufrufe aus. Das betrifft { $parts }.
+traces-caveat-guessed-ids = Einige Wörter in den Pfaden von { $parts } variieren wie IDs, daher wurden diese Pfade zusammengefasst. Zeichne http.route auf, um sie zu unterscheiden.
+traces-caveat-calls-in-failed-requests = Einige Aufrufe von { $parts } kamen nur in fehlgeschlagenen Anfragen vor und fehlen daher im Entwurf.
 traces-caveat-capped = Instanzen, Rate oder Wiederholungen wurden auf die Obergrenzen eines Entwurfs gesenkt. Das betrifft { $parts }.
 
 ## Questions
@@ -193,6 +195,7 @@ traces-match-no-calls = Die Simulation hat keinen Aufruf an { $names } abgeschlo
 traces-advice-none = Das bestätigt keine Schätzwerte, denn sie wirken sich vor allem bei höherer Last aus.
 traces-advice-failures = In der Simulation schlagen Anfragen fehl. Prüfe die Last, die Worker und die Timeouts.
 traces-advice-rate = Die Simulation läuft mit einer anderen Anfragerate als die Traces.
+traces-advice-sparse = Die Simulation hat zu wenige Aufrufe für einen verlässlichen Vergleich abgeschlossen. Gib das Sampling an, falls nur ein Teil der Anfragen aufgezeichnet wurde.
 traces-advice-longer = { $count ->
     [one] Das gemessene p99 hängt von einem einzigen Aufruf ab. Versuche es mit einer längeren Trace-Datei.
    *[other] Das gemessene p99 hängt höchstens von den langsamsten { $count } von { $all } Aufrufen ab. Versuche es mit einer längeren Trace-Datei.
@@ -204,8 +207,10 @@ traces-advice-answers = Prüfe das Sampling, die Worker und etwaige Cache-Einste
 traces-error-too-large = Die Traces sind unkomprimiert größer als { $count } MB. Exportiere einen kürzeren Zeitraum.
 traces-error-record = Ein JSON-Wert in der Datei ist für einen Span zu lang oder zu tief verschachtelt.
 traces-error-gzip = Die gzip-Datei ist beschädigt.
-traces-error-json = Die Datei beginnt nicht mit JSON. Exportiere die Traces als JSON statt als Protobuf, und entpacke zip- oder tar-Archive.
+traces-error-json = Die Datei beginnt nicht mit JSON in UTF-8 oder UTF-16. Exportiere die Traces als JSON statt als Protobuf, und entpacke zip- oder tar-Archive.
 traces-error-no-spans = Es wurden keine Spans gefunden. Unterstützt werden OTLP JSON, Jaeger JSON und Zipkin v2.
+traces-error-truncated = Die Datei bricht vor dem ersten vollständigen Trace ab. Exportiere sie erneut oder lade sie noch einmal herunter.
+traces-error-invalid = Es wurden keine gültigen Spans gefunden. Jeder Span muss gültiges JSON sein und braucht eine Trace-ID, eine Span-ID und einen Dienstnamen.
 traces-error-unusable = Kein Trace enthält eine vollständige Anfrage.
 traces-error-question = Der Import fragt nicht nach diesem Wert.
 traces-error-design = Diese Werte ergeben keinen gültigen Entwurf: { $reason }

@@ -31,6 +31,7 @@ import-page-rate = { $rate }/s
 import-page-caller = From { $part }
 import-page-hits = { $percent } hits
 import-page-repeats = { $times } calls in a row
+import-page-repeats-parallel = { $times } calls in parallel
 import-page-repeats-on-miss = { $times } calls per cache miss
 import-page-on-miss = on a cache miss
 import-page-background = in the background

@@ -138,6 +138,8 @@ traces-caveat-merged-steps = Similar calls from { $parts } were merged to stay w
 traces-caveat-omitted-calls = Some calls from { $parts } did not fit into the design, so their time counts as the caller's own work.
 traces-caveat-exclusive-steps = Some steps of { $parts } never ran for the same request, but the design chooses them independently.
 traces-caveat-no-look-aside = Some cache commands from { $parts } follow no look-aside pattern, so their misses cause no extra calls in the design.
+traces-caveat-guessed-ids = Some words in the paths of { $parts } vary like IDs, so those paths were merged. Record http.route to keep them apart.
+traces-caveat-calls-in-failed-requests = Some calls from { $parts } occurred only in failed requests, so the design omits them.
 traces-caveat-capped = The instances, rate or repeats of { $parts } were reduced to the limits of a design.
 
 ## Questions
@@ -193,6 +195,7 @@ traces-match-no-calls = The simulation completed no call to { $names }.
 traces-advice-none = A match at this load does not confirm any guesses, which matter most at higher load.
 traces-advice-failures = Requests fail in the simulation, so check the load, the workers and the timeouts.
 traces-advice-rate = The simulation runs at a different request rate than the traces show.
+traces-advice-sparse = The simulation completed too few calls for a reliable comparison. If only some requests were traced, enter the sampling.
 traces-advice-longer = { $count ->
     [one] The measured p99 depends on a single call, so try a longer trace file.
    *[other] The measured p99 depends on at most the slowest { $count } of { $all } calls, so try a longer trace file.
@@ -204,8 +207,10 @@ traces-advice-answers = Check the sampling, the workers and any cache settings.
 traces-error-too-large = The traces exceed { $count } MB without compression. Export a shorter period.
 traces-error-record = A JSON value in the file is too long or too deeply nested to be a span.
 traces-error-gzip = The gzip file is corrupt.
-traces-error-json = The file does not start with JSON. Export the traces as JSON rather than Protobuf, and unpack any zip or tar archive.
+traces-error-json = The file does not start with JSON in UTF-8 or UTF-16. Export the traces as JSON rather than Protobuf, and unpack any zip or tar archive.
 traces-error-no-spans = No spans were found. The supported formats are OTLP JSON, Jaeger JSON and Zipkin v2.
+traces-error-truncated = The file is cut off before its first complete trace. Export or download it again.
+traces-error-invalid = No valid spans were found. Each span must be valid JSON, and needs a trace ID, a span ID and a service name.
 traces-error-unusable = No trace contains a complete request.
 traces-error-question = The import does not ask for this value.
 traces-error-design = These values do not give a valid design: { $reason }

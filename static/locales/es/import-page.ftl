@@ -31,6 +31,7 @@ import-page-rate = { $rate }/s
 import-page-caller = Desde { $part }
 import-page-hits = { $percent } de aciertos
 import-page-repeats = { $times } llamadas seguidas
+import-page-repeats-parallel = { $times } llamadas en paralelo
 import-page-repeats-on-miss = { $times } veces por fallo de caché
 import-page-on-miss = tras un fallo de caché
 import-page-background = en segundo plano

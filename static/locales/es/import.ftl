@@ -138,6 +138,8 @@ traces-caveat-merged-steps = Las llamadas parecidas de { $parts } se fusionaron 
 traces-caveat-omitted-calls = Algunas llamadas de { $parts } no cabían en el diseño, así que su tiempo cuenta como trabajo de quien llama.
 traces-caveat-exclusive-steps = Algunos pasos de { $parts } nunca se ejecutaron en la misma petición, pero el diseño los elige de forma independiente.
 traces-caveat-no-look-aside = Algunos comandos de caché de { $parts } no siguen el patrón look-aside, así que sus fallos no causan más llamadas en el diseño.
+traces-caveat-guessed-ids = Algunas palabras de las rutas de { $parts } varían como si fueran ID, así que esas rutas se fusionaron. Registra http.route para distinguirlas.
+traces-caveat-calls-in-failed-requests = Algunas llamadas de { $parts } solo aparecen en peticiones fallidas, así que el diseño las omite.
 traces-caveat-capped = Las instancias, la tasa o las repeticiones de { $parts } se redujeron a los límites de un diseño.
 
 ## Questions
@@ -193,6 +195,7 @@ traces-match-no-calls = La simulación no completó ninguna llamada a { $names }
 traces-advice-none = Coincidir con esta carga no confirma las estimaciones, que importan sobre todo con más carga.
 traces-advice-failures = En la simulación fallan peticiones, así que revisa la carga, los workers y los timeouts.
 traces-advice-rate = La simulación usa una tasa de peticiones distinta de la de las trazas.
+traces-advice-sparse = La simulación completó muy pocas llamadas para una comparación fiable. Si solo se trazó una parte de las peticiones, indica el muestreo.
 traces-advice-longer = { $count ->
     [one] El p99 medido depende de una sola llamada, así que prueba con un archivo de trazas más largo.
    *[other] El p99 medido depende como mucho de las { $count } llamadas más lentas de { $all }, así que prueba con un archivo de trazas más largo.
@@ -204,8 +207,10 @@ traces-advice-answers = Revisa el muestreo, los workers y los ajustes de caché,
 traces-error-too-large = Las trazas superan los { $count } MB sin comprimir. Exporta un periodo más corto.
 traces-error-record = Un valor JSON del archivo es demasiado largo o está demasiado anidado para ser un span.
 traces-error-gzip = El archivo gzip está dañado.
-traces-error-json = El archivo no empieza con JSON. Exporta las trazas como JSON en vez de Protobuf y extrae los archivos zip o tar.
+traces-error-json = El archivo no empieza con JSON en UTF-8 o UTF-16. Exporta las trazas como JSON en vez de Protobuf y extrae los archivos zip o tar.
 traces-error-no-spans = No se encontraron spans. Los formatos admitidos son OTLP JSON, Jaeger JSON y Zipkin v2.
+traces-error-truncated = El archivo se corta antes de su primera traza completa. Vuelve a exportarlo o descargarlo.
+traces-error-invalid = No se encontraron spans válidos. Cada span debe ser JSON válido y necesita un ID de traza, un ID de span y un nombre de servicio.
 traces-error-unusable = Ninguna traza contiene una petición completa.
 traces-error-question = La importación no pide este valor.
 traces-error-design = Estos valores no dan un diseño válido: { $reason }

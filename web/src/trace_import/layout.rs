@@ -70,8 +70,10 @@ pub fn edge_label(design: &Design, edge: &Edge, hit_rate: Option<f64>) -> Option
             chain.iter().any(|step| step.params.get("background").is_some_and(|flag| flag == true));
         let (least, most) = step.repeats();
         let times = if least < most { format!("{least}–{most}") } else { most.to_string() };
+        let is_branch = chain.get(1).is_some_and(|group| group.kind == StepKind::Parallel);
         let id = match (most > 1, is_on_miss) {
             (true, true) => "import-page-repeats-on-miss",
+            (true, false) if is_branch => "import-page-repeats-parallel",
             (true, false) => "import-page-repeats",
             (false, true) => "import-page-on-miss",
             _ if is_background => "import-page-background",

@@ -49,6 +49,8 @@ pub struct TraceImport {
     pub files: Vec<TraceFile>,
     /// The index of the file that is being read, and the offset in it.
     position: (usize, u64),
+    /// The index of the file that the latest request was about.
+    requested_file: usize,
     pub report: Option<Box<Report>>,
     /// The reason why the import cannot go on.
     pub error: Option<String>,
@@ -83,7 +85,7 @@ impl TraceImport {
 
     /// Returns the file that is being read, or that could not be read.
     pub fn current_file(&self) -> Option<&TraceFile> {
-        self.files.get(self.position.0).filter(|_| self.position.1 > 0)
+        self.files.get(self.requested_file).filter(|_| self.position != (0, 0))
     }
 
     pub fn next_step(&mut self) -> Option<Step> {
@@ -91,6 +93,7 @@ impl TraceImport {
             return None;
         }
         let (index, offset) = self.position;
+        self.requested_file = index;
         let request = match (self.files.get(index), &self.report) {
             (Some(file), _) if offset < file.size => {
                 (self.position.1, self.needs_render) = (file.size.min(offset + CHUNK_BYTES), true);

@@ -1,12 +1,13 @@
 //! Tests the model together with the runner, and the map's layout.
 
 use netsplit_lab::batch::trace_import::{MAX_BYTES, Source};
+use netsplit_lab::scenario::design::{self, Design, Part, StepKind};
 use serde_json::{Value, json};
 
-use super::layout::{Grid, Route};
+use super::layout::{Grid, Route, edge_label};
 use super::model::{CHUNK_BYTES, SavedAnswer, Step, TraceFile, TraceImport};
 use super::runner::{chunk_request, new_runner};
-use crate::build::graph::Edge;
+use crate::build::graph::{Edge, edges};
 use crate::workers::job::Runner;
 
 struct Harness {
@@ -158,4 +159,17 @@ fn a_wire_that_skips_a_column_gets_a_free_row() {
     let grid = Grid::new(4, &edges);
     assert_eq!((grid.columns, grid.rows), (vec![0, 1, 1, 2], vec![1.0, 0.0, 1.0, 0.0]));
     assert_eq!(grid.routes, [Route::Branch, Route::Branch, Route::Lane(2.0), Route::Branch, Route::Across]);
+}
+
+#[test]
+fn repeated_calls_are_labeled_by_their_group() {
+    for (kind, label) in
+        [(StepKind::Sequence, "5 calls in a row"), (StepKind::Parallel, "5 calls in parallel")]
+    {
+        let (mut shop, mut call) = (Part::new("shop", "service"), design::Step::new(StepKind::Call, "stock"));
+        call.params.insert("repeat".to_owned(), 5.into());
+        shop.steps.push(design::Step::group(kind, vec![call]));
+        let design = Design::new(vec![shop, Part::new("stock", "service")]);
+        assert_eq!(edge_label(&design, &edges(&design)[0], None).unwrap(), label);
+    }
 }

@@ -31,11 +31,18 @@ fn new_names(node: &mut Node, names: &mut Names) -> BTreeMap<Name, Name> {
     if matches!(node.identity, Identity::Consumer(..)) {
         return counts.into_keys().map(|name| (name, Name::NONE)).collect();
     }
-    let paths = generalize(
-        counts.iter().map(|(name, count)| (names.text(*name).split('/').collect(), *count)).collect(),
+    let (routes, others): (Vec<_>, Vec<_>) =
+        counts.into_iter().partition(|(name, _)| names.routes.contains(name));
+    let mut paths = generalize(
+        others.iter().map(|(name, count)| (names.text(*name).split('/').collect(), *count)).collect(),
     );
+    if others.iter().zip(&paths).any(|((name, _), path)| names.text(*name) != path) {
+        node.caveats.insert(Caveat::GuessedIds);
+    }
+    paths.extend(routes.iter().map(|(name, _)| names.text(*name).to_owned()));
+    let counts = [others, routes].concat();
     let mut totals: BTreeMap<&str, usize> = BTreeMap::new();
-    paths.iter().zip(counts.values()).for_each(|(path, count)| *totals.entry(path).or_default() += count);
+    paths.iter().zip(&counts).for_each(|(path, (_, count))| *totals.entry(path).or_default() += count);
     let mut kept: Vec<&str> = totals.keys().copied().collect();
     if kept.len() > limits::ENDPOINTS {
         kept.sort_by_key(|path| Reverse(totals[path]));
@@ -51,7 +58,7 @@ fn new_names(node: &mut Node, names: &mut Names) -> BTreeMap<Name, Name> {
             names.intern(path)
         }
     });
-    counts.into_keys().zip(new).collect()
+    counts.into_iter().map(|(name, _)| name).zip(new).collect()
 }
 
 /// Replaces the ids that look like words, such as user names. Takes the segments and the requests of each path.

@@ -2,7 +2,7 @@
 
 use super::cache::{self, Lookups};
 use super::samples::{Latency, distribution};
-use super::slots::Detail;
+use super::slots::{Detail, merge_rare_statements};
 use super::steps::{Builder, step_count};
 use super::{Context, EndpointModel, PartModel, load};
 use crate::Caveat;
@@ -37,8 +37,12 @@ pub(super) fn infer(
                 .sum(),
         });
         // A request that failed may have skipped steps.
-        let requests =
-            if requests[0].failed { requests } else { &mut requests[..latency.count - latency.errors] };
+        let used = if requests[0].failed { latency.count } else { latency.count - latency.errors };
+        let (requests, failed) = requests.split_at_mut(used);
+        if !callees(failed).is_subset(&callees(requests)) {
+            model.caveats.insert(Caveat::CallsInFailedRequests);
+        }
+        merge_rare_statements(requests);
         if !cache::nest_fetches(requests, lookups) {
             model.caveats.insert(Caveat::NoLookAside);
         }
@@ -70,6 +74,10 @@ pub(super) fn infer(
         steps.extend(draft.steps);
     }
     model.caveats.extend(load::is_queueing(&visits, &excess).then_some(Caveat::UnderLoad));
+}
+
+fn callees(requests: &[Request]) -> BTreeSet<NodeId> {
+    requests.iter().flat_map(|request| &request.calls).map(|call| call.target.node).collect()
 }
 
 fn visit(request: &Request) -> load::Visit {

@@ -3,9 +3,14 @@
 //! A run is a series of calls to one target, with no other call in between. A slot holds the nth run to one target
 //! from every request, and becomes one step.
 
-use crate::join::graph::{Call, Target};
+use crate::join::graph::{Call, Request, Target};
 use crate::span::{Action, Micros};
 use std::collections::BTreeMap;
+
+/// A statement is rare if there are this many requests for each use of it.
+const REQUESTS_PER_RARE_USE: usize = 10;
+/// The number of rare statements that suggests that they are variants of one.
+const MIN_VARIANTS: usize = 10;
 
 /// How finely calls are told apart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,6 +39,20 @@ impl Detail {
     fn slots_for(self, target: Target) -> usize {
         // A second lookup step would ask for the same key and always hit, whereas a repetition draws a new key.
         if self == Self::Targets || target.action == Action::Lookup { 1 } else { 4 }
+    }
+}
+
+/// Treats an endpoint's rare statements as one if there are many, as when they contain values. Each would otherwise
+/// become a step with its own draw, so that a request could run several of them, or none.
+pub(super) fn merge_rare_statements(requests: &mut [Request]) {
+    let mut uses = BTreeMap::<u32, usize>::new();
+    for call in requests.iter().flat_map(|request| &request.calls) {
+        *uses.entry(call.target.statement).or_default() += 1;
+    }
+    uses.retain(|_, count| *count * REQUESTS_PER_RARE_USE <= requests.len());
+    if uses.len() >= MIN_VARIANTS {
+        let targets = requests.iter_mut().flat_map(|request| &mut request.calls).map(|call| &mut call.target);
+        targets.filter(|target| uses.contains_key(&target.statement)).for_each(|target| target.statement = 0);
     }
 }
 

@@ -20,7 +20,8 @@ pub(super) fn add_trace(tree: &Tree<'_>, graph: &mut Graph, summary: &mut Summar
     }
     let mut walk = Walk { tree, graph, summary };
     for &root in &tree.roots {
-        if tree.spans[root].parent != 0 {
+        // A consumer gets its messages from its queue, and not from users.
+        if tree.spans[root].parent != 0 && tree.spans[root].kind != Kind::Consumer {
             walk.summary.count(Repair::UntracedCaller);
         }
         walk.enter(root);
@@ -144,8 +145,7 @@ impl<'a> Walk<'a> {
             if let Some(queue) = self.call_peer(span, handler).filter(|_| span.kind == Kind::Producer) {
                 receivers.into_iter().for_each(|receiver| self.consume(receiver, queue));
             }
-        } else if self.children(index).any(|(_, child)| child.kind == Kind::Client && child.is_timed) {
-            // The children are the call's attempts, or the same call in a lower layer.
+        } else if self.wraps_calls(index, &receivers) {
             self.visit_children(index, handler);
         } else if receivers.is_empty() {
             self.call_peer(span, handler);
@@ -153,6 +153,15 @@ impl<'a> Walk<'a> {
             let client = (receivers.len() == 1).then_some(span);
             receivers.into_iter().for_each(|receiver| self.call_service(client, receiver, handler));
         }
+    }
+
+    /// Returns whether a client span's children are its attempts, or the same call in a lower layer. If the span
+    /// reached the server itself, they are only phases of the call, such as a DNS lookup.
+    fn wraps_calls(&self, index: usize, receivers: &[usize]) -> bool {
+        let is_direct = matches!(receivers, [server] if self.tree.children[index].contains(server));
+        self.children(index).any(|(_, child)| {
+            child.kind == Kind::Client && child.is_timed && (!is_direct || child.peer.product.is_some())
+        })
     }
 
     /// Finds the nearest descendants of a span that are on the other side of a call.

@@ -7,7 +7,7 @@ const fn product(title: &'static str, system: &'static str, role: Role) -> Produ
     Product { title, system, role }
 }
 
-/// The products, each with the start of its name in attributes.
+/// The products, each with the stem of its name in attributes.
 static PRODUCTS: [(&str, Product); 12] = [
     ("postgres", product("PostgreSQL", "postgresql", Role::Store)),
     ("mysql", product("MySQL", "mysql", Role::Store)),
@@ -22,6 +22,8 @@ static PRODUCTS: [(&str, Product); 12] = [
     ("kafka", product("Kafka", "kafka", Role::Queue)),
     ("rabbit", product("RabbitMQ", "rabbitmq", Role::Queue)),
 ];
+/// The endings that complete those stems. `redistribution` and `postgrest` are other things.
+const ENDINGS: &[&str] = &["", "ql", "db", "d", "mq", "js", "ose", "i", "cache", "cluster"];
 static OTHER_STORE: Product = product("db", "postgresql", Role::Store);
 static OTHER_QUEUE: Product = product("queue", "rabbitmq", Role::Queue);
 
@@ -42,6 +44,9 @@ const STORE_WRITES: &[&str] = &[
     "bulk",
     "findandmodify",
 ];
+/// `INVALID_ARGUMENT`, `NOT_FOUND`, `ALREADY_EXISTS`, `PERMISSION_DENIED`, `FAILED_PRECONDITION`, `OUT_OF_RANGE`
+/// and `UNAUTHENTICATED`.
+const GRPC_ANSWERS: [i64; 7] = [3, 5, 6, 7, 9, 11, 16];
 const CACHE_WRITES: &[&str] = &["set", "add", "put", "push", "incr", "decr", "replace", "expire", "cas"];
 
 pub(super) fn text(value: &Value) -> &str {
@@ -50,7 +55,8 @@ pub(super) fn text(value: &Value) -> &str {
 
 /// Reads a whole number, which OTLP writes as a string.
 pub(super) fn integer(value: &Value) -> Option<i64> {
-    value.as_i64().or_else(|| value.as_f64().map(|number| number as i64)).or_else(|| text(value).parse().ok())
+    let real = || value.as_f64().or_else(|| text(value).parse().ok()).filter(|number| number.is_finite());
+    value.as_i64().or_else(|| text(value).parse().ok()).or_else(|| Some(real()? as i64))
 }
 
 pub(super) struct Attributes<'a>(Vec<(&'a str, &'a Value)>);
@@ -84,6 +90,7 @@ impl<'a> Attributes<'a> {
         let kind = self.get(&["span.kind"]).unwrap_or(&Value::Null);
         match (integer(kind), text(kind).to_ascii_lowercase().trim_start_matches("span_kind_")) {
             (Some(2), _) | (_, "server") => Kind::Server,
+            (Some(3), _) | (_, "client") if self.is_publish() => Kind::Producer,
             (Some(3), _) | (_, "client") => Kind::Client,
             (Some(4), _) | (_, "producer") => Kind::Producer,
             (Some(5), _) | (_, "consumer") => Kind::Consumer,
@@ -92,15 +99,26 @@ impl<'a> Attributes<'a> {
         }
     }
 
+    fn is_publish(&self) -> bool {
+        matches!(self.text(&["messaging.operation.type", "messaging.operation"]), "send" | "publish")
+    }
+
     fn is_query(&self) -> bool {
         self.get(DATABASE).or_else(|| self.get(STATEMENT)).is_some()
     }
 
-    /// Returns whether the operation failed. An HTTP status such as 404 is an ordinary answer.
+    /// Returns whether the operation failed. A status such as HTTP's 404 or gRPC's `NOT_FOUND` is an ordinary answer.
     pub fn has_failed(&self) -> bool {
         match self.get(&["http.response.status_code", "http.status_code"]).and_then(integer) {
             Some(408 | 429 | 500..) => true,
             Some(400..) => false,
+            _ if self
+                .get(&["rpc.grpc.status_code"])
+                .and_then(integer)
+                .is_some_and(|code| GRPC_ANSWERS.contains(&code)) =>
+            {
+                false
+            }
             _ => {
                 self.get(&["error"]).is_some_and(|error| error != false && error != "false")
                     || self
@@ -135,7 +153,11 @@ impl<'a> Attributes<'a> {
             .chain(self.0.iter().map(|(key, _)| *key));
         let known = hints.find_map(|hint| {
             PRODUCTS.iter().find(|(prefix, product)| {
-                hint.starts_with(prefix) && is_message == (product.role == Role::Queue)
+                let ending = hint
+                    .strip_prefix(prefix)
+                    .and_then(|rest| rest.split(|c: char| !c.is_ascii_alphabetic()).next());
+                ending.is_some_and(|ending| ENDINGS.contains(&ending))
+                    && is_message == (product.role == Role::Queue)
             })
         });
         match known {
@@ -184,7 +206,17 @@ impl<'a> Attributes<'a> {
 }
 
 fn action(role: Role, command: &str) -> Action {
-    let verb = command.split_whitespace().next().unwrap_or_default().to_ascii_lowercase();
+    let mut command = command.trim_start();
+    // ORMs and query generators put comments first.
+    while let Some((_, rest)) = [("/*", "*/"), ("--", "\n")]
+        .iter()
+        .find_map(|(start, end)| command.strip_prefix(start)?.split_once(end))
+    {
+        command = rest.trim_start();
+    }
+    // The verb of a MongoDB command is its first key.
+    let mut words = command.split(|c: char| c.is_whitespace() || "{\"".contains(c));
+    let verb = words.find(|word| !word.is_empty()).unwrap_or_default().to_ascii_lowercase();
     let is_any = |words: &[&str]| words.iter().any(|word| verb.contains(word));
     match role {
         Role::Queue => Action::Publish,

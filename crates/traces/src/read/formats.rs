@@ -4,6 +4,8 @@ use super::attributes::{Attributes, integer, text};
 use super::operation::operation_name;
 use crate::span::{Kind, Micros, Name, Names, Span, hash};
 use crate::{Format, Repair, Summary};
+use base64ct::{Base64, Encoding as _};
+use netsplit_scenario::design::is_write_endpoint;
 use serde_json::Value;
 
 /// The latest time that fits into 63 bits as nanoseconds.
@@ -78,9 +80,18 @@ fn zipkin(span: &Value) -> Fields<'_> {
     }
 }
 
-/// Hashes an id, which may be hexadecimal or base64. Some exporters omit leading zeros.
+/// Hashes an id, which may be hexadecimal, base64 or a number. Some exporters omit leading zeros.
 fn id(value: &Value) -> u64 {
-    hash(text(value).trim_start_matches('0').bytes())
+    let (text, mut buffer) = (text(value), [0; 16]);
+    // Ids have 8 or 16 bytes, so their base64 is always padded.
+    if text.ends_with('=')
+        && let Ok(bytes) = Base64::decode(text, &mut buffer)
+    {
+        let digits = bytes.iter().flat_map(|byte| [byte >> 4, byte & 15]).skip_while(|digit| *digit == 0);
+        return hash(digits.map(|digit| b"0123456789abcdef"[usize::from(digit)]));
+    }
+    let number = value.as_number().map(ToString::to_string);
+    hash(number.as_deref().unwrap_or(text).trim_start_matches('0').bytes())
 }
 
 impl Collector {
@@ -122,8 +133,8 @@ impl Collector {
         let (peer, action, statement) = attributes.call(kind, name, &mut self.names);
         // The name of a call may be a statement, a key or a host.
         let operation = match kind {
-            Kind::Server | Kind::Internal => operation_name(name, attributes.text(&["http.route"])),
-            _ => String::new(),
+            Kind::Server | Kind::Internal => self.operation(name, attributes),
+            _ => Name::NONE,
         };
         self.summary.formats.insert(fields.format);
         self.spans.push(Span {
@@ -136,13 +147,30 @@ impl Collector {
             kind,
             failed: attributes.has_failed(),
             service: self.names.intern(attributes.text(&["service.name"])),
-            operation: self.names.intern(&operation),
+            operation,
             instance: attributes.instance(),
-            process,
+            process: Some(process),
             peer,
             action,
             statement,
         });
+    }
+
+    fn operation(&mut self, name: &str, attributes: &Attributes<'_>) -> Name {
+        let route = attributes.text(&["http.route"]);
+        let method = attributes.text(&["http.request.method", "http.method"]).to_ascii_uppercase();
+        // Older instrumentations name a span after its path alone.
+        let is_path = name.starts_with('/') || name == route;
+        let text = if is_path && is_write_endpoint(&method).is_some() {
+            operation_name(&format!("{method} {name}"), route)
+        } else {
+            operation_name(name, route)
+        };
+        let operation = self.names.intern(&text);
+        if !route.is_empty() && text.ends_with(route) {
+            self.names.routes.insert(operation);
+        }
+        operation
     }
 
     fn set_processes(&mut self, first_span: usize, processes: Vec<(&str, Attributes<'_>)>) {
@@ -153,8 +181,8 @@ impl Collector {
             known.insert(hash(key.bytes()) as u32, (service, attributes.instance()));
         }
         for span in &mut self.spans[first_span..] {
-            if let Some(&(service, instance)) = known.get(&span.process) {
-                span.service = service;
+            if let Some(&(service, instance)) = span.process.and_then(|key| known.get(&key)) {
+                (span.service, span.process) = (service, None);
                 span.instance = if span.instance == 0 { instance } else { span.instance };
             }
         }

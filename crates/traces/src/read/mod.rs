@@ -6,8 +6,8 @@ mod operation;
 mod splitter;
 mod utf16;
 
-use crate::{Error, Model};
-use flate2::write::MultiGzDecoder;
+use crate::{Error, Model, Repair};
+use flate2::write::GzDecoder;
 use formats::Collector;
 use splitter::Splitter;
 use std::io::Write;
@@ -30,7 +30,9 @@ pub struct Reader {
 #[derive(Debug)]
 enum Encoding {
     Plain,
-    Gzip(Box<MultiGzDecoder<Vec<u8>>>),
+    Gzip(Box<GzDecoder<Vec<u8>>>),
+    /// A gzip member has ended. Padding or another member may follow.
+    AfterGzip,
 }
 
 impl Reader {
@@ -52,15 +54,31 @@ impl Reader {
     /// Fails if the input is too large, corrupt or not JSON. Discard the reader after an error.
     pub fn push(&mut self, mut chunk: &[u8]) -> Result<(), Error> {
         while let Some(&first) = chunk.first() {
-            let encoding = self.encoding.get_or_insert_with(|| match first {
-                GZIP_MAGIC => Encoding::Gzip(Box::new(MultiGzDecoder::new(Vec::new()))),
-                _ => Encoding::Plain,
-            });
-            let Encoding::Gzip(decoder) = encoding else { return self.push_text(chunk) };
-            // One write inflates only a small buffer, however well the data was compressed.
-            let used = decoder.write(chunk).ok().filter(|used| *used > 0).ok_or(Error::CorruptGzip)?;
-            let text = std::mem::take(decoder.get_mut());
-            self.push_text(&text)?;
+            let used = match &mut self.encoding {
+                None | Some(Encoding::AfterGzip) if first == GZIP_MAGIC => {
+                    self.encoding = Some(Encoding::Gzip(Box::new(GzDecoder::new(Vec::new()))));
+                    0
+                }
+                None | Some(Encoding::Plain) => {
+                    self.encoding = Some(Encoding::Plain);
+                    return self.push_text(chunk);
+                }
+                Some(Encoding::AfterGzip) if first == 0 || first.is_ascii_whitespace() => 1,
+                Some(Encoding::AfterGzip) => return Err(Error::CorruptGzip),
+                Some(Encoding::Gzip(decoder)) => {
+                    // One write inflates only a small buffer, however well the data was compressed.
+                    let used = decoder.write(chunk).map_err(|_| Error::CorruptGzip)?;
+                    if used == 0 {
+                        decoder.try_finish().map_err(|_| Error::CorruptGzip)?;
+                    }
+                    let text = std::mem::take(decoder.get_mut());
+                    if used == 0 {
+                        self.encoding = Some(Encoding::AfterGzip);
+                    }
+                    self.push_text(&text)?;
+                    used
+                }
+            };
             chunk = &chunk[used..];
         }
         Ok(())
@@ -85,11 +103,7 @@ impl Reader {
             self.push_text(decoder.get_ref())?;
         }
         self.transcoder = Transcoder::default();
-        let mut splitter = std::mem::take(&mut self.splitter);
-        if splitter.is_in_document() || !is_intact {
-            splitter.break_off(&mut self.collector);
-        }
-        Ok(())
+        std::mem::take(&mut self.splitter).finish(is_intact, &mut self.collector)
     }
 
     /// Returns the number of spans that have been read.
@@ -105,7 +119,14 @@ impl Reader {
         self.end_file()?;
         let (spans, names, mut summary) = self.collector.finish();
         if spans.is_empty() {
-            return Err(Error::NoSpans);
+            let has = |repair| summary.repaired.contains_key(&repair);
+            return Err(if has(Repair::Truncated) {
+                Error::Truncated
+            } else if has(Repair::Unreadable) {
+                Error::InvalidSpans
+            } else {
+                Error::NoSpans
+            });
         }
         let graph = crate::join::join(spans, &mut summary);
         if summary.traces == 0 {

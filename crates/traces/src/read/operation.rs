@@ -1,4 +1,4 @@
-//! Removes ids, hosts and query strings from the name of an operation.
+//! Removes ids, hosts, quoted values and query strings from the name of an operation.
 
 use netsplit_scenario::design::is_write_endpoint;
 
@@ -14,18 +14,44 @@ pub(super) fn operation_name(name: &str, route: &str) -> String {
             .any(|word| ["from", "into", "set"].iter().any(|key| word.eq_ignore_ascii_case(key)));
     let name = match is_write_endpoint(&verb) {
         _ if is_sql => verb,
-        Some(_) => format!("{verb} {}", if route.is_empty() { rest } else { route }),
+        Some(_) => format!("{verb} {}", if route.is_empty() { url_path(rest) } else { route }),
         None => name.to_owned(),
     };
-    let words = name.split(['?', ';']).next().unwrap_or_default().split_whitespace();
+    let words = without_arguments(&name).split_whitespace();
     words.map(without_ids).collect::<Vec<_>>().join(" ")
+}
+
+/// Removes a domain or an IPv6 address from the target of an HTTP request.
+fn url_path(target: &str) -> &str {
+    let (host, path) = target.split_at(target.find('/').unwrap_or(0));
+    let is_domain = host.contains('.') && !host.contains(char::is_uppercase);
+    if is_domain || host.contains("::") { path } else { target }
+}
+
+/// Cuts a name before its query string, its fragment or its first quoted value.
+fn without_arguments(name: &str) -> &str {
+    let end = name.match_indices(['?', ';', '#', '"', '\'']).find(|&(index, mark)| {
+        let (before, after) = (&name[..index], &name[index + 1..]);
+        match mark {
+            // Routes have these in `(?P<id>…)` and `{id?}`.
+            "?" => !before.ends_with('(') && !after.starts_with('}'),
+            // Rails names an action `UsersController#show` or `admin/users#show`.
+            "#" => before.starts_with('/') || before.contains(" /") || before.contains("://"),
+            _ => true,
+        }
+    });
+    end.map_or(name, |(index, _)| name[..index].trim_end_matches([' ', '(', '=', ':']))
 }
 
 fn without_ids(word: &str) -> String {
     const SEPARATORS: [char; 4] = ['/', ':', '=', '#'];
+    let mut is_value = false;
     let pieces = without_host(word).split_inclusive(SEPARATORS).flat_map(|piece| {
         let segment = piece.trim_end_matches(SEPARATORS);
-        [if is_id(segment) { "{id}" } else { segment }, &piece[segment.len()..]]
+        let is_hidden = is_value || is_id(segment);
+        // A route's `{action=Index}` is a default.
+        is_value = piece.ends_with('=') && !piece.starts_with('{');
+        [if is_hidden { "{id}" } else { segment }, &piece[segment.len()..]]
     });
     pieces.collect()
 }
@@ -50,7 +76,12 @@ fn is_id(segment: &str) -> bool {
     let is_token = segment.len() >= 8
         && (segment.bytes().all(|byte| byte.is_ascii_hexdigit())
             || (digits > 0 && !segment.contains(char::is_lowercase)));
-    digits >= 4 || is_token || segment.contains(['@', '%']) || segment.split(['-', '_', ',']).any(is_number)
+    let is_jwt = ["eyJ", "eyj"].iter().any(|start| segment.starts_with(start)) && segment.contains('.');
+    digits >= 4
+        || is_jwt
+        || is_token
+        || segment.contains(['@', '%'])
+        || segment.split(['-', '_', ',']).any(is_number)
 }
 
 #[cfg(test)]
@@ -69,6 +100,15 @@ mod tests {
             ("reviews.corp.svc.cluster.local:9080/*", "", "/*"),
             ("get reviews:9080/stars/7", "", "GET /stars/{id}"),
             ("egress reviews.corp.svc.cluster.local", "", "egress /"),
+            ("GET shop.example.org/a#token", "", "GET /a"),
+            ("GET [fe80::a]/x", "", "GET /x"),
+            ("GET users.index", "", "GET users.index"),
+            ("admin/users#show", "", "admin/users#show"),
+            ("login user=ann", "", "login user={id}"),
+            ("CALL greet('ann')", "", "CALL greet"),
+            ("GET", "^users/(?P<id>.+)/posts", "GET ^users/(?P<id>.+)/posts"),
+            ("GET", "{action=Index}/{id?}", "GET {action=Index}/{id?}"),
+            ("GET /reset/eyJhbGci.eyJzdWIi.abc", "", "GET /reset/{id}"),
             ("job:17", "", "job:{id}"),
             ("größe 12", "", "größe {id}"),
         ] {

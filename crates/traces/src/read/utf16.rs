@@ -4,19 +4,24 @@ use std::borrow::Cow;
 
 #[derive(Debug, Default)]
 pub(super) struct Transcoder {
-    /// The first byte of the text, which is enough to tell the byte order marks apart.
-    first_byte: Option<u8>,
+    /// The first two bytes of the text: a byte order mark, or ASCII.
+    start: Option<[u8; 2]>,
     /// The start of a character that continues in the next chunk.
     pending: Vec<u8>,
 }
 
 impl Transcoder {
     pub fn decode<'a>(&mut self, chunk: &'a [u8]) -> Cow<'a, [u8]> {
-        self.first_byte = self.first_byte.or(chunk.first().copied());
-        let unit = match self.first_byte {
-            Some(0xff) => u16::from_le_bytes,
-            Some(0xfe) => u16::from_be_bytes,
-            _ => return Cow::Borrowed(chunk),
+        self.start = self.start.or_else(|| {
+            let mut bytes = self.pending.iter().chain(chunk);
+            Some([*bytes.next()?, *bytes.next()?])
+        });
+        let unit = match self.start {
+            // A single byte stays pending.
+            None | Some([0xff, 0xfe] | [_, 0]) => u16::from_le_bytes,
+            Some([0xfe, 0xff] | [0, _]) => u16::from_be_bytes,
+            _ if self.pending.is_empty() => return Cow::Borrowed(chunk),
+            _ => return Cow::Owned([&std::mem::take(&mut self.pending), chunk].concat()),
         };
         self.pending.extend(chunk);
         let mut units: Vec<u16> = self.pending.chunks_exact(2).map(|pair| unit([pair[0], pair[1]])).collect();

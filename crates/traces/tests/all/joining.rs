@@ -109,5 +109,44 @@ fn a_service_consumes_its_own_messages_in_the_same_trace_or_another() {
         assert_eq!(part(&model, "shop").endpoints[0].params["work"], "100ms");
         assert_eq!(part(&model, "shop-2").params["work"], "20ms");
         assert!(has_caveat(&model, "shop-2", Caveat::SplitConsumer));
+        assert_eq!(model.summary().repaired, [].into());
+    }
+}
+
+#[test]
+fn a_client_span_is_classified_by_its_attributes() {
+    for (tags, expected) in [
+        (json!({"peer.service": "redistribution"}), "call redistribution"),
+        (json!({"peer.service": "redis-cart"}), "look_aside redis"),
+        (json!({"messaging.system": "kafka", "messaging.operation.type": "send"}), "publish kafka"),
+        (json!({"rpc.grpc.status_code": "5", "error": ""}), "call api"),
+        (json!({"rpc.grpc.status_code": "14", "error": ""}), "call api on_failure=continue"),
+    ] {
+        let model = traces(1, |trace| {
+            trace.child(0, "CLIENT", 10..20, tags.clone());
+        });
+        assert_eq!(outline(&model, "shop"), expected);
+    }
+}
+
+#[test]
+fn the_phases_of_a_call_are_not_calls() {
+    let model = traces(1, |trace| {
+        let client = trace.call(0, "stock", 10..30) - 1;
+        trace.child(client, "CLIENT", 10..11, Value::Null);
+    });
+    assert_eq!(outline(&model, "shop"), "call stock");
+}
+
+#[test]
+fn calls_that_only_failed_requests_make_are_reported() {
+    for callers in [1, 2] {
+        let model = traces(3, |trace| {
+            trace.spans[0]["tags"] = json!({"error": trace.number == 0});
+            if trace.number < callers {
+                trace.call(0, "refunds", 10..30);
+            }
+        });
+        assert_eq!(has_caveat(&model, "shop", Caveat::CallsInFailedRequests), callers == 1);
     }
 }

@@ -1,6 +1,7 @@
 use crate::support::*;
 use netsplit_scenario::limits;
 use netsplit_traces::Caveat;
+use serde_json::json;
 
 /// Spells a number in letters, so that it does not look like an id.
 fn word(number: i64) -> String {
@@ -36,6 +37,7 @@ fn words_that_vary_like_ids_are_removed() {
     let model =
         traces(30, |trace| trace.spans[0]["name"] = format!("GET /users/{}/cart", word(trace.number)).into());
     assert_eq!(part(&model, "users").mix["GET /users/{id}/cart"], 30);
+    assert!(has_caveat(&model, "shop", Caveat::GuessedIds));
 }
 
 #[test]
@@ -50,7 +52,7 @@ fn an_endpoint_is_not_mistaken_for_a_step() {
 #[test]
 fn any_service_gets_a_valid_and_unique_name() {
     let model = traces(1, |trace| {
-        for service in ["users", "leader", "商店", "<b>Shop", "SHOP"] {
+        for service in ["users", "leader", "商\u{202e}店", "<b>Shop", "SHOP"] {
             trace.call(0, service, 10..20);
         }
     });
@@ -61,4 +63,24 @@ fn any_service_gets_a_valid_and_unique_name() {
         assert!(names.iter().any(|other| other == name), "{name}");
     }
     assert_eq!(part(&model, "service").title, "商店");
+}
+
+#[test]
+fn routes_and_methods_keep_endpoints_apart() {
+    let model = traces(44, |trace| {
+        let route = format!("/api/{}", word(trace.number / 2));
+        let method = ["GET", "POST"][trace.number as usize % 2];
+        trace.spans[0]["tags"] = json!({"http.route": route, "http.method": method});
+        trace.spans[0]["name"] = route.into();
+    });
+    let mix = part(&model, "users").mix;
+    assert_eq!((mix.len(), &mix["POST /api/k"]), (44, &json!(1)));
+}
+
+#[test]
+fn statements_that_differ_in_their_values_are_one_step() {
+    let model = traces(30, |trace| {
+        trace.query("mongodb", &json!({"find": "users", "name": word(trace.number)}).to_string(), 10..21);
+    });
+    assert_eq!(outline(&model, "shop"), "read mongodb query_time=10ms");
 }

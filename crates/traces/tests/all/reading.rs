@@ -48,7 +48,7 @@ fn every_format_and_encoding_gives_the_same_design_without_attribute_values() {
         [(Format::Otlp, otlp("a")), (Format::Jaeger, jaeger()), (Format::Zipkin, zipkin())]
     {
         let pretty = format!("\u{feff}{document:#}\n").replace('\n', "\r\n").into_bytes();
-        let members = [gzip(&pretty[..99]), gzip(&pretty[99..])].concat();
+        let members = [gzip(&pretty[..99]), gzip(&pretty[99..]), vec![0; 20], vec![b'\n']].concat();
         for file in [document.to_string().into_bytes(), members, pretty] {
             for chunk in [1, 7, 4096] {
                 let model = read(&[&file], chunk).unwrap();
@@ -96,6 +96,9 @@ fn bad_input_is_refused_with_its_reason() {
     assert_eq!(Reader::new(100_000).push(&gzip(&vec![b' '; 500_000])), Err(Error::TooLarge(100_000)));
     let error = |file: &[u8]| read(&[file], 4096).unwrap_err();
     assert_eq!(error(b"<html>"), Error::NotJson);
+    assert_eq!(error(format!("traces.tar\0\n{}", zipkin()).as_bytes()), Error::NotJson);
+    assert_eq!(error(&jaeger().to_string().as_bytes()[..99]), Error::Truncated);
+    assert_eq!(error(br#"[{"traceId": "a", "id": "1"}]"#), Error::InvalidSpans);
     assert_eq!(error(b""), Error::NoSpans);
     assert_eq!(error(br#"{"systems": []}"#), Error::NoSpans);
     assert_eq!(error(&[0x1f; 50]), Error::CorruptGzip);
@@ -108,7 +111,47 @@ fn utf_16_is_read_across_chunks() {
     let span = r#"{"traceId": "a", "id": "1", "kind": "SERVER", "name": "größe🛒", "timestamp": 1, "duration": 5,
         "localEndpoint": {"serviceName": "shop"}}"#;
     for encode in [u16::to_le_bytes, u16::to_be_bytes] {
-        let file: Vec<u8> = format!("\u{feff}[{span}]").encode_utf16().flat_map(encode).collect();
-        assert_eq!(part(&read(&[&file], 1).unwrap(), "shop").endpoints[0].name, "größe🛒");
+        for mark in ["\u{feff}", ""] {
+            let file: Vec<u8> = format!("{mark}[{span}]").encode_utf16().flat_map(encode).collect();
+            assert_eq!(part(&read(&[&file], 1).unwrap(), "shop").endpoints[0].name, "größe🛒");
+        }
     }
+}
+
+#[test]
+fn a_damaged_first_line_does_not_affect_the_others() {
+    let file = format!("{{\"id\": \"1\",\n{}", zipkin());
+    assert_eq!(read(&[file.as_bytes()], 4096).unwrap().summary().spans, 2);
+    let first = otlp("a").to_string().replace("shop", "lost").into_bytes();
+    let rest = format!("\n{}\n{}\n", otlp("b"), otlp("c"));
+    for piece in (1..first.len()).flat_map(|cut| [&first[..cut], &first[cut..]]) {
+        let import = guessed(&read(&[&[piece, rest.as_bytes()].concat()], 4096).unwrap());
+        let shop = import.endpoints.iter().find(|endpoint| endpoint.part == "shop").unwrap();
+        assert_eq!(shop.calls, 2, "{}", String::from_utf8_lossy(piece));
+    }
+}
+
+#[test]
+fn documents_can_be_joined_in_any_layout() {
+    let [a, b, c] = ["a", "b", "c"].map(otlp);
+    for file in [format!("{a}\n{b:#}\n{c}"), format!("{a},{b},\n{c}"), format!("[\n{a},\n{b},\n{c}\n]")] {
+        let model = read(&[file.as_bytes()], 7).unwrap();
+        assert_eq!((model.summary().spans, model.summary().repaired.len()), (6, 0), "{file}");
+    }
+}
+
+#[test]
+fn ids_and_times_have_several_spellings() {
+    // The first two differ only in case, and the third is the first in hexadecimal.
+    let spans = ["AAAAAAAAABA=", "AAAAAAAAAbA=", "0010"].map(|trace| {
+        let mut span = zipkin()[0].clone();
+        span["traceId"] = trace.into();
+        span["id"] = 7.into();
+        span["parentId"] = "AAAAAAAAAAA=".into();
+        span["duration"] = "9000.0".into();
+        span
+    });
+    let model = read(&[json!(spans).to_string().as_bytes()], 4096).unwrap();
+    assert_eq!(model.summary().traces, 2);
+    assert_eq!(model.summary().repaired, [(Repair::Duplicate, 1)].into());
 }

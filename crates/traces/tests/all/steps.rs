@@ -108,3 +108,16 @@ fn queueing_causes_a_warning_and_mere_concurrency_does_not() {
         assert_eq!(has_caveat(&model, "shop", Caveat::UnderLoad), has_one_worker);
     }
 }
+
+#[test]
+fn a_statement_is_a_write_by_its_verb() {
+    for (statement, kind) in [
+        ("/* app */ INSERT INTO t", "write"),
+        ("-- name: AddItem :exec\nINSERT INTO t", "write"),
+        (r#"{ "insert": "t" }"#, "write"),
+        (r#"{"find":"t","sort":{"updated":1}}"#, "read"),
+    ] {
+        let model = traces(1, |trace| trace.query("mysql", statement, 10..21));
+        assert_eq!(outline(&model, "shop"), format!("{kind} mysql query_time=10ms"), "{statement}");
+    }
+}

@@ -2,6 +2,7 @@
 
 mod report;
 
+use std::fs::File;
 use std::io::{self, IsTerminal as _, Read as _};
 use std::path::{Path, PathBuf};
 
@@ -35,10 +36,13 @@ pub(crate) struct ImportArgs {
 }
 
 pub(crate) fn run(args: &ImportArgs) -> Result<(), Failure> {
-    if let Some(out) = args.out.as_ref().and_then(|out| out.canonicalize().ok())
-        && args.traces.iter().any(|path| Path::new(path).canonicalize().is_ok_and(|path| path == out))
+    if let Some(out) = &args.out
+        && (is_input(out, args) || has_spans(out))
     {
-        return Err(Failure::bad_input("--out: the design would overwrite one of the trace files"));
+        return Err(Failure::bad_input(format!(
+            "--out: the design would overwrite the trace file {}",
+            out.display()
+        )));
     }
     let model = read(args)?;
     let answers = args.set.iter().cloned().collect();
@@ -61,6 +65,23 @@ pub(crate) fn run(args: &ImportArgs) -> Result<(), Failure> {
             output::print(&design)
         }
     }
+}
+
+fn is_input(out: &Path, args: &ImportArgs) -> bool {
+    let Ok(out) = out.canonicalize() else { return false };
+    args.traces.iter().any(|path| Path::new(path).canonicalize().is_ok_and(|path| path == out))
+}
+
+/// Recognizes a trace file that is not named as an input, as in `--out *.json`, or behind standard input.
+fn has_spans(path: &Path) -> bool {
+    let (mut reader, mut start) = (Reader::new(CHUNK_BYTES), Vec::new());
+    if path.is_file()
+        && File::open(path).and_then(|file| file.take(CHUNK_BYTES).read_to_end(&mut start)).is_ok()
+    {
+        // Spans before an error count too.
+        let _ = reader.push(&start).and_then(|()| reader.end_file());
+    }
+    reader.span_count() > 0
 }
 
 fn read(args: &ImportArgs) -> Result<Model, Failure> {

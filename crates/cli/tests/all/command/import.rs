@@ -22,10 +22,12 @@ fn the_design_goes_to_standard_output_or_to_a_file() {
 #[test]
 fn mistakes_are_explained() {
     let (traces, page) = (temp_file("mistakes.json", TRACE), temp_file("page.html", "<html>"));
+    let other = temp_file("other-traces.json", TRACE);
     for (arguments, message) in [
         (["--set", "shop.wrkers=2"], "shop.workers"),
         (["--set", "shop.workers=0"], "a whole number from 1 to"),
         (["--out", traces.as_str()], "overwrite"),
+        (["--out", other.as_str()], "overwrite"),
         (["--json", page.as_str()], "page.html: The file does not start with JSON"),
     ] {
         let output = netsplit(&["import", &traces, arguments[0], arguments[1]]);

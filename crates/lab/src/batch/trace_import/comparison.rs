@@ -15,6 +15,8 @@ const SLICE: u64 = 500_000_000;
 const EVENTS_PER_CALL: u64 = 20_000;
 /// The number of calls below which chance alone often moves a p99 by more than the tolerance.
 const CALLS_FOR_P99: usize = 5000;
+/// The number of simulated calls below which the run itself is the likeliest reason for a difference.
+const SPARSE_RUN_CALLS: usize = 300;
 
 /// The latency of one endpoint.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -155,12 +157,13 @@ impl Simulation {
     }
 
     pub(super) fn complete(self, report: &mut Report) {
-        let mut has_failures = false;
+        let (mut has_failures, mut is_run_sparse) = (false, true);
         for (row, Samples { mut latencies, failures, .. }) in report.endpoints.iter_mut().zip(self.samples) {
             latencies.sort_unstable();
             let at = |percent: usize| latencies[(latencies.len() * percent).div_ceil(100) - 1] as f64 / 1e6;
             row.simulated = (!latencies.is_empty()).then(|| Percentiles { p50_ms: at(50), p99_ms: at(99) });
             has_failures |= failures * 50 > latencies.len();
+            is_run_sparse &= row.is_match() || latencies.len() < row.calls.min(SPARSE_RUN_CALLS);
         }
         let rows = &report.endpoints;
         let matched = rows.iter().filter(|row| row.is_match()).count();
@@ -168,7 +171,7 @@ impl Simulation {
             [("count", matched), ("all", rows.len()), ("percent", Origin::TOLERANCE_PERCENT as usize)];
         let id = if rows.len() == 1 { "traces-match-single" } else { "traces-match" };
         let headline = translate(id, &counts.map(|(name, count)| (name, count.to_string())));
-        let detail = [mismatches(rows), vec![advice(report, has_failures)]].concat().join(" ");
+        let detail = [mismatches(rows), vec![advice(report, has_failures, is_run_sparse)]].concat().join(" ");
         report.verdict = Some(Verdict { is_match: matched == rows.len(), headline, detail });
 
         let mut origin = report.scenario.origin().unwrap_or_default();
@@ -193,7 +196,7 @@ fn mismatches(rows: &[EndpointRow]) -> Vec<String> {
 }
 
 /// Names the likeliest reason for the differences.
-fn advice(report: &Report, has_failures: bool) -> String {
+fn advice(report: &Report, has_failures: bool, is_run_sparse: bool) -> String {
     let misses = || report.endpoints.iter().filter(|row| !row.is_match());
     let is_other_rate =
         report.questions.iter().any(|it| it.setting == Setting::Rate.id() && it.value != it.guess);
@@ -204,6 +207,7 @@ fn advice(report: &Report, has_failures: bool) -> String {
         _ if has_failures => "traces-advice-failures",
         None => "traces-advice-none",
         _ if is_other_rate => "traces-advice-rate",
+        _ if is_run_sparse => "traces-advice-sparse",
         Some(calls) if calls < CALLS_FOR_P99 && !is_far => {
             let args = [("count", (calls / 100 + 1).to_string()), ("all", calls.to_string())];
             return translate("traces-advice-longer", &args);

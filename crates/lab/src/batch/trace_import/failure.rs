@@ -43,6 +43,8 @@ impl From<Error> for Failure {
             Error::RecordTooLarge => translate("traces-error-record", &[]),
             Error::CorruptGzip => translate("traces-error-gzip", &[]),
             Error::NotJson => translate("traces-error-json", &[]),
+            Error::Truncated => translate("traces-error-truncated", &[]),
+            Error::InvalidSpans => translate("traces-error-invalid", &[]),
             Error::NoUsableTraces(skipped) => {
                 let reasons = summary::skips(&skipped).into_iter();
                 reasons.fold(translate("traces-error-unusable", &[]), |text, note| text + " " + &note.text)

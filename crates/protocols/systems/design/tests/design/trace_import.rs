@@ -193,3 +193,16 @@ fn an_export_has_valid_ids_and_marks_its_errors() {
         assert_eq!(span["status"]["code"], 2);
     }
 }
+
+#[test]
+fn a_run_with_fewer_calls_than_the_traces_does_not_ask_for_more_traces() {
+    let span = |number: u64| {
+        json!({"traceId": number.to_string(), "id": "1", "kind": "SERVER", "timestamp": number * 200_000_000,
+            "duration": number * 1000, "localEndpoint": {"serviceName": "shop"}})
+    };
+    let model = read(&(1..50).map(span).collect::<Value>().to_string());
+    let mut import = Import::start(&model, &Answers::new()).unwrap();
+    while !import.advance() {}
+    let detail = &import.report().verdict.as_ref().unwrap().detail;
+    assert!(detail.contains("enter the sampling"), "{detail}");
+}
