@@ -100,7 +100,7 @@ pub static MONGODB: Algorithm = Algorithm {
     id: "mongodb",
     semantics: 3,
     also: &[LEADER_ELECTION],
-    nodes: (1, 7, 3),
+    nodes: netsplit_parts::ranges::MONGODB_NODES,
     params: Config::TABLE,
     aliases: aliases::ALIASES,
     leader: netsplit_parts::record::Leader::Marked("server"),
