@@ -45,6 +45,8 @@ pub struct Incident {
     longest_queue: u32,
     /// The failing part whose calls have overloaded this one, which is its fallback.
     replaced_part: Option<usize>,
+    /// The cache whose misses go to the saturated resource.
+    cache: Option<usize>,
     /// Whether it began while a global balancer considered a region unhealthy that it had been using.
     follows_failover: bool,
     /// The outages that were over by the end of its first second, each with its part and the time that it lasted.
@@ -114,7 +116,9 @@ impl Incident {
     /// overload of a fallback during the incident of the part that it replaces.
     pub(super) fn is_triggered_by(&self, before: &Self) -> bool {
         // Without retries, cache misses or a failover to sustain it, an overload that long after is due to the traffic.
-        let is_plain = self.sentence.id.starts_with("design-saturated") && !self.follows_failover;
+        let refills_cache = self.cache == Some(before.finding.part);
+        let is_plain =
+            self.sentence.id.starts_with("design-saturated") && !self.follows_failover && !refills_cache;
         if is_plain && self.to > before.to + RECOVERY {
             return false;
         }
@@ -314,6 +318,10 @@ impl Incidents {
             replaced_part: evidence
                 .replaced_by(finding.part)
                 .filter(|_| matches!(finding.cause, Cause::Saturated(_))),
+            cache: match finding.cause {
+                Cause::Saturated(usage) => evidence.cache_before(usage.store.unwrap_or(finding.part)),
+                _ => None,
+            },
             is_optional: !evidence.is_essential(finding.part)
                 && evidence.spec(finding.part).category != Category::Cache,
             backlogs,

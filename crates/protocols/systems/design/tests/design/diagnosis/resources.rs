@@ -186,6 +186,17 @@ fn a_full_pool_is_not_blamed_for_the_cache_before_it() {
 }
 
 #[test]
+fn a_pool_that_is_full_while_a_cache_refills_counts_toward_its_outage() {
+    let query = json!({"do": "read", "to": "db", "when": "miss", "query_time": "20ms"});
+    let steps = json!([{"do": "look_aside", "to": "cache"}, query]);
+    let mut systems = shop(json!({"params": {"pool_size": 1, "pool_timeout": "100ms"}, "steps": steps}));
+    systems[0]["params"] = json!({"rate": 100, "write_share": 0, "keys": 5000, "skew": 0});
+    systems[3]["params"] = json!({"capacity": 5000, "ttl": "1h"});
+    let faults = json!([{"at": "1s", "for": "2s", "kind": "crash", "node": "cache"}]);
+    super::assert_blames(&report(&design("16s", systems, faults)), "cache", "led to an overload of shop");
+}
+
+#[test]
 fn a_burst_is_not_called_a_saturated_cpu() {
     let mut systems = shop(json!({"params": {"cpu": 1, "work": "2ms", "queue_limit": 20}}));
     systems[0]["params"] = json!({"rate": 100, "traffic": "flash_sale", "peak_factor": 20, "peak_at": "1s", "peak_for": "100ms"});
