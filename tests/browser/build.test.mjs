@@ -225,6 +225,8 @@ test('a card and a wire have their faults, and All settings has the traffic', as
   await noViolations(page);
   await menuItem(page, 'Crash').click();
   await card(page, 'db').getByText('3 of 3 down').waitFor();
+  await page.locator('.toast').getByText('Crash PostgreSQL').waitFor();
+  await page.locator('.status-faults').getByText('PostgreSQL n3 are down').waitFor();
   await choose(page, 'db', 'Restart');
   await card(page, 'db').getByText('3 of 3 down').waitFor({ state: 'detached' });
 
@@ -232,6 +234,7 @@ test('a card and a wire have their faults, and All settings has the traffic', as
   await page.locator('[data-wire="users>shop"]').click({ force: true });
   await menuItem(page, 'Cut link').click();
   await cutWires.first().waitFor({ state: 'attached' });
+  await page.locator('.status-faults').getByText(/Users . Checkout/).waitFor();
   await choose(page, 'shop', 'More faults', 'Cut link', 'Checkout to Payments');
   await cutWires.nth(1).waitFor({ state: 'attached' });
 

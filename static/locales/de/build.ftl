@@ -100,6 +100,7 @@ build-badge-lost = { $count ->
 }
 build-legend-call = Aufruf
 build-legend-failed = Fehlgeschlagener Aufruf
+build-legend-optional = Optionaler Aufruf
 build-legend-step = Schritt des Dienstes
 build-legend-bottleneck = Engpass
 build-legend-fault = Netzwerkstörung
@@ -178,7 +179,7 @@ build-do-outbox = Mit Outbox-Nachricht in { $to } schreiben
 
 build-charged-once = Kein Kunde wurde doppelt belastet
 build-no-data-lost = Keine bestätigten Writes verloren
-build-no-checks = Nichts zu prüfen
+build-no-checks = Keine Ziele festgelegt
 build-exactly-once-check = Jeder Record wird genau einmal gezählt
 build-part-guarantees = Diese Prüfungen gelten Ende zu Ende. Wähle einen Baustein, um seine eigenen Garantien zu sehen.
 build-found-charged-twice = { $count ->
@@ -270,6 +271,9 @@ mechanism-processor = Prozessor, letzte Sekunde
 mechanism-disk = Festplatte, letzte Sekunde
 mechanism-load-busy = { $count } % belegt
 mechanism-load-idle = { $count } % frei
+mechanism-tokens = Tokens
+mechanism-tokens-left = { $count } übrig
+mechanism-tokens-used = { $count } verbraucht
 mechanism-queue = Warteschlange
 mechanism-queued = { $count } { $count ->
     [one] wartet

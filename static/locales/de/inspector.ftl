@@ -14,13 +14,14 @@ build-traffic = Anteil
 build-endpoint-add = Endpunkt hinzufügen
 build-endpoint-edit = Endpunkt bearbeiten
 build-endpoint-remove = Endpunkt entfernen
+build-endpoint-removed = Der Endpunkt wurde entfernt.
 build-endpoint-name = Name des Endpunkts
 build-endpoint-name-hint = Beginne mit GET für Reads oder POST für Writes, etwa GET /cart. Ohne HTTP-Methode erhält der Endpunkt beides. Kommt eine Methode hinzu, werden die Schritte, die sie ausschließt, in einen anderen Endpunkt verschoben.
 build-weight = Gewicht im Anfragemix
 build-mix = Anfragemix
 build-mix-hint = Jeder Endpunkt erhält Anfragen im Verhältnis zu seinem Gewicht.
 build-own-work = Eigene Arbeit
-build-bars = Balken: mittlere Dauer
+build-bars = Mittlere Dauer
     .help = Jeder Mittelwert umfasst die letzten Anfragen, die den Schritt ausgeführt haben, samt Retries und Wiederholungen.
 build-step = Schritt
 build-step-choices = Mögliche Schritte
@@ -67,17 +68,30 @@ build-zone-of = Zone von { $node }
 build-machines = Präfix der Maschinen
 build-machines-hint = Komponenten mit demselben Präfix teilen sich Maschinen. Mit „web“ läuft Knoten 1 jeder Komponente auf web1, Knoten 2 auf web2 und so weiter.
 build-zone-of-all = Zone aller Knoten
+build-zone-name = Name der Zone { $zone }
 build-zone-mixed = Gemischt
 build-zone-latency = Latenz zwischen { $from } und { $to }
 build-zone-latency-hint = Das ist die Laufzeit jeder Nachricht in eine Richtung. Für Knoten ohne Zone gilt die Latenz des Netzwerks.
-build-rate-limit-hint = Mit 0 ist das Rate-Limit ausgeschaltet.
+build-setting-hint-rate-limit = Mit 0 ist das Rate-Limit ausgeschaltet.
 build-region-list = Regionen nach Priorität
 build-region-hint = Füge für jede Region den Load Balancer, Cluster oder Dienst hinzu, der ihre Anfragen annimmt.
+build-region-name = Name der Region von { $part }
+build-region-name-hint = Benenne zwei Regionen, um die Latenz zwischen ihnen festzulegen. Jede wird zu einer Zone mit den Komponenten, die nur sie nutzt. Eine gemeinsame Datenbank ordnest du in deren Abschnitt „Zonen und Maschinen“ zu.
 build-region-add = { $part } als Region hinzufügen
 build-region-up = { $part } nach oben verschieben
 build-region-down = { $part } nach unten verschieben
 build-region-remove = { $part } aus den Regionen entfernen
 build-region-failing = Gestört
+
+build-saturates = Die Komponente wäre ausgelastet, wenn die Nutzer etwa { $rate } Anfragen pro Sekunde senden würden.
+    .help = Diese Schätzung nimmt an, dass ihre Last proportional zum Verkehr wächst. Das Review testet höhere Lasten.
+build-saturates-cached = Bei gleicher Cache-Trefferquote wäre die Komponente ab etwa { $rate } Nutzeranfragen pro Sekunde ausgelastet.
+build-figure-goodput = Goodput
+build-figure-errors = Fehler
+build-figures-span = { $span ->
+    [run] Im ganzen Lauf
+   *[second] In der letzten Sekunde
+}
 
 objectives-heading = Ziele
 objective-form = Ziel

@@ -100,6 +100,7 @@ build-badge-lost = { $count ->
 }
 build-legend-call = Call
 build-legend-failed = Failed call
+build-legend-optional = Optional call
 build-legend-step = Step of the service
 build-legend-bottleneck = Bottleneck
 build-legend-fault = Network fault
@@ -178,7 +179,7 @@ build-do-outbox = Write to { $to } with an outbox message
 
 build-charged-once = No customer was charged twice
 build-no-data-lost = No acknowledged write was lost
-build-no-checks = Nothing to check
+build-no-checks = No objectives are set
 build-exactly-once-check = Each record is counted exactly once
 build-part-guarantees = These checks are end to end. Select a part to see its own guarantees.
 build-found-charged-twice = { $count ->
@@ -264,6 +265,9 @@ mechanism-processor = Processor, last second
 mechanism-disk = Disk, last second
 mechanism-load-busy = { $count }% busy
 mechanism-load-idle = { $count }% idle
+mechanism-tokens = Tokens
+mechanism-tokens-left = { $count } left
+mechanism-tokens-used = { $count } used
 mechanism-queue = Queue
 mechanism-queued = { $count } waiting
 mechanism-calls = Calls, last second

@@ -14,13 +14,14 @@ build-traffic = Traffic
 build-endpoint-add = Add an endpoint
 build-endpoint-edit = Edit the endpoint
 build-endpoint-remove = Remove the endpoint
+build-endpoint-removed = Removed the endpoint.
 build-endpoint-name = Endpoint name
 build-endpoint-name-hint = Start with GET for reads or POST for writes, as in GET /cart. Without an HTTP method, the endpoint gets both. When you add a method, the steps that it rules out move to another endpoint.
 build-weight = Weight in the traffic mix
 build-mix = Traffic mix
 build-mix-hint = Each endpoint gets requests in proportion to its weight.
 build-own-work = Own work
-build-bars = Bars show mean times
+build-bars = Mean time
     .help = Each mean covers the recent requests that ran the step, including its retries and repetitions.
 build-step = Step
 build-step-choices = Steps to add
@@ -67,17 +68,30 @@ build-zone-of = Zone of { $node }
 build-machines = Machine name prefix
 build-machines-hint = Parts with the same prefix share machines. For example, with “web,” node 1 of each part runs on machine web1, node 2 on web2, and so on.
 build-zone-of-all = Zone of all nodes
+build-zone-name = Name of zone { $zone }
 build-zone-mixed = Mixed
 build-zone-latency = Latency between { $from } and { $to }
 build-zone-latency-hint = This is the one-way delay of each message. Nodes without a zone use the network’s latency.
-build-rate-limit-hint = A limit of 0 turns rate limiting off.
+build-setting-hint-rate-limit = A limit of 0 turns rate limiting off.
 build-region-list = Regions, in order of preference
 build-region-hint = Add the load balancer, cluster or service at which requests enter each region.
+build-region-name = Region name for { $part }
+build-region-name-hint = Name two regions to set the latency between them. Each becomes a zone with the parts that only it uses. Place a shared database under its own “Zones and machines.”
 build-region-add = Add { $part } as a region
 build-region-up = Move { $part } up
 build-region-down = Move { $part } down
 build-region-remove = Remove { $part } from the regions
 build-region-failing = Unhealthy
+
+build-saturates = It would saturate if users sent about { $rate } requests a second.
+    .help = This estimate assumes that its load grows in proportion to the traffic. Review tests higher loads.
+build-saturates-cached = With the same cache hit rate, it would saturate if users sent about { $rate } requests a second.
+build-figure-goodput = Goodput
+build-figure-errors = Errors
+build-figures-span = { $span ->
+    [run] Over the whole run
+   *[second] In the last second
+}
 
 objectives-heading = Objectives
 objective-form = Objective

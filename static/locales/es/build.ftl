@@ -100,6 +100,7 @@ build-badge-lost = { $count ->
 }
 build-legend-call = Llamada
 build-legend-failed = Llamada fallida
+build-legend-optional = Llamada opcional
 build-legend-step = Paso del servicio
 build-legend-bottleneck = Cuello de botella
 build-legend-fault = Fallo de red
@@ -178,7 +179,7 @@ build-do-outbox = Escribir en { $to } con un mensaje de outbox
 
 build-charged-once = Ningún cliente ha pagado dos veces
 build-no-data-lost = Ninguna escritura confirmada perdida
-build-no-checks = Nada que comprobar
+build-no-checks = No hay objetivos definidos
 build-exactly-once-check = Cada registro se cuenta exactamente una vez
 build-part-guarantees = Estas comprobaciones son de extremo a extremo. Selecciona un componente para ver sus propias garantías.
 build-found-charged-twice = { $count ->
@@ -282,6 +283,9 @@ mechanism-processor = Procesador, último segundo
 mechanism-disk = Disco, último segundo
 mechanism-load-busy = { $count } % ocupado
 mechanism-load-idle = { $count } % libre
+mechanism-tokens = Tokens
+mechanism-tokens-left = { $count } sin usar
+mechanism-tokens-used = { $count } por reponer
 mechanism-queue = Cola
 mechanism-queued = { $count } en espera
 mechanism-calls = Llamadas, último segundo

@@ -14,13 +14,14 @@ build-traffic = Tráfico
 build-endpoint-add = Añadir un endpoint
 build-endpoint-edit = Editar el endpoint
 build-endpoint-remove = Quitar el endpoint
+build-endpoint-removed = Se ha quitado el endpoint.
 build-endpoint-name = Nombre del endpoint
 build-endpoint-name-hint = Empieza con GET para lecturas o POST para escrituras, como en GET /cart. Sin método HTTP, el endpoint recibe ambas. Al añadir un método, los pasos que este excluye pasan a otro endpoint.
 build-weight = Peso en la mezcla de tráfico
 build-mix = Mezcla de tráfico
 build-mix-hint = Cada endpoint recibe peticiones en proporción a su peso.
 build-own-work = Trabajo propio
-build-bars = Barras: tiempo medio
+build-bars = Tiempo medio
     .help = Cada media abarca las peticiones recientes que ejecutaron el paso, con sus reintentos y repeticiones.
 build-step = Paso
 build-step-choices = Pasos que puedes añadir
@@ -67,17 +68,30 @@ build-zone-of = Zona de { $node }
 build-machines = Prefijo de las máquinas
 build-machines-hint = Los componentes con el mismo prefijo comparten máquinas. Con «web», el nodo 1 de cada componente se ejecuta en web1, el nodo 2 en web2, y así sucesivamente.
 build-zone-of-all = Zona de todos los nodos
+build-zone-name = Nombre de la zona { $zone }
 build-zone-mixed = Varias
 build-zone-latency = Latencia entre { $from } y { $to }
 build-zone-latency-hint = Es el retardo de cada mensaje en un sentido. Los nodos sin zona usan la latencia de la red.
-build-rate-limit-hint = Con 0 se desactiva el límite de tasa.
+build-setting-hint-rate-limit = Con 0 se desactiva el límite de tasa.
 build-region-list = Regiones, por orden de preferencia
 build-region-hint = Añade el balanceador, clúster o servicio por el que entran las peticiones en cada región.
+build-region-name = Nombre de la región de { $part }
+build-region-name-hint = Pon nombre a dos regiones para fijar la latencia entre ellas. Cada una pasa a ser una zona con los componentes que solo ella usa. Ubica una base de datos compartida desde su sección «Zonas y máquinas».
 build-region-add = Añadir { $part } como región
 build-region-up = Subir { $part }
 build-region-down = Bajar { $part }
 build-region-remove = Quitar { $part } de las regiones
 build-region-failing = No disponible
+
+build-saturates = Se saturaría si los usuarios enviaran unas { $rate } peticiones por segundo.
+    .help = Esta estimación supone que su carga crece en proporción al tráfico. La revisión prueba cargas mayores.
+build-saturates-cached = Con la misma tasa de aciertos de caché, se saturaría con unas { $rate } peticiones de usuarios por segundo.
+build-figure-goodput = Goodput
+build-figure-errors = Errores
+build-figures-span = { $span ->
+    [run] En toda la ejecución
+   *[second] En el último segundo
+}
 
 objectives-heading = Objetivos
 objective-form = Objetivo

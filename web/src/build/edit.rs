@@ -44,6 +44,15 @@ pub enum Edit {
         node: String,
         zone: String,
     },
+    /// Puts the parts that only the region with this entry point uses into a zone.
+    PlaceRegion {
+        entry: String,
+        zone: String,
+    },
+    RenameZone {
+        old: String,
+        new: String,
+    },
     /// Replaces the latency between two zones.
     ZoneLatency(Box<ZoneLatency>),
     /// Replaces or removes the objective with this index, or appends one.
@@ -107,6 +116,12 @@ impl Edit {
             Self::Place { node, zone } => {
                 on_demand!("design_editor", placement::place(scenario, &design, node, zone))
             }
+            Self::PlaceRegion { entry, zone } => {
+                on_demand!("design_editor", placement::place_region(scenario, &design, entry, zone))
+            }
+            Self::RenameZone { old, new } => {
+                on_demand!("design_editor", placement::rename_zone(scenario, old, new))
+            }
             Self::ZoneLatency(new) => on_demand!("design_editor", placement::set_latency(scenario, new)),
             Self::Service { part, path, edit } => {
                 new_path = on_demand!("design_editor", edit.apply(&mut design, part, path))?;
@@ -121,7 +136,7 @@ impl Edit {
         objectives::follow_endpoints(scenario, &design, new_name);
         forget_replaced_nodes(scenario, &design);
         placement::tidy_zones(scenario, &design);
-        if !matches!(self, Self::Set { .. } | Self::Place { .. } | Self::ZoneLatency(_)) {
+        if matches!(self, Self::Add { .. } | Self::Remove(_) | Self::Connect { .. } | Self::Service { .. }) {
             // A comparison refers to parts by name and to steps by number.
             scenario.compare.take_if(|compare| !compare.params.is_empty());
             scenario.view.compare &= scenario.compare.is_some();
@@ -215,7 +230,7 @@ fn connect_endpoint(design: &mut Design, from: &str, endpoint: usize, to: &str) 
 }
 
 /// Returns whether the endpoint at `path` writes, or `None` if it has no HTTP method.
-fn method_writes(service: &Part, path: &StepPath) -> Option<bool> {
+pub(super) fn method_writes(service: &Part, path: &StepPath) -> Option<bool> {
     is_write_endpoint(&service.endpoints.get(path.endpoint?)?.name)
 }
 

@@ -1,6 +1,6 @@
 //! The inspector's form fields. They keep what the user is typing while the page renders during playback.
 
-use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::i18n::text::{lookup, raw_message, translate, translate_count};
 use netsplit_lab::scenario::catalogue::{Control, ParamDecl, ParamKind};
 use netsplit_lab::scenario::design::{Part, StepPath};
 use netsplit_lab::scenario::{Distribution, Params, from_value, to_value};
@@ -81,15 +81,13 @@ impl<'a> Form<'a> {
             ParamKind::Distribution { .. } => {
                 self.distribution(&decl.id, &decl.label, value, &self.setter(&decl.id))
             }
-            _ if decl.id == "rate_limit" => {
-                let decl = &ParamDecl { unit: "1/s".to_owned(), ..decl.clone() };
-                el("div")
-                    .child(row(&decl.label, self.number(decl, value, self.setter(&decl.id))))
-                    .child(el("p").class("hint").child(raw_message("build-rate-limit-hint")))
-            }
             _ => row(&decl.label, self.number(decl, value, self.setter(&decl.id))),
         };
-        row.attr("title", &decl.help)
+        let row = row.attr("title", &decl.help);
+        match lookup(&format!("build-setting-hint-{}", decl.id.replace('_', "-"))) {
+            Some(hint) => el("div").child(row).child(el("p").class("hint").child(hint)),
+            None => row,
+        }
     }
 
     /// Renders the parameters with these ids, in that order.

@@ -1,6 +1,6 @@
 //! The connections of a design as a directed graph.
 
-use netsplit_lab::scenario::design::{Design, Part, StepKind, StepPath};
+use netsplit_lab::scenario::design::{Design, Part, Step, StepKind, StepPath};
 
 /// All connections from one part to another, in the direction in which requests or messages flow.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -15,11 +15,18 @@ pub struct Edge {
     pub region: Option<usize>,
     /// Whether a step number is not enough to describe it, because its source has endpoints, groups or regions.
     pub has_pill: bool,
+    /// Whether requests continue if it fails, because all of its steps are optional.
+    pub is_optional: bool,
 }
 
 /// Returns the path of each step that is not a group, in the order in which a run numbers them.
 pub fn leaf_paths(part: &Part) -> Vec<StepPath> {
     part.step_tree().into_iter().filter(|(_, step)| !step.kind.is_group()).map(|(path, _)| path).collect()
+}
+
+/// Returns whether a request continues if this step or group fails.
+pub(super) fn is_optional(step: &Step) -> bool {
+    step.params.get("on_failure").is_some_and(|value| value == "continue")
 }
 
 /// Returns the edges, ordered by part and then by step.
@@ -48,8 +55,10 @@ pub fn edges(design: &Design) -> Vec<Edge> {
         for (leaf, path) in leaf_paths(part).into_iter().enumerate() {
             let Some(step) = part.step(&path).filter(|step| step.kind != StepKind::Consume) else { continue };
             let names = [Some(&step.to), step.fallback.as_ref(), step.queue.as_ref()];
+            let is_optional = part.step_and_groups(&path).into_iter().any(is_optional);
             for target in names.into_iter().flatten().filter_map(index_of) {
                 let edge = edge(&mut edges, index, target);
+                edge.is_optional = is_optional && (edge.is_optional || edge.steps.is_empty());
                 edge.steps.push((leaf, path.clone()));
                 edge.has_pill = has_pills;
             }
@@ -72,4 +81,18 @@ pub fn depths(count: usize, edges: &[Edge]) -> Vec<usize> {
 /// Returns whether any edge starts or ends at a part.
 pub fn is_connected(part: usize, edges: &[Edge]) -> bool {
     edges.iter().any(|edge| edge.from == part || edge.to == part)
+}
+
+/// Returns `start` and every part that it leads to. `direction` gives the near and the far end of an edge.
+pub(super) fn reachable(start: usize, edges: &[Edge], direction: fn(&Edge) -> (usize, usize)) -> Vec<usize> {
+    let (mut found, mut next) = (vec![start], 0);
+    while let Some(&part) = found.get(next) {
+        for (near, far) in edges.iter().map(direction) {
+            if near == part && !found.contains(&far) {
+                found.push(far);
+            }
+        }
+        next += 1;
+    }
+    found
 }

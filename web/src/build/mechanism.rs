@@ -1,4 +1,4 @@
-//! Measures what goes on inside a part: its workers, its queue, its circuit breakers, its cache hits and its charges.
+//! Measures what goes on inside a part: its workers, its queue, its tokens, its circuit breakers, its cache hits and its charges.
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::design::{
@@ -53,15 +53,19 @@ impl Mechanism {
     pub fn measure(run: &Run<'_>, status: &Status, part: usize) -> Self {
         let stats = &status.parts[part];
         let is_recent = |span: &&Span| span.end + PartStats::WINDOW > run.now();
+        let buckets = token_buckets(run, part);
+        // A load balancer records no attempts, so a part with a rate limit counts the calls that it has received.
+        let kind = if buckets.is_empty() { SpanKind::Attempt } else { SpanKind::Serve };
         let is_call = |span: &&Span| {
-            usize::from(span.target) == part && matches!(span.kind, SpanKind::Attempt | SpanKind::Request)
+            usize::from(span.target) == part && (span.kind == kind || span.kind == SpanKind::Request)
         };
         let calls: Vec<&Span> = run.ended_spans().take_while(is_recent).filter(is_call).collect();
-        let has_own_subject =
-            stats.hit_rate.is_some() || run.design().effect_of(part) == Some(Effect::Charge);
+        let has_own_subject = stats.hit_rate.is_some()
+            || !buckets.is_empty()
+            || run.design().effect_of(part) == Some(Effect::Charge);
         let mut gauges = [
             harm(run, status, part),
-            // The workers of a cache or a payment provider matter only once they run out.
+            // The workers of a cache, a rate-limited part or a payment provider matter only once they run out.
             capacity(run, stats, part).filter(|_| !has_own_subject || stats.queued > 0),
             connections(run, stats, part),
             gauge("queue", vec![share("queued", stats.queued.into(), "queued", "")]),
@@ -86,8 +90,27 @@ impl Mechanism {
                 .then(|| Breaker { is_open: open > 0, label: translate("mechanism-breaker", &args) })
         };
         let breakers = (0..run.design().parts[part].steps.len()).filter_map(breaker).collect();
-        Self { part, gauges: gauges.into_iter().flatten().collect(), breakers }
+        Self { part, gauges: buckets.into_iter().chain(gauges.into_iter().flatten()).collect(), breakers }
     }
+}
+
+/// The tokens of a part's rate limits. If there are too many, it keeps those that are running out.
+fn token_buckets(run: &Run<'_>, part: usize) -> Vec<Gauge> {
+    const MAX_LIMITS: usize = 2;
+    let mut limits = run.tokens(part);
+    while limits.len() > MAX_LIMITS {
+        limits.remove(limits.iter().rposition(|it| it.available * 2 > it.capacity).unwrap_or(MAX_LIMITS));
+    }
+    let gauges = limits.iter().map(|limit| {
+        let mut title = translate("mechanism-tokens", &[]);
+        let clients = limit.clients.map(|part| run.design().parts[part].title.as_str());
+        for owner in clients.into_iter().chain(limit.endpoint) {
+            title = format!("{title} · {owner}");
+        }
+        let used = share("tokens-used", limit.capacity - limit.available, "idle", "");
+        Gauge { title, shares: vec![share("tokens-left", limit.available, "waiting", ""), used] }
+    });
+    gauges.collect()
 }
 
 /// The pools to the database for which a service has the fewest connections left, if they are its busiest resource.

@@ -7,6 +7,8 @@
 //! - `palette` and `inspector` are the two side panels, `tools` fills the tool row and the menus, and `verdict` is the
 //!   status line.
 //! - `placement` handles zones and machines, `faults` finds the faults to mark, and `workers` draws a worker pool.
+//! - `forecast` estimates when the busiest part saturates, and `figures` sums up the requests for the status line.
+//! - `mixes` keeps the users' weights while they are being rewired.
 //! - `objectives` shows and edits the limits on latency and errors.
 //! - `trace` follows one request, and `image` saves the map as a file.
 //!
@@ -18,6 +20,8 @@ pub mod edit;
 pub mod entry;
 mod faults;
 mod fields;
+mod figures;
+mod forecast;
 pub mod graph;
 mod guide;
 mod image;
@@ -26,6 +30,7 @@ pub mod kinds;
 mod layout;
 mod map;
 mod mechanism;
+mod mixes;
 pub mod model;
 pub mod objectives;
 mod page;

@@ -4,6 +4,7 @@ use netsplit_lab::scenario::design::{Category, Design, Part, StepPath};
 
 use super::edit::Edit;
 use super::map::interior::Interior;
+use super::mixes::SavedMixes;
 use super::status::Status;
 use super::trace::log::RequestLog;
 use super::trace::update::{Progress, TraceMsg};
@@ -61,6 +62,7 @@ pub struct Editor {
     pub(super) adding_to: Option<StepPath>,
     /// The part at which the user has started a wire.
     pub(super) wire_start: Option<String>,
+    pub(super) saved_mixes: SavedMixes,
     pub(super) interior: Option<Interior>,
     /// The verdicts of the open and the selected part, by name.
     pub(super) part_verdicts: Vec<(String, Vec<PartVerdict>)>,

@@ -4,6 +4,7 @@ use netsplit_lab::catalog::design::designs;
 use netsplit_lab::scenario::design::{Design, DesignNodes};
 use netsplit_lab::scenario::{Scenario, Target, Zone, ZoneLatency};
 
+use super::graph::{edges, reachable};
 use super::page::Page;
 use crate::faults::tool::{FaultPage, Hit, NodeBox};
 use crate::shell::menu::submenu_item;
@@ -42,6 +43,42 @@ pub(super) fn place(scenario: &mut Scenario, design: &Design, node: &str, zone: 
         Some(zone) => zone.nodes.push(node.to_owned()),
         None if zone.is_empty() => {}
         None => zones.push(Zone { name: zone.clone(), nodes: vec![node.to_owned()] }),
+    }
+}
+
+/// Moves a region's entry point into a zone, along with the parts behind it that no other region uses. Parts that
+/// already have a zone stay there.
+pub(super) fn place_region(scenario: &mut Scenario, design: &Design, entry: &String, zone: &String) {
+    let (edges, nodes) = (edges(design), design.nodes(designs()));
+    let (mut own, mut shared) = (Vec::new(), Vec::new());
+    for region in edges.iter().filter(|edge| edge.region.is_some()) {
+        let list = if design.parts[region.to].name == *entry { &mut own } else { &mut shared };
+        list.extend(reachable(region.to, &edges, |edge| (edge.from, edge.to)));
+    }
+    for part in own {
+        let name = &design.parts[part].name;
+        let has_zone = nodes.expand(name).iter().any(|node| !zone_of(scenario, &nodes, node).is_empty());
+        if name == entry || !(has_zone || shared.contains(&part)) {
+            place(scenario, design, name, zone);
+        }
+    }
+}
+
+/// Renames a zone, also in its latencies and its faults.
+pub(super) fn rename_zone(scenario: &mut Scenario, old: &String, new: &String) {
+    let rename = |name: &mut String| {
+        if name == old {
+            name.clone_from(new);
+        }
+    };
+    scenario.topology.zones.iter_mut().for_each(|zone| rename(&mut zone.name));
+    scenario.topology.zone_latency.iter_mut().flat_map(|it| [&mut it.from, &mut it.to]).for_each(rename);
+    for fault in
+        scenario.branches.iter_mut().flat_map(|branch| &mut branch.faults).chain(&mut scenario.faults)
+    {
+        if let Target::Zone(name) = &mut fault.target {
+            rename(name);
+        }
     }
 }
 

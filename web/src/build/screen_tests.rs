@@ -312,5 +312,5 @@ fn the_first_election_is_explained_and_is_no_warning() {
 #[test]
 fn a_design_without_guarantees_claims_none() {
     let status = status_without_findings(&run_for(&open(&fast_failures().to_string()), 1));
-    assert_eq!(status.text, "Nothing to check");
+    assert_eq!(status.text, "No objectives are set");
 }

@@ -12,6 +12,7 @@ use netsplit_lab::scenario::document::System;
 use netsplit_lab::scene::Process;
 
 use super::faults::{is_faulty, node_faults};
+use super::forecast::Forecast;
 use super::graph::{Edge, edges};
 use super::kinds::category_of;
 use super::map::routes::Routes;
@@ -94,6 +95,11 @@ pub struct Status {
     pub failed_jobs: Vec<String>,
     /// The sentence that names the bottleneck of the last second, or of the whole run once that has ended.
     pub headline: String,
+    /// The index of the part that the headline calls the busiest, while nothing is wrong.
+    pub busiest: Option<usize>,
+    pub forecast: Forecast,
+    /// The sentence that says when that part would saturate.
+    pub subheading: Option<String>,
     pub dots: Vec<Dot>,
     /// The parts on the board, which only stories and lessons have.
     pub mechanisms: Vec<Mechanism>,
@@ -164,6 +170,10 @@ impl Status {
         let bottleneck = run.bottleneck();
         (self.bottleneck, self.blocked) = (bottleneck.part, bottleneck.blocked);
         self.headline = render_text(&bottleneck.sentence, |_| String::new());
+        let is_healthy = bottleneck.sentence.id == "design-healthy" && !experiment.finished();
+        self.busiest = (0..self.parts.len())
+            .max_by_key(|part| self.parts[*part].load.map(|load| (load * 100.0).round() as u64))
+            .filter(|part| is_healthy && self.headline.contains(self.design.parts[*part].label()));
         if experiment.finished() {
             self.diagnose_whole_run(&run);
         }

@@ -8,6 +8,7 @@ use netsplit_on_demand::on_demand;
 
 use super::edit::Edit;
 use super::entry::{EMPTY_DESIGN, member_systems};
+use super::forecast;
 use super::map::board::parts_to_show;
 use super::map::interior::Interior;
 use super::map::spotlight::{CALLOUT_ID, part_to_open};
@@ -21,6 +22,7 @@ use crate::browser;
 use crate::context::{Command, Context};
 use crate::faults::tool::Hit;
 use crate::loading::defer::defer_until_parts_loaded;
+use crate::loading::parts::if_loaded;
 use crate::navigation::open::{install_session, open_playing};
 use crate::navigation::request::{self, OpenRequest};
 use crate::playback::model::PlayState;
@@ -147,8 +149,10 @@ fn apply_edit(editor: &mut Editor, cx: &mut Context, edit: &Edit, msg: &BuildMsg
     let kept_time = matches!(edit, Edit::Objective(..))
         .then(|| session.seek_target.unwrap_or(session.experiment().now()));
     let was_playing = session.playback.playing || (session.finished() && kept_time.is_none());
-    let reopened =
-        session.reopen_with(&mut |scenario: &mut Scenario| drop(edit.apply_at(scenario, endpoint)));
+    let reopened = session.reopen_with(&mut |scenario: &mut Scenario| {
+        drop(edit.apply_at(scenario, endpoint));
+        editor.saved_mixes.carry_over(&editor.runs[0].design, scenario);
+    });
     let next = match reopened {
         Ok(next) => next,
         Err(problems) => {
@@ -186,9 +190,17 @@ fn apply_edit(editor: &mut Editor, cx: &mut Context, edit: &Edit, msg: &BuildMsg
         }
         Edit::Remove(_) => cx.show_toast(Toast::undoable(removed, NOTICE_MS)),
         Edit::Service { part, path, edit } => {
+            if *edit == ServiceEdit::RemoveEndpoint {
+                cx.show_toast(Toast::undoable(translate("build-endpoint-removed", &[]), NOTICE_MS));
+            }
             cx.focus.pending_selector = follow_edit(editor, part, edit, new_path.unwrap_or(*path.clone()));
         }
-        Edit::Set { .. } | Edit::Place { .. } | Edit::ZoneLatency(_) | Edit::Objective(..) => {}
+        Edit::Set { .. }
+        | Edit::Place { .. }
+        | Edit::PlaceRegion { .. }
+        | Edit::RenameZone { .. }
+        | Edit::ZoneLatency(_)
+        | Edit::Objective(..) => {}
     }
     if let Some(notice) = deployed {
         cx.show_toast(Toast::undoable(notice, NOTICE_MS));
@@ -283,6 +295,9 @@ pub(super) fn refresh(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context
         None => cx.ui.narrates(&cx.run).then(|| session.spotlight().unwrap_or_default().subjects),
     };
     let (status, run) = (&mut editor.runs[0], session.experiment().design());
+    if let Some(run) = &run {
+        if_loaded!("design_editor", forecast::refresh(status, run));
+    }
     let parts = subjects.map(|subjects| parts_to_show(status, &subjects)).unwrap_or_default();
     status.mechanisms =
         parts.into_iter().filter_map(|part| Some(Mechanism::measure(&run?, status, part))).collect();

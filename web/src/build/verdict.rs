@@ -8,10 +8,12 @@ use netsplit_lab::run::design::{CHARGED_ONCE, EXACTLY_ONCE};
 use netsplit_lab::teach::explanation::Question;
 use netsplit_lab::{CheckResult, Experiment, Grade};
 
-use super::model::BuildMsg;
+use super::figures::figures;
+use super::model::{BuildMsg, can_edit};
 use super::page::Page;
 use super::trace::Subject;
 use super::trace::counts::PROBLEMS;
+use crate::loading::parts::once_loaded;
 use crate::shell::menu::{group_heading, item};
 use crate::util::format;
 use crate::verdict::menu::guarantee_items;
@@ -21,14 +23,15 @@ use crate::why::model::Inquiry;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
-/// Renders the end-to-end findings, failing requests and the active faults.
+/// Renders the end-to-end findings, failing requests, the active faults and the users' figures.
 pub fn design_status_line(page: &Page<'_>) -> El {
     let Page { run, ui, dispatch, .. } = page;
     let Some(session) = run.session.as_ref() else { return fragment() };
     let guarantees = end_to_end_guarantees(session.experiment());
     let violation = guarantees.iter().filter(|it| it.is_violated()).max_by_key(|it| it.rank);
     let status = violation.map_or_else(|| status_without_findings(session.experiment()), Guarantee::status);
-    single_run_line(run, ui, &status, violation, dispatch)
+    let figures = can_edit(ui).then(|| once_loaded!("design_editor", figures(session.experiment())));
+    single_run_line(run, ui, &status, violation, dispatch).child(figures.flatten())
 }
 
 /// Renders a design's items in the Guarantees menu.

@@ -7,6 +7,7 @@ use super::history::{save_link_to_history, share_link};
 use crate::browser;
 use crate::context::{Command, Context};
 use crate::run::actions::{Effects, RunMsg};
+use crate::run::part_titles::with_titles;
 use crate::run::session::Session;
 use crate::run::session::document::LinkTarget;
 use crate::run::undo::HistoryStep;
@@ -23,8 +24,11 @@ pub fn edit_run(cx: &mut Context, msg: RunMsg) -> Option<usize> {
     // The home page has its own Undo button, and a lesson restarts the step instead.
     if let Some(session) =
         cx.run.session.as_ref().filter(|_| cx.ui.mode != Mode::Welcome && cx.ui.lesson.is_none())
-        && let Some(fault) =
-            new_fault.and_then(|index| session.experiment().faults().into_iter().find(|it| it.index == index))
+        && let Some(fault) = new_fault.and_then(|index| {
+            with_titles(session.experiment(), session.experiment().faults())
+                .into_iter()
+                .find(|it| it.index == index)
+        })
     {
         effects.toast = Some(Toast::undoable(translate("done-fault-in", &[("fault", fault.label)]), 8000.0));
     }

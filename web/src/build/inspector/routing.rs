@@ -6,6 +6,7 @@ use netsplit_lab::scenario::catalogue::ParamKind;
 use netsplit_lab::scenario::design::{Category, Part, is_write_endpoint};
 use serde_json::{Map, Value};
 
+use super::zones::region_zones;
 use super::{editable, icon_button, part_options, section};
 use crate::build::edit::Edit;
 use crate::build::fields::{Form, declare_number, row};
@@ -99,5 +100,6 @@ pub(super) fn region_list(page: &Page<'_>, run: &Run<'_>, index: usize, balancer
         .child(el("div").class("acts").children(unused.into_iter().map(add)));
     section(Some(translate("build-region-list", &[])))
         .child(editable(page, fields))
-        .child(el("p").class("hint").child(raw_message("build-region-hint")))
+        .child((regions.len() < 2).then(|| el("p").class("hint").child(raw_message("build-region-hint"))))
+        .child((!regions.is_empty()).then(|| editable(page, region_zones(page, balancer))))
 }

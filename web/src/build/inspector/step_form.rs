@@ -10,6 +10,7 @@ use super::step_text::kind_name;
 use super::{edit_msg, icon_button, part_options};
 use crate::build::edit::WHEN;
 use crate::build::fields::{Form, folded, row};
+use crate::build::graph::is_optional;
 use crate::build::page::Page;
 use crate::build::service_edit::ServiceEdit;
 use crate::widgets::controls::switch;
@@ -41,10 +42,7 @@ pub(super) fn step_form(page: &Page<'_>, service: &Part, path: &StepPath, step: 
     let target_choice = choice("to", "build-step-target", &targets[1..], &step.to);
     targets.retain(|(name, _)| *name != step.to);
 
-    let (label, is_optional) = (
-        translate("build-optional", &[]),
-        step.params.get(ON_FAILURE).is_some_and(|value| value == "continue"),
-    );
+    let (label, is_optional) = (translate("build-optional", &[]), is_optional(step));
     let toggled = if is_optional { Value::Null } else { "continue".into() };
     let optional = row(&label, switch(&label, is_optional).emit_on_click(&form.setter(ON_FAILURE), toggled));
     let decls =

@@ -47,16 +47,21 @@ impl Flow<'_> {
         let buttons = can_edit(page.ui).then(|| {
             let step = add(BuildMsg::ToggleStepChoices(root.clone()), translate("build-step", &[]));
             let group = edit_msg(&service.name, root, ServiceEdit::AddGroup(StepKind::Parallel));
-            fragment()
+            el("div")
+                .class("flow-foot")
                 .child(step.attr("aria-expanded", self.is_adding_to(root)))
                 .child(add(group, kind_name(StepKind::Parallel)))
         });
-        let key = el("small").attr("title", raw_message("build-bars.help")).child(raw_message("build-bars"));
+        let key = el("p")
+            .class("flow-key")
+            .attr("title", raw_message("build-bars.help"))
+            .child(raw_message("build-bars"));
         fragment()
+            .child(key)
             .child(work)
             .child(self.is_open(root).then(|| editable(page, endpoint_form(page, service, root))))
             .child(self.list(root).class("flow-steps"))
-            .child(el("div").class("flow-foot").child(buttons).child(key))
+            .child(buttons)
             .child(self.choices(root))
     }
 

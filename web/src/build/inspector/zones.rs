@@ -14,7 +14,7 @@ use crate::build::model::BuildMsg;
 use crate::build::page::Page;
 use crate::build::placement::joins;
 use crate::build::status::NodeState;
-use crate::widgets::controls::{dropdown, input_value};
+use crate::widgets::controls::{dropdown, input_value, text_field};
 use crate::widgets::dom::{El, el, fragment};
 
 /// The zones that are offered in addition to those of the document.
@@ -37,14 +37,57 @@ pub(super) fn placement(page: &Page<'_>, part: &Part, nodes: &[NodeState]) -> El
         let label = translate("build-zone-of", &[("node", node.name.clone())]);
         row(&format!("{}{machine}", node.name), zone_picker(page, &label, node.name.clone(), &node.zone))
     };
+    let is_used = |zone: &str| nodes.iter().any(|node| node.zone == zone);
+    let names = page.run.scenario.topology.zones.iter().filter(|zone| is_used(&zone.name)).map(|zone| {
+        name_field(
+            page,
+            &translate("build-zone-name", &[("zone", zone.name.clone())]),
+            &zone.name,
+            &part.name,
+        )
+    });
     let machines = part.machines.clone().unwrap_or_default();
     let fields = fragment()
         .child(whole_part)
         .child(fragment().children(nodes.iter().map(node_row)))
-        .child(latencies(page, &form, nodes))
+        .child(fragment().children(names))
+        .child(latencies(page, &form, &is_used))
         .child(form.text("machines", &translate("build-machines", &[]), machines))
         .child(el("p").class("hint").child(raw_message("build-machines-hint")));
     folded(translate("build-domains", &[]), editable(page, fields))
+}
+
+/// Renders the names of a global balancer's regions, and the latencies between them. A named region is a zone.
+pub(super) fn region_zones(page: &Page<'_>, balancer: &Part) -> El {
+    let status = &page.editor.runs[0];
+    let regions = balancer.regions.iter().filter_map(|name| {
+        status.design.parts.iter().zip(&status.nodes).find(|(part, _)| part.name == *name)
+    });
+    let names = regions.clone().filter_map(|(entry, nodes)| {
+        let zone = &nodes.first()?.zone;
+        let label = translate("build-region-name", &[("part", entry.label().to_owned())]);
+        nodes.iter().all(|node| node.zone == *zone).then(|| name_field(page, &label, zone, &entry.name))
+    });
+    let is_used = |zone: &str| regions.clone().flat_map(|(_, nodes)| nodes).any(|node| node.zone == zone);
+    fragment()
+        .child(fragment().children(names))
+        .child(el("p").class("hint").child(raw_message("build-region-name-hint")))
+        .child(latencies(page, &Form::of_part(balancer, page.dispatch), &is_used))
+}
+
+/// Renders the field that renames a zone. If `zone` is empty, it creates one for the region that starts at `part`.
+fn name_field(page: &Page<'_>, label: &String, zone: &str, part: &str) -> El {
+    let (old, entry) = (zone.to_owned(), part.to_owned());
+    let rename = page.dispatch.reform(move |event: Event| {
+        let new = input_value(&event).trim().to_owned();
+        let edit = match old.is_empty() {
+            true => Edit::PlaceRegion { entry: entry.clone(), zone: new },
+            false => Edit::RenameZone { old: old.clone(), new },
+        };
+        BuildMsg::Edit(edit).into()
+    });
+    let field = text_field(&format!("zone-name.{part}.{zone}"), zone.to_owned(), rename);
+    row(label, el("span").class("build-input").child(field.attr("aria-label", label)))
 }
 
 /// Renders the list from which the zone of `target`, a process or a part, is chosen.
@@ -60,8 +103,8 @@ fn zone_picker(page: &Page<'_>, label: &String, target: String, current: &str) -
     dropdown("pick", select(label, &options, current).on_change(place))
 }
 
-/// Renders the latency between each zone of `nodes` and each other zone.
-fn latencies(page: &Page<'_>, form: &Form<'_>, nodes: &[NodeState]) -> Option<El> {
+/// Renders the latency between each zone that `is_used` and each other zone.
+fn latencies(page: &Page<'_>, form: &Form<'_>, is_used: &dyn Fn(&str) -> bool) -> Option<El> {
     let (topology, network) = (&page.run.scenario.topology, &page.run.scenario.network);
     let field = |from: String, to: String| {
         let entry = topology.zone_latency.iter().rfind(|entry| joins(entry, &from, &to));
@@ -78,7 +121,7 @@ fn latencies(page: &Page<'_>, form: &Form<'_>, nodes: &[NodeState]) -> Option<El
     let mut fields = Vec::new();
     for (index, from) in topology.zones.iter().enumerate() {
         for to in &topology.zones[index + 1..] {
-            if nodes.iter().any(|node| node.zone == from.name || node.zone == to.name) {
+            if is_used(&from.name) || is_used(&to.name) {
                 fields.push(field(from.name.clone(), to.name.clone()));
             }
         }

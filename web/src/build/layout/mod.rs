@@ -41,11 +41,14 @@ const ROW_CARD: (f64, f64) = (156.0, 52.0);
 const OPEN_CARD: (f64, f64) = (400.0, 350.0);
 /// An open card with room for a streaming job's three operators above its board.
 const TALL_OPEN_CARD: (f64, f64) = (400.0, 640.0);
-/// The smallest scale at which full cards are legible, and the same for compact ones.
+/// The smallest scale at which full cards are legible, the same for compact ones, and the limit in a story.
 const MIN_FULL_SCALE: f64 = 0.8;
 const MIN_COMPACT_SCALE: f64 = 0.72;
+const MIN_STORY_SCALE: f64 = 0.55;
 /// The width from which a map may have columns however many parts it has, and a row has room for its node chips.
 pub const WIDE_MAP: f64 = 640.0;
+/// The width up to which rows scroll instead of shrinking.
+const PHONE_MAP: f64 = 450.0;
 /// The largest scale in the editor, and in a story, which has the whole window.
 const MAX_SCALE: f64 = 1.15;
 const MAX_STORY_SCALE: f64 = 1.6;
@@ -200,14 +203,19 @@ impl Layout {
                 return if full_rows.height + spare <= height {
                     Self { style: Style::FullRows, ..full_rows }
                 } else {
-                    low_rows
+                    let scale = height / (low_rows.height + spare);
+                    let shrinks = is_story && width > PHONE_MAP && (MIN_FULL_SCALE..1.0).contains(&scale);
+                    Self { scale: if shrinks { scale } else { 1.0 }, ..low_rows }
                 };
             }
         }
         // Compact cards are no narrower, so they only help if the height is what is lacking.
         let is_compact = height / full.height < MIN_FULL_SCALE;
         let layout = if is_compact { Self { style: Style::Compact, ..compact } } else { full };
-        Self { scale: fit(&layout).max(MIN_COMPACT_SCALE), ..layout }
+        // A story shrinks further if that keeps every column in view.
+        let can_shrink = is_story && width / layout.width >= MIN_STORY_SCALE;
+        let least = if can_shrink { MIN_COMPACT_SCALE.min(width / layout.width) } else { MIN_COMPACT_SCALE };
+        Self { scale: fit(&layout).max(least), ..layout }
     }
 
     fn enclosing(cards: Vec<Rect>, wires: Vec<Wire>) -> Self {

@@ -61,7 +61,7 @@ fn gauge(gauge: &Gauge) -> El {
     let scale = scales.find(|scale| total <= scale * MAX_CELLS).unwrap_or(1);
     let cells = |share: &Share| {
         let tone = share.tone;
-        (0..((share.count + scale / 2) / scale).max(1)).map(move |_| el("i").class(tone))
+        (0..((share.count + scale / 2) / scale).max(share.count.min(1))).map(move |_| el("i").class(tone))
     };
     let key = |share: &Share| el("span").child(el("i").class(share.tone)).child(&share.label);
     let unit = (scale > 1)

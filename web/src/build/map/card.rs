@@ -27,8 +27,8 @@ use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 use crate::widgets::svg::px;
 
-/// A title with more bytes than this is set in smaller type.
-const LONG_TITLE: usize = 14;
+/// A title with more bytes than this is set in smaller type, and may take two lines.
+const LONG_TITLE: usize = 11;
 
 /// The load from which it is shown as a warning.
 const HIGH_LOAD: f64 = 0.9;
@@ -65,7 +65,7 @@ impl Card<'_> {
         let is_dense = layout.style == Style::Dense && self.interior.is_none();
         let figures = if is_wired { self.figures(part, stats, is_dense) } else { Vec::new() };
         let subtitle = if is_wired && is_dense && stats.nodes_up == stats.nodes {
-            size_of_part(part, stats, status.running_pods[index])
+            short_subtitle(part, stats, status.running_pods[index])
         } else if is_wired {
             subtitle(part, stats, status.running_pods[index])
         } else {
@@ -277,10 +277,14 @@ pub(super) fn limiting_resource(part: &Part, stats: &PartStats) -> Option<&'stat
     }
 }
 
-/// Counts the pods, instances or nodes of a part that are in service.
-fn size_of_part(part: &Part, stats: &PartStats, running_pods: Option<u32>) -> String {
+/// Counts the pods, instances or nodes of a part that are in service, or names the users' kind of traffic.
+pub(super) fn short_subtitle(part: &Part, stats: &PartStats, running_pods: Option<u32>) -> String {
     match (category_of(part), running_pods) {
-        (Category::Users | Category::Api, _) => String::new(),
+        (Category::Users, _) => {
+            let traffic = part.params.get("traffic").and_then(|value| value.as_str()).unwrap_or("steady");
+            translate(&format!("design-users-traffic.{traffic}"), &[])
+        }
+        (Category::Api, _) => String::new(),
         (_, Some(pods)) => translate_count("build-pods", pods.into()),
         (Category::Service, _) => translate_count("build-card-instances", stats.nodes.into()),
         _ => translate_count("build-card-nodes", stats.nodes.into()),

@@ -44,6 +44,7 @@ impl Focus {
             .attr("aria-label", raw_message("label-legend"))
             .child(item("path", translate("build-legend-path", &[("endpoint", name)])))
             .child(has_others.then(|| item("", translate("build-legend-others", &[]))))
+            .child(super::wires::optional_key(status))
             .child(el("li").class("note").child(raw_message("build-legend-load")))
     }
 }

@@ -24,6 +24,7 @@ use netsplit_lab::stage::Rect;
 
 use self::endpoints::Focus;
 use self::pills::Pill;
+use super::graph::depths;
 use super::guide::next_step;
 use super::kinds::category_of;
 use super::layout::{CardShape, Layout, MANY_PARTS, OpenCard, Style, WIDE_MAP};
@@ -43,12 +44,15 @@ const DATA_CENTER_LATENCY: &str = "500us";
 /// The width from which the headline and the legend of a design with endpoints can lie in the map's left corners.
 const MIN_OVERLAID_WIDTH: f64 = 800.0;
 /// The size of such a corner. `build.css` has the width too.
-const CORNER: (f64, f64) = (440.0, 100.0);
+const CORNER: (f64, f64) = (440.0, 120.0);
 /// The height that they take from the map if its corners are not free. `build.css` has it too.
 const INSET: f64 = 52.0 + 28.0;
 
 /// The number of parts from which a design with pills needs the palette's room.
 const MIN_FULL_WIDTH_PARTS: usize = 8;
+
+/// The number of wires in a row from which a design with pills needs some of the board's room.
+const LONG_PATH: usize = 4;
 
 /// Returns whether the palette should stay closed until it is asked for, unless the window is very wide.
 pub fn needs_full_width(status: &Status) -> bool {
@@ -110,6 +114,9 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
         .child(needs_overview.then(|| overview::overview(page, status)))
         .child(legend)
         .child(notice.map(|text| el("p").class("slow").attr("role", "status").child(text)));
+    let is_long = status.edges.iter().any(|edge| edge.has_pill)
+        && depths(status.design.parts.len(), &status.edges).contains(&LONG_PATH);
+    let stage = el("div").class("build-stage").bool_attr("data-long-map", is_long);
     let is_moving = session.playback.playing && !session.is_resting();
     let map = el("div")
         .class(if is_moving { "build-map playing" } else { "build-map" })
@@ -118,7 +125,7 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
             is_overlaid.then_some(if has_free_corners { "corners" } else { "edges" }),
         )
         .child((!is_empty && !ui.narrates(page.run)).then(|| header(page, status, run == 0)))
-        .child(el("div").class("build-stage").child(viewport).child(board::board(status)))
+        .child(stage.child(viewport).child(board::board(status)))
         .child((ui.narrates(page.run) && run == 0).then(|| spotlight::legend(status)))
         .child((!is_empty && !page.run.is_comparing()).then(|| guide(page)).flatten())
         .child((run == 0).then(|| el("svg").class("build-drag").attr("aria-hidden", true).child(el("path"))));
@@ -131,9 +138,12 @@ fn header(page: &Page<'_>, status: &Status, is_first_run: bool) -> El {
     let is_pending =
         !is_first_run && page.comparison.results.as_ref().is_some_and(|results| results.is_pending);
     let headline = if is_pending { translate("compare-catching", &[]) } else { status.headline.clone() };
+    let subheading = status.subheading.as_ref().filter(|_| can_edit(page.ui) && !page.run.is_comparing());
+    let subheading =
+        subheading.map(|text| el("p").attr("title", raw_message("build-saturates.help")).child(text));
     el("div")
         .class("build-head")
-        .child(el("h2").attr("title", &headline).child(&headline))
+        .child(el("div").child(el("h2").attr("title", &headline).child(&headline)).child(subheading))
         .child(
             request.map(|(subject, label)| page.button("btn sm line", BuildMsg::Trace(subject)).child(label)),
         )
@@ -195,7 +205,7 @@ fn diagram(page: &Page<'_>, status: &Status, is_first_run: bool, is_overlaid: bo
         .attr(
             "data-css",
             format!(
-                "width:{}px;height:{}px;transform:scale(calc({scale:.3}*var(--zoom,1)))",
+                "width:{}px;height:{}px;transform:scale(calc({scale:.5}*var(--zoom,1)))",
                 px(width),
                 px(height)
             ),
@@ -208,7 +218,10 @@ fn diagram(page: &Page<'_>, status: &Status, is_first_run: bool, is_overlaid: bo
     let size = format!("--width:{width}px;--height:{height}px;--fit:{fit:.4}");
     Diagram {
         content: el("div").class("build-fit").attr("data-css", size).child(canvas),
-        legend: focus.map(|focus| focus.legend(status)),
+        legend: focus.map(|focus| focus.legend(status)).or_else(|| {
+            let has_room = !page.ui.narrates(page.run) && matches!(layout.style, Style::Full | Style::Dense);
+            Some(el("ul").class("build-path-legend").child(wires::optional_key(status).filter(|_| has_room)?))
+        }),
         style: layout.style,
         has_free_corners,
         needs_overview: needs_full_width(status) && fit < 0.98 && !layout.style.is_narrow(),

@@ -69,6 +69,7 @@ pub(super) fn legend(status: &Status) -> El {
         .child(item(el("i").class("call"), raw_message("build-legend-call")))
         .child(item(el("i").class("call failed"), raw_message("build-legend-failed")))
         .child(has_fault.then(|| item(el("i").class("faulty"), raw_message("build-legend-fault"))))
+        .child(super::wires::optional_key(status))
         .child(has_steps.then(step))
         .child(has_leader.then(|| item(icon("i-elect", "i16 c-ok"), raw_message("build-leader"))))
         .child(item(el("i").class("bottleneck"), raw_message("build-legend-bottleneck")))

@@ -1,7 +1,8 @@
-use super::card::limiting_resource;
+use super::card::{limiting_resource, short_subtitle};
 use super::endpoints::{Focus, listed_endpoints};
 use super::pills::place_pills;
 use crate::build::layout::{CardShape, Layout};
+use crate::build::mechanism::Mechanism;
 use crate::build::status::Status;
 use crate::build::tests::{open, run_for};
 
@@ -76,4 +77,37 @@ fn a_region_is_marked_once_its_health_checks_have_failed() {
         {"name": "east", "system": "service"}, {"name": "west", "system": "service"}]}"#;
     assert_eq!(pills(&status_after(design, 0), None), ["1 Healthy", "2 Healthy"]);
     assert_eq!(pills(&status_after(design, 3), None), ["! Unhealthy", "2 Healthy"]);
+}
+
+#[test]
+fn a_wire_is_optional_only_if_all_of_its_steps_are() {
+    let design = r#"{"systems": [{"name": "shop", "system": "service", "steps": [{"do": "call", "to": "stock"},
+        {"do": "parallel", "on_failure": "continue", "steps": [{"do": "call", "to": "stock"}, {"do": "call", "to": "ads"}]}]},
+        {"name": "stock", "system": "service"}, {"name": "ads", "system": "service"}]}"#;
+    assert_eq!(
+        Vec::from_iter(status_after(design, 0).edges.iter().map(|edge| edge.is_optional)),
+        [false, true]
+    );
+}
+
+#[test]
+fn a_dense_card_names_the_users_traffic() {
+    let status = status_after(SHOP, 0);
+    assert_eq!(short_subtitle(&status.design.parts[0], &status.parts[0], None), "Steady");
+}
+
+#[test]
+fn the_board_shows_each_clients_tokens_and_the_rejections_behind_a_balancer() {
+    let design = r#"{"systems": [
+        {"name": "calm", "system": "users", "params": {"rate": 10}, "calls": "lb"},
+        {"name": "noisy", "system": "users", "params": {"rate": 400}, "calls": "lb"},
+        {"name": "lb", "system": "haproxy", "calls": "api"},
+        {"name": "api", "system": "service", "nodes": 1, "params": {"rate_limit": 40, "burst": 20, "rate_limit_by": "client"}}]}"#;
+    let (experiment, mut status) = (run_for(&open(design), 2), Status::default());
+    status.refresh(&experiment, 0.0);
+    let gauges = Mechanism::measure(&experiment.design().expect("a design"), &status, 3).gauges;
+    let [calm, noisy, calls] = &gauges[..] else { panic!("{} gauges", gauges.len()) };
+    assert_eq!([&calm.title, &noisy.title], ["Tokens · calm", "Tokens · noisy"]);
+    assert!(calm.shares[0].count > 15 && noisy.shares[0].count < 2);
+    assert!(calls.shares[1].label.ends_with("rejected") && calls.shares[1].count > 300);
 }

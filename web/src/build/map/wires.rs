@@ -1,5 +1,6 @@
 //! The wires between the cards, with their step numbers and the dots that stand for calls.
 
+use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::design::StepPath;
 use netsplit_lab::stage::Point;
 use yew::MouseEvent;
@@ -56,7 +57,10 @@ pub(super) fn wires(page: &Page<'_>, status: &Status, layout: &Layout, focus: Op
         };
         el("g")
             .class(class)
-            .child(path("line", rounded_path(&wire.points)))
+            .child(path(
+                if wire.edge.is_optional { "line optional" } else { "line" },
+                rounded_path(&wire.points),
+            ))
             .child(path("arrow", format!("M{arrow}z")))
             .child(has_menus.then(|| click_area(wire)))
     };
@@ -85,6 +89,12 @@ pub(super) fn wires(page: &Page<'_>, status: &Status, layout: &Layout, focus: Op
         .child(el("svg").children(order.into_iter().map(line)))
         .children(status.dots.iter().filter(|dot| is_on_path(dot.edge) != Some(false)).map(dot))
         .children(layout.wires.iter().filter_map(label))
+}
+
+/// Renders a legend's entry for the dotted wires, if there are any.
+pub(super) fn optional_key(status: &Status) -> Option<El> {
+    let key = || el("li").child(el("i").class("optional")).child(raw_message("build-legend-optional"));
+    status.edges.iter().any(|edge| edge.is_optional).then(key)
 }
 
 /// Abbreviates the numbers of some steps. A step in a group has the group's number.

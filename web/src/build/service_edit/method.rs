@@ -4,8 +4,8 @@ use netsplit_lab::catalog::design::designs;
 use netsplit_lab::scenario::design::{Design, Endpoint, Part, Step, StepKind, is_write_endpoint};
 use netsplit_lab::scenario::limits;
 
-use super::{add_endpoint, rename_endpoint};
-use crate::build::edit::WHEN;
+use super::{add_endpoint, leads_to, rename_endpoint};
+use crate::build::edit::{WHEN, method_writes};
 
 /// Adapts a renamed endpoint, unless that would exceed the limits of a service.
 pub(super) fn fit_steps(design: &mut Design, service: &str, index: usize, old_name: &str) -> Option<()> {
@@ -17,11 +17,56 @@ pub(super) fn fit_steps(design: &mut Design, service: &str, index: usize, old_na
     if writes && part.endpoints[index].steps.is_empty() {
         part.endpoints[index].steps = usual_writes(part)?;
     } else if old_writes.is_none() {
-        split(&mut fitted, service, index, writes)?;
+        let other = split(&mut fitted, service, index, writes)?;
+        divide_calls(&mut fitted, service, if writes { [other, index] } else { [index, other] }, index);
+    } else {
+        part.endpoints[index].steps.iter_mut().for_each(|step| keep_running(step, writes));
     }
-    let part = fitted.part(service)?;
-    (part.step_tree().len() <= limits::SERVICE_STEPS && part.endpoints.len() <= limits::ENDPOINTS)
-        .then(|| *design = fitted)
+    let fits = |part: &Part| {
+        part.step_tree().len() <= limits::SERVICE_STEPS && part.endpoints.len() <= limits::ENDPOINTS
+    };
+    fitted.parts.iter().all(fits).then(|| *design = fitted)
+}
+
+/// Removes the conditions that would never hold in an endpoint that only `writes`, or only reads.
+pub(super) fn keep_running(step: &mut Step, writes: bool) {
+    step.params.retain(|id, value| id != WHEN || *value != if writes { "read" } else { "write" });
+    step.steps.iter_mut().for_each(|step| keep_running(step, writes));
+}
+
+/// Redirects other services' calls to the endpoint `split`, whose `halves` now handle the reads and the writes.
+fn divide_calls(design: &mut Design, service: &str, halves: [usize; 2], split: usize) -> Option<()> {
+    let before = design.clone();
+    let endpoints = &before.part(service)?.endpoints;
+    for (caller, old) in design.parts.iter_mut().zip(&before.parts) {
+        // A new step shifts only the paths that come after it.
+        for (path, step) in old.step_tree().into_iter().rev() {
+            let name = step.endpoint.as_ref().unwrap_or(&endpoints[0].name);
+            if *name != endpoints[split].name || !leads_to(&before, Some(&step.to), service) {
+                continue;
+            }
+            let call = |writes: bool| {
+                let mut call = step.clone();
+                call.endpoint = Some(endpoints[halves[usize::from(writes)]].name.clone());
+                call
+            };
+            let conditional = |(writes, when): (bool, &str)| {
+                let mut call = call(writes);
+                call.params.insert(WHEN.to_owned(), when.into());
+                call
+            };
+            // A consumer handles only the messages that writes have published.
+            let caller_writes = method_writes(old, &path).or(old.consume_step().map(|_| true));
+            let calls = match (caller_writes, step.params.get(WHEN).and_then(|when| when.as_str())) {
+                (Some(writes), _) => vec![call(writes)],
+                (None, None | Some("always")) => [(false, "read"), (true, "write")].map(conditional).into(),
+                (None, Some(when)) => vec![call(when == "write")],
+            };
+            let (list, index) = path.parent()?;
+            caller.steps_in_mut(&list)?.splice(index..=index, calls);
+        }
+    }
+    Some(())
 }
 
 /// Returns the database writes and cache invalidations of the first endpoint that has any.
@@ -34,7 +79,8 @@ fn usual_writes(service: &Part) -> Option<Vec<Step>> {
 }
 
 /// Hands the requests that an endpoint no longer gets to one with the other method, if they have steps of their own.
-fn split(design: &mut Design, service: &str, index: usize, writes: bool) -> Option<()> {
+/// Returns the index of that endpoint.
+fn split(design: &mut Design, service: &str, index: usize, writes: bool) -> Option<usize> {
     let endpoints = &mut design.part_mut(service)?.endpoints;
     let mut sibling = endpoints[index].clone();
     let [kept, moved] = [writes, !writes].map(|writes| steps_for(&sibling.steps, writes, &mut Vec::new()));
@@ -42,12 +88,12 @@ fn split(design: &mut Design, service: &str, index: usize, writes: bool) -> Opti
         return None;
     }
     endpoints[index].steps = kept;
-    let fits = |other: &&mut Endpoint| {
+    let fits = |other: &Endpoint| {
         is_write_endpoint(&other.name) == Some(!writes) && (other.steps.is_empty() || other.steps == moved)
     };
-    if let Some(other) = endpoints.iter_mut().find(fits) {
-        other.steps = moved;
-        return Some(());
+    if let Some(other) = endpoints.iter().position(fits) {
+        endpoints[other].steps = moved;
+        return Some(other);
     }
     let route = sibling.name.split_once(' ').map_or("/", |(_, route)| route);
     let name = format!("{} {route}", if writes { "GET" } else { "POST" });
@@ -75,7 +121,7 @@ fn split(design: &mut Design, service: &str, index: usize, writes: bool) -> Opti
         }
     }
     design.part_mut(service)?.endpoints[path.endpoint?] = sibling;
-    Some(())
+    path.endpoint
 }
 
 /// Returns the share of writes that a part sends, if it is users.

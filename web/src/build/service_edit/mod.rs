@@ -6,7 +6,7 @@ use netsplit_lab::catalog::design::designs;
 use netsplit_lab::scenario::design::{Design, Endpoint, Part, Step, StepKind, StepPath};
 use serde_json::Value;
 
-use super::edit::{add, release_conditions};
+use super::edit::{add, method_writes, release_conditions};
 use super::kinds::Offer;
 
 /// A change to the endpoint, the group or the step at some path.
@@ -16,7 +16,7 @@ pub enum ServiceEdit {
     AddEndpoint,
     /// Renames the endpoint, and fits its steps to a new HTTP method.
     RenameEndpoint(String),
-    /// Removes the endpoint. The last one hands its steps back to the service.
+    /// Removes the endpoint. The last one hands its steps and its settings back to the service.
     RemoveEndpoint,
     /// Adds a step that uses the part with this name.
     AddStep(StepKind, String),
@@ -51,8 +51,12 @@ impl ServiceEdit {
                 let to = add(design, offer)?;
                 add_step(design, service, path, Step::new(StepKind::Call, to))
             }
-            Self::MoveToEndpoint(index) => take_step(part, path).map(|step| {
-                append(part, &StepPath::root(Some(*index)), step);
+            Self::MoveToEndpoint(index) => take_step(part, path).map(|mut step| {
+                let root = StepPath::root(Some(*index));
+                if let Some(writes) = method_writes(part, &root) {
+                    method::keep_running(&mut step, writes);
+                }
+                append(part, &root, step);
                 release_conditions(part);
             }),
             Self::RemoveStep => take_step(part, path).map(|_| release_conditions(part)),
@@ -115,6 +119,18 @@ fn remove_endpoint(part: &mut Part, path: &StepPath) -> Option<()> {
     let removed = part.endpoints.remove(index);
     if part.endpoints.is_empty() {
         part.steps = removed.steps;
+        // Of two rate limits, the lower one decides.
+        let [own, other] = [&part.params, &removed.params].map(|params| {
+            params.get("rate_limit").and_then(Value::as_f64).filter(|rate| *rate > 0.0).unwrap_or(f64::MAX)
+        });
+        let has_work = removed.params.contains_key("work");
+        for (id, applies) in [("work", has_work), ("rate_limit", other < own), ("burst", other < own)] {
+            if applies {
+                part.params.remove(id);
+                part.params.extend(removed.params.get(id).map(|value| (id.to_owned(), value.clone())));
+                part.marks.set(id, removed.marks.get(id));
+            }
+        }
     }
     Some(())
 }

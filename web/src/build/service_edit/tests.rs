@@ -5,6 +5,7 @@ use super::ServiceEdit;
 use crate::build::edit::Edit;
 use crate::build::inspector::timing::Waterfall;
 use crate::build::kinds::offers;
+use crate::build::mixes::SavedMixes;
 use crate::build::tests::{open, run_for};
 
 const SHOP: &str = r#"{"network": {"latency": "500us"}, "systems": [
@@ -130,4 +131,46 @@ fn a_method_separates_the_reads_from_the_writes() {
     let [reads, writes] = ["GET /a", "POST /a"].map(|name| part(scenario, "users").weight_of(name));
     assert!((reads / writes - 9.0).abs() < 0.01, "{reads} and {writes}");
     assert_eq!(outline(scenario), "1 look_aside, 2 read, 1 write, 2 invalidate, 1 write, 2 invalidate");
+}
+
+const TWO_TIERS: &str = r#"{"systems": [
+    {"name": "users", "system": "users", "calls": "web"},
+    {"name": "web", "system": "service", "steps": [{"do": "call", "to": "shop"}]},
+    {"name": "shop", "system": "service", "endpoints": [{"name": "/", "work": "9ms", "rate_limit": 500, "steps": [
+        {"do": "call", "to": "reader", "when": "read"}, {"do": "call", "to": "writer", "when": "write"}]}]},
+    {"name": "reader", "system": "service"}, {"name": "writer", "system": "service"}]}"#;
+
+#[test]
+fn every_step_keeps_running_when_methods_change() {
+    let scenario = &mut open(TWO_TIERS);
+    let rename = |name: &str| ServiceEdit::RenameEndpoint(name.to_owned());
+    edit(scenario, "shop", &[], rename("GET /a"));
+    let (mut moved, mut flipped) = (scenario.clone(), scenario.clone());
+    edit(&mut moved, "shop", &[0], ServiceEdit::MoveToEndpoint(1));
+    edit(&mut flipped, "shop", &[], rename("PUT /a"));
+    for (name, scenario) in [("split", &*scenario), ("moved", &moved), ("flipped", &flipped)] {
+        assert!(run_for(scenario, 1).part_stats().iter().all(|part| part.totals.calls > 0), "{name}");
+    }
+}
+
+#[test]
+fn the_last_endpoint_hands_its_settings_back() {
+    let scenario = &mut open(TWO_TIERS);
+    let settings = part(scenario, "shop").endpoints[0].params.clone();
+    edit(scenario, "shop", &[], ServiceEdit::RemoveEndpoint);
+    assert_eq!((settings.len(), part(scenario, "shop").params), (2, settings));
+}
+
+#[test]
+fn the_mix_survives_the_replacement_of_a_balancer() {
+    let (scenario, mut saved) = (&mut open(SHOP), SavedMixes::default());
+    let mix = part(scenario, "users").mix;
+    for edit in
+        [Edit::Remove("global".to_owned()), Edit::Connect { from: "users".to_owned(), to: "lb".to_owned() }]
+    {
+        let before = scenario.design().expect("a design");
+        edit.apply(scenario).expect("possible");
+        saved.carry_over(&before, scenario);
+    }
+    assert_eq!(part(scenario, "users").mix, mix);
 }

@@ -1,0 +1,46 @@
+//! Puts the titles of a design's parts, which its map shows, in place of their names in the descriptions of faults.
+
+use netsplit_lab::{Experiment, FaultBlock, Frame};
+use netsplit_on_demand::on_demand;
+
+/// The characters between the targets in a fault's label.
+const SEPARATORS: [char; 3] = [' ', '<', '>'];
+
+/// Returns `faults` with labels such as "Crash PostgreSQL n1". Those of a single system do not change.
+pub fn with_titles(experiment: &Experiment, mut faults: Vec<FaultBlock>) -> Vec<FaultBlock> {
+    if experiment.document().is_design() {
+        on_demand!("design", faults.iter_mut().for_each(|fault| relabel(experiment, fault)));
+    }
+    faults
+}
+
+/// Returns a design's frame, with titles in the nodes' names.
+pub fn titled_frame(experiment: &Experiment) -> Frame {
+    let mut frame = experiment.frame();
+    frame.nodes.iter_mut().for_each(|node| node.name = title_of(experiment, &node.name));
+    frame
+}
+
+fn relabel(experiment: &Experiment, fault: &mut FaultBlock) {
+    let mut label = fault.name();
+    let Some(targets) = fault.label.strip_prefix(&label) else { return };
+    for piece in targets.split_inclusive(SEPARATORS) {
+        let name = piece.trim_end_matches(SEPARATORS);
+        label += &title_of(experiment, name);
+        label += &piece[name.len()..];
+    }
+    fault.label = label;
+}
+
+/// Turns `db` into "PostgreSQL", and `db.n1` into "PostgreSQL n1".
+fn title_of(experiment: &Experiment, name: &str) -> String {
+    let (part, node) = name.split_once('.').unwrap_or((name, ""));
+    match experiment
+        .design()
+        .and_then(|run| run.design().parts.iter().find(|it| it.name == part && it.title != part))
+    {
+        Some(part) if node.is_empty() => part.title.clone(),
+        Some(part) => format!("{} {node}", part.title),
+        None => name.to_owned(),
+    }
+}
