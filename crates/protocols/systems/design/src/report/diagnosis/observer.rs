@@ -150,8 +150,11 @@ pub(crate) fn observe(composite: &mut Composite<Process>) {
             let is_troubled = symptoms.is_troubled() && !symptoms.is_starting;
             memory.troubled_since = is_troubled.then(|| memory.troubled_since.unwrap_or(now));
             if symptoms.is_calm() {
-                memory.baseline.0 += evidence.sums(part)[Sum::Calls];
-                let overhead = symptoms.transit_time.saturating_sub(evidence.sums(part)[Sum::QueryTime]);
+                let sums = evidence.sums(part);
+                // A call that has not ended has made only half of its round trip.
+                memory.baseline.0 +=
+                    (sums[Sum::Calls] + sums[Sum::Succeeded] + sums[Sum::Failed]).div_ceil(2);
+                let overhead = symptoms.transit_time.saturating_sub(sums[Sum::QueryTime]);
                 memory.baseline.1 = memory.baseline.1.saturating_add(overhead);
             }
         }

@@ -91,3 +91,15 @@ fn instances_are_out_of_rotation_because_of_a_timeout_and_not_the_reverse() {
     assert_blames(&report, "lb", "request_timeout of 100 ms expired, so it took every instance");
     assert!(!report.summary.contains("That led to"), "{}", report.summary);
 }
+
+#[test]
+fn calls_that_wait_for_a_first_election_do_not_make_the_network_look_slow() {
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 1000, "timeout": "60s"}, "calls": "web"},
+        {"name": "web", "system": "service", "nodes": 1, "params": {"workers": 1000, "work": "1ms"},
+         "steps": [{"do": "write", "to": "db", "query_time": {"kind": "exponential", "mean": "80ms"}, "timeout": "60s"}]},
+        {"name": "db", "system": "etcd", "params": {"cores": 128}}]);
+    for report in super::reports_by_second(&json!({"version": 1, "duration": "3s", "systems": systems})) {
+        assert!(!report.summary.contains("network"), "{}", report.summary);
+    }
+}
