@@ -12,11 +12,25 @@ const SHOP = {
   version: 1,
   title: 'Shop',
   systems: [
-    { name: 'users', system: 'users', params: { rate: 10 }, calls: 'shop' },
+    { name: 'users', system: 'users', params: { rate: 10, timeout: '5s', keys: 1000 }, calls: 'shop' },
     { name: 'shop', title: '<i>shop', system: 'service', nodes: 1, params: { workers: 1, work: '50ms' } },
   ],
   objectives: ['p50 < 400ms', 'errors < 20%'],
 };
+
+/**
+ * Lists the charts' labels that touch another label or a vertical line.
+ * @param {Element[]} charts
+ */
+function coveredLabels(charts) {
+  return charts.flatMap((chart) => {
+    const shapes = [...chart.querySelectorAll('text, path[stroke][d*=V]')];
+    return shapes.filter((label) => label.textContent && shapes.some((other) => {
+      const [a, b] = [label, other].map((shape) => shape.getBoundingClientRect());
+      return other !== label && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    })).map((label) => label.textContent);
+  });
+}
 
 test('a review replays its results, exports them, and follows the design', async () => {
   const { page, errors } = await site.page({ reducedMotion: 'reduce' });
@@ -37,6 +51,13 @@ test('a review replays its results, exports them, and follows the design', async
   assert.match(original, /<i>shop saturates first/);
   assert.ok(workers > 0);
   assert.deepEqual((await axe(page)).map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`), []);
+
+  const settings = () => page.locator('.review-assumptions dt:visible').count();
+  const brief = await settings();
+  await click('Show all settings');
+  await page.getByRole('button', { name: 'Show fewer settings' }).waitFor();
+  assert.ok(await settings() > brief);
+  assert.deepEqual(await page.locator('.review figure').evaluateAll(coveredLabels), []);
 
   workers = 0;
   await page.locator('button.review-result').first().press('Enter');

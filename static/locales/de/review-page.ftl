@@ -25,3 +25,7 @@ review-page-watch-hint = „Ansehen“ spielt das fett gedruckte Ergebnis ab. Kl
 review-page-load-run = Der Entwurf bei { $load } Anfragen/s
 review-page-sized-run = Der Entwurf, ausgelegt für { $load } Anfragen/s
 review-page-check-first = Zuerst prüfen
+review-page-assumptions = Die Ergebnisse gelten für ein echtes System nur, wenn diese Einstellungen zu ihm passen.
+review-page-show-all = Alle Einstellungen zeigen
+review-page-show-fewer = Weniger Einstellungen zeigen
+review-page-more = und { $count } weitere

@@ -23,24 +23,28 @@ review-capacity-violated-so-far = Der Entwurf **verfehlt seine Ziele bei der heu
 review-capacity-above = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, { $headroom } über der heutigen Last{ $limit ->
     [saturates] , und **{ $part }** ist zuerst ausgelastet.
     [pool] , und ein **Verbindungspool von { $part }** ist zuerst ausgelastet.
+    [rate] , und ein **Rate-Limit von { $part }** wird zuerst erreicht.
     [limits] , und **{ $part }** setzt die Grenze.
    *[other] .
 }
 review-capacity-multiple = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, dem { $factor }-Fachen der heutigen Last{ $limit ->
     [saturates] , und **{ $part }** ist zuerst ausgelastet.
     [pool] , und ein **Verbindungspool von { $part }** ist zuerst ausgelastet.
+    [rate] , und ein **Rate-Limit von { $part }** wird zuerst erreicht.
     [limits] , und **{ $part }** setzt die Grenze.
    *[other] .
 }
 review-capacity-exact = Der Entwurf erfüllt seine Ziele bei den heutigen **{ $load } Anfragen pro Sekunde** fast ohne Reserve{ $limit ->
     [saturates] , und **{ $part }** ist zuerst ausgelastet.
     [pool] , und ein **Verbindungspool von { $part }** ist zuerst ausgelastet.
+    [rate] , und ein **Rate-Limit von { $part }** wird zuerst erreicht.
     [limits] , und **{ $part }** setzt die Grenze.
    *[other] .
 }
 review-capacity-below = Der Entwurf erfüllt seine Ziele nur bis **{ $load } Anfragen pro Sekunde** statt der heutigen { $today }{ $limit ->
     [saturates] , und **{ $part }** ist zuerst ausgelastet.
     [pool] , und ein **Verbindungspool von { $part }** ist zuerst ausgelastet.
+    [rate] , und ein **Rate-Limit von { $part }** wird zuerst erreicht.
     [limits] , und **{ $part }** setzt die Grenze.
    *[other] .
 }
@@ -74,18 +78,20 @@ review-seeds-violated = Verfehlt in { $count } von { $all }: { $objectives }
 review-seeds-met = Erfüllt
 review-seeds-undecided = Zu wenige Anfragen für ein Urteil: { $objectives }
 review-saturation = Welche Komponente zuerst ausgelastet ist
-review-saturation-summary = Diese Schätzungen nehmen an, dass die Last jeder Komponente proportional zum Verkehr wächst, und ignorieren Rate Limits.
+review-saturation-summary = Diese Schätzungen nehmen an, dass die Last jeder Komponente proportional zum Verkehr wächst.
 review-part = Komponente
 review-load-today = Last heute
 review-saturates-at = Ausgelastet bei
 review-saturated = Schon ausgelastet
 review-pool = Pool: { $part } → { $store }
+review-rate-limit = Rate-Limit: { $part }
 
 review-sizing = Dimensionierung
 review-sizing-goal = Die wenigsten Instanzen für { $load } Anfragen pro Sekunde, mit höchstens { $share } Last je Dienst und ohne Reserve für Ausfälle.
 review-sizing-pending = Die Größen sind noch nicht bekannt.
 review-sizing-no-services = Der Entwurf hat keine Dienste, die sich dimensionieren lassen.
 review-sizing-failed = Die Prüfung konnte für diese Last keine Größen bestätigen. { $why }
+review-sizing-takeover-failed = Es wurden aber keine Größen gefunden, mit denen die Region von { $part } diese Last übernehmen kann. { $why }
 review-sizing-too-busy = Ein Dienst blieb über der maximalen Auslastung.
 review-sizing-result = Mit { $count ->
     [one] dieser Instanz
@@ -106,6 +112,7 @@ review-size-usage = { $busy } von { $total } { $resource ->
    *[other] Workern
 } belegt, { $share } Last
 review-size-standby = Die Größe bleibt, weil im Normalbetrieb kein Verkehr ankommt.
+review-size-takeover = Das ist die Last nach einem Failover in diese Region.
 review-size-named = Der Entwurf nennt diese Instanzen beim Namen.
 review-size-grown = Ein Lauf mit weniger Instanzen verfehlte ein Ziel oder baute einen Rückstau auf.
 review-instances = Instanzen
@@ -123,6 +130,10 @@ review-failures-too-large = Einzelne Ausfälle wurden nicht geprüft, weil ihre 
 review-failures-so-far = Einzelne Ausfälle, die bisher die Ziele verletzen: **{ $count } von { $all }**.
 review-failures-held = Die Ziele werden bei **{ $held } von { $all } einzelnen Ausfällen** erfüllt.
 review-failures-inconclusive = Die Ziele werden bei **{ $held } von { $all } einzelnen Ausfällen** erfüllt, und der Rest ist unklar.
+review-failures-lingering = Nach { $count } { $count ->
+    [one] Ausfall
+   *[other] Ausfällen
+} scheitern weiter Aufrufe oder es bleibt ein Rückstau, was die Ziele nicht zeigen.
 review-failures-recovered = **{ $count } von { $all } einzelnen Ausfällen** { $count ->
     [one] verletzt
    *[other] verletzen
@@ -160,23 +171,37 @@ review-recovered = Nach der Reparatur erholt
 review-recovered-yes = Ja
 review-recovered-no = Nein
 review-recovered-not-needed = Nicht nötig
+review-recovered-calls = Aufrufe scheitern weiter
+    .description = Am Ende des Laufs scheiterten noch { $share } der Aufrufe an { $part }.
 review-recovered-backlog = Rückstau bleibt
+    .description = Am Ende des Laufs hatte { $part } noch einen Rückstau.
 review-why = Warum
 review-why-featured = Warum, für das hervorgehobene Ergebnis
 review-why-held = Im ganzen Lauf lag p99 bei { $latency } und die Fehlerquote bei { $errors }.
-review-why-optional = Aufrufe an { $part } sind optional oder laufen im Hintergrund, daher gelingen Anfragen auch ohne sie. Die Arbeit jedes gescheiterten Aufrufs geht verloren.
+review-why-optional = Anfragen gelingen auch ohne { $part }, aber { $count } { $count ->
+    [one] Aufruf dorthin scheiterte
+   *[other] Aufrufe dorthin scheiterten
+}.
 review-why-backlog = Die Nutzer bekamen ihre Antworten, aber bis zu { $count } Nachrichten warteten in { $part }.
 review-why-inconclusive = Der Lauf hat zu wenige Anfragen oder liegt zu nah an einem Ziel, um Zufall auszuschließen.
 review-why-one-instance = { $part } hat nur eine Instanz.
 review-why-one-zone = { $part } hat keine Instanz außerhalb dieser Zone.
 review-why-no-failover = { $part } hat kein automatisches Failover und daher bis zur Reparatur keinen Primary.
-review-why-round-robin = Aufrufer nutzen die Instanzen von { $part } reihum, ohne Health Checks oder Wiederholungen, daher erhält die ausgefallene weiter ihren Anteil der Aufrufe.
+review-why-round-robin = Aufrufer nutzen die Instanzen von { $part } reihum und ohne Health Checks, daher erhält die ausgefallene weiter ihren Anteil der Aufrufe.
+review-why-round-robin-retries = Aufrufer nutzen die Instanzen von { $part } reihum und ohne Health Checks, daher kann auch eine Wiederholung die ausgefallene treffen.
+review-why-steering = Clients wechseln erst nach einem gescheiterten Aufruf zu einem anderen Knoten von { $part } und versuchen später wieder den ersten.
 review-why-timeout = Eine Maschine ohne Strom antwortet nicht, daher scheitern Aufrufe an sie erst nach ihrem Timeout von { $seconds } s.
 review-why-failover = { $part } verliert seinen Leader oder Primary, und das Failover braucht Zeit.
-review-why-survivors = Die Health Checks von { $part } entfernen die Instanz innerhalb von { $seconds } s, aber der Entwurf verfehlt seine Ziele auch mit den übrigen Instanzen.
-review-why-health-checks = Die Health Checks von { $part } erkennen einen Ausfall nach bis zu { $seconds } s, oder später, wenn sie auf ihr Timeout warten.
+review-why-survivors = Der Rest von { $part } ist voll ausgelastet.
+review-why-saturated = Solange der Cache ausfällt, ist { $resource ->
+    [connections] ein Verbindungspool von { $part }
+   *[other] { $part }
+} voll ausgelastet.
+review-why-rate-limit = Die umgeleiteten Aufrufe erreichen ein Rate-Limit von { $part }.
+review-why-health-checks = Die Health Checks von { $part } brauchen bis zu { $seconds } s, um eine ausgefallene Instanz zu entfernen.
+review-why-region-checks = Die Health Checks von { $part } brauchen bis zu { $seconds } s, um den Verkehr in eine andere Region zu lenken.
 review-why-no-health-checks = { $part } hat keine aktiven Health Checks, daher gehen weiter Anfragen an die ausgefallene Instanz.
-review-why-endpoints = Anfragen an { $names } brauchen { $part }.
+review-why-endpoints = Endpunkte, die { $part } brauchen: { $names }.
 review-why-unknown = Die Diagnose weist auf keine einzelne Komponente hin.
 
 review-assumptions = Annahmen

@@ -27,3 +27,7 @@ review-page-watch-hint = Watch replays the result in bold. Click any other resul
 review-page-load-run = The design at { $load } requests/s
 review-page-sized-run = The design sized for { $load } requests/s
 review-page-check-first = Check these first
+review-page-assumptions = The results apply to a real system only if these settings match it.
+review-page-show-all = Show all settings
+review-page-show-fewer = Show fewer settings
+review-page-more = and { $count } more

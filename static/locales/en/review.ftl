@@ -25,24 +25,28 @@ review-capacity-violated-so-far = The design **violates its objectives at today�
 review-capacity-above = The design meets its objectives up to **{ $load } requests a second**, { $headroom } above today’s load{ $limit ->
     [saturates] , and **{ $part }** saturates first.
     [pool] , and a **connection pool of { $part }** saturates first.
+    [rate] , and a **rate limit of { $part }** is reached first.
     [limits] , and **{ $part }** sets the limit.
    *[other] .
 }
 review-capacity-multiple = The design meets its objectives up to **{ $load } requests a second**, { $factor } times today’s load{ $limit ->
     [saturates] , and **{ $part }** saturates first.
     [pool] , and a **connection pool of { $part }** saturates first.
+    [rate] , and a **rate limit of { $part }** is reached first.
     [limits] , and **{ $part }** sets the limit.
    *[other] .
 }
 review-capacity-exact = The design meets its objectives at today’s **{ $load } requests a second** with almost no headroom{ $limit ->
     [saturates] , and **{ $part }** saturates first.
     [pool] , and a **connection pool of { $part }** saturates first.
+    [rate] , and a **rate limit of { $part }** is reached first.
     [limits] , and **{ $part }** sets the limit.
    *[other] .
 }
 review-capacity-below = The design meets its objectives only up to **{ $load } requests a second**, below today’s { $today }{ $limit ->
     [saturates] , and **{ $part }** saturates first.
     [pool] , and a **connection pool of { $part }** saturates first.
+    [rate] , and a **rate limit of { $part }** is reached first.
     [limits] , and **{ $part }** sets the limit.
    *[other] .
 }
@@ -76,12 +80,13 @@ review-seeds-violated = Violated in { $count } of { $all }: { $objectives }
 review-seeds-met = Met
 review-seeds-undecided = Too few requests to decide: { $objectives }
 review-saturation = Which part saturates first
-review-saturation-summary = These estimates assume that each part’s load grows in proportion to the traffic, and they ignore rate limits.
+review-saturation-summary = These estimates assume that each part’s load grows in proportion to the traffic.
 review-part = Part
 review-load-today = Load today
 review-saturates-at = Saturates at
 review-saturated = Already saturated
 review-pool = Pool: { $part } → { $store }
+review-rate-limit = Rate limit: { $part }
 
 # Sizing
 review-sizing = Sizing
@@ -89,6 +94,7 @@ review-sizing-goal = The fewest instances for { $load } requests a second, with 
 review-sizing-pending = The sizes are not known yet.
 review-sizing-no-services = The design has no services to size.
 review-sizing-failed = The review could not confirm any sizes for this load. { $why }
+review-sizing-takeover-failed = However, the review found no sizes with which the region of { $part } can take over this load. { $why }
 review-sizing-too-busy = A service stayed above the maximum utilization.
 review-sizing-result = With { $count ->
     [one] this instance
@@ -109,6 +115,7 @@ review-size-usage = { $busy } of { $total } { $resource ->
    *[other] workers
 } busy, { $share } load
 review-size-standby = It keeps its size, because it gets no traffic in normal operation.
+review-size-takeover = This is its load after a failover to its region.
 review-size-named = The design refers to these instances by name.
 review-size-grown = A run with fewer instances violated an objective or built up a backlog.
 review-instances = Instances
@@ -127,6 +134,10 @@ review-failures-too-large = Single failures were not tested, because their runs 
 review-failures-so-far = Single failures that violate the objectives so far: **{ $count } of { $all }**.
 review-failures-held = The objectives hold in **{ $held } of { $all } single failures**.
 review-failures-inconclusive = The objectives hold in **{ $held } of { $all } single failures**, and the rest are inconclusive.
+review-failures-lingering = After { $count } { $count ->
+    [one] failure
+   *[other] failures
+}, calls keep failing or a backlog remains, which the objectives do not show.
 review-failures-recovered = **{ $count } of { $all } single failures** { $count ->
     [one] violates
    *[other] violate
@@ -164,23 +175,37 @@ review-recovered = Recovered after the repair
 review-recovered-yes = Yes
 review-recovered-no = No
 review-recovered-not-needed = Not needed
+review-recovered-calls = Calls still fail
+    .description = When the run ended, { $share } of the calls to { $part } were still failing.
 review-recovered-backlog = Backlog remains
+    .description = When the run ended, { $part } still had a backlog.
 review-why = Why
 review-why-featured = Why, for the highlighted result
 review-why-held = Over the whole run, p99 was { $latency } and errors were { $errors }.
-review-why-optional = Calls to { $part } are optional or sent without waiting, so requests succeed without it. The work of each failed call is lost.
+review-why-optional = Requests succeed without { $part }, but { $count } { $count ->
+    [one] call
+   *[other] calls
+} to it failed.
 review-why-backlog = Users got their answers, but up to { $count } messages waited in { $part }.
 review-why-inconclusive = The run has too few requests, or is too close to an objective, to rule out chance.
 review-why-one-instance = { $part } has only one instance.
 review-why-one-zone = { $part } has no instance outside this zone.
 review-why-no-failover = { $part } has no automatic failover, so it has no primary until the repair.
-review-why-round-robin = Callers use the instances of { $part } in turn, without health checks or retries, so the failed one still gets its share of the calls.
+review-why-round-robin = Callers use the instances of { $part } in turn, without health checks, so the failed one still gets its share of the calls.
+review-why-round-robin-retries = Callers use the instances of { $part } in turn, without health checks, so even a retry can go to the failed one.
+review-why-steering = Clients switch to another node of { $part } only after a call has failed, and later try the first one again.
 review-why-timeout = A machine without power does not answer, so calls to it fail only after their timeout of { $seconds } s.
 review-why-failover = { $part } loses its leader or primary, and the failover takes time.
-review-why-survivors = The health checks of { $part } remove the instance within { $seconds } s, but the design still violates its objectives with the remaining instances.
-review-why-health-checks = The health checks of { $part } take up to { $seconds } s to detect a failure, or longer if they have to time out.
+review-why-survivors = The load saturates what is left of { $part }.
+review-why-saturated = While the cache is down, { $resource ->
+    [connections] a connection pool of { $part }
+   *[other] { $part }
+} is saturated.
+review-why-rate-limit = The redirected calls reach a rate limit of { $part }.
+review-why-health-checks = The health checks of { $part } take up to { $seconds } s to remove a failed instance.
+review-why-region-checks = The health checks of { $part } take up to { $seconds } s to move the traffic to another region.
 review-why-no-health-checks = { $part } has no active health checks, so requests still reach the failed instance.
-review-why-endpoints = Requests to { $names } need { $part }.
+review-why-endpoints = Endpoints that need { $part }: { $names }.
 review-why-unknown = The diagnosis does not point to one part.
 
 # Assumptions

@@ -25,3 +25,7 @@ review-page-watch-hint = «Ver» reproduce el resultado en negrita. Haz clic en 
 review-page-load-run = El diseño con { $load } peticiones/s
 review-page-sized-run = El diseño dimensionado para { $load } peticiones/s
 review-page-check-first = Compruébalos primero
+review-page-assumptions = Los resultados solo valen para un sistema real si estos ajustes coinciden con los suyos.
+review-page-show-all = Mostrar todos los ajustes
+review-page-show-fewer = Mostrar menos ajustes
+review-page-more = y { $count } más

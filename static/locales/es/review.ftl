@@ -23,24 +23,28 @@ review-capacity-violated-so-far = El diseño **incumple sus objetivos con la car
 review-capacity-above = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, un { $headroom } más que la carga actual{ $limit ->
     [saturates] , y **{ $part }** se satura primero.
     [pool] , y un **pool de conexiones de { $part }** se satura primero.
+    [rate] , y primero se alcanza un **límite de tasa de { $part }**.
     [limits] , y **{ $part }** marca el límite.
    *[other] .
 }
 review-capacity-multiple = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, { $factor } veces la carga actual{ $limit ->
     [saturates] , y **{ $part }** se satura primero.
     [pool] , y un **pool de conexiones de { $part }** se satura primero.
+    [rate] , y primero se alcanza un **límite de tasa de { $part }**.
     [limits] , y **{ $part }** marca el límite.
    *[other] .
 }
 review-capacity-exact = El diseño cumple sus objetivos con las **{ $load } peticiones por segundo** actuales casi sin margen{ $limit ->
     [saturates] , y **{ $part }** se satura primero.
     [pool] , y un **pool de conexiones de { $part }** se satura primero.
+    [rate] , y primero se alcanza un **límite de tasa de { $part }**.
     [limits] , y **{ $part }** marca el límite.
    *[other] .
 }
 review-capacity-below = El diseño solo cumple sus objetivos hasta **{ $load } peticiones por segundo**, menos que las { $today } actuales{ $limit ->
     [saturates] , y **{ $part }** se satura primero.
     [pool] , y un **pool de conexiones de { $part }** se satura primero.
+    [rate] , y primero se alcanza un **límite de tasa de { $part }**.
     [limits] , y **{ $part }** marca el límite.
    *[other] .
 }
@@ -74,18 +78,20 @@ review-seeds-violated = Incumplidos en { $count } de { $all }: { $objectives }
 review-seeds-met = Cumplidos
 review-seeds-undecided = Muy pocas peticiones para decidir: { $objectives }
 review-saturation = Qué componente se satura primero
-review-saturation-summary = Estas estimaciones suponen que la carga de cada componente crece en proporción al tráfico, e ignoran los límites de tasa.
+review-saturation-summary = Estas estimaciones suponen que la carga de cada componente crece en proporción al tráfico.
 review-part = Componente
 review-load-today = Carga actual
 review-saturates-at = Se satura con
 review-saturated = Ya saturado
 review-pool = Pool: { $part } → { $store }
+review-rate-limit = Límite de tasa: { $part }
 
 review-sizing = Dimensionamiento
 review-sizing-goal = El mínimo de instancias para { $load } peticiones por segundo, sin ningún servicio por encima del { $share } de carga y sin reserva para fallos.
 review-sizing-pending = Aún no se conocen los tamaños.
 review-sizing-no-services = El diseño no tiene servicios que dimensionar.
 review-sizing-failed = La revisión no pudo confirmar ningún tamaño para esta carga. { $why }
+review-sizing-takeover-failed = Sin embargo, no se encontraron tamaños con los que la región de { $part } pueda asumir esta carga. { $why }
 review-sizing-too-busy = Un servicio siguió por encima de la utilización máxima.
 review-sizing-result = Con { $count ->
     [one] esta instancia
@@ -106,6 +112,7 @@ review-size-usage = { $busy } de { $total } { $resource ->
    *[other] workers
 } en uso, { $share } de carga
 review-size-standby = Conserva su tamaño porque no recibe tráfico en condiciones normales.
+review-size-takeover = Esta es su carga tras un failover a su región.
 review-size-named = El diseño se refiere a estas instancias por su nombre.
 review-size-grown = Una ejecución con menos instancias incumplió un objetivo o acumuló mensajes.
 review-instances = Instancias
@@ -123,6 +130,10 @@ review-failures-too-large = No se probaron fallos individuales porque sus ejecuc
 review-failures-so-far = Fallos individuales que incumplen los objetivos hasta ahora: **{ $count } de { $all }**.
 review-failures-held = Los objetivos se cumplen en **{ $held } de { $all } fallos individuales**.
 review-failures-inconclusive = Los objetivos se cumplen en **{ $held } de { $all } fallos individuales**, y el resto no es concluyente.
+review-failures-lingering = Tras { $count } { $count ->
+    [one] fallo
+   *[other] fallos
+}, siguen fallando llamadas o quedan mensajes acumulados, algo que los objetivos no muestran.
 review-failures-recovered = **{ $count } de { $all } fallos individuales** { $count ->
     [one] incumple
    *[other] incumplen
@@ -160,23 +171,37 @@ review-recovered = Se recuperó tras la reparación
 review-recovered-yes = Sí
 review-recovered-no = No
 review-recovered-not-needed = No hizo falta
+review-recovered-calls = Aún fallan llamadas
+    .description = Al final de la ejecución, aún fallaba el { $share } de las llamadas a { $part }.
 review-recovered-backlog = Quedan mensajes
+    .description = Al final de la ejecución, { $part } aún tenía mensajes acumulados.
 review-why = Por qué
 review-why-featured = Por qué, para el resultado destacado
 review-why-held = En toda la ejecución, el p99 fue de { $latency } y hubo un { $errors } de errores.
-review-why-optional = Las llamadas a { $part } son opcionales o se envían sin esperar, así que las peticiones tienen éxito sin ellas. El trabajo de cada llamada fallida se pierde.
+review-why-optional = Las peticiones tienen éxito sin { $part }, pero { $count } { $count ->
+    [one] llamada a ese componente falló
+   *[other] llamadas a ese componente fallaron
+}.
 review-why-backlog = Los usuarios recibieron sus respuestas, pero hasta { $count } mensajes esperaron en { $part }.
 review-why-inconclusive = La ejecución tiene muy pocas peticiones, o está demasiado cerca de un objetivo, para descartar el azar.
 review-why-one-instance = { $part } solo tiene una instancia.
 review-why-one-zone = { $part } no tiene ninguna instancia fuera de esta zona.
 review-why-no-failover = { $part } no tiene failover automático, así que se queda sin primario hasta la reparación.
-review-why-round-robin = Las instancias de { $part } se usan por turnos, sin comprobaciones de estado ni reintentos, así que la que falló sigue recibiendo su parte de las llamadas.
+review-why-round-robin = Las instancias de { $part } se usan por turnos, sin comprobaciones de estado, así que la que falló sigue recibiendo su parte de las llamadas.
+review-why-round-robin-retries = Las instancias de { $part } se usan por turnos, sin comprobaciones de estado, así que incluso un reintento puede ir a la que falló.
+review-why-steering = Los clientes solo cambian a otro nodo de { $part } tras una llamada fallida, y más tarde vuelven a probar el primero.
 review-why-timeout = Una máquina sin corriente no responde, así que las llamadas solo fallan tras su timeout de { $seconds } s.
 review-why-failover = { $part } pierde su líder o primario, y el failover lleva tiempo.
-review-why-survivors = Los health checks de { $part } retiran la instancia en { $seconds } s como máximo, pero el diseño sigue incumpliendo sus objetivos con las instancias restantes.
-review-why-health-checks = Las comprobaciones de estado de { $part } tardan hasta { $seconds } s en detectar un fallo, o más si agotan su timeout.
+review-why-survivors = La carga satura lo que queda de { $part }.
+review-why-saturated = Mientras la caché está caída, { $resource ->
+    [connections] un pool de conexiones de { $part }
+   *[other] { $part }
+} se satura.
+review-why-rate-limit = Las llamadas redirigidas alcanzan un límite de tasa de { $part }.
+review-why-health-checks = Las comprobaciones de estado de { $part } tardan hasta { $seconds } s en retirar una instancia caída.
+review-why-region-checks = Las comprobaciones de estado de { $part } tardan hasta { $seconds } s en llevar el tráfico a otra región.
 review-why-no-health-checks = { $part } no tiene comprobaciones de estado activas, así que siguen llegando peticiones a la instancia que falló.
-review-why-endpoints = Las peticiones a { $names } necesitan { $part }.
+review-why-endpoints = Endpoints que necesitan { $part }: { $names }.
 review-why-unknown = El diagnóstico no señala a un componente concreto.
 
 review-assumptions = Supuestos

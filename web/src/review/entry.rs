@@ -35,6 +35,8 @@ pub enum ReviewMsg {
     Watch(ResultId),
     /// Returns from that run.
     Return,
+    /// Expands or collapses the lists of assumptions.
+    ToggleSettings,
     Print,
     Export(Format),
 }

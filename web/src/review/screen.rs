@@ -46,6 +46,7 @@ struct ReviewScreen {
     may_be_stale: bool,
     /// The result that was watched last, which gets the focus back.
     watched: Option<ResultId>,
+    shows_all_settings: bool,
     workers: WorkerPool,
 }
 
@@ -86,6 +87,7 @@ impl ReviewScreen {
                     restore_cursor(cx, Some(start));
                 }
             }
+            ReviewMsg::ToggleSettings => self.shows_all_settings ^= true,
             ReviewMsg::Print => drop(browser::window().print()),
             ReviewMsg::Export(format) => export(job, format, cx),
             ReviewMsg::Open | ReviewMsg::Close | ReviewMsg::Return => {}
@@ -147,7 +149,12 @@ impl Screen for ReviewScreen {
     fn view(&self, region: Region<'_>, _stages: &Stages<'_>, cx: &Context) -> Option<El> {
         match (region, self.current.as_ref().filter(|_| self.is_visible)?) {
             (Region::Page(regions), Ok(job)) => {
-                let view = View { job: &job.borrow(), watched: self.watched, dispatch: &cx.dispatch };
+                let view = View {
+                    job: &job.borrow(),
+                    watched: self.watched,
+                    shows_all_settings: self.shows_all_settings,
+                    dispatch: &cx.dispatch,
+                };
                 Some(view::page(Ok(&view), regions(Region::Chips), cx))
             }
             (Region::Page(regions), Err(reason)) => Some(view::page(Err(reason), regions(Region::Chips), cx)),

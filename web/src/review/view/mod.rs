@@ -33,6 +33,7 @@ const SLOT: char = '\u{fffc}';
 pub struct View<'a> {
     pub job: &'a ReviewJob,
     pub watched: Option<ResultId>,
+    pub shows_all_settings: bool,
     pub dispatch: &'a Callback<Msg>,
 }
 

@@ -18,7 +18,7 @@ use crate::Failure;
 use crate::commands::sweep::part_file::{ANALYSIS_VERSION, PartWriter, read_lines};
 
 /// Raise this when the format changes, or when a job gives another result for the same design.
-const FORMAT_VERSION: u32 = 2;
+const FORMAT_VERSION: u32 = 3;
 const OTHER_VERSION: &str =
     "another version of netsplit wrote this part. Merge with that version, or run the part again.";
 

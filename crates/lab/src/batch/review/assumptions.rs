@@ -25,7 +25,7 @@ const KEY_PARAMS: [&str; 13] = [
     "capacity",
     "failover",
     "check_interval",
-    "fall",
+    "check_fall",
     "replicas",
 ];
 /// The parameters that are part of a design's structure or that the review sets, and so are no assumptions.
@@ -78,7 +78,7 @@ impl Assumptions {
         if is_any(part, &[Category::Users]) {
             let endpoints = subject.design.endpoints_behind(part.calls.as_deref().unwrap_or_default());
             let total: f64 = endpoints.iter().map(|name| part.weight_of(name)).sum();
-            for name in endpoints {
+            for name in endpoints.into_iter().filter(|name| part.weight_of(name) > 0.0) {
                 let text = format!("{owner} → {name}: {}", percent(100.0 * part.weight_of(name) / total));
                 self.add(message("review-traffic"), text, !part.mix.is_empty(), marks.get("mix"));
             }
@@ -164,7 +164,10 @@ pub(super) fn list(subject: &Subject) -> Assumptions {
         let text = translate("review-one-in", &[("number", number(sampling))]);
         assumptions.add(message("review-sampling"), text, true, None);
     }
-    for part in &subject.design.parts {
+    // Services come first, because the page starts with only the top of each list.
+    let (services, others): (Vec<_>, Vec<_>) =
+        subject.design.parts.iter().partition(|part| is_any(part, &[Category::Service]));
+    for part in services.into_iter().chain(others) {
         assumptions.add_part(subject, part);
     }
     assumptions

@@ -9,6 +9,7 @@ use super::results::{Lookup, Runs};
 use super::saturation::{MEASURABLE, SATURATED};
 use super::subject::Subject;
 use super::text::{Sentence, message, number, share};
+use super::usage::RATE_LIMIT;
 use crate::i18n::text::translate;
 
 /// The search ends when the loads on both sides of the limit are within this ratio, or agree to two digits.
@@ -134,7 +135,11 @@ impl<'a> Search<'a> {
         };
         match busiest.filter(is_confirmed) {
             Some(row) => Some((
-                if row.resource == "connections" { "pool" } else { "saturates" },
+                match row.resource.as_str() {
+                    "connections" => "pool",
+                    RATE_LIMIT => "rate",
+                    _ => "saturates",
+                },
                 subject.label(&row.part),
             )),
             None => culprit.map(|part| ("limits", subject.label(part))),
@@ -216,7 +221,11 @@ pub(super) fn find<'a>(
     lookup: &mut Lookup<'a>,
 ) -> (Capacity, Headline) {
     let search = Search::run(subject, today, lookup);
-    let headline = search.headline(subject, saturation.first());
+    // A rate limit can reject requests by design, such as those of a client that no objective covers.
+    let is_harmless = |row: &Saturation| {
+        row.resource == RATE_LIMIT && row.is_saturated && today.first_violation().is_none()
+    };
+    let headline = search.headline(subject, saturation.iter().find(|row| !is_harmless(row)));
     let highest_load = search.highest(subject).map(Load::per_second);
     let summary = match highest_load {
         _ if !search.is_done => message("review-capacity-pending"),

@@ -3,6 +3,7 @@
 use netsplit_scenario::design::{Metric, Objective};
 use netsplit_stage::svg::escape;
 
+use super::labels::{Labels, Point, points_between, width};
 use super::report::{LoadPoint, Report, Spread};
 use super::text::{message, millis, number};
 use crate::check::objectives;
@@ -13,8 +14,6 @@ const LEFT: i32 = 48;
 const RIGHT: i32 = 440;
 const TOP: i32 = 26;
 const BOTTOM: i32 = 200;
-/// A generous estimate of a character's width.
-const CHAR_WIDTH: i32 = 7;
 
 /// A chart of a review.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,6 +67,9 @@ struct Plot<'a> {
     max_load: f64,
     max_value: f64,
     svg: String,
+    labels: Labels,
+    /// The objective's label and the points of its line. It is placed last, because it has the most choice.
+    objective: Option<(String, Vec<Point>)>,
 }
 
 impl<'a> Plot<'a> {
@@ -75,7 +77,9 @@ impl<'a> Plot<'a> {
     fn new(report: &'a Report, max_load: f64, max_value: f64) -> Self {
         let step = tick_step(max_value);
         let steps = (max_value / step).ceil().max(1.0);
-        let mut plot = Self { report, max_load, max_value: steps * step, svg: String::new() };
+        let labels = Labels::new([LEFT, TOP, RIGHT, BOTTOM]);
+        let mut plot =
+            Self { report, max_load, max_value: steps * step, svg: String::new(), labels, objective: None };
         for value in (0..=steps as u32).map(|index| f64::from(index) * step) {
             plot.line(&format!("M{LEFT} {}H{RIGHT}", plot.y(value)), "line", "");
             plot.text((LEFT - 8, plot.y(value) + 4), "end", "ink-3", &number(value));
@@ -102,11 +106,11 @@ impl<'a> Plot<'a> {
             self.area(&format!("M{0} {TOP}H{RIGHT}V{BOTTOM}H{0}", self.x(highest)), "bad", ".06");
         }
         // Each label is centered on its line, as far as the other label and the picture's edges allow.
-        let width = |label: &str| label.chars().count() as i32 * CHAR_WIDTH;
         let (mut free_from, mut needed) = (0, marks.iter().map(|mark| width(&mark.1)).sum::<i32>());
         for (x, label, color) in marks {
             let start = (x - width(&label) / 2).min(RIGHT + 20 - needed).max(free_from);
             self.line(&format!("M{x} {}V{BOTTOM}", TOP - 5), color, "");
+            self.labels.avoid_line((x, TOP), (x, BOTTOM));
             self.text((start + width(&label) / 2, TOP - 11), "middle", color, &label);
             (free_from, needed) = (start + width(&label), needed - width(&label));
         }
@@ -117,7 +121,7 @@ impl<'a> Plot<'a> {
     }
 
     fn y(&self, value: f64) -> i32 {
-        BOTTOM - (value / self.max_value * f64::from(BOTTOM - TOP)).round() as i32
+        BOTTOM - ((value / self.max_value).min(1e3) * f64::from(BOTTOM - TOP)).round() as i32
     }
 
     fn line(&mut self, path: &str, color: &str, attributes: &str) {
@@ -128,11 +132,20 @@ impl<'a> Plot<'a> {
         self.svg += &format!(r#"<path d="{path}Z" fill="var(--{color})" opacity="{opacity}"/>"#);
     }
 
-    fn text(&mut self, (x, y): (i32, i32), anchor: &str, color: &str, text: &str) {
+    fn text(&mut self, (x, y): Point, anchor: &str, color: &str, text: &str) {
         let (weight, text) = (if color == "ink" { 600 } else { 400 }, escape(text));
         self.svg += &format!(
             r#"<text x="{x}" y="{y}" text-anchor="{anchor}" fill="var(--{color})" font-weight="{weight}">{text}</text>"#
         );
+    }
+
+    /// Draws a label inside the plot, with an outline that hides the grid behind it.
+    fn label(&mut self, text: &str, color: &str, beside: &[Point], is_required: bool) {
+        if let Some((at, anchor)) = self.labels.place(text, beside, is_required) {
+            self.svg += r#"<g stroke="var(--stage)" stroke-width="3" stroke-linejoin="round" paint-order="stroke" pointer-events="none">"#;
+            self.text(at, anchor, color, text);
+            self.svg += "</g>";
+        }
     }
 
     /// Draws an objective as a line. `ends` turns its limit into the values at both ends of the axis.
@@ -145,7 +158,11 @@ impl<'a> Plot<'a> {
             r#"stroke-dasharray="5 4""#,
         );
         let label = translate("review-chart-objective", &[("name", objectives::label(objective))]);
-        self.text((LEFT + 6, self.y(from + (to - from) * 0.4) - 6), "start", "bad", &label);
+        let (from, to) = ((LEFT, self.y(from)), (RIGHT, self.y(to)));
+        self.labels.avoid_line(from, to);
+        // The goodput curve hides a rising line except at its right end, so the search for a spot starts there.
+        let line = if to.1 < from.1 { points_between(to, from) } else { points_between(from, to) };
+        self.objective = Some((label, line));
     }
 
     fn series(&mut self, spread_of: &dyn Fn(&LoadPoint) -> Option<Spread>, format: fn(f64) -> String) {
@@ -169,7 +186,11 @@ impl<'a> Plot<'a> {
         self.area(&format!("M{upper}{lower}"), "blue", ".2");
         self.line(&format!("M{medians}"), "blue", r#"stroke-width="2" stroke-linejoin="round""#);
         self.svg += "</svg>";
-        let mut last_label = 0;
+        for pair in points.windows(2) {
+            let [from, to] =
+                [pair[0], pair[1]].map(|(_, load, spread)| (self.x(load), self.y(spread.median)));
+            self.labels.avoid_line(from, to);
+        }
         for (index, load, spread) in points {
             let (x, y, value) = (self.x(load), self.y(spread.median), format(spread.median));
             if y < TOP {
@@ -180,14 +201,16 @@ impl<'a> Plot<'a> {
             self.svg += &format!(
                 r#"<circle data-point="{index}" cx="{x}" cy="{y}" r="{radius}" fill="var(--blue)" stroke="transparent" stroke-width="12"><title>{load}/s: {value}</title></circle>"#
             );
-            if is_marked && x > last_label.max(LEFT) + 50 {
-                self.text((x - 7, y - 7), "end", "ink", &value);
-                last_label = x;
+            if is_marked {
+                self.label(&value, "ink", &[(x, y)], false);
             }
         }
     }
 
-    fn finish(self, title: &str, subtitle: &str) -> Chart {
+    fn finish(mut self, title: &str, subtitle: &str) -> Chart {
+        if let Some((label, line)) = self.objective.take() {
+            self.label(&label, "bad", &line, true);
+        }
         let (title, subtitle) = (message(title), message(subtitle));
         let svg = format!(
             r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 460 240" font-size="12" role="img" aria-label="{}">{}</svg>"#,

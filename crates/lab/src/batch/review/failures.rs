@@ -1,14 +1,14 @@
 //! Builds the table of single failures.
 
 use netsplit_scenario::LEADER;
-use netsplit_scenario::design::{Category, Part, StepKind};
+use netsplit_scenario::design::{Category, Part};
 
 use super::job::{Case, JobResult};
-use super::mechanisms::explain;
+use super::mechanisms::FailureRun;
 use super::report::{FailureCell, FailureKind, FailureRow, Failures, Headline, Outcome, Tone};
 use super::results::{Lookup, Runs};
 use super::subject::{FAULT_SECONDS, RECOVERY_SECONDS, SPIKE_FACTOR, SPIKE_SECONDS, Subject, is_any};
-use super::text::{Sentence, message, millis, number, percent};
+use super::text::{Sentence, message, number};
 use crate::i18n::text::{translate, translate_count};
 
 /// Failures take most of a review's time, so they run only with the seeds that are multiples of this.
@@ -21,7 +21,7 @@ struct Table<'a, 'b> {
     /// A run without a failure.
     baseline: &'a JobResult,
     /// The worst run of each finished cell.
-    worst_runs: Vec<&'a JobResult>,
+    worst_runs: Vec<FailureRun<'b>>,
 }
 
 pub(super) fn table<'a>(
@@ -142,72 +142,50 @@ impl Table<'_, '_> {
             let why = translate("review-refused", &[("why", reason.to_owned())]);
             return cell_without_run(kind, Outcome::Skipped, "review-not-run", why);
         }
-        let worst = runs.finished.iter().max_by_key(|result| (result.effect, self.leaves_backlog(result)));
+        let Self { subject, baseline, .. } = *self;
+        let finished = runs.finished.iter().map(|&result| FailureRun { subject, kind, result, baseline });
+        let worst =
+            finished.max_by_key(|run| (run.outcome(), run.aftereffect().is_some(), run.violated_seconds()));
         let Some(worst) = worst.filter(|_| runs.is_complete) else {
             return cell_without_run(kind, Outcome::Pending, "review-pending", String::new());
         };
         self.worst_runs.push(worst);
-        let (outcome, violated_seconds) = worst.effect.unwrap_or((Outcome::Inconclusive, 0));
+        let (outcome, violated_seconds) = (worst.outcome(), worst.violated_seconds());
         let shortest = runs.finished.iter().filter_map(|result| Some(result.effect?.1)).min().unwrap_or(0);
-        let seconds = if shortest < violated_seconds {
-            format!("{shortest}–{violated_seconds}")
-        } else {
-            violated_seconds.to_string()
+        let longest = runs.finished.iter().filter_map(|result| Some(result.effect?.1)).max().unwrap_or(0);
+        let seconds =
+            if shortest < longest { format!("{shortest}–{longest}") } else { longest.to_string() };
+        let id = match outcome {
+            Outcome::Held => "review-held",
+            Outcome::Recovered => "review-violated",
+            Outcome::NotRecovered => "review-still-violated",
+            _ => "review-inconclusive",
         };
-        let (id, why) = match outcome {
-            Outcome::Held => ("review-held", self.why_held(worst, target)),
-            Outcome::Recovered => ("review-violated", explain(self.subject, kind, target, worst)),
-            Outcome::NotRecovered => ("review-still-violated", explain(self.subject, kind, target, worst)),
-            _ => ("review-inconclusive", message("review-why-inconclusive")),
-        };
-        let text = translate(id, &[("seconds", seconds)]);
-        FailureCell { kind, outcome, violated_seconds, text, why, run: Some(worst.run.clone()) }
-    }
-
-    fn why_held(&self, result: &JobResult, target: &str) -> String {
-        if let Some(backlog) = &result.backlog {
-            let args = [("count", backlog.peak.to_string()), ("part", self.subject.label(&backlog.queue))];
-            return translate("review-why-backlog", &args);
-        }
-        let parts = &self.subject.design.parts;
-        let steps: Vec<_> = parts
-            .iter()
-            .flat_map(Part::leaf_steps)
-            .filter(|step| step.to == target && step.kind != StepKind::Consume)
-            .collect();
-        let is_optional = !steps.is_empty()
-            && steps.iter().all(|step| {
-                step.params.get("on_failure").is_some_and(|value| value == "continue")
-                    || step.params.get("background").is_some_and(|value| value == true)
-            })
-            && !parts.iter().flat_map(Part::callees).any(|callee| callee == target);
-        if is_optional {
-            return translate("review-why-optional", &[("part", self.subject.label(target))]);
-        }
-        let latency = millis(result.p99_ms.unwrap_or_default().get());
-        translate("review-why-held", &[("latency", latency), ("errors", percent(result.error_percent.get()))])
-    }
-
-    /// Whether a failure left messages waiting, in a design whose consumers otherwise keep up.
-    fn leaves_backlog(&self, result: &JobResult) -> bool {
-        self.baseline.growing_queue().is_none()
-            && result.backlog.as_ref().is_some_and(|backlog| backlog.remains)
+        let (text, why) = (translate(id, &[("seconds", seconds)]), worst.explain(target));
+        FailureCell { kind, outcome, violated_seconds, text, why, run: Some(worst.result.run.clone()) }
     }
 
     fn row(&self, subject: &str, label: String, description: String, cells: Vec<FailureCell>) -> FailureRow {
-        let worst = cells.iter().map(|cell| cell.outcome).max().unwrap_or(Outcome::Skipped);
-        // The most telling cell is the mildest failure that does harm, or else the harshest one.
-        let mut candidates = (0..cells.len()).filter(|index| cells[*index].outcome == worst);
-        let featured =
-            if worst == Outcome::Held { candidates.next_back() } else { candidates.next() }.unwrap_or(0);
-        let mut runs =
-            self.worst_runs.iter().filter(|it| cells.iter().any(|cell| cell.run.as_ref() == Some(&it.run)));
-        let recovery = match worst {
-            Outcome::NotRecovered => message("review-recovered-no"),
+        let run =
+            |cell: &FailureCell| self.worst_runs.iter().find(|it| cell.run.as_ref() == Some(&it.result.run));
+        let aftereffect = |cell| run(cell).and_then(FailureRun::aftereffect);
+        let has_hidden_effects = |cell| run(cell).is_some_and(|run| !run.hidden_effects().is_empty());
+        // The most telling cell is the mildest failure that does the worst harm. If all held, it is the harshest.
+        let rank = |index: &usize| {
+            let cell = &cells[*index];
+            let harshness = (cell.outcome == Outcome::Held)
+                .then(|| (has_hidden_effects(cell), cell.kind != FailureKind::Slow, *index));
+            (cell.outcome == Outcome::NotRecovered, aftereffect(cell).is_some(), cell.outcome, harshness)
+        };
+        let featured = (0..cells.len()).rev().max_by_key(rank).unwrap_or(0);
+        let recovery = match (cells[featured].outcome, aftereffect(&cells[featured])) {
+            (Outcome::NotRecovered, _) => message("review-recovered-no"),
             _ if cells.iter().any(|cell| cell.outcome == Outcome::Pending) => String::new(),
-            _ if runs.any(|result| self.leaves_backlog(result)) => message("review-recovered-backlog"),
-            Outcome::Recovered => message("review-recovered-yes"),
-            Outcome::Held => message("review-recovered-not-needed"),
+            (_, Some((label, _))) => label,
+            (Outcome::Held, _) if !has_hidden_effects(&cells[featured]) => {
+                message("review-recovered-not-needed")
+            }
+            (Outcome::Held | Outcome::Recovered, _) => message("review-recovered-yes"),
             _ => String::new(),
         };
         FailureRow { subject: subject.to_owned(), label, description, cells, featured, recovery }
@@ -228,10 +206,9 @@ impl Table<'_, '_> {
             _ => (Tone::Good, "review-failures-held"),
         };
         // The headline gives a reason only if it is the same for every failure to recover.
-        let stuck_runs =
-            self.worst_runs.iter().filter(|it| matches!(it.effect, Some((Outcome::NotRecovered, _))));
+        let stuck_runs = self.worst_runs.iter().filter(|it| it.outcome() == Outcome::NotRecovered);
         let causes = stuck_runs.map(|it| {
-            it.cause.as_ref().and_then(|cause| Some((cause.kind.as_str(), cause.part.as_deref()?)))
+            it.result.cause.as_ref().and_then(|cause| Some((cause.kind.as_str(), cause.part.as_deref()?)))
         });
         let (cause, part) =
             causes.reduce(|common, other| common.filter(|_| common == other)).flatten().unwrap_or_default();
@@ -245,9 +222,14 @@ impl Table<'_, '_> {
             ("part", self.subject.label(part)),
         ];
         let mut text = Sentence::new(id, &args);
-        if violating > 0 {
-            self.subject.mention_defaults(&mut text, &self.worst_runs);
+        let lingering = self.worst_runs.iter().filter(|run| run.aftereffect().is_some()).count();
+        if lingering > 0 {
+            text.append("review-failures-lingering", &[("count", lingering.to_string())]);
         }
-        Headline { tone, text }
+        if violating > 0 {
+            let results: Vec<_> = self.worst_runs.iter().map(|run| run.result).collect();
+            self.subject.mention_defaults(&mut text, &results);
+        }
+        Headline { tone: if lingering > 0 && tone == Tone::Good { Tone::Warning } else { tone }, text }
     }
 }

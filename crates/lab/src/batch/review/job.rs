@@ -3,8 +3,10 @@
 use netsplit_scenario::{Problems, Scenario};
 use serde::{Deserialize, Serialize};
 
+use super::calls::Calls;
 use super::measure::JobRunner;
 use super::report::{FailureKind, Outcome};
+use super::usage::Usage;
 
 /// A non-negative number in millionths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -48,6 +50,8 @@ pub(super) enum Case {
     Load(Load),
     /// A steady load, with this many instances of each service.
     Sized(Load, Vec<u32>),
+    /// The same, during the [`Takeover`](super::traffic::Takeover) with this index.
+    Takeover(Load, Vec<u32>, usize),
     /// Today's load, with the autoscalers at work.
     Autoscaled,
     /// The same, with a failure of this node, part or zone.
@@ -117,7 +121,11 @@ pub struct JobResult {
     pub(super) p99_ms: Option<Fixed>,
     pub(super) goodput: Fixed,
     pub(super) error_percent: Fixed,
+    /// For a failure, these cover only the last seconds before the repair.
     pub(super) usages: Vec<Usage>,
+    /// The parts to which any call failed.
+    #[serde(default)]
+    pub(super) calls: Vec<Calls>,
     /// The parts that have a leader.
     pub(super) led_parts: Vec<String>,
     pub(super) backlog: Option<Backlog>,
@@ -137,19 +145,6 @@ impl JobResult {
         let diagnosis = self.cause.as_ref().map(|cause| cause.text.as_str());
         self.violation.as_deref().into_iter().chain(diagnosis).collect::<Vec<_>>().join(" ")
     }
-}
-
-/// The utilization of one of a part's resources, averaged over a run.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Usage {
-    pub part: String,
-    pub resource: String,
-    /// The database that a connection pool leads to.
-    pub store: Option<String>,
-    /// The part's instances or pods that were running at the end.
-    pub instances: u32,
-    pub mean: Fixed,
-    pub busiest_node: Fixed,
 }
 
 /// Messages that piled up in a queue.

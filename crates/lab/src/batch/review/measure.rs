@@ -6,9 +6,11 @@ use netsplit_scenario::Problems;
 use netsplit_scenario::design::{Category, Metric, Objective};
 use netsplit_sim::time::SECOND;
 
-use super::job::{Backlog, Case, Cause, Fixed, Job, JobResult, Key, RunId, Usage};
+use super::calls::CallMeter;
+use super::job::{Backlog, Case, Cause, Fixed, Job, JobResult, Key, RunId};
 use super::report::Outcome;
 use super::subject::RECOVERY_SECONDS;
+use super::usage::UsageMeter;
 use super::violations::{Assessment, Tally};
 use crate::check::grade::Grade;
 use crate::check::objectives::{label, measure, measure_all};
@@ -19,6 +21,8 @@ use crate::run::experiment::options::Options;
 
 /// The least time for which even an overloaded run is measured, so that it has figures and a diagnosis.
 const MIN_SECONDS: u64 = 4;
+/// During a failure, utilization is measured for this long before the repair, when the traffic has shifted.
+const DEGRADED_SECONDS: u64 = 5;
 /// Fewer waiting messages than this are no backlog.
 const MIN_BACKLOG: f64 = 20.0;
 
@@ -37,49 +41,31 @@ struct Samples {
     seconds: u64,
     successes: f64,
     tallies: Vec<Tally>,
-    /// Each node's busy seconds, by part, resource and the database of a pool.
-    busy: BTreeMap<(usize, &'static str, Option<usize>), BTreeMap<u32, f64>>,
+    usage: UsageMeter,
+    calls: CallMeter,
     /// The waiting messages of each queue at each sample.
     queues: BTreeMap<usize, Vec<u32>>,
 }
 
 impl Samples {
-    fn record(&mut self, run: Run<'_>) {
+    fn record(&mut self, run: Run<'_>, repaired_at: Option<u64>) {
         self.seconds = (run.now() - run.design().warm_up) / SECOND;
         for (index, part) in run.design().parts.iter().enumerate() {
             if part.category == Category::Queue {
                 self.queues.entry(index).or_default().push(run.stats(index).queued);
             }
-            if self.seconds == 0 {
-                continue;
-            }
-            if part.category == Category::Users {
+            if part.category == Category::Users && self.seconds > 0 {
                 self.successes += run.stats(index).goodput;
             }
-            for usage in run.resource_loads(index) {
-                let nodes = self.busy.entry((index, usage.resource.id(), usage.store)).or_default();
-                *nodes.entry(usage.node).or_default() += usage.load;
-            }
         }
-        if self.seconds > 0 {
-            self.tallies.iter_mut().for_each(|tally| tally.record_second(run));
+        if self.seconds == 0 {
+            return;
         }
-    }
-
-    fn usages(&self, run: Run<'_>) -> Vec<Usage> {
-        let name = |part: usize| run.design().parts[part].name.clone();
-        let usages = self.busy.iter().map(|(&(part, resource, store), nodes)| {
-            let loads = nodes.values().map(|busy| busy / self.seconds as f64);
-            Usage {
-                part: name(part),
-                resource: resource.to_owned(),
-                store: store.map(name),
-                instances: run.workers(part).instances,
-                mean: Fixed::new(loads.clone().sum::<f64>() / nodes.len() as f64),
-                busiest_node: Fixed::new(loads.fold(0.0, f64::max)),
-            }
-        });
-        usages.collect()
+        self.tallies.iter_mut().for_each(|tally| tally.record_second(run));
+        self.calls.record_second(run);
+        if repaired_at.is_none_or(|at| (self.seconds..self.seconds + DEGRADED_SECONDS).contains(&at)) {
+            self.usage.record_second(run);
+        }
     }
 
     /// Returns the worst backlog. Its growth is judged from the second `since` on.
@@ -124,22 +110,24 @@ impl JobRunner {
             // The run has hit one of the engine's limits.
             return Some(self.result(run, 0, &[]));
         }
-        self.samples.record(run);
-        self.next_sample += SECOND;
-        let Samples { seconds, tallies, .. } = &self.samples;
         let planned = (self.experiment.duration() - run.design().warm_up) / SECOND;
-        if !matches!(self.key.case, Case::Failure(..)) {
+        let repaired_at =
+            matches!(self.key.case, Case::Failure(..)).then(|| planned.saturating_sub(RECOVERY_SECONDS));
+        self.samples.record(run, repaired_at);
+        self.next_sample += SECOND;
+        let Samples { seconds, tallies, calls, .. } = &self.samples;
+        let Some(repaired_at) = repaired_at.map(|at| at as usize) else {
             let is_lost = *seconds >= MIN_SECONDS.max(planned / 4)
                 && tallies.iter().any(|tally| tally.is_lost(planned))
                 && measure_all(&self.experiment).iter().any(|it| it.grade == Grade::Broken);
             return (is_lost || *seconds >= planned).then(|| self.result(run, 0, &[]));
-        }
-        let repaired_at = planned.saturating_sub(RECOVERY_SECONDS) as usize;
+        };
         if *seconds as usize <= repaired_at {
             return None;
         }
         let assessments: Vec<_> = tallies.iter().map(|tally| tally.assess(run, repaired_at)).collect();
         let is_settled = assessments.iter().all(|assessment| assessment.is_settled)
+            && !calls.calls(run).iter().any(|calls| calls.still_fail(&[]))
             && self.samples.backlog(run, repaired_at).is_none_or(|backlog| !backlog.remains);
         (is_settled || *seconds >= planned).then(|| self.result(run, repaired_at, &assessments))
     }
@@ -176,7 +164,8 @@ impl JobRunner {
             p99_ms: figure(Metric::Latency(99.0)),
             goodput: Fixed::new(samples.successes / samples.seconds.max(1) as f64),
             error_percent: figure(Metric::Errors).unwrap_or_default(),
-            usages: if effect.is_none() { samples.usages(run) } else { Vec::new() },
+            usages: samples.usage.usages(run),
+            calls: samples.calls.calls(run),
             led_parts: led_parts.map(str::to_owned).collect(),
             backlog: samples.backlog(run, repaired_at),
             cause,

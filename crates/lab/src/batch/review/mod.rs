@@ -21,11 +21,13 @@
 //! Nothing else in the lab calls this module. The page enters it through the part `review`, which has `review.ftl`.
 
 mod assumptions;
+mod calls;
 mod capacity;
 mod charts;
 mod export;
 mod failures;
 mod job;
+mod labels;
 mod measure;
 mod mechanisms;
 mod report;
@@ -36,6 +38,7 @@ mod sizing;
 mod subject;
 mod text;
 mod traffic;
+mod usage;
 mod violations;
 
 use std::ops::Range;

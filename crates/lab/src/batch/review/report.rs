@@ -31,7 +31,7 @@ pub struct Report {
     pub headlines: [Headline; 2],
     /// How the design behaves as its load grows.
     pub capacity: Capacity,
-    /// The parts and connection pools, busiest first.
+    /// The parts, connection pools and rate limits, busiest first.
     pub saturation: Vec<Saturation>,
     /// The instances for the target load.
     pub sizing: Sizing,
@@ -116,15 +116,15 @@ pub struct Spread {
     pub max: f64,
 }
 
-/// The utilization of a part or a connection pool.
+/// The utilization of a part, a connection pool or a rate limit.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct Saturation {
-    /// The name of the part, or of the service that has the pool.
+    /// The name of the part, or of the service that has the pool or the limit.
     pub part: String,
     /// The display name.
     pub label: String,
-    /// "workers", "cpu", "disk" or "connections".
+    /// "workers", "cpu", "disk", "connections" or `"rate_limit"`.
     pub resource: String,
     /// The utilization of its busiest node at today's load, from 0 to 1.
     pub utilization: f64,

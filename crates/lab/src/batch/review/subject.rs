@@ -11,7 +11,7 @@ use super::job::{Case, Fixed, Job, JobResult, Key, Load};
 use super::report::FailureKind;
 use super::services::Service;
 use super::text::{Sentence, problem};
-use super::traffic::{self, Flow};
+use super::traffic::{self, Flow, Takeover};
 use super::violations::allowed_share;
 use crate::catalog::declarations::catalog;
 use crate::catalog::ids::{FaultType, StringId};
@@ -81,6 +81,7 @@ pub(super) struct Subject {
     pub objectives: Vec<Objective>,
     pub first_default: usize,
     pub flows: Vec<Flow>,
+    pub takeovers: Vec<Takeover>,
     pub services: Vec<Service>,
     /// Today's load, outside peaks.
     pub load: Load,
@@ -118,9 +119,19 @@ impl Subject {
         let services = design.parts.iter().filter(|part| is_any(part, &[Category::Service]));
         let services = services.map(|part| Service::new(&document, &design, part)).collect();
         let nodes = design.nodes(design_catalog());
-        let flows = traffic::flows(&design);
-        let subject =
-            Self { document, design, nodes, objectives, first_default, flows, services, load, peak };
+        let (flows, takeovers) = (traffic::flows(&design), traffic::takeovers(&design));
+        let subject = Self {
+            document,
+            design,
+            nodes,
+            objectives,
+            first_default,
+            flows,
+            takeovers,
+            services,
+            load,
+            peak,
+        };
         Experiment::check(subject.job(Key { case: Case::Load(load), seed: 0 }).scenario())?;
         Ok(subject)
     }
@@ -213,7 +224,10 @@ impl Subject {
     }
 
     fn load_of(&self, case: &Case) -> f64 {
-        if let Case::Load(load) | Case::Sized(load, _) = case { *load } else { self.load }.per_second()
+        match case {
+            Case::Load(load) | Case::Sized(load, _) | Case::Takeover(load, ..) => load.per_second(),
+            _ => self.load.per_second(),
+        }
     }
 
     /// Returns the length of a run after its warm-up.
@@ -253,13 +267,16 @@ impl Subject {
         let mut scenario =
             Scenario { semantics, title, topology, network, workload, seed, duration, ..Scenario::default() };
         scenario.workload.warm_up = Duration::from_secs(self.warm_up(&key.case));
-        scenario.set_design(&self.design);
+        let takeover =
+            if let Case::Takeover(.., index) = key.case { self.takeovers.get(index) } else { None };
+        let (design, flows) = takeover.map_or((&self.design, &self.flows), |it| (&it.design, &it.flows));
+        scenario.set_design(design);
         scenario.set_objectives(&self.objectives);
-        self.set_traffic(&mut scenario, &key.case);
+        self.set_traffic(&mut scenario, &key.case, flows);
         for (index, service) in self.services.iter().enumerate() {
             let count = match &key.case {
                 Case::Load(_) => service.autoscales_to,
-                Case::Sized(_, counts) => counts.get(index).copied(),
+                Case::Sized(_, counts) | Case::Takeover(_, counts, _) => counts.get(index).copied(),
                 _ => None,
             };
             scenario.system.params.extend(count.map(|count| service.pinned(count)).unwrap_or_default());
@@ -272,11 +289,11 @@ impl Subject {
         scenario
     }
 
-    fn set_traffic(&self, scenario: &mut Scenario, case: &Case) {
+    fn set_traffic(&self, scenario: &mut Scenario, case: &Case, flows: &[Flow]) {
         let factor = self.load_of(case) / self.load.per_second();
         for cache in self.caches() {
             let rate = |kind| {
-                let flows = self.flows_to(&cache.name).filter(|flow| flow.kind == kind);
+                let flows = flows.iter().filter(|flow| flow.to == cache.name && flow.kind == kind);
                 Fixed::new(flows.map(|flow| flow.rate * factor).sum::<f64>().min(MAX_CACHE_RATE)).get()
             };
             let mut set =

@@ -22,11 +22,39 @@ pub(super) struct Flow {
     pub is_rough: bool,
     /// Whether the users' requests succeed without it.
     pub is_optional: bool,
-    /// The caller's timeout in seconds, and whether it retries. Both apply only to users and services.
+    /// The caller's timeout in seconds, and whether it retries at `to`. Both apply only to users and services.
     pub timeout: f64,
     pub has_retries: bool,
     write_share: f64,
-    depth: u32,
+    /// The number of parts between the users and `to`.
+    pub depth: u32,
+}
+
+/// The design with all of a global balancer's traffic in one of its regions.
+pub(super) struct Takeover {
+    /// The region's entry point.
+    pub region: String,
+    pub design: Design,
+    pub flows: Vec<Flow>,
+}
+
+impl Takeover {
+    pub fn reaches(&self, part: &str) -> bool {
+        self.flows.iter().any(|flow| flow.to == part)
+    }
+}
+
+pub(super) fn takeovers(design: &Design) -> Vec<Takeover> {
+    let mut takeovers = Vec::new();
+    for (index, balancer) in design.parts.iter().enumerate() {
+        for (position, region) in balancer.regions.iter().enumerate() {
+            let mut design = design.clone();
+            design.parts[index].regions.swap(0, position);
+            design.parts[index].params.insert("routing".to_owned(), "failover".into());
+            takeovers.push(Takeover { region: region.clone(), flows: flows(&design), design });
+        }
+    }
+    takeovers
 }
 
 pub(super) fn flows(design: &Design) -> Vec<Flow> {
@@ -125,7 +153,7 @@ impl Walk<'_> {
                     || value("on_failure") == "continue"
                     || (1..step.steps.len()).contains(&(number("wait_for") as usize)),
                 timeout: number("timeout"),
-                has_retries: number("retries") > 0.0,
+                has_retries: number("retries") > 0.0 && step.fallback.is_none(),
                 write_share,
                 ..outer.clone()
             };

@@ -10,6 +10,7 @@ use std::ops::Range;
 use netsplit_scenario::design::{Metric, Objective};
 use netsplit_sim::math;
 use netsplit_sim::time::{Nanos, SECOND};
+use serde::{Deserialize, Serialize};
 
 use super::report::Outcome;
 use crate::run::design::{Ending, Run, Span, SpanKind};
@@ -17,11 +18,11 @@ use crate::run::design::{Ending, Run, Span, SpanKind};
 /// The log-likelihood ratio that proves a violation. A period reaches it by chance with a probability below e^-9.
 const VIOLATION_EVIDENCE: f64 = 9.0;
 /// The same for a recovery, which takes only one test.
-const RECOVERY_EVIDENCE: f64 = 4.0;
+pub(super) const RECOVERY_EVIDENCE: f64 = 4.0;
 /// The good seconds after the repair that let a run stop early.
 const SETTLED_SECONDS: usize = 5;
 /// The good seconds at the very end of a run that still count as a recovery.
-const RECOVERED_SECONDS: usize = 3;
+pub(super) const RECOVERED_SECONDS: usize = 3;
 /// The fewest requests during a failure that show an objective to hold.
 const MIN_REQUESTS: u64 = 20;
 /// An open request counts as an error after this time, unless successful requests take about as long.
@@ -36,10 +37,10 @@ pub(super) fn allowed_share(objective: &Objective) -> f64 {
     }
 }
 
-#[derive(Clone, Copy, Debug, Default)]
-struct Count {
-    good: u64,
-    bad: u64,
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Count {
+    pub good: u64,
+    pub bad: u64,
 }
 
 impl<'a> Sum<&'a Self> for Count {
@@ -49,13 +50,13 @@ impl<'a> Sum<&'a Self> for Count {
 }
 
 impl Count {
-    fn bad_share(self) -> f64 {
+    pub fn bad_share(self) -> f64 {
         self.bad as f64 / (self.good + self.bad).max(1) as f64
     }
 
     /// Returns the log-likelihood ratio of the observed share of bad requests against `share`. It is negative if
     /// the observed one is lower.
-    fn evidence_above(self, share: f64) -> f64 {
+    pub fn evidence_above(self, share: f64) -> f64 {
         let term = |count: u64, ratio: f64| if count == 0 { 0.0 } else { count as f64 * math::ln(ratio) };
         let observed = self.bad_share();
         (term(self.bad, observed / share) + term(self.good, (1.0 - observed) / (1.0 - share)))
@@ -178,8 +179,17 @@ fn assess(seconds: &[Count], allowed: f64, repaired_at: usize) -> Assessment {
     let (end, mut periods) = (seconds.len(), Vec::new());
     find_periods(seconds, 0..end, allowed, &mut periods);
     let mut violated = vec![false; end];
-    for second in periods.iter().cloned().flatten() {
-        violated[second] = !seconds[second].clearly_meets(allowed);
+    for period in &periods {
+        // One period can span several outages, so each stretch of good seconds in it is tested on its own.
+        let (mut start, share) = (period.start, sum(period.clone()).bad_share().min(0.99));
+        let is_good = |count: &Count| count.bad_share() < allowed;
+        for stretch in seconds[period.clone()].chunk_by(|one, next| is_good(one) == is_good(next)) {
+            let count: Count = stretch.iter().sum();
+            let is_gap = count.clearly_meets(allowed)
+                || (is_good(&count) && -count.evidence_above(share) >= VIOLATION_EVIDENCE);
+            violated[start..start + stretch.len()].fill(!is_gap);
+            start += stretch.len();
+        }
     }
     let outcome = match periods.last() {
         None if sum(0..repaired_at.max(SETTLED_SECONDS)).good < MIN_REQUESTS => Outcome::Inconclusive,

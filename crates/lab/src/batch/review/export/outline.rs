@@ -115,7 +115,10 @@ pub(super) fn blocks(report: &Report) -> Vec<Block<'_>> {
     out.table(&header, failures.system.iter().map(failure_row).collect());
     out.paragraph(&failures.footnote);
 
-    out.section("review-assumptions", &assumptions.notes.join(" "));
+    out.section("review-assumptions", "");
+    for note in &assumptions.notes {
+        out.paragraph(note);
+    }
     for (id, rows) in [
         ("review-measured", &assumptions.measured),
         ("review-typed", &assumptions.typed),

@@ -1,6 +1,8 @@
 //! Reviews of designs whose capacity and failures are known.
 
-use netsplit_lab::batch::review::{Format, Job, Options, Outcome, Report, Review, RunId, Tone};
+mod reasons;
+
+use netsplit_lab::batch::review::{Format, Job, Options, Outcome, Report, Review, RunId, Sizing, Tone};
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::check::objectives::measure_all;
 use netsplit_lab::{Grade, scenario};
@@ -27,6 +29,24 @@ fn half_loaded() -> Value {
         json!({"workers": 2, "work": "100ms"}),
         json!(["p90 < 500ms", "errors < 10%"]),
     )
+}
+
+fn add_parts<const N: usize>(document: &mut Value, parts: [Value; N]) {
+    document["systems"].as_array_mut().unwrap().extend(parts);
+}
+
+/// Like [`half_loaded`], with a standby region whose three instances each have half the workers.
+fn two_regions() -> Value {
+    let mut document = half_loaded();
+    document["systems"][0]["calls"] = json!("global");
+    add_parts(
+        &mut document,
+        [
+            json!({"name": "global", "system": "global_balancer", "regions": ["shop", "standby"]}),
+            json!({"name": "standby", "system": "service", "nodes": 3, "params": {"workers": 1, "work": "100ms"}}),
+        ],
+    );
+    document
 }
 
 fn plan(document: &Value, seeds: u64) -> Review {
@@ -153,7 +173,8 @@ fn a_rate_limit_below_todays_load_is_not_called_saturation() {
     assert!((48.0..=60.0).contains(&report.capacity.highest_load.unwrap()), "{:?}", report.capacity);
     let headline = &report.headlines[0];
     assert!(
-        headline.tone == Tone::Bad && headline.text.to_string().ends_with("shop sets the limit."),
+        headline.tone == Tone::Bad
+            && headline.text.to_string().ends_with("a rate limit of shop is reached first."),
         "{headline:?}"
     );
     assert!(report.failures.parts.is_empty());
@@ -182,11 +203,14 @@ fn users_add_up_and_peaks_zones_and_autoscalers_are_covered() {
 fn a_consumer_that_falls_behind_is_reported_although_users_do_not_notice() {
     let mut document = half_loaded();
     document["systems"][1]["steps"] = json!([{"do": "publish", "to": "jobs"}]);
-    document["systems"].as_array_mut().unwrap().extend([
-        json!({"name": "jobs", "system": "rabbitmq"}),
-        json!({"name": "mailer", "system": "service", "nodes": 1, "params": {"workers": 1, "work": "140ms"},
+    add_parts(
+        &mut document,
+        [
+            json!({"name": "jobs", "system": "rabbitmq"}),
+            json!({"name": "mailer", "system": "service", "nodes": 1, "params": {"workers": 1, "work": "140ms"},
             "steps": [{"do": "consume", "to": "jobs"}]}),
-    ]);
+        ],
+    );
     let (_, report) = complete(&document, 1);
     let headline = report.headlines[0].text.to_string();
     assert!(headline.ends_with("at 10 the consumers of jobs already fall behind."), "{headline}");
@@ -206,10 +230,13 @@ fn caches_start_in_their_steady_state() {
             {"do": "call", "to": "origin", "when": "miss"},
             {"do": "invalidate", "to": "cache", "when": "write"},
         ]);
-        document["systems"].as_array_mut().unwrap().extend([
-            json!({"name": "cache", "system": "cache", "params": {"ttl": "10m"}}),
-            json!({"name": "origin", "system": "service", "nodes": 1, "params": {"workers": 1, "work": "100ms"}}),
-        ]);
+        add_parts(
+            &mut document,
+            [
+                json!({"name": "cache", "system": "cache", "params": {"ttl": "10m"}}),
+                json!({"name": "origin", "system": "service", "nodes": 1, "params": {"workers": 1, "work": "100ms"}}),
+            ],
+        );
         let mut review = plan(&document, 1);
         let today = review.next_job().unwrap();
         review.accept(today.run().unwrap());
@@ -231,15 +258,72 @@ fn errors_count_even_without_an_objective_for_them() {
 }
 
 #[test]
-fn sizing_keeps_a_standby_and_the_headline_names_a_saturated_background_service() {
+fn rate_limits_are_ranked_by_their_busiest_bucket() {
+    // Each of 2 instances gets 100 requests a second, a quarter of them for `b`, and half of them from each client.
+    for (scope, expected) in [("instance", [400.0, 800.0]), ("client", [800.0, 1600.0])] {
+        let service = json!({"rate_limit": 400, "rate_limit_by": scope});
+        let mut document = single(json!({"rate": 200}), service, json!([]));
+        document["systems"][0]["mix"] = json!({"a": 3, "b": 1});
+        document["systems"][0]["nodes"] = json!(2);
+        document["systems"][1]["nodes"] = json!(2);
+        document["systems"][1]["endpoints"] = json!([{"name": "a"}, {"name": "b", "rate_limit": 50}]);
+        let mut review = plan(&document, 1);
+        let today = review.next_job().unwrap();
+        review.accept(today.run().unwrap());
+        let rows = review.report().saturation;
+        assert_eq!([&rows[0].label, &rows[1].label], ["Rate limit: shop b", "Rate limit: shop"]);
+        for (row, load) in rows.iter().zip(expected) {
+            assert!((0.85..1.1).contains(&(row.saturates_at.unwrap() / load)), "{row:?}");
+        }
+    }
+}
+
+fn size_for(document: &Value, load: f64) -> Sizing {
+    let (mut review, mut options) = (plan(document, 1), Options::default());
+    (options.seeds, options.target_load) = (0..1, Some(load));
+    review.set_options(&options).unwrap();
+    while review.report().sizing.run.is_none() {
+        let job = review.next_job().unwrap();
+        review.accept(job.run().unwrap());
+    }
+    review.report().sizing
+}
+
+#[test]
+fn a_standby_region_is_sized_to_take_over_the_target_load() {
+    // 44 requests a second keep 4.4 workers busy, which is 73% of six. Without zones, the first region is nearest.
+    for routing in ["failover", "nearest"] {
+        let mut document = two_regions();
+        document["systems"][2]["params"] = json!({"routing": routing});
+        let sizing = size_for(&document, 44.0);
+        assert_eq!(json!(sizing.overrides), json!({"shop.nodes": 3, "standby.nodes": 6}));
+        assert!(sizing.services[1].utilization > 0.65, "{sizing:?}");
+    }
+}
+
+#[test]
+fn sizing_says_so_if_a_standby_region_cannot_take_over() {
+    let mut document = two_regions();
+    document["systems"][3]["params"] = json!({"workers": 500, "work": "600ms"});
+    let sizing = size_for(&document, 44.0);
+    assert_eq!(json!(sizing.overrides), json!({"shop.nodes": 3}));
+    assert!(sizing.summary.to_string().contains("no sizes with which the region of standby"), "{sizing:?}");
+}
+
+#[test]
+fn sizing_keeps_a_fallback_and_the_headline_names_a_saturated_background_service() {
     let mut document = half_loaded();
-    document["systems"][0]["calls"] = json!("global");
-    document["systems"][1]["steps"] = json!([{"do": "call", "to": "mail", "background": true}]);
-    document["systems"].as_array_mut().unwrap().extend([
-        json!({"name": "global", "system": "global_balancer", "regions": ["shop", "standby"]}),
-        json!({"name": "standby", "system": "service", "nodes": 3}),
-        json!({"name": "mail", "system": "service", "nodes": 1, "params": {"workers": 1, "work": "150ms"}}),
+    document["systems"][1]["steps"] = json!([
+        {"do": "call", "to": "mail", "background": true},
+        {"do": "call", "to": "fallback", "when": "error"},
     ]);
+    add_parts(
+        &mut document,
+        [
+            json!({"name": "fallback", "system": "service", "nodes": 3}),
+            json!({"name": "mail", "system": "service", "nodes": 1, "params": {"workers": 1, "work": "150ms"}}),
+        ],
+    );
     let (_, report) = complete(&document, 1);
     assert_eq!(report.sizing.services[1].instances, 3, "{:?}", report.sizing);
     let headline = &report.headlines[0];

@@ -1,0 +1,68 @@
+//! Counts the failed calls to each part. Objectives miss those that are optional or run in the background.
+
+use netsplit_sim::time::SECOND;
+use serde::{Deserialize, Serialize};
+
+use super::violations::{Count, RECOVERED_SECONDS, RECOVERY_EVIDENCE};
+use crate::run::design::{Ending, Run, SpanKind};
+
+/// Calls count as failing if their share of failures is clearly more than this above the usual one.
+const TOLERANCE: f64 = 0.02;
+
+/// The attempts to call one part.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Calls {
+    pub part: String,
+    pub whole_run: Count,
+    pub at_end: Count,
+}
+
+impl Calls {
+    /// Whether more of them failed than in the `baseline`, which is a run without a fault.
+    pub fn have_failed(&self, baseline: &[Self]) -> bool {
+        self.is_unusual(self.whole_run, baseline)
+    }
+
+    /// The same for the run's last seconds.
+    pub fn still_fail(&self, baseline: &[Self]) -> bool {
+        self.is_unusual(self.at_end, baseline)
+    }
+
+    fn is_unusual(&self, count: Count, baseline: &[Self]) -> bool {
+        let usual =
+            baseline.iter().find(|it| it.part == self.part).map_or(0.0, |it| it.whole_run.bad_share());
+        // A part that fails even without a fault varies from second to second, so it gets a wider margin.
+        let limit = usual + usual * (1.0 - usual) / 2.0 + TOLERANCE;
+        limit < 1.0 && count.evidence_above(limit) >= RECOVERY_EVIDENCE
+    }
+}
+
+/// The attempts, by the second in which they ended and then by their target.
+#[derive(Default)]
+pub(super) struct CallMeter(Vec<Vec<Count>>);
+
+impl CallMeter {
+    pub fn record_second(&mut self, run: Run<'_>) {
+        let counts = self.0.push_mut(vec![Count::default(); run.design().parts.len()]);
+        let spans = run.ended_spans().take_while(|span| span.end + SECOND > run.now());
+        let spans = spans.filter(|span| span.start >= run.design().warm_up);
+        // A caller's crash says nothing about its target.
+        for span in spans.filter(|span| span.ending != Ending::Crashed) {
+            let count = &mut counts[usize::from(span.target)];
+            match span.kind {
+                SpanKind::Attempt | SpanKind::PoolWait if span.ending.is_failure() => count.bad += 1,
+                SpanKind::Attempt => count.good += 1,
+                _ => {}
+            }
+        }
+    }
+
+    /// Lists the parts to which any call has failed.
+    pub fn calls(&self, run: Run<'_>) -> Vec<Calls> {
+        let calls = run.design().parts.iter().enumerate().map(|(index, part)| {
+            let last = |seconds| self.0.iter().rev().take(seconds).map(|counts| &counts[index]).sum();
+            Calls { part: part.name.clone(), whole_run: last(usize::MAX), at_end: last(RECOVERED_SECONDS) }
+        });
+        calls.filter(|calls| calls.whole_run.bad > 0).collect()
+    }
+}
