@@ -6,7 +6,7 @@
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 use super::observer::{Mark, TICK};
-use super::symptoms::{Evidence, LONG_QUEUE, SATURATED};
+use super::symptoms::{Evidence, LONG_QUEUE, SATURATED, delay_threshold};
 use super::{Cause, Finding};
 use crate::ledger::activity::Sum;
 use crate::ledger::span::{Action, Ending, Span, SpanKind};
@@ -283,10 +283,21 @@ impl Evidence<'_> {
                 let limit = self.storage_limit(part).map(|(limit, _)| limit);
                 limit.or_else(|| self.recent_stall(part)).map(|limit| limit.of(part))
             }
+            None if limits.limit.is_some_and(|limit| self.reveals_slow_link(owner, limit)) => {
+                Some(Finding::new(self.spec(owner).calls?, Cause::SlowLink(owner)))
+            }
             None => (limits.limit.map(|limit| limit.of(owner)))
                 .or_else(|| self.rate_limit(part))
                 .or(limits.has_no_backend.then_some(Finding::new(owner, Cause::NoBackend))),
         }
+    }
+
+    /// Returns true if a timeout that covers only the network has expired, although it is far above the usual time.
+    fn reveals_slow_link(&self, balancer: usize, limit: Limit) -> bool {
+        let (calls, time) = self.run.ledger().observer.parts[balancer].baseline;
+        let timeout = self.spec(balancer).settings.duration(limit.setting);
+        matches!(limit.setting, "check_timeout" | "connect_timeout")
+            && time.checked_div(calls).is_some_and(|usual| timeout > delay_threshold(usual))
     }
 
     /// Returns the rate limit of a service or an API if it has rejected calls, whose answers may take a while to arrive.

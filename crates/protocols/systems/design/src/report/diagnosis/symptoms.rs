@@ -455,7 +455,7 @@ impl Evidence<'_> {
 }
 
 /// Returns the time per call above which calls count as delayed.
-fn delay_threshold(usual: Nanos) -> Nanos {
+pub(super) fn delay_threshold(usual: Nanos) -> Nanos {
     (SLOW_FACTOR * usual).max(usual + NOTICEABLE_DELAY)
 }
 

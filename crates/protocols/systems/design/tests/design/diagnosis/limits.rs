@@ -202,3 +202,13 @@ fn committed_results_wait_for_a_consumer_that_is_down_and_aborted_ones_do_not() 
         "{report:?}"
     );
 }
+
+#[test]
+fn a_generous_connect_timeout_is_not_blamed_for_a_link_that_loses_everything() {
+    let systems = json!([
+        {"name": "users", "system": "users", "calls": "lb"},
+        {"name": "lb", "system": "haproxy", "calls": "api"},
+        {"name": "api", "system": "service", "nodes": 2}]);
+    let faults = json!([{"at": "3s", "kind": "loss", "link": "lb<>api", "p": 1}]);
+    assert_blames(&report(&design("20s", systems, faults)), "api", "network");
+}
