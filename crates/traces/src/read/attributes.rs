@@ -77,6 +77,12 @@ impl<'a> Attributes<'a> {
         self
     }
 
+    /// Adds more attributes, which take precedence.
+    pub fn with_all(mut self, attributes: &'a Value) -> Self {
+        self.0.extend(Self::of(attributes).0);
+        self
+    }
+
     /// Returns the value of the first of the keys that is present.
     pub fn get(&self, keys: &[&str]) -> Option<&'a Value> {
         keys.iter().find_map(|key| Some(self.0.iter().rfind(|(other, _)| other == key)?.1))

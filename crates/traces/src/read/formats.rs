@@ -60,7 +60,9 @@ fn jaeger(span: &Value) -> Fields<'_> {
         name: &span["operationName"],
         start: integer(&span["startTime"]),
         duration: integer(&span["duration"]),
-        attributes: Attributes::of(&span["tags"]).with("service.name", &span["process"]["serviceName"]),
+        attributes: Attributes::of(&span["process"]["tags"])
+            .with_all(&span["tags"])
+            .with("service.name", &span["process"]["serviceName"]),
     }
 }
 

@@ -155,3 +155,14 @@ fn ids_and_times_have_several_spellings() {
     assert_eq!(model.summary().traces, 2);
     assert_eq!(model.summary().repaired, [(Repair::Duplicate, 1)].into());
 }
+
+#[test]
+fn a_jaeger_span_with_its_own_process_names_its_instance() {
+    let spans = ["a", "b", "c"].map(|host| {
+        json!({"traceID": host, "spanID": "1", "operationName": "GET /", "startTime": 1000, "duration": 9000,
+               "process": {"serviceName": "shop", "tags": [{"key": "hostname", "value": host}]}})
+    });
+    let model = read(&[json!({"spans": spans}).to_string().as_bytes()], 4096).unwrap();
+    let scenario = guessed(&model).scenario;
+    assert_eq!(scenario.design().unwrap().part("shop").unwrap().nodes, Some(3));
+}
