@@ -1,7 +1,8 @@
 //! Writes and merges a review's part files, which have a [`Header`] and then one line of JSON for each run.
 //!
 //! Each part is a whole review of its own seeds. Near the highest load, the parts can have tried different loads, so
-//! the merge performs the runs that the review of all seeds still lacks.
+//! the merge performs the runs that the review of all seeds still lacks. It also repeats the runs of a part whose
+//! results may since have been corrected.
 
 use std::ops::Range;
 use std::path::{Path, PathBuf};
@@ -19,8 +20,6 @@ use crate::commands::sweep::part_file::{ANALYSIS_VERSION, PartWriter, read_lines
 
 /// Raise this when the format changes, or when a job gives another result for the same design.
 const FORMAT_VERSION: u32 = 3;
-const OTHER_VERSION: &str =
-    "another version of netsplit wrote this part. Merge with that version, or run the part again.";
 
 #[derive(Serialize, Deserialize)]
 struct Header {
@@ -62,14 +61,22 @@ fn read(path: &Path) -> Result<(Header, Vec<JobResult>), String> {
     let mut lines = read_lines(path)?;
     let json =
         header_json(&mut lines).ok_or("not a part of a review. Create one with `netsplit review --out`.")?;
-    if json["netsplit_review"] != FORMAT_VERSION || json["analysis"] != ANALYSIS_VERSION {
-        return Err(OTHER_VERSION.to_owned());
+    if json["netsplit_review"].as_u64() > Some(FORMAT_VERSION.into()) {
+        return Err("a later version of netsplit wrote this part. Merge with that version.".to_owned());
     }
-    let header: Header = serde_json::from_value(json).map_err(|error| format!("line 1: {error}"))?;
+    let mut header: Header = serde_json::from_value(json).map_err(|error| format!("line 1: {error}"))?;
     let experiment =
         Experiment::open_lightweight(&header.scenario).map_err(|problems| problems.to_string())?;
-    if experiment.scenario().semantics != header.scenario.semantics {
-        return Err(OTHER_VERSION.to_owned());
+    let scenario = without_seed(&experiment.scenario());
+    if (header.netsplit_review, header.analysis) != (FORMAT_VERSION, ANALYSIS_VERSION)
+        || scenario.semantics != header.scenario.semantics
+    {
+        eprintln!(
+            "note: another version of netsplit wrote {}, so the merge repeats its runs",
+            path.display()
+        );
+        header.scenario = scenario;
+        return Ok((header, Vec::new()));
     }
     let mut results = Vec::new();
     for (number, line) in (2..).zip(lines) {
@@ -112,7 +119,7 @@ pub(in crate::commands) fn merge(
     let extra_runs = workers::complete(&mut review, None)?;
     if extra_runs > 0 {
         eprintln!(
-            "note: the parts tried different loads or sizes, so the merge added runs ({extra_runs} in total)"
+            "note: the parts lacked some loads or sizes, so the merge added runs ({extra_runs} in total)"
         );
     }
     exports.write(&review, as_json)

@@ -1,4 +1,4 @@
-//! Files that users have stored keep opening. Release 0.1.0 made the files in this folder: if a test fails, fix the
+//! Files that users have stored keep opening. Earlier versions made the files in this folder: if a test fails, fix the
 //! code instead of replacing its file.
 
 use std::fs;
@@ -143,4 +143,15 @@ fn a_recording_from_another_engine_opens_with_a_warning() {
 fn lesson_results_still_pass() {
     let output = netsplit(&["lesson", "--grade", &stored("lesson-results.txt")]);
     assert!(stderr(&output).contains("Submissions passed: 3 of 3"), "{}", stdout(&output));
+}
+
+#[test]
+fn a_review_part_with_outdated_results_merges_with_a_current_one() {
+    let header: Value = serde_json::from_str(read("review.jsonl").lines().next().unwrap()).unwrap();
+    let design = temp_file("stored-review.json", &header["scenario"].to_string());
+    let part = temp_file("stored-review.part", "");
+    assert!(netsplit(&["review", &design, "--seeds", "1..2", "--out", &part]).status.success());
+    let (merged, notes) = run_json(&["merge", &stored("review.jsonl"), &part], 0);
+    assert!(notes.contains("repeats its runs"), "{notes}");
+    assert_eq!(merged, run_json(&["review", &design, "--seeds", "0..2"], 0).0);
 }
