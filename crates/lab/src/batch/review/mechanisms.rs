@@ -187,9 +187,8 @@ impl FailureRun<'_> {
             caller(local.unwrap_or(part), Category::GlobalBalancer).filter(|it| it.regions.len() > 1)?
         };
         let value = |id| number_setting(balancer, id);
-        // A killed process refuses a check at once, but a global balancer notices that only from a load balancer.
-        let is_direct = local.is_none() && !is_any(part, &[Category::Balancer]);
-        let is_silent = is_direct || matches!(self.kind, FailureKind::PowerCut | FailureKind::ZoneLost);
+        // A killed process refuses a check at once.
+        let is_silent = matches!(self.kind, FailureKind::PowerCut | FailureKind::ZoneLost);
         let (interval, timeout) =
             (value("check_interval"), if is_silent { value("check_timeout") } else { 0.0 });
         // A load balancer's interval starts when a check has ended, but a global balancer's checks overlap.

@@ -8,10 +8,10 @@
 use std::sync::Arc;
 
 use netsplit_parts::proxy::Header;
-use netsplit_sim::composite;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::view::Text;
+use netsplit_sim::{NodeId, composite};
 
 use super::caller::{Caller, Ended};
 use super::pool::Pool;
@@ -35,8 +35,8 @@ pub(crate) struct Region {
     pub is_healthy: bool,
     /// The number of consecutive checks that contradict `is_healthy`.
     streak: u32,
-    /// The tickets of the checks that have no result yet, oldest first.
-    checks: Vec<u64>,
+    /// The ticket and destination of each check that has no result yet, oldest first.
+    checks: Vec<(u64, Destination)>,
 }
 
 impl Region {
@@ -70,14 +70,15 @@ impl GlobalBalancer {
     pub(crate) fn check_regions(&mut self, io: &mut Io<'_, '_>) {
         for region in &mut self.regions {
             let ticket = io.next_span_id();
-            match region.route.pick(false, 0, io.ctx.me(), io.ctx.elapsed()) {
+            let destination = region.route.pick(false, 0, io.ctx.me(), io.ctx.elapsed());
+            match destination {
                 Destination::Node(node) => io.ctx.send(node, Wire::Check(ticket)),
                 Destination::Member(member) => {
                     let (function, key) = (Function::Call, Header::new(0, false).encode());
                     io.ctx.call(composite::Call { member, ticket, function, key, body: None, server: None });
                 }
             }
-            region.checks.push(ticket);
+            region.checks.push((ticket, destination));
             io.ctx.set_timer(self.config.check_timeout, Timer::CheckTimeout(ticket));
         }
         io.ctx.set_timer(self.config.check_interval, Timer::Check);
@@ -85,10 +86,9 @@ impl GlobalBalancer {
 
     /// Records a result, if the ticket is that of a check. It supersedes the region's older checks.
     pub(crate) fn checked(&mut self, ticket: u64, has_passed: bool, io: &mut Io<'_, '_>) {
-        let Some(region) = self.regions.iter_mut().find(|region| region.checks.contains(&ticket)) else {
-            return;
-        };
-        region.checks.retain(|other| *other > ticket);
+        let has_ticket = |region: &&mut Region| region.checks.iter().any(|(other, _)| *other == ticket);
+        let Some(region) = self.regions.iter_mut().find(has_ticket) else { return };
+        region.checks.retain(|(other, _)| *other > ticket);
         region.streak = if has_passed == region.is_healthy { 0 } else { region.streak + 1 };
         let threshold =
             if has_passed { self.config.healthy_threshold } else { self.config.unhealthy_threshold };
@@ -97,6 +97,15 @@ impl GlobalBalancer {
             let id = if has_passed { "design-region-healthy" } else { "design-region-unhealthy" };
             io.ctx
                 .notable(|| Text::new(id).with("region", region.title.to_string()).with("count", threshold));
+        }
+    }
+
+    /// Fails the checks whose connection `peer` has refused or reset.
+    pub(crate) fn connection_lost(&mut self, peer: NodeId, io: &mut Io<'_, '_>) {
+        let checks = self.regions.iter().flat_map(|region| &region.checks);
+        let lost = checks.filter(|(_, destination)| *destination == Destination::Node(peer));
+        for ticket in lost.map(|(ticket, _)| *ticket).collect::<Vec<_>>() {
+            self.checked(ticket, false, io);
         }
     }
 

@@ -299,6 +299,9 @@ impl Node for Process {
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
         self.handle(ctx, &mut |role, io| {
+            if let Role::GlobalBalancer(edge) = role {
+                edge.connection_lost(peer, io);
+            }
             role.caller().into_iter().for_each(|caller| caller.connection_lost(peer, io))
         });
     }

@@ -19,9 +19,12 @@ fn two_regions(routing: &str, east: &str) -> Value {
 
 #[test]
 fn traffic_moves_after_two_failed_checks_and_returns_after_two_good_ones() {
-    for victim in ["entry", "east"] {
+    for (region, victim) in [("entry", "entry"), ("entry", "east"), ("east", "east")] {
+        let mut systems = two_regions("failover", "round_robin");
+        systems[1]["regions"][0] = region.into();
+        systems.as_array_mut().unwrap().retain(|part| part["name"] != "entry" || region == "entry");
         let faults = json!([{"at": "2s", "for": "11s", "kind": "crash", "node": victim}]);
-        let experiment = documents::run(&design("23s", two_regions("failover", "round_robin"), faults));
+        let experiment = documents::run(&design("23s", systems, faults));
         let (run, west) = (run_of(&experiment), index_of(&experiment, "west"));
         let in_west =
             run.ended_spans().filter(|span| span.kind == SpanKind::Serve && usize::from(span.part) == west);
