@@ -103,7 +103,7 @@ fn a_lost_zone_is_blamed_on_a_part_only_if_no_region_can_replace_it() {
     document["topology"] =
         json!({"zones": [{"name": "east", "nodes": ["shop"]}, {"name": "edge", "nodes": ["global"]}]});
     let (_, report) = complete(&document, 1);
-    assert_reason(&row(&report, "shop").cells[0], 10..=15, "up to 15 s to move the traffic");
+    assert_reason(&row(&report, "shop").cells[0], 5..=10, "up to 10 s to move the traffic");
     assert_reason(&row(&report, "east").cells[0], 10..=15, "up to 15 s to move the traffic");
     assert_eq!(row(&report, "edge").cells[0].why, "global has no instance outside this zone.");
 }
