@@ -43,10 +43,10 @@ const pieces = (() => {
     : WebAssembly.compile(await response.arrayBuffer()));
   const read = async (response) => new Uint8Array(await response.arrayBuffer());
   const loadStyles = () => new Promise((done, fail) => {
-    const initial = globalThis.document?.querySelector('link[data-full]');
+    const initial = globalThis.document?.querySelector('link[data-later]');
     if (!initial) return done();
-    const link = Object.assign(document.createElement('link'), { rel: 'stylesheet', href: new URL(initial.dataset.full, initial.href) });
-    link.onload = () => { initial.remove(); done(); };
+    const link = Object.assign(document.createElement('link'), { rel: 'stylesheet', href: new URL(initial.dataset.later, initial.href) });
+    link.onload = () => { delete initial.dataset.later; done(); };
     link.onerror = () => { link.remove(); fail(new Error(`could not load ${link.href}`)); };
     initial.after(link);
   });

@@ -18,9 +18,10 @@ use crate::{Result, cards};
 
 /// The file that combines the style sheets, so that the first paint waits for only one request.
 const STYLE_SHEET: &str = "page.css";
-/// The file that replaces it when the part `styles` loads. It repeats every rule, so that their order stays the same.
-const FULL_STYLE_SHEET: &str = "screens.css";
-/// The style sheets that the home page and a story do not use. A split build has them only in [`FULL_STYLE_SHEET`].
+/// The file that follows it when the part `styles` loads. It has every style sheet from the first of [`LATER_STYLES`]
+/// on, so that the order of the rules stays the same.
+const LATER_STYLE_SHEET: &str = "screens.css";
+/// The style sheets that the home page and a story do not use. A split build has them only in [`LATER_STYLE_SHEET`].
 const LATER_STYLES: [&str; 9] =
     ["build", "code", "dashboard", "inspector", "kubernetes", "lesson", "lookup", "result", "trace"];
 /// The script that opens files from disk. Trunk loads it with its own tag, but here it becomes part of `boot.js`.
@@ -73,7 +74,7 @@ pub fn build(
 
     let source = source.replace(&format!("<script type=\"module\" src=\"{OPEN_FILE_SCRIPT}\"></script>"), "");
 
-    let (mut styles, mut full_styles) = (String::new(), String::new());
+    let (mut styles, mut later_styles) = (String::new(), String::new());
     let page = html::replace_trunk_links(&source, |link| match link {
         TrunkLink::Rust => {
             let boot_version = write_boot_script(out_dir, languages, excerpts, &version)?;
@@ -88,13 +89,15 @@ pub fn build(
             // The first tag becomes the link to the combined file, whose version is filled in below.
             let is_first = styles.is_empty();
             let rules = without_comments(&read_web_file(&path)?);
-            if excerpts.is_none() || !LATER_STYLES.iter().any(|name| path.ends_with(&format!("/{name}.css")))
-            {
+            let is_later = LATER_STYLES.iter().any(|name| path.ends_with(&format!("/{name}.css")));
+            if excerpts.is_none() || !is_later {
                 styles += &rules;
             }
-            full_styles += &rules;
+            if is_later || !later_styles.is_empty() {
+                later_styles += &rules;
+            }
             let tag = format!(
-                "<link rel=\"stylesheet\" href=\"{STYLE_SHEET}?v=__STYLES__\" data-full=\"{FULL_STYLE_SHEET}?v=__STYLES__\" />"
+                "<link rel=\"stylesheet\" href=\"{STYLE_SHEET}?v=__STYLES__\" data-later=\"{LATER_STYLE_SHEET}?v=__STYLES__\" />"
             );
             Ok(if is_first { tag } else { String::new() })
         }
@@ -106,10 +109,10 @@ pub fn build(
         TrunkLink::CopyFile(path) => copy_asset(&path, out_dir).map(|_| String::new()),
         TrunkLink::Inline(path) => read_web_file(&path),
     })?;
-    for (name, rules) in [(STYLE_SHEET, &styles), (FULL_STYLE_SHEET, &full_styles)] {
+    for (name, rules) in [(STYLE_SHEET, &styles), (LATER_STYLE_SHEET, &later_styles)] {
         fs::write(out_dir.join(name), rules).map_err(|error| format!("{name}: {error}"))?;
     }
-    Ok(page.replace("__STYLES__", &content_hash(&[styles.as_bytes(), full_styles.as_bytes()])))
+    Ok(page.replace("__STYLES__", &content_hash(&[styles.as_bytes(), later_styles.as_bytes()])))
 }
 
 /// Removes a style sheet's indentation, and the comments that have lines of their own.
