@@ -26,9 +26,12 @@ pub(crate) struct Span {
     pub process: Option<u32>,
     pub peer: Peer,
     pub action: Action,
-    /// A hash of a database statement without its literals, or 0.
+    /// A hash of a database statement without its literals, [`CLEANUP`], or 0.
     pub statement: u32,
 }
+
+/// Stands for any statement that ends the use of a connection: a commit, a rollback or a pool's reset.
+pub(crate) const CLEANUP: u32 = 1;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Kind {

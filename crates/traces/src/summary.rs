@@ -107,6 +107,8 @@ pub enum Repair {
     Retry,
     /// A trace was broken, but no complete trace had its endpoint. The time of its lost calls counts as work.
     PartialTrace,
+    /// A commit, a rollback or a pool's reset directly followed a query, and counts as part of it.
+    Cleanup,
 }
 
 impl Repair {
@@ -124,6 +126,7 @@ impl Repair {
             Self::MissingServerSpan => "missing-server-span",
             Self::Retry => "retry",
             Self::PartialTrace => "partial-trace",
+            Self::Cleanup => "cleanup",
         }
     }
 }

@@ -105,6 +105,10 @@ traces-repair-retry = { $count ->
     [one] 1 Aufruf folgt auf einen fehlgeschlagenen und gilt als Wiederholung.
    *[other] { $count } Aufrufe folgen auf fehlgeschlagene und gelten als Wiederholungen.
 }
+traces-repair-cleanup = { $count ->
+    [one] 1 Commit, Rollback oder Reset der Verbindung zählt zur vorangehenden Abfrage.
+   *[other] { $count } Commits, Rollbacks oder Resets der Verbindung zählen zur jeweils vorangehenden Abfrage.
+}
 traces-repair-partial-trace = { $count ->
     [one] 1 fehlerhafter Trace wurde verwendet, weil es für seinen Endpunkt keinen vollständigen gibt. Die Zeit verlorener Aufrufe zählt als Arbeit.
    *[other] { $count } fehlerhafte Traces wurden verwendet, weil es für ihre Endpunkte keine vollständigen gibt. Die Zeit verlorener Aufrufe zählt als Arbeit.

@@ -105,6 +105,10 @@ traces-repair-retry = { $count ->
     [one] 1 call repeats a failed call, and counts as a retry.
    *[other] { $count } calls repeat failed calls, and count as retries.
 }
+traces-repair-cleanup = { $count ->
+    [one] 1 commit, rollback or connection reset counts as part of the query before it.
+   *[other] { $count } commits, rollbacks or connection resets count as part of the queries before them.
+}
 traces-repair-partial-trace = { $count ->
     [one] 1 broken trace was used because its endpoint has no complete trace. The time of any lost calls counts as work.
    *[other] { $count } broken traces were used because their endpoints have no complete trace. The time of any lost calls counts as work.

@@ -105,6 +105,10 @@ traces-repair-retry = { $count ->
     [one] 1 llamada repite otra fallida y cuenta como reintento.
    *[other] { $count } llamadas repiten otras fallidas y cuentan como reintentos.
 }
+traces-repair-cleanup = { $count ->
+    [one] 1 commit, rollback o reinicio de conexión cuenta como parte de la consulta anterior.
+   *[other] { $count } commits, rollbacks o reinicios de conexión cuentan como parte de la consulta anterior.
+}
 traces-repair-partial-trace = { $count ->
     [one] Se usó 1 traza defectuosa porque su endpoint no tiene ninguna completa. El tiempo de las llamadas perdidas cuenta como trabajo.
    *[other] Se usaron { $count } trazas defectuosas porque sus endpoints no tienen ninguna completa. El tiempo de las llamadas perdidas cuenta como trabajo.

@@ -2,11 +2,13 @@
 
 use super::graph::{Call, Graph, Identity, NodeId, Request, Target};
 use super::tree::Tree;
-use crate::span::{Action, Kind, Micros, Name, Span};
+use crate::span::{Action, CLEANUP, Kind, Micros, Name, Span};
 use crate::{Repair, Summary};
 
 /// The error of a time from a clock that counts milliseconds.
 const CLOCK_RESOLUTION: Micros = 1000;
+/// The number of recent calls among which to look for the query that a cleanup follows.
+const MAX_PARALLEL_CALLS: usize = 32;
 
 pub(super) fn add_trace(tree: &Tree<'_>, graph: &mut Graph, summary: &mut Summary) {
     for (span, children) in tree.spans.iter().zip(&tree.children) {
@@ -106,8 +108,30 @@ impl<'a> Walk<'a> {
             self.visit_children(index, &mut handler);
         }
         handler.request.calls.sort_by_key(|call| call.start);
+        handler.request.calls = self.merge_cleanups(handler.request.calls);
         handler.request.calls.shrink_to_fit();
         self.graph.nodes[node].requests.push(handler.request);
+    }
+
+    /// Adds each commit or reset to the query just before it. As a step, it would wait for a connection of its own.
+    fn merge_cleanups(&mut self, calls: Vec<Call>) -> Vec<Call> {
+        let mut merged: Vec<Call> = Vec::new();
+        for call in calls {
+            let recent = merged.iter_mut().rev().take(MAX_PARALLEL_CALLS);
+            if call.target.statement == CLEANUP
+                && !call.target.is_background
+                && let Some(query) =
+                    recent.filter(|it| it.end <= call.start + CLOCK_RESOLUTION).max_by_key(|it| it.end)
+                && query.target.node == call.target.node
+            {
+                query.end += call.end - call.start;
+                query.failed |= call.failed;
+                self.summary.count(Repair::Cleanup);
+            } else {
+                merged.push(call);
+            }
+        }
+        merged
     }
 
     fn visit_children(&mut self, index: usize, handler: &mut Handler<'_>) {

@@ -1,6 +1,6 @@
 //! Interprets a span's attributes, under their current and former names in OpenTelemetry, OpenTracing and Zipkin.
 
-use crate::span::{Action, Kind, Names, Peer, Product, Role, hash};
+use crate::span::{Action, CLEANUP, Kind, Names, Peer, Product, Role, hash};
 use serde_json::Value;
 
 const fn product(title: &'static str, system: &'static str, role: Role) -> Product {
@@ -47,6 +47,9 @@ const STORE_WRITES: &[&str] = &[
 /// `INVALID_ARGUMENT`, `NOT_FOUND`, `ALREADY_EXISTS`, `PERMISSION_DENIED`, `FAILED_PRECONDITION`, `OUT_OF_RANGE`
 /// and `UNAUTHENTICATED`.
 const GRPC_ANSWERS: [i64; 7] = [3, 5, 6, 7, 9, 11, 16];
+/// The commands that start a connection's last statement. The final two are the resets of asyncpg and Npgsql.
+const CLEANUP_COMMANDS: [&str; 5] =
+    ["commit", "rollback", "reset all", "select pg_advisory_unlock_all()", "discard all"];
 const CACHE_WRITES: &[&str] = &["set", "add", "put", "push", "incr", "decr", "replace", "expire", "cas"];
 
 pub(super) fn text(value: &Value) -> &str {
@@ -202,7 +205,11 @@ impl<'a> Attributes<'a> {
         };
         let statement = self.get(STATEMENT).map_or(name, text);
         let command = self.get(&["db.operation.name", "db.operation"]).map_or(statement, text);
-        let statement = if product.role == Role::Store { statement_hash(statement) } else { 0 };
+        let statement = match product.role {
+            Role::Store if is_cleanup(statement) => CLEANUP,
+            Role::Store => statement_hash(statement),
+            _ => 0,
+        };
         (
             Peer { product: Some(product), address, ..Peer::default() },
             action(product.role, command),
@@ -233,6 +240,11 @@ fn action(role: Role, command: &str) -> Action {
         _ if is_any(STORE_WRITES) => Action::Write,
         _ => Action::Read,
     }
+}
+
+fn is_cleanup(statement: &str) -> bool {
+    let command = statement.split(';').next().unwrap_or_default().trim();
+    CLEANUP_COMMANDS.iter().any(|cleanup| command.eq_ignore_ascii_case(cleanup))
 }
 
 /// Hashes the letters outside quotes, so that a statement's numbers and strings do not matter.

@@ -121,3 +121,13 @@ fn a_statement_is_a_write_by_its_verb() {
         assert_eq!(outline(&model, "shop"), format!("{kind} mysql query_time=10ms"), "{statement}");
     }
 }
+
+#[test]
+fn a_commit_and_a_reset_extend_the_query_whose_connection_they_use() {
+    let model = traces(1, |trace| {
+        trace.query("mysql", "INSERT INTO t", 10..21);
+        trace.query("mysql", "COMMIT", 22..26);
+        trace.query("mysql", "SELECT pg_advisory_unlock_all();\nRESET ALL;", 26..27);
+    });
+    assert_eq!(outline(&model, "shop"), "write mysql query_time=15ms");
+}
