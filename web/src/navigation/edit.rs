@@ -7,7 +7,6 @@ use super::history::{save_link_to_history, share_link};
 use crate::browser;
 use crate::context::{Command, Context};
 use crate::run::actions::{Effects, RunMsg};
-use crate::run::part_titles::with_titles;
 use crate::run::session::Session;
 use crate::run::session::document::LinkTarget;
 use crate::run::undo::HistoryStep;
@@ -25,7 +24,9 @@ pub fn edit_run(cx: &mut Context, msg: RunMsg) -> Option<usize> {
     if let Some(session) =
         cx.run.session.as_ref().filter(|_| cx.ui.mode != Mode::Welcome && cx.ui.lesson.is_none())
         && let Some(fault) = new_fault.and_then(|index| {
-            with_titles(session.experiment(), session.experiment().faults())
+            session
+                .experiment()
+                .with_titles(session.experiment().faults())
                 .into_iter()
                 .find(|it| it.index == index)
         })

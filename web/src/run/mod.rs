@@ -11,7 +11,6 @@ pub mod fault_drag;
 mod fault_edit;
 pub mod lookahead;
 pub mod model;
-pub mod part_titles;
 pub mod session;
 pub mod speed;
 #[cfg(test)]

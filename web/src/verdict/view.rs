@@ -2,7 +2,6 @@
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::stage::Snapshot;
-use netsplit_on_demand::on_demand;
 use yew::prelude::*;
 
 use super::availability::availability;
@@ -12,7 +11,6 @@ use crate::browser;
 use crate::msg::Msg;
 use crate::run::actions::RunMsg;
 use crate::run::model::Run;
-use crate::run::part_titles::titled_frame;
 use crate::shell::menu::menu_button;
 use crate::shell::model::{Drawer, Menu, Ui};
 use crate::stage::counters::counters;
@@ -133,8 +131,8 @@ pub fn faults_part(run: &Run, ui: &Ui, requests: Option<El>, invites: bool, disp
 
 /// Describes the active faults, if there are any.
 pub(super) fn active_faults(run: &Run) -> Option<String> {
-    let design = run.session.as_ref().filter(|_| run.scenario.is_design() && !run.panels.faults.is_empty());
-    let titled = design.map(|session| on_demand!("design", titled_frame(session.experiment())));
+    let session = run.session.as_ref().filter(|_| !run.panels.faults.is_empty());
+    let titled = session.and_then(|session| session.experiment().titled_frame());
     let sentences =
         fault_sentences(titled.as_ref().unwrap_or(&run.frame), &run.panels.active_faults, &run.panels.bands);
     match sentences.len() {

@@ -9,11 +9,20 @@ use netsplit_sim::scene::Scene;
 use crate::present::{design, export};
 use crate::run::experiment::Experiment;
 use crate::run::runner::Definition;
+use crate::{FaultBlock, Frame};
 
 /// Each method returns `None` to use what a built-in system gets.
 pub(super) trait Presenter {
     /// The map and the board at the cursor.
     fn scene(&self, _run: &Experiment) -> Option<Scene> {
+        None
+    }
+
+    /// Replaces the names in a fault's label with titles.
+    fn relabel(&self, _run: &Experiment, _fault: &mut FaultBlock) {}
+
+    /// The frame at the cursor, with titles in place of the nodes' names.
+    fn titled_frame(&self, _run: &Experiment) -> Option<Frame> {
         None
     }
 
@@ -41,6 +50,21 @@ pub(super) fn presenter(run: &Experiment) -> &'static dyn Presenter {
     }
 }
 
+impl Experiment {
+    /// Returns `faults` with the titles of a design's parts in their labels, as in "Crash PostgreSQL n1".
+    #[must_use]
+    pub fn with_titles(&self, mut faults: Vec<FaultBlock>) -> Vec<FaultBlock> {
+        faults.iter_mut().for_each(|fault| presenter(self).relabel(self, fault));
+        faults
+    }
+
+    /// Returns the frame with such titles as its nodes' names, or `None` if this kind of run has no titles.
+    #[must_use]
+    pub fn titled_frame(&self) -> Option<Frame> {
+        presenter(self).titled_frame(self)
+    }
+}
+
 struct BuiltInPresenter;
 
 impl Presenter for BuiltInPresenter {}
@@ -50,6 +74,14 @@ struct DesignPresenter;
 impl Presenter for DesignPresenter {
     fn scene(&self, run: &Experiment) -> Option<Scene> {
         on_demand!("design", design::stats::scene(run))
+    }
+
+    fn relabel(&self, run: &Experiment, fault: &mut FaultBlock) {
+        on_demand!("design", design::titles::relabel(run, fault));
+    }
+
+    fn titled_frame(&self, run: &Experiment) -> Option<Frame> {
+        Some(on_demand!("design", design::titles::frame(run)))
     }
 
     fn current_value(&self, run: &Experiment, series: &str) -> Option<f64> {

@@ -11,7 +11,6 @@ use netsplit_on_demand::on_demand;
 use super::Session;
 use super::stops::CHECKER_STEPS_PER_FRAME;
 use crate::loading::parts::if_loaded;
-use crate::run::part_titles::with_titles;
 use crate::verdict::model::OperationCounts;
 
 /// The checker's step budget per snapshot. It exceeds a frame's, because snapshots are less frequent.
@@ -150,8 +149,8 @@ impl Session {
                 ]
                 .concat()
             ),
-            faults: with_titles(experiment, experiment.faults()),
-            active_faults: with_titles(experiment, experiment.active_faults()),
+            faults: experiment.with_titles(experiment.faults()),
+            active_faults: experiment.with_titles(experiment.active_faults()),
             bands: experiment.time_series().bands(),
             amounts: experiment.time_series().amounts(),
             charts,

@@ -6,6 +6,7 @@ mod diagnosis;
 mod endpoints;
 mod evidence;
 pub(super) mod stats;
+pub(super) mod titles;
 mod waterfall;
 
 use std::collections::BTreeMap;

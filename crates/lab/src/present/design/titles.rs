@@ -1,27 +1,18 @@
 //! Puts the titles of a design's parts, which its map shows, in place of their names in the descriptions of faults.
 
-use netsplit_lab::{Experiment, FaultBlock, Frame};
-use netsplit_on_demand::on_demand;
+use crate::{Experiment, FaultBlock, Frame};
 
 /// The characters between the targets in a fault's label.
 const SEPARATORS: [char; 3] = [' ', '<', '>'];
 
-/// Returns `faults` with labels such as "Crash PostgreSQL n1". Those of a single system do not change.
-pub fn with_titles(experiment: &Experiment, mut faults: Vec<FaultBlock>) -> Vec<FaultBlock> {
-    if experiment.document().is_design() {
-        on_demand!("design", faults.iter_mut().for_each(|fault| relabel(experiment, fault)));
-    }
-    faults
-}
-
 /// Returns a design's frame, with titles in the nodes' names.
-pub fn titled_frame(experiment: &Experiment) -> Frame {
+pub(crate) fn frame(experiment: &Experiment) -> Frame {
     let mut frame = experiment.frame();
     frame.nodes.iter_mut().for_each(|node| node.name = title_of(experiment, &node.name));
     frame
 }
 
-fn relabel(experiment: &Experiment, fault: &mut FaultBlock) {
+pub(crate) fn relabel(experiment: &Experiment, fault: &mut FaultBlock) {
     let mut label = fault.name();
     let Some(targets) = fault.label.strip_prefix(&label) else { return };
     for piece in targets.split_inclusive(SEPARATORS) {
