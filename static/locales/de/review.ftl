@@ -74,6 +74,7 @@ review-spread = Jeder Wert ist der Median über die Seeds, mit ihrer Spannweite.
 review-load = Last
 review-errors = Fehler
 review-objectives = Ziele
+review-objective-seeds = { $objective } (in { $count })
 review-seeds-violated = Verfehlt in { $count } von { $all }: { $objectives }
 review-seeds-met = Erfüllt
 review-seeds-undecided = Zu wenige Anfragen für ein Urteil: { $objectives }

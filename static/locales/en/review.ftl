@@ -76,6 +76,7 @@ review-spread = Each figure is the median over the seeds, with their range.
 review-load = Load
 review-errors = Errors
 review-objectives = Objectives
+review-objective-seeds = { $objective } (in { $count })
 review-seeds-violated = Violated in { $count } of { $all }: { $objectives }
 review-seeds-met = Met
 review-seeds-undecided = Too few requests to decide: { $objectives }

@@ -326,7 +326,7 @@ judged-read-lasts-missing = { $count ->
 judged-live-kept = { $count ->
     [one] { $count } request
    *[other] { $count } requests
- } succeeded. While no fault was active, the longest wait for a successful response was { $longest }.
+ } succeeded. While no fault was active, the longest time without a successful response was { $longest }.
 judged-live-no-stall = { $count ->
     [one] { $count } request
    *[other] { $count } requests

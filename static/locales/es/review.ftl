@@ -74,6 +74,7 @@ review-spread = Cada cifra es la mediana de las semillas, con su rango.
 review-load = Carga
 review-errors = Errores
 review-objectives = Objetivos
+review-objective-seeds = { $objective } (en { $count })
 review-seeds-violated = Incumplidos en { $count } de { $all }: { $objectives }
 review-seeds-met = Cumplidos
 review-seeds-undecided = Muy pocas peticiones para decidir: { $objectives }

@@ -318,7 +318,7 @@ judged-read-lasts-missing = { $count ->
 judged-live-kept = { $count ->
     [one] { $count } petición tuvo
    *[other] { $count } peticiones tuvieron
- } éxito. Salvo durante los fallos, la espera más larga por una respuesta correcta fue de { $longest }.
+ } éxito. Salvo durante los fallos, el intervalo más largo sin una respuesta correcta fue de { $longest }.
 judged-live-no-stall = { $count ->
     [one] { $count } petición tuvo
    *[other] { $count } peticiones tuvieron

@@ -115,7 +115,7 @@ fn read_parts(paths: &[PathBuf]) -> Result<(Header, Vec<ResultsByAnalysis>), Fai
 /// The error for two parts whose runs cannot be compared, although their scenarios are the same.
 pub(super) fn different_releases(path: &Path, other: &Path) -> Failure {
     let message = format!(
-        "this part and {} come from releases of netsplit that run this scenario differently. Merge each \
+        "this part and {} come from releases of netsplit that may run this scenario differently. Merge each \
          release's parts separately, or run one of them again.",
         other.display()
     );

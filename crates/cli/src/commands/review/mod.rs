@@ -26,7 +26,7 @@ pub(crate) struct ReviewArgs {
     #[arg(long, value_name = "RATE")]
     target_load: Option<f64>,
     /// The highest utilization that a service may have at the target load.
-    #[arg(long, value_name = "PERCENT", default_value_t = 80, value_parser = clap::value_parser!(u8).range(1..=100))]
+    #[arg(long, value_name = "PERCENT", default_value_t = 80, value_parser = parse_percent)]
     max_utilization: u8,
     #[command(flatten)]
     overrides: ParamOverrides,
@@ -41,6 +41,11 @@ pub(crate) struct ReviewArgs {
     /// Save the results to a part file instead of printing a report. Use `netsplit merge` to combine part files.
     #[arg(long, value_name = "PART", conflicts_with_all = ["json", "html", "markdown"])]
     out: Option<PathBuf>,
+}
+
+fn parse_percent(text: &str) -> Result<u8, &'static str> {
+    let percent = text.parse().ok().filter(|percent| (1..=100).contains(percent));
+    percent.ok_or("expected a whole percentage from 1 to 100, such as 80")
 }
 
 /// The options that `review` and `merge` share.

@@ -191,7 +191,7 @@ fn parse_header(line: &str) -> Result<Header, String> {
     let json: Value = serde_json::from_str(line).unwrap_or_default();
     let format_version = json
         .get("netsplit_sweep")
-        .ok_or("not a part file. Create one with `netsplit sweep --out` or `netsplit find --json`.")?;
+        .ok_or("not a part file. Create one with `netsplit sweep --out`, `netsplit review --out` or `netsplit find --json`.")?;
     if *format_version != FORMAT_VERSION {
         return Err(format!(
             "the file uses format version {format_version}, but this netsplit reads version {FORMAT_VERSION}. Run the merge with the version of netsplit that wrote the file."

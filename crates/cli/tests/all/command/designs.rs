@@ -104,6 +104,17 @@ fn a_varied_sweep_equals_separate_sweeps_and_its_merged_parts() {
 }
 
 #[test]
+fn compare_ignores_how_a_number_is_written() {
+    let [a, b] = ["2", "2.0"].map(|weight| {
+        let text = r#"{"duration": "1s", "systems": [{"name": "users", "system": "users", "calls": "shop"},
+            {"name": "shop", "system": "service", "params": {"work": {"kind": "mixture", "parts": [{"weight": W, "of": "1ms"}]}}}]}"#;
+        temp_file(&format!("weight-{weight}.json"), &text.replace('W', weight))
+    });
+    let text = stdout(&netsplit(&["compare", &a, &b]));
+    assert!(text.contains("identical") && !text.contains("weight:"), "{text}");
+}
+
+#[test]
 fn compare_says_how_two_files_differ() {
     let (a, b) = (two_endpoints("short.json", 1, "1s"), two_endpoints("long.json", 16, "2s"));
     let text = stdout(&netsplit(&["compare", &a, &b]));

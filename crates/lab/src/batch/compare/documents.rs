@@ -48,7 +48,8 @@ fn children(value: &Value) -> Option<Map<String, Value>> {
 }
 
 fn collect(name: &str, a: &Value, b: &Value, differences: &mut Vec<SettingDifference>) {
-    if a == b {
+    // A tool such as jq rewrites 2.0 as 2.
+    if a == b || ((a.is_f64() || b.is_f64()) && a.as_f64() == b.as_f64()) {
         return;
     }
     let Some((in_a, in_b)) = children(a).zip(children(b)) else {

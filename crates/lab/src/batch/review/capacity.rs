@@ -10,6 +10,7 @@ use super::saturation::{MEASURABLE, SATURATED};
 use super::subject::Subject;
 use super::text::{Sentence, message, number, share};
 use super::usage::RATE_LIMIT;
+use crate::check::objectives::label;
 use crate::i18n::text::translate;
 
 /// The search ends when the loads on both sides of the limit are within this ratio, or agree to two digits.
@@ -95,7 +96,7 @@ impl<'a> Search<'a> {
         let violating_seeds = runs.finished.iter().filter(|result| result.violation.is_some()).count();
         let (tone, id, names) = match runs.finished.iter().find(|result| !result.undecided.is_empty()) {
             _ if violating_seeds > 0 => {
-                (Tone::Warning, "review-seeds-violated", subject.violated_names(&runs.finished, 0))
+                (Tone::Warning, "review-seeds-violated", violated_objectives(subject, runs, violating_seeds))
             }
             Some(result) => (Tone::Neutral, "review-seeds-undecided", result.undecided.join(", ")),
             None => (Tone::Good, "review-seeds-met", String::new()),
@@ -240,4 +241,19 @@ pub(super) fn find<'a>(
         Capacity { highest_load, violated_at, summary, notes: search.notes(subject), points: search.points },
         headline,
     )
+}
+
+/// Lists the objectives that any seed violated, each with its number of seeds if that is below `violating_seeds`.
+fn violated_objectives(subject: &Subject, runs: &Runs<'_>, violating_seeds: usize) -> String {
+    let names = subject.objectives.iter().enumerate().filter_map(|(index, objective)| {
+        match runs.finished.iter().filter(|result| result.violated.contains(&index)).count() {
+            0 => None,
+            count if count >= violating_seeds => Some(label(objective)),
+            count => Some(translate(
+                "review-objective-seeds",
+                &[("objective", label(objective)), ("count", count.to_string())],
+            )),
+        }
+    });
+    names.collect::<Vec<_>>().join(", ")
 }

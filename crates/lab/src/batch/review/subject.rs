@@ -141,7 +141,7 @@ impl Subject {
     }
 
     /// Lists the objectives, from the index `first` on, that any of these runs violated.
-    pub fn violated_names(&self, results: &[&JobResult], first: usize) -> String {
+    fn violated_names(&self, results: &[&JobResult], first: usize) -> String {
         let violated = (first..self.objectives.len())
             .filter(|index| results.iter().any(|it| it.violated.contains(index)));
         violated.map(|index| label(&self.objectives[index])).collect::<Vec<_>>().join(", ")

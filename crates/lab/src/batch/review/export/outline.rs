@@ -80,7 +80,9 @@ pub(super) fn blocks(report: &Report) -> Vec<Block<'_>> {
     out.0.push(Block::Charts);
     let header = ["review-load", "review-p99", "review-goodput", "review-errors", "review-objectives"];
     out.table(&header, capacity.points.iter().map(load_row).collect());
-    out.paragraph(&message("review-spread"));
+    if report.seeds > 1 {
+        out.paragraph(&message("review-spread"));
+    }
     out.paragraph(&capacity.notes.join(" "));
 
     out.section("review-saturation", &message("review-saturation-summary"));
