@@ -22,8 +22,18 @@ const STYLE_SHEET: &str = "page.css";
 /// on, so that the order of the rules stays the same.
 const LATER_STYLE_SHEET: &str = "screens.css";
 /// The style sheets that the home page and a story do not use. A split build has them only in [`LATER_STYLE_SHEET`].
-const LATER_STYLES: [&str; 9] =
-    ["build", "code", "dashboard", "inspector", "kubernetes", "lesson", "lookup", "result", "trace"];
+const LATER_STYLES: [&str; 10] = [
+    "build",
+    "code",
+    "dashboard",
+    "inspector",
+    "kubernetes",
+    "lesson",
+    "lookup",
+    "result",
+    "search",
+    "trace",
+];
 /// The script that opens files from disk. Trunk loads it with its own tag, but here it becomes part of `boot.js`.
 const OPEN_FILE_SCRIPT: &str = "openfile.js";
 
