@@ -54,6 +54,8 @@ test('traces become a design with marked guesses, and the open design survives',
   await field('nodes').fill('2');
   await page.locator('.import').focus();
   await sees('.import-map svg b', 'HAProxy');
+  await sees('.import-map svg [data-assumed]', 'Guessed');
+  await sees('.import-notes', 'HAProxy is a guess');
 
   // The answer survives both Escape and another file.
   await page.keyboard.press('Escape');
@@ -62,6 +64,7 @@ test('traces become a design with marked guesses, and the open design survives',
   await sees('.import-map svg b', 'HAProxy');
   await click('Create the design');
   await sees('.run-bar', 'Design from traces');
+  await sees('.build-card[data-part=lb]', /^HAProxy/);
   await workersEnded(page);
 
   await page.getByRole('button', { name: /^<i>shop/ }).first().click();

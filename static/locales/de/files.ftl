@@ -20,7 +20,7 @@ file-remote-link = Die Datei enthält einen Link zu einem Szenario auf einer and
 file-system-not-saved = Diese gespeicherte Seite enthält nur die Systeme, die ihr Lauf verwendet. Die anderen findest du auf der netsplit-Website.
 
 # Files of other kinds.
-file-unknown-kind = Das ist weder ein Szenario noch ein Kubernetes-Manifest oder eine Prometheus-Regeldatei. netsplit liest diese als JSON oder YAML.
+file-unknown-kind = Das ist weder ein Szenario noch eine Trace-Datei, ein Kubernetes-Manifest oder eine Prometheus-Regeldatei. netsplit liest Traces als JSON, die anderen als JSON oder YAML.
 file-several-documents = Ein Szenario muss das einzige Dokument in seiner Datei sein. Entferne die anderen, die vor oder nach einer Zeile mit --- stehen.
 file-repeated-key = Der Schlüssel „{ $name }“ kommt zweimal vor. Entferne einen oder führe die Werte zusammen.
 file-key-without-value = YAML liest „{ $name }“ als Schlüssel ohne Wert. Setze einen Doppelpunkt und ein Leerzeichen zwischen Schlüssel und Wert.

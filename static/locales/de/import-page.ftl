@@ -28,6 +28,7 @@ import-page-repaired = Was repariert wurde
 import-page-design = Der Entwurf aus den Traces
 import-page-rates = Die Raten sind Aufrufe pro Sekunde, anhand des Samplings hochgerechnet.
 import-page-rate = { $rate }/s
+import-page-added = Vermutet
 import-page-caller = Von { $part }
 import-page-hits = { $percent } Treffer
 import-page-repeats = { $times } Aufrufe in Folge

@@ -1,6 +1,7 @@
 ## Importing traces: the summary
 
 traces-title = Entwurf aus Traces
+traces-users = Nutzer
 traces-list = { $first } und { $last }
 traces-long-list = { $first } und { $count } weitere
 traces-figure-services = { $count ->
@@ -23,6 +24,7 @@ traces-figure-skipped = { $count ->
    *[other] Traces übersprungen
 }
 traces-other-parts = { $count ->
+    [0] und keine weiteren Komponenten
     [one] und 1 weitere Komponente
    *[other] und { $count } weitere Komponenten
 }
@@ -117,6 +119,7 @@ traces-repair-partial-trace = { $count ->
 ## Assumptions
 
 traces-assumed-objectives = Der Entwurf beginnt mit den Zielen { $objectives }. Die Latenzgrenze ist etwa das Doppelte des gemessenen p99. Ersetze sie durch deine eigenen Ziele.
+traces-assumed-balancer = HAProxy ist eine Vermutung und kommt in den Traces nicht vor. Es wurde ergänzt, um die Anfragen auf die Instanzen von { $parts } zu verteilen.
 traces-assumed-cpu = Das CPU-Limit von { $parts } ist großzügig geschätzt, daher erhöhen mehr Worker die Kapazität, bis alle Kerne ausgelastet sind. Gib die echte Zahl der Kerne an, wenn die Arbeit CPU-lastig ist.
 
 ## Caveats
@@ -202,7 +205,7 @@ traces-advice-rate = Die Simulation läuft mit einer anderen Anfragerate als die
 traces-advice-sparse = Die Simulation hat zu wenige Aufrufe für einen verlässlichen Vergleich abgeschlossen. Gib das Sampling an, falls nur ein Teil der Anfragen aufgezeichnet wurde.
 traces-advice-longer = { $count ->
     [one] Das gemessene p99 hängt von einem einzigen Aufruf ab. Versuche es mit einer längeren Trace-Datei.
-   *[other] Das gemessene p99 hängt höchstens von den langsamsten { $count } von { $all } Aufrufen ab. Versuche es mit einer längeren Trace-Datei.
+   *[other] Kein abweichender Endpunkt hat mehr als { $all } Aufrufe in den Traces. Das reicht nicht für ein verlässliches p99. Versuche es mit einer längeren Trace-Datei.
 }
 traces-advice-answers = Prüfe das Sampling, die Worker und etwaige Cache-Einstellungen.
 

@@ -23,7 +23,7 @@ file-remote-link = The file contains a link to a scenario on another site. Paste
 file-system-not-saved = This saved page only includes the systems that its run uses. Open the netsplit website to use the others.
 
 # Files of other kinds. crates/lab/src/catalog/import chooses among these.
-file-unknown-kind = This is not a scenario, a Kubernetes manifest or a Prometheus rule file. netsplit reads those as JSON or YAML.
+file-unknown-kind = This is not a scenario, a trace file, a Kubernetes manifest or a Prometheus rule file. netsplit reads traces as JSON, and the others as JSON or YAML.
 file-several-documents = A scenario must be the only document in its file. Remove the others, which follow or precede a line with ---.
 file-repeated-key = The key “{ $name }” appears twice. Remove one, or merge their values.
 file-key-without-value = YAML reads “{ $name }” as a key without a value. Put a colon and a space between the key and its value.

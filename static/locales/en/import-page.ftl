@@ -28,6 +28,7 @@ import-page-repaired = What was repaired
 import-page-design = The design found in the traces
 import-page-rates = Rates are calls a second, scaled up by the sampling rate.
 import-page-rate = { $rate }/s
+import-page-added = Guessed
 import-page-caller = From { $part }
 import-page-hits = { $percent } hits
 import-page-repeats = { $times } calls in a row

@@ -1,6 +1,7 @@
 ## Importing traces: the summary
 
 traces-title = Design from traces
+traces-users = Users
 traces-list = { $first } and { $last }
 traces-long-list = { $first } and { $count } others
 traces-figure-services = { $count ->
@@ -23,6 +24,7 @@ traces-figure-skipped = { $count ->
    *[other] traces skipped
 }
 traces-other-parts = { $count ->
+    [0] and no other parts
     [one] and 1 other part
    *[other] and { $count } other parts
 }
@@ -117,6 +119,7 @@ traces-repair-partial-trace = { $count ->
 ## Assumptions
 
 traces-assumed-objectives = The design starts with the objectives { $objectives }. The latency limit is about twice the traced p99. Replace them with your own.
+traces-assumed-balancer = HAProxy is a guess and does not appear in the traces. It was added to spread the requests over the instances of { $parts }.
 traces-assumed-cpu = The CPU limit of { $parts } is a generous guess, so more workers add capacity until all cores are busy. Enter the real number of cores if the work is CPU-bound.
 
 ## Caveats
@@ -202,7 +205,7 @@ traces-advice-rate = The simulation runs at a different request rate than the tr
 traces-advice-sparse = The simulation completed too few calls for a reliable comparison. If only some requests were traced, enter the sampling.
 traces-advice-longer = { $count ->
     [one] The measured p99 depends on a single call, so try a longer trace file.
-   *[other] The measured p99 depends on at most the slowest { $count } of { $all } calls, so try a longer trace file.
+   *[other] No endpoint that differs has more than { $all } traced calls. That is too few for a reliable p99, so try a longer trace file.
 }
 traces-advice-answers = Check the sampling, the workers and any cache settings.
 

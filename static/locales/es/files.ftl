@@ -20,7 +20,7 @@ file-remote-link = El archivo contiene un enlace a un escenario de otro sitio. P
 file-system-not-saved = Esta página guardada solo incluye los sistemas que usa su ejecución. Abre el sitio web de netsplit para usar los demás.
 
 # Files of other kinds.
-file-unknown-kind = Esto no es un escenario, un manifiesto de Kubernetes ni un archivo de reglas de Prometheus. netsplit los lee en JSON o YAML.
+file-unknown-kind = Esto no es un escenario, un archivo de trazas, un manifiesto de Kubernetes ni un archivo de reglas de Prometheus. netsplit lee las trazas en JSON, y los demás en JSON o YAML.
 file-several-documents = Un escenario debe ser el único documento de su archivo. Elimina los demás, que están antes o después de una línea con ---.
 file-repeated-key = La clave «{ $name }» aparece dos veces. Elimina una o combina sus valores.
 file-key-without-value = YAML lee «{ $name }» como una clave sin valor. Pon dos puntos y un espacio entre la clave y su valor.

@@ -28,6 +28,7 @@ import-page-repaired = Lo que se reparó
 import-page-design = El diseño encontrado en las trazas
 import-page-rates = Las tasas son llamadas por segundo, ajustadas según el muestreo.
 import-page-rate = { $rate }/s
+import-page-added = Supuesto
 import-page-caller = Desde { $part }
 import-page-hits = { $percent } de aciertos
 import-page-repeats = { $times } llamadas seguidas

@@ -1,6 +1,7 @@
 ## Importing traces: the summary
 
 traces-title = Diseño a partir de trazas
+traces-users = Usuarios
 traces-list = { $first } y { $last }
 traces-long-list = { $first } y { $count } más
 traces-figure-services = { $count ->
@@ -23,6 +24,7 @@ traces-figure-skipped = { $count ->
    *[other] trazas omitidas
 }
 traces-other-parts = { $count ->
+    [0] y ningún otro componente
     [one] y 1 componente más
    *[other] y { $count } componentes más
 }
@@ -117,6 +119,7 @@ traces-repair-partial-trace = { $count ->
 ## Assumptions
 
 traces-assumed-objectives = El diseño empieza con los objetivos { $objectives }. El límite de latencia es aproximadamente el doble del p99 medido. Sustitúyelos por los tuyos.
+traces-assumed-balancer = HAProxy es una suposición y no aparece en las trazas. Se añadió para repartir las peticiones entre las instancias de { $parts }.
 traces-assumed-cpu = El límite de CPU de { $parts } es una estimación generosa, así que añadir workers aumenta la capacidad hasta ocupar todos los núcleos. Indica los núcleos reales si el trabajo depende de la CPU.
 
 ## Caveats
@@ -202,7 +205,7 @@ traces-advice-rate = La simulación usa una tasa de peticiones distinta de la de
 traces-advice-sparse = La simulación completó muy pocas llamadas para una comparación fiable. Si solo se trazó una parte de las peticiones, indica el muestreo.
 traces-advice-longer = { $count ->
     [one] El p99 medido depende de una sola llamada, así que prueba con un archivo de trazas más largo.
-   *[other] El p99 medido depende como mucho de las { $count } llamadas más lentas de { $all }, así que prueba con un archivo de trazas más largo.
+   *[other] Ningún endpoint que difiere tiene más de { $all } llamadas en las trazas. Son pocas para un p99 fiable, así que prueba con un archivo de trazas más largo.
 }
 traces-advice-answers = Revisa el muestreo, los workers y los ajustes de caché, si los hay.
 

@@ -1,6 +1,7 @@
 //! Draws the design that was found. All lengths are in pixels.
 
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::scenario::design::{Mark, Part};
 
 use super::{View, message, scroller};
 use crate::build::graph::edges;
@@ -32,7 +33,8 @@ pub(super) fn map(view: &View<'_>) -> El {
     // The width of each column's cards, and of the gap after them.
     let mut widths = vec![(140.0_f64, 0.0_f64); parts.len()];
     for (part, &column) in parts.iter().zip(&grid.columns) {
-        widths[column].0 = widths[column].0.max(100.0 + 7.5 * letters(part.label()));
+        let frame = if is_added(part) { 120.0 } else { 100.0 };
+        widths[column].0 = widths[column].0.max(frame + 7.5 * letters(part.label()));
     }
     for (index, edge) in edges.iter().enumerate() {
         let plain = if (grid.rows[edge.from] - grid.rows[edge.to]).abs() < 0.5 { 30.0 } else { 64.0 };
@@ -67,13 +69,18 @@ pub(super) fn map(view: &View<'_>) -> El {
     });
     let card = |index: usize| {
         let part = &parts[index];
-        let rate = translate("import-page-rate", &[("rate", format::number(traffic[index].calls_per_s))]);
+        let detail = if is_added(part) {
+            translate("import-page-added", &[])
+        } else {
+            translate("import-page-rate", &[("rate", format::number(traffic[index].calls_per_s))])
+        };
         el("div")
             .class("import-card")
+            .bool_attr("data-assumed", is_added(part))
             .attr("title", part.label().to_owned())
             .child(icon(icon_of(part), "i16"))
             .child(el("b").child(part.label().to_owned()))
-            .child(el("small").child(rate))
+            .child(el("small").child(detail))
     };
     let cards = (0..parts.len())
         .map(|part| html_box(left(part), grid.rows[part], right(part) - left(part), card(part)));
@@ -109,6 +116,11 @@ pub(super) fn map(view: &View<'_>) -> El {
         )
         .child(scroller("", "import-page-design").child(picture))
         .child(el("ul").children(list))
+}
+
+/// Returns whether a part is a load balancer that the import has added.
+fn is_added(part: &Part) -> bool {
+    part.calls.is_some() && part.marks.get("system") == Some(Mark::Guessed)
 }
 
 /// Returns the path from a card along its trunk, to the row that is `drop` further down.

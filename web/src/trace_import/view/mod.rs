@@ -12,7 +12,6 @@ use yew::Callback;
 use super::entry::{IMPORT_ICON, ImportMsg};
 use super::model::TraceImport;
 use crate::browser;
-use crate::build::kinds::{category_label, category_of, product_of};
 use crate::msg::Msg;
 use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
@@ -36,7 +35,7 @@ impl View<'_> {
 pub fn page(import: Option<&TraceImport>, dispatch: &Callback<Msg>) -> El {
     let view = import.filter(|import| import.error.is_none()).and_then(|import| {
         let report = import.report.as_deref()?;
-        Some(View { import, report, design: with_titles(report.scenario.design()?), dispatch })
+        Some(View { import, report, design: report.scenario.design()?, dispatch })
     });
     let actions = view.as_ref().map(|view| {
         fragment()
@@ -61,18 +60,6 @@ pub fn page(import: Option<&TraceImport>, dispatch: &Callback<Msg>) -> El {
     });
     let start = view.is_none().then(|| start(import, dispatch));
     el("main").class("import").attr("tabindex", "-1").child(header).child(start).child(report)
-}
-
-/// Names the parts that the importer added, such as `users` and `lb-2`, as the palette does.
-fn with_titles(mut design: Design) -> Design {
-    for part in design.parts.iter_mut().filter(|part| part.calls.is_some()) {
-        let title = product_of(part).map_or_else(|| category_label(category_of(part)), str::to_owned);
-        part.title = match part.name.split_once('-') {
-            Some((_, number)) => format!("{title} ({number})"),
-            None => title,
-        };
-    }
-    design
 }
 
 fn message(tag: &'static str, id: &'static str) -> El {

@@ -7,7 +7,8 @@ use netsplit_lab::i18n::numbers::format_count;
 
 pub(super) fn format(report: &Report) -> String {
     let mut out = format!("Traces in {} format\n", report.formats.join(" and "));
-    for figure in &report.summary {
+    // The notes below count the skipped traces.
+    for figure in report.summary.iter().filter(|figure| figure.id != "skipped") {
         let _ = writeln!(out, "  {} {} ({})", format_count(figure.count), figure.label, figure.detail);
     }
     for (label, notes) in [

@@ -23,6 +23,7 @@ mod summary;
 
 use netsplit_on_demand::on_demand;
 use netsplit_scenario::Scenario;
+use netsplit_scenario::design::{Category, Design};
 use serde::{Deserialize, Serialize};
 
 use crate::i18n::text::translate;
@@ -52,7 +53,7 @@ pub struct Report {
     pub repaired: Vec<Note>,
     /// The ways in which the design may differ from the real system.
     pub caveats: Vec<Note>,
-    /// The starting objectives, and the effect of any guessed CPU limits.
+    /// The starting objectives, any added load balancers, and the effect of any guessed CPU limits.
     #[serde(default)]
     pub assumptions: Vec<Note>,
     /// The traffic of each part, in the order of the design.
@@ -81,15 +82,17 @@ impl Import {
         on_demand!("trace_import", {
             let mut import = model.import(answers).map_err(|error| Failure::of_answer(error, model))?;
             import.scenario.title = translate("traces-title", &[]);
+            let (input, mut design) = (model.summary(), import.scenario.design().unwrap_or_default());
+            title_added_parts(&mut design);
+            import.scenario.set_design(&design);
             let simulation = Simulation::start(&import).map_err(|problems| Failure::of_design(&problems))?;
-            let (input, design) = (model.summary(), import.scenario.design().unwrap_or_default());
             let report = Report {
                 formats: input.formats.iter().map(|format| format.name().to_owned()).collect(),
                 summary: summary::figures(input, &import, &design),
                 skipped: summary::omissions(input),
                 repaired: summary::repairs(input),
-                caveats: summary::caveats(&import),
-                assumptions: summary::assumptions(&import),
+                caveats: summary::caveats(&import, &design),
+                assumptions: summary::assumptions(&import, &design),
                 parts: summary::parts(&import, &design),
                 questions: import.questions.iter().map(Question::new).collect(),
                 endpoints: import.endpoints.iter().map(EndpointRow::new).collect(),
@@ -114,6 +117,21 @@ impl Import {
     #[must_use]
     pub fn report(&self) -> &Report {
         &self.report
+    }
+}
+
+/// Gives titles to the users and their load balancers, which have no names in the traces.
+fn title_added_parts(design: &mut Design) {
+    for part in design.parts.iter_mut().filter(|part| part.calls.is_some()) {
+        let title = if part.system == Category::Users.id() {
+            translate("traces-users", &[])
+        } else {
+            "HAProxy".to_owned()
+        };
+        part.title = match part.name.split_once('-') {
+            Some((_, number)) => format!("{title} ({number})"),
+            None => title,
+        };
     }
 }
 

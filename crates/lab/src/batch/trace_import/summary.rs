@@ -88,46 +88,57 @@ fn time_of_day(since_epoch: Duration) -> String {
     format!("{:02}:{:02}", minutes / 60 % 24, minutes % 60)
 }
 
-fn note(group: &str, id: &str, count: usize, parts: Vec<String>) -> Note {
-    let text = translate(
-        &format!("traces-{group}-{id}"),
-        &[("count", count.to_string()), ("parts", name_list(&parts))],
-    );
-    Note { id: id.to_owned(), count, parts, text }
+fn note(group: &str, id: &str, count: usize) -> Note {
+    let text = translate(&format!("traces-{group}-{id}"), &[("count", count.to_string())]);
+    Note { id: id.to_owned(), count, parts: Vec::new(), text }
+}
+
+/// Creates a note about the parts with these names. Its text uses their titles, as the map does.
+fn part_note(group: &str, id: &str, parts: Vec<String>, design: &Design) -> Note {
+    let labels: Vec<String> =
+        parts.iter().map(|name| design.part(name).map_or(name.as_str(), Part::label).to_owned()).collect();
+    let args = [("count", parts.len().to_string()), ("parts", name_list(&labels))];
+    Note {
+        id: id.to_owned(),
+        count: parts.len(),
+        parts,
+        text: translate(&format!("traces-{group}-{id}"), &args),
+    }
 }
 
 pub(super) fn skips(skipped: &BTreeMap<Skip, usize>) -> Vec<Note> {
-    skipped.iter().map(|(skip, count)| note("skip", skip.id(), *count, Vec::new())).collect()
+    skipped.iter().map(|(skip, count)| note("skip", skip.id(), *count)).collect()
 }
 
 pub(super) fn omissions(input: &Summary) -> Vec<Note> {
     let mut notes = skips(&input.skipped);
-    notes.extend(
-        (input.omitted_parts > 0).then(|| note("skip", "rare-parts", input.omitted_parts, Vec::new())),
-    );
+    notes.extend((input.omitted_parts > 0).then(|| note("skip", "rare-parts", input.omitted_parts)));
     notes
 }
 
 pub(super) fn repairs(input: &Summary) -> Vec<Note> {
-    input.repaired.iter().map(|(repair, count)| note("repair", repair.id(), *count, Vec::new())).collect()
+    input.repaired.iter().map(|(repair, count)| note("repair", repair.id(), *count)).collect()
 }
 
-pub(super) fn caveats(import: &Import) -> Vec<Note> {
+pub(super) fn caveats(import: &Import, design: &Design) -> Vec<Note> {
     let mut parts = BTreeMap::<_, Vec<String>>::new();
     for part in &import.parts {
         part.caveats.iter().for_each(|caveat| parts.entry(*caveat).or_default().push(part.name.clone()));
     }
-    parts.into_iter().map(|(caveat, parts)| note("caveat", caveat.id(), parts.len(), parts)).collect()
+    parts.into_iter().map(|(caveat, parts)| part_note("caveat", caveat.id(), parts, design)).collect()
 }
 
-pub(super) fn assumptions(import: &Import) -> Vec<Note> {
+pub(super) fn assumptions(import: &Import, design: &Design) -> Vec<Note> {
     let objectives: Vec<String> = import.scenario.objectives().iter().map(ToString::to_string).collect();
     let text = translate("traces-assumed-objectives", &[("objectives", name_list(&objectives))]);
     let mut notes = vec![Note { id: "objectives".to_owned(), count: 0, parts: Vec::new(), text }];
     let guesses =
         import.questions.iter().filter(|it| it.setting == Setting::Cpu && it.source == Source::Guessed);
     let parts: Vec<String> = guesses.filter_map(|question| question.part.clone()).collect();
-    notes.extend((!parts.is_empty()).then(|| note("assumed", "cpu", parts.len(), parts)));
+    notes.extend((!parts.is_empty()).then(|| part_note("assumed", "cpu", parts, design)));
+    let balancers = design.parts.iter().filter(|part| part.system != Category::Users.id());
+    let balanced: Vec<String> = balancers.filter_map(|part| part.calls.clone()).collect();
+    notes.extend((!balanced.is_empty()).then(|| part_note("assumed", "balancer", balanced, design)));
     notes
 }
 

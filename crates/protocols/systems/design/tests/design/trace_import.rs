@@ -96,6 +96,22 @@ fn a_round_trip_recovers_the_design() {
 }
 
 #[test]
+fn added_parts_have_titles_and_notes_use_titles() {
+    let model = read(
+        r#"[{"traceId": "a", "id": "1", "kind": "SERVER", "timestamp": 1000, "duration": 5000,
+            "localEndpoint": {"serviceName": "My Shop"}}]"#,
+    );
+    let import =
+        Import::start(&model, &serde_json::from_value(json!({"my-shop.nodes": 2})).unwrap()).unwrap();
+    let report = import.report();
+    let design = report.scenario.design().unwrap();
+    assert_eq!(["users", "lb"].map(|name| design.part(name).unwrap().label()), ["Users", "HAProxy"]);
+    let note = report.assumptions.iter().find(|note| note.id == "balancer").unwrap();
+    assert!(note.parts == ["my-shop"] && note.text.ends_with("instances of My Shop."), "{note:?}");
+    assert!(report.caveats[0].text.contains("My Shop"), "{:?}", report.caveats);
+}
+
+#[test]
 fn the_comparison_covers_consumers_and_excludes_the_network() {
     let mut import = start(json!({"users.rate": 2, "memcached.ttl": "1ms"}));
     while !import.advance() {}
