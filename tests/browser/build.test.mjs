@@ -167,6 +167,12 @@ test('a service gets endpoints, a traffic mix and a parallel group', async () =>
   await button(page, 'Move into group 1').click();
   await page.getByRole('switch', { name: 'Optional' }).click();
   await flow.getByRole('button', { name: /^1\.2 Read from PostgreSQL optional, .* ms$/ }).waitFor();
+  await flow.locator('.flow-figures', { hasText: /Goodput\d+\/sErrors.+%p50\d.*p99\d/ }).waitFor();
+  await flow.getByRole('button', { name: /^1 In parallel/ }).click();
+  await flow.getByText('With 0, the group waits for all').waitFor();
+  await flow.getByLabel('Wait for the first').fill('3');
+  await page.keyboard.press('Enter');
+  await flow.locator('[data-wrong]').waitFor();
   await noViolations(page);
   await flow.getByRole('button', { name: 'POST /order' }).click();
   await flow.getByRole('button', { name: /Call Payments 1 retry/ }).waitFor();

@@ -136,7 +136,6 @@ build-workers = { $count ->
     [one] Der Worker in diesem Moment
    *[other] Die { $count } Worker in diesem Moment
 }
-build-workers-waiting = { $count } in Schritt { $step }
 build-workers-busy = { $count } beschäftigt
 build-workers-idle = { $count } frei
 build-steps = Schritte für jede Anfrage

@@ -35,6 +35,7 @@ objective-latency = Die { $metric }-Latenz der erfolgreichen Anfragen beträgt {
 objective-errors = Die Fehlerquote beträgt { $value } ({ $unanswered } von { $requests } Anfragen).
 objective-hanging = Die { $metric }-Latenz der erfolgreichen Anfragen beträgt { $value }, aber andere hängen: { $late } von { $requests } Anfragen bekamen innerhalb von { $limit } keine Antwort.
 objective-no-success = Keine Anfrage war erfolgreich.
+objective-warming-up = Die Aufwärmphase dauert bis { $time }. Erst spätere Anfragen zählen.
 objective-too-few = Zu wenige Anfragen für ein Urteil: { $requests } von { $needed } nötigen.
 objective-undecided = Der Lauf hat zu wenige Anfragen, um das Ziel „{ $name }“ zu beurteilen. Dafür braucht es einen längeren Lauf oder mehr solche Anfragen.
 objective-violated = Ziel verfehlt
@@ -44,6 +45,7 @@ objectives-hold = { $count ->
     [2] Beide Ziele sind erfüllt
    *[other] Alle { $count } Ziele sind erfüllt
 }
+objectives-warming-up = Aufwärmphase bis { $time }
 objectives-undecided = { $count ->
     [one] 1 Ziel braucht mehr Anfragen
    *[other] { $count } Ziele brauchen mehr Anfragen

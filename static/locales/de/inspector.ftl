@@ -63,6 +63,8 @@ build-unit-connections = { $count ->
    *[other] Verbindungen pro Instanz
 }
 build-wait-at-most = Wartezeit bis
+build-workers-waiting = { $count } wartend
+build-workers-targets = Warten auf { $parts }
 build-no-zone = Keine Zone
 build-zone-of = Zone von { $node }
 build-machines = Präfix der Maschinen
@@ -73,6 +75,7 @@ build-zone-mixed = Gemischt
 build-zone-latency = Latenz zwischen { $from } und { $to }
 build-zone-latency-hint = Das ist die Laufzeit jeder Nachricht in eine Richtung. Für Knoten ohne Zone gilt die Latenz des Netzwerks.
 build-setting-hint-rate-limit = Mit 0 ist das Rate-Limit ausgeschaltet.
+build-setting-hint-wait-for = Bei 0 wartet die Gruppe auf alle ihre Schritte.
 build-region-list = Regionen nach Priorität
 build-region-hint = Füge für jede Region den Load Balancer, Cluster oder Dienst hinzu, der ihre Anfragen annimmt.
 build-region-name = Name der Region von { $part }
@@ -85,6 +88,7 @@ build-region-failing = Gestört
 
 build-saturates = Die Komponente wäre ausgelastet, wenn die Nutzer etwa { $rate } Anfragen pro Sekunde senden würden.
     .help = Diese Schätzung nimmt an, dass ihre Last proportional zum Verkehr wächst. Das Review testet höhere Lasten.
+build-saturates-later = Die Aufwärmphase dauert bis { $time }. Erst danach wird die Kapazität geschätzt.
 build-saturates-cached = Bei gleicher Cache-Trefferquote wäre die Komponente ab etwa { $rate } Nutzeranfragen pro Sekunde ausgelastet.
 build-figure-goodput = Goodput
 build-figure-errors = Fehler

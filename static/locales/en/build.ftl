@@ -136,7 +136,6 @@ build-workers = { $count ->
     [one] The worker right now
    *[other] The { $count } workers right now
 }
-build-workers-waiting = { $count } waiting in step { $step }
 build-workers-busy = { $count } working
 build-workers-idle = { $count } idle
 build-steps = Steps for each request

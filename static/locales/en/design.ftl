@@ -38,6 +38,7 @@ objective-latency = The { $metric } latency of successful requests is { $value }
 objective-errors = The error rate is { $value } ({ $unanswered } of { $requests } requests).
 objective-hanging = The { $metric } latency of successful requests is { $value }, but others hang: { $late } of { $requests } requests got no answer within { $limit }.
 objective-no-success = No request has succeeded.
+objective-warming-up = The run is warming up until { $time }. Only later requests count.
 objective-too-few = Too few requests to decide: { $requests } of the { $needed } needed.
 objective-undecided = The run has too few requests to decide the objective “{ $name }”. Extend the run, or have users send more of them.
 objective-violated = Objective violated
@@ -47,6 +48,7 @@ objectives-hold = { $count ->
     [2] Both objectives hold
    *[other] All { $count } objectives hold
 }
+objectives-warming-up = Warming up until { $time }
 objectives-undecided = { $count ->
     [one] 1 objective needs more requests
    *[other] { $count } objectives need more requests

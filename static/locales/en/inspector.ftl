@@ -63,6 +63,8 @@ build-unit-connections = { $count ->
    *[other] connections per instance
 }
 build-wait-at-most = Wait at most
+build-workers-waiting = { $count } waiting
+build-workers-targets = Waiting for { $parts }
 build-no-zone = No zone
 build-zone-of = Zone of { $node }
 build-machines = Machine name prefix
@@ -73,6 +75,7 @@ build-zone-mixed = Mixed
 build-zone-latency = Latency between { $from } and { $to }
 build-zone-latency-hint = This is the one-way delay of each message. Nodes without a zone use the network’s latency.
 build-setting-hint-rate-limit = A limit of 0 turns rate limiting off.
+build-setting-hint-wait-for = With 0, the group waits for all of its steps.
 build-region-list = Regions, in order of preference
 build-region-hint = Add the load balancer, cluster or service at which requests enter each region.
 build-region-name = Region name for { $part }
@@ -85,6 +88,7 @@ build-region-failing = Unhealthy
 
 build-saturates = It would saturate if users sent about { $rate } requests a second.
     .help = This estimate assumes that its load grows in proportion to the traffic. Review tests higher loads.
+build-saturates-later = The run is warming up until { $time }, so there is no capacity estimate yet.
 build-saturates-cached = With the same cache hit rate, it would saturate if users sent about { $rate } requests a second.
 build-figure-goodput = Goodput
 build-figure-errors = Errors

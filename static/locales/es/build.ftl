@@ -136,7 +136,6 @@ build-workers = { $count ->
     [one] El worker en este momento
    *[other] Los { $count } workers en este momento
 }
-build-workers-waiting = { $count } esperando en el paso { $step }
 build-workers-busy = { $count } trabajando
 build-workers-idle = { $count } sin trabajo
 build-steps = Pasos de cada petición

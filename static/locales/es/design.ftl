@@ -35,6 +35,7 @@ objective-latency = La latencia { $metric } de las peticiones exitosas es de { $
 objective-errors = La tasa de errores es del { $value } ({ $unanswered } de { $requests } peticiones).
 objective-hanging = La latencia { $metric } de las peticiones exitosas es de { $value }, pero otras se quedan colgadas: { $late } de { $requests } peticiones no tuvieron respuesta en { $limit }.
 objective-no-success = Ninguna petición ha tenido éxito.
+objective-warming-up = El calentamiento dura hasta { $time }. Solo cuentan las peticiones posteriores.
 objective-too-few = Faltan peticiones para decidir: hay { $requests } de las { $needed } necesarias.
 objective-undecided = La ejecución tiene muy pocas peticiones para decidir el objetivo «{ $name }». Hace falta una ejecución más larga o más peticiones de ese tipo.
 objective-violated = Objetivo incumplido
@@ -44,6 +45,7 @@ objectives-hold = { $count ->
     [2] Se cumplen ambos objetivos
    *[other] Se cumplen los { $count } objetivos
 }
+objectives-warming-up = Calentamiento hasta { $time }
 objectives-undecided = { $count ->
     [one] 1 objetivo necesita más peticiones
    *[other] { $count } objetivos necesitan más peticiones

@@ -63,6 +63,8 @@ build-unit-connections = { $count ->
    *[other] conexiones por instancia
 }
 build-wait-at-most = Espera máxima
+build-workers-waiting = { $count } esperando
+build-workers-targets = Esperando a { $parts }
 build-no-zone = Sin zona
 build-zone-of = Zona de { $node }
 build-machines = Prefijo de las máquinas
@@ -73,6 +75,7 @@ build-zone-mixed = Varias
 build-zone-latency = Latencia entre { $from } y { $to }
 build-zone-latency-hint = Es el retardo de cada mensaje en un sentido. Los nodos sin zona usan la latencia de la red.
 build-setting-hint-rate-limit = Con 0 se desactiva el límite de tasa.
+build-setting-hint-wait-for = Con 0, el grupo espera a todos sus pasos.
 build-region-list = Regiones, por orden de preferencia
 build-region-hint = Añade el balanceador, clúster o servicio por el que entran las peticiones en cada región.
 build-region-name = Nombre de la región de { $part }
@@ -85,6 +88,7 @@ build-region-failing = No disponible
 
 build-saturates = Se saturaría si los usuarios enviaran unas { $rate } peticiones por segundo.
     .help = Esta estimación supone que su carga crece en proporción al tráfico. La revisión prueba cargas mayores.
+build-saturates-later = El calentamiento dura hasta { $time }, así que aún no se estima la capacidad.
 build-saturates-cached = Con la misma tasa de aciertos de caché, se saturaría con unas { $rate } peticiones de usuarios por segundo.
 build-figure-goodput = Goodput
 build-figure-errors = Errores

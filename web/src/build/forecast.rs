@@ -1,7 +1,7 @@
 //! Estimates the traffic at which the busiest part would saturate.
 //!
 //! By the utilization law, a resource's load is proportional to its throughput. The estimate is left out where the
-//! throughput or the capacity would not follow the traffic.
+//! throughput or the capacity would not follow the traffic, and during the warm-up, when caches have not yet settled.
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::design::{PartStats, Resource, Run};
@@ -45,18 +45,22 @@ pub(super) fn refresh(status: &mut Status, run: &Run<'_>) {
     let mut forecast = std::mem::take(&mut status.forecast);
     let has_errors = status.parts.iter().any(|stats| stats.errors.is_some_and(|share| share > 0.05));
     status.subheading = status.busiest.filter(|_| !has_errors).and_then(|part| {
-        forecast.sample(status, run);
+        let warm_up = run.design().warm_up;
+        if run.now() < warm_up {
+            return Some(translate("build-saturates-later", &[("time", format::duration(warm_up))]));
+        }
+        forecast.sample(status, run, warm_up);
         status.forecast = forecast;
         status.forecast.sentence(status, part)
     });
 }
 
 impl Forecast {
-    fn sample(&mut self, status: &Status, run: &Run<'_>) {
+    fn sample(&mut self, status: &Status, run: &Run<'_>, warm_up: u64) {
         if run.now() < self.sampled_at {
             *self = Self::default();
         }
-        let elapsed = run.now() - self.sampled_at;
+        let elapsed = run.now() - self.sampled_at.max(warm_up);
         if elapsed < PartStats::WINDOW {
             return;
         }
@@ -94,8 +98,12 @@ impl Forecast {
         if is_limited || can_grow || sum.calls < MIN_CALLS || sum.load * self.requests <= 0.0 {
             return None;
         }
-        let depends_on_hits =
-            edges.iter().filter(|edge| edge.from == part || upstream.contains(&edge.to)).any(|edge| {
+        // Misses further down count too, because the part's workers wait for them.
+        let downstream = reachable(part, edges, |edge| (edge.from, edge.to));
+        let depends_on_hits = edges
+            .iter()
+            .filter(|edge| downstream.contains(&edge.from) || upstream.contains(&edge.to))
+            .any(|edge| {
                 let caller = &design.parts[edge.from];
                 let mut steps = edge.steps.iter().flat_map(|(_, path)| caller.step_and_groups(path));
                 category_of(caller) == Category::Cdn
@@ -119,10 +127,11 @@ fn turns_on(part: &Part, ids: &[&str]) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
+    use serde_json::{Value, json};
 
     use super::*;
     use crate::build::tests::{open, run_for};
+    use crate::build::verdict::{end_to_end_guarantees, status_without_findings};
 
     /// Plays a design in which half of the requests hold one of 2 × 4 workers for 50 ms, so that 320 a second fill them.
     fn play(rate: f64, rate_limit: u32, max_instances: u32) -> Status {
@@ -131,8 +140,12 @@ mod tests {
             {"name": "shop", "system": "service", "params": {"workers": 500, "rate_limit": rate_limit},
              "steps": [{"do": "call", "to": "search", "probability": 0.5}]},
             {"name": "search", "system": "service", "params": {"workers": 4, "work": "50ms", "max_instances": max_instances}}]});
+        play_for(&document, 6)
+    }
+
+    fn play_for(document: &Value, seconds: u64) -> Status {
         let (mut experiment, mut status) = (run_for(&open(&document.to_string()), 0), Status::default());
-        for second in 1..=6 {
+        for second in 1..=seconds {
             experiment.advance(second * PartStats::WINDOW, u64::MAX);
             status.refresh(&experiment, 0.0);
             refresh(&mut status, &experiment.design().expect("a design"));
@@ -147,6 +160,30 @@ mod tests {
         assert!((290.0..=350.0).contains(&rate), "{sentence}");
         let overloaded = play(rate * 1.2, 0, 0);
         assert_eq!((overloaded.bottleneck, overloaded.subheading), (Some(2), None));
+    }
+
+    #[test]
+    fn estimates_and_objectives_wait_for_the_warm_up() {
+        let document = json!({"workload": {"warm_up": "3s"}, "objectives": ["errors < 1%"], "network": {"latency": "500us"}, "systems": [
+            {"name": "users", "system": "users", "params": {"rate": 60}, "calls": "shop"},
+            {"name": "shop", "system": "service", "params": {"workers": 4, "work": "30ms"}, "steps": [{"do": "call", "to": "stock"}]},
+            {"name": "stock", "system": "service", "params": {"workers": 500},
+             "steps": [{"do": "look_aside", "to": "cache"}, {"do": "read", "to": "db", "when": "miss"}]},
+            {"name": "cache", "system": "cache"},
+            {"name": "db", "system": "postgresql", "nodes": 1}]});
+        let sentence = |seconds| play_for(&document, seconds).subheading.unwrap_or_default();
+        assert!(sentence(2).contains("warming up until 3"), "{}", sentence(2));
+        assert_eq!(sentence(3), "");
+        assert!(sentence(5).starts_with("With the same cache hit rate"), "{}", sentence(5));
+
+        let mut experiment = run_for(&open(&document.to_string()), 0);
+        for (second, status, finding) in
+            [(2, "Warming up until 3", "warming up until 3"), (4, "more requests", "Too few")]
+        {
+            experiment.advance(second * PartStats::WINDOW, u64::MAX);
+            assert!(status_without_findings(&experiment).text.contains(status));
+            assert!(end_to_end_guarantees(&experiment)[0].finding.contains(finding));
+        }
     }
 
     #[test]

@@ -152,3 +152,14 @@ fn deploying_a_service_and_removing_its_cluster_keep_its_callers_connected() {
     status.refresh(&run_for(&scenario, 2), 0.0);
     assert_eq!((status.parts[1].nodes, status.parts[1].errors), (4, Some(0.0)));
 }
+
+#[test]
+fn waiting_workers_are_counted_across_all_steps() {
+    let part = serde_json::json!({"name": "shop", "system": "service", "steps": [
+        {"do": "parallel", "steps": [{"do": "call", "to": "price"}, {"do": "call", "to": "ads"}]},
+        {"do": "call", "to": "bank"}, {"do": "call", "to": "price"}]});
+    let part = netsplit_lab::scenario::from_value(&part).expect("a part");
+    let mut workers = netsplit_lab::run::design::Workers::default();
+    workers.in_step = vec![2, 0, 3, 2];
+    assert_eq!(super::inspector::waits(&part, &workers), [("price", 4), ("bank", 3)]);
+}

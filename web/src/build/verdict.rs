@@ -106,12 +106,16 @@ pub(super) fn status_without_findings(experiment: &Experiment) -> Status {
         let text = translate_count("build-undelivered", count);
         return Status { tone: Tone::Warn, icon: "i-warn", text, detail: String::new() };
     }
-    let objectives = measure_all(experiment);
+    let (objectives, warm_up) = (measure_all(experiment), experiment.document().workload.warm_up.0);
     match (
         objectives.len() as u64,
         objectives.iter().filter(|it| it.grade == Grade::Undecided).count() as u64,
     ) {
         (0, _) => {}
+        _ if experiment.now() < warm_up => {
+            let text = translate("objectives-warming-up", &[("time", format::duration(warm_up))]);
+            return Status::new(Grade::Undecided, text);
+        }
         (count, 0) => return Status::new(Grade::Kept, translate_count("objectives-hold", count)),
         (_, count) => return Status::new(Grade::Undecided, translate_count("objectives-undecided", count)),
     }

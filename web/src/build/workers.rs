@@ -7,15 +7,9 @@ use crate::widgets::dom::{El, el};
 /// The most cells in a grid. With more workers, each cell stands for several.
 const MAX_CELLS: u32 = 120;
 
-/// Returns the number of the step in which the most workers are waiting, and how many they are.
-pub(super) fn longest_wait(workers: &Workers) -> (usize, u32) {
-    let longest = (1..).zip(&workers.in_step).max_by_key(|(_, waiting)| **waiting);
-    longest.map_or((0, 0), |(step, waiting)| (step, *waiting))
-}
-
-/// Renders the workers that are waiting in the most crowded step, the other busy ones, and the idle ones.
+/// Renders the workers that are waiting in a step, those that do their own work, and the idle ones.
 pub(super) fn worker_cells(workers: &Workers) -> El {
-    let (_, waiting) = longest_wait(workers);
+    let waiting: u32 = workers.in_step.iter().sum();
     let cell = |worker: u32| {
         el("i").class(if worker < waiting {
             "waiting"

@@ -66,6 +66,9 @@ pub(super) fn endpoint_list(
             .class(if is_open { "open" } else { "" })
             .child(heading)
             .child((is_open && can_edit(page.ui)).then(edit))
+            .child(
+                is_open.then(|| recent_figures(stats, run.recent_endpoint_latencies(index, name).collect())),
+            )
             .child(is_open.then(|| flow(&root)))
     };
     let own_steps = service.endpoints.is_empty().then(|| {
@@ -89,6 +92,30 @@ pub(super) fn endpoint_list(
     let list =
         el("ul").child(own_steps).children(stats.iter().take(service.endpoints.len()).enumerate().map(item));
     Some(el("section").class("flow").child(columns).child(list))
+}
+
+/// Renders an endpoint's goodput, errors and latency in the last second.
+fn recent_figures(stats: &PartStats, mut latencies: Vec<u64>) -> El {
+    latencies.sort_unstable();
+    let p50 = latencies.get(latencies.len().saturating_sub(1) / 2).copied();
+    let errors = stats.errors.map(format::success_and_error_percent);
+    let figure = |label: &'static str, value: String| {
+        el("div").child(el("dt").child(label)).child(el("dd").child(value))
+    };
+    el("dl")
+        .class("flow-figures")
+        .attr("title", translate("build-figures-span", &[("span", "second".to_owned())]))
+        .child(figure(
+            raw_message("build-figure-goodput"),
+            format!("{}/s", format::count(stats.goodput.round() as u64)),
+        ))
+        .child(figure(
+            raw_message("build-figure-errors"),
+            errors.map_or_else(|| NO_FIGURE.to_owned(), |[_, errors]| errors),
+        ))
+        // The p99 can be rounded down, which must not put it below the p50.
+        .child(figure("p50", short_time(p50.min(stats.p99))))
+        .child(figure("p99", short_time(stats.p99)))
 }
 
 /// Renders the settings of an endpoint. A service without endpoints has only its processing time here.

@@ -24,7 +24,7 @@ use super::model::{BuildMsg, can_edit};
 use super::page::Page;
 use super::service_edit::ServiceEdit;
 use super::verdict::part_verdicts;
-use super::workers::{longest_wait, worker_cells};
+use super::workers::worker_cells;
 use crate::loading::parts::once_loaded;
 use crate::shell::model::Selection;
 use crate::util::format;
@@ -109,7 +109,8 @@ fn selected_part(page: &Page<'_>) -> Option<El> {
             fragment().child(basics(page, part, &form)).child((!is_product).then(params)),
         )))
         .child(
-            (workers.total > 0 && category != Category::GlobalBalancer).then(|| worker_grid(part, &workers)),
+            (workers.total > 0 && category != Category::GlobalBalancer)
+                .then(|| worker_grid(page, part, &workers)),
         )
         .child(nodes::worker_list(page, part))
         .child(nodes::node_list(page, part, page.editor.runs[0].nodes.get(index)?))
@@ -248,17 +249,35 @@ fn deployment(page: &Page<'_>, service: &Part, cluster: Option<&Part>) -> El {
     }
 }
 
+/// Counts the waiting workers by the name of the part that they wait for, in the order of the steps.
+pub(super) fn waits<'a>(part: &'a Part, workers: &Workers) -> Vec<(&'a str, u32)> {
+    let mut waits: Vec<(&str, u32)> = Vec::new();
+    for (step, count) in part.leaf_steps().into_iter().zip(&workers.in_step) {
+        match waits.iter_mut().find(|(name, _)| *name == step.to) {
+            Some((_, sum)) => *sum += count,
+            None => waits.push((&step.to, *count)),
+        }
+    }
+    waits.retain(|(_, count)| *count > 0);
+    waits
+}
+
 /// Renders the workers of all nodes, with a count of each activity.
-fn worker_grid(part: &Part, workers: &Workers) -> El {
-    let (step, waiting) = longest_wait(workers);
-    let mut leaves = part.step_tree().into_iter().filter(|(_, step)| !step.kind.is_group());
-    let step = leaves.nth(step.saturating_sub(1)).map(|(path, _)| part.step_label(&path)).unwrap_or_default();
-    let waiting_args = [("count", waiting.to_string()), ("step", step)];
+fn worker_grid(page: &Page<'_>, part: &Part, workers: &Workers) -> El {
+    let waiting: u32 = workers.in_step.iter().sum();
+    let describe = |(name, count): (&str, u32)| {
+        let label = page.editor.design().part(name).map_or(name, Part::label);
+        format!("{label}\u{a0}({count})")
+    };
+    let targets = waits(part, workers).into_iter().map(describe).collect::<Vec<_>>().join(", ");
+    let targets =
+        if waiting == 0 { String::new() } else { translate("build-workers-targets", &[("parts", targets)]) };
     let legend = el("p")
-        .child(
-            (waiting > 0)
-                .then(|| el("span").class("c-warn").child(translate("build-workers-waiting", &waiting_args))),
-        )
+        .child((!workers.in_step.is_empty()).then(|| {
+            el("span")
+                .class(if waiting > 0 { "c-warn" } else { "" })
+                .child(translate_count("build-workers-waiting", waiting.into()))
+        }))
         .child(
             el("span")
                 .child(translate_count("build-workers-busy", workers.busy.saturating_sub(waiting).into())),
@@ -273,4 +292,5 @@ fn worker_grid(part: &Part, workers: &Workers) -> El {
         .class("build-worker-grid")
         .child(worker_cells(workers))
         .child(legend)
+        .child((!workers.in_step.is_empty()).then(|| el("small").attr("title", &targets).child(&targets)))
 }

@@ -2,11 +2,11 @@
 
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::scenario::catalogue::ParamDecl;
+use netsplit_lab::scenario::catalogue::{ParamDecl, ParamKind};
 use netsplit_lab::scenario::design::{Category, Part, Step, StepKind, StepPath};
 use serde_json::Value;
 
-use super::step_text::kind_name;
+use super::step_text::{branch_count, kind_name};
 use super::{edit_msg, icon_button, part_options};
 use crate::build::edit::WHEN;
 use crate::build::fields::{Form, folded, row};
@@ -48,7 +48,7 @@ pub(super) fn step_form(page: &Page<'_>, service: &Part, path: &StepPath, step: 
     let decls =
         designs().step_params().iter().filter(|decl| decl.id != ON_FAILURE && is_relevant(decl, step));
     let (common, rare): (Vec<_>, Vec<_>) =
-        decls.cloned().partition(|decl| COMMON.contains(&decl.id.as_str()));
+        decls.map(|decl| narrowed(decl, step)).partition(|decl| COMMON.contains(&decl.id.as_str()));
     let more = fragment().child(form.params(&rare, &step.params)).child(choice(
         "fallback",
         "build-step-fallback",
@@ -76,6 +76,15 @@ fn endpoint_buttons(page: &Page<'_>, service: &Part, path: &StepPath) -> Option<
     });
     (service.endpoints.len() > 1)
         .then(|| folded(translate("build-move-to-endpoint", &[]), el("div").class("acts").children(buttons)))
+}
+
+/// Narrows a parameter's range to the values that make sense for a step.
+fn narrowed(decl: &ParamDecl, step: &Step) -> ParamDecl {
+    let mut decl = decl.clone();
+    if let ("wait_for", ParamKind::Int { max, .. }) = (decl.id.as_str(), &mut decl.kind) {
+        *max = branch_count(step).cast_signed().min(*max);
+    }
+    decl
 }
 
 /// Returns whether a parameter can affect a step.

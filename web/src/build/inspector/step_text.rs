@@ -72,11 +72,19 @@ pub(super) fn summary(status: &Status, step: &Step, is_branch: bool) -> El {
     el("small").attr("title", &notes).child(repeats).child(notes)
 }
 
+/// Returns the most branches that a parallel group can wait for. Each repetition of a step is a branch.
+pub(super) fn branch_count(group: &Step) -> u64 {
+    let awaited =
+        group.steps.iter().filter(|step| step.params.get("background").is_none_or(|value| value == false));
+    awaited.map(|step| step.repeats().1).sum()
+}
+
 fn note(decl: &ParamDecl, step: &Step) -> Option<String> {
     let value = step.params.get(&decl.id).unwrap_or(&decl.default);
     let number = value.as_f64().unwrap_or(0.0);
     Some(match decl.id.as_str() {
         "timeout" => translate("build-note-timeout", &[("time", describe_value(decl, value))]),
+        "wait_for" if number as u64 >= branch_count(step) => translate_count("build-note-wait-for", 0),
         "wait_for" => translate_count("build-note-wait-for", number as u64),
         WHEN | "repeat" | "repeat_up_to" => return None,
         // The bar shows the time that a query takes.

@@ -38,6 +38,8 @@ pub struct Measurement {
     unanswered: u64,
     /// The successful requests that exceeded a latency limit.
     slow: u64,
+    /// The time at which the warm-up ends, if that is still ahead.
+    warm_up_end: Option<u64>,
 }
 
 /// The requests that an objective is about.
@@ -121,7 +123,17 @@ pub fn measure(experiment: &Experiment, objective: &Objective) -> Measurement {
         Some(value) if value < objective.limit => Grade::Kept,
         _ => Grade::Broken,
     };
-    Measurement { objective: objective.clone(), grade, value, requests, needed, unanswered, slow }
+    let warm_up_end = Some(experiment.metrics().warm_up).filter(|end| experiment.now() < *end);
+    Measurement {
+        objective: objective.clone(),
+        grade,
+        value,
+        requests,
+        needed,
+        unanswered,
+        slow,
+        warm_up_end,
+    }
 }
 
 impl Measurement {
@@ -130,6 +142,7 @@ impl Measurement {
     pub fn sentence(&self) -> String {
         let Objective { metric, limit, .. } = self.objective;
         let id = match self.value {
+            _ if self.warm_up_end.is_some() => "objective-warming-up",
             _ if self.grade == Grade::Undecided => "objective-too-few",
             _ if metric == Metric::Errors => "objective-errors",
             None => "objective-no-success",
@@ -144,6 +157,7 @@ impl Measurement {
             ("unanswered", format_count(self.unanswered)),
             ("requests", format_count(self.requests)),
             ("needed", format_count(self.needed)),
+            ("time", format_duration(self.warm_up_end.unwrap_or(0))),
         ];
         translate(id, &args)
     }
