@@ -50,8 +50,14 @@ review-capacity-below = Der Entwurf erfüllt seine Ziele nur bis **{ $load } Anf
 }
 review-capacity-none = Der Entwurf **verfehlt seine Ziele bei der heutigen Last** und hat sie bei keiner Last bis hinab zu { $load } Anfragen pro Sekunde erfüllt.
 review-capacity-undecided = Die Läufe haben **zu wenige Anfragen**, um zu zeigen, dass der Entwurf seine Ziele erfüllt.
-review-capacity-behind = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, aber schon bei **{ $behind }** kommen die Consumer von **{ $part }** nicht mehr nach.
-review-capacity-background = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, aber **{ $part }** ist schon bei **{ $behind }** ausgelastet, und die Ziele zählen dort fehlgeschlagene Aufrufe nicht.
+review-capacity-behind = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, aber schon bei { $at ->
+    [highest] dieser Last
+   *[other] **{ $behind }**
+} kommen die Consumer von **{ $part }** nicht mehr nach.
+review-capacity-background = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, aber **{ $part }** ist schon bei { $at ->
+    [highest] dieser Last
+   *[other] **{ $behind }**
+} ausgelastet, was die Ziele nicht zeigen.
 review-capacity-unlimited = Der Entwurf erfüllt seine Ziele bis **mindestens { $load } Anfragen pro Sekunde**. Die doppelte Last ist für die Simulation zu groß.
 review-capacity-unsettled = Die tatsächliche Grenze kann niedriger sein, weil die langfristige Trefferquote von { $part } nur grob geschätzt ist.
 review-capacity-summary = Die höchste geprüfte Last, bei der { $count ->
@@ -78,6 +84,11 @@ review-objective-seeds = { $objective } (in { $count })
 review-seeds-violated = Verfehlt in { $count } von { $all }: { $objectives }
 review-seeds-met = Erfüllt
 review-seeds-undecided = Zu wenige Anfragen für ein Urteil: { $objectives }
+review-endpoints = Ergebnisse je Endpunkt
+review-endpoints-summary = Jeder Wert ist der Median über die Seeds, bei der heutigen Last und bei der höchsten Last, die die Ziele erfüllt. Latenzen zählen nur erfolgreiche Anfragen.
+review-endpoint = Endpunkt
+review-total-load = Gesamtlast
+review-p50 = p50-Latenz
 review-saturation = Welche Komponente zuerst ausgelastet ist
 review-saturation-summary = Diese Schätzungen nehmen an, dass die Last jeder Komponente proportional zum Verkehr wächst.
 review-part = Komponente
@@ -120,7 +131,7 @@ review-instances = Instanzen
 
 review-failures = Einzelne Ausfälle
 review-failures-summary = Jeder Ausfall tritt bei der heutigen Last ein und wird nach { $fault } s behoben. Der Lauf geht danach bis zu { $recovery } s weiter.
-review-failures-footnote = Die Ziele werden jede Sekunde geprüft, und „+“ bedeutet, dass sie am Ende des Laufs noch verfehlt waren. Hat eine Komponente einen Leader oder Primary, fällt dieser aus. Eine Verlangsamung trifft alle Instanzen. { $count ->
+review-failures-footnote = Die Ziele werden jede Sekunde geprüft, und „+“ bedeutet, dass sie am Ende des Laufs noch verfehlt waren. Hat eine Komponente einen Leader oder Primary, fällt dieser aus. Eine Verlangsamung trifft alle Instanzen. Verlorene Writes prüft nur die Wiedergabe eines Laufs, nicht diese Tabelle. { $count ->
     [one] Jeder Ausfall läuft mit einem Seed.
    *[other] Jeder Ausfall läuft mit { $count } Seeds, und der schlechteste zählt.
 }
@@ -135,10 +146,18 @@ review-failures-lingering = Nach { $count } { $count ->
     [one] Ausfall
    *[other] Ausfällen
 } scheitern weiter Aufrufe oder es bleibt ein Rückstau, was die Ziele nicht zeigen.
+review-failures-operator = Nach { $count } { $count ->
+    [one] Ausfall
+   *[other] Ausfällen
+} muss ein Operator { $part } reparieren.
+review-failures-failback = Nach { $count } { $count ->
+    [one] Ausfall
+   *[other] Ausfällen
+} endet der Lauf zu früh, um die Rückkehr des Traffics in seine Region zu prüfen.
 review-failures-recovered = **{ $count } von { $all } einzelnen Ausfällen** { $count ->
     [one] verletzt
    *[other] verletzen
-} die Ziele, und spätestens nach der Reparatur erfüllt der Entwurf sie wieder.
+} die Ziele bis zu **{ $longest } s** lang, bevor der Entwurf sie wieder erfüllt.
 review-failures-stuck = **{ $count } von { $all } einzelnen Ausfällen** { $count ->
     [one] verletzt
    *[other] verletzen
@@ -176,6 +195,11 @@ review-recovered-calls = Aufrufe scheitern weiter
     .description = Am Ende des Laufs scheiterten noch { $share } der Aufrufe an { $part }.
 review-recovered-backlog = Rückstau bleibt
     .description = Am Ende des Laufs hatte { $part } noch einen Rückstau.
+review-recovered-failback = Noch kein Failback
+    .description = In den letzten Sekunden des Laufs galt { $part } noch als ausgefallen, daher ist die Rückkehr des Traffics ungeprüft.
+review-recovered-operator = Braucht einen Operator
+    .description = Nach der Reparatur muss ein Operator eingreifen. { $remedy }
+review-prevent-fencing = Schalte Fencing ein, damit der alte Primary von selbst zurücktritt.
 review-why = Warum
 review-why-featured = Warum, für das hervorgehobene Ergebnis
 review-why-held = Im ganzen Lauf lag p99 bei { $latency } und die Fehlerquote bei { $errors }.
@@ -190,9 +214,10 @@ review-why-one-zone = { $part } hat keine Instanz außerhalb dieser Zone.
 review-why-no-failover = { $part } hat kein automatisches Failover und daher bis zur Reparatur keinen Primary.
 review-why-round-robin = Aufrufer nutzen die Instanzen von { $part } reihum und ohne Health Checks, daher erhält die ausgefallene weiter ihren Anteil der Aufrufe.
 review-why-round-robin-retries = Aufrufer nutzen die Instanzen von { $part } reihum und ohne Health Checks, daher kann auch eine Wiederholung die ausgefallene treffen.
+review-why-region-instances = Ein globaler Balancer entfernt nur ganze Regionen, und { $part } hat keinen eigenen Load Balancer, daher erhält die ausgefallene Instanz weiter ihren Anteil der Anfragen.
 review-why-steering = Clients wechseln erst nach einem gescheiterten Aufruf zu einem anderen Knoten von { $part } und versuchen später wieder den ersten.
 review-why-timeout = Eine Maschine ohne Strom antwortet nicht, daher scheitern Aufrufe an sie erst nach ihrem Timeout von { $seconds } s.
-review-why-failover = { $part } verliert seinen Leader oder Primary, und das Failover braucht Zeit.
+review-why-failover = Eine andere Instanz von { $part } muss übernehmen, und das Failover braucht Zeit.
 review-why-survivors = Der Rest von { $part } ist voll ausgelastet.
 review-why-saturated = Solange der Cache ausfällt, ist { $resource ->
     [connections] ein Verbindungspool von { $part }
@@ -213,6 +238,8 @@ review-guessed = Geschätzt
 review-values = Werte
 review-traffic = Verkehrsmix
 review-latency = Netzwerklatenz, eine Richtung
+review-zone-latency = Latenz zwischen Zonen, eine Richtung
+review-link-latency = Latenz einzelner Verbindungen, eine Richtung
 review-product = Produkt
 review-sampling = Sampling der Traces, das die Last bestimmt
 review-one-in = 1 von { $number }

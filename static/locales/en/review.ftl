@@ -52,8 +52,14 @@ review-capacity-below = The design meets its objectives only up to **{ $load } r
 }
 review-capacity-none = The design **violates its objectives at today’s load**, and met them at no load down to { $load } requests a second.
 review-capacity-undecided = The runs have **too few requests** to show that the design meets its objectives.
-review-capacity-behind = The design meets its objectives up to **{ $load } requests a second**, but at **{ $behind }** the consumers of **{ $part }** already fall behind.
-review-capacity-background = The design meets its objectives up to **{ $load } requests a second**, but **{ $part }** is already saturated at **{ $behind }**, and the objectives do not count its failed calls.
+review-capacity-behind = The design meets its objectives up to **{ $load } requests a second**, but at { $at ->
+    [highest] that load
+   *[other] **{ $behind }**
+} the consumers of **{ $part }** already fall behind.
+review-capacity-background = The design meets its objectives up to **{ $load } requests a second**, but **{ $part }** is already saturated at { $at ->
+    [highest] that load
+   *[other] **{ $behind }**
+}, which the objectives do not show.
 review-capacity-unlimited = The design meets its objectives up to **at least { $load } requests a second**. Twice that load is too much to simulate.
 review-capacity-unsettled = The real limit may be lower, because the long-term hit rate of { $part } is only a rough estimate.
 review-capacity-summary = The highest tested load at which { $count ->
@@ -80,6 +86,11 @@ review-objective-seeds = { $objective } (in { $count })
 review-seeds-violated = Violated in { $count } of { $all }: { $objectives }
 review-seeds-met = Met
 review-seeds-undecided = Too few requests to decide: { $objectives }
+review-endpoints = Results for each endpoint
+review-endpoints-summary = Each figure is the median over the seeds, at today’s load and at the highest load that meets the objectives. Latencies count only successful requests.
+review-endpoint = Endpoint
+review-total-load = Total load
+review-p50 = p50 latency
 review-saturation = Which part saturates first
 review-saturation-summary = These estimates assume that each part’s load grows in proportion to the traffic.
 review-part = Part
@@ -124,7 +135,7 @@ review-instances = Instances
 # Single failures
 review-failures = Single failures
 review-failures-summary = Each failure is injected at today’s load and repaired after { $fault } s. The run continues for up to { $recovery } s more.
-review-failures-footnote = The objectives are checked every second, and “+” means that they were still violated when the run ended. If a part has a leader or primary, the review kills that instance or cuts its power. A slowdown affects all instances. { $count ->
+review-failures-footnote = The objectives are checked every second, and “+” means that they were still violated when the run ended. If a part has a leader or primary, the review kills that instance or cuts its power. A slowdown affects all instances. The table does not check for lost writes, but a replay does. { $count ->
     [one] Each failure runs with one seed.
    *[other] Each failure runs with { $count } seeds, and the worst one counts.
 }
@@ -139,10 +150,18 @@ review-failures-lingering = After { $count } { $count ->
     [one] failure
    *[other] failures
 }, calls keep failing or a backlog remains, which the objectives do not show.
+review-failures-operator = After { $count } { $count ->
+    [one] failure
+   *[other] failures
+}, an operator has to repair { $part }.
+review-failures-failback = After { $count } { $count ->
+    [one] failure
+   *[other] failures
+}, the run ends too soon to test the traffic’s return to its region.
 review-failures-recovered = **{ $count } of { $all } single failures** { $count ->
     [one] violates
    *[other] violate
-} the objectives, and the design meets them again once the fault is repaired, if not sooner.
+} the objectives for up to **{ $longest } s** before the design meets them again.
 review-failures-stuck = **{ $count } of { $all } single failures** { $count ->
     [one] violates
    *[other] violate
@@ -180,6 +199,11 @@ review-recovered-calls = Calls still fail
     .description = When the run ended, { $share } of the calls to { $part } were still failing.
 review-recovered-backlog = Backlog remains
     .description = When the run ended, { $part } still had a backlog.
+review-recovered-failback = No failback yet
+    .description = In the run’s last seconds, { $part } was still marked unhealthy, so the return of its traffic is untested.
+review-recovered-operator = Needs an operator
+    .description = After the repair, an operator has to step in. { $remedy }
+review-prevent-fencing = Turn on fencing so that the old primary steps down by itself.
 review-why = Why
 review-why-featured = Why, for the highlighted result
 review-why-held = Over the whole run, p99 was { $latency } and errors were { $errors }.
@@ -194,9 +218,10 @@ review-why-one-zone = { $part } has no instance outside this zone.
 review-why-no-failover = { $part } has no automatic failover, so it has no primary until the repair.
 review-why-round-robin = Callers use the instances of { $part } in turn, without health checks, so the failed one still gets its share of the calls.
 review-why-round-robin-retries = Callers use the instances of { $part } in turn, without health checks, so even a retry can go to the failed one.
+review-why-region-instances = A global balancer removes only whole regions, and { $part } has no load balancer of its own, so the failed instance still gets its share of the requests.
 review-why-steering = Clients switch to another node of { $part } only after a call has failed, and later try the first one again.
 review-why-timeout = A machine without power does not answer, so calls to it fail only after their timeout of { $seconds } s.
-review-why-failover = { $part } loses its leader or primary, and the failover takes time.
+review-why-failover = Another instance of { $part } has to take over, and the failover takes time.
 review-why-survivors = The load saturates what is left of { $part }.
 review-why-saturated = While the cache is down, { $resource ->
     [connections] a connection pool of { $part }
@@ -218,6 +243,8 @@ review-guessed = Guessed
 review-values = Values
 review-traffic = Traffic mix
 review-latency = Network latency, one way
+review-zone-latency = Latency between zones, one way
+review-link-latency = Latency of single links, one way
 review-product = Product
 review-sampling = Trace sampling, which sets the load
 review-one-in = 1 in { $number }

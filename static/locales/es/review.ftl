@@ -50,8 +50,14 @@ review-capacity-below = El diseño solo cumple sus objetivos hasta **{ $load } p
 }
 review-capacity-none = El diseño **incumple sus objetivos con la carga actual** y no los cumplió ni al bajar a { $load } peticiones por segundo.
 review-capacity-undecided = Las ejecuciones tienen **muy pocas peticiones** para mostrar que el diseño cumple sus objetivos.
-review-capacity-behind = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, pero con **{ $behind }** los consumidores de **{ $part }** ya se quedan atrás.
-review-capacity-background = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, pero **{ $part }** ya se satura con **{ $behind }**, y los objetivos no cuentan sus llamadas fallidas.
+review-capacity-behind = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, pero con { $at ->
+    [highest] esa carga
+   *[other] **{ $behind }**
+} los consumidores de **{ $part }** ya se quedan atrás.
+review-capacity-background = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, pero **{ $part }** ya se satura con { $at ->
+    [highest] esa carga
+   *[other] **{ $behind }**
+}, algo que los objetivos no muestran.
 review-capacity-unlimited = El diseño cumple sus objetivos hasta **al menos { $load } peticiones por segundo**. El doble de esa carga es demasiado para simularlo.
 review-capacity-unsettled = El límite real puede ser menor, porque la tasa de aciertos de { $part } a largo plazo es solo una estimación aproximada.
 review-capacity-summary = La mayor carga probada con la que { $count ->
@@ -78,6 +84,11 @@ review-objective-seeds = { $objective } (en { $count })
 review-seeds-violated = Incumplidos en { $count } de { $all }: { $objectives }
 review-seeds-met = Cumplidos
 review-seeds-undecided = Muy pocas peticiones para decidir: { $objectives }
+review-endpoints = Resultados por endpoint
+review-endpoints-summary = Cada cifra es la mediana de las semillas, con la carga actual y con la mayor carga que cumple los objetivos. Las latencias solo cuentan las peticiones exitosas.
+review-endpoint = Endpoint
+review-total-load = Carga total
+review-p50 = Latencia p50
 review-saturation = Qué componente se satura primero
 review-saturation-summary = Estas estimaciones suponen que la carga de cada componente crece en proporción al tráfico.
 review-part = Componente
@@ -120,7 +131,7 @@ review-instances = Instancias
 
 review-failures = Fallos individuales
 review-failures-summary = Cada fallo se inyecta con la carga actual y se repara tras { $fault } s. La ejecución continúa hasta { $recovery } s más.
-review-failures-footnote = Los objetivos se comprueban cada segundo, y «+» significa que seguían incumplidos al terminar la ejecución. Si un componente tiene líder o primario, esa es la instancia que falla. La ralentización afecta a todas las instancias. { $count ->
+review-failures-footnote = Los objetivos se comprueban cada segundo, y «+» significa que seguían incumplidos al terminar la ejecución. Si un componente tiene líder o primario, esa es la instancia que falla. La ralentización afecta a todas las instancias. La tabla no comprueba si se pierden escrituras, pero la reproducción de una ejecución sí. { $count ->
     [one] Cada fallo se ejecuta con una semilla.
    *[other] Cada fallo se ejecuta con { $count } semillas, y cuenta la peor.
 }
@@ -135,10 +146,18 @@ review-failures-lingering = Tras { $count } { $count ->
     [one] fallo
    *[other] fallos
 }, siguen fallando llamadas o quedan mensajes acumulados, algo que los objetivos no muestran.
+review-failures-operator = Tras { $count } { $count ->
+    [one] fallo
+   *[other] fallos
+}, un operador tiene que reparar { $part }.
+review-failures-failback = Tras { $count } { $count ->
+    [one] fallo
+   *[other] fallos
+}, la ejecución termina demasiado pronto para probar la vuelta del tráfico a su región.
 review-failures-recovered = **{ $count } de { $all } fallos individuales** { $count ->
     [one] incumple
    *[other] incumplen
-} los objetivos, y el diseño vuelve a cumplirlos, a más tardar, tras reparar el fallo.
+} los objetivos durante un máximo de **{ $longest } s** antes de que el diseño vuelva a cumplirlos.
 review-failures-stuck = **{ $count } de { $all } fallos individuales** { $count ->
     [one] incumple
    *[other] incumplen
@@ -176,6 +195,11 @@ review-recovered-calls = Aún fallan llamadas
     .description = Al final de la ejecución, aún fallaba el { $share } de las llamadas a { $part }.
 review-recovered-backlog = Quedan mensajes
     .description = Al final de la ejecución, { $part } aún tenía mensajes acumulados.
+review-recovered-failback = Aún sin failback
+    .description = En los últimos segundos de la ejecución, { $part } seguía marcado como no disponible, así que no se probó la vuelta de su tráfico.
+review-recovered-operator = Necesita un operador
+    .description = Tras la reparación, tiene que intervenir un operador. { $remedy }
+review-prevent-fencing = Activa el fencing para que el primario antiguo se retire por sí solo.
 review-why = Por qué
 review-why-featured = Por qué, para el resultado destacado
 review-why-held = En toda la ejecución, el p99 fue de { $latency } y hubo un { $errors } de errores.
@@ -190,9 +214,10 @@ review-why-one-zone = { $part } no tiene ninguna instancia fuera de esta zona.
 review-why-no-failover = { $part } no tiene failover automático, así que se queda sin primario hasta la reparación.
 review-why-round-robin = Las instancias de { $part } se usan por turnos, sin comprobaciones de estado, así que la que falló sigue recibiendo su parte de las llamadas.
 review-why-round-robin-retries = Las instancias de { $part } se usan por turnos, sin comprobaciones de estado, así que incluso un reintento puede ir a la que falló.
+review-why-region-instances = Un balanceador global solo retira regiones enteras, y { $part } no tiene balanceador propio, así que la instancia que falló sigue recibiendo su parte de las peticiones.
 review-why-steering = Los clientes solo cambian a otro nodo de { $part } tras una llamada fallida, y más tarde vuelven a probar el primero.
 review-why-timeout = Una máquina sin corriente no responde, así que las llamadas solo fallan tras su timeout de { $seconds } s.
-review-why-failover = { $part } pierde su líder o primario, y el failover lleva tiempo.
+review-why-failover = Otra instancia de { $part } tiene que tomar el relevo, y el failover lleva tiempo.
 review-why-survivors = La carga satura lo que queda de { $part }.
 review-why-saturated = Mientras la caché está caída, { $resource ->
     [connections] un pool de conexiones de { $part }
@@ -213,6 +238,8 @@ review-guessed = Estimado
 review-values = Valores
 review-traffic = Mezcla de tráfico
 review-latency = Latencia de red, en un sentido
+review-zone-latency = Latencia entre zonas, en un sentido
+review-link-latency = Latencia de enlaces concretos, en un sentido
 review-product = Producto
 review-sampling = Muestreo de las trazas, que fija la carga
 review-one-in = 1 de cada { $number }

@@ -1,6 +1,6 @@
 //! The charts of latency and goodput against load, their figures, and the order in which the parts saturate.
 
-use netsplit_lab::batch::review::{Chart, LoadPoint, Saturation, Spread};
+use netsplit_lab::batch::review::{Chart, EndpointPoint, LoadPoint, Saturation, Spread};
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use web_sys::Element;
 use yew::prelude::*;
@@ -26,6 +26,7 @@ pub fn capacity(view: &View<'_>) -> El {
         )
         .child(el("p").class("review-note").child(report.capacity.notes.join(" ")))
         .child(load_table(view))
+        .child(endpoint_table(&report.capacity.endpoints))
 }
 
 fn figure(view: &View<'_>, chart: Chart) -> El {
@@ -96,4 +97,22 @@ fn load_table(view: &View<'_>) -> El {
         .child(text("summary", "review-page-loads"))
         .child(el("div").child(table))
         .child(text("p", "review-spread").class("review-note"))
+}
+
+fn endpoint_table(points: &[EndpointPoint]) -> Option<El> {
+    let row = |point: &EndpointPoint| {
+        let figures = point.cells().into_iter().skip(1).map(|cell| el("td").child(cell));
+        el("tr").child(row_heading().child(&point.name)).children(figures)
+    };
+    (!points.is_empty()).then(|| {
+        let headings = el("tr").children(EndpointPoint::COLUMNS.iter().copied().map(column_heading));
+        let table = el("table")
+            .child(el("thead").child(headings))
+            .child(el("tbody").children(points.iter().map(row)));
+        el("details")
+            .class("review-loads")
+            .child(text("summary", "review-endpoints"))
+            .child(el("div").attr("tabindex", "0").child(table))
+            .child(text("p", "review-endpoints-summary").class("review-note"))
+    })
 }

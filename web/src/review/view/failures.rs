@@ -53,6 +53,7 @@ fn table_row(view: &View<'_>, design: &Design, row: &FailureRow, index: usize) -
     let cells =
         labels.iter().enumerate().map(|(column, id)| labeled(*id).child(result(view, row, index, column)));
     let worst = row.cells.iter().map(|cell| cell.outcome).max().unwrap_or(Outcome::Pending);
+    let worst = if featured.needs_operator { Outcome::NotRecovered } else { worst };
     let id = ResultId::Failure { row: index, column: row.featured };
     el("tr")
         .child(row_heading().child(el("span").child(row_icon).child(&row.label)))

@@ -1,7 +1,7 @@
 //! Lists the settings that a review's results depend on, by their origin.
 
 use netsplit_scenario::design::{Category, Mark, Marks, Origin, Part, Step};
-use netsplit_scenario::{Distribution, ParamDecl, ParamKind, ParamValue, Params, Scenario};
+use netsplit_scenario::{Distribution, ParamDecl, ParamKind, ParamValue, Params, Scenario, Topology};
 
 use super::job::Case;
 use super::report::{Assumption, Assumptions};
@@ -66,6 +66,27 @@ impl Assumptions {
                 && let Some(value) = format_value(decl, params)
             {
                 self.add(decl.label.clone(), format!("{owner}: {value}"), is_written, mark);
+            }
+        }
+    }
+
+    /// Adds the latencies between zones and of single links.
+    fn add_topology(&mut self, topology: &Topology) {
+        let mut add = |id, from: &str, to: &str, is_one_way, latency: &Distribution| {
+            let arrow = if is_one_way { "→" } else { "↔" };
+            self.add(
+                message(id),
+                format!("{from} {arrow} {to}: {}", format_distribution(latency)),
+                true,
+                None,
+            );
+        };
+        for zones in &topology.zone_latency {
+            add("review-zone-latency", &zones.from, &zones.to, zones.one_way, &zones.latency);
+        }
+        for link in &topology.links {
+            if let Some(latency) = &link.latency {
+                add("review-link-latency", &link.from, &link.to, link.one_way, latency);
             }
         }
     }
@@ -135,7 +156,10 @@ fn format_distribution(distribution: &Distribution) -> String {
 }
 
 fn format_value(decl: &ParamDecl, params: &Params) -> Option<String> {
-    let with_unit = |value| format!("{} {}", number(value), decl.unit).trim_end().to_owned();
+    let with_unit = |value| match decl.unit.strip_prefix("1/") {
+        Some(period) => format!("{}/{period}", number(value)),
+        None => format!("{} {}", number(value), decl.unit).trim_end().to_owned(),
+    };
     Some(match (decl.value(params), &decl.kind) {
         (ParamValue::Bool(is_on), _) => message(if is_on { "review-on" } else { "review-off" }),
         (ParamValue::Int(0), _) if ["queue_limit", "pool_size"].contains(&decl.id.as_str()) => {
@@ -159,6 +183,7 @@ pub(super) fn list(subject: &Subject) -> Assumptions {
     let traced = subject.document.origin().and_then(|origin| origin.latency).map(Distribution::Constant);
     let mark = (traced.as_ref() == Some(latency)).then_some(Mark::Measured);
     assumptions.add(message("review-latency"), format_distribution(latency), is_written, mark);
+    assumptions.add_topology(&subject.document.topology);
     assumptions.add(message("review-arrivals"), message("review-poisson"), false, None);
     if let Some(sampling) = subject.document.origin().and_then(|origin| origin.sampling) {
         let text = translate("review-one-in", &[("number", number(sampling))]);

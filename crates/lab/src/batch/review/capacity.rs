@@ -3,6 +3,7 @@
 //! The search doubles or halves today's load until the verdict changes, and then bisects. Its loads depend only on
 //! verdicts, so reviews with different seeds try mostly the same ones, and merging them takes few extra runs.
 
+use super::endpoints;
 use super::job::{Case, Fixed, JobResult, Load};
 use super::report::{Capacity, Headline, LoadPoint, Saturation, Tone};
 use super::results::{Lookup, Runs};
@@ -25,6 +26,8 @@ const TYPICAL_STEPS: usize = 5;
 struct Search<'a> {
     /// The highest load without a violation, and the objectives that were undecided there.
     met: Option<(Load, &'a [String])>,
+    /// The runs at that load.
+    met_runs: Option<Runs<'a>>,
     /// The lowest load with a violation, and its first such run.
     violated: Option<(Load, &'a JobResult)>,
     /// The lowest load at which a part could not keep up with any seed although the objectives held, that part, and
@@ -80,6 +83,7 @@ impl<'a> Search<'a> {
         if runs.is_complete {
             let undecided = runs.finished.iter().map(|result| result.undecided.as_slice());
             self.met = Some((load, undecided.max_by_key(|names| names.len()).unwrap_or_default()));
+            self.met_runs = Some(runs.clone());
             let queue = runs.finished.iter().map(|result| result.growing_queue()).min().flatten();
             let saturated =
                 runs.finished.iter().map(|result| saturated_optional_part(subject, result)).min().flatten();
@@ -162,6 +166,7 @@ impl<'a> Search<'a> {
             _ if is_violated_today => (Tone::Bad, "review-capacity-below"),
             (_, Some((load, behind, id))) => {
                 args.push(("behind", number(load.per_second())));
+                args.push(("at", if highest == Some(load) { "highest" } else { "lower" }.to_owned()));
                 part = subject.label(behind);
                 (if load <= subject.load { Tone::Bad } else { Tone::Warning }, id)
             }
@@ -237,10 +242,13 @@ pub(super) fn find<'a>(
         None => message("review-capacity-summary-none"),
     };
     let violated_at = search.violated.map(|(load, _)| load.per_second());
-    (
-        Capacity { highest_load, violated_at, summary, notes: search.notes(subject), points: search.points },
-        headline,
-    )
+    let mut endpoints = endpoints::points(subject, subject.load, today);
+    let highest = search.highest(subject).filter(|load| search.is_done && *load != subject.load);
+    if let Some((load, runs)) = highest.zip(search.met_runs.as_ref()) {
+        endpoints.extend(endpoints::points(subject, load, runs));
+    }
+    let notes = search.notes(subject);
+    (Capacity { highest_load, violated_at, summary, notes, points: search.points, endpoints }, headline)
 }
 
 /// Lists the objectives that any seed violated, each with its number of seeds if that is below `violating_seeds`.

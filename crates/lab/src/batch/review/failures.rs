@@ -74,7 +74,15 @@ pub(super) fn table<'a>(
 }
 
 fn cell_without_run(kind: FailureKind, outcome: Outcome, id: &str, why: String) -> FailureCell {
-    FailureCell { kind, outcome, violated_seconds: 0, text: message(id), why, run: None }
+    FailureCell {
+        kind,
+        outcome,
+        needs_operator: false,
+        violated_seconds: 0,
+        text: message(id),
+        why,
+        run: None,
+    }
 }
 
 impl Table<'_, '_> {
@@ -144,8 +152,9 @@ impl Table<'_, '_> {
         }
         let Self { subject, baseline, .. } = *self;
         let finished = runs.finished.iter().map(|&result| FailureRun { subject, kind, result, baseline });
-        let worst =
-            finished.max_by_key(|run| (run.outcome(), run.aftereffect().is_some(), run.violated_seconds()));
+        let worst = finished.max_by_key(|run| {
+            (run.outcome(), run.remedy().is_some(), run.aftereffect().is_some(), run.violated_seconds())
+        });
         let Some(worst) = worst.filter(|_| runs.is_complete) else {
             return cell_without_run(kind, Outcome::Pending, "review-pending", String::new());
         };
@@ -162,7 +171,8 @@ impl Table<'_, '_> {
             _ => "review-inconclusive",
         };
         let (text, why) = (translate(id, &[("seconds", seconds)]), worst.explain(target));
-        FailureCell { kind, outcome, violated_seconds, text, why, run: Some(worst.result.run.clone()) }
+        let (needs_operator, run) = (worst.remedy().is_some(), Some(worst.result.run.clone()));
+        FailureCell { kind, outcome, needs_operator, violated_seconds, text, why, run }
     }
 
     fn row(&self, subject: &str, label: String, description: String, cells: Vec<FailureCell>) -> FailureRow {
@@ -175,11 +185,13 @@ impl Table<'_, '_> {
             let cell = &cells[*index];
             let harshness = (cell.outcome == Outcome::Held)
                 .then(|| (has_hidden_effects(cell), cell.kind != FailureKind::Slow, *index));
-            (cell.outcome == Outcome::NotRecovered, aftereffect(cell).is_some(), cell.outcome, harshness)
+            let is_stuck = cell.outcome == Outcome::NotRecovered;
+            (is_stuck, cell.needs_operator, aftereffect(cell).is_some(), cell.outcome, harshness)
         };
         let featured = (0..cells.len()).rev().max_by_key(rank).unwrap_or(0);
         let recovery = match (cells[featured].outcome, aftereffect(&cells[featured])) {
             (Outcome::NotRecovered, _) => message("review-recovered-no"),
+            _ if cells[featured].needs_operator => message("review-recovered-operator"),
             _ if cells.iter().any(|cell| cell.outcome == Outcome::Pending) => String::new(),
             (_, Some((label, _))) => label,
             (Outcome::Held, _) if !has_hidden_effects(&cells[featured]) => {
@@ -218,18 +230,41 @@ impl Table<'_, '_> {
             ("stuck", stuck.to_string()),
             ("held", count(Outcome::Held).to_string()),
             ("seconds", RECOVERY_SECONDS.to_string()),
+            ("longest", cells.clone().map(|cell| cell.violated_seconds).max().unwrap_or(0).to_string()),
             ("cause", cause.to_owned()),
             ("part", self.subject.label(part)),
         ];
         let mut text = Sentence::new(id, &args);
-        let lingering = self.worst_runs.iter().filter(|run| run.aftereffect().is_some()).count();
-        if lingering > 0 {
-            text.append("review-failures-lingering", &[("count", lingering.to_string())]);
+        self.mention_remedies(&mut text);
+        let lingering = || self.worst_runs.iter().filter(|run| run.aftereffect().is_some());
+        for (id, is_avoided) in [("review-failures-lingering", false), ("review-failures-failback", true)] {
+            let count = lingering().filter(|run| run.result.avoided_region.is_some() == is_avoided).count();
+            if count > 0 {
+                text.append(id, &[("count", count.to_string())]);
+            }
         }
         if violating > 0 {
             let results: Vec<_> = self.worst_runs.iter().map(|run| run.result).collect();
             self.subject.mention_defaults(&mut text, &results);
         }
-        Headline { tone: if lingering > 0 && tone == Tone::Good { Tone::Warning } else { tone }, text }
+        let tone = match tone {
+            _ if cells.clone().any(|cell| cell.needs_operator) => Tone::Bad,
+            Tone::Good if lingering().next().is_some() => Tone::Warning,
+            _ => tone,
+        };
+        Headline { tone, text }
+    }
+
+    /// Adds to the headline the parts that need an operator, and the prevention if it is the same for all of them.
+    fn mention_remedies(&self, headline: &mut Sentence) {
+        let runs = || self.worst_runs.iter().filter(|run| run.remedy().is_some());
+        let Some(first) = runs().next() else { return };
+        let is_waiting = |part: &&Part| runs().filter_map(FailureRun::remedy).any(|it| it.part == part.name);
+        let labels: Vec<_> = self.subject.design.parts.iter().filter(is_waiting).map(Part::label).collect();
+        let args = [("count", runs().count().to_string()), ("part", labels.join(", "))];
+        headline.append("review-failures-operator", &args);
+        if let Some(id) = first.prevention().filter(|id| runs().all(|run| run.prevention() == Some(id))) {
+            headline.append(id, &[]);
+        }
     }
 }

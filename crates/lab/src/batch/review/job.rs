@@ -4,6 +4,7 @@ use netsplit_scenario::{Problems, Scenario};
 use serde::{Deserialize, Serialize};
 
 use super::calls::Calls;
+use super::endpoints::EndpointResult;
 use super::measure::JobRunner;
 use super::report::{FailureKind, Outcome};
 use super::usage::Usage;
@@ -121,6 +122,9 @@ pub struct JobResult {
     pub(super) p99_ms: Option<Fixed>,
     pub(super) goodput: Fixed,
     pub(super) error_percent: Fixed,
+    /// These are measured only for [`Case::Load`].
+    #[serde(default)]
+    pub(super) endpoints: Vec<EndpointResult>,
     /// For a failure, these cover only the last seconds before the repair.
     pub(super) usages: Vec<Usage>,
     /// The parts to which any call failed.
@@ -129,6 +133,9 @@ pub struct JobResult {
     /// The parts that have a leader.
     pub(super) led_parts: Vec<String>,
     pub(super) backlog: Option<Backlog>,
+    /// The entry point of a region whose traffic had not returned by the last seconds.
+    pub(super) avoided_region: Option<String>,
+    pub(super) remedy: Option<PartRemedy>,
     pub(super) cause: Option<Cause>,
     /// For a failure, its outcome and the seconds for which an objective was violated.
     pub(super) effect: Option<(Outcome, u64)>,
@@ -155,6 +162,14 @@ pub(super) struct Backlog {
     /// Whether they were still there at the end, and whether their number was still rising.
     pub remains: bool,
     pub is_growing: bool,
+}
+
+/// The [`Remedy`](crate::check::remedy::Remedy) that a part was waiting for when the run ended.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct PartRemedy {
+    pub part: String,
+    pub action: String,
+    pub text: String,
 }
 
 /// The diagnosis of a run's main incident.

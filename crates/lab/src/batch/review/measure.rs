@@ -7,11 +7,12 @@ use netsplit_scenario::design::{Category, Metric, Objective};
 use netsplit_sim::time::SECOND;
 
 use super::calls::CallMeter;
-use super::job::{Backlog, Case, Cause, Fixed, Job, JobResult, Key, RunId};
+use super::endpoints;
+use super::job::{Backlog, Case, Cause, Fixed, Job, JobResult, Key, PartRemedy, RunId};
 use super::report::Outcome;
 use super::subject::RECOVERY_SECONDS;
 use super::usage::UsageMeter;
-use super::violations::{Assessment, Tally};
+use super::violations::{Assessment, RECOVERED_SECONDS, Tally};
 use crate::check::grade::Grade;
 use crate::check::objectives::{label, measure, measure_all};
 use crate::i18n::text::{render_attribute, render_text, translate};
@@ -45,6 +46,8 @@ struct Samples {
     calls: CallMeter,
     /// The waiting messages of each queue at each sample.
     queues: BTreeMap<usize, Vec<u32>>,
+    /// The last sample at which a global balancer avoided a region, and that region's entry point.
+    last_avoided: Option<(usize, usize)>,
 }
 
 impl Samples {
@@ -53,6 +56,15 @@ impl Samples {
         for (index, part) in run.design().parts.iter().enumerate() {
             if part.category == Category::Queue {
                 self.queues.entry(index).or_default().push(run.stats(index).queued);
+            }
+            if part.category == Category::GlobalBalancer {
+                // A standby's health does not affect the traffic while the first region is healthy.
+                let active = if part.settings.choice("routing") == "failover" { 1 } else { usize::MAX };
+                let mut regions = part.steps.iter().map(|step| step.to).take(active).enumerate();
+                if let Some((_, entry)) = regions.find(|(region, _)| run.is_region_unhealthy(index, *region))
+                {
+                    self.last_avoided = Some((self.seconds as usize, entry));
+                }
             }
             if part.category == Category::Users && self.seconds > 0 {
                 self.successes += run.stats(index).goodput;
@@ -125,7 +137,9 @@ impl JobRunner {
         if *seconds as usize <= repaired_at {
             return None;
         }
-        let assessments: Vec<_> = tallies.iter().map(|tally| tally.assess(run, repaired_at)).collect();
+        let returned_at = self.samples.last_avoided.map_or(0, |(second, _)| second + 1);
+        let assessments: Vec<_> =
+            tallies.iter().map(|tally| tally.assess(run, repaired_at, returned_at)).collect();
         let is_settled = assessments.iter().all(|assessment| assessment.is_settled)
             && !calls.calls(run).iter().any(|calls| calls.still_fail(&[]))
             && self.samples.backlog(run, repaired_at).is_none_or(|backlog| !backlog.remains);
@@ -156,6 +170,8 @@ impl JobRunner {
         let led_parts = experiment.member_names().filter(|name| experiment.part_leader(name).is_some());
         let at_end = matches!(effect, Some((Outcome::NotRecovered, _)));
         let cause = cause(run, at_end, violation.is_some() || effect.is_some());
+        let avoided =
+            samples.last_avoided.filter(|(at, _)| at + RECOVERED_SECONDS >= samples.seconds as usize);
         JobResult {
             run: RunId { key: self.key.clone(), seconds: run.now().div_ceil(SECOND) },
             violation,
@@ -164,14 +180,26 @@ impl JobRunner {
             p99_ms: figure(Metric::Latency(99.0)),
             goodput: Fixed::new(samples.successes / samples.seconds.max(1) as f64),
             error_percent: figure(Metric::Errors).unwrap_or_default(),
+            endpoints: match self.key.case {
+                Case::Load(_) => endpoints::measure(experiment, run, samples.seconds),
+                _ => Vec::new(),
+            },
             usages: samples.usage.usages(run),
             calls: samples.calls.calls(run),
             led_parts: led_parts.map(str::to_owned).collect(),
             backlog: samples.backlog(run, repaired_at),
+            avoided_region: avoided.map(|(_, entry)| run.design().parts[entry].name.clone()),
+            remedy: remedy(experiment),
             cause,
             effect,
         }
     }
+}
+
+fn remedy(experiment: &Experiment) -> Option<PartRemedy> {
+    let remedy = experiment.remedy()?;
+    let part = remedy.node?.split('.').next()?.to_owned();
+    Some(PartRemedy { part, action: remedy.action, text: remedy.sentence })
 }
 
 /// Picks the incident that failed the most requests, or else lasted longest. With `at_end`, it must be ongoing.

@@ -3,7 +3,7 @@
 
 use netsplit_scenario::design::{Category, Metric, Part};
 
-use super::job::JobResult;
+use super::job::{JobResult, PartRemedy};
 use super::report::{FailureKind, Outcome};
 use super::subject::{FAULT_SECONDS, Subject, design_catalog, is_any, number_setting, setting};
 use super::text::{message, millis, number, percent, share};
@@ -46,7 +46,24 @@ impl FailureRun<'_> {
             sentences.push(translate("review-why-held", &[("latency", latency), ("errors", errors)]));
         }
         sentences.extend(self.aftereffect().map(|(_, sentence)| sentence));
+        if let Some(remedy) = self.remedy() {
+            sentences
+                .push(translate("review-recovered-operator.description", &[("remedy", remedy.text.clone())]));
+            sentences.extend(self.prevention().map(message));
+        }
         sentences.join(" ")
+    }
+
+    /// Returns the step that an operator has to take because of the failure.
+    pub fn remedy(&self) -> Option<&PartRemedy> {
+        self.result.remedy.as_ref().filter(|_| self.result.remedy != self.baseline.remedy)
+    }
+
+    /// Returns the id of a message about the setting that would make that step unnecessary.
+    pub fn prevention(&self) -> Option<&'static str> {
+        let remedy = self.remedy()?;
+        let part = self.subject.design.part(&remedy.part)?;
+        (remedy.action == "demote" && setting(part, "fencing") == "none").then_some("review-prevent-fencing")
     }
 
     /// Describes the harm that the objectives do not measure.
@@ -77,7 +94,7 @@ impl FailureRun<'_> {
             (_, Some(backlog)) if backlog.remains && baseline.growing_queue().is_none() => {
                 ("review-recovered-backlog", &backlog.queue, 0.0)
             }
-            _ => return None,
+            _ => ("review-recovered-failback", result.avoided_region.as_ref()?, 0.0),
         };
         let args = [("part", subject.label(part)), ("share", share(failed))];
         Some((message(id), translate(&format!("{id}.description"), &args)))
@@ -144,6 +161,7 @@ impl FailureRun<'_> {
         let flows = || direct_flows(self.subject, part);
         let has_failed_over =
             self.result.led_parts.contains(&part.name) && self.violated_seconds() < FAULT_SECONDS;
+        let is_region = self.subject.design.parts.iter().any(|it| it.regions.contains(&part.name));
         let id = match design_catalog().category(part)? {
             _ if self.kind == FailureKind::AllDown => return None,
             _ if self.instances(part) == 1 => "review-why-one-instance",
@@ -152,6 +170,7 @@ impl FailureRun<'_> {
             Category::Cdn | Category::GlobalBalancer => "review-why-steering",
             Category::Service if flows().any(|flow| !flow.has_retries) => "review-why-round-robin",
             Category::Service if flows().next().is_some() => "review-why-round-robin-retries",
+            Category::Service if is_region => "review-why-region-instances",
             _ => return None,
         };
         Some(about(part, id))

@@ -24,6 +24,7 @@ mod assumptions;
 mod calls;
 mod capacity;
 mod charts;
+mod endpoints;
 mod export;
 mod failures;
 mod job;

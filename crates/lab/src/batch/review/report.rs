@@ -80,6 +80,26 @@ pub struct Capacity {
     pub notes: Vec<String>,
     /// The loads at which all seeds have run, lowest first.
     pub points: Vec<LoadPoint>,
+    /// Each endpoint at today's load, and then at the highest load. It is empty unless users ask for several.
+    pub endpoints: Vec<EndpointPoint>,
+}
+
+/// The users' requests to one endpoint at one load. Each figure is the median over the seeds.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[non_exhaustive]
+pub struct EndpointPoint {
+    /// The endpoint's name.
+    pub name: String,
+    /// The offered load of all endpoints together.
+    pub load: f64,
+    /// The successful requests per second.
+    pub goodput: f64,
+    /// The share of requests that failed, if any ended.
+    pub error_percent: Option<f64>,
+    /// The p50 latency of successful requests, if there were any.
+    pub p50_ms: Option<f64>,
+    /// Their p99 latency.
+    pub p99_ms: Option<f64>,
 }
 
 /// The results of all seeds at one load.
@@ -210,8 +230,10 @@ pub struct FailureRow {
 pub struct FailureCell {
     /// The failure.
     pub kind: FailureKind,
-    /// Its effect.
+    /// Its effect on the objectives.
     pub outcome: Outcome,
+    /// Whether it left a part that cannot recover on its own, even if the objectives hold.
+    pub needs_operator: bool,
     /// The time for which an objective was violated.
     pub violated_seconds: u64,
     /// For example, "Violated for 6 s".

@@ -22,6 +22,7 @@ impl State {
 }
 
 /// The runs of one case, in the order of their seeds.
+#[derive(Clone)]
 pub(super) struct Runs<'a> {
     pub finished: Vec<&'a JobResult>,
     pub refusal: Option<&'a str>,

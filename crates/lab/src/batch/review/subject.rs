@@ -212,7 +212,7 @@ impl Subject {
     }
 
     /// Returns the fraction of all requests that ask for an endpoint.
-    fn share_of(&self, endpoint: &str) -> f64 {
+    pub fn share_of(&self, endpoint: &str) -> f64 {
         let rate = |part: &Part| {
             let endpoints = self.design.endpoints_behind(part.calls.as_ref()?);
             let total: f64 = endpoints.iter().map(|name| part.weight_of(name)).sum();

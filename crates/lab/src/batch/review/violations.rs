@@ -127,7 +127,8 @@ impl Tally {
     }
 
     /// Judges the seconds so far, up to the first in which an open request may still turn out either way.
-    pub fn assess(&self, run: Run<'_>, repaired_at: usize) -> Assessment {
+    /// `returned_at` is the second from which the traffic has taken its usual route.
+    pub fn assess(&self, run: Run<'_>, repaired_at: usize, returned_at: usize) -> Assessment {
         let (mut seconds, mut decided) = (self.seconds.clone(), self.seconds.len());
         for span in run.open_spans() {
             match self.second_of(run, &span) {
@@ -142,7 +143,8 @@ impl Tally {
         {
             count.bad += failures;
         }
-        let mut assessment = assess(&seconds[..decided], allowed_share(&self.objective), repaired_at);
+        let mut assessment =
+            assess(&seconds[..decided], allowed_share(&self.objective), repaired_at, returned_at);
         assessment.violated.resize(seconds.len(), assessment.outcome == Outcome::NotRecovered);
         assessment
     }
@@ -152,7 +154,7 @@ pub(super) struct Assessment {
     pub outcome: Outcome,
     /// For each second, whether the objective was violated.
     pub violated: Vec<bool>,
-    /// Whether it has held for long enough after the repair that the run can stop.
+    /// Whether it has held for long enough after the repair and any failback that the run can stop.
     pub is_settled: bool,
 }
 
@@ -174,7 +176,7 @@ fn find_periods(seconds: &[Count], within: Range<usize>, allowed: f64, found: &m
     }
 }
 
-fn assess(seconds: &[Count], allowed: f64, repaired_at: usize) -> Assessment {
+fn assess(seconds: &[Count], allowed: f64, repaired_at: usize, returned_at: usize) -> Assessment {
     let sum = |range: Range<usize>| seconds.iter().take(range.end).skip(range.start).sum::<Count>();
     let (end, mut periods) = (seconds.len(), Vec::new());
     find_periods(seconds, 0..end, allowed, &mut periods);
@@ -207,7 +209,7 @@ fn assess(seconds: &[Count], allowed: f64, repaired_at: usize) -> Assessment {
             }
         }
     };
-    let quiet = periods.last().map_or(0, |last| last.end).max(repaired_at)..end;
+    let quiet = periods.last().map_or(0, |last| last.end).max(repaired_at).max(returned_at)..end;
     let is_settled = matches!(outcome, Outcome::Held | Outcome::Recovered)
         && quiet.len() >= SETTLED_SECONDS
         && sum(quiet).clearly_meets(allowed);

@@ -2,7 +2,7 @@
 
 use crate::batch::review::text::{Sentence, message, millis, number, percent, share};
 use crate::batch::review::{
-    Assumption, FailureRow, LoadPoint, Report, RunId, Saturation, ServiceSize, Spread, Tone,
+    Assumption, EndpointPoint, FailureRow, LoadPoint, Report, RunId, Saturation, ServiceSize, Spread, Tone,
 };
 use crate::i18n::text::{translate, translate_count};
 
@@ -84,6 +84,11 @@ pub(super) fn blocks(report: &Report) -> Vec<Block<'_>> {
         out.paragraph(&message("review-spread"));
     }
     out.paragraph(&capacity.notes.join(" "));
+    if !capacity.endpoints.is_empty() {
+        out.section("review-endpoints", &message("review-endpoints-summary"));
+        let row = |point: &EndpointPoint| point.cells().iter().map(|cell| plain(cell)).collect();
+        out.table(EndpointPoint::COLUMNS, capacity.endpoints.iter().map(row).collect());
+    }
 
     out.section("review-saturation", &message("review-saturation-summary"));
     let header = ["review-part", "review-load-today", "review-saturates-at"];

@@ -278,6 +278,25 @@ fn rate_limits_are_ranked_by_their_busiest_bucket() {
     }
 }
 
+#[test]
+fn each_requested_endpoint_has_results_at_todays_load_and_the_highest() {
+    let mut document = half_loaded();
+    document["systems"][0]["mix"] = json!({"slow": 3, "fast": 1});
+    document["systems"][1]["endpoints"] =
+        json!([{"name": "slow"}, {"name": "unused"}, {"name": "fast", "work": "10ms"}]);
+    let (review, Report { capacity, .. }) = complete(&document, 1);
+    let [slow, fast, highest, _] = &capacity.endpoints[..] else { panic!("{capacity:?}") };
+    assert_eq!(Some(highest.load), capacity.highest_load);
+    for (point, goodput, p50) in [(slow, 6.0..9.0, 100.0..110.0), (fast, 1.5..3.5, 10.0..15.0)] {
+        assert!(goodput.contains(&point.goodput) && p50.contains(&point.p50_ms.unwrap()), "{point:?}");
+    }
+    assert!(highest.p99_ms > slow.p99_ms);
+    assert!(review.export(Format::Markdown, "").contains("| fast | 10/s |"));
+
+    document["systems"][0]["mix"] = json!({"slow": 1});
+    assert!(complete(&document, 1).1.capacity.endpoints.is_empty());
+}
+
 fn size_for(document: &Value, load: f64) -> Sizing {
     let (mut review, mut options) = (plan(document, 1), Options::default());
     (options.seeds, options.target_load) = (0..1, Some(load));

@@ -1,6 +1,6 @@
 //! The reasons in the table of single failures, checked against the runs.
 
-use netsplit_lab::batch::review::{FailureCell, FailureRow, Outcome, Report};
+use netsplit_lab::batch::review::{FailureCell, FailureRow, Outcome, Report, Tone};
 use netsplit_lab::scenario;
 use netsplit_testkit::documents;
 use serde_json::{Value, json};
@@ -93,7 +93,7 @@ fn a_database_is_down_until_its_failover_or_its_repair() {
         );
         let [killed, ..] = cells(&document, "db");
         assert_reason(&killed, seconds, reason);
-        assert!(killed.why.ends_with("Endpoints that need db: save."), "{killed:?}");
+        assert!(killed.why.contains("Endpoints that need db: save."), "{killed:?}");
     }
 }
 
@@ -165,4 +165,59 @@ fn a_retry_can_reach_the_failed_instance_again() {
     let mut document = single(users, json!({"rate_limit": 50}), json!(["errors < 5%"]));
     document["systems"][1]["nodes"] = json!(2);
     assert_reason(&cells(&document, "shop")[1], 15..=22, "even a retry can go to the failed one");
+}
+
+#[test]
+fn two_primaries_need_an_operator_unless_there_is_fencing() {
+    let mut document = half_loaded();
+    document["systems"][1]["steps"] = json!([{"do": "write", "to": "db"}]);
+    let params = json!({"failover": "timeout"});
+    add_parts(&mut document, [json!({"name": "db", "system": "postgresql", "nodes": 3, "params": params})]);
+    let (_, report) = complete(&document, 1);
+    let (db, headline) = (row(&report, "db"), &report.headlines[1]);
+    assert_eq!((db.recovery.as_str(), headline.tone), ("Needs an operator", Tone::Bad));
+    assert_reason(&db.cells[db.featured], 2..=12, "both accept writes");
+    assert!(headline.text.to_string().contains("has to repair db. Turn on fencing"), "{headline:?}");
+
+    document["systems"][2]["params"]["fencing"] = json!("followers");
+    assert_eq!(row(&complete(&document, 1).1, "db").recovery, "Yes");
+}
+
+#[test]
+fn a_run_waits_for_the_failback() {
+    // The database fails over to the west, so the east is too slow once its traffic has returned.
+    let mut document = two_regions();
+    for service in [1, 3] {
+        document["systems"][service]["steps"] = json!([{"do": "write", "to": "db"}]);
+        document["systems"][service]["params"] = json!({"rate_limit": 20, "burst": 100});
+    }
+    let params = json!({"failover": "timeout", "fencing": "followers"});
+    add_parts(&mut document, [json!({"name": "db", "system": "postgresql", "nodes": 3, "params": params})]);
+    document["systems"][2]["params"] = json!({"healthy_threshold": 3});
+    document["objectives"] = json!(["p90 < 60ms", "errors < 10%"]);
+    document["topology"] = json!({
+        "zones": [
+            {"name": "east", "nodes": ["shop", "db.n1"]},
+            {"name": "west", "nodes": ["standby", "db.n2", "db.n3"]},
+        ],
+        "zone_latency": [{"from": "east", "to": "west", "latency": "35ms"}],
+    });
+    let (_, report) = complete(&document, 1);
+    assert_eq!(row(&report, "east").recovery, "No");
+    assert!(report.assumptions.typed.iter().any(|row| row.values == ["east ↔ west: 35 ms"]));
+}
+
+#[test]
+fn a_region_has_not_recovered_while_it_is_marked_unhealthy() {
+    let mut document = two_regions();
+    document["systems"][1]["nodes"] = json!(2);
+    document["systems"][2]["params"] = json!({"healthy_threshold": 10});
+    let (_, report) = complete(&document, 1);
+    let shop = row(&report, "shop");
+    assert_eq!(shop.recovery, "No failback yet");
+    assert_reason(&shop.cells[0], 18..=21, "removes only whole regions");
+    let cells = report.failures.parts.iter().flat_map(|row| &row.cells);
+    let longest = cells.map(|cell| cell.violated_seconds).max().unwrap();
+    let headline = report.headlines[1].text.to_string();
+    assert!(headline.contains(&format!("up to {longest} s")) && headline.contains("too soon"), "{headline}");
 }
