@@ -255,11 +255,17 @@ design-degraded = Es gibt keinen Engpass, obwohl in { $part } { $count } von { $
         }.
 design-degraded-cluster = Es gibt keinen Engpass, obwohl in { $cluster } nicht alle Worker-Knoten laufen (ausgefallen: { $count } von { $nodes }).
 design-saturated = { $part } ist der Engpass: { $load } % Last, { $rate } Aufrufe pro Sekunde und { $count } in der Queue.
-    .past = { $part } war der Engpass: { $load } % Last, bis zu { $rate } Aufrufe pro Sekunde und bis zu { $count } in der Queue.
+    .past = { $part } war der Engpass: in der Spitze { $load } % Last, bis zu { $rate } Aufrufe pro Sekunde{ $count ->
+            [0] {""}
+           *[other] {" "}und bis zu { $count } in der Queue
+        }.
 design-saturated-behind = { $part } ist der Engpass: { $load } % Last, { $rate } Aufrufe pro Sekunde und { $count } in der eigenen Queue oder in { $router }.
-    .past = { $part } war der Engpass: { $load } % Last, bis zu { $rate } Aufrufe pro Sekunde und bis zu { $count } in der eigenen Queue oder in { $router }.
+    .past = { $part } war der Engpass: in der Spitze { $load } % Last, bis zu { $rate } Aufrufe pro Sekunde{ $count ->
+            [0] {""}
+           *[other] {" "}und bis zu { $count } in der eigenen Queue oder in { $router }
+        }.
 design-saturated-cpu = { $part } ist der Engpass: Das CPU-Limit ({ $value } pro Instanz) ist zu { $load } % ausgelastet.
-    .past = { $part } war der Engpass: Das CPU-Limit ({ $value } pro Instanz) war zu { $load } % ausgelastet.
+    .past = { $part } war der Engpass: Das CPU-Limit ({ $value } pro Instanz) war in der Spitze zu { $load } % ausgelastet.
 design-saturated-cpu-shedding = { $part } ist der Engpass: Aufrufe stauen sich am CPU-Limit ({ $value } pro Instanz) und werden verworfen, wenn sie länger als max_queue_wait ({ $timeout }) warten.
     .past = { $part } war der Engpass: Aufrufe stauten sich am CPU-Limit ({ $value } pro Instanz) und wurden verworfen, wenn sie länger als max_queue_wait ({ $timeout }) warteten.
 design-saturated-shedding = { $part } ist der Engpass: Aufrufe, die länger als max_queue_wait ({ $timeout }) auf einen Worker warten, werden verworfen.
@@ -301,17 +307,17 @@ design-no-healthy-region = { $router } hat keine gesunde Region mehr und kann { 
     .past = { $router } hatte keine gesunde Region mehr und konnte das Problem deshalb nicht umgehen.
 design-regions-fail-open = Keine Region hat die Health Checks bestanden, sodass { $part } die Anfragen verteilt, als wären alle gesund.
 design-queue-limit = { $part } ist der Engpass: Aufrufe werden abgewiesen, wenn eine Lastspitze die Worker und queue_limit ({ $value }) übersteigt, obwohl die mittlere Last nur { $load } % beträgt.
-    .past = { $part } war der Engpass: Aufrufe wurden abgewiesen, wenn eine Lastspitze die Worker und queue_limit ({ $value }) überstieg, obwohl die mittlere Last nur { $load } % betrug.
+    .past = { $part } war der Engpass: Aufrufe wurden abgewiesen, wenn eine Lastspitze die Worker und queue_limit ({ $value }) überstieg, obwohl die mittlere Last in dieser Sekunde nur { $load } % betrug.
 design-cache-full = { $part } ist der Engpass: Dort landen die Cache-Misses von { $cache }, dessen Kapazität (capacity) von { $value } erschöpft ist und dessen Trefferquote nur { $hits } % beträgt.
-    .past = { $part } war der Engpass: Dort landeten die Cache-Misses von { $cache }, dessen Kapazität (capacity) von { $value } erschöpft war und dessen Trefferquote nur { $hits } % betrug.
+    .past = { $part } war der Engpass: Dort landeten die Cache-Misses von { $cache }, dessen Kapazität (capacity) von { $value } erschöpft war und dessen Trefferquote zeitweise nur { $hits } % betrug.
 design-retry-storm = { $part } ist der Engpass: { $load } % Last und { $rate } Aufrufe pro Sekunde, davon { $share } % Wiederholungen.
-    .past = { $part } war der Engpass: { $load } % Last und { $rate } Aufrufe pro Sekunde, davon { $share } % Wiederholungen.
+    .past = { $part } war der Engpass: in der Spitze { $load } % Last und im Mittel { $rate } Aufrufe pro Sekunde, davon { $share } % Wiederholungen.
 design-fallback-saturated = { $part } ist mit { $load } % Auslastung der Engpass: Es springt für { $primary } ein, dessen Aufrufe fehlschlagen.
-    .past = { $part } war mit { $load } % Auslastung der Engpass: Es sprang für { $primary } ein, dessen Aufrufe fehlschlugen.
+    .past = { $part } war mit zeitweise { $load } % Auslastung der Engpass: Es sprang für { $primary } ein, dessen Aufrufe fehlschlugen.
 design-queueing = Eine Lastspitze belegt alle Worker von { $part }, obwohl die mittlere Last nur { $load } % beträgt.
-    .past = Eine Lastspitze belegte alle Worker von { $part }, obwohl die mittlere Last nur { $load } % betrug.
+    .past = Eine Lastspitze belegte alle Worker von { $part }, obwohl die mittlere Last in dieser Sekunde nur { $load } % betrug.
 design-queueing-cpu = Eine Lastspitze staut sich vor der CPU von { $part }, obwohl die mittlere Last nur { $load } % beträgt.
-    .past = Eine Lastspitze staute sich vor der CPU von { $part }, obwohl die mittlere Last nur { $load } % betrug.
+    .past = Eine Lastspitze staute sich vor der CPU von { $part }, obwohl die mittlere Last in dieser Sekunde nur { $load } % betrug.
 design-few-workers = { $part } ist der Engpass: Es gibt zu wenige Worker. Sie warten { $share } % ihrer Zeit auf { $target }, obwohl dort keine Überlast herrscht.
     .past = { $part } war der Engpass: Es gab zu wenige Worker. Sie warteten { $share } % ihrer Zeit auf { $target }, obwohl dort keine Überlast herrschte.
 design-node-full = { $part } ist der Engpass: Bei { $node } stauen sich Aufrufe, obwohl andere Knoten freie Worker haben.
@@ -319,18 +325,18 @@ design-node-full = { $part } ist der Engpass: Bei { $node } stauen sich Aufrufe,
 design-pods-full = { $part } ist der Engpass: Einige der { $pods } Pods sind voll, sodass Aufrufe dort warten, während andere Pods freie Worker haben.
     .past = { $part } war der Engpass: Einige der { $pods } Pods waren voll, sodass Aufrufe dort warteten, während andere Pods freie Worker hatten.
 design-cache-misses = { $part } ist der Engpass: Dort landen die Cache-Misses von { $cache }, dessen Trefferquote nur { $hits } % beträgt.
-    .past = { $part } war der Engpass: Dort landeten die Cache-Misses von { $cache }, dessen Trefferquote nur { $hits } % betrug.
+    .past = { $part } war der Engpass: Dort landeten die Cache-Misses von { $cache }, dessen Trefferquote zeitweise nur { $hits } % betrug.
 design-disk-saturated = { $part } ist der Engpass: Die Festplatte von { $node } ist zu { $load } % ausgelastet, und Schreibzugriffe warten auf sie.
-    .past = { $part } war der Engpass: Die Festplatte von { $node } war zu { $load } % ausgelastet, und Schreibzugriffe mussten auf sie warten.
+    .past = { $part } war der Engpass: Die Festplatte von { $node } war in der Spitze zu { $load } % ausgelastet, und Schreibzugriffe mussten auf sie warten.
 design-consumer-behind = { $part } ist der Engpass und hält mit { $queue } nicht Schritt. Der Rückstau ist auf { $count } gewachsen.
     .past = { $part } war der Engpass und hielt mit { $queue } nicht Schritt. Der Rückstau wuchs auf { $count }.
 design-consumer-uneven = { $part } ist der Engpass: { $node } schafft seinen Anteil von { $queue } nicht, obwohl andere Instanzen freie Worker haben. Der Rückstau beträgt { $count }.
     .past = { $part } war der Engpass: { $node } schaffte seinen Anteil von { $queue } nicht, obwohl andere Instanzen freie Worker hatten. Der Rückstau wuchs auf { $count }.
 design-catching-up = { $part } holt den Rückstau aus { $queue } auf. Er ist auf { $count } gesunken.
 design-slow = { $part } ist die Ursache: { $node } braucht { $time } für Arbeit, die { $usual } dauern sollte.
-    .past = { $part } war die Ursache: { $node } brauchte { $time } für Arbeit, die { $usual } dauern sollte.
+    .past = { $part } war die Ursache: { $node } brauchte in der Spitze { $time } für Arbeit, die { $usual } dauern sollte.
 design-slow-part = { $part } ist die Ursache und braucht { $time } für Arbeit, die { $usual } dauern sollte.
-    .past = { $part } war die Ursache und brauchte { $time } für Arbeit, die { $usual } dauern sollte.
+    .past = { $part } war die Ursache und brauchte in der Spitze { $time } für Arbeit, die { $usual } dauern sollte.
 design-down = { $part } ist die Ursache: { $count } von { $nodes } { $unit ->
             [instances] Instanzen
            *[other] Knoten
@@ -402,7 +408,7 @@ design-cut-inside = Das Netzwerk ist die Ursache: Verbindungen zwischen den Knot
 design-slow-link = Das Netzwerk ist die Ursache: Nachrichten zwischen { $peer } und { $part } brauchen viel länger als sonst.
     .past = Das Netzwerk war die Ursache: Nachrichten zwischen { $peer } und { $part } brauchten viel länger als sonst.
 design-distant = Die Entfernung zu { $part } ist die Ursache: Die Aufrufe gehen an { $node }, { $latency } von { $peer } entfernt. Sie dauern { $time } statt zuvor { $usual }.
-    .past = Die Entfernung zu { $part } war die Ursache: Die Aufrufe gingen an { $node }, { $latency } von { $peer } entfernt. Sie dauerten { $time } statt zuvor { $usual }.
+    .past = Die Entfernung zu { $part } war die Ursache: Die Aufrufe gingen an { $node }, { $latency } von { $peer } entfernt. Sie dauerten in der Spitze { $time } statt zuvor { $usual }.
 design-disk-stalled = { $part } ist die Ursache: Auf { $count } seiner Knoten hängt die Festplatte.
     .past = { $part } war die Ursache: Auf { $count } seiner Knoten hing die Festplatte.
 design-disk-full = { $part } ist die Ursache: Auf { $count } seiner Knoten ist die Festplatte voll.
@@ -478,9 +484,15 @@ design-unanswered = Aufrufe von { $part } bleiben bis zum Timeout von { $timeout
 design-limit-rejects = { $part } ist der Engpass: Aufrufe über { $setting } ({ $value }) hinaus werden abgewiesen, obwohl { $service } nicht überlastet ist.
     .past = { $part } war der Engpass: Aufrufe über { $setting } ({ $value }) hinaus wurden abgewiesen, obwohl { $service } nicht überlastet war.
 design-limit-queues = { $part } ist der Engpass: Wegen maxconn ({ $value } pro Instanz) müssen Aufrufe warten, obwohl { $service } nicht überlastet ist. Die Länge der Queue beträgt { $count }.
-    .past = { $part } war der Engpass: Wegen maxconn ({ $value } pro Instanz) mussten Aufrufe warten, obwohl { $service } nicht überlastet war. Die Länge der Queue betrug bis zu { $count }.
+    .past = { $part } war der Engpass: Wegen maxconn ({ $value } pro Instanz) mussten Aufrufe warten, obwohl { $service } nicht überlastet war.{ $count ->
+            [0] {""}
+           *[other] {" "}Die Länge der Queue betrug bis zu { $count }.
+        }
 design-limit-queues-too-long = { $part } ist der Engpass: Wegen maxconn ({ $value } pro Instanz) müssen Aufrufe warten und laufen in { $caller } nach { $timeout } in einen Timeout, obwohl { $service } nicht überlastet ist. Die Länge der Queue beträgt { $count }.
-    .past = { $part } war der Engpass: Wegen maxconn ({ $value } pro Instanz) mussten Aufrufe warten und liefen in { $caller } nach { $timeout } in einen Timeout, obwohl { $service } nicht überlastet war. Die Länge der Queue betrug bis zu { $count }.
+    .past = { $part } war der Engpass: Wegen maxconn ({ $value } pro Instanz) mussten Aufrufe warten und liefen in { $caller } nach { $timeout } in einen Timeout, obwohl { $service } nicht überlastet war.{ $count ->
+            [0] {""}
+           *[other] {" "}Die Länge der Queue betrug bis zu { $count }.
+        }
 design-limit-overflows = { $part } ist der Engpass: Wegen maxconn ({ $maxconn } pro Instanz) müssen Aufrufe warten und scheitern an { $setting } ({ $value }), obwohl { $service } nicht überlastet ist.
     .past = { $part } war der Engpass: Wegen maxconn ({ $maxconn } pro Instanz) mussten Aufrufe warten und scheiterten an { $setting } ({ $value }), obwohl { $service } nicht überlastet war.
 design-limit-expires = { $part } ist die Ursache: { $setting } ({ $value }) läuft ab, bevor { $service } antwortet, obwohl { $service } weder ausgefallen noch überlastet ist.
@@ -503,12 +515,30 @@ design-limit-batches = { $part } ist der Engpass: Wegen { $setting } ({ $value }
     .past = { $part } war der Engpass: Wegen { $setting } ({ $value }) holte { $service } zu wenige Nachrichten auf einmal, um die Worker auszulasten.
 design-limit-redelivers = { $part } ist die Ursache: { $setting } ({ $value }) läuft ab, bevor { $service } die Nachrichten verarbeitet hat, daher werden sie erneut zugestellt.
     .past = { $part } war die Ursache: { $setting } ({ $value }) lief ab, bevor { $service } die Nachrichten verarbeitet hatte, daher wurden sie erneut zugestellt.
-design-delayed = Aufrufe von { $part } dauern { $time } statt der üblichen { $usual }. Es herrscht keine Überlast, also kann die Verzögerung dort oder im Netzwerk entstehen.
-    .past = Aufrufe von { $part } dauerten { $time } statt der üblichen { $usual }. Es herrschte keine Überlast, also kann die Verzögerung dort oder im Netzwerk entstanden sein.
-design-delayed-in-transit = Das Netzwerk ist die Ursache: Aufrufe von { $part } sind { $time } unterwegs statt der üblichen { $usual }.
-    .past = Das Netzwerk war die Ursache: Aufrufe von { $part } waren { $time } unterwegs statt der üblichen { $usual }.
-design-delayed-behind = Aufrufe über { $router } an { $part } sind { $time } unterwegs statt der üblichen { $usual }. Auf welcher Seite von { $router } sie verzögert werden, ist unklar.
-    .past = Aufrufe über { $router } an { $part } waren { $time } unterwegs statt der üblichen { $usual }. Auf welcher Seite von { $router } sie verzögert wurden, ist unklar.
+design-delayed = Aufrufe von { $part } dauern { $bound ->
+            [lower] mindestens { $time }
+           *[none] { $time }
+        } statt der üblichen { $usual }. Es herrscht keine Überlast, also kann die Verzögerung dort oder im Netzwerk entstehen.
+    .past = Aufrufe von { $part } dauerten in der Spitze { $bound ->
+            [lower] mindestens { $time }
+           *[none] { $time }
+        } statt der üblichen { $usual }. Es herrschte keine Überlast, also kann die Verzögerung dort oder im Netzwerk entstanden sein.
+design-delayed-in-transit = Das Netzwerk ist die Ursache: Aufrufe von { $part } sind { $bound ->
+            [lower] mindestens { $time }
+           *[none] { $time }
+        } unterwegs statt der üblichen { $usual }.
+    .past = Das Netzwerk war die Ursache: Aufrufe von { $part } waren in der Spitze { $bound ->
+            [lower] mindestens { $time }
+           *[none] { $time }
+        } unterwegs statt der üblichen { $usual }.
+design-delayed-behind = Aufrufe über { $router } an { $part } sind { $bound ->
+            [lower] mindestens { $time }
+           *[none] { $time }
+        } unterwegs statt der üblichen { $usual }. Auf welcher Seite von { $router } sie verzögert werden, ist unklar.
+    .past = Aufrufe über { $router } an { $part } waren in der Spitze { $bound ->
+            [lower] mindestens { $time }
+           *[none] { $time }
+        } unterwegs statt der üblichen { $usual }. Auf welcher Seite von { $router } sie verzögert wurden, ist unklar.
 design-backlog = Der Rückstau in { $queue } ist auf { $count } gewachsen, obwohl { $part } freie Worker hat. Die Ursache ist unklar.
     .past = Der Rückstau in { $queue } wuchs auf { $count }, obwohl { $part } freie Worker hatte. Die Ursache ist unklar.
 design-starting = { $part } ist noch nicht bereit.

@@ -259,11 +259,17 @@ design-degraded-cluster = There is no bottleneck, although { $count } of the { $
            *[other] are
         } down.
 design-saturated = { $part } is the bottleneck at { $load }% load, with calls arriving at { $rate }/s and { $count } waiting in its queue.
-    .past = { $part } was the bottleneck at { $load }% load, with calls arriving at up to { $rate }/s and up to { $count } waiting in its queue.
+    .past = { $part } was the bottleneck and reached { $load }% load, with calls arriving at up to { $rate }/s{ $count ->
+            [0] {""}
+           *[other] {" "}and up to { $count } waiting in its queue
+        }.
 design-saturated-behind = { $part } is the bottleneck at { $load }% load, with calls arriving at { $rate }/s and { $count } waiting in its queue or in { $router }.
-    .past = { $part } was the bottleneck at { $load }% load, with calls arriving at up to { $rate }/s and up to { $count } waiting in its queue or in { $router }.
+    .past = { $part } was the bottleneck and reached { $load }% load, with calls arriving at up to { $rate }/s{ $count ->
+            [0] {""}
+           *[other] {" "}and up to { $count } waiting in its queue or in { $router }
+        }.
 design-saturated-cpu = { $part } is the bottleneck: it runs at { $load }% of its CPU limit of { $value } per instance.
-    .past = { $part } was the bottleneck: it ran at { $load }% of its CPU limit of { $value } per instance.
+    .past = { $part } was the bottleneck: it reached { $load }% of its CPU limit of { $value } per instance.
 design-saturated-cpu-shedding = { $part } is the bottleneck: calls queue at its CPU limit of { $value } per instance, and it sheds those that wait longer than its max_queue_wait of { $timeout }.
     .past = { $part } was the bottleneck: calls queued at its CPU limit of { $value } per instance, and it shed those that waited longer than its max_queue_wait of { $timeout }.
 design-saturated-shedding = { $part } is the bottleneck: it sheds the calls that wait for a worker longer than its max_queue_wait of { $timeout }.
@@ -305,17 +311,17 @@ design-no-healthy-region = { $router } has no healthy region left, so it cannot 
     .past = { $router } had no healthy region left, so it could not route around the problem.
 design-regions-fail-open = Every region has failed its health checks, so { $part } is routing requests as if all were healthy.
 design-queue-limit = { $part } is the bottleneck: it rejects calls when a burst exceeds its workers and its queue_limit of { $value }, although its average load is only { $load }%.
-    .past = { $part } was the bottleneck: it rejected calls when a burst exceeded its workers and its queue_limit of { $value }, although its average load was only { $load }%.
+    .past = { $part } was the bottleneck: it rejected calls when a burst exceeded its workers and its queue_limit of { $value }, although its average load in that second was only { $load }%.
 design-cache-full = { $part } is the bottleneck: it gets the lookups that miss { $cache }, which is full at its capacity of { $value } and has a hit rate of only { $hits }%.
-    .past = { $part } was the bottleneck: it got the lookups that missed { $cache }, which was full at its capacity of { $value } and had a hit rate of only { $hits }%.
+    .past = { $part } was the bottleneck: it got the lookups that missed { $cache }, which was full at its capacity of { $value } and had a hit rate of only { $hits }% at the peak.
 design-retry-storm = { $part } is the bottleneck at { $load }% load: calls are arriving at { $rate }/s, and { $share }% of them are retries.
-    .past = { $part } was the bottleneck at { $load }% load: calls arrived at { $rate }/s, and { $share }% of them were retries.
+    .past = { $part } was the bottleneck and reached { $load }% load: calls arrived at { $rate }/s on average, and { $share }% of them were retries.
 design-fallback-saturated = { $part } is the bottleneck at { $load }% load: it is the fallback for { $primary }, whose calls are failing.
-    .past = { $part } was the bottleneck at { $load }% load: it was the fallback for { $primary }, whose calls were failing.
+    .past = { $part } was the bottleneck and reached { $load }% load: it was the fallback for { $primary }, whose calls were failing.
 design-queueing = A burst of calls has used up the workers of { $part }, although its average load is only { $load }%.
-    .past = A burst of calls used up the workers of { $part }, although its average load was only { $load }%.
+    .past = A burst of calls used up the workers of { $part }, although its average load in that second was only { $load }%.
 design-queueing-cpu = A burst of calls has had to wait for the CPU of { $part }, although its average load is only { $load }%.
-    .past = A burst of calls had to wait for the CPU of { $part }, although its average load was only { $load }%.
+    .past = A burst of calls had to wait for the CPU of { $part }, although its average load in that second was only { $load }%.
 design-few-workers = { $part } is the bottleneck: it has too few workers. They spend { $share }% of their time waiting for { $target }, which is not overloaded.
     .past = { $part } was the bottleneck: it had too few workers. They spent { $share }% of their time waiting for { $target }, which was not overloaded.
 design-node-full = { $part } is the bottleneck: calls are queueing at { $node }, although other nodes have free workers.
@@ -323,18 +329,18 @@ design-node-full = { $part } is the bottleneck: calls are queueing at { $node },
 design-pods-full = { $part } is the bottleneck: some of its { $pods } pods are full, so calls wait there while other pods have free workers.
     .past = { $part } was the bottleneck: some of its { $pods } pods were full, so calls waited there while other pods had free workers.
 design-cache-misses = { $part } is the bottleneck: it gets the lookups that miss { $cache }, whose hit rate is only { $hits }%.
-    .past = { $part } was the bottleneck: it got the lookups that missed { $cache }, whose hit rate was only { $hits }%.
+    .past = { $part } was the bottleneck: it got the lookups that missed { $cache }, whose hit rate was only { $hits }% at the peak.
 design-disk-saturated = { $part } is the bottleneck: the disk of { $node } is busy { $load }% of the time, and writes are waiting for it.
-    .past = { $part } was the bottleneck: the disk of { $node } was busy { $load }% of the time, and writes had to wait for it.
+    .past = { $part } was the bottleneck: the disk of { $node } was busy { $load }% of the time at the peak, and writes had to wait for it.
 design-consumer-behind = { $part } is the bottleneck: it cannot keep up with { $queue }, and its backlog has grown to { $count }.
     .past = { $part } was the bottleneck: it could not keep up with { $queue }, and its backlog grew to { $count }.
 design-consumer-uneven = { $part } is the bottleneck: { $node } cannot keep up with its share of { $queue }, although other instances have free workers. The backlog is { $count }.
     .past = { $part } was the bottleneck: { $node } could not keep up with its share of { $queue }, although other instances had free workers. The backlog grew to { $count }.
 design-catching-up = { $part } is catching up with { $queue }. Its backlog is down to { $count }.
 design-slow = { $part } is the root cause: { $node } takes { $time } for work that should take { $usual }.
-    .past = { $part } was the root cause: { $node } took { $time } for work that should take { $usual }.
+    .past = { $part } was the root cause: at the peak, { $node } took { $time } for work that should take { $usual }.
 design-slow-part = { $part } is the root cause: it takes { $time } for work that should take { $usual }.
-    .past = { $part } was the root cause: it took { $time } for work that should take { $usual }.
+    .past = { $part } was the root cause: at the peak, it took { $time } for work that should take { $usual }.
 design-down = { $part } is the root cause: { $count } of its { $nodes } { $unit ->
             [instances] instances
            *[other] nodes
@@ -406,7 +412,7 @@ design-cut-inside = The network is the root cause: links between the nodes of { 
 design-slow-link = The network is the root cause: messages between { $peer } and { $part } take much longer than usual.
     .past = The network was the root cause: messages between { $peer } and { $part } took much longer than usual.
 design-distant = The distance to { $part } is the root cause: calls go to { $node }, which is { $latency } away from { $peer }. They take { $time } instead of the earlier { $usual }.
-    .past = The distance to { $part } was the root cause: calls went to { $node }, which is { $latency } away from { $peer }. They took { $time } instead of the earlier { $usual }.
+    .past = The distance to { $part } was the root cause: calls went to { $node }, which is { $latency } away from { $peer }. At the peak, they took { $time } instead of the earlier { $usual }.
 design-disk-stalled = { $part } is the root cause: the disk has stalled on { $count } of its nodes.
     .past = { $part } was the root cause: the disk stalled on { $count } of its nodes.
 design-disk-full = { $part } is the root cause: the disk is full on { $count } of its nodes.
@@ -488,9 +494,15 @@ design-unanswered = Calls to { $part } get no answer within the timeout of { $ti
 design-limit-rejects = { $part } is the bottleneck: it rejects the calls beyond its { $setting } of { $value }, although { $service } is not overloaded.
     .past = { $part } was the bottleneck: it rejected the calls beyond its { $setting } of { $value }, although { $service } was not overloaded.
 design-limit-queues = { $part } is the bottleneck: its maxconn of { $value } per instance makes calls wait, although { $service } is not overloaded. Its queue length is { $count }.
-    .past = { $part } was the bottleneck: its maxconn of { $value } per instance made calls wait, although { $service } was not overloaded. Its queue length reached { $count }.
+    .past = { $part } was the bottleneck: its maxconn of { $value } per instance made calls wait, although { $service } was not overloaded.{ $count ->
+            [0] {""}
+           *[other] {" "}Its queue length reached { $count }.
+        }
 design-limit-queues-too-long = { $part } is the bottleneck: its maxconn of { $value } per instance makes calls wait, and they time out after { $timeout } in { $caller }, although { $service } is not overloaded. Its queue length is { $count }.
-    .past = { $part } was the bottleneck: its maxconn of { $value } per instance made calls wait, and they timed out after { $timeout } in { $caller }, although { $service } was not overloaded. Its queue length reached { $count }.
+    .past = { $part } was the bottleneck: its maxconn of { $value } per instance made calls wait, and they timed out after { $timeout } in { $caller }, although { $service } was not overloaded.{ $count ->
+            [0] {""}
+           *[other] {" "}Its queue length reached { $count }.
+        }
 design-limit-overflows = { $part } is the bottleneck: its maxconn of { $maxconn } per instance makes calls wait, and they fail at its { $setting } of { $value }, although { $service } is not overloaded.
     .past = { $part } was the bottleneck: its maxconn of { $maxconn } per instance made calls wait, and they failed at its { $setting } of { $value }, although { $service } was not overloaded.
 design-limit-expires = { $part } is the root cause: its { $setting } of { $value } expires before { $service } answers, although { $service } is neither down nor overloaded.
@@ -513,12 +525,30 @@ design-limit-batches = { $part } is the bottleneck: its { $setting } of { $value
     .past = { $part } was the bottleneck: its { $setting } of { $value } let { $service } fetch too few messages at a time to keep its workers busy.
 design-limit-redelivers = { $part } is the root cause: its { $setting } of { $value } expires before { $service } has finished its messages, so they are delivered again.
     .past = { $part } was the root cause: its { $setting } of { $value } expired before { $service } had finished its messages, so they were delivered again.
-design-delayed = Calls to { $part } take { $time } instead of the usual { $usual }. It is not overloaded, so the delay may be inside it or in the network.
-    .past = Calls to { $part } took { $time } instead of the usual { $usual }. It was not overloaded, so the delay may have been inside it or in the network.
-design-delayed-in-transit = The network is the root cause: calls to { $part } spend { $time } in transit instead of the usual { $usual }.
-    .past = The network was the root cause: calls to { $part } spent { $time } in transit instead of the usual { $usual }.
-design-delayed-behind = Calls through { $router } to { $part } spend { $time } in transit instead of the usual { $usual }. It is unclear on which side of { $router } they are delayed.
-    .past = Calls through { $router } to { $part } spent { $time } in transit instead of the usual { $usual }. It is unclear on which side of { $router } they were delayed.
+design-delayed = Calls to { $part } take { $bound ->
+            [lower] at least { $time }
+           *[none] { $time }
+        } instead of the usual { $usual }. It is not overloaded, so the delay may be inside it or in the network.
+    .past = At the peak, calls to { $part } took { $bound ->
+            [lower] at least { $time }
+           *[none] { $time }
+        } instead of the usual { $usual }. It was not overloaded, so the delay may have been inside it or in the network.
+design-delayed-in-transit = The network is the root cause: calls to { $part } spend { $bound ->
+            [lower] at least { $time }
+           *[none] { $time }
+        } in transit instead of the usual { $usual }.
+    .past = The network was the root cause: at the peak, calls to { $part } spent { $bound ->
+            [lower] at least { $time }
+           *[none] { $time }
+        } in transit instead of the usual { $usual }.
+design-delayed-behind = Calls through { $router } to { $part } spend { $bound ->
+            [lower] at least { $time }
+           *[none] { $time }
+        } in transit instead of the usual { $usual }. It is unclear on which side of { $router } they are delayed.
+    .past = At the peak, calls through { $router } to { $part } spent { $bound ->
+            [lower] at least { $time }
+           *[none] { $time }
+        } in transit instead of the usual { $usual }. It is unclear on which side of { $router } they were delayed.
 design-backlog = The backlog in { $queue } has grown to { $count }, although { $part } has free workers. The cause is unclear.
     .past = The backlog in { $queue } grew to { $count }, although { $part } had free workers. The cause is unclear.
 design-starting = { $part } is not ready yet.

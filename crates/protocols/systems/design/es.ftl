@@ -252,11 +252,17 @@ design-degraded = No hay cuello de botella, aunque { $part } tiene { $count } de
         }.
 design-degraded-cluster = No hay cuello de botella, aunque { $cluster } tiene { $count } de { $nodes } nodos worker caídos.
 design-saturated = { $part } es el cuello de botella: está al { $load } % de carga, con { $rate } llamadas por segundo y { $count } en su cola.
-    .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con hasta { $rate } llamadas por segundo y hasta { $count } en su cola.
+    .past = { $part } fue el cuello de botella: llegó al { $load } % de carga, con hasta { $rate } llamadas por segundo{ $count ->
+            [0] {""}
+           *[other] {" "}y hasta { $count } en su cola
+        }.
 design-saturated-behind = { $part } es el cuello de botella: está al { $load } % de carga, con { $rate } llamadas por segundo y { $count } en su cola o en { $router }.
-    .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con hasta { $rate } llamadas por segundo y hasta { $count } en su cola o en { $router }.
+    .past = { $part } fue el cuello de botella: llegó al { $load } % de carga, con hasta { $rate } llamadas por segundo{ $count ->
+            [0] {""}
+           *[other] {" "}y hasta { $count } en su cola o en { $router }
+        }.
 design-saturated-cpu = { $part } es el cuello de botella: está al { $load } % de su límite de CPU de { $value } por instancia.
-    .past = { $part } fue el cuello de botella: estaba al { $load } % de su límite de CPU de { $value } por instancia.
+    .past = { $part } fue el cuello de botella: llegó al { $load } % de su límite de CPU de { $value } por instancia.
 design-saturated-cpu-shedding = { $part } es el cuello de botella: las llamadas hacen cola por su límite de CPU de { $value } por instancia, y descarta las que esperan más que su max_queue_wait de { $timeout }.
     .past = { $part } fue el cuello de botella: las llamadas hacían cola por su límite de CPU de { $value } por instancia, y descartaba las que esperaban más que su max_queue_wait de { $timeout }.
 design-saturated-shedding = { $part } es el cuello de botella: descarta las llamadas que esperan un worker más que su max_queue_wait de { $timeout }.
@@ -298,17 +304,17 @@ design-no-healthy-region = A { $router } no le queda ninguna región sana, así 
     .past = A { $router } no le quedaba ninguna región sana, así que no pudo evitar el problema.
 design-regions-fail-open = Ninguna región ha superado los health checks, así que { $part } enruta las peticiones como si todas estuvieran sanas.
 design-queue-limit = { $part } es el cuello de botella: rechaza llamadas cuando una ráfaga supera sus workers y su queue_limit de { $value }, aunque su carga media es solo del { $load } %.
-    .past = { $part } fue el cuello de botella: rechazaba llamadas cuando una ráfaga superaba sus workers y su queue_limit de { $value }, aunque su carga media era solo del { $load } %.
+    .past = { $part } fue el cuello de botella: rechazaba llamadas cuando una ráfaga superaba sus workers y su queue_limit de { $value }, aunque su carga media en ese segundo era solo del { $load } %.
 design-cache-full = { $part } es el cuello de botella: recibe las consultas que fallan en { $cache }, que ha agotado su capacidad (capacity) de { $value } y cuya tasa de aciertos es solo del { $hits } %.
-    .past = { $part } fue el cuello de botella: recibía las consultas que fallaban en { $cache }, que había agotado su capacidad (capacity) de { $value } y cuya tasa de aciertos era solo del { $hits } %.
+    .past = { $part } fue el cuello de botella: recibía las consultas que fallaban en { $cache }, que había agotado su capacidad (capacity) de { $value } y cuya tasa de aciertos era solo del { $hits } % en el peor momento.
 design-retry-storm = { $part } es el cuello de botella: está al { $load } % de carga, con { $rate } llamadas por segundo, y el { $share } % son reintentos.
-    .past = { $part } fue el cuello de botella: estuvo al { $load } % de carga, con { $rate } llamadas por segundo, y el { $share } % eran reintentos.
+    .past = { $part } fue el cuello de botella: llegó al { $load } % de carga, con una media de { $rate } llamadas por segundo, y el { $share } % eran reintentos.
 design-fallback-saturated = { $part } es el cuello de botella, con una carga del { $load } %: es la alternativa a { $primary }, cuyas llamadas fallan.
-    .past = { $part } fue el cuello de botella, con una carga del { $load } %: era la alternativa a { $primary }, cuyas llamadas fallaban.
+    .past = { $part } fue el cuello de botella, con una carga que llegó al { $load } %: era la alternativa a { $primary }, cuyas llamadas fallaban.
 design-queueing = Una ráfaga de llamadas ha agotado los workers de { $part }, aunque su carga media es solo del { $load } %.
-    .past = Una ráfaga de llamadas agotó los workers de { $part }, aunque su carga media era solo del { $load } %.
+    .past = Una ráfaga de llamadas agotó los workers de { $part }, aunque su carga media en ese segundo era solo del { $load } %.
 design-queueing-cpu = Una ráfaga de llamadas ha tenido que esperar la CPU de { $part }, aunque su carga media es solo del { $load } %.
-    .past = Una ráfaga de llamadas tuvo que esperar la CPU de { $part }, aunque su carga media era solo del { $load } %.
+    .past = Una ráfaga de llamadas tuvo que esperar la CPU de { $part }, aunque su carga media en ese segundo era solo del { $load } %.
 design-few-workers = { $part } es el cuello de botella: tiene muy pocos workers. Pasan el { $share } % del tiempo esperando a { $target }, que no está sobrecargado.
     .past = { $part } fue el cuello de botella: tenía muy pocos workers. Pasaban el { $share } % del tiempo esperando a { $target }, que no estaba sobrecargado.
 design-node-full = { $part } es el cuello de botella: las llamadas hacen cola en { $node }, aunque otros nodos tienen workers libres.
@@ -316,18 +322,18 @@ design-node-full = { $part } es el cuello de botella: las llamadas hacen cola en
 design-pods-full = { $part } es el cuello de botella: algunos de sus { $pods } pods están llenos, y las llamadas esperan allí mientras otros tienen workers libres.
     .past = { $part } fue el cuello de botella: algunos de sus { $pods } pods estaban llenos, y las llamadas esperaban allí mientras otros tenían workers libres.
 design-cache-misses = { $part } es el cuello de botella: recibe las consultas que fallan en { $cache }, cuya tasa de aciertos es solo del { $hits } %.
-    .past = { $part } fue el cuello de botella: recibía las consultas que fallaban en { $cache }, cuya tasa de aciertos era solo del { $hits } %.
+    .past = { $part } fue el cuello de botella: recibía las consultas que fallaban en { $cache }, cuya tasa de aciertos era solo del { $hits } % en el peor momento.
 design-disk-saturated = { $part } es el cuello de botella: el disco de { $node } está ocupado el { $load } % del tiempo, y las escrituras tienen que esperar.
-    .past = { $part } fue el cuello de botella: el disco de { $node } estuvo ocupado el { $load } % del tiempo, y las escrituras tuvieron que esperar.
+    .past = { $part } fue el cuello de botella: el disco de { $node } llegó a estar ocupado el { $load } % del tiempo, y las escrituras tuvieron que esperar.
 design-consumer-behind = { $part } es el cuello de botella: no sigue el ritmo de { $queue }, y los mensajes pendientes ya son { $count }.
     .past = { $part } fue el cuello de botella: no siguió el ritmo de { $queue }, y los mensajes pendientes llegaron a { $count }.
 design-consumer-uneven = { $part } es el cuello de botella: { $node } no da abasto con su parte de { $queue }, aunque otras instancias tienen workers libres. Mensajes pendientes: { $count }.
     .past = { $part } fue el cuello de botella: { $node } no daba abasto con su parte de { $queue }, aunque otras instancias tenían workers libres. Los mensajes pendientes llegaron a { $count }.
 design-catching-up = { $part } se está poniendo al día con { $queue }. Los mensajes pendientes han bajado a { $count }.
 design-slow = { $part } es la causa: { $node } tarda { $time } en un trabajo que debería llevar { $usual }.
-    .past = { $part } fue la causa: { $node } tardaba { $time } en un trabajo que debería llevar { $usual }.
+    .past = { $part } fue la causa: en el peor momento, { $node } tardaba { $time } en un trabajo que debería llevar { $usual }.
 design-slow-part = { $part } es la causa: tarda { $time } en un trabajo que debería llevar { $usual }.
-    .past = { $part } fue la causa: tardaba { $time } en un trabajo que debería llevar { $usual }.
+    .past = { $part } fue la causa: en el peor momento, tardaba { $time } en un trabajo que debería llevar { $usual }.
 design-down = { $part } es la causa: { $count } de sus { $nodes } { $unit ->
             [instances] instancias
            *[other] nodos
@@ -399,7 +405,7 @@ design-cut-inside = La red es la causa: hay enlaces cortados entre los nodos de 
 design-slow-link = La red es la causa: los mensajes entre { $peer } y { $part } tardan mucho más de lo habitual.
     .past = La red fue la causa: los mensajes entre { $peer } y { $part } tardaban mucho más de lo habitual.
 design-distant = La distancia a { $part } es la causa: las llamadas van a { $node }, que está a { $latency } de { $peer }. Tardan { $time } en lugar de los { $usual } de antes.
-    .past = La distancia a { $part } fue la causa: las llamadas iban a { $node }, que está a { $latency } de { $peer }. Tardaban { $time } en lugar de los { $usual } de antes.
+    .past = La distancia a { $part } fue la causa: las llamadas iban a { $node }, que está a { $latency } de { $peer }. En el peor momento, tardaban { $time } en lugar de los { $usual } de antes.
 design-disk-stalled = { $part } es la causa: el disco está bloqueado en { $count } de sus nodos.
     .past = { $part } fue la causa: el disco se bloqueó en { $count } de sus nodos.
 design-disk-full = { $part } es la causa: el disco está lleno en { $count } de sus nodos.
@@ -475,9 +481,15 @@ design-unanswered = Las llamadas a { $part } no reciben respuesta dentro del tim
 design-limit-rejects = { $part } es el cuello de botella: rechaza las llamadas que superan su { $setting } de { $value }, aunque { $service } no está sobrecargado.
     .past = { $part } fue el cuello de botella: rechazaba las llamadas que superaban su { $setting } de { $value }, aunque { $service } no estaba sobrecargado.
 design-limit-queues = { $part } es el cuello de botella: su maxconn de { $value } por instancia hace esperar a las llamadas, aunque { $service } no está sobrecargado. En su cola hay { $count }.
-    .past = { $part } fue el cuello de botella: su maxconn de { $value } por instancia hacía esperar a las llamadas, aunque { $service } no estaba sobrecargado. En su cola hubo hasta { $count }.
+    .past = { $part } fue el cuello de botella: su maxconn de { $value } por instancia hacía esperar a las llamadas, aunque { $service } no estaba sobrecargado.{ $count ->
+            [0] {""}
+           *[other] {" "}En su cola hubo hasta { $count }.
+        }
 design-limit-queues-too-long = { $part } es el cuello de botella: su maxconn de { $value } por instancia hace esperar a las llamadas, que agotan el timeout de { $timeout } de { $caller }, aunque { $service } no está sobrecargado. En su cola hay { $count }.
-    .past = { $part } fue el cuello de botella: su maxconn de { $value } por instancia hacía esperar a las llamadas, que agotaban el timeout de { $timeout } de { $caller }, aunque { $service } no estaba sobrecargado. En su cola hubo hasta { $count }.
+    .past = { $part } fue el cuello de botella: su maxconn de { $value } por instancia hacía esperar a las llamadas, que agotaban el timeout de { $timeout } de { $caller }, aunque { $service } no estaba sobrecargado.{ $count ->
+            [0] {""}
+           *[other] {" "}En su cola hubo hasta { $count }.
+        }
 design-limit-overflows = { $part } es el cuello de botella: su maxconn de { $maxconn } por instancia hace esperar a las llamadas, que fallan por su { $setting } de { $value }, aunque { $service } no está sobrecargado.
     .past = { $part } fue el cuello de botella: su maxconn de { $maxconn } por instancia hacía esperar a las llamadas, que fallaban por su { $setting } de { $value }, aunque { $service } no estaba sobrecargado.
 design-limit-expires = { $part } es la causa: su { $setting } de { $value } vence antes de que { $service } responda, aunque { $service } no está caído ni sobrecargado.
@@ -500,12 +512,30 @@ design-limit-batches = { $part } es el cuello de botella: con su { $setting } de
     .past = { $part } fue el cuello de botella: con su { $setting } de { $value }, { $service } obtenía muy pocos mensajes a la vez para mantener ocupados sus workers.
 design-limit-redelivers = { $part } es la causa: su { $setting } de { $value } vence antes de que { $service } termine sus mensajes, así que se entregan de nuevo.
     .past = { $part } fue la causa: su { $setting } de { $value } vencía antes de que { $service } terminara sus mensajes, así que se entregaban de nuevo.
-design-delayed = Las llamadas a { $part } tardan { $time } en lugar de los { $usual } habituales. No está sobrecargado, así que el retraso puede estar en él o en la red.
-    .past = Las llamadas a { $part } tardaban { $time } en lugar de los { $usual } habituales. No estaba sobrecargado, así que el retraso pudo estar en él o en la red.
-design-delayed-in-transit = La red es la causa: las llamadas a { $part } pasan { $time } en tránsito en lugar de los { $usual } habituales.
-    .past = La red fue la causa: las llamadas a { $part } pasaban { $time } en tránsito en lugar de los { $usual } habituales.
-design-delayed-behind = Las llamadas a { $part } a través de { $router } pasan { $time } en tránsito en lugar de los { $usual } habituales. No está claro en qué lado de { $router } se retrasan.
-    .past = Las llamadas a { $part } a través de { $router } pasaban { $time } en tránsito en lugar de los { $usual } habituales. No está claro en qué lado de { $router } se retrasaban.
+design-delayed = Las llamadas a { $part } tardan { $bound ->
+            [lower] al menos { $time }
+           *[none] { $time }
+        } en lugar de los { $usual } habituales. No está sobrecargado, así que el retraso puede estar en él o en la red.
+    .past = En el peor momento, las llamadas a { $part } tardaban { $bound ->
+            [lower] al menos { $time }
+           *[none] { $time }
+        } en lugar de los { $usual } habituales. No estaba sobrecargado, así que el retraso pudo estar en él o en la red.
+design-delayed-in-transit = La red es la causa: las llamadas a { $part } pasan { $bound ->
+            [lower] al menos { $time }
+           *[none] { $time }
+        } en tránsito en lugar de los { $usual } habituales.
+    .past = La red fue la causa: en el peor momento, las llamadas a { $part } pasaban { $bound ->
+            [lower] al menos { $time }
+           *[none] { $time }
+        } en tránsito en lugar de los { $usual } habituales.
+design-delayed-behind = Las llamadas a { $part } a través de { $router } pasan { $bound ->
+            [lower] al menos { $time }
+           *[none] { $time }
+        } en tránsito en lugar de los { $usual } habituales. No está claro en qué lado de { $router } se retrasan.
+    .past = En el peor momento, las llamadas a { $part } a través de { $router } pasaban { $bound ->
+            [lower] al menos { $time }
+           *[none] { $time }
+        } en tránsito en lugar de los { $usual } habituales. No está claro en qué lado de { $router } se retrasaban.
 design-backlog = Los mensajes pendientes en { $queue } ya son { $count }, aunque { $part } tiene workers libres. La causa no está clara.
     .past = Los mensajes pendientes en { $queue } llegaron a { $count }, aunque { $part } tenía workers libres. La causa no está clara.
 design-starting = { $part } aún no está listo.

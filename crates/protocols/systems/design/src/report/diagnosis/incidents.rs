@@ -42,7 +42,15 @@ pub struct Incident {
     /// How well that second shows the cause. See [`Evidence::severity`].
     severity: f64,
     /// The longest queue of its part at the end of a second.
-    longest_queue: u32,
+    pub(super) longest_queue: u32,
+    /// The most calls that arrived at its part in one second.
+    pub(super) peak_rate: u64,
+    /// The highest load of its part in one second.
+    pub(super) peak_load: f64,
+    /// The running sums at its start and at its end.
+    pub(super) marks: [Arc<Mark>; 2],
+    /// One bit for each part that held up the saturated workers in its most telling second.
+    pub(super) awaited_parts: u64,
     /// The failing part whose calls have overloaded this one, which is its fallback.
     replaced_part: Option<usize>,
     /// The cache whose misses go to the saturated resource.
@@ -65,7 +73,7 @@ pub struct Incident {
     confirmed_at: Nanos,
     /// By how much the harm of the seconds that `sentence` fits exceeds that of the others.
     lead: f64,
-    seconds: u32,
+    pub(super) seconds: u32,
     pub(super) harm: f64,
 }
 
@@ -101,15 +109,6 @@ impl Incident {
         };
         let text = Text::new(id).with("from", self.from / SECOND).with("to", self.to.div_ceil(SECOND));
         text.with("count", self.failed_requests)
-    }
-
-    /// Takes the current length of its part's queue into account, and puts the longest one into its sentence.
-    pub(super) fn note_queue(&mut self, length: u32) {
-        self.longest_queue = self.longest_queue.max(length);
-        if matches!(self.finding.cause, Cause::Saturated(_) | Cause::Backlog | Cause::Limit(_)) {
-            self.sentence.args.retain(|(name, _)| *name != "count");
-            self.sentence.args.push(("count", self.longest_queue.into()));
-        }
     }
 
     /// Returns true if this is an overload or a limit that took effect when an incident of another kind ended, or the
@@ -155,9 +154,11 @@ impl Incident {
         is_its_cause.then_some((outage.end + TICK) / SECOND * SECOND)
     }
 
-    /// Adds the effects of an incident that this one has triggered.
+    /// Adds the effects of an incident that this one has triggered, or that continues it.
     pub(super) fn absorb(&mut self, consequence: &Self) {
-        self.to = self.to.max(consequence.to);
+        if consequence.to >= self.to {
+            (self.to, self.marks[1]) = (consequence.to, Arc::clone(&consequence.marks[1]));
+        }
         self.is_ongoing |= consequence.is_ongoing;
         self.failed_requests += consequence.failed_requests;
         self.saw_failures |= consequence.saw_failures;
@@ -207,7 +208,7 @@ impl Incident {
         lingers || was_onset || is_explained || is_sequel
     }
 
-    fn extend(&mut self, next: Self) {
+    pub(super) fn extend(&mut self, next: Self) {
         let rank = |incident: &Self| {
             let cause = incident.finding.cause;
             (
@@ -219,12 +220,9 @@ impl Incident {
         if !next.finding.cause.is_symptom() {
             self.confirmed_at = next.to;
         }
-        self.to = next.to;
-        self.failed_requests += next.failed_requests;
-        self.seconds += 1;
+        self.absorb(&next);
+        self.seconds += next.seconds;
         self.backlogs |= next.backlogs;
-        self.saw_failures |= next.saw_failures;
-        self.harm += next.harm;
         // A cause is more telling than a symptom. Among equals, the sentence that fits most of the harm wins.
         let is_more_telling = match rank(&next).cmp(&rank(self)) {
             Ordering::Less => false,
@@ -245,13 +243,16 @@ impl Incident {
         if is_more_telling {
             if next.finding.part != self.finding.part {
                 (self.longest_queue, self.missing_failover) = (0, None);
+                (self.peak_rate, self.peak_load) = (0, 0.0);
             }
             (self.finding, self.sentence, self.severity) = (next.finding, next.sentence, next.severity);
-            self.is_optional = next.is_optional;
+            (self.is_optional, self.awaited_parts) = (next.is_optional, next.awaited_parts);
         }
         if next.finding.part == self.finding.part {
             self.missing_failover = self.missing_failover.take().or(next.missing_failover);
-            self.note_queue(next.longest_queue);
+            self.longest_queue = self.longest_queue.max(next.longest_queue);
+            self.peak_rate = self.peak_rate.max(next.peak_rate);
+            self.peak_load = self.peak_load.max(next.peak_load);
         }
     }
 
@@ -280,7 +281,7 @@ pub(super) struct Incidents {
 
 impl Incidents {
     /// Adds the time from `start` to `end`, for which `evidence` stands.
-    pub(super) fn record(&mut self, evidence: &Evidence<'_>, start: &Mark, end: &Mark) {
+    pub(super) fn record(&mut self, evidence: &Evidence<'_>, start: &Arc<Mark>, end: &Arc<Mark>) {
         // A mark is taken at the first event after its tick.
         let [from, to] = [start.time, end.time].map(|time| time / TICK * TICK);
         for ended in self.open.extract_if(.., |incident| incident.to + incident.longest_gap() < from) {
@@ -315,6 +316,10 @@ impl Incidents {
             finding: *finding,
             severity: evidence.severity(finding),
             longest_queue: evidence.queue_length(finding.part),
+            peak_rate: evidence.arrival_rate(finding.part).round() as u64,
+            peak_load: evidence.parts[finding.part].saturated.map_or(0.0, |usage| usage.load),
+            marks: [start, end].map(Arc::clone),
+            awaited_parts: evidence.awaited_parts(finding.part).fold(0, |bits, part| bits | 1 << part),
             replaced_part: evidence
                 .replaced_by(finding.part)
                 .filter(|_| matches!(finding.cause, Cause::Saturated(_))),

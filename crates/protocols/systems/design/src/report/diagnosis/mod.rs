@@ -9,11 +9,14 @@
 //!    the one that does the most harm. [`limits`] finds a
 //!    setting that is too small, [`jobs`] a job that keeps failing, and [`aftereffects`] a cause that has passed.
 //! 3. [`sentence`] puts the result into words.
-//! 4. [`observer`] repeats this every second of the run, [`incidents`] joins the results, and [`summary`] sums them up.
+//! 4. [`observer`] repeats this every second of the run, [`incidents`] and [`episodes`] join the results, [`figures`]
+//!    measures each incident, and [`summary`] sums them up.
 
 mod aftereffects;
 mod dependencies;
+mod episodes;
 mod failures;
+mod figures;
 mod incidents;
 mod jobs;
 mod limits;

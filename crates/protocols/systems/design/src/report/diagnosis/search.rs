@@ -244,20 +244,27 @@ impl Evidence<'_> {
     fn explain_saturation(&self, part: usize) -> Option<Finding> {
         let symptoms = &self.parts[part];
         let usage = symptoms.saturated?;
-        // A cache that fails sends all of its lookups to the part behind it, through the pools that lead there.
-        let target = usage.store.unwrap_or(part);
-        let failing_cache = self.cache_before(target).filter(|cache| {
-            let sums = self.sums(*cache);
-            (sums[Sum::Failed] + sums[Sum::Blocked]) as f64
-                > MANY_FAILURES * self.sums(target)[Sum::Calls] as f64
-        });
+        let overload = &self.run.ledger().observer.parts[part].overload;
+        // A cache that fails sends all of its lookups to the part behind it, which holds connections and workers.
+        let failing_cache_before = |target: usize| {
+            self.cache_before(target).filter(|cache| {
+                let sums = self.sums(*cache);
+                (sums[Sum::Failed] + sums[Sum::Blocked]) as f64
+                    > MANY_FAILURES * self.sums(target)[Sum::Calls] as f64
+            })
+        };
+        let came_first = |cache: &usize| {
+            self.spec(part).targets().any(|target| target == *cache)
+                && self.parts[*cache].suspect.is_some_and(|suspect| !overload.began_before(&suspect))
+        };
+        let failing_cache = failing_cache_before(usage.store.unwrap_or(part))
+            .or_else(|| self.awaited_parts(part).filter_map(failing_cache_before).find(came_first));
         let delayed = |cache: usize| Some(Finding::new(cache, Cause::Delayed(self.parts[cache].delay?)));
         if let Some(finding) =
             failing_cache.and_then(|cache| self.outage_of(cache).or_else(|| delayed(cache)))
         {
             return Some(finding);
         }
-        let overload = &self.run.ledger().observer.parts[part].overload;
         let has_lost_workers = self.run.member(part).is_none()
             && symptoms
                 .suspect
@@ -370,6 +377,15 @@ impl Evidence<'_> {
     pub(super) fn target_of(&self, part: usize, step: usize) -> Option<usize> {
         let spec = self.spec(part);
         spec.steps.get(step).map(|step| step.to).or(spec.calls)
+    }
+
+    /// Iterates over the parts that take a large share of the time of a part's workers, if those are saturated.
+    pub(super) fn awaited_parts(&self, part: usize) -> impl Iterator<Item = usize> {
+        let lacks_workers = self.parts[part].saturated.is_some_and(|it| it.resource == Resource::Workers);
+        self.wait_shares(part).filter_map(move |(step, share)| {
+            let target = self.target_of(part, step).filter(|_| lacks_workers && share >= LARGE_SHARE)?;
+            Some(self.run.design().routed_service(target).unwrap_or(target))
+        })
     }
 
     /// Returns the step in which a part's workers wait longest for a part that is slower than it should be.

@@ -34,6 +34,10 @@ pub(super) fn roughly(time: Nanos) -> Arg {
     Arg::Time((time + step / 2) / step * step)
 }
 
+pub(super) const fn caller_timeout_message(mean: Nanos, timeout: Nanos) -> &'static str {
+    if mean < timeout { "design-caller-timeout-tail" } else { "design-caller-timeout" }
+}
+
 fn with_slowdown(id: &'static str, slowdown: Slowdown) -> Text {
     Text::new(id).with("time", roughly(slowdown.mean)).with("usual", roughly(slowdown.usual))
 }
@@ -86,6 +90,11 @@ impl Evidence<'_> {
             let queue = self.spec(part).consumes().or(self.spec(part).reads_from).unwrap_or(part);
             Text::new(id).with("queue", self.title(queue)).with("count", self.parts[part].waiting)
         };
+        // A call that is abandoned would have taken longer than it did.
+        let called = self.sums(self.run.design().router_of(part).unwrap_or(part));
+        let is_cut_short = self.parts[part].has_timeouts || called[Sum::Failed] + called[Sum::Expired] > 0;
+        let with_delay =
+            |id, delay| with_slowdown(id, delay).with("bound", if is_cut_short { "lower" } else { "none" });
         let text = match finding.cause {
             Cause::Outage(outage) => self.describe_outage(part, outage),
             Cause::NoPods => Text::new("design-no-pods"),
@@ -118,12 +127,10 @@ impl Evidence<'_> {
             Cause::NoBackend => Text::new("design-no-backend")
                 .with("service", self.title(self.spec(part).calls.unwrap_or(part))),
             Cause::Timeouts | Cause::Unanswered => self.describe_timeouts(part, finding.cause),
-            Cause::Delayed(delay) if self.run.member(part).is_some() => {
-                with_slowdown("design-delayed", delay)
-            }
-            Cause::Delayed(delay) => with_slowdown("design-delayed-in-transit", delay),
+            Cause::Delayed(delay) if self.run.member(part).is_some() => with_delay("design-delayed", delay),
+            Cause::Delayed(delay) => with_delay("design-delayed-in-transit", delay),
             Cause::DelayedBehind(router, delay) => {
-                with_slowdown("design-delayed-behind", delay).with("router", self.title(router))
+                with_delay("design-delayed-behind", delay).with("router", self.title(router))
             }
             Cause::SlowLink(peer) => Text::new("design-slow-link").with("peer", self.title(peer)),
             Cause::Distant(flight, delay) => with_slowdown("design-distant", delay)
@@ -226,10 +233,8 @@ impl Evidence<'_> {
                     "design-unanswered"
                 } else if self.sums(part)[Sum::Expired] > 0 {
                     "design-deadline"
-                } else if self.mean_serve_time(part) < timeout {
-                    "design-caller-timeout-tail"
                 } else {
-                    "design-caller-timeout"
+                    caller_timeout_message(self.mean_serve_time(part), timeout)
                 };
                 Text::new(id).with("caller", self.title(caller)).with("timeout", Arg::Time(timeout))
             }
@@ -312,8 +317,7 @@ impl Evidence<'_> {
         let cold_cache = cache.filter(|(_, hit_rate)| *hit_rate < LOW_HIT_RATE);
         let long_wait = self.longest_wait(part).filter(|(_, share)| *share > MOST);
         let is_on_pods = self.run.design().cluster_of(part).is_some();
-        let called = self.sums(self.run.design().router_of(part).unwrap_or(part));
-        let retries = called[Sum::Retries] as f64 / called[Sum::Calls].max(1) as f64;
+        let retries = self.retry_share(part);
         let sums = self.sums(part);
         let sheds = 2 * sums[Sum::Shed] > sums[Sum::Rejected];
         let has_short_queue =

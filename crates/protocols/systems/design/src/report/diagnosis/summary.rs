@@ -1,7 +1,10 @@
 //! Sums up a run from its incidents.
 
+use std::sync::Arc;
+
 use netsplit_sim::view::{Arg, Text};
 
+use super::episodes::join_episodes;
 use super::incidents::Incident;
 use super::observer::{Mark, Observer, TICK};
 use super::sentence::{LOW_LOAD, MOST, percent, roughly};
@@ -63,17 +66,22 @@ impl Run<'_> {
     /// Returns the diagnosis of the whole run so far. [`Self::bottleneck`] covers only the last second.
     #[must_use]
     pub fn diagnosis(&self) -> Diagnosis {
-        let (observer, end) = (&self.ledger().observer, self.mark());
+        let (observer, end) = (&self.ledger().observer, Arc::new(self.mark()));
         let mut log = observer.incidents.clone();
         let (diagnosed, recent) = (&*observer.diagnosed, observer.recent_mark(end.time));
         let evidence =
             self.evidence(if recent.time < diagnosed.time { recent } else { diagnosed }, &end, 0.0);
         if end.time >= diagnosed.time + TICK || end.failed_requests > diagnosed.failed_requests {
-            log.record(&evidence, diagnosed, &end);
+            log.record(&evidence, &observer.diagnosed, &end);
         }
         let mut incidents = log.into_list(end.time / TICK * TICK, self.design().warm_up);
-        for incident in incidents.iter_mut().filter(|incident| incident.is_ongoing) {
-            incident.note_queue(evidence.queue_length(incident.finding.part));
+        join_episodes(&mut incidents);
+        for incident in &mut incidents {
+            if incident.is_ongoing {
+                incident.longest_queue =
+                    incident.longest_queue.max(evidence.queue_length(incident.finding.part));
+            }
+            incident.update_figures(self);
         }
 
         let roots = root_causes(&incidents);

@@ -66,9 +66,13 @@ impl Overload {
         }
     }
 
+    pub(super) fn began_before(&self, suspect: &Suspect) -> bool {
+        self.since.is_some_and(|since| since < suspect.since)
+    }
+
     /// Returns true if it began before an outage of at most half of the nodes.
     pub(super) fn precedes(&self, suspect: &Suspect) -> bool {
-        suspect.outage.is_partial() && self.since.is_some_and(|since| since < suspect.since)
+        suspect.outage.is_partial() && self.began_before(suspect)
     }
 
     /// Returns true if it was already making calls fail before such an outage.

@@ -133,13 +133,18 @@ pub(super) fn seconds(time: Nanos) -> f64 {
 }
 
 impl<'a> Run<'a> {
+    /// Returns the sums of any period, without symptoms.
+    pub(super) fn window(&self, start: &Mark, end: &Mark) -> Evidence<'a> {
+        let (activity, duration) = (end.activity.since(&start.activity), (end.time - start.time).max(1));
+        let memos = vec![Memo::default(); self.design().parts.len()];
+
+        Evidence { memos, run: *self, activity, start: start.time, duration, parts: Vec::new() }
+    }
+
     /// Returns the evidence of the window from `start` to `end`, which is now. A part counts as failing if more
     /// than the fraction `tolerated_failures` of the calls to it fail.
     pub(super) fn evidence(&self, start: &Mark, end: &Mark, tolerated_failures: f64) -> Evidence<'a> {
-        let (activity, duration) = (end.activity.since(&start.activity), (end.time - start.time).max(1));
-        let memos = vec![Memo::default(); self.design().parts.len()];
-        let mut evidence =
-            Evidence { memos, run: *self, activity, start: start.time, duration, parts: Vec::new() };
+        let mut evidence = self.window(start, end);
         let parts = 0..self.design().parts.len();
         evidence.parts =
             parts.clone().map(|part| evidence.symptoms(part, start, end, tolerated_failures)).collect();
@@ -168,6 +173,12 @@ impl Evidence<'_> {
     pub(super) fn mean_serve_time(&self, part: usize) -> Nanos {
         let sums = self.sums(part);
         sums[Sum::ServedTime] / sums[Sum::Served].max(1)
+    }
+
+    /// Returns the share of retries among the calls to a part, or to its router.
+    pub(super) fn retry_share(&self, part: usize) -> f64 {
+        let called = self.sums(self.run.design().router_of(part).unwrap_or(part));
+        called[Sum::Retries] as f64 / called[Sum::Calls].max(1) as f64
     }
 
     /// Returns the messages that wait for a consumer or a job that is behind, or else the calls in the queues of a part

@@ -9,6 +9,7 @@ mod limits;
 mod outages;
 mod resources;
 mod rivals;
+mod steady;
 
 use netsplit_lab::present::design::{DesignReport, PartReport};
 use netsplit_sim::time::SECOND;
