@@ -6,10 +6,11 @@ use netsplit_checker::Record;
 use netsplit_on_demand::on_demand;
 use netsplit_sim::scene::Scene;
 
+use crate::present::frame::Frame;
 use crate::present::{design, export};
 use crate::run::experiment::Experiment;
 use crate::run::runner::Definition;
-use crate::{FaultBlock, Frame};
+use crate::run::timeline::FaultBlock;
 
 /// Each method returns `None` to use what a built-in system gets.
 pub(super) trait Presenter {

@@ -27,6 +27,7 @@
 //! ```
 
 mod coverage;
+mod design;
 mod dice;
 mod error;
 mod events;
@@ -37,7 +38,6 @@ mod random_fault;
 mod recovery;
 mod schedule;
 mod shrink;
-mod users;
 
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::design::Objective;
@@ -209,7 +209,7 @@ impl Search {
                     experiment.document().faults.iter().filter(|it| !self.base.faults.contains(it));
                 // In a shorter run, the same bad requests would be a larger share.
                 experiment.now() >= self.base.duration.0
-                    && !added.any(|fault| users::are_hit(experiment, fault))
+                    && !added.any(|fault| design::hits_users(experiment, fault))
             }
             Grade::NeverPromised => is_named,
             Grade::AssumptionBroken if is_named => self.attacks.iter().any(is_outside),

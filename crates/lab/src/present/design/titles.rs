@@ -1,6 +1,8 @@
 //! Puts the titles of a design's parts, which its map shows, in place of their names in the descriptions of faults.
 
-use crate::{Experiment, FaultBlock, Frame};
+use crate::present::frame::Frame;
+use crate::run::experiment::Experiment;
+use crate::run::timeline::FaultBlock;
 
 /// The characters between the targets in a fault's label.
 const SEPARATORS: [char; 3] = [' ', '<', '>'];

@@ -10,7 +10,7 @@ use crate::run::experiment::Experiment;
 use crate::run::timeline::faults::names_mut;
 
 /// Whether a fault that the search has made hits a user, or all links between users and the part that they call.
-pub(super) fn are_hit(experiment: &Experiment, fault: &Fault) -> bool {
+pub(super) fn hits_users(experiment: &Experiment, fault: &Fault) -> bool {
     let Some(run) = Run::of(experiment.simulation.as_ref()) else { return false };
     let mut target = fault.target.clone();
     let names = names_mut(&mut target);
