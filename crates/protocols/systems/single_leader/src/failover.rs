@@ -159,8 +159,10 @@ impl Server {
         }
         ctx.send(from, Envelope::Server(ReplicationMessage::Tell(self.log_status())));
         // The request contains the sender's position, so it also counts as an answer to this server's own
-        // poll.
-        self.handle_poll_answer(from, peer_status, ctx);
+        // poll. For a restarted leader it may be a retransmission from before the sender took over.
+        if !self.was_leader || self.rules.is_classic {
+            self.handle_poll_answer(from, peer_status, ctx);
+        }
     }
 
     pub(super) fn handle_poll_answer(
@@ -238,6 +240,17 @@ impl Server {
         self.rules.failover_timeout.saturating_mul(rank + 1)
     }
 
+    /// A restarted leader that could resume on its own gives a successor as long to answer as a follower would.
+    fn poll_timeout(&self, poll: &Poll) -> Nanos {
+        let may_be_replaced =
+            self.was_leader && !self.rules.is_classic && !poll.is_manual && self.is_quorum(1);
+        if may_be_replaced {
+            self.rules.failover_timeout.max(self.rules.heartbeat)
+        } else {
+            self.rules.heartbeat
+        }
+    }
+
     /// The periodic check: drops expired reads, ends an overdue poll, and starts a failover if the leader is
     /// silent.
     pub(super) fn check_leader(&mut self, ctx: &mut Ctx<'_, Self>) {
@@ -248,7 +261,7 @@ impl Server {
         let skips_poll = self.rules.successor == Successor::Any && !self.was_leader;
         match &self.poll {
             _ if self.leads() => {}
-            Some(poll) if now - poll.started_at >= self.rules.heartbeat => self.finish_poll(ctx),
+            Some(poll) if now - poll.started_at >= self.poll_timeout(poll) => self.finish_poll(ctx),
             Some(_) => {}
             None if skips_poll && self.rules.auto_failover && silence >= self.takeover_delay() => {
                 self.promote(ctx)

@@ -50,3 +50,21 @@ fn users_reach_the_region_in_their_own_zone() {
     let experiment = documents::run(&document);
     assert_eq!(["east", "west"].map(|part| totals(&experiment, part).calls > 0), [false, true]);
 }
+
+#[test]
+fn a_fenced_primary_that_returns_from_a_power_cut_follows_its_successor() {
+    // The successor's messages are being retransmitted, so the outage's length decides when they arrive.
+    for outage in ["8s", "8400ms", "8800ms", "9200ms"] {
+        let systems = json!([
+            {"name": "users", "system": "users", "params": {"rate": 10, "write_share": 1}, "calls": "shop"},
+            {"name": "shop", "system": "service", "steps": [{"do": "write", "to": "db"}]},
+            {"name": "db", "system": "postgresql", "nodes": 2, "params": {"failover": "timeout", "fencing": "followers"}}]);
+        let faults = json!([{"at": "1s", "for": outage, "kind": "crash", "node": "db.n1", "host": true}]);
+        let mut experiment = documents::open(&design("15s", systems, faults));
+        let [before, during, after] = [SECOND / 2, 8 * SECOND, 15 * SECOND].map(|time| {
+            documents::advance(&mut experiment, time);
+            experiment.part_leader("db")
+        });
+        assert!(before != during && during == after, "{outage}: {before:?}, {during:?}, {after:?}");
+    }
+}
