@@ -146,10 +146,7 @@ review-failures-lingering = Nach { $count } { $count ->
     [one] Ausfall
    *[other] Ausfällen
 } scheitern weiter Aufrufe oder es bleibt ein Rückstau, was die Ziele nicht zeigen.
-review-failures-operator = Nach { $count } { $count ->
-    [one] Ausfall
-   *[other] Ausfällen
-} muss ein Operator { $part } reparieren.
+review-failures-operator = In { $count } der simulierten Fälle muss ein Operator { $part } reparieren.
 review-failures-failback = Nach { $count } { $count ->
     [one] Ausfall
    *[other] Ausfällen
@@ -199,7 +196,7 @@ review-recovered-failback = Noch kein Failback
     .description = In den letzten Sekunden des Laufs galt { $part } noch als ausgefallen, daher ist die Rückkehr des Traffics ungeprüft.
 review-recovered-operator = Braucht einen Operator
     .description = Nach der Reparatur muss ein Operator eingreifen. { $remedy }
-review-prevent-fencing = Schalte Fencing ein, damit der alte Primary von selbst zurücktritt.
+review-prevent-fencing = Mit Fencing durch Follower würde einer der beiden Primaries von selbst zurücktreten.
 review-why = Warum
 review-why-featured = Warum, für das hervorgehobene Ergebnis
 review-why-held = Im ganzen Lauf lag p99 bei { $latency } und die Fehlerquote bei { $errors }.

@@ -150,10 +150,7 @@ review-failures-lingering = After { $count } { $count ->
     [one] failure
    *[other] failures
 }, calls keep failing or a backlog remains, which the objectives do not show.
-review-failures-operator = After { $count } { $count ->
-    [one] failure
-   *[other] failures
-}, an operator has to repair { $part }.
+review-failures-operator = In { $count } of the simulated cases, an operator has to repair { $part }.
 review-failures-failback = After { $count } { $count ->
     [one] failure
    *[other] failures
@@ -203,7 +200,7 @@ review-recovered-failback = No failback yet
     .description = In the run’s last seconds, { $part } was still marked unhealthy, so the return of its traffic is untested.
 review-recovered-operator = Needs an operator
     .description = After the repair, an operator has to step in. { $remedy }
-review-prevent-fencing = Turn on fencing so that the old primary steps down by itself.
+review-prevent-fencing = With fencing by followers, one of the two primaries would step down by itself.
 review-why = Why
 review-why-featured = Why, for the highlighted result
 review-why-held = Over the whole run, p99 was { $latency } and errors were { $errors }.

@@ -146,10 +146,7 @@ review-failures-lingering = Tras { $count } { $count ->
     [one] fallo
    *[other] fallos
 }, siguen fallando llamadas o quedan mensajes acumulados, algo que los objetivos no muestran.
-review-failures-operator = Tras { $count } { $count ->
-    [one] fallo
-   *[other] fallos
-}, un operador tiene que reparar { $part }.
+review-failures-operator = En { $count } de los casos simulados, un operador tiene que reparar { $part }.
 review-failures-failback = Tras { $count } { $count ->
     [one] fallo
    *[other] fallos
@@ -199,7 +196,7 @@ review-recovered-failback = Aún sin failback
     .description = En los últimos segundos de la ejecución, { $part } seguía marcado como no disponible, así que no se probó la vuelta de su tráfico.
 review-recovered-operator = Necesita un operador
     .description = Tras la reparación, tiene que intervenir un operador. { $remedy }
-review-prevent-fencing = Activa el fencing para que el primario antiguo se retire por sí solo.
+review-prevent-fencing = Con fencing por los seguidores, uno de los dos primarios se retiraría por sí solo.
 review-why = Por qué
 review-why-featured = Por qué, para el resultado destacado
 review-why-held = En toda la ejecución, el p99 fue de { $latency } y hubo un { $errors } de errores.

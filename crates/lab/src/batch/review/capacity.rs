@@ -248,7 +248,18 @@ pub(super) fn find<'a>(
         endpoints.extend(endpoints::points(subject, load, runs));
     }
     let notes = search.notes(subject);
-    (Capacity { highest_load, violated_at, summary, notes, points: search.points, endpoints }, headline)
+    (
+        Capacity {
+            highest_load,
+            violated_at,
+            summary,
+            notes,
+            points: search.points,
+            endpoints,
+            is_final: search.is_done,
+        },
+        headline,
+    )
 }
 
 /// Lists the objectives that any seed violated, each with its number of seeds if that is below `violating_seeds`.

@@ -98,7 +98,9 @@ impl<'a> Plot<'a> {
         let capacity = &self.report.capacity;
         let mark = |id, load, color| (self.x(load), translate(id, &[("load", number(load))]), color);
         let mut marks = vec![mark("review-chart-today", self.report.load, "ink-3")];
-        if let Some(highest) = capacity.highest_load.filter(|_| capacity.violated_at.is_some()) {
+        if let Some(highest) =
+            capacity.highest_load.filter(|_| capacity.is_final && capacity.violated_at.is_some())
+        {
             marks.insert(
                 usize::from(highest >= self.report.load),
                 mark("review-chart-highest", highest, "ink"),

@@ -82,6 +82,9 @@ pub struct Capacity {
     pub points: Vec<LoadPoint>,
     /// Each endpoint at today's load, and then at the highest load. It is empty unless users ask for several.
     pub endpoints: Vec<EndpointPoint>,
+    /// Whether the search for the highest load has ended.
+    #[serde(skip)]
+    pub(super) is_final: bool,
 }
 
 /// The users' requests to one endpoint at one load. Each figure is the median over the seeds.

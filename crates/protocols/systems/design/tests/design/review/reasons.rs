@@ -177,7 +177,7 @@ fn two_primaries_need_an_operator_unless_there_is_fencing() {
     let (db, headline) = (row(&report, "db"), &report.headlines[1]);
     assert_eq!((db.recovery.as_str(), headline.tone), ("Needs an operator", Tone::Bad));
     assert_reason(&db.cells[db.featured], 2..=12, "both accept writes");
-    assert!(headline.text.to_string().contains("has to repair db. Turn on fencing"), "{headline:?}");
+    assert!(headline.text.to_string().contains("has to repair db. With fencing"), "{headline:?}");
 
     document["systems"][2]["params"]["fencing"] = json!("followers");
     assert_eq!(row(&complete(&document, 1).1, "db").recovery, "Yes");
