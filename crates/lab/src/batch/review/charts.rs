@@ -210,8 +210,10 @@ impl<'a> Plot<'a> {
     }
 
     fn finish(mut self, title: &str, subtitle: &str) -> Chart {
-        if let Some((label, line)) = self.objective.take() {
-            self.label(&label, "bad", &line, true);
+        if let Some((label, mut spots)) = self.objective.take() {
+            // Without room beside its line, the label serves as a legend in the corner.
+            spots.push((LEFT, TOP));
+            self.label(&label, "bad", &spots, true);
         }
         let (title, subtitle) = (message(title), message(subtitle));
         let svg = format!(
