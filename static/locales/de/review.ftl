@@ -142,15 +142,9 @@ review-failures-too-large = Einzelne Ausfälle wurden nicht geprüft, weil ihre 
 review-failures-so-far = Einzelne Ausfälle, die bisher die Ziele verletzen: **{ $count } von { $all }**.
 review-failures-held = Die Ziele werden bei **{ $held } von { $all } einzelnen Ausfällen** erfüllt.
 review-failures-inconclusive = Die Ziele werden bei **{ $held } von { $all } einzelnen Ausfällen** erfüllt, und der Rest ist unklar.
-review-failures-lingering = Nach { $count } { $count ->
-    [one] Ausfall
-   *[other] Ausfällen
-} scheitern weiter Aufrufe oder es bleibt ein Rückstau, was die Ziele nicht zeigen.
+review-failures-lingering = In { $count } der simulierten Fälle scheitern weiter Aufrufe oder es bleibt ein Rückstau, was die Ziele nicht zeigen.
 review-failures-operator = In { $count } der simulierten Fälle muss ein Operator { $part } reparieren.
-review-failures-failback = Nach { $count } { $count ->
-    [one] Ausfall
-   *[other] Ausfällen
-} endet der Lauf zu früh, um die Rückkehr des Traffics in seine Region zu prüfen.
+review-failures-failback = In { $count } der simulierten Fälle endet der Lauf zu früh, um die Rückkehr des Traffics in seine Region zu prüfen.
 review-failures-recovered = **{ $count } von { $all } einzelnen Ausfällen** { $count ->
     [one] verletzt
    *[other] verletzen

@@ -146,15 +146,9 @@ review-failures-too-large = Single failures were not tested, because their runs 
 review-failures-so-far = Single failures that violate the objectives so far: **{ $count } of { $all }**.
 review-failures-held = The objectives hold in **{ $held } of { $all } single failures**.
 review-failures-inconclusive = The objectives hold in **{ $held } of { $all } single failures**, and the rest are inconclusive.
-review-failures-lingering = After { $count } { $count ->
-    [one] failure
-   *[other] failures
-}, calls keep failing or a backlog remains, which the objectives do not show.
+review-failures-lingering = In { $count } of the simulated cases, calls keep failing or a backlog remains, which the objectives do not show.
 review-failures-operator = In { $count } of the simulated cases, an operator has to repair { $part }.
-review-failures-failback = After { $count } { $count ->
-    [one] failure
-   *[other] failures
-}, the run ends too soon to test the traffic’s return to its region.
+review-failures-failback = In { $count } of the simulated cases, the run ends too soon to test the traffic’s return to its region.
 review-failures-recovered = **{ $count } of { $all } single failures** { $count ->
     [one] violates
    *[other] violate

@@ -142,15 +142,9 @@ review-failures-too-large = No se probaron fallos individuales porque sus ejecuc
 review-failures-so-far = Fallos individuales que incumplen los objetivos hasta ahora: **{ $count } de { $all }**.
 review-failures-held = Los objetivos se cumplen en **{ $held } de { $all } fallos individuales**.
 review-failures-inconclusive = Los objetivos se cumplen en **{ $held } de { $all } fallos individuales**, y el resto no es concluyente.
-review-failures-lingering = Tras { $count } { $count ->
-    [one] fallo
-   *[other] fallos
-}, siguen fallando llamadas o quedan mensajes acumulados, algo que los objetivos no muestran.
+review-failures-lingering = En { $count } de los casos simulados, siguen fallando llamadas o quedan mensajes acumulados, algo que los objetivos no muestran.
 review-failures-operator = En { $count } de los casos simulados, un operador tiene que reparar { $part }.
-review-failures-failback = Tras { $count } { $count ->
-    [one] fallo
-   *[other] fallos
-}, la ejecución termina demasiado pronto para probar la vuelta del tráfico a su región.
+review-failures-failback = En { $count } de los casos simulados, la ejecución termina demasiado pronto para probar la vuelta del tráfico a su región.
 review-failures-recovered = **{ $count } de { $all } fallos individuales** { $count ->
     [one] incumple
    *[other] incumplen
