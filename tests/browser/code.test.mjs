@@ -228,12 +228,18 @@ test('saved code survives a reload, Reset, a link and another tab', async () => 
 test("a lecturer's exercise and a script open from files", async () => {
   const { page, errors } = await site.open(ECHO);
   const exercise = JSON.parse(readFileSync(new URL('../../crates/lab/exercises/echo.json', import.meta.url), 'utf8'));
-  const homework = { ...exercise, id: 'week-1', title: MARKUP, starter: '// Start here' };
+  const literal = `${MARKUP} 2*n*m [a](javascript:void(0))`;
+  const instructions = ['Read *all* of [the **notes**](https://example.org/notes).', literal];
+  const homework = { ...exercise, id: 'week-1', title: MARKUP, instructions, starter: '// Start here' };
   await openFile(page, 'week-1.json', JSON.stringify({ ...homework, goals: 3 }));
   await page.getByRole('alertdialog').filter({ hasText: 'goals' }).waitFor();
   await page.keyboard.press('Escape');
   await openFile(page, 'week-1.json', JSON.stringify(homework));
   await page.getByRole('heading', { name: MARKUP, level: 2 }).waitFor();
+  const guide = page.locator('.code-instructions');
+  assert.deepEqual(await guide.locator('p').allTextContents(), ['Read all of the notes.', literal]);
+  assert.deepEqual(await guide.locator('em, a strong').allTextContents(), ['all', 'notes']);
+  assert.equal(await guide.getByRole('link').getAttribute('href'), 'https://example.org/notes');
   await page.reload();
   await shows(page, '// Start here');
   await page.locator('.code-status').waitFor();

@@ -32,14 +32,22 @@ impl Failure {
         Self::BadInput(format!("{source}:\n{problems}"))
     }
 
+    pub(crate) fn into_message(self) -> Option<String> {
+        match self {
+            Self::CheckFailed(message) => message,
+            Self::BadInput(message) => Some(message),
+            Self::Undecided => None,
+        }
+    }
+
     /// Prints the message, if any, to standard error and returns the exit code.
     pub(crate) fn report(self) -> ExitCode {
-        let (code, message) = match self {
-            Self::CheckFailed(message) => (1, message),
-            Self::BadInput(message) => (2, Some(message)),
-            Self::Undecided => (3, None),
+        let code = match self {
+            Self::CheckFailed(_) => 1,
+            Self::BadInput(_) => 2,
+            Self::Undecided => 3,
         };
-        if let Some(message) = message {
+        if let Some(message) = self.into_message() {
             eprintln!("{message}");
         }
         ExitCode::from(code)

@@ -9,7 +9,7 @@ use serde::Serialize;
 use crate::{Failure, output};
 
 /// Whether a file or folder is hidden, or is the metadata that macOS adds to archives.
-pub(crate) fn is_hidden(name: &OsStr) -> bool {
+fn is_hidden(name: &OsStr) -> bool {
     name.to_string_lossy().starts_with('.') || name == "__MACOSX"
 }
 

@@ -19,6 +19,8 @@ const UNITS_PER_SEED: u64 = 1000;
 /// The progress through a range of seeds. All worker threads share it.
 pub(crate) struct Progress {
     seed_count: u64,
+    /// What the display calls the seeds.
+    noun: &'static str,
     finished_seeds: AtomicU64,
     /// The work done so far, including that of seeds that are still running.
     finished_units: AtomicU64,
@@ -27,14 +29,26 @@ pub(crate) struct Progress {
 
 impl Progress {
     pub(crate) fn new(seed_count: u64) -> Self {
+        Self::counting(seed_count, "seeds")
+    }
+
+    /// Tracks other pieces of work in place of seeds. `noun` is their name, in the plural.
+    pub(crate) fn counting(seed_count: u64, noun: &'static str) -> Self {
         let bar = ProgressBar::new(seed_count);
         if io::stderr().is_terminal() {
-            let style = ProgressStyle::with_template("{bar:40} {pos}/{len} seeds, {eta} left");
+            let style =
+                ProgressStyle::with_template(&format!("{{bar:40}} {{pos}}/{{len}} {noun}, {{eta}} left"));
             bar.set_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()));
         } else {
             bar.set_draw_target(ProgressDrawTarget::hidden());
         }
-        Self { seed_count, finished_seeds: AtomicU64::new(0), finished_units: AtomicU64::new(0), bar }
+        Self { seed_count, noun, finished_seeds: AtomicU64::new(0), finished_units: AtomicU64::new(0), bar }
+    }
+
+    /// Turns off the bar, for work that is part of a larger task.
+    pub(crate) fn hidden(self) -> Self {
+        self.bar.set_draw_target(ProgressDrawTarget::hidden());
+        self
     }
 
     /// Calls `run_seed` with a callback, through which it reports the fraction of its run that is complete.
@@ -78,9 +92,10 @@ impl Progress {
         let finished_units = self.finished_units.load(Relaxed);
         let fraction = finished_units as f64 / (UNITS_PER_SEED * self.seed_count) as f64;
         let mut line = format!(
-            "{} of {} seeds finished, {:.0}% complete",
+            "{} of {} {} finished, {:.0}% complete",
             self.finished_seeds.load(Relaxed),
             self.seed_count,
+            self.noun,
             fraction * 100.0
         );
         if finished_units > 0 {

@@ -2,7 +2,7 @@
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::run::code::Workload;
-use netsplit_lab::teach::exercise::{Guide, Library, MessageFormat};
+use netsplit_lab::teach::exercise::{Guide, Library, MessageFormat, Span, SpanKind};
 
 use super::model::CodeMsg;
 use super::page::Page;
@@ -25,12 +25,22 @@ const API: [(&str, &str); 11] = [
     ("console.log(…)", "editor-api-log"),
 ];
 
-/// Renders text in which backticks mark code.
+/// Renders text that may have code, emphasis and links.
 fn prose(tag: &'static str, text: &str) -> El {
-    let span = |(index, part): (usize, &str)| {
-        if index % 2 == 1 { el("code") } else { fragment() }.child(part.to_owned())
+    el(tag).children(Span::parse(text).iter().map(render_span))
+}
+
+fn render_span(span: &Span<'_>) -> El {
+    let element = match span.kind {
+        SpanKind::Emphasis => el("em"),
+        SpanKind::Strong => el("strong"),
+        SpanKind::Link(url) => {
+            el("a").attr("href", url.to_owned()).attr("target", "_blank").attr("rel", "noopener noreferrer")
+        }
+        SpanKind::Code(code) => return el("code").child(code.to_owned()),
+        _ => return fragment().child(span.source.to_owned()),
     };
-    el(tag).children(text.split('`').enumerate().map(span))
+    element.children(span.children.iter().map(render_span))
 }
 
 fn workload_guide<'a>(page: &Page<'_>, library: Option<&'a Library>) -> Option<&'a Guide> {

@@ -5,54 +5,61 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use netsplit_lab::i18n::numbers::format_time;
-use netsplit_lab::scenario::Code;
-use netsplit_lab::teach::exercise::{Exercise, Goal, GoalResult, GoalStatus, Run, evaluate};
-use rayon::prelude::*;
+use netsplit_lab::teach::exercise::{Exercise, Goal, GoalResult, GoalStatus};
 use serde_json::{Value, json};
 
-use super::{ExerciseArg, file_name, submissions, wrap};
-use crate::progress::Progress;
+use super::processes::ProcessArgs;
+use super::tester::{Outcome, Replay, Status, Tester};
+use super::{ExerciseArg, file_name, wrap};
 use crate::{Failure, output};
 
 #[derive(Args)]
 pub(crate) struct CheckArgs {
     #[command(flatten)]
     exercise: ExerciseArg,
-    /// The JavaScript file to check. The default is the exercise's id with `.js`.
+    /// The program to check. The default is the exercise's id with `.js`.
     file: Option<PathBuf>,
-    /// Save the failing run of each goal in this folder, as a scenario that the web app opens.
+    /// Save the failing run of each goal in this folder, as a file that the web app opens.
     #[arg(long, value_name = "FOLDER")]
     save: Option<PathBuf>,
     /// Print the results as JSON.
     #[arg(long)]
     json: bool,
+    #[command(flatten)]
+    processes: ProcessArgs,
 }
 
 pub(super) fn run(args: &CheckArgs) -> Result<(), Failure> {
-    let exercise = args.exercise.load()?;
-    let path = args.file.clone().unwrap_or_else(|| file_name(&exercise));
-    let code = submissions::load_code(&path, None).map_err(Failure::BadInput)?;
-    ensure_runnable(&exercise)?;
-    let progress = Progress::new(exercise.runs.len() as u64);
-    let results = progress.display_during(|| check(&exercise, &code, &progress));
+    let tester = Tester::new(args.exercise.load()?, &args.processes)?;
+    let exercise = &tester.exercise;
+    if tester.has_command() && args.file.is_none() {
+        return Err(Failure::bad_input("--command: also name the program's file, after the exercise"));
+    }
+    let path = args.file.clone().unwrap_or_else(|| file_name(exercise));
+    let outcome = tester.test(&path, None, true).map_err(|rejection| Failure::BadInput(rejection.reason))?;
+    for warning in &outcome.warnings {
+        output::print_error_line(&format!("warning: {warning}"));
+    }
 
-    let has_passed = count_passed(&results) == results.len();
+    let has_passed = outcome.status == Status::Passed;
     if args.json {
         let goals: Vec<Value> = exercise
             .goals
             .iter()
-            .zip(&results)
-            .map(|(goal, result)| goal_json(&exercise, goal, result))
+            .zip(&outcome.goals)
+            .map(|(goal, result)| goal_json(exercise, goal, result))
             .collect();
-        output::print_json(&json!({ "exercise": exercise.id, "passed": has_passed, "goals": goals }))?;
+        output::print_json(
+            &json!({ "exercise": exercise.id, "passed": has_passed, "status": outcome.status.id(), "goals": goals }),
+        )?;
     } else {
-        output::print(&report(&exercise, &results))?;
+        output::print(&report(exercise, &outcome))?;
     }
     if has_passed {
         return Ok(());
     }
     match &args.save {
-        Some(folder) => save_failing_runs(&exercise, &code, &results, folder)?,
+        Some(folder) => save_failing_runs(exercise, &outcome, folder)?,
         None if args.json => {}
         None => {
             eprintln!("To watch a failing run, add --save FOLDER and open the saved file in the web app.")
@@ -61,28 +68,10 @@ pub(super) fn run(args: &CheckArgs) -> Result<(), Failure> {
     Err(Failure::CheckFailed(None))
 }
 
-/// Fails if not even the starter code can be opened, as in a build without the interpreter. That is no student's fault.
-pub(super) fn ensure_runnable(exercise: &Exercise) -> Result<(), Failure> {
-    let scenario = exercise.runs[0].scenario(&Code::single(&exercise.starter));
-    netsplit_lab::Experiment::open_lightweight(&scenario)
-        .map(drop)
-        .map_err(|problems| Failure::invalid_scenario(&exercise.id, &problems))
-}
-
-/// Evaluates all runs in parallel, and returns a result for each goal.
-pub(super) fn check(exercise: &Exercise, code: &Code, progress: &Progress) -> Vec<GoalResult> {
-    let evaluate_run = |run: &Run| Some(progress.track_seed(|_| evaluate(&run.scenario(code))));
-    exercise.grade(&exercise.runs.par_iter().map(evaluate_run).collect::<Vec<_>>())
-}
-
-pub(super) fn count_passed(results: &[GoalResult]) -> usize {
-    results.iter().filter(|result| result.status == GoalStatus::Passed).count()
-}
-
-fn report(exercise: &Exercise, results: &[GoalResult]) -> String {
+fn report(exercise: &Exercise, outcome: &Outcome) -> String {
     const INDENT: &str = "          ";
     let mut out = wrap("", &exercise.title);
-    for (goal, result) in exercise.goals.iter().zip(results) {
+    for (goal, result) in exercise.goals.iter().zip(&outcome.goals) {
         let value = goal
             .mark
             .zip(result.value)
@@ -99,7 +88,10 @@ fn report(exercise: &Exercise, results: &[GoalResult]) -> String {
             out += &wrap(INDENT, &failure.text);
         }
     }
-    out + &format!("Goals passed: {} of {}.\n", count_passed(results), results.len())
+    if outcome.status == Status::CouldNotRun {
+        out += "The program could not be run.\n";
+    }
+    out + &format!("Goals passed: {} of {}.\n", outcome.passed_count(), outcome.goals.len())
 }
 
 fn goal_json(exercise: &Exercise, goal: &Goal, result: &GoalResult) -> Value {
@@ -116,17 +108,21 @@ fn goal_json(exercise: &Exercise, goal: &Goal, result: &GoalResult) -> Value {
     })
 }
 
-fn save_failing_runs(
-    exercise: &Exercise,
-    code: &Code,
-    results: &[GoalResult],
-    folder: &Path,
-) -> Result<(), Failure> {
+fn save_failing_runs(exercise: &Exercise, outcome: &Outcome, folder: &Path) -> Result<(), Failure> {
     fs::create_dir_all(folder).map_err(|error| Failure::with_context(folder.display(), error))?;
     for (index, run) in exercise.runs.iter().enumerate() {
-        if results.iter().any(|result| result.status == GoalStatus::Failed && result.run == Some(index)) {
-            let path = folder.join(format!("{}-{}-{}.json", exercise.id, run.id, run.seed));
-            output::write_file(&path, run.scenario(code).to_json())?;
+        if outcome.goals.iter().any(|result| result.status == GoalStatus::Failed && result.run == Some(index))
+        {
+            let mut path = folder.join(format!("{}-{}-{}.json", exercise.id, run.id, run.seed));
+            match &outcome.replay {
+                Replay::Code(code) => output::write_file(&path, run.scenario(code).to_json())?,
+                Replay::Recordings { files, .. } => {
+                    let Some(recording) = files.get(index) else { continue };
+                    path.set_extension("jsonl");
+                    fs::copy(recording, &path)
+                        .map_err(|error| Failure::with_context(path.display(), error))?;
+                }
+            }
             eprintln!("Saved {}", path.display());
         }
     }

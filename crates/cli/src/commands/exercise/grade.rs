@@ -1,64 +1,101 @@
-//! `netsplit exercise grade`: checks every submission in a folder, and writes a CSV.
+//! `netsplit exercise grade`: checks every submission in a folder or a zip archive, and writes a CSV.
 
 use std::path::PathBuf;
 
 use clap::Args;
-use netsplit_lab::teach::exercise::{Exercise, GoalResult, GoalStatus};
+use netsplit_lab::teach::exercise::{Exercise, GoalStatus};
 use rayon::prelude::*;
 
-use super::check::{check, count_passed, ensure_runnable};
+use super::ExerciseArg;
+use super::candidates::{self, Candidate, Grade};
+use super::processes::ProcessArgs;
 use super::submissions::{self, Submission};
-use super::{ExerciseArg, file_name};
-use crate::Failure;
+use super::tester::{Status, Tester};
 use crate::grading::{escape_formulas, write_csv};
 use crate::progress::Progress;
+use crate::{Failure, output};
 
-/// The most characters of one failure's text, which can quote the student's output.
-const MAX_REASON_CHARS: usize = 500;
+/// The most warnings that one row lists.
+const MAX_WARNINGS: usize = 5;
 
 #[derive(Args)]
 pub(crate) struct GradeArgs {
     #[command(flatten)]
     exercise: ExerciseArg,
-    /// A folder with one `.js` file or one subfolder per student.
-    folder: PathBuf,
+    /// A learning platform's download: a folder or a zip archive with a file, a folder or a zip archive per student.
+    submissions: PathBuf,
     /// Write the grades to this file instead of standard output.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
+    /// Test only the files with this name, such as main.go or "*.py". By default, every program in a submission is
+    /// tested, and the best one counts.
+    #[arg(long, value_name = "NAME", value_parser = parse_main)]
+    main: Option<String>,
+    #[command(flatten)]
+    processes: ProcessArgs,
+}
+
+fn parse_main(pattern: &str) -> Result<String, &'static str> {
+    let name = pattern.strip_prefix("*.").unwrap_or(pattern);
+    if name.is_empty() || name.contains(['*', '?', '/', '\\']) {
+        return Err("expected a file name without a folder, or *.EXTENSION");
+    }
+    Ok(pattern.to_owned())
 }
 
 pub(super) fn run(args: &GradeArgs) -> Result<(), Failure> {
-    let exercise = args.exercise.load()?;
-    let submissions = submissions::collect(&args.folder, &file_name(&exercise), args.out.as_deref())?;
-    if submissions.is_empty() {
-        return Err(Failure::with_context(args.folder.display(), "there are no submissions in this folder"));
+    let tester = Tester::new(args.exercise.load()?, &args.processes)?;
+    if tester.has_command() && args.main.is_none() {
+        return Err(Failure::bad_input(
+            "--command: add --main to say which files it runs, as in --main main.go",
+        ));
     }
-    ensure_runnable(&exercise)?;
+    let submissions = submissions::collect(&args.submissions, args.out.as_deref())?;
     if let Some(path) = &args.out {
         // Grading can take minutes, so find out now whether the file is writable.
         let opened = std::fs::File::options().create(true).append(true).open(path);
         opened.map_err(|error| Failure::with_context(path.display(), error))?;
     }
 
-    let readable_count = submissions.iter().filter(|submission| submission.code.is_ok()).count();
-    let progress = Progress::new((readable_count * exercise.runs.len()) as u64);
-    let grade = |submission: &Submission| match &submission.code {
-        Ok(code) => check(&exercise, code, &progress),
-        Err(_) => Vec::new(),
+    let progress = Progress::counting(submissions.len() as u64, "submissions");
+    let grade = |submission: &Submission| {
+        progress.track_seed(|_| Ok(candidates::grade(&tester, &submission.unpack()?, args.main.as_deref())))
     };
-    let grades: Vec<Vec<GoalResult>> =
-        progress.display_during(|| submissions.par_iter().map(grade).collect());
+    let grades = progress.display_during(|| -> Result<Vec<Grade>, Failure> {
+        // Processes run in real time, so one student's program must not compete with another's.
+        if tester.allows_processes() {
+            submissions.iter().map(grade).collect()
+        } else {
+            submissions.par_iter().map(grade).collect()
+        }
+    })?;
 
-    let mut rows = vec![headings(&exercise)];
+    let mut rows = vec![headings(&tester.exercise)];
     rows.extend(
-        submissions.iter().zip(&grades).map(|(submission, results)| row(&exercise, submission, results)),
+        submissions.iter().zip(&grades).map(|(submission, grade)| row(&tester.exercise, submission, grade)),
     );
     write_csv(&rows, args.out.as_deref())?;
-    let passed_count = grades.iter().filter(|results| count_passed(results) == exercise.goals.len()).count();
-    let (failed_count, unreadable_count) =
-        (readable_count - passed_count, submissions.len() - readable_count);
-    eprintln!("Submissions: {passed_count} passed, {failed_count} failed, {unreadable_count} unreadable.");
+    print_summary(&submissions, &grades);
     Ok(())
+}
+
+fn print_summary(submissions: &[Submission], grades: &[Grade]) {
+    let [passed, failed, unreadable, not_run] =
+        [Status::Passed, Status::Failed, Status::Unreadable, Status::CouldNotRun]
+            .map(|status| grades.iter().filter(|grade| grade.best.status == status).count());
+    eprintln!(
+        "Submissions: {passed} passed, {failed} failed, {unreadable} unreadable, {not_run} could not be run."
+    );
+    let readable: Vec<_> =
+        submissions.iter().zip(grades).filter(|(_, grade)| grade.best.status != Status::Unreadable).collect();
+    if let [(submission, grade)] = readable[..]
+        && !grade.others.is_empty()
+    {
+        output::print_error_line(&format!(
+            "note: \"{}\" was graded as one student's work. If it contains the whole class, pass its path instead.",
+            submission.name
+        ));
+    }
 }
 
 fn headings(exercise: &Exercise) -> Vec<String> {
@@ -67,54 +104,36 @@ fn headings(exercise: &Exercise) -> Vec<String> {
         cells.push(format!("{}.passed", goal.id));
         cells.extend(goal.mark.map(|_| format!("{}.value", goal.id)));
     }
-    cells.push("reason".to_owned());
+    cells.extend(["reason", "other_files", "warnings"].map(String::from));
     cells
 }
 
-/// `results` is empty if the submission is unreadable.
-fn row(exercise: &Exercise, submission: &Submission, results: &[GoalResult]) -> Vec<String> {
-    let (passed_count, goal_count) = (count_passed(results), exercise.goals.len());
-    let (file, status, reason) = match &submission.code {
-        Err(reason) => ("", "unreadable", shorten(reason)),
-        Ok(code) if passed_count == goal_count => (&*code.main, "passed", String::new()),
-        Ok(code) => (&*code.main, "failed", explain_failures(exercise, results)),
-    };
+fn row(
+    exercise: &Exercise,
+    submission: &Submission,
+    Grade { best, others, warnings }: &Grade,
+) -> Vec<String> {
+    let goal_count = exercise.goals.len();
     let mut cells = vec![
         submission.name.clone(),
-        file.to_owned(),
-        status.to_owned(),
-        passed_count.to_string(),
+        best.file.clone(),
+        best.status.id().to_owned(),
+        best.passed_count.to_string(),
         goal_count.to_string(),
     ];
     for (index, goal) in exercise.goals.iter().enumerate() {
-        let result = results.get(index);
+        let result = best.goals.get(index);
         cells.push(u8::from(result.is_some_and(|result| result.status == GoalStatus::Passed)).to_string());
         // Four decimals, because spreadsheets in many locales would read 23.800 as a whole number.
         let value = result.and_then(|result| result.value).map(|value| format!("{value:.4}"));
         cells.extend(goal.mark.map(|_| value.unwrap_or_default()));
     }
-    cells.push(reason);
+    let describe = |other: &Candidate| match other.status {
+        Status::Passed | Status::Failed => format!("{}: {} of {goal_count}", other.file, other.passed_count),
+        status => format!("{}: {}", other.file, status.id()),
+    };
+    cells.push(best.reason.clone());
+    cells.push(others.iter().map(describe).collect::<Vec<_>>().join(" | "));
+    cells.push(warnings[..warnings.len().min(MAX_WARNINGS)].join(" | "));
     cells.iter().map(|cell| escape_formulas(cell)).collect()
-}
-
-/// Lists each distinct failure after the ids of the goals that it affects.
-fn explain_failures(exercise: &Exercise, results: &[GoalResult]) -> String {
-    let mut failures: Vec<(&str, Vec<&str>)> = Vec::new();
-    for (goal, result) in exercise.goals.iter().zip(results) {
-        let Some(failure) = &result.failure else { continue };
-        match failures.iter_mut().find(|(text, _)| *text == failure.text) {
-            Some((_, goal_ids)) => goal_ids.push(&goal.id),
-            None => failures.push((&failure.text, vec![&goal.id])),
-        }
-    }
-    let reasons =
-        failures.iter().map(|(text, goal_ids)| format!("{}: {}", goal_ids.join(", "), shorten(text)));
-    reasons.collect::<Vec<_>>().join(" | ")
-}
-
-fn shorten(text: &str) -> String {
-    match text.char_indices().nth(MAX_REASON_CHARS) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_owned(),
-    }
 }

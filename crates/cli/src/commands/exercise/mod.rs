@@ -1,9 +1,13 @@
-//! `netsplit exercise`: shows programming exercises, checks a solution, and grades a folder of submissions.
+//! `netsplit exercise`: shows programming exercises, checks a solution, and grades submissions.
 
+mod candidates;
 mod check;
 mod grade;
+mod paragraphs;
+mod processes;
 mod source;
 mod submissions;
+mod tester;
 
 use std::fmt::Write as _;
 use std::fs::File;
@@ -14,9 +18,7 @@ use clap::{Args, Subcommand};
 use netsplit_lab::teach::exercise::Exercise;
 
 use crate::{Failure, output};
-
-/// The width at which paragraphs are wrapped.
-const LINE_WIDTH: usize = 80;
+use paragraphs::{wrap, wrap_markup};
 
 #[derive(Subcommand)]
 pub(crate) enum ExerciseCommand {
@@ -39,7 +41,7 @@ pub(crate) enum ExerciseCommand {
     },
     /// Check a solution against an exercise's goals. Exits with 1 if a goal fails.
     Check(check::CheckArgs),
-    /// Check a folder of submissions, and print one CSV row for each.
+    /// Check a folder or a zip archive of submissions, and print one CSV row for each.
     Grade(grade::GradeArgs),
     /// Validate an exercise, and print it as one JSON file that includes the starter code. The web app opens this file.
     Pack(ExerciseArg),
@@ -84,7 +86,7 @@ fn list() -> Result<(), Failure> {
 fn show(exercise: &Exercise, hint_count: usize) -> Result<(), Failure> {
     let mut out = wrap("", &exercise.title);
     for paragraph in &exercise.instructions {
-        out += &format!("\n{}", wrap("", paragraph));
+        out += &format!("\n{}", wrap_markup("", paragraph));
     }
     out += "\nGoals\n";
     for goal in &exercise.goals {
@@ -105,7 +107,7 @@ fn show(exercise: &Exercise, hint_count: usize) -> Result<(), Failure> {
     }
 
     for (number, hint) in (1..=hint_count).zip(&exercise.hints) {
-        out += &format!("\n{}", wrap(&format!("Hint {number}: "), hint));
+        out += &format!("\n{}", wrap_markup(&format!("Hint {number}: "), hint));
     }
     if hint_count < exercise.hints.len() {
         let next = hint_count + 1;
@@ -128,23 +130,4 @@ fn start(arg: &ExerciseArg, file: Option<&Path>) -> Result<(), Failure> {
     output::print_line(&format!(
         "Created {path}.\nRead the task:   netsplit exercise show {name}\nCheck your code: netsplit exercise check {name} {path}"
     ))
-}
-
-/// Formats `text` as a paragraph that starts with `prefix` and has a hanging indent. Control characters are removed.
-fn wrap(prefix: &str, text: &str) -> String {
-    let mut out = prefix.to_owned();
-    let mut column = prefix.len();
-    for (index, word) in text.split_whitespace().map(output::printable).enumerate() {
-        let length = word.chars().count();
-        if index > 0 && column + 1 + length > LINE_WIDTH {
-            column = prefix.len();
-            let _ = write!(out, "\n{:column$}", "");
-        } else if index > 0 {
-            column += 1;
-            out.push(' ');
-        }
-        column += length;
-        out += &word;
-    }
-    out + "\n"
 }

@@ -1,4 +1,4 @@
-//! Advice for a source file that was given in place of a program.
+//! How to compile or start a source file in each language.
 
 use std::fs::File;
 use std::io::Read as _;
@@ -24,28 +24,38 @@ const COMPILED: [(&[&str], &str, &str); 13] = [
 ];
 const TYPESCRIPT: &[&str] = &["ts", "mts", "cts", "tsx"];
 
-/// The extensions of files that another program runs, and the arguments of `--bin` that precede such a file.
+/// The extensions of files that another program runs, and the command that precedes such a file.
 const INTERPRETED: [(&str, &str); 9] = [
-    ("clj", "bb --"),
-    ("exs", "elixir --"),
-    ("jar", "java -- -jar"),
-    ("java", "java --"),
-    ("lua", "lua --"),
-    ("php", "php --"),
-    ("pl", "perl --"),
-    ("py", "python3 --"),
-    ("rb", "ruby --"),
+    ("clj", "bb"),
+    ("exs", "elixir"),
+    ("jar", "java -jar"),
+    ("java", "java"),
+    ("lua", "lua"),
+    ("php", "php"),
+    ("pl", "perl"),
+    ("py", "python3"),
+    ("rb", "ruby"),
 ];
 
 pub(crate) fn is_typescript(path: &Path) -> bool {
     has_extension(path, TYPESCRIPT)
 }
 
+/// The language of a source file that must be compiled.
+pub(crate) fn compiled_language(path: &Path) -> Option<&'static str> {
+    COMPILED.iter().find(|(names, ..)| has_extension(path, names)).map(|(_, language, _)| *language)
+}
+
+/// The command that runs a source file, with spaces between its words.
+pub(crate) fn interpreter(path: &Path) -> Option<&'static str> {
+    INTERPRETED.iter().find(|(name, _)| has_extension(path, &[name])).map(|(_, command)| *command)
+}
+
 /// Says what to do with a source file that the operating system cannot start. Returns `None` for any other file,
 /// including a script that names its interpreter.
 pub(super) fn advice(path: &Path) -> Option<String> {
     let compiled = COMPILED.iter().find(|(names, ..)| has_extension(path, names));
-    let interpreted = INTERPRETED.iter().find(|(name, _)| has_extension(path, &[name]));
+    let interpreted = interpreter(path);
     if (compiled.is_none() && interpreted.is_none()) || !path.is_file() {
         return None;
     }
@@ -63,8 +73,6 @@ pub(super) fn advice(path: &Path) -> Option<String> {
             command.replace("FILE", &file)
         ));
     }
-    let (_, runner) = interpreted?;
-    Some(format!(
-        "another program must run this file. Put `--bin {runner} {file}` at the end of the command."
-    ))
+    let arguments = format!("{} {file}", interpreted?).replacen(' ', " -- ", 1);
+    Some(format!("another program must run this file. Put `--bin {arguments}` at the end of the command."))
 }

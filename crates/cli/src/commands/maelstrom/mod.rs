@@ -4,12 +4,12 @@
 //! refers to the recording that [`live`] has made of real processes.
 
 pub(crate) mod languages;
-mod live;
+pub(crate) mod live;
 mod logs;
-mod options;
+pub(crate) mod options;
 pub(crate) mod program;
 mod report;
-mod store;
+pub(crate) mod store;
 
 use std::path::PathBuf;
 use std::sync::mpsc::{self, RecvTimeoutError};
@@ -99,8 +99,8 @@ fn test(args: &TestArgs) -> Result<Report, Failure> {
     }
     let plan = args.plan(false)?;
     let executable = Executable::new(&args.bin, &args.program_args)?;
-    let runner = live::Runner::new(executable, args.init_timeout, args.logs.log_stderr)?;
-    repeat(args, plan, |plan| test_processes(args, plan, &runner))
+    let runner = live::Runner::new(args.init_timeout, args.logs.log_stderr)?;
+    repeat(args, plan, |plan| test_processes(args, plan, &runner, &executable))
 }
 
 /// Tests consecutive seeds, and returns the first run that is not valid, or else the last run.
@@ -177,7 +177,12 @@ fn is_interpreter_limit(kind: &CrashKind) -> bool {
     matches!(kind, EndlessLoop | Memory | MessageFlood | Overload | Stack | TimerFlood)
 }
 
-fn test_processes(args: &TestArgs, plan: &TestPlan, runner: &live::Runner) -> Result<Report, Failure> {
+fn test_processes(
+    args: &TestArgs,
+    plan: &TestPlan,
+    runner: &live::Runner,
+    executable: &Executable,
+) -> Result<Report, Failure> {
     let mut scenario = plan.scenario_without_code();
     scenario.title = format!("{}: recorded run", plan.workload.name());
     let folder = create_run_folder(args, plan)?;
@@ -188,7 +193,7 @@ fn test_processes(args: &TestArgs, plan: &TestPlan, runner: &live::Runner) -> Re
             scenario.duration
         ));
     }
-    let live::Recorded { recording, warnings } = runner.record(&scenario, &folder)?;
+    let live::Recorded { recording, warnings } = runner.record(executable, &scenario, &folder)?;
     let path = folder.join("recording.jsonl");
     store::write_recording(&path, &recording)?;
     // Standard error has already been printed live.

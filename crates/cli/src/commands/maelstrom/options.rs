@@ -178,7 +178,7 @@ fn parse_availability(text: &str) -> Result<f64, &'static str> {
     }
 }
 
-fn parse_timeout(text: &str) -> Result<Duration, &'static str> {
+pub(crate) fn parse_timeout(text: &str) -> Result<Duration, &'static str> {
     let timeout = text.parse().ok().and_then(|seconds| Duration::try_from_secs_f64(seconds).ok());
     timeout.filter(|timeout| !timeout.is_zero()).ok_or("expected a positive number of seconds")
 }

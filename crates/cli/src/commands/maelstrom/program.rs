@@ -23,7 +23,8 @@ pub(crate) fn has_extension(path: &Path, extensions: &[&str]) -> bool {
         .is_some_and(|actual| extensions.iter().any(|extension| actual.eq_ignore_ascii_case(extension)))
 }
 
-/// Reads a JavaScript file and the files that it requires or imports. With a `root`, files outside that folder are refused.
+/// Reads a JavaScript file and the files that it requires or imports. With a `root`, files outside that folder are refused,
+/// and names ignore case, as they may have on the author's computer.
 pub(crate) fn load(path: &Path, root: Option<&Path>) -> Result<Code, String> {
     let resolve =
         |path: &Path| fs::canonicalize(path).map_err(|error| format!("{}: {error}", path.display()));
@@ -34,7 +35,16 @@ pub(crate) fn load(path: &Path, root: Option<&Path>) -> Result<Code, String> {
     Ok(code)
 }
 
+fn find_ignoring_case(path: &Path, root: &Path) -> Option<PathBuf> {
+    path.strip_prefix(root).ok()?.iter().try_fold(root.to_owned(), |folder, name| {
+        let children = fs::read_dir(folder).ok()?.flatten();
+        children.filter(|child| child.file_name().eq_ignore_ascii_case(name)).map(|child| child.path()).min()
+    })
+}
+
 fn read_source(path: &Path, root: Option<&Path>) -> io::Result<String> {
+    let similar = root.filter(|_| !path.exists()).and_then(|root| find_ignoring_case(path, root));
+    let path = similar.as_deref().unwrap_or(path);
     if !path.is_file() {
         return Err(io::Error::new(ErrorKind::NotFound, "this is not a file"));
     }
@@ -54,9 +64,11 @@ fn read_source(path: &Path, root: Option<&Path>) -> io::Result<String> {
 }
 
 /// A program and its arguments.
-pub(super) struct Executable {
+pub(crate) struct Executable {
     program: PathBuf,
     args: Vec<OsString>,
+    /// The working directory, if it is not netsplit's own.
+    folder: Option<PathBuf>,
 }
 
 impl Executable {
@@ -65,18 +77,36 @@ impl Executable {
         let local_path = Path::new(".").join(bin);
         if is_script(bin) {
             fs::metadata(bin).map_err(|error| Failure::with_context(bin.display(), error))?;
-            return Ok(Self { program: "node".into(), args: [&[local_path.into()], args].concat() });
+            return Ok(Self {
+                program: "node".into(),
+                args: [&[local_path.into()], args].concat(),
+                folder: None,
+            });
         }
         if let Some(advice) = languages::advice(bin) {
             return Err(Failure::with_context(bin.display(), advice));
         }
         let is_bare_file_name = bin.components().count() == 1 && bin.is_file();
-        Ok(Self { program: if is_bare_file_name { local_path } else { bin.into() }, args: args.to_vec() })
+        Ok(Self {
+            program: if is_bare_file_name { local_path } else { bin.into() },
+            args: args.to_vec(),
+            folder: None,
+        })
+    }
+
+    /// A command that runs in `folder`, which must be absolute. A bare name refers to a command on the `PATH`.
+    pub(crate) fn in_folder(folder: &Path, program: &str, args: &[String]) -> Self {
+        let program =
+            if program.contains(std::path::is_separator) { folder.join(program) } else { program.into() };
+        Self { program, args: args.iter().map(OsString::from).collect(), folder: Some(folder.to_owned()) }
     }
 
     pub(super) fn command(&self) -> Command {
         let mut command = Command::new(&self.program);
         command.args(&self.args);
+        if let Some(folder) = &self.folder {
+            command.current_dir(folder);
+        }
         command
     }
 
@@ -90,7 +120,7 @@ impl Executable {
             }
             ErrorKind::NotFound if self.program == Path::new("node") => " Install Node.js.",
             _ if cfg!(unix) && error.raw_os_error() == Some(EXEC_FORMAT_ERROR) => {
-                " A script must start with a line such as #!/usr/bin/env python3."
+                " A script must start with a line such as #!/usr/bin/env python3. A binary must be built for this system."
             }
             _ => "",
         };

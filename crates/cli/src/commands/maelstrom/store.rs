@@ -34,7 +34,7 @@ fn create_next_folder(parent: &Path) -> io::Result<PathBuf> {
     }
 }
 
-pub(super) fn write_recording(path: &Path, recording: &Recording) -> Result<(), Failure> {
+pub(crate) fn write_recording(path: &Path, recording: &Recording) -> Result<(), Failure> {
     let result = File::create(path).and_then(|file| recording.write(BufWriter::new(file)));
     result.map_err(|error| Failure::with_context(path.display(), error))
 }

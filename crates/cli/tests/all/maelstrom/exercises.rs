@@ -9,11 +9,11 @@ use serde_json::{Value, json};
 
 use crate::maelstrom::{assert_output, json_report, temp_dir};
 
-const ECHO: &str = include_str!("../../../../lab/tests/exercises/solutions/echo.js");
+pub(super) const ECHO: &str = include_str!("../../../../lab/tests/exercises/solutions/echo.js");
 const G_SET: &str = include_str!("../../../../lab/exercises/free-play/g-set.js");
 
 /// Runs the command in `folder`. Spaces separate the arguments.
-fn run(folder: &Path, arguments: &str) -> Output {
+pub(super) fn run(folder: &Path, arguments: &str) -> Output {
     Command::new(env!("CARGO_BIN_EXE_netsplit"))
         .current_dir(folder)
         .args(arguments.split(' '))
@@ -21,7 +21,7 @@ fn run(folder: &Path, arguments: &str) -> Output {
         .unwrap()
 }
 
-fn write(folder: &Path, name: &str, contents: impl AsRef<[u8]>) {
+pub(super) fn write(folder: &Path, name: &str, contents: impl AsRef<[u8]>) {
     let path = folder.join(name);
     fs::create_dir_all(path.parent().unwrap()).unwrap();
     fs::write(path, contents).unwrap();
@@ -69,6 +69,20 @@ fn the_documented_example_can_be_packed_and_checked() {
 }
 
 #[test]
+fn instructions_show_links_and_emphasis() {
+    let folder = &temp_dir("exercise-markup");
+    write(folder, "starter.js", G_SET);
+    let mut document: Value = serde_json::from_str(documented_example()).unwrap();
+    document["instructions"] = json!(["Read [the **notes**](https://example.org/a) on `add` and 2*n*m."]);
+    write(folder, "task.json", document.to_string());
+    assert_output(
+        &run(folder, "exercise show task.json"),
+        0,
+        &["Read the *notes* (https://example.org/a) on `add` and 2*n*m."],
+    );
+}
+
+#[test]
 fn errors_in_an_exercise_name_their_field() {
     let folder = &temp_dir("exercise-errors");
     write(folder, "starter.js", G_SET);
@@ -106,24 +120,25 @@ fn errors_in_an_exercise_name_their_field() {
 fn every_submission_gets_a_row() {
     let folder = &temp_dir("exercise-grade");
     let utf16: Vec<u8> = format!("\u{feff}{ECHO}").encode_utf16().flat_map(u16::to_le_bytes).collect();
-    let cases: [(&str, &[u8], &str, &str); 17] = [
+    let cases: [(&str, &[u8], &str, &str); 18] = [
         ("ada.js", ECHO.as_bytes(), "passed", ""),
         ("=1+1.js", ECHO.as_bytes(), "passed", ""),
         ("utf16.JS", &utf16, "passed", ""),
         ("Zoë, B_17_assignsubmission_file/work/Echo.js", b"require('../lib/reply');", "passed", ""),
         ("module.mjs", &[b"import 'node:util'; await null;", ECHO.as_bytes()].concat(), "passed", ""),
-        ("importer.js", b"import './ada.js';", "unreadable", "outside"),
-        ("typed/echo.ts", b"let line: string;", "unreadable", "must be compiled"),
-        ("syntax.js", b"\nnode.on(;", "failed", "SyntaxError"),
-        ("loop.js", b"for (;;) {}", "failed", "loop"),
-        ("formula.js", b"throw new Error('a;=1+1\\x1b[2J');", "failed", "a;'=1+1"),
+        ("importer.js", b"import './ada.js';", "could_not_run", "Cannot find module"),
+        ("typed/echo.ts", b"let line: string;", "could_not_run", "must be compiled"),
+        ("syntax.js", b"\nnode.on(;", "could_not_run", "SyntaxError"),
+        ("loop.js", b"node.on('echo', () => { for (;;) {} });", "failed", "loop"),
+        ("formula.js", b"throw new Error('a;=1+1\\x1b[2J');", "could_not_run", "a;'=1+1"),
+        ("silent.js", b"process.stdin.on('data', () => {});", "could_not_run", "init_ok"),
         ("empty.js", b"\n", "unreadable", "empty"),
         ("latin1.js", &[b"// Zo\xeb\n", ECHO.as_bytes()].concat(), "passed", ""),
         ("essay.pdf", b"%PDF", "unreadable", "not a .js file"),
-        ("packed/work.zip", b"PK", "unreadable", "extract"),
-        ("two/a.js", ECHO.as_bytes(), "unreadable", "a.js, b.js"),
-        ("neighbor.js", b"require('./ada.js');", "unreadable", "outside"),
-        ("parent/echo.js", b"require('../ada.js');", "unreadable", "outside"),
+        ("packed/work.zip", b"PK", "unreadable", "damaged"),
+        ("two/a.js", ECHO.as_bytes(), "passed", ""),
+        ("neighbor.js", b"require('./ada.js');", "could_not_run", "Cannot find module"),
+        ("parent/echo.js", b"require('../ada.js');", "could_not_run", "Cannot find module"),
     ];
     for (name, contents, ..) in cases {
         write(folder, name, contents);
@@ -140,12 +155,12 @@ fn every_submission_gets_a_row() {
     assert_output(
         &run(folder, "exercise grade echo . --out grades.csv"),
         0,
-        &["6 passed, 3 failed, 8 unreadable"],
+        &["7 passed, 1 failed, 3 unreadable, 7 could not be run"],
     );
 
     let csv = fs::read_to_string(folder.join("grades.csv")).unwrap();
     assert!(csv.starts_with('\u{feff}') && !csv.contains('\u{1b}'), "{csv}");
-    assert!(csv.contains("\n'=1+1.js,'=1+1.js,passed,2,2,1,1,1.0000,\n"), "{csv}");
+    assert!(csv.contains("\n'=1+1.js,'=1+1.js,passed,2,2,1,1,1.0000,,,\n"), "{csv}");
     let rows: Vec<BTreeMap<String, String>> =
         csv::Reader::from_reader(csv.as_bytes()).deserialize().map(Result::unwrap).collect();
     for (path, _, status, reason) in cases {

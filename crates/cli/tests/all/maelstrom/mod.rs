@@ -7,6 +7,7 @@ mod processes;
 #[cfg(unix)]
 mod recordings;
 mod scripts;
+mod submissions;
 
 use std::fs;
 use std::path::{Path, PathBuf};

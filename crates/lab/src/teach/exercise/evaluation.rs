@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_interpreter::work_done;
+use netsplit_interpreter::{CrashKind, work_done};
 use netsplit_scenario::Scenario;
 use serde::{Deserialize, Serialize};
 
@@ -62,18 +62,33 @@ pub struct RunResult {
     used_services: Vec<String>,
     /// A mistake that may explain a poor value.
     pub(super) hint: Option<String>,
+    #[serde(default)]
+    could_not_run: bool,
 }
 
 impl RunResult {
+    /// Whether the program failed before it got a request, or needs something that the interpreter lacks. Such a run
+    /// does not show whether the algorithm is correct.
+    #[must_use]
+    pub fn could_not_run(&self) -> bool {
+        self.could_not_run
+    }
+
     fn failed(failure: RunFailure) -> Self {
-        Self { failure: Some(failure), values: BTreeMap::new(), used_services: Vec::new(), hint: None }
+        Self {
+            failure: Some(failure),
+            values: BTreeMap::new(),
+            used_services: Vec::new(),
+            hint: None,
+            could_not_run: false,
+        }
     }
 
     fn not_started(reason: String) -> Self {
-        Self::failed(RunFailure::new("not_started", &[("reason", reason)]))
+        Self { could_not_run: true, ..Self::failed(RunFailure::new("not_started", &[("reason", reason)])) }
     }
 
-    fn new(results: &CodeResults) -> Self {
+    fn new(experiment: &Experiment, results: &CodeResults) -> Self {
         let failure = results.failures.first().map(|failure| RunFailure {
             id: failure.id.to_owned(),
             text: failure.sentence.clone(),
@@ -83,11 +98,18 @@ impl RunResult {
             || RunFailure::new("undecided", &[("reason", results.undecided.clone().unwrap_or_default())]);
         let value = |measure: &Measure| Some((measure.id().to_owned(), measure.value_in(results)?));
         let used_services = results.service_requests.iter().filter(|(_, requests)| **requests > 0);
+        let is_silent =
+            results.operations.ok == 0 && failure.as_ref().is_some_and(|failure| failure.id == "no_init");
+        let has_failed_to_load = experiment.crashes().first().is_some_and(|crash| {
+            results.operations.invoked == 0
+                || matches!(crash.kind, CrashKind::Syntax | CrashKind::NeedsNode(_))
+        });
         Self {
             failure: failure.or_else(|| (results.validity != Validity::Valid).then(undecided)),
             values: Measure::ALL.iter().filter_map(value).collect(),
             used_services: used_services.map(|(name, _)| (*name).to_owned()).collect(),
             hint: results.hints.first().cloned(),
+            could_not_run: is_silent || has_failed_to_load,
         }
     }
 
@@ -143,7 +165,7 @@ impl Evaluation {
             // One error in the code fails the run, so do not wait for the same endless loop on every node.
             if has_ended || experiment.crash_count() > 0 {
                 return Some(match experiment.code_results() {
-                    Some(results) => RunResult::new(&results),
+                    Some(results) => RunResult::new(experiment, &results),
                     None => RunResult::not_started(translate("exercise-no-code", &[])),
                 });
             }
@@ -154,7 +176,7 @@ impl Evaluation {
                 if let Some(results) = experiment.code_results()
                     && results.validity == Validity::Invalid
                 {
-                    return Some(RunResult::new(&results));
+                    return Some(RunResult::new(experiment, &results));
                 }
             }
             let failure = if experiment.events() >= self.event_limit {

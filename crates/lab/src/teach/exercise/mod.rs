@@ -4,13 +4,14 @@
 //! To check a student's code, [`evaluate`] each run's scenario, in any order and on any thread, and pass the results
 //! to [`Exercise::grade`]. The [`Library`] holds the built-in exercises.
 //!
-//! Texts are in the language that was active when they were parsed. They are plain text, in which backticks mark
-//! code.
+//! Texts are in the language that was active when they were parsed. [`Span::parse`] finds the code, emphasis and
+//! links in instructions and hints.
 
 mod evaluation;
 mod field;
 mod goal;
 mod library;
+mod markup;
 mod parse;
 
 use netsplit_scenario::{Code, Fault, Scenario};
@@ -19,6 +20,7 @@ use crate::run::code::TestPlan;
 pub use evaluation::{Evaluation, RunFailure, RunResult, evaluate};
 pub use goal::{Goal, GoalResult, GoalStatus, Mark, Measure};
 pub use library::{Guide, Library, MessageFormat};
+pub use markup::{Span, SpanKind};
 pub use parse::is_exercise;
 
 /// A programming task, and the tests that a solution must pass.
@@ -87,7 +89,15 @@ impl Run {
     /// Returns the scenario that tests `code`.
     #[must_use]
     pub fn scenario(&self, code: &Code) -> Scenario {
-        let mut scenario = self.plan.scenario(code);
+        let mut scenario = self.scenario_without_code();
+        scenario.system.set_code(Some(code));
+        scenario
+    }
+
+    /// Like [`Self::scenario`], for nodes that run as real processes.
+    #[must_use]
+    pub fn scenario_without_code(&self) -> Scenario {
+        let mut scenario = self.plan.scenario_without_code();
         scenario.title.clone_from(&self.title);
         scenario.faults.extend_from_slice(&self.faults);
         scenario

@@ -36,33 +36,33 @@ const MAX_STEP: Duration = Duration::from_millis(100);
 /// The delay in handling output above which the report warns about its latencies.
 const MAX_LAG: Duration = Duration::from_millis(500);
 
-/// Runs one executable, any number of times.
-pub(super) struct Runner {
-    executable: Executable,
+/// Runs executables, one run at a time.
+pub(crate) struct Runner {
     init_timeout: Duration,
     logs_stderr: bool,
     interrupts: Interrupts,
 }
 
 /// The result of a run.
-pub(super) struct Recorded {
+pub(crate) struct Recorded {
     pub recording: Recording,
     pub warnings: Vec<String>,
 }
 
 impl Runner {
-    pub(super) fn new(
-        executable: Executable,
-        init_timeout: Duration,
-        logs_stderr: bool,
-    ) -> Result<Self, Failure> {
+    pub(crate) fn new(init_timeout: Duration, logs_stderr: bool) -> Result<Self, Failure> {
         let interrupts =
             Interrupts::install().map_err(|error| Failure::with_context("signal handlers", error))?;
-        Ok(Self { executable, init_timeout, logs_stderr, interrupts })
+        Ok(Self { init_timeout, logs_stderr, interrupts })
     }
 
     /// Runs the scenario until it ends or a node fails. The nodes' logs and data go into `folder`.
-    pub(super) fn record(&self, scenario: &Scenario, folder: &Path) -> Result<Recorded, Failure> {
+    pub(crate) fn record(
+        &self,
+        executable: &Executable,
+        scenario: &Scenario,
+        folder: &Path,
+    ) -> Result<Recorded, Failure> {
         let run = LiveRun::start(scenario).map_err(|problems| Failure::BadInput(problems.to_string()))?;
         self.interrupts.postpone_during(|| {
             #[cfg(target_os = "linux")]
@@ -70,6 +70,7 @@ impl Runner {
             let (sender, events) = mpsc::channel();
             let mut session = Session {
                 runner: self,
+                executable,
                 folder,
                 processes: (0..run.node_count()).map(|_| None).collect(),
                 run,
@@ -88,6 +89,7 @@ impl Runner {
 /// A run in progress.
 struct Session<'a> {
     runner: &'a Runner,
+    executable: &'a Executable,
     folder: &'a Path,
     run: LiveRun,
     /// Each node's process, or `None` while the node is down.
@@ -199,7 +201,7 @@ impl Session<'_> {
         let log_path = log_folder.join(format!("{name}.log"));
         let log = File::options().create(true).append(true).open(log_path).map_err(file_error)?;
 
-        let executable = &self.runner.executable;
+        let executable = self.executable;
         let pipes = Pipes::new(node, self.budget.clone(), self.sender.clone());
         let process = Process::spawn(executable.command().env("NETSPLIT_DATA_DIR", data_folder), pipes, log);
         self.processes[node] = Some(process.map_err(|error| executable.start_failure(&error))?);

@@ -1,0 +1,128 @@
+//! Lists and reads the files in a folder or a zip archive.
+
+use std::fs::{self, File};
+use std::io::{self, BufReader, Read};
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, PoisonError};
+
+use zip::ZipArchive;
+
+use super::names::is_metadata;
+
+const MAX_ARCHIVE_ENTRIES: usize = 200_000;
+const MAX_ARCHIVE_BYTES: u128 = 16 << 30;
+const SYMBOLIC_LINK: &str = "this is a symbolic link, which may point to another student's work";
+
+/// A file or a folder.
+pub(super) struct Entry {
+    /// The components of the path. They come from a student, and may include `..`.
+    pub path: Vec<String>,
+    /// The size that the entry claims to have.
+    pub size: u64,
+    contents: Contents,
+}
+
+enum Contents {
+    Folder,
+    File(PathBuf),
+    /// An archive, and the entry's index in it.
+    Zipped(Arc<Mutex<ZipArchive<BufReader<File>>>>, usize),
+    Unreadable(String),
+}
+
+impl Entry {
+    pub(super) fn is_folder(&self) -> bool {
+        matches!(self.contents, Contents::Folder)
+    }
+
+    pub(super) fn is_top_level_file(&self) -> bool {
+        self.path.len() == 1 && !self.is_folder()
+    }
+
+    /// Copies the contents, up to the size that the entry claims to have.
+    pub(super) fn copy_to(&self, target: &mut File) -> io::Result<()> {
+        // Reading past the end also makes the zip library verify the checksum.
+        let mut copy = |source: &mut dyn Read| {
+            if io::copy(&mut source.take(self.size.saturating_add(1)), target)? > self.size {
+                return Err(io::Error::other("the file is larger than its stated size"));
+            }
+            Ok(())
+        };
+        match &self.contents {
+            Contents::Folder => Err(io::ErrorKind::IsADirectory.into()),
+            Contents::File(path) => copy(&mut File::open(path)?),
+            Contents::Zipped(archive, index) => {
+                copy(&mut archive.lock().unwrap_or_else(PoisonError::into_inner).by_index(*index)?)
+            }
+            Contents::Unreadable(reason) => Err(io::Error::other(reason.clone())),
+        }
+    }
+}
+
+/// Lists everything in a zip archive, except for metadata.
+pub(super) fn list_zip(file: File) -> Result<Vec<Entry>, String> {
+    let invalid = |error| format!("this is not a zip archive, or it is damaged ({error})");
+    let archive = ZipArchive::new(BufReader::new(file)).map_err(invalid)?;
+    let directory = archive.metadata();
+    if directory.len() > MAX_ARCHIVE_ENTRIES {
+        return Err(format!("the archive has more than {MAX_ARCHIVE_ENTRIES} files"));
+    }
+    let archive = Arc::new(Mutex::new(archive));
+    let mut entries = Vec::new();
+    for index in 0..directory.len() {
+        let entry = directory.entry(index).map_err(invalid)?;
+        let name = entry.name().map_err(invalid)?;
+        // Some Windows programs separate folders with backslashes.
+        let path: Vec<String> =
+            name.split(['/', '\\']).filter(|part| !matches!(*part, "" | ".")).map(String::from).collect();
+        let contents = if name.ends_with(['/', '\\']) {
+            Contents::Folder
+        } else if entry.is_symlink() {
+            Contents::Unreadable(SYMBOLIC_LINK.to_owned())
+        } else if entry.encrypted() {
+            Contents::Unreadable("the file is protected by a password".to_owned())
+        } else {
+            Contents::Zipped(archive.clone(), index)
+        };
+        if !path.is_empty() && !path.iter().any(|part| is_metadata(part)) {
+            entries.push(Entry { path, size: entry.size(), contents });
+        }
+    }
+    if entries.iter().map(|entry| u128::from(entry.size)).sum::<u128>() > MAX_ARCHIVE_BYTES {
+        return Err(format!("the archive unpacks to more than {} GiB", MAX_ARCHIVE_BYTES >> 30));
+    }
+    Ok(entries)
+}
+
+/// Lists everything in a folder and its subfolders, except for metadata and the `excluded` file.
+pub(super) fn list_folder(folder: &Path, excluded: Option<&Path>) -> io::Result<Vec<Entry>> {
+    let children =
+        |folder: &Path| fs::read_dir(folder)?.map(|child| Ok(child?.path())).collect::<io::Result<Vec<_>>>();
+    let root = folder.canonicalize()?;
+    let excluded = excluded.and_then(|file| file.canonicalize().ok());
+    let (mut entries, mut pending) = (Vec::new(), children(&root)?);
+    while let Some(file) = pending.pop() {
+        let path: Vec<String> =
+            file.iter().skip(root.iter().count()).map(|part| part.to_string_lossy().into_owned()).collect();
+        if path.iter().any(|part| is_metadata(part)) || excluded.as_ref() == Some(&file) {
+            continue;
+        }
+        let size = file.metadata().map_or(0, |metadata| metadata.len());
+        let is_own_file = |target: PathBuf| target.is_file() && target.starts_with(root.join(&path[0]));
+        let contents = if file.is_symlink() && !file.canonicalize().is_ok_and(is_own_file) {
+            Contents::Unreadable(SYMBOLIC_LINK.to_owned())
+        } else if file.is_file() {
+            Contents::File(file)
+        } else {
+            match children(&file) {
+                Ok(files) => {
+                    pending.extend(files);
+                    Contents::Folder
+                }
+                Err(error) => Contents::Unreadable(error.to_string()),
+            }
+        };
+        entries.push(Entry { path, size, contents });
+    }
+    Ok(entries)
+}

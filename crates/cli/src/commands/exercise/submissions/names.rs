@@ -1,0 +1,82 @@
+//! The file names that learning platforms, browsers and operating systems produce.
+
+use std::collections::BTreeSet;
+
+/// Whether an operating system or Git created this file or folder.
+pub(super) fn is_metadata(name: &str) -> bool {
+    name.starts_with("._") || ["__MACOSX", ".git", "Thumbs.db", "desktop.ini"].contains(&name)
+}
+
+pub(super) fn is_hidden(name: &str) -> bool {
+    name.starts_with('.') && name != ".."
+}
+
+/// Whether this file or folder may support a solution, but cannot be or contain one.
+pub(super) fn is_auxiliary(name: &str) -> bool {
+    is_hidden(name) || ["node_modules", "venv", "__pycache__"].contains(&name)
+}
+
+/// Splits a name into the prefix that identifies a student, and the name of the file that they uploaded.
+pub(super) fn split_prefix(name: &str, may_be_canvas: bool) -> Option<(&str, &str)> {
+    moodle(name)
+        .or_else(|| blackboard(name))
+        .or_else(|| canvas(name).filter(|_| may_be_canvas))
+        .filter(|(_, file)| !file.is_empty())
+}
+
+/// `Ada Lovelace_17_assignsubmission_file_echo.js`
+pub(super) fn moodle(name: &str) -> Option<(&str, &str)> {
+    let (prefix, rest) = name.split_once("_assignsubmission_")?;
+    Some((prefix, rest.split_once('_').map_or("", |(_, file)| file)))
+}
+
+/// `Homework_ada_attempt_2026-03-01-12-00-00_echo.js`, and a receipt that has `.txt` after the time.
+fn blackboard(name: &str) -> Option<(&str, &str)> {
+    let (time, rest) = name.split_once("_attempt_")?.1.split_at_checked("2026-03-01-12-00-00".len())?;
+    time.split('-')
+        .all(is_number)
+        .then(|| (&name[..name.len() - rest.len()], rest.strip_prefix('_').unwrap_or(name)))
+}
+
+/// `lovelaceada_1234_56789_echo.js`, with the ids of the student and the file. `LATE_` may precede them.
+fn canvas(name: &str) -> Option<(&str, &str)> {
+    let (_, rest) = name.split_once('_')?;
+    let rest = rest.strip_prefix("LATE_").or_else(|| rest.strip_prefix("late_")).unwrap_or(rest);
+    let (student_id, rest) = rest.split_once('_')?;
+    let (file_id, file) = rest.split_once('_')?;
+    [student_id, file_id]
+        .iter()
+        .all(|id| id.len() >= 3 && is_number(id))
+        .then(|| (&name[..name.len() - rest.len() - 1], file))
+}
+
+/// A course's own convention, such as `cs_425_2026_ada.js`, can resemble Canvas's. Then files share an id, or most
+/// of the download seems to come from one student.
+pub(super) fn may_be_canvas(names: &BTreeSet<&str>) -> bool {
+    let matches = || names.iter().filter_map(|name| Some((*name, canvas(name)?)));
+    let students: BTreeSet<&str> = matches().map(|(_, (prefix, _))| prefix).collect();
+    let uploads: BTreeSet<&str> =
+        matches().map(|(name, (_, file))| &name[..name.len() - file.len()]).collect();
+    uploads.len() == matches().count() && (students.len() > 1 || uploads.len() * 2 <= names.len())
+}
+
+/// Undoes the ways in which `echo.js` gets renamed: `echo.js.txt`, `echo (1).js` and `echo-1.js`.
+pub(crate) fn original_name(name: &str) -> String {
+    let name = match name.rsplit_once('.') {
+        Some((rest, extension)) if extension.eq_ignore_ascii_case("txt") && rest.contains('.') => rest,
+        _ => name,
+    };
+    let Some((stem, extension)) = without_copy_number(name).rsplit_once('.') else { return name.to_owned() };
+    format!("{}.{extension}", without_copy_number(stem))
+}
+
+fn without_copy_number(stem: &str) -> &str {
+    let parts = stem.strip_suffix(')').map_or_else(|| stem.rsplit_once('-'), |rest| rest.rsplit_once('('));
+    parts
+        .filter(|(rest, number)| !rest.is_empty() && is_number(number))
+        .map_or(stem, |(rest, _)| rest.trim_end())
+}
+
+fn is_number(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}

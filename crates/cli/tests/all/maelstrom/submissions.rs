@@ -1,0 +1,175 @@
+//! `netsplit exercise grade`, with the archives and programs that students really hand in.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::{Cursor, Write as _};
+use std::path::Path;
+use std::process::Command;
+
+use serde_json::json;
+use zip::write::{SimpleFileOptions, ZipWriter};
+
+use super::exercises::{ECHO, run, write};
+use super::{assert_output, temp_dir};
+
+const RIGHT: &[u8] = ECHO.as_bytes();
+const WRONG: &[u8] = b"node.on('echo', (request) => node.reply(request, { echo: 1 }));";
+
+type Row = BTreeMap<String, String>;
+
+fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
+    let mut writer = ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, contents) in files {
+        writer.start_file(*name, SimpleFileOptions::default()).unwrap();
+        writer.write_all(contents).unwrap();
+    }
+    writer.finish().unwrap().into_inner()
+}
+
+/// Grades a short exercise, and checks that nothing is left in the temporary folder.
+fn grade(folder: &Path, arguments: &[&str]) -> Vec<Row> {
+    let exercise = json!({
+        "exercise": 1, "id": "echo", "title": "Echo", "instructions": ["Reply."], "starter": "// TODO\n",
+        "test": { "workload": "echo", "node_count": 1, "time_limit": 1, "rate": 10 },
+        "runs": [{ "id": "healthy", "seeds": [1] }],
+        "goals": [{ "id": "echoes", "title": "Echoes" }],
+    });
+    write(folder, "task.json", exercise.to_string());
+    let scratch = folder.join("scratch");
+    fs::create_dir_all(&scratch).unwrap();
+    let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
+    command.current_dir(folder).env("TMPDIR", &scratch).env("TMP", &scratch).args([
+        "exercise",
+        "grade",
+        "task.json",
+    ]);
+    let output = command.args(arguments).output().unwrap();
+    assert!(!assert_output(&output, 0, &[]).contains("scratch"), "{output:?}");
+    assert_eq!(fs::read_dir(scratch).unwrap().count(), 0);
+    csv::Reader::from_reader(&output.stdout[..]).deserialize().map(Result::unwrap).collect()
+}
+
+fn column<'a>(rows: &'a [Row], name: &str) -> Vec<&'a str> {
+    rows.iter().map(|row| row[name].as_str()).collect()
+}
+
+#[test]
+fn a_dozen_untidy_solutions_get_full_marks() {
+    let folder = &temp_dir("submissions-untidy");
+    let notepad: Vec<u8> =
+        format!("\u{feff}{ECHO}").replace('\n', "\r\n").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let library = b"exports.echo = (request) => node.reply(request, { echo: request.body.echo });";
+    let requires = b"node.on('echo', require('./lib').echo);";
+    let imports = b"import { echo } from './lib.js'; node.on('echo', echo);";
+    let files: &[(&str, &[u8])] = &[
+        ("Ada Ø_1_assignsubmission_file/echo.js.txt", &notepad),
+        ("Bo_2_assignsubmission_file_echo.mjs", imports),
+        ("Bo_2_assignsubmission_file_lib.js.txt", library),
+        ("HW_cy_attempt_2026-03-01-12-00-00.txt", b"Name: Cy"),
+        ("HW_cy_attempt_2026-03-01-12-00-00_echo.js", RIGHT),
+        ("di_LATE_104_9001_echo-1.js", requires),
+        ("di_LATE_104_9002_lib-1.js", library),
+        ("ed_105_9003_hw.zip", &zip(&[("hw/echo.js", RIGHT), ("__MACOSX/hw/._echo.js", b"\0")])),
+        ("flo.ZIP", &zip(&[("hw\\main.js", requires), ("hw\\Lib\\index.js", library)])),
+        ("gus/a.zip", &zip(&[("b.zip", &zip(&[("echo.js", RIGHT)]))])),
+        ("hal/echo.js", WRONG),
+        ("hal/final (2).js", RIGHT),
+        ("hal/old.js", b"("),
+        ("ida/node_modules/a/echo.js", RIGHT),
+        ("ida/src/index.js", RIGHT),
+        ("jo/broken.zip", b"PK"),
+        ("jo/echo.cjs", RIGHT),
+        ("kim/echo.js", imports),
+        ("kim/lib (1).js", library),
+        ("lu.js-1.txt", RIGHT),
+    ];
+    for (name, contents) in files {
+        write(&folder.join("in"), name, contents);
+    }
+    let rows = grade(folder, &["in"]);
+    assert_eq!(column(&rows, "status"), ["passed"; 12], "{rows:#?}");
+    assert_eq!(column(&rows, "submission")[3..5], ["di_LATE_104", "ed_105_9003_hw.zip"]);
+    assert_eq!(column(&rows, "file")[6..9], ["a.zip/b.zip/echo.js", "final (2).js", "src/index.js"]);
+    assert_eq!(rows[7]["other_files"], "echo.js: 0 of 1 | old.js: could_not_run");
+    assert!(rows[9]["warnings"].starts_with("broken.zip: "));
+    write(folder, "download.zip", zip(files));
+    assert_eq!(grade(folder, &["download.zip"]), rows);
+}
+
+#[test]
+fn different_students_are_not_merged() {
+    let folder = &temp_dir("submissions-separate");
+    for [ada, bo] in [["class/ada/echo.js", "class/bo/echo.js"], ["cs_425_1001_ada.js", "cs_425_1002_bo.js"]]
+    {
+        write(folder, "download.zip", zip(&[(ada, RIGHT), (bo, WRONG), (".DS_Store", b"")]));
+        assert_eq!(column(&grade(folder, &["download.zip"]), "status"), ["passed", "failed"]);
+    }
+    assert_output(&run(folder, "exercise grade echo task.json"), 2, &["not a zip archive", "exercise check"]);
+}
+
+#[test]
+fn a_bad_submission_affects_only_its_row() {
+    let folder = &temp_dir("submissions-limits");
+    let solution = zip(&[("echo.js", RIGHT)]);
+    let with_stated_size = |size: u32| {
+        let mut bytes = solution.clone();
+        let directory = bytes.windows(4).position(|signature| signature == b"PK\x01\x02").unwrap();
+        for offset in [22, directory + 24] {
+            bytes[offset..offset + 4].copy_from_slice(&size.to_le_bytes());
+        }
+        bytes
+    };
+    write(folder, "model.js", RIGHT);
+    let cases = [
+        (zip(&[("../../echo.js", RIGHT), ("..\\..\\main.js", RIGHT)]), "outside the submission"),
+        (zip(&[("echo.js", b"require('../../../model.js');")]), "outside its own"),
+        ((0..3).fold(solution.clone(), |inner, _| zip(&[("a.zip", &inner)])), "more than 3 deep"),
+        (zip(&[(&("a/".repeat(40) + "echo.js"), RIGHT)]), "more than 32 deep"),
+        (with_stated_size(1 << 30), "more than 256 MiB"),
+        (with_stated_size(10), "echo.js: "),
+    ];
+    for (index, (archive, _)) in cases.iter().enumerate() {
+        write(folder, &format!("in/{index}.zip"), archive);
+    }
+    write(folder, "in/ada.zip", &solution);
+    let rows = grade(folder, &["in"]);
+    for (row, (_, reason)) in rows.iter().zip(&cases) {
+        assert!(row["status"] == "unreadable" && row["reason"].contains(reason), "{row:?}");
+    }
+    assert_eq!(rows[cases.len()]["status"], "passed");
+}
+
+#[cfg(unix)]
+#[test]
+fn other_languages_run_only_with_the_flag() {
+    let folder = &temp_dir("submissions-processes");
+    let python = include_str!("nodes/python/node.py").replace("sys.argv[1]", "'echo'; open('started', 'w')");
+    write(folder, "in/ada/echo.py", python.replace('\n', "\r\n"));
+    write(folder, "in/bo.py", "import missing_library");
+    write(folder, "in/cy.js", RIGHT);
+    write(folder, "in/di", python.replace("body[\"echo\"]", "'wrong'"));
+    assert_output(&run(folder, "exercise check echo in/ada/echo.py"), 2, &["--process"]);
+    assert_output(&run(folder, "exercise grade -h"), 0, &["not sandboxed", "can vary"]);
+    assert_eq!(
+        column(&grade(folder, &["in"]), "status"),
+        ["could_not_run", "could_not_run", "passed", "could_not_run"]
+    );
+
+    let rows = grade(folder, &["in", "--process", "--init-timeout", "120"]);
+    assert_eq!(column(&rows, "status"), ["passed", "could_not_run", "passed", "failed"], "{rows:#?}");
+    assert!(rows[1]["reason"].contains("missing_library"), "{rows:#?}");
+    assert!(!folder.join("in/ada/started").exists());
+
+    let rows =
+        grade(folder, &["in", "--process", "--main", "bo.py", "--command", "sh -c 'cat \"$0\" >&2' {}"]);
+    assert!(
+        rows[0]["reason"].contains("--main") && rows[1]["reason"].contains("import missing"),
+        "{rows:#?}"
+    );
+    assert_output(
+        &run(folder, "exercise check task.json in/bo.py --process --init-timeout 120 --save runs"),
+        1,
+        &["could not be run"],
+    );
+    assert_output(&run(folder, "maelstrom replay runs/echo-healthy-1.jsonl"), 1, &["missing_library"]);
+}
