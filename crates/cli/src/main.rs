@@ -10,6 +10,7 @@ mod duplicate_keys;
 mod failure;
 mod grading;
 mod input;
+mod interrupt;
 mod output;
 mod progress;
 

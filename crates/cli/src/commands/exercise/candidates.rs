@@ -5,7 +5,7 @@ use std::path::Path;
 
 use netsplit_lab::teach::exercise::{Exercise, GoalResult};
 
-use super::submissions::Unpacked;
+use super::submissions::{Unpacked, names};
 use super::tester::{Outcome, Rejection, Replay, Status, Tester, explain_unsupported, original_name};
 use crate::commands::maelstrom::program::has_extension;
 
@@ -24,6 +24,9 @@ pub(super) struct Grade {
 /// The result of one file.
 pub(super) struct Candidate {
     /// The path within the submission. It is empty if the submission has no file to test.
+    pub path: String,
+    /// The name that error messages use, which is relative to the folder that has all of the program's files.
+    /// It is empty if no run took place.
     pub file: String,
     pub status: Status,
     /// A result for each goal, or none if no run took place.
@@ -32,28 +35,45 @@ pub(super) struct Candidate {
     pub reason: String,
     /// The size of the JavaScript, including the files that it imports.
     code_bytes: usize,
+    /// Whether this is the unchanged starter code.
+    is_starter: bool,
     warnings: Vec<String>,
 }
 
 impl Candidate {
     fn tested(file: &str, outcome: Outcome, exercise: &Exercise, submission: &Unpacked) -> Self {
+        let code = match &outcome.replay {
+            Replay::Code(code) => Some(code),
+            Replay::Recordings { .. } => None,
+        };
         Self {
-            file: file.to_owned(),
+            path: file.to_owned(),
+            file: code.map_or(file.rsplit('/').next().unwrap_or(file), |code| &*code.main).to_owned(),
             status: outcome.status,
             passed_count: outcome.passed_count(),
             reason: explain_failures(exercise, &outcome.goals, submission),
-            code_bytes: match &outcome.replay {
-                Replay::Code(code) => code.files.values().map(String::len).sum(),
-                Replay::Recordings { .. } => 0,
-            },
+            code_bytes: code.map_or(0, |code| code.files.values().map(String::len).sum()),
+            is_starter: code.is_some_and(|code| {
+                code.main_source().split_whitespace().eq(exercise.starter.split_whitespace())
+            }),
             goals: outcome.goals,
             warnings: outcome.warnings,
         }
     }
 
     fn rejected(file: &str, Rejection { status, reason }: Rejection, submission: &Unpacked) -> Self {
-        let (file, reason) = (file.to_owned(), shorten(&reason, submission));
-        Self { file, status, goals: Vec::new(), passed_count: 0, reason, code_bytes: 0, warnings: Vec::new() }
+        let (path, reason) = (file.to_owned(), shorten(&reason, submission));
+        Self {
+            path,
+            file: String::new(),
+            status,
+            goals: Vec::new(),
+            passed_count: 0,
+            reason,
+            code_bytes: 0,
+            is_starter: false,
+            warnings: Vec::new(),
+        }
     }
 }
 
@@ -80,11 +100,13 @@ pub(super) fn grade(tester: &Tester, submission: &Unpacked, main: Option<&str>) 
     let mut candidates: Vec<Candidate> = files.iter().take(MAX_CANDIDATES).map(test).collect();
     // With equal scores, the file that the student meant has the most useful reason. It is larger than its libraries.
     candidates.sort_by_cached_key(|candidate| {
-        let Candidate { passed_count, status, file, code_bytes, .. } = candidate;
+        let Candidate { passed_count, status, path, code_bytes, is_starter, .. } = candidate;
         (
             Reverse(*passed_count),
             *status == Status::Unreadable,
-            name_rank(exercise, file),
+            is_plain_text(path),
+            *is_starter,
+            name_rank(exercise, path),
             Reverse(*code_bytes),
             *status != Status::Failed,
         )
@@ -126,9 +148,13 @@ fn matches(pattern: &str, file: &str) -> bool {
 
 /// Lower numbers are more likely names for the solution.
 fn name_rank(exercise: &Exercise, file: &str) -> usize {
+    names::solution_rank(&exercise.id, file).unwrap_or(usize::MAX)
+}
+
+/// Whether a file may be a note that only quotes code.
+fn is_plain_text(file: &str) -> bool {
     let name = original_name(Path::new(file));
-    let stem = name.file_stem().unwrap_or_default();
-    [&*exercise.id, "main", "solution"].iter().take_while(|likely| !stem.eq_ignore_ascii_case(likely)).count()
+    has_extension(&name, &["txt"]) || name.as_os_str().eq_ignore_ascii_case("readme")
 }
 
 /// Lists each distinct failure after the ids of the goals that it affects.

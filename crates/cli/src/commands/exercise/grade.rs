@@ -13,7 +13,7 @@ use super::submissions::{self, Submission};
 use super::tester::{Status, Tester};
 use crate::grading::{escape_formulas, write_csv};
 use crate::progress::Progress;
-use crate::{Failure, output};
+use crate::{Failure, interrupt, output};
 
 /// The most warnings that one row lists.
 const MAX_WARNINGS: usize = 5;
@@ -50,7 +50,7 @@ pub(super) fn run(args: &GradeArgs) -> Result<(), Failure> {
             "--command: add --main to say which files it runs, as in --main main.go",
         ));
     }
-    let submissions = submissions::collect(&args.submissions, args.out.as_deref())?;
+    let submissions = submissions::collect(&args.submissions, &tester.exercise.id, args.out.as_deref())?;
     if let Some(path) = &args.out {
         // Grading can take minutes, so find out now whether the file is writable.
         let opened = std::fs::File::options().create(true).append(true).open(path);
@@ -68,7 +68,10 @@ pub(super) fn run(args: &GradeArgs) -> Result<(), Failure> {
         } else {
             submissions.par_iter().map(grade).collect()
         }
-    })?;
+    });
+    // Ctrl-C deletes files that are still being tested, which makes their grades wrong.
+    interrupt::exit_if_pending();
+    let grades = grades?;
 
     let mut rows = vec![headings(&tester.exercise)];
     rows.extend(
@@ -93,7 +96,7 @@ fn print_summary(submissions: &[Submission], grades: &[Grade]) {
     {
         output::print_error_line(&format!(
             "note: \"{}\" was graded as one student's work. If it contains the whole class, pass its path instead.",
-            submission.name
+            submission.name_of(&grade.best.path)
         ));
     }
 }
@@ -104,7 +107,7 @@ fn headings(exercise: &Exercise) -> Vec<String> {
         cells.push(format!("{}.passed", goal.id));
         cells.extend(goal.mark.map(|_| format!("{}.value", goal.id)));
     }
-    cells.extend(["reason", "other_files", "warnings"].map(String::from));
+    cells.extend(["reason", "path", "other_files", "warnings"].map(String::from));
     cells
 }
 
@@ -115,8 +118,8 @@ fn row(
 ) -> Vec<String> {
     let goal_count = exercise.goals.len();
     let mut cells = vec![
-        submission.name.clone(),
-        best.file.clone(),
+        submission.name_of(&best.path).to_owned(),
+        submission.with_prefix(&best.file),
         best.status.id().to_owned(),
         best.passed_count.to_string(),
         goal_count.to_string(),
@@ -129,10 +132,13 @@ fn row(
         cells.extend(goal.mark.map(|_| value.unwrap_or_default()));
     }
     let describe = |other: &Candidate| match other.status {
-        Status::Passed | Status::Failed => format!("{}: {} of {goal_count}", other.file, other.passed_count),
-        status => format!("{}: {}", other.file, status.id()),
+        Status::Passed | Status::Failed => {
+            format!("{}: {} of {goal_count}", submission.with_prefix(&other.path), other.passed_count)
+        }
+        status => format!("{}: {}", submission.with_prefix(&other.path), status.id()),
     };
     cells.push(best.reason.clone());
+    cells.push(submission.with_prefix(&best.path));
     cells.push(others.iter().map(describe).collect::<Vec<_>>().join(" | "));
     cells.push(warnings[..warnings.len().min(MAX_WARNINGS)].join(" | "));
     cells.iter().map(|cell| escape_formulas(cell)).collect()

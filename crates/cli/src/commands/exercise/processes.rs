@@ -9,9 +9,9 @@ use clap::Args;
 use netsplit_lab::teach::exercise::{Run, RunResult, evaluate};
 
 use super::tester::original_name;
-use crate::Failure;
 use crate::commands::maelstrom::program::{Executable, has_extension, is_script};
 use crate::commands::maelstrom::{languages, live, options, store};
+use crate::{Failure, interrupt};
 
 /// The first bytes of a script, and of an executable for Linux, macOS (one or several architectures) and Windows.
 const PROGRAM_SIGNATURES: [&[u8]; 5] = [b"#!", b"\x7fELF", b"\xcf\xfa\xed\xfe", b"\xca\xfe\xba\xbe", b"MZ"];
@@ -54,7 +54,7 @@ impl Processes {
             })
         };
         let command = args.command.as_deref().map(split).transpose()?;
-        Ok(Some(Self { runner: live::Runner::new(args.init_timeout, false)?, command }))
+        Ok(Some(Self { runner: live::Runner::new(args.init_timeout, false), command }))
     }
 
     pub(super) fn has_command(&self) -> bool {
@@ -68,7 +68,11 @@ impl Processes {
         let words: Vec<String> = match &self.command {
             Some(words) => words.iter().map(|word| word.replace("{}", &path)).collect(),
             None => {
-                let interpreter = if is_script(&name) { Some("node") } else { languages::interpreter(&name) };
+                let interpreter = if is_script(&name) || !is_program(&file) {
+                    Some("node")
+                } else {
+                    languages::interpreter(&name)
+                };
                 interpreter.unwrap_or_default().split_whitespace().chain([&*path]).map(String::from).collect()
             }
         };
@@ -85,7 +89,7 @@ impl Processes {
         let live::Recorded { recording, warnings } =
             self.runner.record(executable, &run.scenario_without_code(), folder)?;
         let path = folder.join("recording.jsonl");
-        store::write_recording(&path, &recording)?;
+        interrupt::postpone_during(|| store::write_recording(&path, &recording))?;
         Ok((evaluate(&recording.load()), path, warnings))
     }
 }

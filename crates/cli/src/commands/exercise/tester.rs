@@ -92,9 +92,7 @@ impl Tester {
 
     /// Whether this kind of file can be tested.
     pub(super) fn accepts(&self, file: &Path) -> bool {
-        self.has_command()
-            || program::is_script(&original_name(file))
-            || (self.allows_processes() && is_program(file))
+        self.has_command() || is_javascript(file) || (self.allows_processes() && is_program(file))
     }
 
     /// Tests a file. With a `root`, the interpreter loads no file from outside that folder.
@@ -117,7 +115,7 @@ impl Tester {
                 },
             )
         };
-        if self.has_command() || !program::is_script(&original_name(file)) {
+        if self.has_command() || !is_javascript(file) {
             return spawn();
         }
         let interpreted = self.interpret(file, root, shows_progress)?;
@@ -195,6 +193,18 @@ impl Tester {
 /// The name that a file had before it was uploaded, which has its real extension.
 pub(super) fn original_name(file: &Path) -> PathBuf {
     names::original_name(&file.file_name().unwrap_or_default().to_string_lossy()).into()
+}
+
+/// Whether a file is JavaScript, judging by its extension or, if it has lost that, by how it receives messages.
+fn is_javascript(file: &Path) -> bool {
+    let name = original_name(file);
+    let is_plain_text = file.extension().is_none() || program::has_extension(file, &["txt"]);
+    if !is_plain_text || languages::is_source(&name) {
+        return program::is_script(&name);
+    }
+    program::read_source(file, None).is_ok_and(|text| {
+        !text.contains('\0') && ["node.on(", "process.stdin"].iter().any(|call| text.contains(call))
+    })
 }
 
 fn unreadable(file: &Path, reason: &str) -> Rejection {

@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::Read as _;
 use std::path::Path;
 
-use super::program::has_extension;
+use super::program::{has_extension, is_script};
 
 /// Languages that must be compiled: their extensions, their names, and a command in which `FILE` is the source.
 const COMPILED: [(&[&str], &str, &str); 13] = [
@@ -36,6 +36,11 @@ const INTERPRETED: [(&str, &str); 9] = [
     ("py", "python3"),
     ("rb", "ruby"),
 ];
+
+/// Whether a file has the extension of a known language.
+pub(crate) fn is_source(path: &Path) -> bool {
+    is_script(path) || interpreter(path).is_some() || compiled_language(path).is_some()
+}
 
 pub(crate) fn is_typescript(path: &Path) -> bool {
     has_extension(path, TYPESCRIPT)

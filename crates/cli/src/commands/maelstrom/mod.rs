@@ -99,7 +99,7 @@ fn test(args: &TestArgs) -> Result<Report, Failure> {
     }
     let plan = args.plan(false)?;
     let executable = Executable::new(&args.bin, &args.program_args)?;
-    let runner = live::Runner::new(args.init_timeout, args.logs.log_stderr)?;
+    let runner = live::Runner::new(args.init_timeout, args.logs.log_stderr);
     repeat(args, plan, |plan| test_processes(args, plan, &runner, &executable))
 }
 

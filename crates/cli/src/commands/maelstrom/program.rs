@@ -42,7 +42,7 @@ fn find_ignoring_case(path: &Path, root: &Path) -> Option<PathBuf> {
     })
 }
 
-fn read_source(path: &Path, root: Option<&Path>) -> io::Result<String> {
+pub(crate) fn read_source(path: &Path, root: Option<&Path>) -> io::Result<String> {
     let similar = root.filter(|_| !path.exists()).and_then(|root| find_ignoring_case(path, root));
     let path = similar.as_deref().unwrap_or(path);
     if !path.is_file() {

@@ -160,7 +160,7 @@ fn every_submission_gets_a_row() {
 
     let csv = fs::read_to_string(folder.join("grades.csv")).unwrap();
     assert!(csv.starts_with('\u{feff}') && !csv.contains('\u{1b}'), "{csv}");
-    assert!(csv.contains("\n'=1+1.js,'=1+1.js,passed,2,2,1,1,1.0000,,,\n"), "{csv}");
+    assert!(csv.contains("\n'=1+1.js,'=1+1.js,passed,2,2,1,1,1.0000,,'=1+1.js,,\n"), "{csv}");
     let rows: Vec<BTreeMap<String, String>> =
         csv::Reader::from_reader(csv.as_bytes()).deserialize().map(Result::unwrap).collect();
     for (path, _, status, reason) in cases {

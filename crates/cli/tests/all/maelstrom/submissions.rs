@@ -88,8 +88,10 @@ fn a_dozen_untidy_solutions_get_full_marks() {
     }
     let rows = grade(folder, &["in"]);
     assert_eq!(column(&rows, "status"), ["passed"; 12], "{rows:#?}");
-    assert_eq!(column(&rows, "submission")[3..5], ["di_LATE_104", "ed_105_9003_hw.zip"]);
-    assert_eq!(column(&rows, "file")[6..9], ["a.zip/b.zip/echo.js", "final (2).js", "src/index.js"]);
+    assert_eq!(column(&rows, "submission")[3..5], ["di_LATE_104_9001_echo-1.js", "ed_105_9003_hw.zip"]);
+    assert_eq!(column(&rows, "path")[6..9], ["a.zip/b.zip/echo.js", "final (2).js", "src/index.js"]);
+    assert_eq!(column(&rows, "file")[1], "Bo_2_assignsubmission_file_echo.mjs");
+    assert_eq!(column(&rows, "file")[8], "index.js");
     assert_eq!(rows[7]["other_files"], "echo.js: 0 of 1 | old.js: could_not_run");
     assert!(rows[9]["warnings"].starts_with("broken.zip: "));
     write(folder, "download.zip", zip(files));
@@ -105,6 +107,85 @@ fn different_students_are_not_merged() {
         assert_eq!(column(&grade(folder, &["download.zip"]), "status"), ["passed", "failed"]);
     }
     assert_output(&run(folder, "exercise grade echo task.json"), 2, &["not a zip archive", "exercise check"]);
+}
+
+#[test]
+fn course_codes_are_not_mistaken_for_canvas_students() {
+    let folder = &temp_dir("submissions-canvas");
+    let separate =
+        ["cs_425_1001_ada.js", "cs_425_1002_bo.js", "ece_428_1003_echo.js", "ece_428_1004_echo.js"];
+    for name in separate {
+        write(&folder.join("in"), name, "");
+    }
+    write(folder, "in/lee_105_9001_lib.js", "exports.type = 'echo';");
+    write(folder, "in/lee_105_9002_mine.js", format!("require('./lib'); {ECHO}"));
+    let rows = grade(folder, &["in"]);
+    assert_eq!(column(&rows, "submission")[..4], separate);
+    assert_eq!(column(&rows, "file"), ["", "", "", "", "lee_105_9002_mine.js"]);
+    assert_eq!(rows[4]["status"], "passed");
+
+    for id in 101..106 {
+        write(folder, &format!("class/s{id}_{id}_{id}1_a.js"), "");
+        write(folder, &format!("class/s{id}_{id}_{id}2_b.js"), "");
+    }
+    assert_eq!(grade(folder, &["class"]).len(), 5);
+}
+
+#[test]
+fn the_solution_is_found_among_other_files() {
+    let folder = &temp_dir("submissions-clutter");
+    write(folder, "in/ada.txt", RIGHT);
+    write(folder, "in/bo/echo", RIGHT);
+    write(folder, "in/cy/echo.js", "// TODO\r\n");
+    write(folder, "in/cy/mine.js", "(");
+    write(folder, "in/cy/notes.txt", "I could not get node.on() to work.");
+    write(folder, "in/di.txt", "Sorry, I was ill.");
+    let rows = grade(folder, &["in"]);
+    assert_eq!(column(&rows, "file"), ["ada.txt", "echo", "mine.js", ""]);
+    assert_eq!(column(&rows, "status"), ["passed", "passed", "could_not_run", "unreadable"]);
+}
+
+#[test]
+fn small_files_do_not_crowd_out_the_solution() {
+    let folder = &temp_dir("submissions-crowded");
+    write(folder, "in/ada/echo.js", RIGHT);
+    for index in 0..10_000 {
+        fs::File::create(folder.join(format!("in/ada/{index}.log"))).unwrap();
+    }
+    let row = &grade(folder, &["in"])[0];
+    assert!(row["status"] == "passed" && row["warnings"].contains("10000 files"), "{row:?}");
+}
+
+#[cfg(unix)]
+#[test]
+fn ctrl_c_deletes_the_scratch_folders() {
+    use rustix::process::{Pid, Signal, kill_process};
+    use std::os::unix::process::ExitStatusExt as _;
+
+    let folder = &temp_dir("submissions-interrupt");
+    let scratch = &folder.join("scratch");
+    fs::create_dir(scratch).unwrap();
+    write(folder, "js/ada.js", "for (;;) {}");
+    write(folder, "sh/ada", "#!/bin/sh\nsleep 60");
+    for (arguments, folder_count) in [(&["js"][..], 1), (&["sh", "--process"], 2)] {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
+        command.current_dir(folder).env("TMPDIR", scratch).args([
+            "exercise",
+            "grade",
+            "echo",
+            "--out",
+            "grades.csv",
+        ]);
+        let mut child = command.args(arguments).spawn().unwrap();
+        while fs::read_dir(scratch).unwrap().count() < folder_count {
+            assert_eq!(child.try_wait().unwrap(), None);
+            std::thread::sleep(std::time::Duration::from_millis(5));
+        }
+        kill_process(Pid::from_raw(child.id().cast_signed()).unwrap(), Signal::INT).unwrap();
+        assert_eq!(child.wait().unwrap().signal(), Some(Signal::INT.as_raw()));
+        assert_eq!(fs::read_dir(scratch).unwrap().count(), 0);
+        assert_eq!(fs::read(folder.join("grades.csv")).unwrap(), b"");
+    }
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Lists and reads the files in a folder or a zip archive.
 
 use std::fs::{self, File};
-use std::io::{self, BufReader, Read};
+use std::io::{self, BufReader, Read, Write};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -40,7 +40,7 @@ impl Entry {
     }
 
     /// Copies the contents, up to the size that the entry claims to have.
-    pub(super) fn copy_to(&self, target: &mut File) -> io::Result<()> {
+    pub(super) fn copy_to(&self, target: &mut impl Write) -> io::Result<()> {
         // Reading past the end also makes the zip library verify the checksum.
         let mut copy = |source: &mut dyn Read| {
             if io::copy(&mut source.take(self.size.saturating_add(1)), target)? > self.size {

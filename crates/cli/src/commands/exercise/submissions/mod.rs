@@ -1,10 +1,11 @@
 //! Splits a learning platform's download into submissions, and unpacks each one into a scratch folder.
 
+mod canvas;
 mod entries;
 pub(super) mod names;
 mod unpack;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fs::File;
 use std::path::Path;
 
@@ -14,13 +15,26 @@ pub(super) use unpack::{Unpacked, scratch_folder};
 
 /// The files that one student handed in.
 pub(super) struct Submission {
-    /// The name of the file or folder, or the prefix that the platform gave to several files.
-    pub name: String,
+    /// The name of the folder, or of the first file.
+    name: String,
+    /// For each file whose prefix was removed, its name in the download.
+    prefixed_names: BTreeMap<String, String>,
     /// The files, with paths that are relative to the submission.
     entries: Vec<Entry>,
 }
 
 impl Submission {
+    /// The name of the download's top-level file or folder that contains `path`.
+    pub(super) fn name_of(&self, path: &str) -> &str {
+        path.split('/').next().and_then(|first| self.prefixed_names.get(first)).unwrap_or(&self.name)
+    }
+
+    /// Puts the platform's prefix back, so that the file can be found in the download.
+    pub(super) fn with_prefix(&self, path: &str) -> String {
+        let (first, rest) = path.split_at(path.find('/').unwrap_or(path.len()));
+        format!("{}{rest}", self.prefixed_names.get(first).map_or(first, String::as_str))
+    }
+
     pub(super) fn unpack(&self) -> Result<Unpacked, Failure> {
         Unpacked::new(&self.entries)
     }
@@ -28,7 +42,11 @@ impl Submission {
 
 /// Lists the submissions in a folder or a zip archive, in order of name.
 /// `output` is the file that the grades are written to, which is not a submission.
-pub(super) fn collect(path: &Path, output: Option<&Path>) -> Result<Vec<Submission>, Failure> {
+pub(super) fn collect(
+    path: &Path,
+    exercise_id: &str,
+    output: Option<&Path>,
+) -> Result<Vec<Submission>, Failure> {
     let invalid = |reason: String| Failure::with_context(path.display(), reason);
     let mut entries = if path.is_dir() {
         list_folder(path, output).map_err(|error| invalid(error.to_string()))?
@@ -48,7 +66,7 @@ pub(super) fn collect(path: &Path, output: Option<&Path>) -> Result<Vec<Submissi
     if entries.is_empty() {
         return Err(invalid("there are no submissions in it".to_owned()));
     }
-    Ok(group(entries))
+    Ok(group(entries, exercise_id))
 }
 
 /// Whether everything is inside one folder that is not a student's, as it is after compressing a folder.
@@ -60,22 +78,30 @@ fn has_enclosing_folder(entries: &[Entry]) -> bool {
 }
 
 /// Each top-level file or folder is a submission, except that files with the same student's prefix form one.
-fn group(entries: Vec<Entry>) -> Vec<Submission> {
-    let top_level: BTreeSet<&str> = entries.iter().map(|entry| &*entry.path[0]).collect();
-    let may_be_canvas = names::may_be_canvas(&top_level);
-    let mut submissions: BTreeMap<String, Submission> = BTreeMap::new();
+fn group(mut entries: Vec<Entry>, exercise_id: &str) -> Vec<Submission> {
+    entries.sort_by(|a, b| a.path.cmp(&b.path));
+    let ambiguous_prefixes = canvas::ambiguous_prefixes(&entries, exercise_id);
+    let mut submissions: Vec<Submission> = Vec::new();
+    let mut indexes = BTreeMap::new();
     for mut entry in entries {
         let name = entry.path[0].clone();
-        let mut key = &*name;
-        if !entry.is_top_level_file() {
-            entry.path.remove(0);
-        } else if let Some((prefix, file)) = names::split_prefix(&name, may_be_canvas) {
-            key = prefix;
+        let parts = names::split_prefix(&name).filter(|_| entry.is_top_level_file());
+        let student = parts.map(|(prefix, _)| prefix).filter(|prefix| !ambiguous_prefixes.contains(*prefix));
+        let index = *indexes.entry(student.unwrap_or(&name).to_owned()).or_insert_with(|| {
+            submissions.push(Submission {
+                name: name.clone(),
+                prefixed_names: BTreeMap::new(),
+                entries: Vec::new(),
+            });
+            submissions.len() - 1
+        });
+        if let Some((_, file)) = parts {
             entry.path[0] = file.to_owned();
+            submissions[index].prefixed_names.insert(file.to_owned(), name.clone());
+        } else if !entry.is_top_level_file() {
+            entry.path.remove(0);
         }
-        let submission =
-            submissions.entry(key.to_owned()).and_modify(|submission| key.clone_into(&mut submission.name));
-        submission.or_insert(Submission { name, entries: Vec::new() }).entries.push(entry);
+        submissions[index].entries.push(entry);
     }
-    submissions.into_values().collect()
+    submissions
 }

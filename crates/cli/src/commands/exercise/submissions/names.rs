@@ -1,6 +1,6 @@
 //! The file names that learning platforms, browsers and operating systems produce.
 
-use std::collections::BTreeSet;
+use std::path::Path;
 
 /// Whether an operating system or Git created this file or folder.
 pub(super) fn is_metadata(name: &str) -> bool {
@@ -13,15 +13,12 @@ pub(super) fn is_hidden(name: &str) -> bool {
 
 /// Whether this file or folder may support a solution, but cannot be or contain one.
 pub(super) fn is_auxiliary(name: &str) -> bool {
-    is_hidden(name) || ["node_modules", "venv", "__pycache__"].contains(&name)
+    is_hidden(name) || ["node_modules", "venv", "site-packages", "__pycache__"].contains(&name)
 }
 
 /// Splits a name into the prefix that identifies a student, and the name of the file that they uploaded.
-pub(super) fn split_prefix(name: &str, may_be_canvas: bool) -> Option<(&str, &str)> {
-    moodle(name)
-        .or_else(|| blackboard(name))
-        .or_else(|| canvas(name).filter(|_| may_be_canvas))
-        .filter(|(_, file)| !file.is_empty())
+pub(super) fn split_prefix(name: &str) -> Option<(&str, &str)> {
+    moodle(name).or_else(|| blackboard(name)).or_else(|| canvas(name)).filter(|(_, file)| !file.is_empty())
 }
 
 /// `Ada Lovelace_17_assignsubmission_file_echo.js`
@@ -39,7 +36,7 @@ fn blackboard(name: &str) -> Option<(&str, &str)> {
 }
 
 /// `lovelaceada_1234_56789_echo.js`, with the ids of the student and the file. `LATE_` may precede them.
-fn canvas(name: &str) -> Option<(&str, &str)> {
+pub(super) fn canvas(name: &str) -> Option<(&str, &str)> {
     let (_, rest) = name.split_once('_')?;
     let rest = rest.strip_prefix("LATE_").or_else(|| rest.strip_prefix("late_")).unwrap_or(rest);
     let (student_id, rest) = rest.split_once('_')?;
@@ -50,14 +47,11 @@ fn canvas(name: &str) -> Option<(&str, &str)> {
         .then(|| (&name[..name.len() - rest.len() - 1], file))
 }
 
-/// A course's own convention, such as `cs_425_2026_ada.js`, can resemble Canvas's. Then files share an id, or most
-/// of the download seems to come from one student.
-pub(super) fn may_be_canvas(names: &BTreeSet<&str>) -> bool {
-    let matches = || names.iter().filter_map(|name| Some((*name, canvas(name)?)));
-    let students: BTreeSet<&str> = matches().map(|(_, (prefix, _))| prefix).collect();
-    let uploads: BTreeSet<&str> =
-        matches().map(|(name, (_, file))| &name[..name.len() - file.len()]).collect();
-    uploads.len() == matches().count() && (students.len() > 1 || uploads.len() * 2 <= names.len())
+/// The position of a file's name among the usual names of a solution, of which the first is the most likely.
+pub(crate) fn solution_rank(exercise_id: &str, path: &str) -> Option<usize> {
+    let name = original_name(path.rsplit('/').next()?);
+    let stem = Path::new(&name).file_stem()?;
+    [exercise_id, "main", "solution"].iter().position(|usual| stem.eq_ignore_ascii_case(usual))
 }
 
 /// Undoes the ways in which `echo.js` gets renamed: `echo.js.txt`, `echo (1).js` and `echo-1.js`.

@@ -10,8 +10,9 @@ use tempfile::TempDir;
 
 use super::entries::{Entry, list_zip};
 use super::names::{is_auxiliary, original_name};
-use crate::Failure;
+use crate::commands::maelstrom::languages;
 use crate::commands::maelstrom::program::has_extension;
+use crate::{Failure, interrupt};
 
 /// The limits for one submission, including everything in its archives.
 const MAX_BYTES: u64 = 256 << 20;
@@ -19,12 +20,16 @@ const MAX_FILES: usize = 10_000;
 const MAX_ARCHIVE_DEPTH: usize = 3;
 const MAX_PATH_DEPTH: usize = 32;
 
-/// Creates a temporary folder that only this user can read. It is deleted when the result is dropped.
+/// Creates a temporary folder that only this user can read. It is deleted when the result is dropped, or on Ctrl-C.
 pub(crate) fn scratch_folder() -> Result<TempDir, Failure> {
     let mut builder = tempfile::Builder::new();
     #[cfg(unix)]
     builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
-    builder.prefix("netsplit-").tempdir().map_err(scratch_failure)
+    interrupt::postpone_during(|| {
+        let folder = builder.prefix("netsplit-").tempdir().map_err(scratch_failure)?;
+        interrupt::delete_on_signal(folder.path());
+        Ok(folder)
+    })
 }
 
 fn scratch_failure(error: io::Error) -> Failure {
@@ -50,10 +55,12 @@ impl Unpacked {
         let root = scratch.path().canonicalize().map_err(scratch_failure)?;
         let mut unpacked =
             Self { root, files: Vec::new(), problems: Vec::new(), byte_count: 0, file_count: 0, scratch };
-        unpacked.add_all(entries, &[], 0).map_err(scratch_failure)?;
-        unpacked.files.sort();
-        unpacked.restore_names();
-        Ok(unpacked)
+        interrupt::postpone_during(|| {
+            unpacked.add_all(entries, &[], 0).map_err(scratch_failure)?;
+            unpacked.files.sort();
+            unpacked.restore_names();
+            Ok(unpacked)
+        })
     }
 
     /// Removes the scratch folder from the paths in a message.
@@ -64,9 +71,11 @@ impl Unpacked {
     /// Fails only if the disk is full, which must not lower a student's grade.
     fn add_all(&mut self, entries: &[Entry], parent: &[String], archive_depth: usize) -> io::Result<()> {
         let mut files: Vec<&Entry> = entries.iter().filter(|entry| !entry.is_folder()).collect();
-        // Source code comes first, so that dependencies and videos cannot crowd it out.
-        files.sort_by_key(|file| (!is_own(&file.path), is_archive(&file.path), file.size, &file.path));
-        for file in files {
+        // Source code comes first, so that dependencies, logs and videos cannot crowd it out.
+        files.sort_by_cached_key(|file| {
+            (!is_own(&file.path), !is_source(&file.path), is_archive(&file.path), file.size, &file.path)
+        });
+        for file in files.into_iter().take_while(|_| !interrupt::is_pending()) {
             self.file_count += 1;
             if self.file_count > MAX_FILES {
                 self.problems.push(format!("the submission has more than {MAX_FILES} files"));
@@ -136,6 +145,10 @@ fn is_plain_name(name: &str) -> bool {
 
 fn is_own(path: &[String]) -> bool {
     !path.iter().any(|name| is_auxiliary(name))
+}
+
+fn is_source(path: &[String]) -> bool {
+    path.last().is_some_and(|name| languages::is_source(Path::new(&original_name(name))))
 }
 
 fn is_archive(path: &[String]) -> bool {

@@ -6,7 +6,6 @@
 #[cfg_attr(unix, path = "group_unix.rs")]
 #[cfg_attr(windows, path = "group_windows.rs")]
 mod group;
-mod interrupt;
 #[cfg(target_os = "linux")]
 mod orphans;
 mod pipes;
@@ -24,8 +23,7 @@ use netsplit_lab::scenario::Scenario;
 
 use super::logs;
 use super::program::Executable;
-use crate::Failure;
-use interrupt::Interrupts;
+use crate::{Failure, interrupt};
 use pipes::{Budget, Event, Pipes};
 use process::Process;
 
@@ -40,7 +38,6 @@ const MAX_LAG: Duration = Duration::from_millis(500);
 pub(crate) struct Runner {
     init_timeout: Duration,
     logs_stderr: bool,
-    interrupts: Interrupts,
 }
 
 /// The result of a run.
@@ -50,10 +47,8 @@ pub(crate) struct Recorded {
 }
 
 impl Runner {
-    pub(crate) fn new(init_timeout: Duration, logs_stderr: bool) -> Result<Self, Failure> {
-        let interrupts =
-            Interrupts::install().map_err(|error| Failure::with_context("signal handlers", error))?;
-        Ok(Self { init_timeout, logs_stderr, interrupts })
+    pub(crate) fn new(init_timeout: Duration, logs_stderr: bool) -> Self {
+        Self { init_timeout, logs_stderr }
     }
 
     /// Runs the scenario until it ends or a node fails. The nodes' logs and data go into `folder`.
@@ -64,7 +59,7 @@ impl Runner {
         folder: &Path,
     ) -> Result<Recorded, Failure> {
         let run = LiveRun::start(scenario).map_err(|problems| Failure::BadInput(problems.to_string()))?;
-        self.interrupts.postpone_during(|| {
+        interrupt::postpone_during(|| {
             #[cfg(target_os = "linux")]
             let _reaper = orphans::OrphanReaper::new();
             let (sender, events) = mpsc::channel();
@@ -107,7 +102,7 @@ impl Session<'_> {
         let (mut clock, mut has_started) = (Duration::ZERO, false);
         let (mut last_step, mut since_check) = (Instant::now(), Duration::ZERO);
         self.advance(clock)?;
-        while !self.run.has_ended() && !self.runner.interrupts.is_pending() {
+        while !self.run.has_ended() && !interrupt::is_pending() {
             let until_next_event = Duration::from_nanos(self.run.time_to_next_event());
             let is_frozen = !has_started && !until_next_event.is_zero();
             let timeout =
