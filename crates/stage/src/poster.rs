@@ -2,7 +2,7 @@
 //! separately.
 
 use crate::geometry::{Point, Rect, point, rect};
-use crate::legend::{SWATCH_SIZE, legend};
+use crate::legend::{LegendItem, SWATCH_SIZE, legend};
 use crate::metrics::{bold, regular};
 use crate::painter::{Align, Painter, tone_color};
 use crate::picture::{Options, Picture};
@@ -43,6 +43,25 @@ pub fn message_shapes(snapshot: &Snapshot, picture: &Picture, messages: &[InFlig
     painter.shapes
 }
 
+/// Returns the [`legend`], followed by as many kinds of these messages as it has room for.
+#[must_use]
+pub fn legend_with_messages(snapshot: &Snapshot, messages: &[InFlight]) -> Vec<LegendItem> {
+    let spotlight = Default::default();
+    let mut items = legend(snapshot);
+    for (index, message) in messages.iter().enumerate() {
+        let looks_the_same = |other: &InFlight| {
+            other.name == message.name
+                || (other.kind.role, other.kind.shape) == (message.kind.role, message.kind.shape)
+        };
+        if items.len() < crate::MAX_LEGEND_ITEMS && !messages[..index].iter().any(looks_the_same) {
+            let mut painter = Painter::new(snapshot, &spotlight);
+            painter.message(point(SWATCH_SIZE / 2.0, SWATCH_SIZE / 2.0), &message.kind);
+            items.push(LegendItem { swatch: painter.shapes, label: message.name.clone() });
+        }
+    }
+    items
+}
+
 impl Poster {
     /// Lays out a poster whose picture has the size in `options`. The caption may be empty.
     #[must_use]
@@ -56,20 +75,8 @@ impl Poster {
         let in_flight = message_shapes(snapshot, &picture, messages);
         layers.push((point(0.0, top), [picture.map, in_flight, picture.board, picture.callout].concat()));
 
-        let mut items: Vec<(Vec<Shape>, String)> =
-            legend(snapshot).into_iter().map(|item| (item.swatch, item.label)).collect();
-        for (index, message) in messages.iter().enumerate() {
-            let looks_the_same = |other: &InFlight| {
-                other.name == message.name
-                    || (other.kind.role, other.kind.shape) == (message.kind.role, message.kind.shape)
-            };
-            if items.len() < crate::MAX_LEGEND_ITEMS && !messages[..index].iter().any(looks_the_same) {
-                painter.message(point(SWATCH_SIZE / 2.0, SWATCH_SIZE / 2.0), &message.kind);
-                items.push((std::mem::take(&mut painter.shapes), message.name.clone()));
-            }
-        }
         let (font, mut at) = (regular(12.0), point(MARGIN, top + options.height + 6.0));
-        for (swatch, label) in items {
+        for LegendItem { swatch, label } in legend_with_messages(snapshot, messages) {
             let width = SWATCH_SIZE + 5.0 + font.width(&label);
             if at.x + width > options.width - MARGIN {
                 at = point(MARGIN, at.y + LEGEND_ROW_HEIGHT);
