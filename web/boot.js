@@ -46,13 +46,16 @@ const plan = new URL('./course-plan.json?v=__VERSION__', import.meta.url);
 const editor = new URL('./code-editor.js?v=__VERSION__', import.meta.url);
 const exercises = new URL('./exercises.json?v=__VERSION__', import.meta.url);
 
+// The encoder for a story's video.
+const video = new URL('./video-encoder.js?v=__VERSION__', import.meta.url);
+
 // The page as one file, made when somebody asks for it.
 const onefile = new URL('./onefile.js?v=__VERSION__', import.meta.url);
 globalThis.netsplitPage = async (...contents) => (await import(onefile.href)).make(...contents);
 
 // Workers run the same file: this says where it is, and where the other files are.
 globalThis.netsplitProgram = Object.fromEntries(
-  Object.entries({ script, wasm, interpreter, words, cards, glossary, manual, plan, editor, exercises, worker }).map(([name, address]) => [name, address.href]),
+  Object.entries({ script, wasm, interpreter, words, cards, glossary, manual, plan, editor, exercises, video, worker }).map(([name, address]) => [name, address.href]),
 );
 
 // What is said before those words are there, by language.

@@ -97,11 +97,13 @@ export async function make(run, systems, galleryId) {
   if (!/^#s=[\w.-]+(&story=1|&result=[\w.-]+)?$/.test(run)) throw new Error('the link to the run is not valid');
   const { lang } = document.documentElement;
   const languages = globalThis.netsplitLanguages;
-  const parts = ['bg', 'finder', 'pages', 'sheets', 'glossary', ...systems.split(' ')].flatMap((name) => globalThis.netsplitParts?.withBases(name) ?? name);
+  const parts = ['bg', 'finder', 'pages', 'sheets', 'glossary', 'lecture', ...systems.split(' ')].flatMap((name) => globalThis.netsplitParts?.withBases(name) ?? name);
+  if (parts.includes('build')) parts.push('lecture_design');
+  if (parts.includes('dashboard')) parts.push('lecture_chart');
   const wanted = (/** @type {string} */ address) => {
     if (/^(interpreter\.wasm|code-editor\.js|exercises\.json)/.test(address)) return parts.includes('interpreter');
     const part = /^netsplit-web_(\w+)\.wasm/.exec(address)?.[1];
-    return part ? parts.includes(part) : !/^(cards\.svg|manual-index|course-plan|icon|first\.js|onefile\.js)/.test(address);
+    return part ? parts.includes(part) : !/^(cards\.svg|manual-index|course-plan|video-encoder|icon|first\.js|onefile\.js)/.test(address);
   };
   const all = await files(new URL('./', import.meta.url), Object.keys(languages), wanted);
   const page = new DOMParser().parseFromString(await (/** @type {Response} */ (all.get('./'))).text(), 'text/html');

@@ -9,7 +9,7 @@ const VERSION = '__VERSION__';
 /** The codes of all languages. Each one is cached, so that the language menu works offline. */
 const LANGUAGES = __LANGUAGES__;
 /** Matches the files that are cached only after the visitor has used them. */
-const OPTIONAL = /netsplit-web_(?:__OPTIONAL_PARTS__)\.wasm|interpreter\.wasm|code-editor\.js|exercises\.json|manual-index\.json/;
+const OPTIONAL = /netsplit-web_(?:__OPTIONAL_PARTS__)\.wasm|interpreter\.wasm|code-editor\.js|video-encoder\.js|exercises\.json|manual-index\.json/;
 /** The caches of this page; its host may have others. */
 const OWN = `netsplit ${scope} `;
 /** The one that is filled now. */

@@ -64,6 +64,7 @@ pub fn build(
         &wasm,
         &read(crate::interpreter::FILE_NAME)?,
         &read(crate::editor::FILE_NAME)?,
+        &read(crate::editor::VIDEO_FILE_NAME)?,
         &read(crate::page::EXERCISES_FILE)?,
         &read(crate::manual::SEARCH_INDEX_FILE)?,
         &read(crate::manual::COURSE_PLAN_FILE)?,

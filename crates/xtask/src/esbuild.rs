@@ -7,7 +7,8 @@ use crate::{Result, editor, setup};
 
 /// Runs one of the build scripts in [`editor::FOLDER`] on a file, and returns what it prints.
 pub fn run_script(name: &str, file: &Path) -> Result<String> {
-    let project = setup::ensure_npm_project_copy(editor::FOLDER, "editor", "CodeMirror and esbuild")?;
+    let project =
+        setup::ensure_npm_project_copy(editor::FOLDER, "editor", "CodeMirror, Mediabunny and esbuild")?;
     capture_output(command("node").arg(project.join(name)).arg(file))
 }
 
