@@ -27,9 +27,9 @@ mod guide;
 mod image;
 mod inspector;
 pub mod kinds;
-mod layout;
-mod map;
-mod mechanism;
+pub mod layout;
+pub mod map;
+pub mod mechanism;
 mod mixes;
 pub mod model;
 pub mod objectives;
@@ -39,7 +39,7 @@ mod placement;
 #[cfg(test)]
 mod screen_tests;
 mod service_edit;
-mod status;
+pub mod status;
 #[cfg(test)]
 mod tests;
 mod tools;

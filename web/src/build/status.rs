@@ -39,6 +39,13 @@ pub struct Dot {
     age_ms: f64,
 }
 
+impl Dot {
+    /// Returns the fraction of its wire that it has crossed, `elapsed_ms` after the latest refresh.
+    pub fn progress(&self, elapsed_ms: f64) -> f64 {
+        (self.age_ms + elapsed_ms) / DOT_TRAVEL_MS
+    }
+}
+
 /// A process of a part.
 pub struct NodeState {
     pub id: u32,

@@ -16,7 +16,7 @@ mod lane;
 mod legend;
 mod model;
 mod placement;
-mod plot;
+pub mod plot;
 mod settings;
 mod syntax;
 mod update;

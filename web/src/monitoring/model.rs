@@ -6,7 +6,7 @@ use netsplit_lab::scenario::monitoring::{Monitoring, Panel};
 use super::alerts::{self, AlertHistory};
 use super::examples::matching_truth;
 use super::placement::Placement;
-use super::plot::{Plot, Sampling};
+use super::plot::Plot;
 use super::settings::SettingsForm;
 
 /// The most rows of alerts on the timeline. If there are more rules, the last row counts the rest.
@@ -81,11 +81,7 @@ impl DashboardState {
 
     /// Runs the query and reads the alerts up to the time `now`.
     pub(super) fn follow(&mut self, source: &Dashboard<'_>, now: u64, duration: u64) {
-        let step = self.panel.step.map_or_else(|| source.auto_step(0, duration), |step| step.nanos());
-        let sampling = Sampling::new(step, now);
-        self.plot.run_query(source, &self.panel.query, sampling);
-        let truth_sampling = Sampling { from: sampling.from, ..Sampling::new(source.truth_step(), now) };
-        self.plot.measure_truth(source, &self.panel.truth, truth_sampling, now);
+        self.plot.follow(source, &self.panel, now, duration);
         self.metric_names = source.metric_names();
         self.alerts = alerts::histories(source, &self.config, now);
         self.is_server_up = source.is_server_up();

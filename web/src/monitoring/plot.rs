@@ -2,6 +2,7 @@
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::monitoring::{Dashboard, Line, explain_query_error};
+use netsplit_lab::scenario::monitoring::Panel;
 
 use crate::util::format;
 
@@ -86,6 +87,15 @@ pub struct Plot {
 }
 
 impl Plot {
+    /// Runs a panel's query and measures its true series, up to the time `now`.
+    pub fn follow(&mut self, source: &Dashboard<'_>, panel: &Panel, now: u64, duration: u64) {
+        let step = panel.step.map_or_else(|| source.auto_step(0, duration), |step| step.nanos());
+        let sampling = Sampling::new(step, now);
+        self.run_query(source, &panel.query, sampling);
+        let truth_sampling = Sampling { from: sampling.from, ..Sampling::new(source.truth_step(), now) };
+        self.measure_truth(source, &panel.truth, truth_sampling, now);
+    }
+
     pub fn run_query(&mut self, source: &Dashboard<'_>, query: &str, sampling: Sampling) {
         self.query_sampling = sampling;
         self.rate_interval = source.rate_interval(sampling.step);

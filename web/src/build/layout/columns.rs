@@ -48,7 +48,7 @@ impl Hop {
 }
 
 /// Lays out cards with these sizes. Unconnected ones wrap at `width`.
-pub(super) fn arrange(sizes: &[(f64, f64)], edges: &[Edge], width: f64, row_gap: f64) -> Layout {
+pub fn arrange(sizes: &[(f64, f64)], edges: &[Edge], width: f64, row_gap: f64) -> Layout {
     let is_large = sizes.len() >= MANY_PARTS;
     let is_bundled = is_large || edges.iter().any(|edge| edge.has_pill);
     let max_drop = if is_large { MAX_DROP } else { f64::INFINITY };

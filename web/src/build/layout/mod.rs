@@ -5,7 +5,7 @@
 
 mod branches;
 mod callout;
-mod columns;
+pub mod columns;
 mod rows;
 #[cfg(test)]
 mod tests;
@@ -16,7 +16,7 @@ use self::callout::{overlap, spanned_by};
 use super::graph::Edge;
 
 /// The empty space around the cards.
-const MARGIN: f64 = 20.0;
+pub const MARGIN: f64 = 20.0;
 /// The distance between the cards in a column.
 const ROW_GAP: f64 = 18.0;
 const DENSE_ROW_GAP: f64 = 11.0;

@@ -13,7 +13,7 @@ use crate::widgets::icons::decorative_svg;
 use crate::widgets::svg::path;
 
 const MAX_PARTS: usize = 2;
-const MAX_GAUGES: usize = 3;
+pub const MAX_GAUGES: usize = 3;
 /// A board with at most this many gauges and breakers has larger cells.
 const MAX_ROOMY_ROWS: usize = 4;
 /// With more things than this, each cell stands for several.
@@ -55,17 +55,29 @@ pub(super) fn board(status: &Status) -> Option<El> {
         .then(|| board.attr("aria-label", raw_message("mechanism-name")).children(panels))
 }
 
-fn gauge(gauge: &Gauge) -> El {
+/// Returns the number of things that each cell of a gauge stands for.
+pub fn cell_unit(gauge: &Gauge) -> u64 {
     let total: u64 = gauge.shares.iter().map(|share| share.count).sum();
-    let mut scales = (0..).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
-    let scale = scales.find(|scale| total <= scale * MAX_CELLS).unwrap_or(1);
+    let mut units = (0..).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
+    units.find(|unit| total <= unit * MAX_CELLS).unwrap_or(1)
+}
+
+pub fn cell_count(share: &Share, unit: u64) -> u64 {
+    ((share.count + unit / 2) / unit).max(share.count.min(1))
+}
+
+pub fn unit_label(unit: u64) -> Option<String> {
+    (unit > 1).then(|| translate("mechanism-scale", &[("number", format::count(unit))]))
+}
+
+fn gauge(gauge: &Gauge) -> El {
+    let unit = cell_unit(gauge);
     let cells = |share: &Share| {
         let tone = share.tone;
-        (0..((share.count + scale / 2) / scale).max(share.count.min(1))).map(move |_| el("i").class(tone))
+        (0..cell_count(share, unit)).map(move |_| el("i").class(tone))
     };
     let key = |share: &Share| el("span").child(el("i").class(share.tone)).child(&share.label);
-    let unit = (scale > 1)
-        .then(|| el("small").child(translate("mechanism-scale", &[("number", format::count(scale))])));
+    let unit = unit_label(unit).map(|label| el("small").child(label));
     el("div")
         .class("build-gauge")
         .child(el("p").child(el("b").child(&gauge.title)).children(gauge.shares.iter().map(key)).child(unit))

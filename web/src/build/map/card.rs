@@ -49,11 +49,11 @@ pub(super) struct Card<'a> {
 }
 
 /// One of a card's numbers.
-struct Figure {
-    value: String,
-    label: &'static str,
+pub struct Figure {
+    pub value: String,
+    pub label: &'static str,
     /// The CSS class of its color or its unit.
-    tone: &'static str,
+    pub tone: &'static str,
 }
 
 impl Card<'_> {
@@ -63,7 +63,7 @@ impl Card<'_> {
         let Some(stats) = status.parts.get(index) else { return fragment() };
         let is_wired = is_connected(index, &status.edges);
         let is_dense = layout.style == Style::Dense && self.interior.is_none();
-        let figures = if is_wired { self.figures(part, stats, is_dense) } else { Vec::new() };
+        let figures = if is_wired { figures(part, stats, is_dense) } else { Vec::new() };
         let subtitle = if is_wired && is_dense && stats.nodes_up == stats.nodes {
             short_subtitle(part, stats, status.running_pods[index])
         } else if is_wired {
@@ -122,7 +122,7 @@ impl Card<'_> {
             .child(has_endpoints.then(|| endpoint_list(page, status, index, self.focus)))
             .child(has_chips.then(|| node_chips(page, nodes, category_of(part))))
             .child(badge(status, index))
-            .child(is_closed.then(|| state_badge(page, status, index)).flatten())
+            .child(is_closed.then(|| state_badge(status, index)).flatten())
             .child(self.open_button(part, is_wired))
             .child(inside)
             .child(self.port(part))
@@ -173,41 +173,6 @@ impl Card<'_> {
             ),
         ];
         classes.iter().filter(|(applies, _)| *applies).map(|(_, name)| *name).collect::<Vec<_>>().join(" ")
-    }
-
-    fn figures(&self, part: &Part, stats: &PartStats, is_dense: bool) -> Vec<Figure> {
-        let figure = |value: Option<String>, label: &'static str, tone: Option<&'static str>| Figure {
-            value: value.unwrap_or_else(|| "–".to_owned()),
-            label,
-            tone: tone.unwrap_or_default(),
-        };
-        let mut figures = Vec::new();
-        let rate = format::count(stats.rate.round() as u64);
-        if is_dense {
-            figures.push(figure(Some(format!("{rate}/s")), raw_message("build-rate"), None));
-        } else if stats.load.is_none() {
-            let label = match category_of(part) {
-                Category::Users => raw_message("build-requests"),
-                Category::Processor => raw_message("build-records"),
-                _ => raw_message("build-calls"),
-            };
-            figures.push(figure(Some(rate), label, Some("rate")));
-        }
-        if let Some(load) = stats.load {
-            let label = raw_message(limiting_resource(part, stats).unwrap_or("build-load"));
-            figures.push(figure(Some(format::percent(load)), label, (load >= HIGH_LOAD).then_some("c-warn")));
-        }
-        let has_errors = stats.errors.is_some_and(|errors| errors >= MANY_ERRORS);
-        let bound = if stats.is_p99_cut_off { "≥" } else { "" };
-        figures.extend([
-            figure(stats.p99.map(|p99| format!("{bound}{}", short_duration(p99))), "p99", None),
-            figure(
-                stats.errors.map(format::success_and_error_percent).map(|[_, errors]| errors),
-                raw_message("build-errors"),
-                has_errors.then_some("c-bad"),
-            ),
-        ]);
-        figures
     }
 
     /// Names the parts that this one sends to, for screen readers.
@@ -262,6 +227,42 @@ impl Card<'_> {
     }
 }
 
+/// Returns a card's numbers: the part's rate or load, its p99 latency and its errors.
+pub fn figures(part: &Part, stats: &PartStats, is_dense: bool) -> Vec<Figure> {
+    let figure = |value: Option<String>, label: &'static str, tone: Option<&'static str>| Figure {
+        value: value.unwrap_or_else(|| "–".to_owned()),
+        label,
+        tone: tone.unwrap_or_default(),
+    };
+    let mut figures = Vec::new();
+    let rate = format::count(stats.rate.round() as u64);
+    if is_dense {
+        figures.push(figure(Some(format!("{rate}/s")), raw_message("build-rate"), None));
+    } else if stats.load.is_none() {
+        let label = match category_of(part) {
+            Category::Users => raw_message("build-requests"),
+            Category::Processor => raw_message("build-records"),
+            _ => raw_message("build-calls"),
+        };
+        figures.push(figure(Some(rate), label, Some("rate")));
+    }
+    if let Some(load) = stats.load {
+        let label = raw_message(limiting_resource(part, stats).unwrap_or("build-load"));
+        figures.push(figure(Some(format::percent(load)), label, (load >= HIGH_LOAD).then_some("c-warn")));
+    }
+    let has_errors = stats.errors.is_some_and(|errors| errors >= MANY_ERRORS);
+    let bound = if stats.is_p99_cut_off { "≥" } else { "" };
+    figures.extend([
+        figure(stats.p99.map(|p99| format!("{bound}{}", short_duration(p99))), "p99", None),
+        figure(
+            stats.errors.map(format::success_and_error_percent).map(|[_, errors]| errors),
+            raw_message("build-errors"),
+            has_errors.then_some("c-bad"),
+        ),
+    ]);
+    figures
+}
+
 /// Returns whether a part has a resource that can run out.
 pub(super) fn has_load(part: &Part) -> bool {
     use Category::{Api, Cache, Cdn, Queue, Service, Store};
@@ -292,7 +293,7 @@ pub(super) fn short_subtitle(part: &Part, stats: &PartStats, running_pods: Optio
 }
 
 /// Returns the line under a part's title: its most urgent or most telling fact, and its rate.
-pub(in crate::build) fn subtitle(part: &Part, stats: &PartStats, running_pods: Option<u32>) -> String {
+pub fn subtitle(part: &Part, stats: &PartStats, running_pods: Option<u32>) -> String {
     if stats.nodes_up < stats.nodes {
         // A service on Kubernetes may have no pods on the nodes that are down.
         let (id, count) = match (stats.nodes - stats.nodes_up - stats.nodes_paused, running_pods) {

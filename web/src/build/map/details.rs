@@ -1,6 +1,8 @@
 //! The details of a card: a chip for each node, and badges for its faults, its queue or the harm that it did.
 
+use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::text::{translate, translate_count};
+use netsplit_lab::run::design::PartStats;
 use netsplit_lab::scenario::design::Category;
 
 use super::pods::pod_marks;
@@ -72,12 +74,9 @@ pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], category: Categor
 }
 
 /// Renders the first fault of a part's running nodes, or else the data that it holds.
-pub(super) fn state_badge(page: &Page<'_>, status: &Status, part: usize) -> Option<El> {
-    let running = status.nodes[part].iter().filter(|node| node.is_running);
-    if let Some((kind, amount)) = running.flat_map(|node| &node.faults).next() {
-        let label = &page.run.catalog.faults.iter().find(|decl| decl.kind == *kind)?.label;
-        let badge = el("p").class("build-badge state alarm").child(icon(fault_icon(kind), ""));
-        return Some(badge.child(format!("{label} {amount}")));
+pub(super) fn state_badge(status: &Status, part: usize) -> Option<El> {
+    if let Some((kind, text)) = fault_text(status, part) {
+        return Some(el("p").class("build-badge state alarm").child(icon(fault_icon(kind), "")).child(text));
     }
     let (text, is_problem) = status.holdings[part].as_ref()?;
     Some(el("p").class(if *is_problem { "build-badge state alarm" } else { "build-badge state" }).child(text))
@@ -85,20 +84,40 @@ pub(super) fn state_badge(page: &Page<'_>, status: &Status, part: usize) -> Opti
 
 /// Renders the end-to-end problem that shows at a part, or else the length of its queue.
 pub(super) fn badge(status: &Status, part: usize) -> Option<El> {
-    if let Some((_, subject, count)) = status.findings.iter().find(|(index, ..)| *index == part) {
-        let message_id = match subject {
-            Subject::ChargedTwice => "build-badge-charged-twice",
-            Subject::Lost => "build-badge-lost",
-            Subject::Unshipped => "build-badge-unshipped",
-            Subject::CountedTwice => "build-badge-duplicates",
-            Subject::Missing => "build-badge-missing",
-            _ => "build-badge-stale",
-        };
-        return Some(el("p").class("build-badge bad").child(translate_count(message_id, *count)));
+    if let Some(text) = finding_text(status, part) {
+        return Some(el("p").class("build-badge bad").child(text));
     }
-    let queued = Some(status.parts.get(part)?.queued).filter(|queued| *queued >= MIN_SHOWN_QUEUE)?;
+    let stats = status.parts.get(part)?;
+    let text = queue_text(stats)?;
     // Each further bar means three times as many requests.
-    let bars = (0..queued.ilog(3).min(7)).map(|_| el("i"));
-    let text = translate("build-badge-queued", &[("count", format::count(queued.into()))]);
+    let bars = (0..stats.queued.ilog(3).min(7)).map(|_| el("i"));
     Some(el("p").class("build-badge").children(bars).child(el("span").child(text)))
+}
+
+/// Returns the kind and the description of the first fault of a part's running nodes.
+pub fn fault_text(status: &Status, part: usize) -> Option<(&str, String)> {
+    let running = status.nodes[part].iter().filter(|node| node.is_running);
+    let (kind, amount) = running.flat_map(|node| &node.faults).next()?;
+    let label = &catalog().faults.iter().find(|decl| decl.kind == *kind)?.label;
+    Some((kind, format!("{label} {amount}")))
+}
+
+/// Describes the end-to-end problem that shows at a part.
+pub fn finding_text(status: &Status, part: usize) -> Option<String> {
+    let (_, subject, count) = status.findings.iter().find(|(index, ..)| *index == part)?;
+    let message_id = match subject {
+        Subject::ChargedTwice => "build-badge-charged-twice",
+        Subject::Lost => "build-badge-lost",
+        Subject::Unshipped => "build-badge-unshipped",
+        Subject::CountedTwice => "build-badge-duplicates",
+        Subject::Missing => "build-badge-missing",
+        _ => "build-badge-stale",
+    };
+    Some(translate_count(message_id, *count))
+}
+
+/// Describes a part's queue, unless it is short.
+pub fn queue_text(stats: &PartStats) -> Option<String> {
+    (stats.queued >= MIN_SHOWN_QUEUE)
+        .then(|| translate("build-badge-queued", &[("count", format::count(stats.queued.into()))]))
 }

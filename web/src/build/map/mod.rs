@@ -2,7 +2,7 @@
 
 pub mod board;
 pub mod card;
-mod details;
+pub mod details;
 mod endpoints;
 mod instances;
 pub mod interior;
@@ -15,7 +15,7 @@ pub mod spotlight;
 mod start;
 #[cfg(test)]
 mod tests;
-mod wires;
+pub mod wires;
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::Scenario;

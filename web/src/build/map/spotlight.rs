@@ -17,7 +17,7 @@ use crate::widgets::svg::{path, px};
 pub const CALLOUT_ID: &str = "build-callout";
 
 /// Returns the part that a story's subject, such as `db` or `db.n1`, belongs to.
-pub(super) fn part_of_subject(subject: &str) -> &str {
+pub fn part_of_subject(subject: &str) -> &str {
     subject.split('.').next().unwrap_or_default()
 }
 

@@ -98,7 +98,7 @@ pub(super) fn optional_key(status: &Status) -> Option<El> {
 }
 
 /// Abbreviates the numbers of some steps. A step in a group has the group's number.
-pub(super) fn step_numbers(paths: &[&StepPath]) -> String {
+pub fn step_numbers(paths: &[&StepPath]) -> String {
     let mut numbers: Vec<usize> = paths.iter().map(|path| path.indices[0] + 1).collect();
     numbers.dedup();
     match numbers[..] {

@@ -112,6 +112,8 @@ impl Renderer {
                 hues_are_shards: overlay.hues_are_shards,
                 show_labels,
                 state_label_fits: show_labels && self.label_fits_below(position, &node.state),
+                // A presentation counts on the size of the smallest text.
+                min_name_size: if self.scale > 1.0 { 11.0 } else { 9.0 },
                 stage_width: width,
                 tiered,
             };

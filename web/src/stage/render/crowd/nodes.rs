@@ -49,6 +49,7 @@ pub struct NodeStyle<'a> {
     pub show_labels: bool,
     /// Whether the state label fits below the node.
     pub state_label_fits: bool,
+    pub min_name_size: f64,
     pub stage_width: f64,
     /// Whether the layout is tiered. Only that layout has space for queues.
     pub tiered: bool,
@@ -242,7 +243,7 @@ impl NodePainter<'_> {
         } else {
             // In a small node, the name fills the width, at up to 12 px.
             let size_to_fill = radius * 2.4 / node.name.len().max(1) as f64;
-            (radius * 0.48).max(size_to_fill.min(12.0)).clamp(9.0, 16.0)
+            (radius * 0.48).max(size_to_fill.min(12.0)).clamp(self.style.min_name_size, 16.0)
         };
         // A crashed node's name goes below the cross.
         let baseline = y + font_size * 0.36 + if crashed { half_height * 0.5 } else { 0.0 };

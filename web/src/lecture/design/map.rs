@@ -1,0 +1,169 @@
+//! Draws a design's map: the Build page's columns, stretched to fill an area.
+
+use netsplit_lab::i18n::text::raw_message;
+use netsplit_lab::stage::{Point, Rect, SWATCH_SIZE, Spotlight};
+
+use super::card;
+use crate::build::graph::Edge;
+use crate::build::layout::{Layout, MARGIN, Wire, columns};
+use crate::build::map::spotlight::part_of_subject;
+use crate::build::map::wires::step_numbers;
+use crate::build::status::Status;
+use crate::lecture::drawing::{Drawing, LABEL_SIZE, Paragraph, bold, inset, rect};
+use crate::lecture::pane::Key;
+
+/// The size of a card before the map is stretched, which is also the largest, and the gap below it.
+const CARD: (f64, f64) = (190.0, 104.0);
+const ROW_GAP: f64 = 12.0;
+/// The size of a card that can just hold its name. If not even that fits, the text shrinks too.
+const MIN_CARD: (f64, f64) = (58.0, 21.0);
+/// The height that a map leaves free for a callout, unless its cards would then be less than half as high as they can be.
+const CALLOUT_ROOM: f64 = 58.0;
+const FAULTY_DASHES: &str = "4 3";
+const OPTIONAL_DASHES: &str = "1.5 3";
+
+pub fn arrange(status: &Status) -> Layout {
+    let edges: Vec<Edge> = status.edges.iter().map(|edge| Edge { has_pill: false, ..edge.clone() }).collect();
+    columns::arrange(&vec![CARD; status.design.parts.len()], &edges, 4.0 * CARD.0, ROW_GAP)
+}
+
+fn inner_size(layout: &Layout) -> (f64, f64) {
+    (layout.width - 2.0 * MARGIN, layout.height - 2.0 * MARGIN)
+}
+
+/// Stretches each axis on its own.
+fn stretched(layout: &Layout, area: Rect) -> Layout {
+    let (width, height) = inner_size(layout);
+    let reserved = if area.height - CALLOUT_ROOM >= height / 2.0 { CALLOUT_ROOM } else { 0.0 };
+    let [scale_x, scale_y] = [area.width / width, (area.height - reserved) / height].map(|it| it.min(1.0));
+    let (left, top) =
+        ((area.width - width * scale_x) / 2.0, ((area.height - height * scale_y) / 2.0).max(reserved));
+    let place = |x: f64, y: f64| (left + (x - MARGIN) * scale_x, top + (y - MARGIN) * scale_y);
+    let mut layout = Layout { width: area.width, height: area.height, ..layout.clone() };
+    for card in &mut layout.cards {
+        let (x, y) = place(card.x, card.y);
+        *card = rect(x, y, card.width * scale_x, card.height * scale_y);
+    }
+    for point in layout.wires.iter_mut().flat_map(|wire| &mut wire.points) {
+        (point.x, point.y) = place(point.x, point.y);
+    }
+    layout
+}
+
+pub fn draw(
+    drawing: &mut Drawing,
+    area: Rect,
+    status: &Status,
+    layout: &Layout,
+    spotlight: &Spotlight,
+    elapsed_ms: f64,
+) {
+    let (width, height) = inner_size(layout);
+    let fit = (area.width / width * CARD.0 / MIN_CARD.0).min(area.height / height * CARD.1 / MIN_CARD.1);
+    drawing.scaled(area, fit.clamp(0.05, 1.0), &mut |drawing, area| {
+        let layout = stretched(layout, area);
+        for (index, wire) in layout.wires.iter().enumerate() {
+            draw_wire(drawing, status, index, wire);
+        }
+        for dot in &status.dots {
+            if let Some(at) = point_along(&layout.wires[dot.edge].points, dot.progress(elapsed_ms)) {
+                draw_call(drawing, at, dot.has_failed);
+            }
+        }
+        for wire in &layout.wires {
+            draw_steps(drawing, wire);
+        }
+        for (part, bounds) in layout.cards.iter().enumerate() {
+            card::draw(drawing, *bounds, status, part, &spotlight.subjects);
+        }
+        let subject = spotlight.subjects.first().filter(|_| !spotlight.callout.is_empty());
+        if let Some(part) = subject
+            .and_then(|it| status.design.parts.iter().position(|part| part.name == part_of_subject(it)))
+        {
+            let callout = layout.callout(part, &spotlight.callout, (area.width, area.height));
+            drawing.line(&callout.line, ("ink", 1.5), "none");
+            drawing.boxes(&[callout.bounds], 6.0, "ink", ("none", 0.0));
+            drawing.paragraphs(
+                inset(callout.bounds, 10.0, 6.0),
+                &[Paragraph::new(&spotlight.callout, bold(13.5), "ink-inv")],
+            );
+        }
+    });
+}
+
+fn draw_wire(drawing: &mut Drawing, status: &Status, index: usize, wire: &Wire) {
+    let is_blocked =
+        |(part, step)| wire.edge.from == part && wire.edge.steps.iter().any(|(leaf, _)| *leaf == step);
+    let dashes = if wire.edge.is_optional { OPTIONAL_DASHES } else { "none" };
+    let (color, dashes) = match () {
+        () if status.wire_faults[index] => ("bad", FAULTY_DASHES),
+        () if status.unhealthy_regions.contains(&index) => ("bad", dashes),
+        () if status.blocked.is_some_and(is_blocked) => ("warn", dashes),
+        () => ("line-3", dashes),
+    };
+    drawing.line(&wire.points, (color, 1.3), dashes);
+    drawing.polygon(wire.end(), &[(0.0, 0.0), (-6.0, -3.5), (-6.0, 3.5)], color);
+}
+
+/// Writes the step numbers above the end of a wire, if they fit.
+fn draw_steps(drawing: &mut Drawing, wire: &Wire) {
+    let [.., before, end] = wire.points[..] else { return };
+    let paths = wire.edge.steps.iter().map(|(_, path)| path).filter(|path| path.endpoint.is_none());
+    let (font, text) = (bold(LABEL_SIZE), step_numbers(&paths.collect::<Vec<_>>()));
+    let x = end.x - font.width(&text) - 7.0;
+    if !text.is_empty() && x > before.x + 1.0 {
+        drawing.text((x, end.y - 13.0), font, "ink-2", &text);
+    }
+}
+
+fn draw_call(drawing: &mut Drawing, at: Point, has_failed: bool) {
+    if has_failed {
+        drawing.polygon(at, &[(-4.5, 0.0), (0.0, -4.5), (4.5, 0.0), (0.0, 4.5)], "bad");
+    } else {
+        drawing.boxes(&[rect(at.x - 3.0, at.y - 3.0, 6.0, 6.0)], 3.0, "ink-2", ("none", 0.0));
+    }
+}
+
+/// Returns the position of a call that has made this much progress, unless it has arrived. It starts clear of its card.
+fn point_along(points: &[Point], progress: f64) -> Option<Point> {
+    let pieces = || points.windows(2).map(|ends| (ends[0], ends[1], ends[0].distance(ends[1])));
+    let mut distance = 5.0 + progress * pieces().map(|(.., length)| length).sum::<f64>();
+    for (from, to, length) in pieces() {
+        if distance < length {
+            let share = distance / length;
+            return Some(Point { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share });
+        }
+        distance -= length;
+    }
+    None
+}
+
+pub fn legend(status: &Status) -> Vec<Key> {
+    let center = Point { x: SWATCH_SIZE / 2.0, y: SWATCH_SIZE / 2.0 };
+    let across = [Point { x: 0.0, ..center }, Point { x: SWATCH_SIZE, ..center }];
+    let has_steps = status.edges.iter().flat_map(|edge| &edge.steps).any(|(_, path)| path.endpoint.is_none());
+    let has_leader = status.nodes.iter().flatten().any(|node| node.is_leader);
+    let has_optional = status.edges.iter().any(|edge| edge.is_optional);
+    let mut keys = Vec::new();
+    let mut add = |is_shown: bool, label_id: &'static str, draw: &dyn Fn(&mut Drawing)| {
+        if is_shown {
+            draw(
+                &mut keys
+                    .push_mut(Key { sample: Drawing::default(), label: raw_message(label_id).to_owned() })
+                    .sample,
+            );
+        }
+    };
+    add(true, "build-legend-call", &|it| draw_call(it, center, false));
+    add(true, "build-legend-failed", &|it| draw_call(it, center, true));
+    add(has_optional, "build-legend-optional", &|it| it.line(&across, ("line-3", 1.3), OPTIONAL_DASHES));
+    add(has_steps, "build-legend-step", &|it| _ = it.text((8.0, 3.0), bold(LABEL_SIZE), "ink-2", "1"));
+    add(true, "build-legend-bottleneck", &|it| {
+        it.boxes(&[rect(1.0, 3.0, 16.0, 12.0)], 3.0, "none", ("warn", 2.0))
+    });
+    add(has_leader, "build-leader", &|it| card::draw_crown(it, center));
+    add(status.wire_faults.contains(&true), "build-legend-fault", &|it| {
+        it.line(&across, ("bad", 1.3), FAULTY_DASHES)
+    });
+    keys
+}

@@ -1,0 +1,52 @@
+//! The messages that take a story into a lecture, and the button that leads to the large room.
+
+use netsplit_lab::i18n::text::raw_message;
+use netsplit_on_demand::on_demand;
+use yew::Callback;
+
+use crate::msg::Msg;
+use crate::screens::Screen;
+use crate::widgets::dom::{El, el};
+
+pub const LECTURE_PART: &str = "lecture";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LectureMsg {
+    OpenSlides,
+    OpenVideo,
+    /// Saves the run at the cursor.
+    SavePicture(ImageFormat),
+    /// Saves the slide with this index.
+    SaveSlide(usize, ImageFormat),
+    Print,
+    /// Starts rendering a video with this file extension.
+    StartVideo(&'static str),
+    CancelVideo,
+    /// Chooses what presentation mode shows.
+    Show(View),
+    ShowNext,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ImageFormat {
+    Png,
+    Svg,
+}
+
+/// The halves of the stage that are on display.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum View {
+    #[default]
+    Both,
+    Map,
+    Board,
+}
+
+pub fn new_lecture_screen() -> Box<dyn Screen> {
+    on_demand!("lecture", super::screen::new_screen())
+}
+
+pub fn large_room_button(dispatch: &Callback<Msg>) -> El {
+    let button = el("button").class("btn line present-room").attr("aria-keyshortcuts", "V");
+    button.emit_on_click(dispatch, LectureMsg::ShowNext).child(raw_message("present-large-room"))
+}
