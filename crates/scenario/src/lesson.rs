@@ -206,6 +206,16 @@ pub fn from_scenario(scenario: &Scenario) -> Option<Lesson> {
     from_value(lesson).ok()
 }
 
+/// Returns the lesson by which a scenario is graded: its own, or one with a step for each question of its story.
+pub fn for_grading(scenario: &Scenario) -> Option<Lesson> {
+    let step = |(index, moment): (usize, &crate::Moment)| {
+        let question = scenario.question(index)?;
+        Some(Step { title: moment.label.clone(), question: Some(question), ..Step::default() })
+    };
+    let steps: Vec<Step> = scenario.moments.iter().enumerate().filter_map(step).collect();
+    from_scenario(scenario).or_else(|| (!steps.is_empty()).then(|| Lesson { steps, ..Lesson::default() }))
+}
+
 /// Builds the document for a step's run by applying `overrides` (the step's `run` field) to the lesson's
 /// document. Fields that only apply to the original run, such as `moments` and `view`, are dropped.
 pub fn step_document(document: &Map<String, Value>, overrides: &Map<String, Value>) -> Map<String, Value> {

@@ -1,4 +1,4 @@
-//! The parts of a story besides its captions: the board, each moment's [`Spotlight`], and the [`Ending`].
+//! The parts of a story besides its captions: the board, each moment's [`Spotlight`] and [`Question`], and the [`Ending`].
 //!
 //! In JSON these are ordinary fields of the document and of its moments. [`Scenario`] and [`Moment`] were
 //! released with only public fields, so a new field would break their users' struct literals. The values are
@@ -6,6 +6,7 @@
 //! writing moves them back, so the key never appears in JSON. Only this module knows about it.
 
 use crate::document::{Params, Scenario};
+use crate::lesson::Question;
 use crate::moment::Moment;
 use crate::record::{FieldVisitor, Record, from_value, to_value};
 use serde_json::{Map, Value, json};
@@ -74,10 +75,25 @@ pub struct Ending {
 impl Scenario {
     /// Returns the spotlight of a moment. If the moment names no board, the result has the story's.
     pub fn spotlight(&self, moment_index: usize) -> Spotlight {
+        let spotlight = self.moment_extras(moment_index).spotlight;
+        Spotlight { board: spotlight.board.or_else(|| self.board()), ..spotlight }
+    }
+
+    /// Returns the prediction question that a moment asks before the story continues.
+    pub fn question(&self, moment_index: usize) -> Option<Question> {
+        self.moment_extras(moment_index).question
+    }
+
+    /// Returns whether any moment has a [`Self::question`].
+    pub fn has_questions(&self) -> bool {
+        let entries = self.stored("spotlights").and_then(Value::as_array).map_or(&[][..], Vec::as_slice);
+        entries.iter().take(self.moments.len()).any(|entry| entry.get("question").is_some())
+    }
+
+    fn moment_extras(&self, moment_index: usize) -> MomentExtras {
         let entry = self.stored("spotlights").and_then(|spotlights| spotlights.get(moment_index));
         let entry = entry.filter(|_| moment_index < self.moments.len());
-        let spotlight: Spotlight = entry.and_then(|entry| from_value(entry).ok()).unwrap_or_default();
-        Spotlight { board: spotlight.board.or_else(|| self.board()), ..spotlight }
+        entry.and_then(|entry| from_value(entry).ok()).unwrap_or_default()
     }
 
     /// Returns the id of the board that the story shows, or `None` for the system's first board.
@@ -205,9 +221,23 @@ fn merge_section(target: &mut Map<String, Value>, changes: &Map<String, Value>, 
     }
 }
 
+/// The fields of a moment that [`Moment`] lacks.
+#[derive(Clone, Default, PartialEq)]
+struct MomentExtras {
+    spotlight: Spotlight,
+    question: Option<Question>,
+}
+
+impl Record for MomentExtras {
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        self.spotlight.fields(visitor);
+        visitor.optional("question", &mut self.question);
+    }
+}
+
 /// A moment as it appears in JSON.
 #[derive(Default)]
-pub(crate) struct DocumentMoment(Moment, Spotlight);
+pub(crate) struct DocumentMoment(Moment, MomentExtras);
 
 impl Record for DocumentMoment {
     fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
@@ -221,7 +251,7 @@ impl Record for DocumentMoment {
 struct Stored {
     board: Option<String>,
     /// One for each moment, or empty if no moment has one.
-    spotlights: Vec<Spotlight>,
+    spotlights: Vec<MomentExtras>,
     ending: Params,
 }
 
@@ -249,7 +279,7 @@ pub(crate) fn visit_fields(scenario: &mut Scenario, visitor: &mut FieldVisitor<'
     // A document cannot set the reserved key itself, because that would bypass validation.
     take_stored(&mut scenario.lesson);
     (scenario.moments, stored.spotlights) = moments.into_iter().map(|entry| (entry.0, entry.1)).unzip();
-    if stored.spotlights.iter().all(|spotlight| *spotlight == Spotlight::default()) {
+    if stored.spotlights.iter().all(|spotlight| *spotlight == MomentExtras::default()) {
         stored.spotlights.clear();
     }
     put_stored(&mut scenario.lesson, &stored);

@@ -476,10 +476,19 @@ fn moment() -> Value {
             "callout": text(limits::CALLOUT_CHARS),
             "board": {"enum": BOARD_IDS},
             "decisive": {"type": "boolean"},
+            "question": question(),
         });
         object(fields, &[name, "text"])
     };
     json!({"anyOf": [with_trigger("at", json!({"$ref": "#/$defs/duration"})), with_trigger("when", breakpoint())]})
+}
+
+/// The question of a story's moment or of a lesson's step.
+fn question() -> Value {
+    let line = json!({"type": "string", "maxLength": limits::LINE_CHARS});
+    let text = json!({"type": "string", "maxLength": limits::TEXT_CHARS});
+    let answer = object(json!({"text": line, "right": {"type": "boolean"}, "why": text}), &["text"]);
+    object(json!({"text": line, "answers": list(answer, limits::ANSWERS)}), &["text", "answers"])
 }
 
 fn monitoring() -> Value {
@@ -543,7 +552,6 @@ fn lesson(faults: &[FaultDecl], is_complete: bool) -> Value {
     let duration = json!({"$ref": "#/$defs/duration"});
     let fault_kinds: Vec<&str> = faults.iter().map(|fault| fault.kind.as_str()).collect();
     let tool = json!({"anyOf": [{"enum": fault_kinds}, {"type": "string"}]});
-    let answer = object(json!({"text": line, "right": {"type": "boolean"}, "why": text}), &["text"]);
     let solution = json!({
         "faults": run_field("faults"), "actions": run_field("actions"), "heal": duration,
         "system": run_field("system"), "systems": {"type": "array"},
@@ -563,7 +571,7 @@ fn lesson(faults: &[FaultDecl], is_complete: bool) -> Value {
         "run": object(run, &[]),
         "look_at": list(json!({"anyOf": [{"$ref": "#/$defs/node"}, {"$ref": "#/$defs/duration"}]}), limits::CONDITIONS),
         "tools": {"type": "array", "items": tool},
-        "question": object(json!({"text": line, "answers": list(answer, limits::ANSWERS)}), &["text", "answers"]),
+        "question": question(),
         "goal": object(goal, &["text", "when"]),
         "hints": list(line.clone(), limits::HINTS),
         "takeaway": line,

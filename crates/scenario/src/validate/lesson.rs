@@ -149,7 +149,7 @@ impl Validator<'_> {
             }
         }
         if let Some((value, path)) = lookup("question") {
-            self.check_question(&path, value);
+            self.check_question(&path, value, true);
         }
         if let Some((value, path)) = lookup("goal") {
             self.check_goal(&path, value, active_run);
@@ -161,7 +161,8 @@ impl Validator<'_> {
         }
     }
 
-    fn check_question(&mut self, path: &str, value: &Value) {
+    /// If the student `can_retry`, each wrong answer has to say why it is wrong.
+    pub(super) fn check_question(&mut self, path: &str, value: &Value, can_retry: bool) {
         let Some(map) = self.check_object(path, value, &field_names::<Question>()) else { return };
         if let Some(text) = self.require(path, map, "text", "the question") {
             self.check_string(&field_path(path, "text"), text, limits::LINE_CHARS);
@@ -180,8 +181,7 @@ impl Validator<'_> {
             if let Some(text) = self.require(&path, map, "text", "the text of the answer") {
                 self.check_string(&field_path(&path, "text"), text, limits::LINE_CHARS);
             }
-            // Only wrong answers need an explanation.
-            let why = if is_correct {
+            let why = if is_correct || !can_retry {
                 map.get("why")
             } else {
                 self.require(&path, map, "why", "an explanation of why this answer is wrong")

@@ -63,6 +63,9 @@ impl Validator<'_> {
                 self.check_string(&callout_path, callout, limits::CALLOUT_CHARS);
                 self.require(&path, map, "subjects", "a list that starts with the subject of the callout");
             }
+            if let Some((question, path)) = lookup("question") {
+                self.check_question(&path, question, false);
+            }
             if let Some((board, path)) = lookup("board") {
                 self.check_board(&path, board);
             }

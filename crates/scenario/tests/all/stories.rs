@@ -1,6 +1,7 @@
 //! Spotlights, endings and replays.
 
 use crate::common::catalogue;
+use netsplit_scenario::lesson::for_grading;
 use netsplit_scenario::{Decoded, Scenario, decode, encode, to_value, validate};
 use serde_json::{Value, json};
 
@@ -75,4 +76,23 @@ fn problems_point_at_the_field_that_the_author_wrote() {
     let paths: Vec<&str> = problems.list.iter().map(|problem| problem.path.as_str()).collect();
     let in_replay = ["ending.replay.params.batch", "ending.replay.moments[0].at", "ending.replay.headline"];
     assert_eq!(paths, [&["board", "moments[1].decisive"][..], &in_replay].concat());
+}
+
+#[test]
+fn a_question_survives_a_link_and_needs_a_right_answer() {
+    let mut document = document();
+    assert_eq!(for_grading(&read(document.clone())), None);
+    document["moments"][1]["question"] =
+        json!({"text": "Who?", "answers": [{"text": "n1"}, {"text": "n2", "right": true}]});
+    let story = read(document.clone());
+    assert_eq!(to_value(&story), document);
+    let steps = for_grading(&story).expect("a lesson").steps;
+    assert_eq!(
+        steps.into_iter().map(|step| step.question.expect("a question").text).collect::<Vec<_>>(),
+        ["Who?"]
+    );
+    assert_eq!(decode(&encode(&story), &catalogue()), Decoded::Scenario(Box::new(story)));
+
+    document["moments"][1]["question"]["answers"][1]["right"] = false.into();
+    assert_eq!(validate(document, &catalogue()).unwrap_err().list[0].path, "moments[1].question.answers");
 }
