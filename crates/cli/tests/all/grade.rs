@@ -169,6 +169,26 @@ fn replays_runs_instead_of_trusting_the_link() {
 }
 
 #[test]
+fn identical_results_are_flagged() {
+    let quiz = parse(QUIZ);
+    let without_faults = play(&quiz, |_, _| {});
+    let mut attempt = without_faults.clone();
+    attempt.steps[2].faults = 1;
+    let ann = link("Ann", &quiz, attempt.clone());
+    let lines = [
+        ann.replace("example.org", "mirror.example"),
+        ann,
+        link("Bo", &quiz, attempt),
+        link("Cy", &quiz, without_faults.clone()),
+        link("Di", &quiz, without_faults),
+    ];
+    let rows = grade_list("identical", &[QUIZ_PATH], &lines);
+    assert_eq!(column(&rows, "status"), ["passed"; 5]);
+    assert_eq!(column(&rows, "same_link_as"), ["list.txt:2", "list.txt:1", "", "", ""]);
+    assert_eq!(column(&rows, "same_work_as")[2..], ["list.txt:1 | list.txt:2", "", ""]);
+}
+
+#[test]
 fn an_easier_copy_does_not_pass() {
     let easier = parse(&QUIZ.replace("\"n3\"", "\"n4\""));
     let mut disguised = play(&easier, |_, _| {});

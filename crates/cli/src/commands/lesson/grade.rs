@@ -7,6 +7,7 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::lesson::{self, Attempt, Lesson, StepGrade, Submission};
 use rayon::prelude::*;
 
+use super::duplicates;
 use super::sheet::{Row, Status};
 use super::submissions::{self, Entry};
 use crate::{Failure, grading, input};
@@ -53,12 +54,25 @@ pub(super) fn run(
     let built_in_ids = gallery::lessons().iter().map(|entry| entry.id).filter(|_| assigned.is_none());
     let built_in: Vec<Reference> =
         built_in_ids.filter_map(|id| Some(Reference::new(id.to_owned(), lesson::built_in(id)?))).collect();
-    let rows: Vec<Row> =
-        entries.into_par_iter().map(|entry| grade_entry(entry, assigned.as_ref(), &built_in)).collect();
+    let (same_links, same_work) = (duplicates::same_link(&entries), duplicates::same_work(&entries));
+    let grade = |(entry, same_link_as, same_work_as)| Row {
+        same_link_as,
+        same_work_as,
+        ..grade_entry(entry, assigned.as_ref(), &built_in)
+    };
+    let rows: Vec<Row> = (entries, same_links, same_work).into_par_iter().map(grade).collect();
 
     grading::write_csv(&rows, out)?;
     let passed = rows.iter().filter(|row| row.status == Status::Passed).count();
-    eprintln!("Submissions passed: {passed} of {}.\n{CAVEAT}", rows.len());
+    eprintln!("Submissions passed: {passed} of {}.", rows.len());
+    let flagged =
+        rows.iter().filter(|row| !(row.same_link_as.is_empty() && row.same_work_as.is_empty())).count();
+    if flagged > 0 {
+        eprintln!(
+            "{flagged} submissions have a result that is identical to another. See the columns same_link_as and same_work_as."
+        );
+    }
+    eprintln!("{CAVEAT}");
     Ok(())
 }
 

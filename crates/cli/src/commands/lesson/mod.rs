@@ -1,12 +1,11 @@
 //! `netsplit lesson`: tests a lesson by playing the solution of each step, packages it for learning platforms, or
 //! grades the results that students have handed in.
 
+mod duplicates;
 mod grade;
 mod scan;
-mod scorm;
 mod sheet;
 mod submissions;
-mod zip;
 
 use std::fmt::Write as _;
 use std::path::PathBuf;
@@ -15,12 +14,13 @@ use clap::Args;
 use netsplit_lab::i18n::numbers::format_time;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::lesson::{self, Lesson};
+use netsplit_lab::teach::story::{Lookahead, MomentTime};
 
 use crate::{Failure, input, output};
 
 #[derive(Args)]
 pub(crate) struct LessonArgs {
-    /// A file, a link, `gallery:ID`, or `-` for standard input.
+    /// A lesson, or a story with questions: a file, a link, `gallery:ID`, or `-` for standard input.
     #[arg(required_unless_present = "grade")]
     lesson: Option<String>,
     /// Also list every single move that completes each step, to find unintended solutions.
@@ -53,12 +53,41 @@ pub(crate) fn run(args: &LessonArgs) -> Result<(), Failure> {
 
 fn load_lesson(source: &str) -> Result<(Scenario, Lesson), Failure> {
     let scenario = input::load_scenario(source)?.scenario;
-    let lesson = lesson::from_scenario(&scenario)
-        .ok_or_else(|| Failure::with_context(source, "this scenario has no lesson with steps"))?;
+    let lesson = lesson::for_grading(&scenario).ok_or_else(|| {
+        Failure::with_context(source, "this scenario has no lesson with steps, and no story with questions")
+    })?;
     Ok((scenario, lesson))
 }
 
 fn test_and_package(args: &LessonArgs, scenario: &Scenario, lesson: &Lesson) -> Result<(), Failure> {
+    if lesson::from_scenario(scenario).is_some() {
+        test_steps(args, scenario, lesson)?;
+    } else {
+        test_questions(scenario)?;
+    }
+    if let (Some(path), Some(site_url)) = (&args.scorm, &args.page) {
+        output::write_file(path, lesson::scorm_package(scenario, lesson, site_url))?;
+    }
+    Ok(())
+}
+
+/// Lists a story's questions, and checks that the run reaches each of them.
+fn test_questions(story: &Scenario) -> Result<(), Failure> {
+    let mut lookahead = Lookahead::new(story).map_err(|problems| Failure::bad_input(problems.to_string()))?;
+    while lookahead.moments().contains(&MomentTime::Ahead) && !lookahead.advance(10_000) {}
+    output::print_line(&story.title)?;
+    for (index, time) in lookahead.moments().iter().enumerate() {
+        let Some(question) = story.question(index) else { continue };
+        let number = index + 1;
+        let never =
+            || Failure::CheckFailed(Some(format!("moment {number} has a question, but never occurs")));
+        let time = format_time(time.at().ok_or_else(never)?);
+        output::print_line(&format!("  {number:>2}  {time:>10}  {}", question.text))?;
+    }
+    Ok(())
+}
+
+fn test_steps(args: &LessonArgs, scenario: &Scenario, lesson: &Lesson) -> Result<(), Failure> {
     let step_results = lesson::validate_lesson(scenario, lesson);
 
     let mut out = format!("{}\n", scenario.title);
@@ -88,9 +117,6 @@ fn test_and_package(args: &LessonArgs, scenario: &Scenario, lesson: &Lesson) -> 
     if problem_count > 0 {
         let noun = if problem_count == 1 { "problem" } else { "problems" };
         return Err(Failure::CheckFailed(Some(format!("this lesson has {problem_count} {noun}"))));
-    }
-    if let (Some(path), Some(site_url)) = (&args.scorm, &args.page) {
-        output::write_file(path, scorm::package(scenario, lesson, site_url))?;
     }
     Ok(())
 }

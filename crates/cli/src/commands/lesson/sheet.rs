@@ -43,6 +43,12 @@ pub(super) struct Row {
     pub seconds: Option<f64>,
     #[serde(serialize_with = "as_text")]
     pub reason: String,
+    /// The sources of the other submissions with an identical link.
+    #[serde(serialize_with = "as_text")]
+    pub same_link_as: String,
+    /// The sources of the other submissions with identical answers and runs.
+    #[serde(serialize_with = "as_text")]
+    pub same_work_as: String,
 }
 
 fn as_text<S: Serializer>(text: &str, serializer: S) -> Result<S::Ok, S::Error> {

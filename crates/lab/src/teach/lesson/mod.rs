@@ -8,6 +8,7 @@
 //! - [`learner_edits`]: what the learner has changed, and whether the rules allow it.
 //! - [`solve()`] and [`scenario_at_step`]: apply the reference solutions as a learner would.
 //! - [`Attempt`], [`Submission`] and [`grade()`]: save a learner's work, hand it in as a link, and replay it.
+//! - [`scorm_package`]: packages a lesson for a learning platform.
 //! - [`validate_lesson`] and [`alternative_solutions`]: checks for the author of a lesson.
 //!
 //! A *tool* is a kind of fault or action that the learner may use, or "heal" or "settings".
@@ -20,6 +21,7 @@ mod edits;
 mod grade;
 mod identity;
 mod saved_run;
+mod scorm;
 mod solve;
 mod submission;
 mod validate;
@@ -35,8 +37,11 @@ pub use conditions::absolute_conditions;
 pub use edits::{LearnerEdits, learner_edits};
 pub use grade::{StepGrade, grade};
 pub use identity::{built_in, built_in_id, content_hash, rules_hash, text_hash};
-pub use netsplit_scenario::lesson::{Answer, Goal, Lesson, Question, Solution, Step, from_scenario};
+pub use netsplit_scenario::lesson::{
+    Answer, Goal, Lesson, Question, Solution, Step, for_grading, from_scenario,
+};
 pub use saved_run::{SavedRun, earliest_goal_time};
+pub use scorm::scorm_package;
 pub use solve::{scenario_at_step, solve};
 pub use submission::{RESULT_PARAMETER, Submission};
 pub use validate::{StepReport, step_warnings, validate_lesson};

@@ -1,14 +1,15 @@
-//! Packages a lesson for learning platforms such as Moodle, in the SCORM 1.2 format.
+//! Packages a lesson or a story for learning platforms such as Moodle, in the SCORM 1.2 format.
 //!
 //! A package is a zip archive with a manifest and one page. The page embeds netsplit in an iframe, and keeps the
 //! student's progress and score in the platform. The manifest declares a single sharable content object (SCO), as
 //! defined in ADL's "SCORM 1.2 Content Aggregation Model".
 
-use netsplit_lab::link;
-use netsplit_lab::scenario::Scenario;
-use netsplit_lab::teach::lesson::Lesson;
+mod zip;
 
-use super::zip;
+use netsplit_scenario::Scenario;
+use netsplit_scenario::lesson::{Lesson, from_scenario};
+
+use crate::present::share::link;
 
 const PAGE_TEMPLATE: &str = include_str!("scorm.html");
 const PAGE_SCRIPT: &str = include_str!("scorm.js");
@@ -34,14 +35,21 @@ const MANIFEST_TEMPLATE: &str = r#"<?xml version="1.0" encoding="UTF-8"?>
 </manifest>
 "#;
 
-/// Builds the package. `site_url` is the URL of the netsplit web app that will play the lesson.
-pub(super) fn package(scenario: &Scenario, lesson: &Lesson, site_url: &str) -> Vec<u8> {
+/// Builds a SCORM 1.2 package. `site_url` is the URL of the netsplit web app that will play the lesson.
+#[must_use]
+pub fn scorm_package(scenario: &Scenario, lesson: &Lesson, site_url: &str) -> Vec<u8> {
     let title = escape_xml(&scenario.title);
     let base_url = site_url.split(['?', '#']).next().unwrap_or(site_url);
     let mut document = scenario.clone();
     // A link to one step would open that step in every sitting.
     document.view.step = None;
-    let lesson_url = format!("{base_url}?embed=1{}", link(document));
+    let is_story = from_scenario(scenario).is_none();
+    if is_story {
+        document.view.clear_cursor();
+    }
+    // A fault could change the answer to a story's question.
+    let options = if is_story { "&editable=0" } else { "" };
+    let lesson_url = format!("{base_url}?embed=1{options}{}", link(document));
     let question_count = lesson.steps.iter().filter(|step| step.question.is_some()).count();
     let page = PAGE_TEMPLATE
         .replace("__SCRIPT__", PAGE_SCRIPT)
@@ -53,5 +61,10 @@ pub(super) fn package(scenario: &Scenario, lesson: &Lesson, site_url: &str) -> V
 }
 
 fn escape_xml(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+    // XML cannot represent most control characters.
+    text.replace(char::is_control, " ")
+        .replace('&', "&amp;")
+        .replace('<', "&lt;")
+        .replace('>', "&gt;")
+        .replace('"', "&quot;")
 }

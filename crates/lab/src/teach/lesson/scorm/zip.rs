@@ -3,7 +3,7 @@
 //! An archive has three sections: each file with a local header before it, a central directory that lists the
 //! files again, and an end record. See section 4.3 of PKWARE's APPNOTE. All integers are little-endian.
 
-use flate2::Crc;
+use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 
 /// Version 1.0 of the format is enough for uncompressed files.
 const ZIP_VERSION: u16 = 10;
@@ -49,8 +49,7 @@ pub(super) fn archive(files: &[(&str, &[u8])]) -> Vec<u8> {
 
 /// Encodes the fields that a file's local header and its directory entry have in common.
 fn common_header_fields(name: &str, contents: &[u8]) -> Vec<u8> {
-    let mut crc = Crc::new();
-    crc.update(contents);
+    let checksum = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC).checksum(contents);
     let size = contents.len() as u32;
 
     let mut fields = Vec::new();
@@ -58,7 +57,7 @@ fn common_header_fields(name: &str, contents: &[u8]) -> Vec<u8> {
     fields.extend([0; 2]); // flags
     fields.extend([0; 2]); // compression method: none
     fields.extend(MODIFICATION_TIME.to_le_bytes());
-    fields.extend(crc.sum().to_le_bytes());
+    fields.extend(checksum.to_le_bytes());
     fields.extend(size.to_le_bytes()); // compressed
     fields.extend(size.to_le_bytes()); // uncompressed
     fields.extend((name.len() as u16).to_le_bytes());
