@@ -6,6 +6,7 @@ use netsplit_lab::i18n::text::translate;
 
 use crate::run::lookahead::Lookahead;
 use crate::run::model::Run;
+use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::svg::{estimate_text_width, path, px, rect, svg_text};
 
@@ -13,7 +14,7 @@ use crate::widgets::svg::{estimate_text_width, path, px, rect, svg_text};
 const WIDTH: f64 = 632.0;
 const HEIGHT: f64 = 150.0;
 /// The edges of its plot area (px).
-const PLOT_LEFT: f64 = 44.0;
+const PLOT_LEFT: f64 = 52.0;
 const PLOT_BOTTOM: f64 = 118.0;
 const PLOT_TOP: f64 = 10.0;
 /// The height of the slowest request, as a fraction of the plot area.
@@ -63,8 +64,8 @@ fn latency_chart(run: &Run, lookahead: &Lookahead, impact: &ClientImpact) -> Opt
         PLOT_BOTTOM - (PLOT_BOTTOM - PLOT_TOP) * MAX_HEIGHT_SHARE * waited as f64 / max_wait as f64
     };
     let gridline = |share: f64| {
-        let waited = (max_wait as f64 * share) as u64;
-        let label = if waited == 0 { "0".to_owned() } else { format_wait(waited) };
+        let waited = format::two_digits((max_wait as f64 * share) as u64);
+        let label = if waited == 0 { "0".to_owned() } else { format::duration(waited) };
         let line = path("gridl", format!("M{PLOT_LEFT} {:.1}H{WIDTH}", y(waited)));
         let text = svg_text("ax", px(PLOT_LEFT - 8.0), px(y(waited) + 4.0)).attr("text-anchor", "end");
         fragment().child(line).child(text.child(label))

@@ -114,16 +114,17 @@ fn stack_clients(snapshot: &mut Snapshot, groups: &mut [Group], texts: &str) {
     }
 }
 
-/// The card has the id of the first client, and counts those that are in trouble or waiting.
+/// The card has the id of the first client, and counts the most common state among those that are worst off.
 fn shared_card(clients: &[&Actor]) -> Actor {
     let mut card = Actor::clone(clients[0]);
     (card.kind, card.name) = (String::new(), translate_count("count-clients", clients.len() as u64));
     card.chips.clear();
+    let alike = |client: &Actor| clients.iter().filter(|it| it.state.text == client.state.text).count();
     let worst = [Tone::Bad, Tone::Warning, Tone::Waiting]
         .into_iter()
-        .find_map(|tone| clients.iter().find(|it| it.state.tone == tone));
-    if let Some(Actor { state, .. }) = worst {
-        let count = clients.iter().filter(|it| it.state.tone == state.tone).count();
+        .find_map(|tone| clients.iter().filter(|it| it.state.tone == tone).max_by_key(|it| alike(it)));
+    if let Some(client) = worst {
+        let (state, count) = (&client.state, alike(client));
         let args = [("count", count.to_string()), ("state", state.text.clone())];
         card.state = Note::new(translate("scene-stack-state", &args), state.tone);
     }
