@@ -36,7 +36,8 @@ export function veil() {
  */
 export async function painted(page, look) {
   const lift = (/** @type {boolean} */ up) => Promise.all(page.frames().map((frame) => frame.evaluate((up) => {
-    for (const sheet of document.adoptedStyleSheets) sheet.disabled = up;
+    // The page adopts style sheets of its own, which must stay.
+    for (const sheet of document.adoptedStyleSheets) if (sheet.cssRules.length === 1) sheet.disabled = up;
   }, up)));
   await lift(true);
   const seen = await look();
