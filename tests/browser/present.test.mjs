@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { firstOrAll } from './slow.mjs';
-import { shot, suite } from './support.mjs';
+import { drawn, shot, suite } from './support.mjs';
 
 const site = suite();
 /** A projector at 1280 × 720 with 125 % zoom. */
@@ -22,17 +22,19 @@ const measure = (page) => page.addInitScript(() => {
 });
 
 /** The smallest type that is seen, on the stage and around it. */
-const smallest = (page) => page.evaluate(async () => {
-  window.written = [];
+const smallest = (page, { waitsForRepaint = true } = {}) => page.evaluate(async (forgets) => {
+  if (forgets) window.written = [];
+  const inDesign = () => [...document.querySelectorAll('.room-design text')]
+    .map((label) => ({ text: label.textContent, size: parseFloat(getComputedStyle(label).fontSize) * label.getScreenCTM().a }));
   // The picture is painted only when it changes.
-  while (window.written.length === 0) await new Promise((done) => { setTimeout(done, 100); });
+  while (window.written.length + inDesign().length === 0) await new Promise((done) => { setTimeout(done, 100); });
   const seen = [...document.querySelectorAll('#app *')].filter((element) => {
     const words = [...element.childNodes].some((node) => node.nodeType === 3 && node.textContent.trim());
     return words && element.checkVisibility() && !element.closest('.sr,.skip,.nodes,svg');
   }).map((element) => ({ text: element.textContent, size: parseFloat(getComputedStyle(element).fontSize) }));
-  const all = [...seen, ...window.written];
-  return { least: all.reduce((a, b) => (b.size < a.size ? b : a)), count: all.length, scale: window.written[0]?.scale };
-});
+  const all = [...seen, ...window.written, ...inDesign()];
+  return { least: all.reduce((a, b) => (b.size < a.size ? b : a)), count: all.length, scale: window.written[0]?.scale, texts: all.map(({ text }) => text) };
+}, waitsForRepaint);
 
 for (const theme of firstOrAll(['dark', 'light'])) {
   test(`by the button: nothing below 24 px with the board folded away; Escape ends it (${theme})`, async () => {
@@ -70,6 +72,29 @@ test('a story has the largest type at which its map and its board still fit', as
   assert.ok(least.size >= 21.5, `${least.text}: ${least.size} px`);
   errors.none();
 });
+
+for (const id of firstOrAll(['minority-leader', 'orders-double-charge', 'two-choices', 'kubernetes-silent-node'])) {
+  test(`a large room has the map or the board, names the moment, and has no label under 24 px (${id})`, async () => {
+    const { page, errors } = await site.page({ story: true, viewport: { width: 1366, height: 768 } });
+    await measure(page);
+    await page.goto(`${site.server.url}?scenario=${id}&autoplay=0`);
+    await page.getByRole('button', { name: 'Present', exact: true }).click();
+    await page.getByRole('button', { name: 'Large room' }).click();
+    for (const [index, name] of ['Map', 'Board'].entries()) {
+      await page.getByRole('button', { name, exact: true, pressed: true }).waitFor();
+      await drawn(page);
+      await page.evaluate(() => { window.written = []; });
+      await page.keyboard.press('PageDown');
+      await page.locator('.room-footer', { hasText: `Moment ${index + 1} of` }).waitFor();
+      const { least, texts } = await smallest(page, { waitsForRepaint: false });
+      assert.ok(least.size >= 24, `${least.text}: ${least.size} px`);
+      if (id === 'minority-leader') assert.deepEqual(['Cluster', 'Replicated log'].map((text) => texts.includes(text)), [name === 'Map', name === 'Board']);
+      await page.keyboard.press('v');
+    }
+    await page.locator('.presenting:not(.large-room)').waitFor();
+    errors.none();
+  });
+}
 
 test('by keys alone: A, Space, A', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0', PROJECTOR);

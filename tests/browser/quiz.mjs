@@ -6,6 +6,17 @@ import { fileURLToPath } from 'node:url';
 export const QUIZ_FILE = fileURLToPath(new URL('../../crates/cli/tests/quiz.json', import.meta.url));
 export const QUIZ = JSON.parse(readFileSync(QUIZ_FILE, 'utf8'));
 
+const question = { text: 'Will it recover?', answers: [{ text: 'Yes', right: true, why: 'A majority is left.' }, { text: 'No' }] };
+/** A story with two questions. */
+export const QUIZ_STORY = {
+  version: 1,
+  title: 'A crash',
+  system: 'raft',
+  duration: '4s',
+  faults: [{ at: '2s', kind: 'crash', node: 'n1' }],
+  moments: [{ at: '1s', text: 'Before', question }, { at: '3s', text: 'After', question }],
+};
+
 /** @typedef {import('playwright-core').Page | import('playwright-core').Frame} View */
 
 /** @param {View} view */

@@ -1,4 +1,4 @@
-// A lesson as a SCORM package, in a learning platform (LMS) whose runtime is the scorm-again library.
+// A lesson or a story as a SCORM package, in a learning platform (LMS) whose runtime is the scorm-again library.
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -6,7 +6,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { QUIZ_FILE, answer, completeSteps, stepIsOpen, totals } from './quiz.mjs';
+import { linkTo } from './links.mjs';
+import { QUIZ_FILE, QUIZ_STORY, answer, completeSteps, stepIsOpen, totals } from './quiz.mjs';
 import { slowTest } from './slow.mjs';
 import { CLI, framed, ready, shot, suite } from './support.mjs';
 
@@ -150,4 +151,23 @@ slowTest('a package that relies on `answer` and `goal` messages, as the first on
   assert.deepEqual(outcome(await leave()), ['completed', '80']);
   // Such a package knows only the current sitting, so the next student has to start at the first step.
   await stepIsOpen(await launch(), 1);
+});
+
+slowTest('a story that the page packages reports its first answers across sittings', async () => {
+  const { page: author } = await site.open(linkTo(QUIZ_STORY));
+  await author.getByRole('button', { name: 'Share', exact: true }).click();
+  await author.getByRole('tab', { name: 'File' }).click();
+  const [download] = await Promise.all([author.waitForEvent('download'), author.locator('[data-save=scorm]').click()]);
+  const { launch, leave } = await openBrowser(unzip(readFileSync(await download.path()), 'index.html'));
+  const answerNext = async (record, text) => {
+    const story = await launch(record);
+    await story.locator('.time svg[role=slider]').press('End');
+    await story.locator('.quiz').getByRole('button', { name: text }).click();
+    await story.locator('.quiz .right').waitFor();
+    return leave();
+  };
+  const first = await answerNext({}, 'No');
+  assert.equal(first.core.lesson_status, 'incomplete');
+  const { core } = await answerNext(first, 'Yes');
+  assert.deepEqual([core.lesson_status, core.score.raw], ['completed', '50']);
 });

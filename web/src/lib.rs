@@ -33,6 +33,7 @@
 //! | `code` | "Write your own node": the code editor, the exercises' goals and the nodes' console |
 //! | `monitoring` | The dashboard: a Grafana-style panel, and alerts |
 //! | `trace_import` | "Import traces", a screen that infers a design from trace files |
+//! | `lecture` | A story as pictures, slides or a video, and the large room of presentation mode |
 //! | `setup`, `settings` | The parameter panel, and the functions that read and write parameters |
 //! | `verdict`, `sheets` | The checker's results, and explanations of violations and partitions |
 //! | `charts`, `inspector`, `event_log`, `spacetime` | The four tabs of the side panel |
@@ -73,6 +74,7 @@ mod faults;
 mod inspector;
 mod kubernetes;
 mod language;
+mod lecture;
 mod lesson;
 mod loading;
 mod monitoring;
@@ -81,6 +83,7 @@ mod navigation;
 mod open_file;
 mod pages;
 mod playback;
+mod quiz;
 mod review;
 mod run;
 mod screens;
@@ -93,6 +96,7 @@ mod shell;
 mod spacetime;
 mod stage;
 mod story;
+mod story_editor;
 mod surfaces;
 mod sweep;
 mod timeline;

@@ -14,10 +14,12 @@ use crate::console::entry::ConsoleMsg;
 use crate::context::Timer;
 use crate::event_log::model::EventLogMsg;
 use crate::kubernetes::model::{KubectlMsg, ManifestMsg};
+use crate::lecture::entry::LectureMsg;
 use crate::lesson::model::LessonMsg;
 use crate::monitoring::entry::DashboardMsg;
 use crate::open_file::model::ChosenFile;
 use crate::playback::model::PlaybackMsg;
+use crate::quiz::entry::QuizMsg;
 use crate::review::entry::ReviewMsg;
 use crate::run::actions::RunMsg;
 use crate::search::model::SearchMsg;
@@ -27,6 +29,7 @@ use crate::shell::model::ShellMsg;
 use crate::spacetime::model::DiagramMsg;
 use crate::stage::model::StageMsg;
 use crate::story::model::StoryMsg;
+use crate::story_editor::entry::EditorMsg;
 use crate::sweep::model::SweepMsg;
 use crate::trace_import::entry::ImportMsg;
 use crate::why::model::WhyMsg;
@@ -75,8 +78,12 @@ pub enum Msg {
     Dashboard(DashboardMsg),
     Kubectl(KubectlMsg),
     Manifest(ManifestMsg),
+    Lecture(LectureMsg),
     Lesson(LessonMsg),
     Story(StoryMsg),
+    /// An action in the story editor.
+    Editor(EditorMsg),
+    Quiz(QuizMsg),
     /// Opens the gallery scenario with this id.
     OpenGalleryScenario(String),
     /// Opens the gallery scenario with this id for editing, even if it is a story.
@@ -148,7 +155,10 @@ impl_from_feature_msg! {
     Dashboard: DashboardMsg,
     Kubectl: KubectlMsg,
     Manifest: ManifestMsg,
+    Lecture: LectureMsg,
     Lesson: LessonMsg,
     Story: StoryMsg,
+    Editor: EditorMsg,
+    Quiz: QuizMsg,
     Shell: ShellMsg,
 }

@@ -113,17 +113,22 @@ impl Rect {
         rect(self.x + left, self.y + top, self.width - left - right, self.height - top - bottom)
     }
 
-    pub(crate) fn grow(self, margin: f64) -> Self {
+    /// Extends the rectangle on all sides.
+    #[must_use]
+    pub fn grow(self, margin: f64) -> Self {
         self.trim(-margin, -margin, -margin, -margin)
     }
 
-    pub(crate) fn union(self, other: Self) -> Self {
+    /// Returns the smallest rectangle that contains both.
+    #[must_use]
+    pub fn union(self, other: Self) -> Self {
         let (x, y) = (self.x.min(other.x), self.y.min(other.y));
         rect(x, y, self.right().max(other.right()) - x, self.bottom().max(other.bottom()) - y)
     }
 
     /// Returns whether the two share more than an edge, allowing for rounding errors.
-    pub(crate) fn overlaps(self, other: Self) -> bool {
+    #[must_use]
+    pub fn overlaps(self, other: Self) -> bool {
         let overlap_x = self.right().min(other.right()) - self.x.max(other.x);
         let overlap_y = self.bottom().min(other.bottom()) - self.y.max(other.y);
         overlap_x > 0.01 && overlap_y > 0.01

@@ -25,6 +25,7 @@ const LAYERS: &[&[&str]] = &[
     &["why"],
     &["embed"],
     &["lesson"],
+    &["quiz"],
     &["event_log"],
     &["charts"],
     &["compare"],
@@ -40,8 +41,10 @@ const LAYERS: &[&[&str]] = &[
     &["monitoring"],
     &["code"],
     &["build"],
+    &["lecture"],
     &["review"],
     &["trace_import"],
+    &["story_editor"],
     &["app"],
 ];
 

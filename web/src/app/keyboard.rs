@@ -16,6 +16,7 @@ use crate::compare::model::CompareMsg;
 use crate::embed::update::accepts_keys_from;
 use crate::faults::menu::shortcut_choice;
 use crate::faults::tool::SHORTCUTS;
+use crate::lecture::entry::LectureMsg;
 use crate::loading::update::opens_lookup;
 use crate::msg::Msg;
 use crate::navigation::modes::set_story_mode;
@@ -298,6 +299,9 @@ impl App {
             "a" | "A" if self.cx.ui.mode != Mode::Embed => {
                 ShellMsg::SetPresenting(!self.cx.ui.presenting).into()
             }
+            "v" | "V" if self.cx.ui.presenting && self.cx.ui.narrates(&self.cx.run) => {
+                LectureMsg::ShowNext.into()
+            }
             "f" | "F" => BranchMsg::Fork.into(),
             "m" | "M" if self.cx.ui.mode != Mode::Embed => CompareMsg::Toggle.into(),
             "n" | "N" if self.cx.ui.mode == Mode::Workbench => match self.cx.ui.sheet {
@@ -326,9 +330,9 @@ impl App {
                 | Msg::Compare(_)
                 | Msg::Search(_)
         );
-        // Presentation mode allows only playback and leaving the mode.
+        // Presentation mode allows only playback, changing its view and leaving the mode.
         let blocked_by_presentation = self.cx.ui.presenting
-            && !matches!(msg, Msg::Playback(_) | Msg::Shell(ShellMsg::SetPresenting(_)));
+            && !matches!(msg, Msg::Playback(_) | Msg::Lecture(_) | Msg::Shell(ShellMsg::SetPresenting(_)));
         if blocked_by_presentation || (edits_run && !self.cx.ui.options.editable) {
             return None;
         }

@@ -352,7 +352,8 @@ impl App {
         if !self.cx.run.timeline_frozen {
             let panels = &self.cx.run.panels;
             let last_action = self.cx.run.scenario.actions.iter().map(|action| action.at.nanos()).max();
-            let known_until = panels.frontier.max(last_action.unwrap_or(0));
+            let known_until =
+                panels.frontier.max(last_action.unwrap_or(0)).max(self.cx.run.screen_layout.timeline_reach);
             let end = scale::timeline_end(known_until, panels.duration, &panels.faults);
             // Rescaling the axis moves the playhead.
             self.cx.ui.needs_redraw |= end != self.cx.run.timeline_end;

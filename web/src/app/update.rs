@@ -28,12 +28,13 @@ use crate::open_file::recording::recording_refusal;
 use crate::open_file::update::open_file;
 use crate::playback::model::PlaybackMsg;
 use crate::run::undo::HistoryStep;
-use crate::screens::{self, Stages};
+use crate::screens::{self, Input, Stages};
 use crate::search::entry::update_search;
 use crate::setup::update::update_setup;
 use crate::share::export::export_file;
 use crate::share::model::ExportFormat;
 use crate::share::update::{export_page, open_share_dialog};
+use crate::share::view::ShareTab;
 use crate::sheets::update::update_sheets;
 use crate::shell::model::{Menu, ShellMsg, Toast};
 use crate::shell::update::{set_fullscreen, set_presenting, update_shell};
@@ -53,6 +54,8 @@ impl App {
     /// Handles a message, unless it must wait for a part to load or the lesson forbids it. Returns whether
     /// the page needs to render.
     pub(super) fn update_guarded(&mut self, msg: Msg) -> bool {
+        let replace = || self.screens.translate_input(Input::Message(&msg), &self.cx.ui);
+        let msg = self.cx.run.screen_layout.edits_story.then(replace).flatten().unwrap_or(msg);
         if let Some(reason) = recording_refusal(&self.cx, &msg) {
             self.cx.ui.menu = None;
             self.cx.show_toast(Toast::notice(reason, 8000.0));
@@ -231,7 +234,8 @@ impl App {
             ShellMsg::SetLanguage(code) => switch_language(&self.cx, code),
             ShellMsg::Undo => undo_or_redo(&mut self.cx, HistoryStep::Undo),
             ShellMsg::Redo => undo_or_redo(&mut self.cx, HistoryStep::Redo),
-            ShellMsg::OpenShareDialog => open_share_dialog(&mut self.cx),
+            ShellMsg::OpenShareDialog => open_share_dialog(&mut self.cx, ShareTab::Link),
+            ShellMsg::OpenShareTab(tab) => open_share_dialog(&mut self.cx, tab),
             ShellMsg::ExportPage => export_page(&self.cx),
             ShellMsg::RunWelcomeAction => run_welcome_action(&mut self.cx),
             ShellMsg::ApplyWelcomeFix => apply_welcome_fix(&mut self.cx),

@@ -14,6 +14,7 @@ use crate::compare::results::{self, ResultsLocation, comparison_results};
 use crate::compare::view::{RESULTS_BELOW_STAGES_QUERY, first_run_header, second_run_pane, shows_two_runs};
 use crate::context::Context;
 use crate::embed::view::embed_header;
+use crate::lecture::entry::large_room_button;
 use crate::lesson::model::ActiveLesson;
 use crate::lesson::tracker::goal_tracker;
 use crate::lesson::view::{jump_notice, lesson_panel};
@@ -118,19 +119,23 @@ impl App {
             let bar = top_bar(ui, Some(self.destination()), dispatch);
             return el("div").key("screen".to_owned()).class("app").child(bar).child(page);
         }
-        let timeline = if ui.has_story_timeline(run) {
-            story_timeline(run, ui, region, refs, dispatch)
-        } else if ui.has_full_timeline() {
-            on_demand!("workbench", timeline_view(run, ui, &self.comparison, region, refs, dispatch))
-        } else {
-            compact_timeline(run, ui, region, refs, dispatch)
+        let timeline = || {
+            if ui.has_story_timeline(run) {
+                story_timeline(run, ui, region, refs, dispatch)
+            } else if ui.has_full_timeline() {
+                on_demand!("workbench", timeline_view(run, ui, &self.comparison, region, refs, dispatch))
+            } else {
+                compact_timeline(run, ui, region, refs, dispatch)
+            }
         };
         let header = if ui.mode == Mode::Embed {
             embed_header(run, ui, region(Region::Actions), dispatch)
         } else {
+            let bar =
+                || run_bar(run, ui, region(Region::Actions), dispatch).child(region(Region::MainAction));
             fragment()
                 .child(top_bar(ui, Some(self.destination()), dispatch))
-                .child(run_bar(run, ui, region(Region::Actions), dispatch).child(region(Region::MainAction)))
+                .child(region(Region::RunBar).unwrap_or_else(bar))
         };
         let has_tools = match ui.mode {
             Mode::Embed => ui.lesson.is_some() || ui.shows_diagram() || ui.is_drawer_open(Drawer::Faults),
@@ -148,7 +153,10 @@ impl App {
             .child(ui.has_status_line().then(|| self.view_status(two_runs)))
             .child(
                 footer
-                    .child(player(run, ui, timeline, refs, dispatch))
+                    .child(
+                        region(Region::Player).unwrap_or_else(|| player(run, ui, timeline(), refs, dispatch)),
+                    )
+                    .child((ui.presenting && ui.narrates(run)).then(|| large_room_button(dispatch)))
                     .child(ui.presenting.then(|| exit_button(dispatch))),
             )
     }
@@ -220,7 +228,11 @@ impl App {
         let first_pane = el("div")
             .class("half")
             .child(two_runs.then(|| on_demand!("compare", first_run_header(run, ui, dispatch))).flatten())
-            .child(stage_view(run, ui, stage, refs, dispatch).child(self.view_region(Region::InStage)))
+            .child(
+                stage_view(run, ui, stage, refs, dispatch)
+                    .child(self.view_region(Region::OverStage))
+                    .child(self.view_region(Region::InStage)),
+            )
             .child(self.view_region(Region::Map(0)))
             .child((has_footnotes && has_counters).then(|| counter_bar(snapshot)).flatten())
             .child(has_footnotes.then(|| latest_decision(run, &run.frame)).flatten());
@@ -229,7 +241,11 @@ impl App {
             .flatten()
             .map(|pane| pane.child(self.view_region(Region::Map(1))));
         let sheet = |open| sheet_main(run, &self.sheets, self.sweep.as_ref(), refs, dispatch, open);
-        let story_card = || ending_card(run, ui, dispatch).or_else(|| pause_note(run, dispatch));
+        let story_card = || {
+            self.view_region(Region::StoryCard)
+                .or_else(|| ending_card(run, ui, self.view_region(Region::StoryScore), dispatch))
+                .or_else(|| pause_note(run, dispatch))
+        };
         let stages = el("div")
             .class("stages")
             .child(first_pane)
@@ -246,7 +262,9 @@ impl App {
                     .filter(|_| has_notices)
                     .and_then(|lesson| on_demand!("workbench", jump_notice(run, lesson))),
             )
-            .child(narrates.then(|| narration(run, snapshot, dispatch)))
+            .child(narrates.then(|| {
+                self.view_region(Region::Caption).unwrap_or_else(|| narration(run, snapshot, dispatch))
+            }))
             .child((!story_mode).then(|| self.view_region(Region::AboveStage)).flatten())
             .child(stages)
             .child(self.view_region(Region::BelowStage))
@@ -294,11 +312,13 @@ impl App {
             (ui.mode == Mode::Embed, "embed"),
             (ui.mode == Mode::Story, "story"),
             (ui.narrates(&self.cx.run), "narrated"),
+            (screens.edits_story, "authoring"),
             (!ui.options.show_controls, "bare"),
             (!ui.options.editable, "fixed"),
             (ui.is_drawer_open(Drawer::Faults), "tools"),
             (ui.fullscreen, "full"),
             (ui.presenting, "presenting"),
+            (screens.large_room.is_some(), "large-room"),
             (lesson.is_some(), "taught"),
             (lesson.is_some_and(|lesson| lesson.blocks_playback()), "locked"),
             (lesson.is_some_and(|lesson| lesson.awaits_answer()), "asking"),

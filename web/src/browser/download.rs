@@ -2,7 +2,7 @@
 
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::*;
-use web_sys::{HtmlCanvasElement, HtmlElement};
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement};
 
 use super::canvas::resize_canvas;
 use super::fetch::on_settled;
@@ -26,6 +26,12 @@ pub fn download_text(text: &str, file_name: &str, media_type: &str) -> bool {
     options.set_type(media_type);
     let Ok(blob) = web_sys::Blob::new_with_str_sequence_and_options(&parts, &options) else { return false };
     save_blob(&blob, file_name)
+}
+
+/// Downloads a binary file. Returns whether the download started.
+pub fn download_bytes(bytes: &[u8], file_name: &str) -> bool {
+    let parts = js_sys::Array::of1(&js_sys::Uint8Array::from(bytes));
+    web_sys::Blob::new_with_u8_array_sequence(&parts).is_ok_and(|blob| save_blob(&blob, file_name))
 }
 
 #[wasm_bindgen]
@@ -61,35 +67,68 @@ pub fn download_page(
     });
 }
 
-/// Downloads the stacked canvases as one PNG with this background color. Returns whether the export started.
-pub fn download_png(layers: &[HtmlCanvasElement], background: &str, file_name: &'static str) -> bool {
-    let canvas = document()
-        .create_element("canvas")
-        .ok()
-        .and_then(|canvas| canvas.dyn_into::<HtmlCanvasElement>().ok());
-    let (Some(composite), Some(first)) = (canvas, layers.first()) else { return false };
-    let (width, height) = (f64::from(first.width()), f64::from(first.height()));
-    let Some(context) = resize_canvas(&composite, (width, height), 1.0).filter(|_| width * height > 0.0)
-    else {
-        return false;
-    };
+#[wasm_bindgen]
+extern "C" {
+    type Image;
+
+    #[wasm_bindgen(constructor)]
+    fn new() -> Image;
+    #[wasm_bindgen(method, setter)]
+    fn set_src(this: &Image, url: &str);
+    #[wasm_bindgen(method)]
+    fn decode(this: &Image) -> JsValue;
+
+    /// A canvas's 2D context.
+    type Painter;
+
+    #[wasm_bindgen(method, js_name = drawImage)]
+    fn draw_image(this: &Painter, image: &Image, x: f64, y: f64, width: f64, height: f64);
+}
+
+fn new_canvas(size: (f64, f64), ratio: f64) -> Option<(HtmlCanvasElement, CanvasRenderingContext2d)> {
+    let canvas = document().create_element("canvas").ok()?.dyn_into().ok()?;
+    let context = resize_canvas(&canvas, size, ratio).filter(|_| size.0 * size.1 > 0.0)?;
+    Some((canvas, context))
+}
+
+/// Downloads a canvas as a PNG with this background color. Returns whether the export started.
+pub fn download_png(source: &HtmlCanvasElement, background: &str, file_name: &str) -> bool {
+    let (width, height) = (f64::from(source.width()), f64::from(source.height()));
+    let Some((canvas, context)) = new_canvas((width, height), 1.0) else { return false };
     context.set_fill_style_str(background);
     context.fill_rect(0.0, 0.0, width, height);
-    for layer in layers {
-        if context.draw_image_with_html_canvas_element(layer, 0.0, 0.0).is_err() {
-            return false;
-        }
-    }
-    let on_blob = Closure::once_into_js(move |blob: JsValue| {
-        if let Ok(blob) = blob.dyn_into::<web_sys::Blob>() {
-            save_blob(&blob, file_name);
+    context.draw_image_with_html_canvas_element(source, 0.0, 0.0).is_ok()
+        && save_canvas(&canvas, file_name.to_owned())
+}
+
+/// Downloads an SVG document as a PNG with `ratio` pixels per unit of `size`. Returns whether the export started.
+pub fn download_svg_as_png(svg: &str, size: (f64, f64), ratio: f64, file_name: &str) -> bool {
+    let Some((canvas, context)) = new_canvas(size, ratio) else { return false };
+    let (image, file_name) = (Image::new(), file_name.to_owned());
+    image.set_src(&format!(
+        "data:image/svg+xml;charset=utf-8,{}",
+        String::from(js_sys::encode_uri_component(svg))
+    ));
+    on_settled(&image.decode(), move |decoded| {
+        if decoded.is_some() {
+            context.unchecked_into::<Painter>().draw_image(&image, 0.0, 0.0, size.0, size.1);
+            save_canvas(&canvas, file_name);
         }
     });
-    composite.to_blob(on_blob.unchecked_ref()).is_ok()
+    true
+}
+
+fn save_canvas(canvas: &HtmlCanvasElement, file_name: String) -> bool {
+    let on_blob = Closure::once_into_js(move |blob: JsValue| {
+        if let Ok(blob) = blob.dyn_into::<web_sys::Blob>() {
+            save_blob(&blob, &file_name);
+        }
+    });
+    canvas.to_blob(on_blob.unchecked_ref()).is_ok()
 }
 
 /// Downloads a blob by clicking a temporary link. Returns whether the download started.
-fn save_blob(blob: &web_sys::Blob, file_name: &str) -> bool {
+pub fn save_blob(blob: &web_sys::Blob, file_name: &str) -> bool {
     let Ok(url) = web_sys::Url::create_object_url_with_blob(blob) else { return false };
     let link = document().create_element("a").ok().and_then(|link| link.dyn_into::<HtmlElement>().ok());
     if let Some(link) = &link {

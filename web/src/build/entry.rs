@@ -19,6 +19,7 @@ use crate::review::entry::review_button;
 use crate::screens::{Input, Region, Screen, Stages};
 use crate::share::model::ExportFormat;
 use crate::shell::model::{Selection, Tab, Ui};
+use crate::verdict::model::Guarantees;
 use crate::widgets::dom::El;
 
 /// The name of the part with the editor. Loading it also loads [`DESIGN_PART`].
@@ -118,13 +119,23 @@ impl Screen for BuildScreen {
     }
 
     fn export(&self, format: ExportFormat, stages: &Stages<'_>, cx: &mut Context) -> bool {
-        let is_map =
-            self.editor.is_some() && matches!(format, ExportFormat::StagePng | ExportFormat::StageSvg);
+        let is_map = self.editor.is_some()
+            && cx.run.scenario.moments.is_empty()
+            && matches!(format, ExportFormat::StagePng | ExportFormat::StageSvg);
         if is_map {
             image::save(stages, cx, format);
         }
         is_map
     }
+}
+
+/// Grades the end-to-end guarantees and the objectives, if the run is a design's.
+pub fn design_guarantees(experiment: &netsplit_lab::Experiment) -> Option<Guarantees> {
+    experiment.document().is_design().then(|| {
+        let mut guarantees = Guarantees::default();
+        guarantees.list = on_demand!("build", verdict::end_to_end_guarantees(experiment));
+        guarantees
+    })
 }
 
 /// Returns whether a document that has not been validated yet may contain a design.

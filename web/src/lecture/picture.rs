@@ -7,18 +7,7 @@ use crate::context::Context;
 use crate::run::title::run_title;
 use crate::share::export::report_export;
 use crate::stage::model::StageState;
-
-/// Even at four bytes per character, this stays within the 255 bytes that file systems allow.
-const MAX_NAME_CHARS: usize = 56;
-
-/// Turns a title into a file name without an extension.
-pub fn file_stem(title: &str) -> String {
-    let title = title.to_lowercase().replace(['\'', '’'], "");
-    let words: Vec<&str> =
-        title.split(|it: char| !it.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-    let stem: String = words.join("-").chars().take(MAX_NAME_CHARS).collect();
-    if stem.is_empty() { "netsplit" } else { stem.trim_end_matches('-') }.to_owned()
-}
+use crate::util::format::file_stem;
 
 pub fn save(cx: &mut Context, svg: &str, content: Content, format: ImageFormat) {
     let suffix = match content {

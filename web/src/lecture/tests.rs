@@ -1,12 +1,12 @@
 use serde_json::{Value, json};
 
 use super::drawing::{Drawing, Paragraph, bold, rect, text_width, wrap};
-use super::picture::file_stem;
 use super::reel::Reel;
 use super::slide::Content;
 use super::storyboard::{self, FRAMES_PER_SECOND};
 use crate::navigation::request::{OpenRequest, from_json};
 use crate::run::session::Session;
+use crate::util::format::file_stem;
 
 fn open(document: &Value) -> Session {
     match from_json(&document.to_string(), "") {

@@ -8,11 +8,11 @@ use std::rc::{Rc, Weak};
 use js_sys::{Array, Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
-use super::picture::file_stem;
 use super::reel::Reel;
 use super::slide::{PIXEL_RATIO, SIZE};
 use super::storyboard::FRAMES_PER_SECOND;
 use crate::browser::{self, Listener};
+use crate::util::format::file_stem;
 
 /// The time to simulate before the page gets a turn.
 const BUDGET_MS: f64 = 25.0;

@@ -10,6 +10,7 @@ mod former_keys;
 pub mod model;
 pub mod position;
 pub mod progress;
+pub mod report;
 pub mod result;
 pub mod store;
 pub mod tracker;

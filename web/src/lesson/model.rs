@@ -97,6 +97,11 @@ impl ActiveLesson {
     pub fn new(document: &Scenario) -> Option<Self> {
         let lesson = netsplit_lab::scenario::lesson::from_scenario(document)
             .filter(|lesson| !lesson.steps.is_empty())?;
+        Some(Self::with_steps(document, lesson))
+    }
+
+    /// Like [`Self::new`], but with the given steps, of which there must be at least one.
+    pub fn with_steps(document: &Scenario, lesson: Lesson) -> Self {
         let mut document = document.clone();
         document.view.step = None;
         let shared = take_result(&mut document);
@@ -105,7 +110,7 @@ impl ActiveLesson {
         if shared.as_ref().is_some_and(|shared| shared.attempt.has_same_rules(&active.attempt)) {
             active.show_result(ResultCard { shared, ..ResultCard::default() });
         }
-        Some(active)
+        active
     }
 
     /// Goes to where the learner left off, unless the result from a link is open.

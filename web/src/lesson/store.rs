@@ -9,6 +9,7 @@ use std::cell::RefCell;
 use netsplit_lab::gallery::is_lesson;
 use netsplit_lab::scenario::url_params::parameter;
 use netsplit_lab::teach::lesson::Attempt;
+use serde_json::{Value, json};
 
 use super::model::ActiveLesson;
 use super::progress::{Progress, Score, lesson_key};
@@ -16,6 +17,9 @@ use crate::browser;
 
 /// The `localStorage` key for the serialized [`Progress`].
 const PROGRESS_STORAGE_KEY: &str = "netsplit-lessons";
+
+/// The maximum length of the state in a `progress` message. It is the limit of `cmi.suspend_data` in SCORM 1.2.
+const MAX_HOSTED_STATE_CHARS: usize = 4096;
 
 thread_local! {
     /// The encoded attempt, if the host page keeps it. The URL is read only once, because links change it.
@@ -69,6 +73,19 @@ pub fn save(active: &mut ActiveLesson) {
     progress.record(&key, active.attempt.next_step(), score);
     browser::storage_set(PROGRESS_STORAGE_KEY, &progress.serialize());
     browser::storage_set(&attempt_storage_key(&key), &active.attempt.encode());
+}
+
+/// Returns the fields of a `progress` message, if the host page keeps the learner's work.
+pub fn hosted_progress(active: &ActiveLesson) -> Option<Value> {
+    let (right, questions) = active.attempt.first_try_score(&active.lesson);
+    is_hosted().then(|| {
+        json!({
+            "state": active.attempt.encode_within(MAX_HOSTED_STATE_CHARS),
+            "completed": active.attempt.steps.iter().all(|step| step.done),
+            "right": right,
+            "questions": questions,
+        })
+    })
 }
 
 fn key_and_progress(active: &ActiveLesson) -> (String, Progress) {

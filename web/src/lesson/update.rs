@@ -2,18 +2,17 @@
 //!
 //! The *host page* is the page that embeds the app, if there is one.
 
-use netsplit_lab::teach::lesson::Submission;
-use serde_json::{Value, json};
+use serde_json::json;
 use web_sys::Element;
 
 use super::entry::{begin_lesson_step, suggest_next_lessons};
 use super::model::{ActiveLesson, LessonMsg};
+use super::report::{report_completion, send_lesson_event};
 use super::result::model::ResultCard;
 use super::store;
 use super::view::{FEEDBACK_ID, HINTS_ID, TAKEAWAY_ID};
 use crate::browser;
 use crate::context::{Command, Context};
-use crate::embed::protocol;
 use crate::navigation::history::save_run_to_history;
 use crate::navigation::open::{open_paused, open_playing};
 use crate::playback::model::PlaybackMsg;
@@ -26,9 +25,6 @@ use crate::surfaces::Surfaces;
 
 /// The lesson panel's heading, which gets the focus when the panel's content changes.
 const HEADING_SELECTOR: &str = ".taught .rail h2";
-
-/// The maximum length of the state in a `progress` message. It is the limit of `cmi.suspend_data` in SCORM 1.2.
-const MAX_HOSTED_STATE_CHARS: usize = 4096;
 
 /// Handles a lesson message.
 pub fn update_lesson(cx: &mut Context, msg: &LessonMsg) {
@@ -71,13 +67,10 @@ pub fn update_lesson(cx: &mut Context, msg: &LessonMsg) {
         }
         LessonMsg::GoToStep(step) => go_to_lesson_step(cx, step),
         LessonMsg::ShowResult => show_lesson_result(cx),
-        LessonMsg::SetName(ref name) => {
-            if let Some(card) = active.result.as_mut() {
-                card.name.clone_from(name);
-                card.copied_link = None;
-            }
+        LessonMsg::SetName(ref name) => active.set_result_name(name),
+        LessonMsg::CopyResultLink => {
+            active.create_result_link(&browser::base_url()).iter().for_each(|link| cx.copy_text(link))
         }
-        LessonMsg::CopyResultLink => copy_result_link(cx),
     }
 }
 
@@ -194,19 +187,12 @@ fn save_lesson_progress(cx: &mut Context) {
     }
     store::save(active);
     let finishes_lesson = is_step_complete && active.is_last_step();
-    if store::is_hosted() {
-        let (right, questions) = active.attempt.first_try_score(&active.lesson);
-        let fields = json!({
-            "state": active.attempt.encode_within(MAX_HOSTED_STATE_CHARS),
-            "completed": active.attempt.steps.iter().all(|step| step.done),
-            "right": right,
-            "questions": questions,
-        });
+    if let Some(fields) = store::hosted_progress(active) {
         send_lesson_event(cx, "progress", fields);
     }
     save_run_to_history(cx);
     if finishes_lesson {
-        send_lesson_event(cx, "goal", json!({ "id": "lesson", "reached": true }));
+        report_completion(cx);
     }
 }
 
@@ -225,18 +211,4 @@ fn show_lesson_result(cx: &mut Context) {
     suggest_next_lessons(active, cx.ui.mode);
     cx.request(Command::CancelPartition);
     cx.focus.pending_selector = Some(HEADING_SELECTOR);
-}
-
-fn copy_result_link(cx: &mut Context) {
-    let Some(active) = cx.ui.lesson.as_deref_mut() else { return };
-    let Some(card) = active.result.as_mut() else { return };
-    let submission = Submission::new(&card.name, &active.document, &active.lesson, active.attempt.clone());
-    let link = browser::base_url() + &submission.link(&active.document);
-    card.copied_link = Some(link.clone());
-    cx.copy_text(&link);
-}
-
-/// Sends an event to the host page, if the lesson is embedded.
-fn send_lesson_event(cx: &mut Context, kind: &str, fields: Value) {
-    cx.request(Command::NotifyHost(protocol::encode_message(kind, fields)));
 }

@@ -84,6 +84,9 @@ impl Screen for DashboardScreen {
         layout.observer_count = monitors.count() as u64;
         layout.has_dashboard_tab = placement.slot == Slot::Side;
         layout.alert_rows = *alert_rows;
+        if layout.large_room.is_some() {
+            return;
+        }
         layout.stage_panel = placement.area;
         (layout.replaces_board, layout.replaces_graph) = (placement.replaces_board, placement.has_chart);
     }

@@ -1,4 +1,4 @@
-//! Plays a search's result as a story, and returns to the user's run exactly as it was left.
+//! Plays a story, such as a search's result, and returns to the user's run exactly as it was left.
 
 use std::mem::take;
 
@@ -67,7 +67,7 @@ fn switch_to(cx: &mut Context, session: Session, play_state: PlayState) {
 }
 
 /// Leaves the open run behind in the browser's history. An embed's history belongs to its host page.
-fn push_history_entry(cx: &mut Context) {
+pub fn push_history_entry(cx: &mut Context) {
     if cx.ui.mode != Mode::Embed {
         save_run_to_history(cx);
         browser::save_cursor();

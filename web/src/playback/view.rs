@@ -23,7 +23,8 @@ use crate::widgets::icons::{self, icon};
 /// Renders the playback controls with `timeline`, which goes into their line or below it.
 pub fn player(run: &Run, ui: &Ui, timeline: El, refs: &Refs, dispatch: &Callback<Msg>) -> El {
     let Some(session) = run.session.as_ref() else { return fragment() };
-    let (is_expanded, is_story) = (ui.has_full_timeline(), ui.mode == Mode::Story);
+    let (is_expanded, is_story) =
+        (ui.has_full_timeline(), ui.mode == Mode::Story && ui.has_story_timeline(run));
     let (inline, below) =
         if is_expanded || is_story { (None, Some(timeline)) } else { (Some(timeline), None) };
     let (label_id, play_icon) = if session.playback.playing {

@@ -1,5 +1,4 @@
-//! Connects the screens that have controls of their own to the page: Kubernetes, Build, Review, Code, the console
-//! and the dashboard.
+//! Connects the screens that have controls of their own to the page, such as Build, Code and the story editor.
 //!
 //! A screen implements [`Screen`] and has a row in `table`. It fills [`Region`]s of the page, and describes what the
 //! shared views must do differently in a [`model::ScreenLayout`].
@@ -67,6 +66,8 @@ pub enum Region<'a> {
     Page(RegionView<'a>),
     /// The chips with the run's load and objectives, for such a page.
     Chips,
+    /// The whole bar with the run's title.
+    RunBar,
     /// The first buttons in the run's bar.
     Actions,
     /// The last button in that bar.
@@ -83,9 +84,17 @@ pub enum Region<'a> {
     TargetMenu(&'a Hit),
     /// The left column, if there is a [`model::ScreenLayout::rail_label`].
     Rail,
+    /// A story's caption.
+    Caption,
+    /// The card beside a story's stage.
+    StoryCard,
+    /// The last lines of a story's end card.
+    StoryScore,
     AboveStage,
     /// The [`model::ScreenLayout::stage_panel`].
     InStage,
+    /// A layer over the stage's canvas.
+    OverStage,
     /// The map that replaces a run's stage.
     Map(usize),
     BelowStage,
@@ -102,6 +111,8 @@ pub enum Region<'a> {
     Dashboard,
     /// A note at the bottom of the settings drawer.
     SettingsNote,
+    /// The playback controls with the timeline.
+    Player,
     /// A run's lane of response times on the timeline.
     Requests(usize),
     Alerts(&'a AlertArea<'a>),
@@ -125,6 +136,8 @@ pub enum Input<'a> {
     CtrlEnter,
     /// The end of a screen's [`Timer::TypingPause`](crate::context::Timer::TypingPause).
     TypingPause,
+    /// Any message, while a screen [edits a story](model::ScreenLayout::edits_story).
+    Message(&'a Msg),
 }
 
 /// The screens that have been created so far, indexed by [`Kind`]. If several fill a region, the first one wins.

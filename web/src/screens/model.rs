@@ -5,6 +5,14 @@ use netsplit_lab::stage::Rect;
 use crate::msg::Msg;
 use crate::navigation::Destination;
 
+/// Presentation mode with only the map or only the board.
+#[derive(Clone, Copy)]
+pub struct LargeRoom {
+    pub shows_board: bool,
+    /// Returns the stage's enlargement for the window's current size.
+    pub scale: fn() -> f64,
+}
+
 /// The open screens' changes to the shared views. The default is the ordinary workbench.
 #[derive(Default)]
 pub struct ScreenLayout {
@@ -29,6 +37,8 @@ pub struct ScreenLayout {
     pub accepts_statements: bool,
     /// Whether a screen hides the whole run, whose shortcuts then do not apply.
     pub replaces_page: bool,
+    /// Whether the story on display is being written. Its timeline then shows simulated time.
+    pub edits_story: bool,
     /// The label's id and the message of the button that returns to a run that a screen has suspended.
     pub way_back: Option<(&'static str, Msg)>,
     /// Whether a screen draws its own map in place of the stage.
@@ -43,11 +53,14 @@ pub struct ScreenLayout {
     pub replaces_board: bool,
     /// Whether a chart takes the place of the board's graph.
     pub replaces_graph: bool,
+    pub large_room: Option<LargeRoom>,
 
     /// Whether the timeline has a lane of response times instead of the lanes of amounts.
     pub has_request_lane: bool,
     /// The number of rows that alerts take on the timeline.
     pub alert_rows: usize,
+    /// A time that the timeline must include (ns).
+    pub timeline_reach: u64,
 
     /// Whether the verdicts are about a workload's requirements, and not about a system's guarantees.
     pub grades_requirements: bool,

@@ -15,20 +15,27 @@ use crate::code::model::CodeMsg;
 use crate::console::entry::{CONSOLE_PART, ConsoleMsg, has_console, new_console_screen};
 use crate::context::Context;
 use crate::kubernetes::entry::{MANIFEST_PART, has_cluster};
+use crate::lecture::entry::{LECTURE_PART, new_lecture_screen};
 use crate::loading::interpreter::INTERPRETER_PART;
 use crate::loading::parts;
 use crate::monitoring::entry::{DashboardMsg, MONITORING_PARTS};
 use crate::msg::Msg;
+use crate::quiz::entry::{QUIZ_PART, new_quiz_screen};
 use crate::review::entry::{REVIEW_PAGE_PART, new_review_screen};
+use crate::story_editor::entry::{Edit, EditorMsg, STORY_EDITOR_PART, has_draft, new_editor_screen};
 use crate::trace_import::entry::{IMPORT_PAGE_PART, new_import_screen};
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
 #[derive(Clone, Copy)]
 pub(super) enum Kind {
-    /// It and the review come first, because they cover the others.
+    /// It comes first, because the large room replaces a design's map and status line.
+    Lecture,
+    /// It and the review come early, because they cover the others.
     Import,
     Review,
+    StoryEditor,
+    Quiz,
     Kubernetes,
     Build,
     Code,
@@ -38,9 +45,12 @@ pub(super) enum Kind {
 }
 
 impl Kind {
-    pub(super) const ALL: [Self; 7] = [
+    pub(super) const ALL: [Self; 10] = [
+        Self::Lecture,
         Self::Import,
         Self::Review,
+        Self::StoryEditor,
+        Self::Quiz,
         Self::Kubernetes,
         Self::Build,
         Self::Code,
@@ -50,6 +60,7 @@ impl Kind {
 
     pub(super) fn applies_to(self, cx: &Context) -> bool {
         match self {
+            Self::StoryEditor => has_draft(&cx.ui) && parts::request(STORY_EDITOR_PART),
             Self::Kubernetes => has_cluster(&cx.run),
             Self::Console => has_console(cx) && parts::request(CONSOLE_PART),
             _ => self.is_required_by(&cx.run.scenario),
@@ -59,7 +70,8 @@ impl Kind {
     /// Returns whether a scenario needs the screen's [`Self::parts`].
     fn is_required_by(self, scenario: &Scenario) -> bool {
         match self {
-            Self::Import | Self::Review | Self::Console => false,
+            Self::Lecture | Self::Import | Self::Review | Self::Console | Self::StoryEditor => false,
+            Self::Quiz => scenario.has_questions(),
             Self::Kubernetes => scenario.has_manifest(),
             Self::Build => scenario.is_design(),
             Self::Code => scenario.system.runs_code(),
@@ -69,7 +81,8 @@ impl Kind {
 
     fn parts(self, scenario: &Scenario) -> Vec<&'static str> {
         match self {
-            Self::Import | Self::Review | Self::Console => Vec::new(),
+            Self::Lecture | Self::Import | Self::Review | Self::Console | Self::StoryEditor => Vec::new(),
+            Self::Quiz => vec![QUIZ_PART],
             // The menu and the console are in the part of the system itself.
             Self::Kubernetes => vec![MANIFEST_PART],
             Self::Build => [vec![DESIGN_PART, BUILD_PART], member_systems(scenario)].concat(),
@@ -82,8 +95,11 @@ impl Kind {
         match msg {
             Msg::Kubectl(_) | Msg::Manifest(_) => Some(Self::Kubernetes),
             Msg::Build(_) => Some(Self::Build),
+            Msg::Lecture(_) => Some(Self::Lecture),
             Msg::Import(_) => Some(Self::Import),
             Msg::Review(_) => Some(Self::Review),
+            Msg::Editor(_) => Some(Self::StoryEditor),
+            Msg::Quiz(_) => Some(Self::Quiz),
             Msg::Code(_) => Some(Self::Code),
             Msg::Console(_) => Some(Self::Console),
             Msg::Dashboard(_) => Some(Self::Dashboard),
@@ -93,8 +109,11 @@ impl Kind {
 
     pub(super) fn create(self) -> Box<dyn Screen> {
         match self {
+            Self::Lecture => new_lecture_screen(),
             Self::Import => new_import_screen(),
             Self::Review => new_review_screen(),
+            Self::StoryEditor => new_editor_screen(),
+            Self::Quiz => new_quiz_screen(),
             Self::Kubernetes => on_demand!("kubernetes", crate::kubernetes::entry::new_screen()),
             Self::Build => on_demand!("build", crate::build::entry::new_screen()),
             Self::Code => on_demand!("code", crate::code::entry::new_screen()),
@@ -118,8 +137,11 @@ pub fn parts_for_scenario(scenario: &Scenario) -> Vec<&'static str> {
 /// Returns the parts that a screen needs before it can handle `msg`.
 pub fn parts_for_msg(msg: &Msg) -> Vec<&'static str> {
     match msg {
+        Msg::Lecture(_) => vec![LECTURE_PART],
         Msg::Import(_) => vec![IMPORT_PAGE_PART],
         Msg::Review(_) => vec![REVIEW_PAGE_PART],
+        Msg::Editor(_) => vec![STORY_EDITOR_PART],
+        Msg::Quiz(_) => vec![QUIZ_PART],
         Msg::Manifest(_) => vec![MANIFEST_PART],
         Msg::Code(CodeMsg::OpenFile(_) | CodeMsg::OpenTask(_) | CodeMsg::Reset) => exercise_parts(),
         Msg::Dashboard(_) => MONITORING_PARTS.to_vec(),
@@ -129,7 +151,12 @@ pub fn parts_for_msg(msg: &Msg) -> Vec<&'static str> {
 
 /// Returns whether `msg` only reports typing in a screen, so that the panels need no refresh.
 pub fn is_typing(msg: &Msg) -> bool {
-    matches!(msg, Msg::Code(CodeMsg::Edit { .. }) | Msg::Console(ConsoleMsg::Type(..) | ConsoleMsg::Focus(_)))
+    matches!(
+        msg,
+        Msg::Code(CodeMsg::Edit { .. })
+            | Msg::Console(ConsoleMsg::Type(..) | ConsoleMsg::Focus(_))
+            | Msg::Editor(EditorMsg::Edit(Edit::Type(..)))
+    )
 }
 
 /// Returns the settings that a screen declares for a scenario, in place of those in the catalog.

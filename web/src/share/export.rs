@@ -4,15 +4,13 @@ use std::ops::Range;
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::export;
-use netsplit_lab::stage::Options;
 use netsplit_on_demand::on_demand;
-use web_sys::HtmlCanvasElement;
 
 use super::model::ExportFormat;
 use crate::browser;
 use crate::context::Context;
+use crate::lecture::entry::{ImageFormat, LectureMsg};
 use crate::loading::defer::defer_until_parts_loaded;
-use crate::run::session::Session;
 use crate::shell::model::Toast;
 use crate::spacetime::model::{Diagram, DiagramMsg};
 use crate::stage::model::StageState;
@@ -49,20 +47,20 @@ pub fn export_file(
     };
     let (file_name, media_type) = match format {
         ExportFormat::DiagramPng => {
-            return export_png(stage, cx, &[surfaces.refs.diagram.cast()], "space-time.png");
+            let (name, background) = ("space-time.png", &stage.renderer.theme().background);
+            let saved = surfaces
+                .refs
+                .diagram
+                .cast()
+                .is_some_and(|canvas| browser::download_png(&canvas, background, name));
+            return report_export(cx, saved, name);
         }
-        ExportFormat::StagePng => {
-            let layers = [surfaces.refs.stage_lower.cast(), surfaces.refs.stage_upper.cast()];
-            return export_png(stage, cx, &layers, "stage.png");
-        }
+        ExportFormat::StagePng => return cx.dispatch.emit(LectureMsg::SavePicture(ImageFormat::Png).into()),
+        ExportFormat::StageSvg => return cx.dispatch.emit(LectureMsg::SavePicture(ImageFormat::Svg).into()),
         ExportFormat::DiagramSvg => {
             let past = diagram.causal_past.as_ref().map_or(&[][..], |past| &past.events);
             text = export::svg::space_time(&diagram.data, &session.legend, title, past);
             ("space-time.svg", "image/svg+xml")
-        }
-        ExportFormat::StageSvg => {
-            text = stage_svg(stage, cx, session, title);
-            ("stage.svg", "image/svg+xml")
         }
         ExportFormat::JsonLines => {
             export::trace::json_lines(experiment, event_range.start, event_range.end - 1, &mut |line| {
@@ -96,18 +94,6 @@ pub fn export_file(
     report_export(cx, browser::download_text(&text, file_name, media_type), file_name);
 }
 
-/// Renders the stage with its spotlight and, in a story, the current caption.
-fn stage_svg(stage: &StageState, cx: &Context, session: &Session, title: &str) -> String {
-    let (width, height) = export::poster::DEFAULT_SIZE;
-    let mut options = Options::new(width, height);
-    options.spotlight = stage.overlay.framing.spotlight.clone();
-    let cue = session.current_moment().filter(|cue| !cue.upcoming && cx.ui.narrates(&cx.run));
-    let moment = cue.and_then(|cue| session.scenario.moments.get(cue.index));
-    let caption = moment.map_or(title, |moment| moment.text.as_str());
-    let messages = session.experiment().still_messages(&cx.run.frame);
-    export::poster::svg(stage.renderer.snapshot(), &options, &messages, title, caption)
-}
-
 /// Shows a toast with the result of a download. For a ShiViz log, it includes the parser expression.
 pub fn report_export(cx: &mut Context, saved: bool, file_name: &str) {
     let text_id = match file_name {
@@ -117,16 +103,4 @@ pub fn report_export(cx: &mut Context, saved: bool, file_name: &str) {
     };
     let args = [("name", file_name.to_owned()), ("parser", export::trace::SHIVIZ_PARSER.to_owned())];
     cx.show_toast(Toast::notice(translate(text_id, &args), TOAST_DURATION_MS));
-}
-
-/// Downloads the canvases, stacked from bottom to top, as one PNG image.
-fn export_png(
-    stage: &StageState,
-    cx: &mut Context,
-    canvases: &[Option<HtmlCanvasElement>],
-    file_name: &'static str,
-) {
-    let layers: Vec<HtmlCanvasElement> = canvases.iter().flatten().cloned().collect();
-    let saved = browser::download_png(&layers, &stage.renderer.theme().background, file_name);
-    report_export(cx, saved, file_name);
 }

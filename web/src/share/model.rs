@@ -16,10 +16,16 @@ pub struct ShareInfo {
     pub cursor_url: String,
     /// The URL that opens the run at its start.
     pub start_url: String,
+    /// Whether both URLs do that, because the story is being written.
+    pub opens_at_start: bool,
     pub title: String,
     /// The kind of content that an embed of the run would have.
     pub embed_content: embed::Content,
     pub has_request_traces: bool,
+    /// Whether the run is a lesson or a story with questions, which can become a SCORM package.
+    pub is_gradable: bool,
+    /// The tab that opens first.
+    pub tab: super::view::ShareTab,
     /// A summary of the link's contents, as pairs of a label's message id and a description.
     pub contents: Vec<(&'static str, String)>,
 }

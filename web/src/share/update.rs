@@ -4,6 +4,7 @@ use netsplit_lab::i18n::text::{translate, translate_count};
 
 use super::model::ShareInfo;
 use super::standalone;
+use super::view::ShareTab;
 use crate::browser::{self, StandaloneContents};
 use crate::context::Context;
 use crate::embed::Content;
@@ -34,7 +35,7 @@ pub fn export_page(cx: &Context) {
 }
 
 /// Opens the share dialog and puts the same link in the address bar.
-pub fn open_share_dialog(cx: &mut Context) {
+pub fn open_share_dialog(cx: &mut Context, tab: ShareTab) {
     let Some(session) = cx.run.session.as_mut() else { return };
     // Pause first, so that the link refers to the time on screen.
     session.playback.set_playing(false);
@@ -52,6 +53,11 @@ pub fn open_share_dialog(cx: &mut Context) {
         ("holds-moment", translate("holds-event", &cursor_args)),
         ("holds-hash", session.trace_hash()),
     ];
+    if session.narration.is_edited {
+        // The story opens at its start.
+        contents.truncate(2);
+        contents.push(("story-name", translate_count("story-moments", cx.run.scenario.moments.len() as u64)));
+    }
     if cx.run.scenario.system.code().is_some() {
         contents.insert(1, ("holds-code", translate("holds-code-version", &[])));
     }
@@ -61,8 +67,14 @@ pub fn open_share_dialog(cx: &mut Context) {
         title: cx.run.scenario.title.clone(),
         embed_content: Content::new(cx.ui.lesson.is_some(), !cx.run.scenario.moments.is_empty()),
         has_request_traces: netsplit_lab::capabilities_of(&cx.run.scenario).traces_requests,
+        is_gradable: (cx.ui.lesson.is_some() || cx.run.scenario.has_questions()) && !browser::is_one_file(),
+        opens_at_start: session.narration.is_edited,
+        tab,
         contents,
     };
-    browser::replace_run_url(&cursor_link);
+    // The next edit would make that address stale.
+    if !session.narration.is_edited {
+        browser::replace_run_url(&cursor_link);
+    }
     set_dialog(cx, Some(Dialog::Share(Box::new(info))));
 }

@@ -7,8 +7,11 @@ use netsplit_lab::i18n::text::{raw_message, translate_count};
 use yew::prelude::*;
 
 use super::model::{EMBED_WIDTHS, EmbedOptions, ExportFormat, Platform, PlatformOption, ShareInfo};
+use crate::embed::Content;
 use crate::language;
+use crate::lecture::entry::LectureMsg;
 use crate::msg::Msg;
+use crate::quiz::entry::QuizMsg;
 use crate::shell::island::{IslandMsg, IslandProps};
 use crate::shell::model::ShellMsg;
 use crate::spacetime::model::DiagramMsg;
@@ -51,6 +54,7 @@ const PANELS: [(&str, &str); 5] = [
 enum Download {
     /// A self-contained HTML page.
     Page,
+    Scorm,
     File(ExportFormat),
 }
 
@@ -84,13 +88,17 @@ pub enum ShareFormMsg {
 }
 
 impl ShareForm {
-    /// Creates the initial state, on the Link tab. `title` is the default title of an embed.
-    pub fn new(title: &str, content: crate::embed::Content) -> Self {
+    /// Creates the initial state, for a run if one is being shared.
+    pub fn new(info: Option<&ShareInfo>) -> Self {
+        let (title, content, tab) =
+            info.map_or(("", Content::Run, ShareTab::Link), |it| (&it.title, it.embed_content, it.tab));
         let embed = EmbedOptions {
+            // A fault could change the answer to a story's question.
+            editable: !(content == Content::Story && info.is_some_and(|it| it.is_gradable)),
             language: language::explicit_choice().to_owned(),
             ..EmbedOptions::new(title, content)
         };
-        Self { tab: ShareTab::Link, embed }
+        Self { tab, embed }
     }
 
     pub fn update(&mut self, msg: ShareFormMsg) {
@@ -126,10 +134,21 @@ pub fn share_dialog(
             exports.extend(
                 info.has_request_traces.then_some((Download::File(ExportFormat::Otlp), "share-otlp")),
             );
+            exports.extend(info.is_gradable.then_some((Download::Scorm, "share-scorm")));
             download_list(props, "share-files", &exports)
         }
     };
-    fragment().child(tabs).child(body)
+    let offers_lecture = info.embed_content == crate::embed::Content::Story && form.tab != ShareTab::Embed;
+    fragment().child(tabs).child(body).child(offers_lecture.then(|| lecture_footer(props)))
+}
+
+fn lecture_footer(props: &IslandProps) -> El {
+    let button = |msg: LectureMsg| el("button").class("btn line").emit_on_click(&props.dispatch, msg);
+    el("div")
+        .class("share-lecture")
+        .child(el("span").class("grow").child(raw_message("share-whole-story")))
+        .child(button(LectureMsg::OpenSlides).child(raw_message("share-slides")))
+        .child(button(LectureMsg::OpenVideo).child(raw_message("share-video")))
 }
 
 fn link_tab(props: &IslandProps, info: &ShareInfo) -> El {
@@ -155,7 +174,7 @@ fn link_tab(props: &IslandProps, info: &ShareInfo) -> El {
         let description = el("span").child(el("b").child(raw_message(label_id))).child("  ").child(text);
         el("li").child(icon("i-ok", "i16")).child(description).child(el("em"))
     };
-    let lead = raw_message("share-lead");
+    let lead = raw_message(if info.opens_at_start { "author-link-lead" } else { "share-lead" });
     let body = el("div")
         .class("body")
         .child(el("p").class("lead").child(lead))
@@ -188,9 +207,13 @@ fn embed_tab(
     let snippet = options.snippet(run_url);
     let body = el("div")
         .class("body embedding")
-        .child(EmbedForm { options, on_edit }.view())
+        .child(EmbedForm { options, on_edit }.view(!info.opens_at_start))
         .child(embed_preview(options, run_url, &snippet));
-    let length_note = translate_count("share-length", snippet.chars().count() as u64);
+    let length_note = if info.opens_at_start {
+        raw_message("author-embed-note").to_owned()
+    } else {
+        translate_count("share-length", snippet.chars().count() as u64)
+    };
     let footer = el("footer").child(el("span").class("grow").child(length_note)).child(copy_button(
         props,
         &snippet,
@@ -206,7 +229,7 @@ struct EmbedForm<'a> {
 }
 
 impl EmbedForm<'_> {
-    fn view(&self) -> El {
+    fn view(&self, can_start_at_cursor: bool) -> El {
         let options = self.options;
         let platform_buttons = Platform::ALL.into_iter().map(|PlatformOption { platform, name, .. }| {
             self.segment(name, platform == options.platform, &|edited| edited.platform = platform)
@@ -266,7 +289,7 @@ impl EmbedForm<'_> {
             .child(self.panel_row())
             .child(self.language_row())
             .child(el("h3").child(raw_message("share-start")))
-            .child(cursor_switch)
+            .child(can_start_at_cursor.then_some(cursor_switch))
             .child(autoplay_switch)
             .child(
                 el("div")
@@ -408,11 +431,13 @@ fn download_list(props: &IslandProps, intro_id: &'static str, exports: &[(Downlo
     let row = |(download, label_id): &(Download, &'static str)| {
         let (id, msg) = match *download {
             Download::Page => ("page", Msg::from(ShellMsg::ExportPage)),
+            Download::Scorm => ("scorm", Msg::from(QuizMsg::SavePackage)),
             Download::File(format) => (format.id(), Msg::from(DiagramMsg::Export(format))),
         };
         let save = el("button")
             .class("btn line")
             .attr("data-save", id)
+            .attr("aria-description", raw_message(label_id))
             .emit_on_click(&props.dispatch, msg)
             .child(raw_message("button-save"));
         el("li").child(icon("i-ok", "i16")).child(el("span").child(raw_message(label_id))).child(save)

@@ -41,7 +41,8 @@ pub fn dialog_view(
     let (class, role, title, body) = match dialog {
         Dialog::Share(info) => {
             let tabs = island(island_props(IslandKind::ShareDialog(info.clone())));
-            ("dlg wide sharing", "dialog", raw_message("dialog-share"), fragment().child(tabs))
+            let title_id = if info.opens_at_start { "author-share-title" } else { "dialog-share" };
+            ("dlg wide sharing", "dialog", raw_message(title_id), fragment().child(tabs))
         }
         Dialog::Help => ("dlg mid", "dialog", raw_message("dialog-help"), help_body()),
         Dialog::Faults(target) => {
@@ -92,7 +93,7 @@ pub fn dialog_view(
 }
 
 /// The keyboard shortcuts, each as its keys (literal text or a message id) and the message id of its effect.
-const SHORTCUTS: [(&str, &str); 37] = [
+const SHORTCUTS: [(&str, &str); 38] = [
     ("key-space", "help-play"),
     ("key-undo", "button-undo"),
     ("key-redo", "button-redo"),
@@ -126,6 +127,7 @@ const SHORTCUTS: [(&str, &str); 37] = [
     ("H", "help-heal"),
     ("1 2 3 4 5", "help-tabs"),
     ("A", "help-present"),
+    ("V", "help-large-room"),
     ("file-open-keys", "file-open-help"),
     ("site-search-key", "help-search"),
     ("/", "help-search"),

@@ -93,8 +93,8 @@ impl Component for Island {
             _ => FaultForm::default(),
         };
         let share_form = match &ctx.props().kind {
-            IslandKind::ShareDialog(info) => ShareForm::new(&info.title, info.embed_content),
-            _ => ShareForm::new("", crate::embed::Content::Run),
+            IslandKind::ShareDialog(info) => ShareForm::new(Some(info)),
+            _ => ShareForm::new(None),
         };
         Self {
             draft: None,

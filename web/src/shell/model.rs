@@ -17,6 +17,7 @@ use crate::open_file::model::FileError;
 use crate::run::model::Run;
 use crate::settings::difference::Difference;
 use crate::share::model::ShareInfo;
+use crate::share::view::ShareTab;
 use crate::sheets::model::Sheet;
 
 /// A tab of the details drawer.
@@ -264,6 +265,8 @@ pub enum ShellMsg {
     Redo,
     /// Opens the share dialog.
     OpenShareDialog,
+    /// Opens it at this tab.
+    OpenShareTab(ShareTab),
     /// Copies text to the clipboard.
     CopyText(String),
     /// Downloads the run as a self-contained HTML page.
@@ -438,7 +441,7 @@ impl Ui {
 
     /// Returns whether the timeline is the story's, whose axis is viewing time.
     pub fn has_story_timeline(&self, run: &Run) -> bool {
-        self.mode != Mode::Workbench && self.narrates(run)
+        self.mode != Mode::Workbench && self.narrates(run) && !run.screen_layout.edits_story
     }
 
     pub fn is_drawer_open(&self, drawer: Drawer) -> bool {

@@ -22,6 +22,7 @@ use crate::search::entry::return_button;
 use crate::search::model::SearchMsg;
 use crate::setup::model::SetupMsg;
 use crate::sheets::model::{Sheet, SheetMsg};
+use crate::story_editor::entry::{EditorMsg, open_label_id};
 use crate::widgets::controls::{input_value, text_field};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
@@ -38,6 +39,9 @@ struct RunAction {
 fn run_actions(run: &Run, ui: &Ui) -> Vec<RunAction> {
     let action = |class, icon, label_id, key, msg| RunAction { class, icon, label_id, key, msg };
     let mut actions = Vec::new();
+    if let Some(label_id) = open_label_id(run, ui) {
+        actions.push(action("btn", "i-edit", label_id, "", EditorMsg::Open.into()));
+    }
     if ui.mode == Mode::Story {
         actions.push(action("btn", "i-sliders", "first-workbench", "", ShellMsg::OpenWorkbench.into()));
     } else if ui.offers_search() && !run.is_recording() {

@@ -107,6 +107,7 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
         | ShellMsg::Undo
         | ShellMsg::Redo
         | ShellMsg::OpenShareDialog
+        | ShellMsg::OpenShareTab(_)
         | ShellMsg::ExportPage
         | ShellMsg::RunWelcomeAction
         | ShellMsg::ApplyWelcomeFix

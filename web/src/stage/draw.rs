@@ -25,7 +25,11 @@ pub fn stage_layout_size(
     (width, height): (f64, f64),
 ) -> ((f64, f64), f64) {
     let has_board = !hides_board(stage, surfaces, cx);
-    let scale = if cx.ui.presenting { layout::presentation_scale((width, height), has_board) } else { 1.0 };
+    let scale = match cx.run.screen_layout.large_room {
+        Some(room) => (room.scale)(),
+        None if cx.ui.presenting => layout::presentation_scale((width, height), has_board),
+        None => 1.0,
+    };
     ((width / scale, height / scale), surfaces.pixel_ratio * scale)
 }
 
@@ -33,6 +37,7 @@ pub fn stage_layout_size(
 fn hides_board(stage: &StageState, surfaces: &Surfaces, cx: &Context) -> bool {
     let has_room = match cx.ui.mode {
         _ if stage.board.fills_stage => true,
+        _ if cx.run.screen_layout.large_room.is_some() => stage.board.hides_map(&cx.run, &cx.ui),
         _ if takes_turns(&cx.run, &cx.ui) => stage.board.is_in_front,
         Mode::Welcome => surfaces.stage_size.1 >= MIN_WELCOME_HEIGHT_FOR_BOARD,
         Mode::Workbench if cx.run.screen_layout.shortens_stage => {

@@ -36,9 +36,9 @@ pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
     // A count is not informative if all nodes are in the same state.
     let groups = if groups.len() > 1 { groups.as_slice() } else { &[] };
     let mut samples = stage.legend_symbols();
-    let chips = &stage.renderer.snapshot().scene.legend;
+    let scene = &stage.renderer.snapshot().scene;
     // The symbols that follow the board's samples belong to the map, which a crowd does not use.
-    let mut symbols = samples.split_off(chips.len().min(samples.len()));
+    let mut symbols = samples.split_off(scene.legend.len().min(samples.len()));
     symbols.retain(|_| !is_crowd);
     samples.retain(|item| {
         (!takes_turns(run, ui) || stage.board.is_in_front || stage.board.fills_stage)
@@ -52,6 +52,14 @@ pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
     messages.extend(stage.legend_shows_lost().then(lost_item));
     if stage.renderer.picture().is_board_only {
         messages.clear();
+    }
+    match run.screen_layout.large_room.filter(|_| !stage.board.fills_stage) {
+        Some(room) if room.shows_board => (symbols, messages) = Default::default(),
+        // Only machines, streams and topologies use the board's samples on the map.
+        Some(_) if scene.machines.is_empty() && scene.stream.is_none() && scene.topology.is_none() => {
+            samples.clear()
+        }
+        _ => {}
     }
     // The board's samples come first. Messages then share the room with the map's symbols.
     let room = MAX_LEGEND_ITEMS.saturating_sub(groups.len());

@@ -5,7 +5,7 @@
 
 use netsplit_lab::gallery;
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::scenario::Ending;
+use netsplit_lab::scenario::{Ending, Scenario};
 use netsplit_lab::teach::counterexample::STORY_TOPIC;
 use yew::prelude::*;
 
@@ -27,14 +27,11 @@ use crate::widgets::icons::icon;
 const INCIDENT_TOPIC: &str = "incident";
 
 /// Renders the card once the run has finished.
-pub fn ending_card(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> Option<El> {
+pub fn ending_card(run: &Run, ui: &Ui, score: Option<El>, dispatch: &Callback<Msg>) -> Option<El> {
     let (session, lookahead) = session_and_lookahead(run).filter(|(session, _)| session.finished())?;
     let ending = session.ending();
-    let is_counterexample = run.scenario.topics.iter().any(|topic| topic == STORY_TOPIC);
-    let is_incident = run.scenario.topics.iter().any(|topic| topic == INCIDENT_TOPIC);
-    let sources = is_incident.then_some(&run.scenario.notes);
     let (name_id, body) = match &ending {
-        Some(ending) => ("ending-summary", conclusion(ending, is_counterexample, sources)),
+        Some(ending) => ("ending-summary", conclusion(ending, &run.scenario)),
         None if !run.has_clients() && ui.presenting => return None,
         None if !run.has_clients() => ("ending-summary", el("h2").child(translate("pace-end", &[]))),
         None => ("ending-name", impact_summary(run, lookahead, lookahead.ending()?)),
@@ -72,12 +69,21 @@ pub fn ending_card(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> Option<El> {
         .child(can_leave.then(|| next_story_button(run, dispatch)).flatten());
     // The text may scroll, so it must be reachable by keyboard.
     let body = el("div").class("endcard-text").attr("tabindex", "0").child(body);
-    Some(el("section").class("endcard").attr("aria-label", translate(name_id, &[])).child(body).child(footer))
+    Some(
+        el("section")
+            .class("endcard")
+            .attr("aria-label", translate(name_id, &[]))
+            .child(body)
+            .child(score)
+            .child(footer),
+    )
 }
 
 /// Renders the headline, the cause, the fix and the name of the setting. An ending without a fix is a
 /// success, unless the story is the result of a search.
-fn conclusion(ending: &Ending, is_counterexample: bool, sources: Option<&String>) -> El {
+pub fn conclusion(ending: &Ending, story: &Scenario) -> El {
+    let is_counterexample = story.topics.iter().any(|topic| topic == STORY_TOPIC);
+    let sources = story.topics.iter().any(|topic| topic == INCIDENT_TOPIC).then_some(&story.notes);
     let entry = |term_id: &str, text: &String| {
         fragment().child(el("dt").child(translate(term_id, &[]))).child(el("dd").child(text))
     };

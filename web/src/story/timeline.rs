@@ -104,7 +104,9 @@ pub fn story_timeline(
 
     let mut label_row = LabelRow::default();
     let moment_marker = |(index, time): (usize, u64)| {
-        let label = run.scenario.moments.get(index).map_or("", |moment| moment.label.as_str());
+        // A later label could give away the answer to a question.
+        let moment = run.scenario.moments.get(index).filter(|_| time <= now || !run.scenario.has_questions());
+        let label = moment.map_or("", |moment| moment.label.as_str());
         let x = x(time);
         let class = match session.current_moment() {
             _ if time > now => "smark",
@@ -121,7 +123,11 @@ pub fn story_timeline(
         });
         el("g")
             .class(class)
-            .child(el("title").child(format!("{label}, {}", format::time(time))))
+            .child(el("title").child(format!(
+                "{label}{}{}",
+                if label.is_empty() { "" } else { ", " },
+                format::time(time)
+            )))
             .child(el("circle").attr("cx", px(x)).attr("cy", px(CENTER_Y)).attr("r", "9"))
             .child(svg_text("", px(x), px(CENTER_Y + 4.0)).child((index + 1).to_string()))
             .child(caption)

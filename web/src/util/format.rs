@@ -168,6 +168,17 @@ pub fn sentence_case(id: &str) -> String {
     first.into_iter().chain(chars).collect()
 }
 
+/// Turns a title into a file name without an extension.
+pub fn file_stem(title: &str) -> String {
+    /// Even at four bytes per character, this stays within the 255 bytes that file systems allow.
+    const MAX_NAME_CHARS: usize = 56;
+    let title = title.to_lowercase().replace(['\'', '’'], "");
+    let words: Vec<&str> =
+        title.split(|it: char| !it.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    let stem: String = words.join("-").chars().take(MAX_NAME_CHARS).collect();
+    if stem.is_empty() { "netsplit" } else { stem.trim_end_matches('-') }.to_owned()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -64,6 +64,14 @@ pub fn refresh_guarantees(run: &mut Run, ui: &Ui) {
 }
 
 impl Guarantees {
+    /// Grades a run that is not on display.
+    pub fn of(experiment: &Experiment) -> Self {
+        let mut guarantees = Self::default();
+        let refresh = Refresh { run_index: 0, is_moving: false, is_menu_open: true, clock: || 0.0 };
+        guarantees.refresh(experiment, experiment.checks().consistency().as_ref(), refresh);
+        guarantees
+    }
+
     pub(super) fn refresh(
         &mut self,
         experiment: &Experiment,
@@ -122,7 +130,7 @@ impl Guarantees {
     }
 
     /// Whether the last full check found that this property holds, be it guaranteed or not.
-    pub(super) fn has_kept(&self, id: &str) -> bool {
+    pub fn has_kept(&self, id: &str) -> bool {
         let mut results = self.check.iter().flat_map(|check| &check.results);
         !self.is_outdated
             && self.violation_of(id).is_none()

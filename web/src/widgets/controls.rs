@@ -2,7 +2,7 @@
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::dom::{El, el};
@@ -41,12 +41,10 @@ pub fn option(value: String, name: String, selected: bool) -> El {
     el("option").attr("value", value).selected(selected).child(name)
 }
 
-/// Returns the value of the `input` or `select` element that fired `event`.
+/// Returns the value of the form field that fired `event`.
 pub fn input_value(event: &Event) -> String {
-    if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-        return input.value();
-    }
-    event.target_dyn_into::<HtmlSelectElement>().map(|select| select.value()).unwrap_or_default()
+    let value = event.target().and_then(|field| js_sys::Reflect::get(&field, &"value".into()).ok());
+    value.and_then(|value| value.as_string()).unwrap_or_default()
 }
 
 /// Keeps the browser from completing or correcting the code that is typed into a field.

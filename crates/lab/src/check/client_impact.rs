@@ -15,6 +15,7 @@ use crate::check::period::Period;
 use crate::i18n::numbers::format_decimal;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
+use crate::run::experiment::bookmark::default_opening_time;
 use crate::run::recording::stalls::long_wait_threshold;
 
 /// A stall (a period in which requests are pending and none succeeds) that delays at least this many new
@@ -81,6 +82,14 @@ pub fn format_wait(nanos: u64) -> String {
         100_000_000..10_000_000_000 => format!("{} s", format_decimal(nanos as f64 / 1e9, 1)),
         _ => format!("{} s", format_decimal(nanos as f64 / 1e9, 0)),
     }
+}
+
+/// Measures the clients' experience from the end of the warm-up to the cursor. Call [`Experiment::record_calls`] before
+/// the run starts.
+#[must_use]
+pub fn impact_after_warm_up(experiment: &Experiment) -> ClientImpact {
+    let document = experiment.document();
+    client_impact(experiment, default_opening_time(document).max(document.workload.warm_up.0))
 }
 
 /// Measures the clients' experience between `from` (ns) and the cursor.

@@ -41,6 +41,9 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     ("sheets", &["workbench", CATALOG], &["sweep"]),
     // "Try to break it" and "Show why".
     ("finder", &["workbench", "twins", CATALOG], &["counterexample", "explain", "interleavings", "search"]),
+    // A story's questions, and SCORM packages.
+    ("quiz", &["workbench"], &["quiz"]),
+    ("story_editor", &["quiz", "twins", CATALOG], &["story-editor"]),
     // The checkers of transactions, locks and other objects that are not registers.
     ("checkers", &[], &[]),
     // These boards have messages of their own.
@@ -64,6 +67,10 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     ("console", &["script", "workbench", CATALOG], &["console"]),
     ("prometheus", &["viewer"], &["promql"]),
     ("dashboard", &["prometheus", "styles"], &["dashboard"]),
+    // Pictures, slides, video and the large room, and what draws a design or a dashboard for them.
+    ("lecture", &["workbench"], &["lecture"]),
+    ("lecture_design", &["lecture", "build"], &[]),
+    ("lecture_chart", &["lecture", "dashboard"], &[]),
     ("maelstrom", &["viewer", "checkers"], &[]),
     ("code", &["maelstrom", "workbench"], &["editor", "exercise"]),
 ];
@@ -84,9 +91,14 @@ pub const OPTIONAL_PARTS: &[&str] = &[
     "code",
     "maelstrom",
     "board_topology",
+    "lecture",
+    "lecture_design",
+    "lecture_chart",
     "reference",
     "trace_import",
     "import_page",
+    "quiz",
+    "story_editor",
 ];
 
 /// Every part of the page.

@@ -1,4 +1,4 @@
-//! Saves the map of a design as an SVG or PNG image.
+//! Saves the map of a design as an SVG or PNG image, at whatever size it has. A story gets a slide instead.
 //!
 //! The map consists of HTML elements, so `tracer` redraws them as plain SVG shapes, which any image editor can
 //! open. The PNG is a rendering of that SVG.
@@ -7,8 +7,7 @@ mod tracer;
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::stage::svg::escape;
-use wasm_bindgen::prelude::*;
-use web_sys::{Element, HtmlCanvasElement};
+use web_sys::Element;
 
 use self::tracer::trace;
 use crate::browser;
@@ -24,24 +23,6 @@ const MARGIN: f64 = 20.0;
 const PNG_SCALE: f64 = 2.0;
 const NOTICE_MS: f64 = 6000.0;
 
-#[wasm_bindgen]
-extern "C" {
-    type Image;
-
-    #[wasm_bindgen(constructor)]
-    fn new() -> Image;
-    #[wasm_bindgen(method, setter)]
-    fn set_src(this: &Image, url: &str);
-    #[wasm_bindgen(method)]
-    fn decode(this: &Image) -> JsValue;
-
-    /// A canvas's 2D context.
-    type Painter;
-
-    #[wasm_bindgen(method, js_name = drawImage)]
-    fn draw_image(this: &Painter, image: &Image, x: f64, y: f64, width: f64, height: f64);
-}
-
 pub(super) fn save(stages: &Stages<'_>, cx: &mut Context, format: ExportFormat) {
     let background = stages.stage.renderer.theme().background.clone();
     let Some((svg, size)) = draw(stages, cx, &background) else {
@@ -50,7 +31,7 @@ pub(super) fn save(stages: &Stages<'_>, cx: &mut Context, format: ExportFormat) 
     if format == ExportFormat::StageSvg {
         report_export(cx, browser::download_text(&svg, "design.svg", "image/svg+xml"), "design.svg");
     } else {
-        report_export(cx, download_as_png(&svg, size, background, "design.png").is_some(), "design.png");
+        report_export(cx, browser::download_svg_as_png(&svg, size, PNG_SCALE, "design.png"), "design.png");
     }
 }
 
@@ -77,22 +58,4 @@ fn draw(stages: &Stages<'_>, cx: &Context, background: &str) -> Option<(String, 
         escape(background),
     );
     Some((svg, (width, height)))
-}
-
-/// Starts to render an SVG document, and downloads the result.
-fn download_as_png(svg: &str, size: (f64, f64), background: String, file_name: &'static str) -> Option<()> {
-    let canvas: HtmlCanvasElement = browser::document().create_element("canvas").ok()?.dyn_into().ok()?;
-    let painter: Painter = browser::resize_canvas(&canvas, size, PNG_SCALE)?.unchecked_into();
-    let image = Image::new();
-    image.set_src(&format!(
-        "data:image/svg+xml;charset=utf-8,{}",
-        String::from(js_sys::encode_uri_component(svg))
-    ));
-    browser::on_settled(&image.decode(), move |decoded| {
-        if decoded.is_some() {
-            painter.draw_image(&image, 0.0, 0.0, size.0, size.1);
-            browser::download_png(&[canvas], &background, file_name);
-        }
-    });
-    Some(())
 }

@@ -24,7 +24,7 @@ pub fn attach_result(request: OpenRequest, link: &str) -> OpenRequest {
 
 fn with_result(mut request: OpenRequest, text: String) -> OpenRequest {
     let OpenRequest::Scenario(document) = &mut request else { return request };
-    let Some(lesson) = lesson::from_scenario(document) else {
+    let Some(lesson) = lesson::for_grading(document) else {
         return request;
     };
     let reason_id = match Submission::decode(&text) {

@@ -1,7 +1,7 @@
 //! Records the learner's work on the current step in the lesson's attempt.
 
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::teach::lesson::{self, Attempt, SavedRun};
+use netsplit_lab::teach::lesson::{self, Attempt, SavedRun, Submission};
 
 use crate::lesson::model::ActiveLesson;
 
@@ -52,6 +52,20 @@ impl ActiveLesson {
                 record.solution_shown |= saved.solution_shown;
             }
         }
+    }
+
+    pub fn set_result_name(&mut self, name: &str) {
+        if let Some(card) = self.result.as_mut() {
+            (card.name, card.copied_link) = (name.to_owned(), None);
+        }
+    }
+
+    /// Returns the link that hands in the attempt, and shows it on the result card.
+    pub fn create_result_link(&mut self, base_url: &str) -> Option<String> {
+        let card = self.result.as_mut()?;
+        let submission = Submission::new(&card.name, &self.document, &self.lesson, self.attempt.clone());
+        card.copied_link = Some(base_url.to_owned() + &submission.link(&self.document));
+        card.copied_link.clone()
     }
 
     /// Returns the attempt that the result card shows: the one from a link, or else the learner's own.

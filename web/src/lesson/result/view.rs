@@ -32,7 +32,14 @@ pub fn result_card(active: &ActiveLesson, dispatch: &Callback<Msg>) -> Option<El
         return Some(body.child(el("p").class("muted").child(translate("result-unverified", &[]))));
     }
     let suggestions = card.suggestions.iter().map(|suggestion| suggestion_link(suggestion, dispatch));
-    Some(body.child(hand_in_form(card, dispatch)).children(suggestions))
+    let form = hand_in_form(
+        card,
+        |name| LessonMsg::SetName(name).into(),
+        LessonMsg::CopyResultLink.into(),
+        dispatch,
+    );
+    let form = form.child(el("p").class("muted").child(translate("result-link-help", &[])));
+    Some(body.child(form).children(suggestions))
 }
 
 fn heading(active: &ActiveLesson, card: &ResultCard) -> String {
@@ -94,8 +101,13 @@ fn step_row(index: usize, step: &Step, record: &StepRecord, dispatch: Option<&Ca
 }
 
 /// Renders the name field, the button that copies the result link, and the link once it has been copied.
-fn hand_in_form(card: &ResultCard, dispatch: &Callback<Msg>) -> El {
-    let on_input = dispatch.reform(|event: InputEvent| LessonMsg::SetName(input_value(&event)).into());
+pub fn hand_in_form(
+    card: &ResultCard,
+    set_name: fn(String) -> Msg,
+    copy_link: Msg,
+    dispatch: &Callback<Msg>,
+) -> El {
+    let on_input = dispatch.reform(move |event: InputEvent| set_name(input_value(&event)));
     let name = el("input")
         .class("field")
         .attr("autocomplete", "name")
@@ -104,7 +116,7 @@ fn hand_in_form(card: &ResultCard, dispatch: &Callback<Msg>) -> El {
         .on_input(on_input);
     let copy = el("button")
         .class("btn line")
-        .emit_on_click(dispatch, LessonMsg::CopyResultLink)
+        .emit_on_click(dispatch, copy_link)
         .child(icon("i-copy", "i16"))
         .child(translate("result-copy", &[]));
     let link = card.copied_link.as_ref().map(|link| {
@@ -118,7 +130,6 @@ fn hand_in_form(card: &ResultCard, dispatch: &Callback<Msg>) -> El {
         .child(el("label").child(translate("result-name", &[])).child(name))
         .child(copy)
         .child(link)
-        .child(el("p").class("muted").child(translate("result-link-help", &[])))
 }
 
 fn suggestion_link(suggestion: &Suggestion, dispatch: &Callback<Msg>) -> El {

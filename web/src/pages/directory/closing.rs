@@ -11,8 +11,8 @@ use crate::widgets::icons::icon;
 
 /// Each feature for teachers, as the ids of its icon, its heading and its description.
 const TEACHING_FEATURES: [(&str, &str, &str); 3] = [
+    ("i-edit", "home-author", "home-author-about"),
     ("i-present", "home-present", "home-present-about"),
-    ("i-share", "home-share", "home-share-about"),
     ("i-check", "home-grade", "home-grade-about"),
 ];
 

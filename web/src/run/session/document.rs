@@ -59,6 +59,9 @@ impl Session {
     /// Records the comparison and the panel, and removes a story's ending if the user's edits have made it false.
     fn prepare_for_export(&self, mut scenario: Scenario) -> Scenario {
         scenario.view.compare = self.comparing;
+        if self.narration.is_edited {
+            scenario.view.clear_cursor();
+        }
         if let Some(panel) = &self.edited_panel {
             store_panel(&mut scenario, panel);
         }
@@ -80,6 +83,9 @@ impl Session {
     /// window.
     pub fn link(&self, target: LinkTarget, selection: Option<String>, chart_window_secs: u64) -> String {
         let mut scenario = self.document();
+        if self.narration.is_edited {
+            return netsplit_lab::link(scenario);
+        }
         if target == LinkTarget::Start {
             (scenario.view.cursor, scenario.view.trace_hash) = (None, None);
         }

@@ -22,6 +22,8 @@ const MAX_READING_MS: f64 = 6_000.0;
 pub struct Narration {
     /// Whether the captions are on screen. Playback ignores the moments otherwise.
     pub is_visible: bool,
+    /// Whether the story is being written. Its links and files then open at its start, and at its own pace.
+    pub is_edited: bool,
     /// The time of the moment at which playback last rested (ns).
     rested_at: Option<u64>,
     /// The remaining length of that rest (wall-clock ms).
@@ -40,7 +42,10 @@ impl Session {
 
     /// Returns what the stage emphasizes for the current moment. The callout is empty until the moment occurs.
     pub fn spotlight(&self) -> Option<Spotlight> {
-        let cue = self.current_moment()?;
+        // Between moments, an author needs to see everything.
+        let cue = self
+            .current_moment()
+            .filter(|_| !self.narration.is_edited || self.moment_at_cursor().is_some())?;
         let mut spotlight = self.scenario.spotlight(cue.index);
         if cue.upcoming {
             spotlight.callout.clear();
@@ -66,6 +71,7 @@ impl Session {
             None => gallery::document_with_title(&self.scenario.title),
         };
         self.narration.opened_changed |= self.scenario.ending().is_none()
+            && !self.scenario.has_questions()
             && original().is_some_and(|document| document.contains("\"ending\":"));
     }
 
@@ -141,13 +147,14 @@ impl Session {
         moments.map(|(index, _)| self.reading_ms(index)).sum::<f64>() / 1e3
     }
 
-    fn reading_ms(&self, moment_index: usize) -> f64 {
+    /// Returns how long playback rests at a moment.
+    pub fn reading_ms(&self, moment_index: usize) -> f64 {
         let length = self.scenario.moments.get(moment_index).map_or(0, |moment| moment.text.chars().count());
         (length as f64 * READING_MS_PER_CHAR).clamp(MIN_READING_MS, MAX_READING_MS)
     }
 
     /// Returns the index of the moment whose time is exactly the cursor's.
-    fn moment_at_cursor(&self) -> Option<usize> {
+    pub fn moment_at_cursor(&self) -> Option<usize> {
         let (index, _) = self.lookahead.as_ref()?.moments().rfind(|(_, time)| *time == self.now())?;
         Some(index)
     }

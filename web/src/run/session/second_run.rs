@@ -63,6 +63,11 @@ impl Session {
         self.second_run.as_ref()
     }
 
+    /// Iterates over the main run and the second run, if there is one.
+    pub fn experiments(&self) -> impl Iterator<Item = &Experiment> {
+        [self.experiment()].into_iter().chain(self.second_run().map(SecondRun::experiment))
+    }
+
     /// Returns both runs, for queries about their differences.
     pub fn both_runs(&self) -> Option<Comparison<'_>> {
         let second_run = self.second_run.as_ref()?;

@@ -3,6 +3,8 @@
 //! The *lookahead* is a copy of the run that simulates ahead of the cursor. `budget_ms` is always wall-clock
 //! time, as measured by `clock`.
 
+use netsplit_lab::scenario::Scenario;
+
 use super::Session;
 use crate::run::lookahead::Lookahead;
 
@@ -22,6 +24,18 @@ impl Session {
             self.lookahead = Lookahead::new(self.branches.current().document(), &self.wait_condition, None);
         }
         self.lookahead.as_mut().is_some_and(|lookahead| lookahead.advance(budget_ms, &clock))
+    }
+
+    /// Replaces the story of a run that has no branches, without restarting it.
+    pub fn set_story(&mut self, story: &Scenario) {
+        let (old, new) = (&self.scenario.moments, &story.moments);
+        let has_same_times =
+            old.iter().map(|it| (it.at, &it.when)).eq(new.iter().map(|it| (it.at, &it.when)));
+        self.branches.current_mut().set_story(story);
+        self.scenario.clone_from(story);
+        if !has_same_times {
+            self.lookahead = Lookahead::new(story, &self.wait_condition, None);
+        }
     }
 
     /// Restarts the lookahead if the scenario or the goal has changed.

@@ -48,7 +48,11 @@ pub fn takes_turns(run: &Run, ui: &Ui) -> bool {
 impl BoardState {
     /// Returns whether the board has the stage to itself.
     pub fn hides_map(&self, run: &Run, ui: &Ui) -> bool {
-        self.is_in_front && !self.fills_stage && !run.screen_layout.replaces_board && takes_turns(run, ui)
+        let is_in_front = match run.screen_layout.large_room {
+            Some(room) => room.shows_board,
+            None => self.is_in_front && takes_turns(run, ui),
+        };
+        is_in_front && !self.fills_stage && !run.screen_layout.replaces_board
     }
 
     pub fn choose(&mut self, id: String) {
@@ -57,13 +61,7 @@ impl BoardState {
 
     /// Lists the system's boards by asking for each kind, unless they are already known.
     pub fn list_available(&mut self, experiment: &Experiment, frame: &Frame) {
-        let probe = |(kind, id): &(BoardKind, &'static str)| {
-            let snapshot = experiment.stage_snapshot(frame, Some(id), &[]);
-            let board = snapshot.scene.board.as_ref().filter(|board| board.kind() == *kind)?;
-            Some((*id, snapshot.text(board.heading().0)))
-        };
-        let available =
-            self.available.get_or_insert_with(|| BoardKind::ALL.iter().filter_map(probe).collect());
+        let available = self.available.get_or_insert_with(|| available_boards(experiment, frame));
         self.choice.take_if(|choice| !available.iter().any(|(id, _)| id == choice));
     }
 
@@ -98,4 +96,14 @@ impl BoardState {
     fn set_share(&mut self, share: f64) {
         self.map_share = Some(share.clamp(MAP_SHARES.0, MAP_SHARES.1));
     }
+}
+
+/// Lists the ids and titles of a system's boards.
+pub fn available_boards(experiment: &Experiment, frame: &Frame) -> Vec<(&'static str, String)> {
+    let probe = |(kind, id): &(BoardKind, &'static str)| {
+        let snapshot = experiment.stage_snapshot(frame, Some(id), &[]);
+        let board = snapshot.scene.board.as_ref().filter(|board| board.kind() == *kind)?;
+        Some((*id, snapshot.text(board.heading().0)))
+    };
+    BoardKind::ALL.iter().filter_map(probe).collect()
 }

@@ -39,6 +39,10 @@ impl Renderer {
         &self.picture
     }
 
+    pub fn options(&self) -> &Options {
+        &self.options
+    }
+
     /// Returns whether the picture shows the latest snapshot with this spotlight.
     pub fn is_up_to_date(&self, spotlight: &Spotlight) -> bool {
         !self.picture_stale && self.options.width > 0.0 && self.options.spotlight == *spotlight

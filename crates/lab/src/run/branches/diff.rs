@@ -118,6 +118,16 @@ pub(crate) fn first_difference(a: &Scenario, b: &Scenario) -> Option<u64> {
     [faults, chaos, actions, operations].into_iter().flatten().min()
 }
 
+/// The earliest time at which the runs of two scenarios can differ (ns), or `None` if they are the same.
+#[must_use]
+pub fn earliest_difference(a: &Scenario, b: &Scenario) -> Option<u64> {
+    if !same_setup(a, &Scenario { duration: a.duration, ..b.clone() }) {
+        return Some(0);
+    }
+    let earlier_end = (a.duration != b.duration).then_some(a.duration.min(b.duration).0);
+    first_difference(a, b).into_iter().chain(earlier_end).min()
+}
+
 /// Whether two runs are the same apart from their faults, actions and operations.
 pub(crate) fn same_setup(a: &Scenario, b: &Scenario) -> bool {
     a.system == b.system

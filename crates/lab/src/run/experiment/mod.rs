@@ -279,6 +279,13 @@ impl Experiment {
         &self.scenario
     }
 
+    /// Replaces the document's title, moments, spotlights and ending with those of `story`. The run stays as it is.
+    pub fn set_story(&mut self, story: &Scenario) {
+        self.scenario.title.clone_from(&story.title);
+        self.scenario.moments.clone_from(&story.moments);
+        self.scenario.lesson.clone_from(&story.lesson);
+    }
+
     /// A one-line description of the last event. It is deterministic, so it can be used to compare runs.
     #[must_use]
     pub fn last_event(&self) -> Option<String> {

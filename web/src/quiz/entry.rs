@@ -1,0 +1,23 @@
+//! The messages of a story's questions, and the call into their part.
+
+use netsplit_on_demand::on_demand;
+
+use crate::screens::Screen;
+
+pub const QUIZ_PART: &str = "quiz";
+
+#[derive(Clone, Debug)]
+pub enum QuizMsg {
+    /// Chooses the answer with this index.
+    Answer(usize),
+    Continue,
+    /// Sets the name for the result link.
+    SetName(String),
+    CopyResultLink,
+    /// Downloads the open story or lesson as a SCORM package.
+    SavePackage,
+}
+
+pub fn new_quiz_screen() -> Box<dyn Screen> {
+    on_demand!("quiz", super::screen::new_screen())
+}

@@ -1,0 +1,105 @@
+//! The story editor's messages, and the call into its part.
+
+use netsplit_on_demand::on_demand;
+use serde_json::Value;
+
+use crate::msg::Msg;
+use crate::run::model::Run;
+use crate::run::undo::HistoryStep;
+use crate::screens::Screen;
+use crate::shell::model::Ui;
+
+pub const STORY_EDITOR_PART: &str = "story_editor";
+/// The history id of a draft starts with this.
+pub(super) const DRAFT_ID_PREFIX: &str = "story";
+
+#[derive(Clone, Debug)]
+pub enum EditorMsg {
+    /// Starts a draft from the open run, or returns to the run's draft.
+    Open,
+    /// Leaves for the workbench, where the run can be changed.
+    Close,
+    Preview,
+    /// Sends this message, unless the story is incomplete.
+    Share(Box<Msg>),
+    Select(Page),
+    Edit(Edit),
+    Step(HistoryStep),
+    OpenDraft(String),
+    DeleteDraft(String),
+    /// Takes the place of a message that needs the workbench.
+    Refuse,
+}
+
+/// The part of a story that the form shows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Page {
+    #[default]
+    Start,
+    Moment(usize),
+    Ending,
+}
+
+/// A change to the draft, or to its selected page.
+#[derive(Clone, Debug)]
+pub enum Edit {
+    Type(Field, String),
+    /// Adds a moment at this time (ns).
+    AddMoment(u64),
+    MoveMoment(u64),
+    Delete,
+    /// Records that the page still fits the changed run.
+    Confirm,
+    ToggleSubject(String),
+    /// Makes the callout point at the subject with this index.
+    PointAt(usize),
+    SetBoard(String),
+    ToggleQuestion,
+    AddAnswer,
+    RemoveAnswer(usize),
+    MarkCorrect(usize),
+    ToggleReplay,
+    /// Sets or removes a parameter of the replay.
+    SetReplayParam(String, Option<Value>),
+    /// The same for one of its other settings, such as `nodes`.
+    SetReplayField(String, Option<Value>),
+}
+
+/// A text of the draft. An index selects an answer, or a moment of the replay.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Field {
+    Title,
+    Caption,
+    Label,
+    Callout,
+    Question,
+    Answer(usize),
+    Why(usize),
+    Headline,
+    Cause,
+    Fix,
+    Setting,
+    ReplayCaption(usize),
+    ReplayHeadline,
+    ReplayCause,
+}
+
+/// Returns whether the open run belongs to a draft.
+pub fn has_draft(ui: &Ui) -> bool {
+    ui.history_id.starts_with(DRAFT_ID_PREFIX)
+}
+
+/// Returns the id of the label for [`EditorMsg::Open`], if the run can become a story.
+pub fn open_label_id(run: &Run, ui: &Ui) -> Option<&'static str> {
+    match () {
+        () if !ui.offers_search() || run.is_recording() || run.frame.nodes.is_empty() => None,
+        () if matches!(run.screen_layout.way_back, Some((_, Msg::Editor(_)))) => None,
+        () if has_draft(ui) => Some("story-edit"),
+        () if run.scenario.moments.is_empty() => Some("story-make"),
+        () => Some("story-copy"),
+    }
+}
+
+pub fn new_editor_screen() -> Box<dyn Screen> {
+    on_demand!("story_editor", super::screen::new_screen())
+}

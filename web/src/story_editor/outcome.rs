@@ -1,0 +1,76 @@
+//! Simulates a run to its end, a little in each frame, and sums up what happened.
+
+use netsplit_lab::Experiment;
+use netsplit_lab::check::client_impact::impact_after_warm_up;
+use netsplit_lab::i18n::labels::promise_outcome;
+use netsplit_lab::scenario::Scenario;
+
+use super::compose::without_story;
+use crate::build::entry::design_guarantees;
+use crate::verdict::model::Guarantees;
+
+const EVENTS_PER_SLICE: u64 = 1_024;
+/// A longer run gets no summary, to limit the memory.
+const MAX_EVENTS: u64 = 3_000_000;
+
+#[derive(Default)]
+pub struct Outcome {
+    run: Option<Scenario>,
+    experiment: Option<Experiment>,
+    /// The worst violation, or else the impact on clients. It is empty until the run has ended.
+    pub text: String,
+    /// The id of that violation.
+    pub violation: Option<String>,
+    /// Whether the run keeps the guarantee that it was meant to fix. The text then starts with that.
+    pub is_fixed: bool,
+}
+
+impl Outcome {
+    /// Starts over, unless `story` has the same run as before.
+    pub fn follow(&mut self, story: Option<Scenario>) {
+        let run = story.map(|story| Scenario {
+            title: String::new(),
+            notes: String::new(),
+            ..without_story(story)
+        });
+        if run != self.run {
+            let mut experiment = run.as_ref().and_then(|run| Experiment::open(run).ok());
+            if let Some(experiment) = &mut experiment {
+                experiment.disable_snapshots();
+                experiment.record_calls();
+            }
+            *self = Self { run, experiment, ..Self::default() };
+        }
+    }
+
+    pub fn is_pending(&self) -> bool {
+        self.experiment.is_some()
+    }
+
+    /// Simulates one slice. Returns whether that was the last one. A replay passes the id of the violation `to_fix`.
+    pub fn advance(&mut self, to_fix: Option<&str>) -> bool {
+        let Some(experiment) = &mut self.experiment else { return true };
+        experiment.advance(experiment.duration(), EVENTS_PER_SLICE);
+        if experiment.run_checker(4 * EVENTS_PER_SLICE) && experiment.finished() {
+            let guarantees = design_guarantees(experiment).unwrap_or_else(|| Guarantees::of(experiment));
+            self.violation = guarantees.main_violation().map(|it| it.id.clone());
+            self.text = if self.violation.is_some() || !experiment.instance().has_clients() {
+                guarantees.status(false).text
+            } else {
+                impact_after_warm_up(experiment).sentence
+            };
+            let fixed = to_fix.filter(|id| guarantees.has_kept(id));
+            if let Some(kept) =
+                fixed.and_then(|id| promise_outcome(experiment.instance().algorithm(), id, true))
+            {
+                let rest = self.violation.is_some().then(|| format!(" {}.", self.text.trim_end_matches('.')));
+                (self.text, self.is_fixed) =
+                    (format!("{}.{}", kept.trim_end_matches('.'), rest.unwrap_or_default()), true);
+            }
+        } else if experiment.events() < MAX_EVENTS {
+            return false;
+        }
+        self.experiment = None;
+        true
+    }
+}

@@ -1,0 +1,355 @@
+//! Handles the editor's messages, and keeps the open run in step with the draft.
+
+use std::mem::take;
+
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::scenario::Scenario;
+
+use super::compose::without_story;
+use super::draft::{Draft, DraftMoment};
+use super::editor::Editor;
+use super::entry::{DRAFT_ID_PREFIX, Edit, EditorMsg, Page, has_draft};
+use super::issues::IssueKind;
+use super::store;
+use super::view::{CAPTION_SELECTOR, View};
+use crate::browser;
+use crate::build::model::BuildMsg;
+use crate::context::{Context, SAVE_DEBOUNCE_MS, Timer};
+use crate::faults::tool::Hit;
+use crate::loading::{parts, systems};
+use crate::msg::{BrowserMsg, Msg};
+use crate::navigation::history::{clear_run_url, restore_cursor, save_run_to_history};
+use crate::navigation::open::{open_paused, show_open_error};
+use crate::navigation::suspend::{push_history_entry, return_from_story, watch_story};
+use crate::playback::model::PlaybackMsg;
+use crate::run::title::run_title;
+use crate::run::undo::{HistoryStep, UndoHistory};
+use crate::screens::{Input, Region, Screen, Stages};
+use crate::shell::mode::Mode;
+use crate::shell::model::{Drawer, ShellMsg, Toast, Ui};
+use crate::stage::board::available_boards;
+use crate::stage::model::StageMsg;
+use crate::widgets::dom::El;
+
+/// Turns a draft's history id into that of its preview, so that reloading a preview returns to the draft.
+const PREVIEW_SUFFIX: &str = "-preview";
+const NOTICE_MS: f64 = 8000.0;
+/// Playback takes about this long to cross the timeline. A story's own pace would hurry past the unwritten part.
+const PLAYBACK_SECONDS: f64 = 20.0;
+
+#[derive(Default)]
+pub struct EditorScreen {
+    /// The history id of the draft.
+    pub id: String,
+    pub editor: Editor,
+    /// Whether the browser has refused to store the draft.
+    pub is_unsaved: bool,
+    /// The ids and titles of the system's boards.
+    pub boards: Vec<(&'static str, String)>,
+    is_visible: bool,
+    /// The run with all its branches and its undo history, for the way back to the workbench.
+    workbench: Option<(Scenario, UndoHistory)>,
+    /// How far the author had played the run (ns).
+    frontier: u64,
+}
+
+pub fn new_screen() -> Box<dyn Screen> {
+    browser::add_style_sheet(include_str!("../../../static/css/story-editor.css"));
+    Box::<EditorScreen>::default()
+}
+
+impl EditorScreen {
+    fn is_previewing(&self, cx: &Context) -> bool {
+        self.editor.is_open && cx.run.suspended.last().is_some_and(|run| run.history_id == self.id)
+    }
+
+    /// Starts a draft of the open run in a new history entry.
+    fn start_draft(&mut self, cx: &mut Context) {
+        let Some(session) = cx.run.session.as_ref() else { return };
+        let mut draft = Draft { title: run_title(&cx.run).title, ..Draft::of(&session.scenario) };
+        if !draft.moments.is_empty() && session.scenario.view.story.is_some() {
+            draft.title = translate("author-copy-title", &[("title", draft.title)]);
+        }
+        if session.differs_from_story() {
+            draft.mark_unchecked_from(0);
+        }
+        let mut editor = Editor::new(without_story(session.current_branch_document()), draft);
+        session.current_moment().into_iter().for_each(|cue| editor.select(Page::Moment(cue.index)));
+        push_history_entry(cx);
+        cx.run.suspended.clear();
+        cx.ui.history_id = format!("{DRAFT_ID_PREFIX}{}", browser::new_history_id());
+        *self = Self { id: cx.ui.history_id.clone(), editor, ..Self::default() };
+    }
+
+    /// Replaces the open run with the story of its current branch.
+    fn open(&mut self, cx: &mut Context) {
+        let Some(session) = cx.run.session.as_ref().filter(|it| !it.narration.is_edited) else { return };
+        let (cursor, frame) = (session.seek_target.unwrap_or(session.now()), session.frame());
+        let mut run = without_story(session.current_branch_document());
+        // A story has no other branch to compare with.
+        run.compare.take_if(|compare| compare.branch.is_some());
+        (run.view.compare, run.view.branch) = (run.view.compare && run.compare.is_some(), None);
+        self.boards = available_boards(session.experiment(), &frame);
+        self.frontier = session.experiment().frontier().max(cursor);
+        self.workbench = Some((without_story(session.document_without_cursor()), take(&mut cx.run.history)));
+        self.editor.set_run(run, &frame);
+        let issues = self.editor.issues();
+        let first_of = |kind| issues.iter().find(|issue| issue.kind == kind).map(|issue| issue.page);
+        let affected = first_of(IssueKind::Impossible).or(first_of(IssueKind::Unchecked));
+        let at_cursor = self.editor.draft.moment_at(cursor).map(Page::Moment);
+        self.editor.select(affected.or(at_cursor).unwrap_or(self.editor.page));
+
+        (cx.ui.drawer, cx.ui.show_notes, cx.ui.toast) = (Drawer::Closed, false, None);
+        self.editor.is_open = open_paused(cx, self.editor.composed.story.clone());
+        let Some(session) = cx.run.session.as_mut().filter(|_| self.editor.is_open) else {
+            return show_open_error(cx);
+        };
+        session.narration.is_edited = true;
+        let length = self.reach().max(cx.run.timeline_end);
+        session.playback.auto_speed = false;
+        session.playback.display_auto_speed(length as f64 / 1e9 / PLAYBACK_SECONDS);
+        restore_cursor(cx, self.editor.selected_time().or(Some(cursor)));
+        cx.ui.mode = Mode::Story;
+        (cx.focus.opener, cx.focus.pending_selector) = (None, Some(".play"));
+        self.publish(cx);
+    }
+
+    /// Returns to the workbench. The run leaves its story behind, so that no moment can get in the way of a change.
+    fn close(&mut self, cx: &mut Context) {
+        let Some((run, history)) = self.workbench.take() else { return };
+        let cursor = cx.run.session.as_ref().map(|session| session.now());
+        (self.editor.is_open, cx.ui.mode, cx.run.history) = (false, Mode::Workbench, history);
+        self.save();
+        clear_run_url();
+        open_paused(cx, run);
+        restore_cursor(cx, cursor);
+        cx.focus.pending_selector = Some(".play");
+    }
+
+    /// Puts the story into the open run, and saves the draft.
+    fn publish(&mut self, cx: &mut Context) {
+        let Some(session) = cx.run.session.as_mut() else { return };
+        session.set_story(&self.editor.composed.story);
+        cx.run.scenario = session.scenario.clone().into();
+        self.follow_replay();
+        self.save();
+        cx.ui.needs_redraw = true;
+        cx.start_timer(Timer::SaveRun, SAVE_DEBOUNCE_MS);
+    }
+
+    /// Simulates the replay, once its system has loaded.
+    fn follow_replay(&mut self) {
+        let is_loaded = |replay: &Scenario| systems::for_scenario(replay).into_iter().all(parts::request);
+        self.editor.outcomes[1].follow(self.editor.composed.story.with_fix().filter(is_loaded));
+    }
+
+    fn save(&mut self) {
+        let Editor { draft, is_open, .. } = &self.editor;
+        if draft.moments.is_empty() && draft.ending.is_none() && *is_open {
+            return store::delete(&self.id);
+        }
+        self.is_unsaved = !store::save(&self.id, &self.editor.to_saved());
+    }
+
+    /// The time that the timeline has to include (ns).
+    fn reach(&self) -> u64 {
+        let last =
+            self.editor.draft.moments.iter().filter_map(DraftMoment::time).fold(self.frontier, u64::max);
+        last.min(self.editor.run.duration.0)
+    }
+
+    fn show_selected(&self, cx: &mut Context) {
+        if let Some(time) = self.editor.selected_time() {
+            cx.run.update_playback(PlaybackMsg::PauseAt(time));
+        }
+    }
+
+    fn select(&mut self, page: Page, cx: &mut Context) {
+        self.editor.select(page);
+        if page == Page::Ending {
+            self.editor.recompose();
+            self.follow_replay();
+        }
+        self.show_selected(cx);
+    }
+
+    fn edit(&mut self, edit: Edit, cx: &mut Context) {
+        if matches!(edit, Edit::AddMoment(time) if self.editor.draft.moment_at(self.editor.clamp(time)).is_some())
+        {
+            return cx.show_toast(Toast::notice(translate("author-time-taken", &[]), NOTICE_MS));
+        }
+        cx.focus.pending_selector = match edit {
+            Edit::AddMoment(_) => Some(CAPTION_SELECTOR),
+            Edit::ToggleQuestion => Some(".author-question textarea"),
+            Edit::AddAnswer => Some(".author-answer:last-of-type textarea"),
+            _ => None,
+        };
+        if matches!(edit, Edit::SetReplayParam(..) | Edit::SetReplayField(..)) {
+            cx.focus.scroll_to_all = Some(".author-replay .author-note");
+        }
+        if matches!(edit, Edit::Delete) {
+            cx.show_toast(Toast::undoable(translate("author-deleted", &[]), NOTICE_MS));
+        } else {
+            cx.ui.toast = None;
+        }
+        let is_typing = matches!(edit, Edit::Type(..));
+        self.editor.edit(edit);
+        self.publish(cx);
+        if !is_typing {
+            self.show_selected(cx);
+        }
+    }
+
+    /// Returns whether the story is complete. Otherwise, it shows what is missing.
+    fn require_complete(&mut self, cx: &mut Context) -> bool {
+        let Some(issue) = self.editor.issues().into_iter().find(|it| it.kind != IssueKind::Unchecked) else {
+            return true;
+        };
+        self.select(issue.page, cx);
+        cx.show_toast(Toast::notice(issue.text, NOTICE_MS));
+        false
+    }
+}
+
+/// Opens a stored draft the way that Back opens a history entry, which also downloads its system.
+fn open_draft(id: &str, cx: &mut Context) {
+    let Some(saved) = store::load(id) else { return };
+    push_history_entry(cx);
+    browser::save_run(id, &netsplit_lab::link(saved.run));
+    cx.dispatch.emit(BrowserMsg::UrlChanged.into());
+}
+
+fn delete_draft(id: &str) {
+    let Some(saved) = store::load(id) else { return };
+    let question = translate("author-delete-confirm", &[("title", saved.draft.title)]);
+    if browser::window().confirm_with_message(&question) == Ok(true) {
+        store::delete(id);
+    }
+}
+
+impl Screen for EditorScreen {
+    fn update(&mut self, msg: Msg, _stages: &Stages<'_>, cx: &mut Context) {
+        let Msg::Editor(msg) = msg else { return };
+        match msg {
+            EditorMsg::Open if self.is_previewing(cx) => return_from_story(cx),
+            EditorMsg::Open => {
+                if !has_draft(&cx.ui) {
+                    self.start_draft(cx);
+                }
+                self.open(cx);
+            }
+            _ if !self.is_visible => {}
+            EditorMsg::Close => self.close(cx),
+            EditorMsg::Preview if self.require_complete(cx) => {
+                watch_story(cx, self.editor.composed.story.clone());
+                cx.ui.history_id = format!("{}{PREVIEW_SUFFIX}", self.id);
+                save_run_to_history(cx);
+            }
+            EditorMsg::Share(msg) if self.require_complete(cx) => cx.dispatch.emit(*msg),
+            EditorMsg::Preview | EditorMsg::Share(_) => {}
+            EditorMsg::Select(page) => self.select(page, cx),
+            EditorMsg::Edit(edit) => self.edit(edit, cx),
+            EditorMsg::Step(step) => {
+                cx.ui.toast = None;
+                self.editor.step(step);
+                self.publish(cx);
+                self.show_selected(cx);
+            }
+            EditorMsg::OpenDraft(id) => open_draft(&id, cx),
+            EditorMsg::DeleteDraft(id) => delete_draft(&id),
+            EditorMsg::Refuse => {
+                cx.show_toast(Toast::notice(translate("author-needs-workbench", &[]), NOTICE_MS))
+            }
+        }
+    }
+
+    fn refresh(&mut self, _stages: &Stages<'_>, cx: &mut Context) {
+        self.is_visible = false;
+        if self.is_previewing(cx) {
+            cx.run.screen_layout.way_back = Some(("author-return", EditorMsg::Open.into()));
+            return;
+        }
+        cx.ui.history_id = cx.ui.history_id.replace(PREVIEW_SUFFIX, "");
+        let Some(session) = cx.run.session.as_ref().filter(|_| has_draft(&cx.ui)) else { return };
+        if self.id != cx.ui.history_id {
+            // Without storage, the history entry still has the finished parts of the story.
+            let from_run = || {
+                Editor::new(without_story(session.current_branch_document()), Draft::of(&session.scenario))
+            };
+            let editor = store::load(&cx.ui.history_id).map_or_else(from_run, Editor::restore);
+            *self = Self { id: cx.ui.history_id.clone(), editor, ..Self::default() };
+        }
+        if !self.editor.is_open {
+            return;
+        }
+        if !session.narration.is_edited {
+            return cx.dispatch.emit(EditorMsg::Open.into());
+        }
+        let has_left = self.editor.selected_time().is_some_and(|time| time != session.now());
+        let is_at_rest = !session.playback.playing && session.seek_target.is_none();
+        if let Some(index) = self.editor.draft.moment_at(session.now()).filter(|_| has_left && is_at_rest) {
+            self.editor.select(Page::Moment(index));
+        }
+        if is_at_rest {
+            self.editor.record_nodes(&cx.run.frame);
+        }
+        (self.is_visible, cx.ui.mode) = (true, Mode::Story);
+        cx.run.screen_layout.edits_story = true;
+        cx.run.screen_layout.timeline_reach = self.reach();
+    }
+
+    fn view(&self, region: Region<'_>, stages: &Stages<'_>, cx: &Context) -> Option<El> {
+        let session = cx.run.session.as_ref().filter(|_| self.is_visible)?;
+        View { screen: self, editor: &self.editor, session, stages, cx }.region(region)
+    }
+
+    fn translate_input(&self, input: Input<'_>, _ui: &Ui) -> Option<Msg> {
+        let (true, Input::Message(msg)) = (self.is_visible, input) else { return None };
+        let replacement = match msg {
+            Msg::Shell(ShellMsg::Undo) => EditorMsg::Step(HistoryStep::Undo),
+            Msg::Shell(ShellMsg::Redo) => EditorMsg::Step(HistoryStep::Redo),
+            Msg::Stage(StageMsg::Click(Hit::Node(name))) | Msg::Build(BuildMsg::ClickPart(name)) => {
+                EditorMsg::Edit(Edit::ToggleSubject(name.clone()))
+            }
+            Msg::Build(BuildMsg::ToggleCard(_) | BuildMsg::Cancel) => return None,
+            Msg::Run(_)
+            | Msg::Setup(_)
+            | Msg::Branch(_)
+            | Msg::Compare(_)
+            | Msg::Breakpoints(_)
+            | Msg::Sheets(_)
+            | Msg::Search(_)
+            | Msg::Why(_)
+            | Msg::Build(_)
+            | Msg::Stage(StageMsg::TogglePartition | StageMsg::Shortcut(_) | StageMsg::Click(_))
+            | Msg::Browser(BrowserMsg::ContextMenu(_))
+            | Msg::Shell(ShellMsg::SelectTab(_) | ShellMsg::SetPresenting(true)) => EditorMsg::Refuse,
+            _ => return None,
+        };
+        Some(replacement.into())
+    }
+
+    fn poll(&mut self, _wall_ms: f64, budget_ms: f64, _stages: &Stages<'_>, cx: &mut Context) -> bool {
+        let Some(session) = cx.run.session.as_ref().filter(|_| self.is_visible) else { return false };
+        let time = self.editor.selected_time();
+        let has_new_times =
+            session.lookahead.as_ref().is_some_and(|it| self.editor.record_times(&it.moment_times));
+        if self.editor.selected_time() != time {
+            cx.dispatch.emit(EditorMsg::Select(self.editor.page).into());
+        } else if has_new_times {
+            // Any message refreshes the timeline's scale.
+            cx.dispatch.emit(Msg::LoadParts(Vec::new()));
+        }
+        let to_fix = self.editor.outcomes[0].violation.clone();
+        let Some(outcome) = self.editor.outcomes.iter_mut().find(|it| it.is_pending()) else { return false };
+        let deadline_ms = browser::now_ms() + 2.0 * budget_ms;
+        while !outcome.advance(to_fix.as_deref()) {
+            if browser::now_ms() > deadline_ms {
+                return false;
+            }
+        }
+        self.editor.recompose();
+        self.publish(cx);
+        true
+    }
+}

@@ -1,0 +1,104 @@
+//! The bar with the story's title and the ways to share it, and the list of drafts.
+
+use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+
+use super::View;
+use crate::lecture::entry::LectureMsg;
+use crate::msg::Msg;
+use crate::playback::view::history_step;
+use crate::run::undo::HistoryStep;
+use crate::share::view::ShareTab;
+use crate::shell::menu::menu_button;
+use crate::shell::model::{Menu, ShellMsg};
+use crate::story_editor::editor::Saved;
+use crate::story_editor::entry::{EditorMsg, Field};
+use crate::story_editor::store;
+use crate::widgets::dom::{El, el};
+use crate::widgets::icons::{icon, path_icon};
+
+pub const DRAFTS_MENU: &str = "author-drafts";
+
+const LINK_ICON: &str =
+    "M10 14a4 4 0 0 0 5.7 0l3-3A4 4 0 0 0 13 5.3l-1 1M14 10a4 4 0 0 0-5.7 0l-3 3A4 4 0 0 0 11 18.7l1-1";
+const SLIDES_ICON: &str = "M3.5 8h14v11h-14zM7 5h13.5v10";
+const VIDEO_ICON: &str = "M3.5 6.5h12v11h-12zM15.5 10.5l5-2.5v8l-5-2.5";
+
+impl View<'_> {
+    pub(super) fn bar(&self) -> El {
+        let title = self.text(Field::Title, raw_message("run-title"), &self.editor.draft.title);
+        let (class, status_id) = if self.screen.is_unsaved {
+            ("btn sm c-bad", "author-unsaved")
+        } else {
+            ("btn sm author-saved", "author-saved")
+        };
+        let drafts = menu_button(Menu::ScreenForm(DRAFTS_MENU), &self.cx.ui, &self.cx.dispatch)
+            .class(class)
+            .child(raw_message(status_id))
+            .child(icon("i-down", "i14"));
+        let history = |step| {
+            let (icon_id, label, _) = history_step(step);
+            self.button("btn sq", EditorMsg::Step(step))
+                .attr("aria-label", label)
+                .attr("title", label)
+                .bool_attr("disabled", !self.editor.can_step(step))
+                .child(icon(icon_id, ""))
+        };
+        let output = |symbol: El, label_id, msg: Msg| {
+            self.button("btn line", EditorMsg::Share(Box::new(msg)))
+                .child(symbol)
+                .child(raw_message(label_id))
+        };
+        let outputs = el("div")
+            .class("author-outputs")
+            .attr("role", "group")
+            .attr("aria-label", raw_message("author-share"))
+            .child(el("span").child(raw_message("author-share")))
+            .child(output(path_icon(LINK_ICON), "share-link", ShellMsg::OpenShareTab(ShareTab::Link).into()))
+            .child(output(icon("i-embed", ""), "share-embed", ShellMsg::OpenShareTab(ShareTab::Embed).into()))
+            .child(output(path_icon(SLIDES_ICON), "author-slides", LectureMsg::OpenSlides.into()))
+            .child(output(path_icon(VIDEO_ICON), "author-video", LectureMsg::OpenVideo.into()))
+            .child(output(
+                icon("i-download", ""),
+                "share-file",
+                ShellMsg::OpenShareTab(ShareTab::File).into(),
+            ));
+        el("section")
+            .class("run-bar author-bar")
+            .attr("aria-label", raw_message("run-bar"))
+            .child(el("h1").class("sr").child(raw_message("author-name")))
+            .child(
+                el("div")
+                    .class("author-title")
+                    .child(el("label").child(title).child(icon("i-edit", "i14")))
+                    .child(drafts),
+            )
+            .children([HistoryStep::Undo, HistoryStep::Redo].map(history))
+            .child(
+                self.button("btn", EditorMsg::Close)
+                    .child(icon("i-left", ""))
+                    .child(raw_message("author-close")),
+            )
+            .child(
+                self.button("btn line", EditorMsg::Preview)
+                    .child(icon("i-play", ""))
+                    .child(raw_message("share-preview")),
+            )
+            .child(outputs)
+    }
+
+    pub(super) fn draft_list(&self) -> El {
+        let row = |(id, Saved { draft, .. }): (String, Saved)| {
+            let count = el("small").child(translate_count("story-moments", draft.moments.len() as u64));
+            let open =
+                self.button("btn", EditorMsg::OpenDraft(id.clone())).child(el("span").child(&draft.title));
+            let label = translate("author-delete-draft", &[("title", draft.title)]);
+            el("li").child(open.child(count)).child(self.remove_button(label, EditorMsg::DeleteDraft(id)))
+        };
+        let rows: Vec<El> =
+            store::list().into_iter().filter(|(id, _)| *id != self.screen.id).map(row).collect();
+        if rows.is_empty() {
+            return el("p").class("menu-note").child(raw_message("author-no-drafts"));
+        }
+        el("ul").class("menu-form author-drafts").children(rows)
+    }
+}
