@@ -19,7 +19,7 @@ const UNITS_PER_SEED: u64 = 1000;
 /// The progress through a range of seeds. All worker threads share it.
 pub(crate) struct Progress {
     seed_count: u64,
-    /// What the display calls the seeds.
+    /// The display's name for the seeds.
     noun: &'static str,
     finished_seeds: AtomicU64,
     /// The work done so far, including that of seeds that are still running.

@@ -1,16 +1,17 @@
 //! Draws one run on a slide: its map, its board and its dashboard.
 
-use netsplit_lab::Experiment;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scene::Board;
 use netsplit_lab::stage::poster::{legend_with_messages, message_shapes};
 use netsplit_lab::stage::{InFlight, LegendItem, Options, Picture, Rect, Snapshot, legend};
+use netsplit_lab::{Experiment, capabilities_of};
 use netsplit_on_demand::on_demand;
 
 use super::chart;
 use super::design::{self, DESIGN_PART, DesignPicture};
 use super::drawing::{Drawing, rect};
 use super::entry::View;
+use crate::screens::has_dashboard;
 
 /// The enlargement of a system that has the slide's whole width, and of a design, which has less detail.
 const SYSTEM_SCALE: f64 = 1.2;
@@ -20,8 +21,10 @@ const WIDE_PANE: f64 = 1000.0;
 
 /// Returns the parts of the page that draw this scenario, besides the lecture's own.
 pub fn required_parts(scenario: &Scenario) -> Vec<&'static str> {
-    let parts =
-        [scenario.is_design().then_some(DESIGN_PART), scenario.has_monitoring().then_some("lecture_chart")];
+    let parts = [
+        capabilities_of(scenario).shows_rates.then_some(DESIGN_PART),
+        has_dashboard(scenario).then_some("lecture_chart"),
+    ];
     parts.into_iter().flatten().collect()
 }
 
@@ -65,7 +68,7 @@ impl Pane {
             experiment.simplify_for_story(&mut self.snapshot, &frame, story, &hidden);
         }
         self.messages = experiment.still_messages(&frame);
-        if story.is_design() {
+        if capabilities_of(story).shows_rates {
             self.design.get_or_insert_with(design::new_picture).capture(
                 experiment,
                 &spotlight.subjects,
@@ -82,7 +85,7 @@ impl Pane {
         // Prometheus as a system has the chart on its own board.
         let has_graph =
             matches!(&self.snapshot.scene.board, Some(Board::Clocks(tracks)) if !tracks.graphs.is_empty());
-        let has_chart = is_wide && !has_graph && experiment.document().has_monitoring();
+        let has_chart = is_wide && !has_graph && has_dashboard(experiment.document());
         let scale = if self.design.is_some() { DESIGN_SCALE } else { SYSTEM_SCALE };
         drawing.scaled(area, if is_wide { scale } else { scale / SYSTEM_SCALE }, &mut |drawing, area| {
             let (width, height) = (area.width * 0.42, area.height * 0.45);

@@ -2,6 +2,7 @@
 //!
 //! The page draws a system as usual, at a fixed enlargement. A design gets the simpler drawing that slides have.
 
+use netsplit_lab::capabilities_of;
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::stage::Options;
 use web_sys::Element;
@@ -42,7 +43,9 @@ pub struct Room {
 fn is_available(view: View, stage: &StageState, cx: &Context) -> bool {
     match view {
         View::Map => !stage.board.fills_stage,
-        View::Board => stage.renderer.snapshot().scene.board.is_some() || cx.run.scenario.is_design(),
+        View::Board => {
+            stage.renderer.snapshot().scene.board.is_some() || capabilities_of(&cx.run.scenario).shows_rates
+        }
         View::Both => true,
     }
 }
@@ -63,7 +66,8 @@ impl Room {
         let is_open = self.view != View::Both && cx.ui.presenting && cx.ui.narrates(&cx.run);
         cx.run.screen_layout.large_room =
             is_open.then_some(LargeRoom { shows_board: self.view == View::Board, scale });
-        let has_design = is_open && cx.run.scenario.is_design() && parts::request(DESIGN_PART);
+        let has_design =
+            is_open && capabilities_of(&cx.run.scenario).shows_rates && parts::request(DESIGN_PART);
         let Some(session) = cx.run.session.as_ref().filter(|_| has_design) else {
             return self.designs.clear();
         };

@@ -46,8 +46,12 @@ pub fn question_card(lesson: &Lesson, asked: Asked, dispatch: &Callback<Msg>) ->
     });
     let args = [("number", (asked.step + 1).to_string()), ("count", lesson.steps.len().to_string())];
     let position = translate("quiz-position", &args);
+    // On a projector, the style sheet widens the card to fit its text.
+    let texts = question.answers.iter().map(|it| &it.text).chain([&question.text]);
+    let length: usize = texts.map(|text| text.chars().count()).sum();
     let card = el("section")
         .class("quiz")
+        .attr("data-css", format!("--chars:{length};--answers:{}", question.answers.len()))
         .attr("tabindex", "-1")
         .attr("aria-label", &position)
         .child(el("small").child(position))

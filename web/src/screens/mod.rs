@@ -22,7 +22,9 @@ use crate::stage::model::StageState;
 use crate::surfaces::Surfaces;
 use crate::widgets::dom::El;
 
-pub use self::table::{add_prometheus_button, declared_params, is_typing, parts_for_msg, parts_for_scenario};
+pub use self::table::{
+    add_prometheus_button, declared_params, has_dashboard, is_typing, parts_for_msg, parts_for_scenario,
+};
 
 /// A screen. It stays alive after its run has closed, and then has to leave the page alone.
 pub trait Screen {

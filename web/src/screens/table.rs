@@ -164,9 +164,13 @@ pub fn declared_params(scenario: &Scenario) -> Option<Vec<ParamDecl>> {
     Kind::Build.is_required_by(scenario).then(|| design_params(scenario))
 }
 
+pub fn has_dashboard(scenario: &Scenario) -> bool {
+    Kind::Dashboard.is_required_by(scenario)
+}
+
 /// Renders "What would your dashboard have shown?", unless the run is already monitored.
 pub fn add_prometheus_button(scenario: &Scenario, dispatch: &Callback<Msg>) -> Option<El> {
-    (!Kind::Dashboard.is_required_by(scenario)).then(|| {
+    (!has_dashboard(scenario)).then(|| {
         el("button")
             .class("btn line dashboard-add")
             .emit_on_click(dispatch, DashboardMsg::AddPrometheus)

@@ -148,7 +148,10 @@ fn lecture_footer(props: &IslandProps) -> El {
         .class("share-lecture")
         .child(el("span").class("grow").child(raw_message("share-whole-story")))
         .child(button(LectureMsg::OpenSlides).child(raw_message("share-slides")))
-        .child(button(LectureMsg::OpenVideo).child(raw_message("share-video")))
+        .child(
+            (!crate::browser::is_one_file())
+                .then(|| button(LectureMsg::OpenVideo).child(raw_message("share-video"))),
+        )
 }
 
 fn link_tab(props: &IslandProps, info: &ShareInfo) -> El {

@@ -200,14 +200,13 @@ impl EditorScreen {
         }
     }
 
-    /// Returns whether the story is complete. Otherwise, it shows what is missing.
+    /// Returns whether the story is complete, and shows what is missing or unchecked.
     fn require_complete(&mut self, cx: &mut Context) -> bool {
-        let Some(issue) = self.editor.issues().into_iter().find(|it| it.kind != IssueKind::Unchecked) else {
-            return true;
-        };
+        let worst = self.editor.issues().into_iter().min_by_key(|it| it.kind == IssueKind::Unchecked);
+        let Some(issue) = worst else { return true };
         self.select(issue.page, cx);
         cx.show_toast(Toast::notice(issue.text, NOTICE_MS));
-        false
+        issue.kind == IssueKind::Unchecked
     }
 }
 

@@ -31,8 +31,9 @@ impl View<'_> {
                     .attr("placeholder", raw_message("author-caption-hint"));
                 el("label").class("author-caption").child(el("span").child(label)).child(field)
             }
-            _ if self.editor.page == Page::Ending => gap().child(raw_message("author-ending-preview")),
-            _ => gap().child(raw_message("author-step-add")),
+            _ if self.editor.page != Page::Ending => gap().child(raw_message("author-step-add")),
+            _ if self.editor.draft.ending.is_some() => gap().child(raw_message("author-ending-preview")),
+            _ => gap().child(raw_message("author-write-ending-hint")),
         }
     }
 
