@@ -716,7 +716,7 @@ ending-lost = { $count ->
     [one] { $count } bestätigter Write ging
    *[other] { $count } bestätigte Writes gingen
  } verloren.
-ending-dots = Jeder Punkt ist eine Anfrage. Je höher der Punkt, desto länger hat der Client gewartet.
+ending-dots = Jeder Punkt ist eine Anfrage zum Zeitpunkt des Sendens. Je höher der Punkt, desto länger hat der Client gewartet.
 ending-crosses = Kreuze sind erfolglose Anfragen.
 ending-of = { $answered } von { $asked }
 ending-answered = Anfragen beantwortet

@@ -15,7 +15,7 @@ author-link-lead = Dieser Link enthält die ganze Geschichte und spielt sie von 
 author-embed-note = Der Code enthält die ganze Geschichte. Füge ihn nach weiteren Änderungen neu ein.
 author-slides = Folien
 author-video = Video
-author-step-add = Spiele den Lauf ab oder klicke auf die Zeitleiste. Wo etwas passiert, drücke „Moment hinzufügen“.
+author-step-add = Spiele den Lauf ab oder klicke auf die Zeitleiste. Wenn etwas passiert, drücke „Moment hinzufügen“.
 author-step-write = Schreibe den Text des Moments und klicke an, worauf deine Studierenden achten sollen. Ein Moment kann auch fragen, was als Nächstes passiert.
 author-step-share = Sieh dir die Vorschau an und teile die Geschichte als Link, Einbettung, Folien oder Video.
 
@@ -84,7 +84,7 @@ author-issue-never = Moment { $number } wird nie erreicht, weil sein Ereignis ni
 author-issue-subject = Moment { $number } hebt { $detail } hervor, das im Lauf nicht mehr vorkommt.
 author-issue-invalid = Moment { $number } passt nicht zu diesem Lauf: { $detail }
 author-issue-changed = Der Lauf hat sich vor Moment { $number } geändert. Prüfe, ob der Text noch zum Bild passt.
-author-issue-changed-ending = Der Lauf oder seine Wiederholung hat sich geändert. Prüfe, ob diese Texte noch stimmen.
+author-issue-changed-ending = Der Lauf oder seine Wiederholung hat sich geändert. Prüfe, ob die Schlusskarte noch stimmt.
 author-issue-invalid-ending = Die Schlusskarte passt nicht zu diesem Lauf: { $detail }
 author-issue-invalid-story = Die Geschichte ist ungültig: { $detail }
 author-issue-cause = Die Schlusskarte braucht eine Ursache.

@@ -731,7 +731,7 @@ ending-lost = { $count ->
     [one] { $count } acknowledged write was
    *[other] { $count } acknowledged writes were
  } lost.
-ending-dots = Each dot is a request. The higher the dot, the longer the client waited.
+ending-dots = Each dot is a request, at the time when it was sent. The higher the dot, the longer the client waited.
 ending-crosses = Crosses are requests that did not succeed.
 ending-of = { $answered } of { $asked }
 # Each of the next four follows a number.

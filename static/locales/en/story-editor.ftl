@@ -17,7 +17,7 @@ author-link-lead = This link contains the whole story, and plays it from the sta
 author-embed-note = The snippet contains the whole story. After further edits, paste a new one.
 author-slides = Slides
 author-video = Video
-author-step-add = Play the run or click the timeline. Where something happens, press “Add a moment”.
+author-step-add = Play the run or click the timeline. When something happens, press “Add a moment”.
 author-step-write = Type the moment’s caption, and click what your students should look at. A moment can also ask them to predict what happens next.
 author-step-share = Preview the story, and share it as a link, an embed, slides or a video.
 
@@ -86,7 +86,7 @@ author-issue-never = Moment { $number } is never reached, because the event that
 author-issue-subject = Moment { $number } spotlights { $detail }, which is no longer in the run.
 author-issue-invalid = Moment { $number } does not fit this run: { $detail }
 author-issue-changed = The run has changed before moment { $number }. Check that its text still matches the picture.
-author-issue-changed-ending = The run or its replay has changed. Check that these texts are still true.
+author-issue-changed-ending = The run or its replay has changed. Check that the end card is still true.
 author-issue-invalid-ending = The end card does not fit this run: { $detail }
 author-issue-invalid-story = The story is invalid: { $detail }
 author-issue-cause = The end card needs a cause.

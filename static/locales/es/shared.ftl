@@ -721,7 +721,7 @@ ending-lost = { $count ->
     [one] Se perdió { $count } escritura confirmada
    *[other] Se perdieron { $count } escrituras confirmadas
  }.
-ending-dots = Cada punto es una petición. Cuanto más alto está, más esperó el cliente.
+ending-dots = Cada punto es una petición, en el instante de su envío. Cuanto más alto está, más esperó el cliente.
 ending-crosses = Las cruces son peticiones sin éxito.
 ending-of = { $answered } de { $asked }
 ending-answered = peticiones respondidas

@@ -15,7 +15,7 @@ author-link-lead = Este enlace contiene toda la historia y la reproduce desde el
 author-embed-note = El fragmento contiene toda la historia. Si haces más cambios, pega uno nuevo.
 author-slides = Diapositivas
 author-video = Vídeo
-author-step-add = Reproduce la ejecución o haz clic en la línea de tiempo. Donde ocurra algo, pulsa «Añadir un momento».
+author-step-add = Reproduce la ejecución o haz clic en la línea de tiempo. Cuando ocurra algo, pulsa «Añadir un momento».
 author-step-write = Escribe el texto del momento y haz clic en lo que deben mirar tus estudiantes. Un momento también puede pedirles que predigan qué ocurrirá después.
 author-step-share = Revisa la vista previa y comparte la historia como enlace, inserción, diapositivas o vídeo.
 
@@ -84,7 +84,7 @@ author-issue-never = El momento { $number } nunca llega, porque el evento que es
 author-issue-subject = El momento { $number } destaca { $detail }, que ya no está en la ejecución.
 author-issue-invalid = El momento { $number } no encaja en esta ejecución: { $detail }
 author-issue-changed = La ejecución ha cambiado antes del momento { $number }. Comprueba que su texto aún coincide con la imagen.
-author-issue-changed-ending = La ejecución o su repetición ha cambiado. Comprueba que estos textos siguen siendo ciertos.
+author-issue-changed-ending = La ejecución o su repetición ha cambiado. Comprueba que la tarjeta final sigue siendo cierta.
 author-issue-invalid-ending = La tarjeta final no encaja en esta ejecución: { $detail }
 author-issue-invalid-story = La historia no es válida: { $detail }
 author-issue-cause = La tarjeta final necesita una causa.
