@@ -13,9 +13,8 @@ use super::drawing::{Drawing, rect};
 use super::entry::View;
 use crate::screens::has_dashboard;
 
-/// The enlargement of a system that has the slide's whole width, and of a design, which has less detail.
+/// The enlargement of a system that has the slide's whole width.
 const SYSTEM_SCALE: f64 = 1.2;
-const DESIGN_SCALE: f64 = 1.4;
 /// A narrower pane is enlarged less, and has no dashboard.
 const WIDE_PANE: f64 = 1000.0;
 
@@ -86,7 +85,7 @@ impl Pane {
         let has_graph =
             matches!(&self.snapshot.scene.board, Some(Board::Clocks(tracks)) if !tracks.graphs.is_empty());
         let has_chart = is_wide && !has_graph && has_dashboard(experiment.document());
-        let scale = if self.design.is_some() { DESIGN_SCALE } else { SYSTEM_SCALE };
+        let scale = self.design.as_ref().map_or(SYSTEM_SCALE, |picture| picture.slide_scale());
         drawing.scaled(area, if is_wide { scale } else { scale / SYSTEM_SCALE }, &mut |drawing, area| {
             let (width, height) = (area.width * 0.42, area.height * 0.45);
             let panel =

@@ -25,6 +25,8 @@ const GAP: f64 = 10.0;
 
 /// The picture of a design. It is a trait, so that its code stays in [`DESIGN_PART`].
 pub trait DesignPicture {
+    /// The enlargement of a picture that has the slide's whole width.
+    fn slide_scale(&self) -> f64;
     /// Reads the run at its cursor. The board is about the `subjects`.
     fn capture(&mut self, experiment: &Experiment, subjects: &[String], viewing_ms: f64);
 
@@ -39,6 +41,10 @@ pub fn new_picture() -> Box<dyn DesignPicture> {
 }
 
 impl DesignPicture for Status {
+    fn slide_scale(&self) -> f64 {
+        1.4
+    }
+
     fn capture(&mut self, experiment: &Experiment, subjects: &[String], viewing_ms: f64) {
         self.refresh(experiment, viewing_ms);
         let Some(run) = experiment.design() else { return };
