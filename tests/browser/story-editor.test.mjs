@@ -127,6 +127,8 @@ slowTest('a copy of a gallery story keeps its replay, and an earlier draft can b
 
   await page.goto(`${site.server.url}?lang=en${linkTo(QUIZ_STORY)}`);
   await button(page, 'Edit a copy').click();
+  // The open draft saves itself while Kafka is downloading.
+  await page.route(/kafka\.wasm/, (route) => setTimeout(() => route.continue(), 1000));
   await button(page, 'Draft, saved in this browser').click();
   await page.locator('.author-drafts .btn', { hasText: '(copy)' }).click();
   await card(page, 2).getByText('My words').waitFor();

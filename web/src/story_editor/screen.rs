@@ -16,10 +16,12 @@ use crate::browser;
 use crate::build::model::BuildMsg;
 use crate::context::{Context, SAVE_DEBOUNCE_MS, Timer};
 use crate::faults::tool::Hit;
+use crate::loading::defer::defer_until_parts_loaded;
 use crate::loading::{parts, systems};
 use crate::msg::{BrowserMsg, Msg};
 use crate::navigation::history::{clear_run_url, restore_cursor, save_run_to_history};
 use crate::navigation::open::{open_paused, show_open_error};
+use crate::navigation::request;
 use crate::navigation::suspend::{push_history_entry, return_from_story, watch_story};
 use crate::playback::model::PlaybackMsg;
 use crate::run::title::run_title;
@@ -210,11 +212,17 @@ impl EditorScreen {
     }
 }
 
-/// Opens a stored draft the way that Back opens a history entry, which also downloads its system.
+/// Opens a stored draft the way that Back opens a history entry.
 fn open_draft(id: &str, cx: &mut Context) {
     let Some(saved) = store::load(id) else { return };
+    let link = netsplit_lab::link(saved.run);
+    // Download its system first. During a later wait, the open run could save itself over the new entry.
+    let parts = systems::for_request(&request::from_link(&link));
+    if defer_until_parts_loaded(cx, &parts, &EditorMsg::OpenDraft(id.to_owned()).into()) {
+        return;
+    }
     push_history_entry(cx);
-    browser::save_run(id, &netsplit_lab::link(saved.run));
+    browser::save_run(id, &link);
     cx.dispatch.emit(BrowserMsg::UrlChanged.into());
 }
 
