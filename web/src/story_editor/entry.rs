@@ -3,6 +3,7 @@
 use netsplit_on_demand::on_demand;
 use serde_json::Value;
 
+use crate::browser;
 use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::run::undo::HistoryStep;
@@ -94,6 +95,8 @@ pub fn open_label_id(run: &Run, ui: &Ui) -> Option<&'static str> {
     match () {
         () if !ui.offers_search() || run.is_recording() || run.frame.nodes.is_empty() => None,
         () if matches!(run.screen_layout.way_back, Some((_, Msg::Editor(_)))) => None,
+        // A page that is saved as one file does not contain the editor.
+        () if browser::is_one_file() => None,
         () if has_draft(ui) => Some("story-edit"),
         () if run.scenario.moments.is_empty() => Some("story-make"),
         () => Some("story-copy"),
