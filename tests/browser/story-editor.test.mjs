@@ -86,6 +86,26 @@ test('a run becomes a story with a question, which survives a reload and is grad
   errors.none();
 });
 
+slowTest('a story ends where its author stops it, and the draft keeps the rest of the run', async () => {
+  const { page, errors } = await editCopy(linkTo({ ...QUIZ_STORY, duration: '9s' }));
+  await card(page, 1).click();
+  await restsAt(page, 3);
+  await button(page, 'End the story here').click();
+  await button(page, 'Preview').click();
+  for (const seconds of [1, 3]) {
+    await restsAt(page, seconds);
+    await button(page, 'No').click();
+    await page.locator('.time svg[role=slider]').press('End');
+  }
+  await restsAt(page, 3.001);
+  await page.locator('.endcard').waitFor();
+  await page.reload();
+  await button(page, 'Use the whole run').click();
+  await card(page, -1).getByText(/^9\ss$/).waitFor();
+  assert.equal(await page.locator('.author-issue').count(), 0);
+  errors.none();
+});
+
 slowTest('a marker drags its moment, and a new fault flags the moments after it', async () => {
   const { page, errors } = await editCopy(linkTo(QUIZ_STORY));
   const track = await page.locator('.strip').boundingBox();

@@ -28,8 +28,20 @@ pub fn without_story(scenario: Scenario) -> Scenario {
     Scenario { moments: Vec::new(), lesson: None, view, ..scenario }
 }
 
+/// Returns the part of the run that the story covers, or the reason why the run cannot end there.
+pub fn shortened(run: &Scenario, draft: &Draft) -> Result<Scenario, String> {
+    let Some(duration) = draft.end_at.filter(|end| *end < run.duration) else { return Ok(run.clone()) };
+    validate(to_value(&Scenario { duration, ..run.clone() }), catalog())
+        .map_err(|problems| problem_sentence(&problems.list[0].message))
+}
+
 /// `outcomes` are the suggested headlines of the story and of its replay.
 pub fn compose(run: &Scenario, draft: &Draft, outcomes: [&str; 2]) -> Composed {
+    let mut rejected = Vec::new();
+    let run = &shortened(run, draft).unwrap_or_else(|reason| {
+        rejected.push((Page::Ending, reason));
+        run.clone()
+    });
     let mut sources: Vec<usize> =
         (0..draft.moments.len()).filter(|index| !is_too_late(&draft.moments[*index], run)).collect();
     let start = draft.moments.iter().find_map(DraftMoment::time).unwrap_or(0);
@@ -38,8 +50,8 @@ pub fn compose(run: &Scenario, draft: &Draft, outcomes: [&str; 2]) -> Composed {
         board: draft.board.clone(),
         moments: sources.iter().map(|index| usable_moment(&draft.moments[*index])).collect(),
         ending: draft.ending.as_ref().map(|ending| usable_ending(ending, run, start, outcomes)),
+        end_at: None,
     };
-    let mut rejected = Vec::new();
     // Each round leaves out one part that is invalid in this run.
     loop {
         let mut document = to_value(run);

@@ -11,6 +11,8 @@ pub struct Draft {
     /// In chronological order.
     pub moments: Vec<DraftMoment>,
     pub ending: Option<DraftEnding>,
+    /// The time at which the story ends, unless its run ends first.
+    pub end_at: Option<Duration>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -101,6 +103,7 @@ impl Record for Draft {
         visitor.optional("board", &mut self.board);
         visitor.optional("moments", &mut self.moments);
         visitor.optional("ending", &mut self.ending);
+        visitor.optional("end_at", &mut self.end_at);
     }
 }
 

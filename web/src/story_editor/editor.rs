@@ -10,7 +10,7 @@ use netsplit_lab::scenario::record::{FieldVisitor, Record};
 use netsplit_lab::scenario::{Duration, Scenario};
 use netsplit_lab::teach::story::MomentTime;
 
-use super::compose::{Composed, compose, is_too_late};
+use super::compose::{Composed, compose, is_too_late, shortened};
 use super::draft::{Draft, DraftMoment};
 use super::entry::{Edit, Field, Page};
 use super::outcome::Outcome;
@@ -133,17 +133,31 @@ impl Editor {
 
     /// The time of the selected moment, if the run reaches it (ns).
     pub fn selected_time(&self) -> Option<u64> {
-        self.moment().filter(|it| !it.is_missed && !is_too_late(it, &self.run))?.time()
+        self.moment().filter(|it| !it.is_missed && !is_too_late(it, &self.composed.story))?.time()
+    }
+
+    /// The time at which the story ends (ns).
+    pub fn end(&self) -> u64 {
+        self.composed.story.duration.0
     }
 
     /// Returns the nearest time at which a moment can be (ns).
     pub fn clamp(&self, time: u64) -> u64 {
-        self.run.duration.0.saturating_sub(END_MARGIN).min(time)
+        self.end().saturating_sub(END_MARGIN).min(time)
     }
 
     pub fn edit(&mut self, mut edit: Edit) {
         if let Edit::AddMoment(time) | Edit::MoveMoment(time) = &mut edit {
             *time = self.clamp(*time);
+        }
+        if let Edit::EndAt(end) = &mut edit {
+            // A story that ends at one of its moments still shows that moment.
+            let with_margin = |time: u64| {
+                let last =
+                    self.draft.moments.iter().filter_map(DraftMoment::time).filter(|at| *at <= time).max();
+                time.max(last.unwrap_or(0) + END_MARGIN).next_multiple_of(END_MARGIN)
+            };
+            *end = end.map(with_margin).filter(|time| *time < self.run.duration.0);
         }
         let gesture = match edit {
             Edit::Type(field, _) => Some(Gesture::Typing(field)),
@@ -178,7 +192,7 @@ impl Editor {
     /// Rebuilds the story, after a change to the draft or to an outcome.
     pub fn recompose(&mut self) {
         let has_ending = self.draft.ending.is_some() || self.page == Page::Ending;
-        self.outcomes[0].follow(has_ending.then(|| self.run.clone()));
+        self.outcomes[0].follow(has_ending.then(|| shortened(&self.run, &self.draft).ok()).flatten());
         self.composed = compose(&self.run, &self.draft, [&self.outcomes[0].text, &self.outcomes[1].text]);
     }
 

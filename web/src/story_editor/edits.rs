@@ -17,6 +17,11 @@ impl Draft {
             (_, Edit::AddMoment(time)) if self.moments.len() < limits::MOMENTS => {
                 return self.insert(DraftMoment::at(time));
             }
+            (_, Edit::EndAt(time)) if self.end_at != time.map(Duration) => {
+                self.end_at = time.map(Duration);
+                self.ending.iter_mut().for_each(|ending| ending.is_unchecked = true);
+            }
+            (_, Edit::EndAt(_)) => {}
             // Of two moments at the same time, a reader would see only one.
             (Page::Moment(index), Edit::MoveMoment(time))
                 if self.moment_at(time).is_none_or(|it| it == index) =>

@@ -30,6 +30,8 @@ pub enum EditorMsg {
     DeleteDraft(String),
     /// Takes the place of a message that needs the workbench.
     Refuse,
+    /// Fits the timeline to the moments, after the lookahead has found their times.
+    Refresh,
 }
 
 /// The part of a story that the form shows.
@@ -48,6 +50,8 @@ pub enum Edit {
     /// Adds a moment at this time (ns).
     AddMoment(u64),
     MoveMoment(u64),
+    /// Ends the story at this time (ns), or else with its run.
+    EndAt(Option<u64>),
     Delete,
     /// Records that the page still fits the changed run.
     Confirm,

@@ -53,8 +53,8 @@ impl Editor {
             }
             (Page::Moment(index), _) => {
                 let moment = &self.draft.moments[index];
-                let end = format::duration(self.run.duration.0);
-                add(is_too_late(moment, &self.run), Impossible, "author-issue-late", &end);
+                let end = format::duration(self.end());
+                add(is_too_late(moment, &self.composed.story), Impossible, "author-issue-late", &end);
                 add(!reason.is_empty(), Impossible, "author-issue-invalid", reason);
                 add(moment.is_missed, Impossible, "author-issue-never", "");
                 for subject in &moment.spotlight.subjects {
@@ -81,7 +81,9 @@ impl Editor {
                 };
                 add(lacks(0) || lacks(1), Unfinished, "author-issue-headline", "");
             }
-            (Page::Ending, None) => {}
+            (Page::Ending, None) => {
+                add(!reason.is_empty(), Impossible, "author-issue-invalid-ending", reason)
+            }
         }
         issues
     }

@@ -31,6 +31,7 @@ use crate::shell::mode::Mode;
 use crate::shell::model::{Drawer, ShellMsg, Toast, Ui};
 use crate::stage::board::available_boards;
 use crate::stage::model::StageMsg;
+use crate::util::format;
 use crate::widgets::dom::El;
 
 /// Turns a draft's history id into that of its preview, so that reloading a preview returns to the draft.
@@ -93,7 +94,12 @@ impl EditorScreen {
         (run.view.compare, run.view.branch) = (run.view.compare && run.compare.is_some(), None);
         self.boards = available_boards(session.experiment(), &frame);
         self.frontier = session.experiment().frontier().max(cursor);
-        self.workbench = Some((without_story(session.document_without_cursor()), take(&mut cx.run.history)));
+        let mut workbench = without_story(session.document_without_cursor());
+        if self.editor.is_open {
+            // A reload or a preview comes back with the story, which may be shorter than its run.
+            (run.duration, workbench.duration) = (self.editor.run.duration, self.editor.run.duration);
+        }
+        self.workbench = Some((workbench, take(&mut cx.run.history)));
         self.editor.set_run(run, &frame);
         let issues = self.editor.issues();
         let first_of = |kind| issues.iter().find(|issue| issue.kind == kind).map(|issue| issue.page);
@@ -102,18 +108,34 @@ impl EditorScreen {
         self.editor.select(affected.or(at_cursor).unwrap_or(self.editor.page));
 
         (cx.ui.drawer, cx.ui.show_notes, cx.ui.toast) = (Drawer::Closed, false, None);
+        self.open_story(self.editor.selected_time().unwrap_or(cursor), cx);
+        (cx.focus.opener, cx.focus.pending_selector) = (None, Some(".play"));
+    }
+
+    /// Makes the story the open run, paused at `cursor` (ns).
+    fn open_story(&mut self, cursor: u64, cx: &mut Context) {
         self.editor.is_open = open_paused(cx, self.editor.composed.story.clone());
         let Some(session) = cx.run.session.as_mut().filter(|_| self.editor.is_open) else {
             return show_open_error(cx);
         };
         session.narration.is_edited = true;
-        let length = self.reach().max(cx.run.timeline_end);
+        let length = self.reach().max(cx.run.timeline_end).min(self.editor.end());
         session.playback.auto_speed = false;
         session.playback.display_auto_speed(length as f64 / 1e9 / PLAYBACK_SECONDS);
-        restore_cursor(cx, self.editor.selected_time().or(Some(cursor)));
+        restore_cursor(cx, Some(cursor.min(self.editor.end())));
         cx.ui.mode = Mode::Story;
-        (cx.focus.opener, cx.focus.pending_selector) = (None, Some(".play"));
         self.publish(cx);
+    }
+
+    /// Publishes an edit. A run has a fixed length, so it is reopened if the story's end has moved.
+    fn publish_edit(&mut self, cx: &mut Context) {
+        match cx.run.session.as_ref().filter(|session| session.duration() != self.editor.end()) {
+            Some(session) => {
+                self.frontier = self.frontier.max(session.experiment().frontier());
+                self.open_story(session.now(), cx);
+            }
+            None => self.publish(cx),
+        }
     }
 
     /// Returns to the workbench. The run leaves its story behind, so that no moment can get in the way of a change.
@@ -157,7 +179,7 @@ impl EditorScreen {
     fn reach(&self) -> u64 {
         let last =
             self.editor.draft.moments.iter().filter_map(DraftMoment::time).fold(self.frontier, u64::max);
-        last.min(self.editor.run.duration.0)
+        self.editor.draft.end_at.map_or(last, |end| end.0).min(self.editor.end())
     }
 
     fn show_selected(&self, cx: &mut Context) {
@@ -195,8 +217,13 @@ impl EditorScreen {
             cx.ui.toast = None;
         }
         let is_typing = matches!(edit, Edit::Type(..));
+        let previous_end = self.editor.end();
         self.editor.edit(edit);
-        self.publish(cx);
+        self.publish_edit(cx);
+        if self.editor.end() != previous_end {
+            let text = translate("author-end-moved", &[("time", format::time(self.editor.end()))]);
+            cx.show_toast(Toast::undoable(text, NOTICE_MS));
+        }
         if !is_typing {
             self.show_selected(cx);
         }
@@ -253,13 +280,13 @@ impl Screen for EditorScreen {
                 save_run_to_history(cx);
             }
             EditorMsg::Share(msg) if self.require_complete(cx) => cx.dispatch.emit(*msg),
-            EditorMsg::Preview | EditorMsg::Share(_) => {}
+            EditorMsg::Preview | EditorMsg::Share(_) | EditorMsg::Refresh => {}
             EditorMsg::Select(page) => self.select(page, cx),
             EditorMsg::Edit(edit) => self.edit(edit, cx),
             EditorMsg::Step(step) => {
                 cx.ui.toast = None;
                 self.editor.step(step);
-                self.publish(cx);
+                self.publish_edit(cx);
                 self.show_selected(cx);
             }
             EditorMsg::OpenDraft(id) => open_draft(&id, cx),
@@ -344,8 +371,7 @@ impl Screen for EditorScreen {
         if self.editor.selected_time() != time {
             cx.dispatch.emit(EditorMsg::Select(self.editor.page).into());
         } else if has_new_times {
-            // Any message refreshes the timeline's scale.
-            cx.dispatch.emit(Msg::LoadParts(Vec::new()));
+            cx.dispatch.emit(EditorMsg::Refresh.into());
         }
         let to_fix = self.editor.outcomes[0].violation.clone();
         let Some(outcome) = self.editor.outcomes.iter_mut().find(|it| it.is_pending()) else { return false };

@@ -117,6 +117,30 @@ fn a_changed_run_flags_the_moments_that_it_affects_and_keeps_their_text() {
 }
 
 #[test]
+fn a_story_can_end_before_its_run() {
+    let mut editor = open(&json!([{"at": "1s", "text": "a"}, {"at": "3s", "text": "b"}]));
+    editor.select(Page::Ending);
+    write(&mut editor, Field::Cause, "A crash.");
+    let outcome = |editor: &mut Editor| {
+        while !editor.outcomes[0].advance(None) {}
+        editor.outcomes[0].text.clone()
+    };
+    let whole_run = outcome(&mut editor);
+    editor.edit(Edit::EndAt(Some(SECOND)));
+    assert_eq!(to_value(&editor.composed.story)["duration"], "1001ms");
+    assert_eq!(worst_issues(&editor), [None, Some(Impossible)]);
+    assert_eq!(editor.issues_of(Page::Ending)[0].kind, Unchecked);
+    assert_ne!(outcome(&mut editor), whole_run);
+    editor.step(Undo);
+    assert_eq!((editor.end(), captions(&editor)), (4 * SECOND, vec!["a", "b"]));
+
+    // A run cannot end during its warm-up.
+    editor.step(Redo);
+    change_run(&mut editor, |run| run.workload = from_value(&json!({"warm_up": "2s"})).unwrap());
+    assert_eq!((editor.end(), editor.issues_of(Page::Ending)[0].kind), (4 * SECOND, Impossible));
+}
+
+#[test]
 fn a_replay_needs_only_a_valid_setting() {
     let mut editor = open(&json!([{"at": "1s", "text": "a"}]));
     editor.select(Page::Ending);

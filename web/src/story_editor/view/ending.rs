@@ -62,8 +62,13 @@ impl View<'_> {
         };
         let hint_id = ending.headline.is_empty().then_some("author-suggested");
         let offer = self.toggle("author-offer-replay", replay.is_some(), Edit::ToggleReplay);
+        let time = self
+            .time_field("story-end", Some(self.editor.end()), self.editor.run.duration.0, |time| {
+                Edit::EndAt(Some(time))
+            })
+            .attr("aria-label", raw_message("author-end-time"));
         fragment()
-            .child(el("header").child(el("h2").child(raw_message("author-ending"))).child(delete))
+            .child(el("header").child(el("h2").child(raw_message("author-ending"))).child(time).child(delete))
             .child(self.warnings())
             .child(section("author-result", hint_id, Field::Headline, &ending.headline, self.suggestion(0)))
             .child(section("ending-cause", None, Field::Cause, &ending.cause, String::new()))

@@ -6,8 +6,9 @@ mod moment;
 mod picks;
 mod player;
 
-use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::scenario::limits;
+use netsplit_lab::i18n::numbers::normalize_input;
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::scenario::{Duration, limits};
 use yew::prelude::*;
 
 use super::editor::Editor;
@@ -18,7 +19,9 @@ use crate::context::Context;
 use crate::msg::Msg;
 use crate::run::session::Session;
 use crate::screens::{Region, Stages};
-use crate::widgets::controls::{input_value, switch};
+use crate::shell::model::ShellMsg;
+use crate::util::format;
+use crate::widgets::controls::{input_value, switch, text_field};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
@@ -105,6 +108,21 @@ impl View<'_> {
             .attr("maxlength", max_chars as u64)
             .value(value)
             .on_input(self.cx.dispatch.reform(to_msg))
+    }
+
+    /// Renders a field for a time up to `latest` (ns).
+    fn time_field(&self, key: &str, time: Option<u64>, latest: u64, to_edit: fn(u64) -> Edit) -> El {
+        let to_msg = move |event: Event| -> Msg {
+            let text = normalize_input(&input_value(&event));
+            match text.parse::<Duration>().or_else(|_| format!("{text}s").parse()) {
+                Ok(time) if time.0 <= latest => EditorMsg::Edit(to_edit(time.0)).into(),
+                _ => {
+                    ShellMsg::ShowToast(translate("author-bad-time", &[("end", format::time(latest))])).into()
+                }
+            }
+        };
+        text_field(key, time.map(format::time).unwrap_or_default(), self.cx.dispatch.reform(to_msg))
+            .class("author-field author-time")
     }
 
     /// Says why the selected page does not fit the run. What is merely unfinished is left to the moments' cards.

@@ -1,20 +1,16 @@
 //! The selected moment's caption and form.
 
-use netsplit_lab::i18n::numbers::normalize_input;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::lesson::{Answer, Question};
-use netsplit_lab::scenario::{Duration, limits};
-use yew::prelude::*;
+use netsplit_lab::scenario::limits;
 
 use super::{View, heading, labeled};
-use crate::msg::Msg;
-use crate::shell::model::ShellMsg;
 use crate::stage::board::view::board_id;
 use crate::story_editor::draft::DraftMoment;
 use crate::story_editor::edits::MIN_ANSWERS;
 use crate::story_editor::entry::{Edit, EditorMsg, Field, Page};
 use crate::util::format;
-use crate::widgets::controls::{dropdown, input_value, option, text_field};
+use crate::widgets::controls::{dropdown, option};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
@@ -39,9 +35,11 @@ impl View<'_> {
 
     pub(super) fn moment_form(&self, index: usize) -> El {
         let draft = &self.editor.draft.moments[index];
+        let time =
+            self.time_field(&format!("moment-{index}"), draft.time(), self.editor.end(), Edit::MoveMoment);
         let header = el("header")
             .child(el("h2").child(translate("author-moment", &[("number", (index + 1).to_string())])))
-            .child(self.time_field(index, draft))
+            .child(time.attr("aria-label", raw_message("author-time")))
             .child(self.edit_button("btn sm", Edit::Delete).child(raw_message("author-delete")));
         let can_move = !self.session.playback.playing && self.editor.draft.moment_at(self.now()).is_none();
         let move_here = can_move.then(|| {
@@ -66,22 +64,6 @@ impl View<'_> {
                     .child(heading("author-prediction", Some("author-optional")).child(ask))
                     .child(question.map(|question| self.question_fields(question))),
             )
-    }
-
-    fn time_field(&self, index: usize, draft: &DraftMoment) -> El {
-        let end = self.editor.run.duration;
-        let to_msg = move |event: Event| -> Msg {
-            let text = normalize_input(&input_value(&event));
-            match text.parse::<Duration>().or_else(|_| format!("{text}s").parse()) {
-                Ok(time) if time <= end => EditorMsg::Edit(Edit::MoveMoment(time.0)).into(),
-                _ => ShellMsg::ShowToast(translate("author-bad-time", &[("end", format::duration(end.0))]))
-                    .into(),
-            }
-        };
-        let time = draft.time().map(format::time).unwrap_or_default();
-        text_field(&format!("moment-{index}"), time, self.cx.dispatch.reform(to_msg))
-            .class("author-field author-time")
-            .attr("aria-label", raw_message("author-time"))
     }
 
     fn spotlight_section(&self, draft: &DraftMoment) -> El {

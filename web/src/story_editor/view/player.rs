@@ -41,9 +41,26 @@ impl View<'_> {
         let cards = moments().map(|(index, moment)| self.moment_card(index, moment));
         fragment()
             .child(
-                el("div").class("author-player").child(player(run, ui, timeline, refs, dispatch)).child(add),
+                el("div")
+                    .class("author-player")
+                    .child(player(run, ui, timeline, refs, dispatch))
+                    .child(self.end_button())
+                    .child(add),
             )
             .child(el("div").class("author-cards").child(el("div").children(cards)).child(self.ending_card()))
+    }
+
+    /// Renders the button that ends the story at the playhead, or that brings back the rest of the run.
+    fn end_button(&self) -> El {
+        let (draft, now) = (&self.editor.draft, self.now());
+        if draft.end_at.is_some() {
+            return self.edit_button("btn line", Edit::EndAt(None)).child(raw_message("author-whole-run"));
+        }
+        let has_begun = draft.moments.iter().filter_map(DraftMoment::time).any(|time| time <= now);
+        self.edit_button("btn line", Edit::EndAt(Some(now)))
+            .bool_attr("disabled", !has_begun || now >= self.editor.end())
+            .child(icon("i-flag", ""))
+            .child(raw_message("author-end-here"))
     }
 
     /// Renders a marker. It is only for pointers, because the moment's card and its time field do the same.
@@ -106,7 +123,9 @@ impl View<'_> {
         self.card(
             Page::Ending,
             icon("i-flag", ""),
-            el("b").child(el("span").child(raw_message(title_id))),
+            el("b")
+                .child(el("span").child(raw_message(title_id)))
+                .child(el("small").child(format::duration(self.editor.end()))),
             &text,
         )
     }
