@@ -11,6 +11,7 @@ use super::drawing::{Drawing, Paragraph, bold, divide, inset, rect, regular, tex
 use super::pane::{Key, Pane};
 use crate::run::lookahead::MomentCue;
 use crate::run::session::Session;
+use crate::story::ending::sections;
 use crate::util::format;
 
 /// The size of a slide, and the number of a PNG's or a video's pixels per unit.
@@ -123,14 +124,15 @@ fn ending_card(session: &Session) -> Vec<Paragraph> {
         return headline(impact.map_or(raw_message("pace-end"), |impact| &impact.sentence));
     };
     let mut card = headline(&ending.headline);
-    let cause_id = if ending.fix.is_empty() { "ending-explanation" } else { "ending-cause" };
-    for (label_id, text) in [(cause_id, &ending.cause), ("ending-fix", &ending.fix)] {
-        if !text.is_empty() {
-            card.push(Paragraph::new(raw_message(label_id), bold(20.0), "ink-2").after(28.0));
-            card.push(Paragraph::new(text, regular(24.0), "ink").after(4.0));
+    for (heading_id, text) in sections(&ending, &session.scenario) {
+        match heading_id {
+            Some(id) => card.extend([
+                Paragraph::new(raw_message(id), bold(20.0), "ink-2").after(28.0),
+                Paragraph::new(text, regular(24.0), "ink").after(4.0),
+            ]),
+            None => card.push(Paragraph::new(text, bold(22.0), "blue").after(18.0)),
         }
     }
-    card.push(Paragraph::new(&ending.setting, bold(22.0), "blue").after(18.0));
     card
 }
 

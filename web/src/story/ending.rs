@@ -79,24 +79,28 @@ pub fn ending_card(run: &Run, ui: &Ui, score: Option<El>, dispatch: &Callback<Ms
     )
 }
 
-/// Renders the headline, the cause, the fix and the name of the setting. An ending without a fix is a
-/// success, unless the story is the result of a search.
+/// Lists the cause, the fix, the setting and the sources, each after the message id of its heading. The setting has
+/// no heading. An ending without a fix is a success, unless the story is the result of a search.
+pub fn sections<'a>(ending: &'a Ending, story: &'a Scenario) -> Vec<(Option<&'static str>, &'a String)> {
+    let has_topic = |topic: &str| story.topics.iter().any(|other| other == topic);
+    let is_failure = !ending.fix.is_empty() || has_topic(STORY_TOPIC);
+    let mut sections = vec![
+        (Some(if is_failure { "ending-cause" } else { "ending-explanation" }), &ending.cause),
+        (Some("ending-fix"), &ending.fix),
+        (None, &ending.setting),
+    ];
+    sections.extend(has_topic(INCIDENT_TOPIC).then_some((Some("ending-sources"), &story.notes)));
+    sections.retain(|(_, text)| !text.is_empty());
+    sections
+}
+
+/// Renders the headline and the [`sections`].
 pub fn conclusion(ending: &Ending, story: &Scenario) -> El {
-    let is_counterexample = story.topics.iter().any(|topic| topic == STORY_TOPIC);
-    let sources = story.topics.iter().any(|topic| topic == INCIDENT_TOPIC).then_some(&story.notes);
-    let entry = |term_id: &str, text: &String| {
-        fragment().child(el("dt").child(translate(term_id, &[]))).child(el("dd").child(text))
-    };
-    let has_fix = !ending.fix.is_empty();
-    let setting = (!ending.setting.is_empty()).then(|| el("dd").child(el("code").child(&ending.setting)));
-    let entries = el("dl")
-        .child(entry(
-            if has_fix || is_counterexample { "ending-cause" } else { "ending-explanation" },
-            &ending.cause,
-        ))
-        .child(has_fix.then(|| entry("ending-fix", &ending.fix)))
-        .child(setting)
-        .child(sources.map(|sources| entry("ending-sources", sources)));
+    let entries =
+        sections(ending, story).into_iter().fold(el("dl"), |list, (heading_id, text)| match heading_id {
+            Some(id) => list.child(el("dt").child(translate(id, &[]))).child(el("dd").child(text)),
+            None => list.child(el("dd").child(el("code").child(text))),
+        });
     fragment().child(el("h2").child(&ending.headline)).child(entries)
 }
 
