@@ -15,7 +15,7 @@ use crate::lecture::pane::Key;
 /// The size of a card before the map is stretched, which is also the largest, and the gap below it.
 const CARD: (f64, f64) = (190.0, 104.0);
 const ROW_GAP: f64 = 12.0;
-/// The size of a card that can just hold its name. If not even that fits, the text shrinks too.
+/// The size of a card that can just hold its name.
 const MIN_CARD: (f64, f64) = (58.0, 21.0);
 /// The height that a map leaves free for a callout, unless its cards would then be less than half as high as they can be.
 const CALLOUT_ROOM: f64 = 58.0;
@@ -31,13 +31,27 @@ fn inner_size(layout: &Layout) -> (f64, f64) {
     (layout.width - 2.0 * MARGIN, layout.height - 2.0 * MARGIN)
 }
 
-/// Stretches each axis on its own.
-fn stretched(layout: &Layout, area: Rect) -> Layout {
+/// Returns the scale at which the whole map fits an area, with cards that are at least [`MIN_CARD`].
+pub fn scale_to_fit(layout: &Layout, area: Rect) -> f64 {
+    let (width, height) = inner_size(layout);
+    (area.width / width * CARD.0 / MIN_CARD.0)
+        .min(area.height / height * CARD.1 / MIN_CARD.1)
+        .clamp(0.05, 1.0)
+}
+
+/// Stretches each axis on its own. A map that is too large overflows the area, with the part `focus` in view.
+fn stretched(layout: &Layout, area: Rect, focus: usize) -> Layout {
     let (width, height) = inner_size(layout);
     let reserved = if area.height - CALLOUT_ROOM >= height / 2.0 { CALLOUT_ROOM } else { 0.0 };
-    let [scale_x, scale_y] = [area.width / width, (area.height - reserved) / height].map(|it| it.min(1.0));
-    let (left, top) =
-        ((area.width - width * scale_x) / 2.0, ((area.height - height * scale_y) / 2.0).max(reserved));
+    // Returns an axis's scale and offset.
+    let fit = |room: f64, reserved: f64, length: f64, min_scale: f64, focus: f64| {
+        let scale = ((room - reserved) / length).clamp(min_scale, 1.0);
+        let (spare, centered) = (room - length * scale, room / 2.0 - (focus - MARGIN) * scale);
+        (scale, if spare < 0.0 { centered.clamp(spare, 0.0) } else { (spare / 2.0).max(reserved) })
+    };
+    let focus = layout.cards[focus].center();
+    let (scale_x, left) = fit(area.width, 0.0, width, MIN_CARD.0 / CARD.0, focus.x);
+    let (scale_y, top) = fit(area.height, reserved, height, MIN_CARD.1 / CARD.1, focus.y);
     let place = |x: f64, y: f64| (left + (x - MARGIN) * scale_x, top + (y - MARGIN) * scale_y);
     let mut layout = Layout { width: area.width, height: area.height, ..layout.clone() };
     for card in &mut layout.cards {
@@ -58,37 +72,34 @@ pub fn draw(
     spotlight: &Spotlight,
     elapsed_ms: f64,
 ) {
-    let (width, height) = inner_size(layout);
-    let fit = (area.width / width * CARD.0 / MIN_CARD.0).min(area.height / height * CARD.1 / MIN_CARD.1);
-    drawing.scaled(area, fit.clamp(0.05, 1.0), &mut |drawing, area| {
-        let layout = stretched(layout, area);
-        for (index, wire) in layout.wires.iter().enumerate() {
-            draw_wire(drawing, status, index, wire);
+    let subject = spotlight
+        .subjects
+        .first()
+        .and_then(|it| status.design.parts.iter().position(|part| part.name == part_of_subject(it)));
+    let layout = stretched(layout, area, subject.unwrap_or(0));
+    for (index, wire) in layout.wires.iter().enumerate() {
+        draw_wire(drawing, status, index, wire);
+    }
+    for dot in &status.dots {
+        if let Some(at) = point_along(&layout.wires[dot.edge].points, dot.progress(elapsed_ms)) {
+            draw_call(drawing, at, dot.has_failed);
         }
-        for dot in &status.dots {
-            if let Some(at) = point_along(&layout.wires[dot.edge].points, dot.progress(elapsed_ms)) {
-                draw_call(drawing, at, dot.has_failed);
-            }
-        }
-        for wire in &layout.wires {
-            draw_steps(drawing, wire);
-        }
-        for (part, bounds) in layout.cards.iter().enumerate() {
-            card::draw(drawing, *bounds, status, part, &spotlight.subjects);
-        }
-        let subject = spotlight.subjects.first().filter(|_| !spotlight.callout.is_empty());
-        if let Some(part) = subject
-            .and_then(|it| status.design.parts.iter().position(|part| part.name == part_of_subject(it)))
-        {
-            let callout = layout.callout(part, &spotlight.callout, (area.width, area.height));
-            drawing.line(&callout.line, ("ink", 1.5), "none");
-            drawing.boxes(&[callout.bounds], 6.0, "ink", ("none", 0.0));
-            drawing.paragraphs(
-                inset(callout.bounds, 10.0, 6.0),
-                &[Paragraph::new(&spotlight.callout, bold(13.5), "ink-inv")],
-            );
-        }
-    });
+    }
+    for wire in &layout.wires {
+        draw_steps(drawing, wire);
+    }
+    for (part, bounds) in layout.cards.iter().enumerate() {
+        card::draw(drawing, *bounds, status, part, &spotlight.subjects);
+    }
+    if let Some(part) = subject.filter(|_| !spotlight.callout.is_empty()) {
+        let callout = layout.callout(part, &spotlight.callout, (area.width, area.height));
+        drawing.line(&callout.line, ("ink", 1.5), "none");
+        drawing.boxes(&[callout.bounds], 6.0, "ink", ("none", 0.0));
+        drawing.paragraphs(
+            inset(callout.bounds, 10.0, 6.0),
+            &[Paragraph::new(&spotlight.callout, bold(13.5), "ink-inv")],
+        );
+    }
 }
 
 fn draw_wire(drawing: &mut Drawing, status: &Status, index: usize, wire: &Wire) {
@@ -166,4 +177,21 @@ pub fn legend(status: &Status) -> Vec<Key> {
         it.line(&across, ("bad", 1.3), FAULTY_DASHES)
     });
     keys
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_map_that_is_too_large_keeps_its_cards_readable_and_its_focus_in_view() {
+        let (layout, area) =
+            (columns::arrange(&[CARD; 30], &[], 4.0 * CARD.0, ROW_GAP), rect(0.0, 0.0, 150.0, 80.0));
+        assert!(scale_to_fit(&layout, area) < 1.0);
+        for focus in 0..30 {
+            let card = stretched(&layout, area, focus).cards[focus];
+            assert!(card.width.round() >= MIN_CARD.0 && card.height.round() >= MIN_CARD.1);
+            assert_eq!(area.grow(1.0).union(card), area.grow(1.0));
+        }
+    }
 }

@@ -21,7 +21,7 @@ use crate::shape::Color;
 use code::CodeFont;
 pub(crate) use describe::describe;
 
-const MIN_WIDTH_FOR_SIDE_BY_SIDE: f64 = 620.0;
+const MIN_WIDTH_FOR_SIDE_BY_SIDE: f64 = 590.0;
 /// The width at which the tags of two versions fit.
 const DATA_WIDTH: f64 = 330.0;
 const MIN_TRANSCRIPT_HEIGHT: f64 = 170.0;
