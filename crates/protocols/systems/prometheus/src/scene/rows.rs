@@ -52,7 +52,7 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality, 
         for (firing_at, ended_at) in periods().filter_map(|period| Some((period.firing_at?, period.ended_at)))
         {
             let bar = Span::bar(firing_at, ended_at.unwrap_or(context.now()));
-            row.push(bar.tone(Tone::Bad).label(text!("scene-prometheus-firing")));
+            row.push(bar.id("firing").tone(Tone::Bad).label(text!("scene-prometheus-firing")));
         }
         row.spans.retain(|span| span.to >= board.from);
         if row.spans.is_empty() {
