@@ -50,7 +50,15 @@ impl SetupMsg {
             Self::SetParam { section, id, value } => {
                 params::set(scenario, *section, id, value.clone());
             }
-            Self::SetNodeCount(count) => scenario.system.nodes = Some(*count),
+            Self::SetNodeCount(count) => {
+                let before = catalog.node_names(scenario).unwrap_or_default();
+                scenario.system.nodes = Some(*count);
+                // A removed node takes its own settings with it.
+                let after = catalog.node_names(scenario).unwrap_or_default();
+                for name in before.iter().filter(|name| !after.contains(name)) {
+                    scenario.system.overrides.remove(name);
+                }
+            }
             Self::SetRestartTime(time) => scenario.system.restart_time = *time,
             Self::SetService(name) => scenario.system.set_service(Some(name.clone())),
             Self::SetManifest(text, workers) => {
@@ -96,6 +104,15 @@ mod tests {
     use netsplit_lab::default_scenario;
 
     use super::*;
+
+    #[test]
+    fn a_smaller_cluster_drops_the_overrides_of_its_removed_nodes() {
+        let mut scenario = default_scenario("leader_election", "raft");
+        scenario.system.nodes = Some(5);
+        scenario.system.overrides = ["n3", "n4"].map(|name| (name.to_owned(), Default::default())).into();
+        SetupMsg::SetNodeCount(3).apply(catalog(), &mut scenario);
+        assert_eq!(Vec::from_iter(scenario.system.overrides.keys()), ["n3"]);
+    }
 
     #[test]
     fn each_message_changes_only_its_own_setting() {
