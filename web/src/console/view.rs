@@ -76,12 +76,12 @@ fn session(console: &Console, index: usize, dispatch: &Callback<Msg>) -> El {
     let args = [("session", session.label.clone())];
     let name = translate("script-session", &args);
     let is_blocked = session.status == Some(Status::Blocked);
-    // Only a phone hides the other sessions' inputs. Elsewhere, Tab goes straight from one input to the next.
-    let heading = button("script-name", Control::Select(index), dispatch)
-        .attr("aria-pressed", is_selected)
-        .optional_attr("tabindex", (!browser::is_phone()).then_some("-1"))
-        .child(el("b").child(&name))
-        .child(badge(session));
+    // Only a phone hides the other sessions' inputs, and needs tabs.
+    let heading = if browser::is_phone() {
+        button("script-name", Control::Select(index), dispatch).attr("aria-pressed", is_selected)
+    } else {
+        el("div").class("script-name")
+    };
     let result = el("output")
         .class(if session.status == Some(Status::Failed) { "c-bad" } else { "" })
         .attr("id", format!("script-result-{index}"))
@@ -89,7 +89,7 @@ fn session(console: &Console, index: usize, dispatch: &Callback<Msg>) -> El {
         .child(&session.result);
     let text = &console.prompts[index].text;
     let input = text_area(Field::Prompt(index), text, dispatch)
-        .attr("aria-label", name)
+        .attr("aria-label", &name)
         .attr("aria-describedby", format!("script-result-{index} script-note"))
         .attr("aria-invalid", console.error.as_ref().is_some_and(|(invalid, _)| *invalid == index))
         .attr(
@@ -105,7 +105,7 @@ fn session(console: &Console, index: usize, dispatch: &Callback<Msg>) -> El {
         .class(if is_selected { "script-session selected" } else { "script-session" })
         .attr("data-session", index as u64)
         .bool_attr("data-blocked", is_blocked)
-        .child(heading)
+        .child(heading.child(el("b").child(name)).child(badge(session)))
         .child(result)
         .child(el("div").class("script-prompt").child(input).child(run))
 }
