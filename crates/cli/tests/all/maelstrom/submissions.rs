@@ -71,7 +71,7 @@ fn a_dozen_untidy_solutions_get_full_marks() {
         ("di_LATE_104_9002_lib-1.js", library),
         ("ed_105_9003_hw.zip", &zip(&[("hw/echo.js", RIGHT), ("__MACOSX/hw/._echo.js", b"\0")])),
         ("flo.ZIP", &zip(&[("hw\\main.js", requires), ("hw\\Lib\\index.js", library)])),
-        ("gus/a.zip", &zip(&[("b.zip", &zip(&[("echo.js", RIGHT)]))])),
+        ("gus/a.zip", &zip(&[("b.zip", &zip(&[("../echo.js", RIGHT)]))])),
         ("hal/echo.js", WRONG),
         ("hal/final (2).js", RIGHT),
         ("hal/old.js", b"("),
@@ -105,6 +105,11 @@ fn different_students_are_not_merged() {
     {
         write(folder, "download.zip", zip(&[(ada, RIGHT), (bo, WRONG), (".DS_Store", b"")]));
         assert_eq!(column(&grade(folder, &["download.zip"]), "status"), ["passed", "failed"]);
+    }
+    let [ada, bo] = ["Ada_1_assignsubmission_file/echo.js", "Bo_2_assignsubmission_file/echo.js"];
+    for (second, statuses) in [(bo, &["passed", "failed"][..]), ("old/echo.js", &["passed"])] {
+        write(folder, "outer.zip", zip(&[("inner.zip", &zip(&[(ada, RIGHT), (second, WRONG)]))]));
+        assert_eq!(column(&grade(folder, &["outer.zip"]), "status"), statuses);
     }
     assert_output(&run(folder, "exercise grade echo task.json"), 2, &["not a zip archive", "exercise check"]);
 }
@@ -202,7 +207,7 @@ fn a_bad_submission_affects_only_its_row() {
     };
     write(folder, "model.js", RIGHT);
     let cases = [
-        (zip(&[("../../echo.js", RIGHT), ("..\\..\\main.js", RIGHT)]), "outside the submission"),
+        (zip(&[("a/../../../echo.js", RIGHT), ("a\\..\\..\\..\\main.js", RIGHT)]), "outside the submission"),
         (zip(&[("echo.js", b"require('../../../model.js');")]), "outside its own"),
         ((0..3).fold(solution.clone(), |inner, _| zip(&[("a.zip", &inner)])), "more than 3 deep"),
         (zip(&[(&("a/".repeat(40) + "echo.js"), RIGHT)]), "more than 32 deep"),

@@ -39,6 +39,13 @@ impl Entry {
         self.path.len() == 1 && !self.is_folder()
     }
 
+    /// Lists the contents of this zip archive, from an unnamed copy in the folder `scratch`.
+    pub(super) fn list_archive(&self, scratch: &Path) -> io::Result<Vec<Self>> {
+        let mut copy = tempfile::tempfile_in(scratch)?;
+        self.copy_to(&mut copy)?;
+        list_zip(copy).map_err(io::Error::other)
+    }
+
     /// Copies the contents, up to the size that the entry claims to have.
     pub(super) fn copy_to(&self, target: &mut impl Write) -> io::Result<()> {
         // Reading past the end also makes the zip library verify the checksum.
@@ -73,8 +80,9 @@ pub(super) fn list_zip(file: File) -> Result<Vec<Entry>, String> {
         let entry = directory.entry(index).map_err(invalid)?;
         let name = entry.name().map_err(invalid)?;
         // Some Windows programs separate folders with backslashes.
-        let path: Vec<String> =
-            name.split(['/', '\\']).filter(|part| !matches!(*part, "" | ".")).map(String::from).collect();
+        let parts = name.split(['/', '\\']).filter(|part| !matches!(*part, "" | "."));
+        // `zip hw.zip ../echo.js` stores the leading `..`, and `unzip` drops it too.
+        let path: Vec<String> = parts.skip_while(|part| *part == "..").map(String::from).collect();
         let contents = if name.ends_with(['/', '\\']) {
             Contents::Folder
         } else if entry.is_symlink() {

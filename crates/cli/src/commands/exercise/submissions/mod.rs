@@ -5,7 +5,7 @@ mod entries;
 pub(super) mod names;
 mod unpack;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::path::Path;
 
@@ -63,10 +63,27 @@ pub(super) fn collect(
             entry.path.first().is_some_and(|name| !names::is_hidden(name))
         });
     }
+    if let [only] = &entries[..]
+        && let Some(download) = open_download(only)
+    {
+        entries = download;
+    }
     if entries.is_empty() {
         return Err(invalid("there are no submissions in it".to_owned()));
     }
     Ok(group(entries, exercise_id))
+}
+
+/// Lists an archive's contents if they have several students' prefixes. Any other archive is one student's work.
+fn open_download(entry: &Entry) -> Option<Vec<Entry>> {
+    if !unpack::is_archive(&entry.path) || names::split_prefix(&entry.path[0]).is_some() {
+        return None;
+    }
+    let mut entries = entry.list_archive(scratch_folder().ok()?.path()).ok()?;
+    entries.retain(|entry| !names::is_hidden(&entry.path[0]));
+    let students: BTreeSet<&str> =
+        entries.iter().filter_map(|entry| Some(names::platform(&entry.path[0])?.0)).collect();
+    (students.len() > 1).then_some(entries)
 }
 
 /// Whether everything is inside one folder that is not a student's, as it is after compressing a folder.

@@ -18,7 +18,12 @@ pub(super) fn is_auxiliary(name: &str) -> bool {
 
 /// Splits a name into the prefix that identifies a student, and the name of the file that they uploaded.
 pub(super) fn split_prefix(name: &str) -> Option<(&str, &str)> {
-    moodle(name).or_else(|| blackboard(name)).or_else(|| canvas(name)).filter(|(_, file)| !file.is_empty())
+    platform(name).filter(|(_, file)| !file.is_empty())
+}
+
+/// Like [`split_prefix`], but also accepts a student's folder, whose name has only the prefix.
+pub(super) fn platform(name: &str) -> Option<(&str, &str)> {
+    moodle(name).or_else(|| blackboard(name)).or_else(|| canvas(name))
 }
 
 /// `Ada Lovelace_17_assignsubmission_file_echo.js`

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use tempfile::TempDir;
 
-use super::entries::{Entry, list_zip};
+use super::entries::Entry;
 use super::names::{is_auxiliary, original_name};
 use crate::commands::maelstrom::languages;
 use crate::commands::maelstrom::program::has_extension;
@@ -107,9 +107,7 @@ impl Unpacked {
             if archive_depth == MAX_ARCHIVE_DEPTH {
                 return refuse(format!("archives are nested more than {MAX_ARCHIVE_DEPTH} deep"));
             }
-            let mut archive = tempfile::tempfile_in(&self.scratch)?;
-            entry.copy_to(&mut archive)?;
-            return self.add_all(&list_zip(archive).map_err(io::Error::other)?, path, archive_depth + 1);
+            return self.add_all(&entry.list_archive(self.scratch.path())?, path, archive_depth + 1);
         }
         let target = self.root.join(PathBuf::from_iter(path));
         fs::create_dir_all(target.parent().unwrap_or(&self.root))?;
@@ -151,6 +149,6 @@ fn is_source(path: &[String]) -> bool {
     path.last().is_some_and(|name| languages::is_source(Path::new(&original_name(name))))
 }
 
-fn is_archive(path: &[String]) -> bool {
+pub(super) fn is_archive(path: &[String]) -> bool {
     is_own(path) && path.last().is_some_and(|name| has_extension(Path::new(name), &["zip"]))
 }
