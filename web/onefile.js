@@ -23,6 +23,8 @@ const begin = async (
   const values = Uint8Array.from({ length: 128 }, (_, code) => digits.indexOf(String.fromCharCode(code)));
   /** @type {[string, string][]} */
   const made = [];
+  /** @type {string[]} */
+  let ids = [];
   // Styles come first, for the loading screen. Scripts come last, because they need the URLs of the other files.
   const rank = (/** @type {[string, [string, string]]} */ [, [type]]) => Number(type.includes('javascript')) - Number(type.includes('css'));
   for (const [address, [type, data]] of Object.entries(files).sort((a, b) => rank(a) - rank(b))) {
@@ -40,7 +42,13 @@ const begin = async (
       document.head.append(Object.assign(document.createElement('style'), { nonce, textContent: new TextDecoder().decode(content) }));
       continue;
     }
-    if (type.includes('javascript')) {
+    if (address === 'message-ids') {
+      ids = new TextDecoder().decode(content).split('\n');
+    } else if (address.startsWith('words-')) {
+      // Puts back the ids that `shrinkBundles` has removed. An empty line is a message that only other languages have.
+      const lines = new TextDecoder().decode(content).split('\n');
+      content = [...ids.flatMap((id, at) => (lines[at] ? [id + lines[at]] : [])), ...lines.slice(ids.length)].join('\n');
+    } else if (type.includes('javascript')) {
       let text = new TextDecoder().decode(content).replaceAll('${lang}', document.documentElement.lang);
       for (const [name, there] of made) text = text.replaceAll(`./${name}`, there);
       // The scripts also build URLs for files that were left out, which throws if the base is a blob URL.
@@ -75,14 +83,23 @@ const packed = async (/** @type {Blob} */ content) => {
 };
 
 /**
- * Removes all scenarios but one from a language bundle, which has messages, a blank line, and one line per scenario.
- * @param {string} bundle
+ * Shrinks the language bundles. Each has one line per message, sorted by id, then a blank line and one line per scenario.
+ * The ids move to a file that all languages share, and only one scenario stays.
+ * @param {[string, string][]} bundles each bundle's address and text
  * @param {string} galleryId
+ * @returns {[string, string][]} the ids, followed by the bundles
  */
-const withOneScenario = (bundle, galleryId) => {
-  const start = bundle.indexOf('\n\n') + 2;
-  const line = bundle.slice(start).split('\n').find((candidate) => candidate.startsWith(`${galleryId}\t`));
-  return bundle.slice(0, start) + (line ? `${line}\n` : '');
+const shrinkBundles = (bundles, galleryId) => {
+  const parsed = bundles.map(([address, text]) => {
+    const [messages, scenarios] = text.split('\n\n').map((section) => section.split('\n'));
+    const lines = new Map(messages.map((line) => [line.split('\0')[0], line]));
+    return { address, lines, scenario: scenarios.filter((line) => line.startsWith(`${galleryId}\t`)) };
+  });
+  const ids = [...new Set(parsed.flatMap(({ lines }) => [...lines.keys()]))].sort();
+  /** @type {[string, string][]} */
+  const shrunk = parsed.map(({ address, lines, scenario }) =>
+    [address, [...ids.map((id) => lines.get(id)?.slice(id.length) ?? ''), '', ...scenario, ''].join('\n')]);
+  return [['message-ids', ids.join('\n')], ...shrunk];
 };
 
 /**
@@ -124,11 +141,13 @@ export async function make(run, systems, galleryId) {
   page.querySelector('meta[charset]')?.after(put('meta', { 'http-equiv': 'Content-Security-Policy', content: policy }));
   /** @type {Record<string, [string, string]>} */
   const kept = {};
+  /** @type {[string, string][]} */
+  const bundles = [];
   for (const [address, response] of all) {
-    const type = response.headers.get('Content-Type') ?? '';
-    if (address.startsWith('words-')) kept[address] = [type, await packed(new Blob([withOneScenario(await response.text(), galleryId)]))];
-    else kept[address] = [type, await packed(await response.blob())];
+    if (address.startsWith('words-')) bundles.push([address, await response.text()]);
+    else kept[address] = [response.headers.get('Content-Type') ?? '', await packed(await response.blob())];
   }
+  for (const [address, text] of shrinkBundles(bundles, galleryId)) kept[address] = ['text/plain', await packed(new Blob([text]))];
   const script = `(${begin})(${JSON.stringify(kept)}, ${JSON.stringify(run)}, ${JSON.stringify(languages)}, '${nonce}', '${DIGITS}');`;
   page.body.append(put('script', { type: 'module', nonce }, script));
   return new Blob(['<!doctype html>\n', page.documentElement.outerHTML], { type: 'text/html' });
