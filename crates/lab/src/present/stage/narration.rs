@@ -130,3 +130,19 @@ fn shared_card(clients: &[&Actor]) -> Actor {
     }
     card
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_shared_card_counts_only_the_clients_in_the_state_that_it_names() {
+        let clients = ["timed out", "rejected", "rejected"].map(|state| {
+            let mut client = Actor::new(0, String::new());
+            client.state = Note::new(state.to_owned(), Tone::Bad);
+            client
+        });
+        let text = shared_card(&clients.each_ref()).state.text;
+        assert!(text.contains('2') && text.contains("rejected"), "{text}");
+    }
+}
