@@ -74,12 +74,12 @@ slowTest('a video can be canceled, and a finished one plays', async () => {
   const { name, bytes } = await save(page, 'Save as WebM');
   // The page's content security policy allows no media.
   await page.goto('about:blank');
-  const { width, duration } = await page.evaluate(async (src) => {
+  const { width, duration, isFullRange } = await page.evaluate(async (src) => {
     const video = Object.assign(document.createElement('video'), { src, muted: true });
     await video.play();
-    return { width: video.videoWidth, duration: video.duration };
+    return { width: video.videoWidth, duration: video.duration, isFullRange: new VideoFrame(video).colorSpace.fullRange };
   }, `data:video/webm;base64,${bytes.toString('base64')}`);
-  assert.deepEqual([name, width, downloads], ['my-story.webm', 1920, 1]);
+  assert.deepEqual([name, width, downloads, isFullRange], ['my-story.webm', 1920, 1, false]);
   // The rests at two captions, the question, its answer and the end card take 19 seconds.
   assert.ok(duration > 19 && duration < 40, `${duration} s`);
   errors.none();

@@ -1,6 +1,9 @@
 // Encodes SVG images as a video, with the browser's encoder and Mediabunny's muxers. web/src/lecture/video.rs drives it.
 
-import { BufferTarget, CanvasSource, Mp4OutputFormat, Output, Quality, WebMOutputFormat, getFirstEncodableVideoCodec } from 'mediabunny';
+import {
+  BufferTarget, Mp4OutputFormat, Output, Quality, VideoSample, VideoSampleSource, WebMOutputFormat, getFirstEncodableVideoCodec,
+} from 'mediabunny';
+import { COLOR_SPACE, toI420 } from './video-colors.js';
 
 /** @type {Record<string, { codecs: import('mediabunny').VideoCodec[], create: () => import('mediabunny').OutputFormat }>} */
 const CONTAINERS = {
@@ -43,15 +46,16 @@ export async function formats(...frameFormat) {
 export function open(extension, ...frameFormat) {
   const [width, height, frameRate] = frameFormat;
   const canvas = Object.assign(document.createElement('canvas'), { width, height });
+  const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d', { willReadFrequently: true }));
   const output = new Output({ format: CONTAINERS[extension].create(), target: new BufferTarget() });
-  /** @type {CanvasSource | undefined} */
+  /** @type {VideoSampleSource | undefined} */
   let source;
   let position = 0;
 
   const start = async () => {
     const codec = await findCodec(extension, frameFormat);
     if (!codec) throw new Error(`no encoder for ${extension}`);
-    const track = new CanvasSource(canvas, { codec, quality, keyFrameInterval: 4 });
+    const track = new VideoSampleSource({ codec, quality, keyFrameInterval: 4 });
     output.addVideoTrack(track, { frameRate });
     await output.start();
     return track;
@@ -61,10 +65,13 @@ export function open(extension, ...frameFormat) {
     /** Appends an image that stays for a number of frames. */
     async add(/** @type {string} */ svg, /** @type {number} */ frames) {
       source ??= await start();
-      canvas.getContext('2d')?.drawImage(await loadImage(svg), 0, 0, width, height);
+      context.drawImage(await loadImage(svg), 0, 0, width, height);
+      const pixels = toI420(context.getImageData(0, 0, width, height));
       for (const end = position + frames; position < end;) {
         const length = Math.min(end - position, MAX_HELD_FRAMES);
-        await source.add(position / frameRate, length / frameRate);
+        const timing = { timestamp: position / frameRate, duration: length / frameRate };
+        const sample = new VideoSample(pixels, { format: 'I420', codedWidth: width, codedHeight: height, colorSpace: COLOR_SPACE, ...timing });
+        await source.add(sample).finally(() => sample.close());
         position += length;
       }
     },
