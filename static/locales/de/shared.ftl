@@ -699,7 +699,7 @@ ending-again = Noch einmal ansehen
 ending-try = Selbst ausprobieren
 ending-next = Weiter: { $title }
 ending-name = Auswirkung auf die Clients
-ending-outage-open = { $time } lang war keine Anfrage erfolgreich, und das System hatte sich nicht erholt, als die Clients aufhörten.
+ending-outage-open = { $time } lang war keine Anfrage erfolgreich, und der Ausfall war noch nicht vorbei.
 ending-outage = { $time } lang war keine Anfrage erfolgreich.
 ending-served = { $count ->
     [0] Jede Anfrage wurde beantwortet.
@@ -717,7 +717,7 @@ ending-lost = { $count ->
    *[other] { $count } bestätigte Writes gingen
  } verloren.
 ending-dots = Jeder Punkt ist eine Anfrage zum Zeitpunkt des Sendens. Je höher der Punkt, desto länger hat der Client gewartet.
-ending-crosses = Kreuze sind erfolglose Anfragen.
+ending-crosses = Ein Kreuz ist eine Anfrage, die fehlschlug oder noch wartete.
 ending-of = { $answered } von { $asked }
 ending-answered = Anfragen beantwortet
 ending-longest = längste Wartezeit

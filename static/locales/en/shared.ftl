@@ -712,7 +712,7 @@ ending-again = Watch again
 ending-try = Try it yourself
 ending-next = Next: { $title }
 ending-name = Impact on clients
-ending-outage-open = No request succeeded for { $time }, and the system had not recovered when the clients stopped.
+ending-outage-open = No request succeeded for { $time }, and the outage was still not over.
 ending-outage = No request succeeded for { $time }.
 # $count is the number of unanswered requests.
 ending-served = { $count ->
@@ -732,7 +732,7 @@ ending-lost = { $count ->
    *[other] { $count } acknowledged writes were
  } lost.
 ending-dots = Each dot is a request, at the time when it was sent. The higher the dot, the longer the client waited.
-ending-crosses = Crosses are requests that did not succeed.
+ending-crosses = A cross is a request that failed or was still waiting.
 ending-of = { $answered } of { $asked }
 # Each of the next four follows a number.
 ending-answered = requests answered

@@ -704,7 +704,7 @@ ending-again = Ver de nuevo
 ending-try = Pruébalo tú
 ending-next = Siguiente: { $title }
 ending-name = Impacto en los clientes
-ending-outage-open = Ninguna petición tuvo éxito durante { $time }, y el sistema no se había recuperado cuando los clientes pararon.
+ending-outage-open = Ninguna petición tuvo éxito durante { $time }, y la interrupción aún no había terminado.
 ending-outage = Ninguna petición tuvo éxito durante { $time }.
 ending-served = { $count ->
     [0] Todas las peticiones recibieron respuesta.
@@ -722,7 +722,7 @@ ending-lost = { $count ->
    *[other] Se perdieron { $count } escrituras confirmadas
  }.
 ending-dots = Cada punto es una petición, en el instante de su envío. Cuanto más alto está, más esperó el cliente.
-ending-crosses = Las cruces son peticiones sin éxito.
+ending-crosses = Una cruz es una petición que falló o que seguía esperando.
 ending-of = { $answered } de { $asked }
 ending-answered = peticiones respondidas
 ending-longest = espera más larga

@@ -37,10 +37,7 @@ fn an_outage_that_lasts_to_the_end_is_not_reported_as_recovered() {
         let lookahead = lookahead_to_end(&without_majority(lasts));
         let impact = lookahead.client_impact().expect("the run has ended");
         assert!(impact.outage.is_some_and(|(from, to)| to - from > 10 * SECOND), "{impact:?}");
-        assert_eq!(
-            (impact.recovered, impact.sentence.contains("had not recovered")),
-            (recovered, !recovered)
-        );
+        assert_eq!((impact.recovered, impact.sentence.contains("still not over")), (recovered, !recovered));
         let plan = lookahead.plan();
         assert!(recovered || plan.segments().iter().all(|segment| !segment.why.contains("succeed again")));
     }
