@@ -58,13 +58,16 @@ author-ending = Schlusskarte
 author-end-here = Geschichte hier beenden
 author-whole-run = Ganzen Lauf verwenden
 author-end-time = Zeitpunkt, zu dem die Geschichte endet
-author-end-moved = Die Geschichte endet jetzt bei { $time }.
 author-write-ending = Schluss schreiben
 author-write-ending-hint = Nenne Ergebnis, Ursache und Lösung.
 author-ending-preview = Die Schlusskarte, wie deine Studierenden sie sehen
 author-result = Ergebnis
 author-suggested = Vorschlag aus dem Lauf
 author-simulating = Der Lauf wird bis zum Ende simuliert …
+author-unanswered = { $count ->
+    [one] Insgesamt war { $count } Anfrage nicht erfolgreich.
+   *[other] Insgesamt waren { $count } Anfragen nicht erfolgreich.
+ }
 author-setting = Angezeigt als
 author-offer-replay = Eine Wiederholung anbieten
 author-add-setting = Einstellung hinzufügen
@@ -73,6 +76,7 @@ author-replay-outcome = Mit dieser Änderung: { $outcome }
 author-original-outcome = Ohne sie: { $outcome }
 author-replay-default = Dies ist derselbe Lauf, aber mit { $settings }.
 author-replay-caption = Text der Wiederholung
+author-replay-late = Dieser Text entfällt, weil die Geschichte vorher endet.
 author-replay-result = Ergebnis der Wiederholung
 author-replay-cause = Erklärung dieses Ergebnisses
 

@@ -60,13 +60,16 @@ author-ending = End card
 author-end-here = End the story here
 author-whole-run = Use the whole run
 author-end-time = Time at which the story ends
-author-end-moved = The story now ends at { $time }.
 author-write-ending = Write the end card
 author-write-ending-hint = Give the result, the cause and the fix.
 author-ending-preview = The end card, as your students will see it
 author-result = Result
 author-suggested = Suggested from the run
 author-simulating = Simulating to the end of the run…
+author-unanswered = { $count ->
+    [one] In all, { $count } request did not succeed.
+   *[other] In all, { $count } requests did not succeed.
+ }
 author-setting = Shown as
 author-offer-replay = Offer a replay
 author-add-setting = Add a setting
@@ -75,6 +78,7 @@ author-replay-outcome = With this change: { $outcome }
 author-original-outcome = Without it: { $outcome }
 author-replay-default = This is the same run, but with { $settings }.
 author-replay-caption = Caption of the replay
+author-replay-late = This caption is left out, because the story ends before its time.
 author-replay-result = Result of the replay
 author-replay-cause = Explanation of that result
 

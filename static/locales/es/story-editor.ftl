@@ -58,13 +58,16 @@ author-ending = Tarjeta final
 author-end-here = Terminar la historia aquí
 author-whole-run = Usar toda la ejecución
 author-end-time = Instante en que termina la historia
-author-end-moved = La historia termina ahora a los { $time }.
 author-write-ending = Escribir el final
 author-write-ending-hint = Indica el resultado, la causa y la solución.
 author-ending-preview = La tarjeta final, tal como la verán tus estudiantes
 author-result = Resultado
 author-suggested = Sugerido a partir de la ejecución
 author-simulating = Simulando hasta el final de la ejecución…
+author-unanswered = { $count ->
+    [one] En total, { $count } petición no tuvo éxito.
+   *[other] En total, { $count } peticiones no tuvieron éxito.
+ }
 author-setting = Se muestra como
 author-offer-replay = Ofrecer una repetición
 author-add-setting = Añadir un ajuste
@@ -73,6 +76,7 @@ author-replay-outcome = Con este cambio: { $outcome }
 author-original-outcome = Sin él: { $outcome }
 author-replay-default = Esta es la misma ejecución, pero con { $settings }.
 author-replay-caption = Texto de la repetición
+author-replay-late = Este texto se omite porque la historia termina antes.
 author-replay-result = Resultado de la repetición
 author-replay-cause = Explicación de ese resultado
 

@@ -114,7 +114,11 @@ fn usable_moment(draft: &DraftMoment) -> DraftMoment {
 }
 
 fn or_default(text: &str, default: &str, max_chars: usize) -> String {
-    if is_blank(text) { default.chars().take(max_chars).collect() } else { text.to_owned() }
+    match () {
+        () if !is_blank(text) => text.to_owned(),
+        () if default.chars().count() <= max_chars => default.to_owned(),
+        () => default.chars().take(max_chars - 1).chain(['…']).collect(),
+    }
 }
 
 /// Fills in the defaults. The replay's caption appears at `start` (ns), unless it has a time of its own.
@@ -123,8 +127,12 @@ fn usable_ending(draft: &DraftEnding, run: &Scenario, start: u64, outcomes: [&st
     let changes = replay.map(|replay| describe_changes(replay, run)).unwrap_or_default();
     let usable_replay = |replay: &Replay| {
         let caption = default_caption(&changes);
-        let mut moments: Vec<_> =
-            replay.moments.iter().filter(|it| !is_blank(&it.moment.text)).map(usable_moment).collect();
+        let mut moments: Vec<_> = replay
+            .moments
+            .iter()
+            .filter(|it| !is_blank(&it.moment.text) && !is_too_late(it, run))
+            .map(usable_moment)
+            .collect();
         if moments.is_empty() {
             moments.push(DraftMoment::default());
             moments[0].moment.text.clone_from(&caption);

@@ -20,6 +20,8 @@ impl Draft {
             (_, Edit::EndAt(time)) if self.end_at != time.map(Duration) => {
                 self.end_at = time.map(Duration);
                 self.ending.iter_mut().for_each(|ending| ending.is_unchecked = true);
+                // The author should see the result that the story now ends with.
+                return time.map_or(page, |_| Page::Ending);
             }
             (_, Edit::EndAt(_)) => {}
             // Of two moments at the same time, a reader would see only one.

@@ -3,6 +3,7 @@
 use netsplit_lab::Experiment;
 use netsplit_lab::check::client_impact::impact_after_warm_up;
 use netsplit_lab::i18n::labels::promise_outcome;
+use netsplit_lab::i18n::text::translate_count;
 use netsplit_lab::scenario::Scenario;
 
 use super::compose::without_story;
@@ -57,7 +58,7 @@ impl Outcome {
             self.text = if self.violation.is_some() || !experiment.instance().has_clients() {
                 guarantees.status(false).text
             } else {
-                impact_after_warm_up(experiment).sentence
+                describe_impact(experiment)
             };
             let fixed = to_fix.filter(|id| guarantees.has_kept(id));
             if let Some(kept) =
@@ -72,5 +73,16 @@ impl Outcome {
         }
         self.experiment = None;
         true
+    }
+}
+
+/// Adds the number of failed requests to an outage, which may be short even though many requests fail around it.
+fn describe_impact(experiment: &Experiment) -> String {
+    let impact = impact_after_warm_up(experiment);
+    match impact.asked - impact.answered {
+        count if impact.outage.is_some() && count > impact.refused => {
+            format!("{} {}", impact.sentence, translate_count("author-unanswered", count))
+        }
+        _ => impact.sentence,
     }
 }

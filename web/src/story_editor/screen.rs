@@ -31,7 +31,6 @@ use crate::shell::mode::Mode;
 use crate::shell::model::{Drawer, ShellMsg, Toast, Ui};
 use crate::stage::board::available_boards;
 use crate::stage::model::StageMsg;
-use crate::util::format;
 use crate::widgets::dom::El;
 
 /// Turns a draft's history id into that of its preview, so that reloading a preview returns to the draft.
@@ -217,13 +216,8 @@ impl EditorScreen {
             cx.ui.toast = None;
         }
         let is_typing = matches!(edit, Edit::Type(..));
-        let previous_end = self.editor.end();
         self.editor.edit(edit);
         self.publish_edit(cx);
-        if self.editor.end() != previous_end {
-            let text = translate("author-end-moved", &[("time", format::time(self.editor.end()))]);
-            cx.show_toast(Toast::undoable(text, NOTICE_MS));
-        }
         if !is_typing {
             self.show_selected(cx);
         }
