@@ -64,7 +64,7 @@ pub fn console(console: &Console, format: ScriptFormat, dispatch: &Callback<Msg>
         None => el("p").child(console.remark.clone().unwrap_or_default()),
     };
     el("section")
-        .class("script")
+        .class(if console.sessions.len() <= 2 { "script script-pair" } else { "script" })
         .attr("aria-label", raw_message("console-title"))
         .child(el("div").class("script-sessions").children(sessions))
         .child(note.attr("id", "script-note").attr("role", "status"))
