@@ -34,6 +34,7 @@ pub fn slides(reel: &Reel, slides: &[(Content, AttrValue)], dispatch: &Callback<
         let buttons = [(ImageFormat::Png, "PNG"), (ImageFormat::Svg, "SVG")].map(save);
         // `Drawing` has escaped the story's text.
         el("li")
+            .key(number.clone())
             .child(el("div").child(Html::from_html_unchecked(svg.clone())))
             .child(el("p").child(el("span").class("grow").child(&number)).children(buttons))
     };

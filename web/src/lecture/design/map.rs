@@ -47,7 +47,14 @@ fn stretched(layout: &Layout, area: Rect, focus: usize) -> Layout {
     let fit = |room: f64, reserved: f64, length: f64, min_scale: f64, focus: f64| {
         let scale = ((room - reserved) / length).clamp(min_scale, 1.0);
         let (spare, centered) = (room - length * scale, room / 2.0 - (focus - MARGIN) * scale);
-        (scale, if spare < 0.0 { centered.clamp(spare, 0.0) } else { (spare / 2.0).max(reserved) })
+        // The room for the callout is on the side that is nearer to its part.
+        let margin = (spare / 2.0).max(reserved);
+        let offset = match () {
+            () if spare < 0.0 => centered.clamp(spare, 0.0),
+            () if focus - MARGIN > 0.6 * length => spare - margin,
+            () => margin,
+        };
+        (scale, offset)
     };
     let focus = layout.cards[focus].center();
     let (scale_x, left) = fit(area.width, 0.0, width, MIN_CARD.0 / CARD.0, focus.x);
