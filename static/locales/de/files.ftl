@@ -56,3 +56,4 @@ file-recording-fixed = Dies ist eine Aufzeichnung echter Prozesse, die sich nur 
 file-recording-no-link = Eine Aufzeichnung passt weder in einen Link noch in eine gespeicherte Seite. Sie lässt sich als Datei recording.jsonl weitergeben.
 file-recording-reopen = Aufzeichnung erneut öffnen
 file-recording-reopen-why = Dieser Lauf ist eine Aufzeichnung, die weder ein Link noch das Neuladen wiederherstellen kann. Ziehe die Datei recording.jsonl auf diese Seite.
+share-local-lead = Dieser Link funktioniert nur auf diesem Computer. Um den Lauf zu teilen, verschicke die HTML-Datei.

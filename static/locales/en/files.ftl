@@ -59,3 +59,4 @@ file-recording-fixed = This is a recording of real processes, so it can only be 
 file-recording-no-link = A recording does not fit in a link or a saved page. Share its recording.jsonl file instead.
 file-recording-reopen = Open the recording again
 file-recording-reopen-why = This run is a recording, which neither a link nor a reload can restore. Drop its recording.jsonl file on this page.
+share-local-lead = This link works only on this computer. To share the run, send the HTML file.

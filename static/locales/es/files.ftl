@@ -56,3 +56,4 @@ file-recording-fixed = Esta es una grabación de procesos reales, así que solo 
 file-recording-no-link = Una grabación no cabe en un enlace ni en una página guardada. Comparte su archivo recording.jsonl.
 file-recording-reopen = Vuelve a abrir la grabación
 file-recording-reopen-why = Esta ejecución es una grabación, que no se puede restaurar con un enlace ni al recargar. Suelta su archivo recording.jsonl en esta página.
+share-local-lead = Este enlace solo funciona en este equipo. Para compartir la ejecución, envía el archivo HTML.

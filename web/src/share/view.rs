@@ -177,7 +177,12 @@ fn link_tab(props: &IslandProps, info: &ShareInfo) -> El {
         let description = el("span").child(el("b").child(raw_message(label_id))).child("  ").child(text);
         el("li").child(icon("i-ok", "i16")).child(description).child(el("em"))
     };
-    let lead = raw_message(if info.opens_at_start { "author-link-lead" } else { "share-lead" });
+    let is_local = info.cursor_url.starts_with("file:");
+    let lead = raw_message(match () {
+        () if is_local => "share-local-lead",
+        () if info.opens_at_start => "author-link-lead",
+        () => "share-lead",
+    });
     let body = el("div")
         .class("body")
         .child(el("p").class("lead").child(lead))
@@ -188,7 +193,7 @@ fn link_tab(props: &IslandProps, info: &ShareInfo) -> El {
         )))
         .child(el("ul").class("facts").children(info.contents.iter().map(row)));
     let length_note = translate_count(length_note_id, length as u64);
-    fragment().child(body).child(el("footer").child(el("span").child(length_note)))
+    fragment().child(body).child((!is_local).then(|| el("footer").child(el("span").child(length_note))))
 }
 
 fn copy_button(props: &IslandProps, text: &str, label: &'static str) -> El {
