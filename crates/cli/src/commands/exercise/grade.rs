@@ -91,9 +91,11 @@ fn print_summary(submissions: &[Submission], grades: &[Grade]) {
     );
     let readable: Vec<_> =
         submissions.iter().zip(grades).filter(|(_, grade)| grade.best.status != Status::Unreadable).collect();
-    if let [(submission, grade)] = readable[..]
-        && !grade.others.is_empty()
-    {
+    let may_be_class = |grade: &Grade| {
+        let names = grade.others.iter().chain([&grade.best]).flat_map(|candidate| candidate.path.split('/'));
+        !grade.others.is_empty() && (readable.len() == 1 || submissions::names::has_several_students(names))
+    };
+    for (submission, grade) in readable.iter().filter(|(_, grade)| may_be_class(grade)) {
         output::print_error_line(&format!(
             "note: \"{}\" was graded as one student's work. If it contains the whole class, pass its path instead.",
             submission.name_of(&grade.best.path)

@@ -111,6 +111,10 @@ fn different_students_are_not_merged() {
         write(folder, "outer.zip", zip(&[("inner.zip", &zip(&[(ada, RIGHT), (second, WRONG)]))]));
         assert_eq!(column(&grade(folder, &["outer.zip"]), "status"), statuses);
     }
+    for class in ["classes/a.zip", "classes/b.zip"] {
+        write(folder, class, zip(&[(ada, RIGHT), (bo, WRONG)]));
+    }
+    assert_output(&run(folder, "exercise grade task.json classes"), 0, &["\"b.zip\" was graded as one"]);
     assert_output(&run(folder, "exercise grade echo task.json"), 2, &["not a zip archive", "exercise check"]);
 }
 

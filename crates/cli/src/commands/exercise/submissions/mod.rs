@@ -5,7 +5,7 @@ mod entries;
 pub(super) mod names;
 mod unpack;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fs::File;
 use std::path::Path;
 
@@ -81,9 +81,7 @@ fn open_download(entry: &Entry) -> Option<Vec<Entry>> {
     }
     let mut entries = entry.list_archive(scratch_folder().ok()?.path()).ok()?;
     entries.retain(|entry| !names::is_hidden(&entry.path[0]));
-    let students: BTreeSet<&str> =
-        entries.iter().filter_map(|entry| Some(names::platform(&entry.path[0])?.0)).collect();
-    (students.len() > 1).then_some(entries)
+    names::has_several_students(entries.iter().map(|entry| entry.path[0].as_str())).then_some(entries)
 }
 
 /// Whether everything is inside one folder that is not a student's, as it is after compressing a folder.

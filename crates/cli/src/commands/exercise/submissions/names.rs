@@ -21,8 +21,14 @@ pub(super) fn split_prefix(name: &str) -> Option<(&str, &str)> {
     platform(name).filter(|(_, file)| !file.is_empty())
 }
 
+/// Whether these names of files and folders have the prefixes of more than one student.
+pub(crate) fn has_several_students<'a>(names: impl Iterator<Item = &'a str>) -> bool {
+    let mut prefixes = names.filter_map(|name| Some(platform(name)?.0));
+    prefixes.next().is_some_and(|first| prefixes.any(|prefix| prefix != first))
+}
+
 /// Like [`split_prefix`], but also accepts a student's folder, whose name has only the prefix.
-pub(super) fn platform(name: &str) -> Option<(&str, &str)> {
+fn platform(name: &str) -> Option<(&str, &str)> {
     moodle(name).or_else(|| blackboard(name)).or_else(|| canvas(name))
 }
 

@@ -110,6 +110,9 @@ impl Unpacked {
             return self.add_all(&entry.list_archive(self.scratch.path())?, path, archive_depth + 1);
         }
         let target = self.root.join(PathBuf::from_iter(path));
+        if target.exists() {
+            return refuse("this file was left out, because another one has the same name".to_owned());
+        }
         fs::create_dir_all(target.parent().unwrap_or(&self.root))?;
         let mut options = File::options();
         // Uploading a program removes its permission to execute.
