@@ -189,6 +189,10 @@ slowTest('a saved file has every language, but only the systems of its run', asy
     await switchLanguage(saved, lang);
     await saved.locator('.run-bar h1', { hasText: titleIn(lang, id) }).waitFor();
   }
+  await saved.getByRole('button', { name: 'Share', exact: true }).click();
+  await saved.getByText('This link works only on this computer.').waitFor();
+  assert.equal(await saved.getByRole('tab', { name: 'Embed' }).count(), 0);
+  await saved.keyboard.press('Escape');
   await saved.evaluate(() => { location.hash = '#glossary'; });
   await saved.locator('.termcard').first().waitFor();
   await switchLanguage(saved, 'de');

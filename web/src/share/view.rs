@@ -124,7 +124,8 @@ pub fn share_dialog(
             .child(icon(icon_id, "i16"))
             .child(raw_message(label_id))
     };
-    let tabs = el("div").class("tabs").attr("role", "tablist").children(TABS.into_iter().map(tab_button));
+    let offered = TABS.into_iter().filter(|(tab, ..)| *tab != ShareTab::Embed || !is_local(info));
+    let tabs = el("div").class("tabs").attr("role", "tablist").children(offered.map(tab_button));
     let body = match form.tab {
         ShareTab::Link => link_tab(props, info),
         ShareTab::Embed => embed_tab(props, info, &form.embed, on_edit),
@@ -140,6 +141,11 @@ pub fn share_dialog(
     };
     let offers_lecture = info.embed_content == crate::embed::Content::Story && form.tab != ShareTab::Embed;
     fragment().child(tabs).child(body).child(offers_lecture.then(|| lecture_footer(props)))
+}
+
+/// Whether the page is a saved file, whose address is of no use to anyone else.
+fn is_local(info: &ShareInfo) -> bool {
+    info.cursor_url.starts_with("file:")
 }
 
 fn lecture_footer(props: &IslandProps) -> El {
@@ -177,9 +183,8 @@ fn link_tab(props: &IslandProps, info: &ShareInfo) -> El {
         let description = el("span").child(el("b").child(raw_message(label_id))).child("  ").child(text);
         el("li").child(icon("i-ok", "i16")).child(description).child(el("em"))
     };
-    let is_local = info.cursor_url.starts_with("file:");
     let lead = raw_message(match () {
-        () if is_local => "share-local-lead",
+        () if is_local(info) => "share-local-lead",
         () if info.opens_at_start => "author-link-lead",
         () => "share-lead",
     });
@@ -193,7 +198,7 @@ fn link_tab(props: &IslandProps, info: &ShareInfo) -> El {
         )))
         .child(el("ul").class("facts").children(info.contents.iter().map(row)));
     let length_note = translate_count(length_note_id, length as u64);
-    fragment().child(body).child((!is_local).then(|| el("footer").child(el("span").child(length_note))))
+    fragment().child(body).child((!is_local(info)).then(|| el("footer").child(el("span").child(length_note))))
 }
 
 fn copy_button(props: &IslandProps, text: &str, label: &'static str) -> El {
