@@ -78,7 +78,7 @@ author-replay-outcome = With this change: { $outcome }
 author-original-outcome = Without it: { $outcome }
 author-replay-default = This is the same run, but with { $settings }.
 author-replay-caption = Caption of the replay
-author-replay-late = This caption is left out, because the story ends before its time.
+author-replay-late = This caption is left out, because it would appear after the story has ended.
 author-replay-result = Result of the replay
 author-replay-cause = Explanation of that result
 
