@@ -71,7 +71,11 @@ export function open(extension, ...frameFormat) {
         const length = Math.min(end - position, MAX_HELD_FRAMES);
         const timing = { timestamp: position / frameRate, duration: length / frameRate };
         const sample = new VideoSample(pixels, { format: 'I420', codedWidth: width, codedHeight: height, colorSpace: COLOR_SPACE, ...timing });
-        await source.add(sample).finally(() => sample.close());
+        try {
+          await source.add(sample);
+        } finally {
+          sample.close();
+        }
         position += length;
       }
     },
