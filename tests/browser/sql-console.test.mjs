@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { linkTo } from './links.mjs';
-import { clickNode, suite } from './support.mjs';
+import { clickNode, drawn, suite } from './support.mjs';
 
 const site = suite();
 
@@ -22,6 +22,8 @@ test('typed statements block, survive a reload, and are searched and replayed at
   assert.equal(await input('A').inputValue(), 'SELECT * FROM users');
   await run('A', 'BEGIN; -- A\nSELECT * FROM t;\nUPDATE t SET value = 1', '2 rows updated');
   await run('B', 'BEGIN; SELECT * FROM t; UPDATE t SET value = 2; COMMIT', 'Blocked, 1 queued');
+  // A reload returns to the time of the last frame.
+  await drawn(page);
   await page.reload();
   await shows('Blocked, 1 queued');
   await input('A').press('ArrowUp');
