@@ -153,13 +153,15 @@ impl Composer {
         let is_ending = content == Content::Ending;
         let moment = if is_ending { session.current_moment().map(|cue| cue.index) } else { content.moment() };
         let is_upcoming = matches!(content, Content::Caption(cue) if cue.upcoming);
+        let mut moments = session.lookahead.iter().flat_map(|lookahead| lookahead.moments());
+        let has_passed = moments.any(|(index, time)| Some(index) == moment && time < session.now());
         for (index, (pane, experiment)) in self.panes.iter_mut().zip(session.experiments()).enumerate() {
             pane.capture(experiment, &session.scenario, moment, viewing_ms);
             if is_ending {
                 pane.options.spotlight = Default::default();
             }
-            // A callout describes the first run, once its moment has occurred.
-            if index > 0 || is_upcoming {
+            // A callout describes the first run at its moment, and may be false at any other time.
+            if index > 0 || is_upcoming || has_passed {
                 pane.options.spotlight.callout.clear();
             }
         }
