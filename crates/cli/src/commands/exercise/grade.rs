@@ -91,10 +91,8 @@ fn print_summary(submissions: &[Submission], grades: &[Grade]) {
     );
     let readable: Vec<_> =
         submissions.iter().zip(grades).filter(|(_, grade)| grade.best.status != Status::Unreadable).collect();
-    let may_be_class = |grade: &Grade| {
-        let names = grade.others.iter().chain([&grade.best]).flat_map(|candidate| candidate.path.split('/'));
-        !grade.others.is_empty() && (readable.len() == 1 || submissions::names::has_several_students(names))
-    };
+    let may_be_class =
+        |grade: &Grade| grade.has_several_students() || (readable.len() == 1 && !grade.others.is_empty());
     for (submission, grade) in readable.iter().filter(|(_, grade)| may_be_class(grade)) {
         output::print_error_line(&format!(
             "note: \"{}\" was graded as one student's work. If it contains the whole class, pass its path instead.",
@@ -120,7 +118,7 @@ fn row(
 ) -> Vec<String> {
     let goal_count = exercise.goals.len();
     let mut cells = vec![
-        submission.name_of(&best.path).to_owned(),
+        submission.name_of(&best.path),
         submission.with_prefix(&best.file),
         best.status.id().to_owned(),
         best.passed_count.to_string(),

@@ -114,6 +114,12 @@ fn different_students_are_not_merged() {
     for class in ["classes/a.zip", "classes/b.zip"] {
         write(folder, class, zip(&[(ada, RIGHT), (bo, WRONG)]));
     }
+    let rows = grade(folder, &["classes"]);
+    assert_eq!(column(&rows, "status"), ["passed", "failed", "passed", "failed"]);
+    assert_eq!(rows[3]["submission"], "b.zip/Bo_2_assignsubmission_file");
+    // Beside a student's own archive, the others may be single submissions too.
+    write(folder, "classes/cy.zip", zip(&[("echo.js", RIGHT)]));
+    assert!(grade(folder, &["classes"])[1]["warnings"].contains("several students"));
     assert_output(&run(folder, "exercise grade task.json classes"), 0, &["\"b.zip\" was graded as one"]);
     assert_output(&run(folder, "exercise grade echo task.json"), 2, &["not a zip archive", "exercise check"]);
 }
@@ -149,9 +155,10 @@ fn the_solution_is_found_among_other_files() {
     write(folder, "in/cy/mine.js", "(");
     write(folder, "in/cy/notes.txt", "I could not get node.on() to work.");
     write(folder, "in/di.txt", "Sorry, I was ill.");
+    write(folder, "in/ed.zip", zip(&[("echo.js", b"("), ("../echo.js", RIGHT)]));
     let rows = grade(folder, &["in"]);
-    assert_eq!(column(&rows, "file"), ["ada.txt", "echo", "mine.js", ""]);
-    assert_eq!(column(&rows, "status"), ["passed", "passed", "could_not_run", "unreadable"]);
+    assert_eq!(column(&rows, "file"), ["ada.txt", "echo", "mine.js", "", "echo.js"]);
+    assert_eq!(column(&rows, "status"), ["passed", "passed", "could_not_run", "unreadable", "passed"]);
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Lists and reads the files in a folder or a zip archive.
 
+use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, BufReader, Read, Write};
 use std::path::{Path, PathBuf};
@@ -11,6 +12,8 @@ use super::names::is_metadata;
 
 const MAX_ARCHIVE_ENTRIES: usize = 200_000;
 const MAX_ARCHIVE_BYTES: u128 = 16 << 30;
+/// The folder for an archive's `../` files, if they have the same names as others.
+const PARENT_FOLDER: &str = "parent-folder";
 const SYMBOLIC_LINK: &str = "this is a symbolic link, which may point to another student's work";
 
 /// A file or a folder.
@@ -75,13 +78,14 @@ pub(super) fn list_zip(file: File) -> Result<Vec<Entry>, String> {
         return Err(format!("the archive has more than {MAX_ARCHIVE_ENTRIES} files"));
     }
     let archive = Arc::new(Mutex::new(archive));
-    let mut entries = Vec::new();
+    let (mut entries, mut from_parent) = (Vec::new(), Vec::new());
     for index in 0..directory.len() {
         let entry = directory.entry(index).map_err(invalid)?;
         let name = entry.name().map_err(invalid)?;
         // Some Windows programs separate folders with backslashes.
         let parts = name.split(['/', '\\']).filter(|part| !matches!(*part, "" | "."));
         // `zip hw.zip ../echo.js` stores the leading `..`, and `unzip` drops it too.
+        let list = if parts.clone().next() == Some("..") { &mut from_parent } else { &mut entries };
         let path: Vec<String> = parts.skip_while(|part| *part == "..").map(String::from).collect();
         let contents = if name.ends_with(['/', '\\']) {
             Contents::Folder
@@ -93,9 +97,15 @@ pub(super) fn list_zip(file: File) -> Result<Vec<Entry>, String> {
             Contents::Zipped(archive.clone(), index)
         };
         if !path.is_empty() && !path.iter().any(|part| is_metadata(part)) {
-            entries.push(Entry { path, size: entry.size(), contents });
+            list.push(Entry { path, size: entry.size(), contents });
         }
     }
+    let paths: BTreeSet<_> =
+        entries.iter().filter(|entry| !entry.is_folder()).map(|entry| &entry.path).collect();
+    if from_parent.iter().any(|entry| paths.contains(&entry.path)) {
+        from_parent.iter_mut().for_each(|entry| entry.path.insert(0, PARENT_FOLDER.to_owned()));
+    }
+    entries.append(&mut from_parent);
     if entries.iter().map(|entry| u128::from(entry.size)).sum::<u128>() > MAX_ARCHIVE_BYTES {
         return Err(format!("the archive unpacks to more than {} GiB", MAX_ARCHIVE_BYTES >> 30));
     }

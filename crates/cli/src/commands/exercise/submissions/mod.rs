@@ -15,6 +15,8 @@ pub(super) use unpack::{Unpacked, scratch_folder};
 
 /// The files that one student handed in.
 pub(super) struct Submission {
+    /// The name of the class's archive and a slash, unless there is only one.
+    location: String,
     /// The name of the folder, or of the first file.
     name: String,
     /// For each file whose prefix was removed, its name in the download.
@@ -25,8 +27,9 @@ pub(super) struct Submission {
 
 impl Submission {
     /// The name of the download's top-level file or folder that contains `path`.
-    pub(super) fn name_of(&self, path: &str) -> &str {
-        path.split('/').next().and_then(|first| self.prefixed_names.get(first)).unwrap_or(&self.name)
+    pub(super) fn name_of(&self, path: &str) -> String {
+        let name = path.split('/').next().and_then(|first| self.prefixed_names.get(first));
+        format!("{}{}", self.location, name.unwrap_or(&self.name))
     }
 
     /// Puts the platform's prefix back, so that the file can be found in the download.
@@ -63,20 +66,33 @@ pub(super) fn collect(
             entry.path.first().is_some_and(|name| !names::is_hidden(name))
         });
     }
-    if let [only] = &entries[..]
-        && let Some(download) = open_download(only)
-    {
-        entries = download;
-    }
     if entries.is_empty() {
         return Err(invalid("there are no submissions in it".to_owned()));
     }
-    Ok(group(entries, exercise_id))
+    Ok(split_downloads(entries, exercise_id))
+}
+
+/// Groups the entries into submissions. If every top-level archive is a class's download, each is grouped on its own.
+fn split_downloads(mut entries: Vec<Entry>, exercise_id: &str) -> Vec<Submission> {
+    let is_archive = |entry: &Entry| entry.is_top_level_file() && unpack::is_archive(&entry.path);
+    entries.sort_by(|a, b| a.path.cmp(&b.path));
+    let open = |entry: &Entry| Some((entry.path[0].clone(), open_download(entry)?));
+    let downloads: Option<Vec<_>> = entries.iter().filter(|entry| is_archive(entry)).map(open).collect();
+    let Some(downloads) = downloads else { return group(entries, exercise_id) };
+    let is_alone = entries.len() == 1;
+    entries.retain(|entry| !is_archive(entry));
+    let mut submissions = group(entries, exercise_id);
+    for (name, entries) in downloads {
+        let location = if is_alone { String::new() } else { format!("{name}/") };
+        let located = |submission| Submission { location: location.clone(), ..submission };
+        submissions.extend(group(entries, exercise_id).into_iter().map(located));
+    }
+    submissions
 }
 
 /// Lists an archive's contents if they have several students' prefixes. Any other archive is one student's work.
 fn open_download(entry: &Entry) -> Option<Vec<Entry>> {
-    if !unpack::is_archive(&entry.path) || names::split_prefix(&entry.path[0]).is_some() {
+    if names::split_prefix(&entry.path[0]).is_some() {
         return None;
     }
     let mut entries = entry.list_archive(scratch_folder().ok()?.path()).ok()?;
@@ -104,6 +120,7 @@ fn group(mut entries: Vec<Entry>, exercise_id: &str) -> Vec<Submission> {
         let student = parts.map(|(prefix, _)| prefix).filter(|prefix| !ambiguous_prefixes.contains(*prefix));
         let index = *indexes.entry(student.unwrap_or(&name).to_owned()).or_insert_with(|| {
             submissions.push(Submission {
+                location: String::new(),
                 name: name.clone(),
                 prefixed_names: BTreeMap::new(),
                 entries: Vec::new(),
