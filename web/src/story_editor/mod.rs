@@ -2,7 +2,7 @@
 //!
 //! A `draft` holds everything that the author has written, whether or not it is complete or still fits the run. After
 //! each of its `edits`, `compose` puts the usable parts into the open run, so links, files and slides need no editor.
-//! `issues` says what was left out, and `outcome` suggests the end card's headline.
+//! `issues` says what was left out, `outcome` suggests the end card's headline, and `names` labels the subjects.
 //!
 //! A draft belongs to one entry of the browser's history, whose id is also its key in the `store`.
 
@@ -12,6 +12,7 @@ mod editor;
 mod edits;
 pub mod entry;
 mod issues;
+mod names;
 mod outcome;
 mod screen;
 mod store;

@@ -6,6 +6,7 @@ use netsplit_lab::stage::Rect;
 
 use super::View;
 use crate::story_editor::entry::Edit;
+use crate::story_editor::names::label_of;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
@@ -64,7 +65,8 @@ impl View<'_> {
         match named.find(|(other, name)| *other == id && !name.is_empty()) {
             _ if self.editor.nodes.contains(id) => id.clone(),
             Some((_, name)) => name.clone(),
-            None => id.replace(['-', '_'], " "),
+            None => label_of(self.stages.stage.renderer.snapshot(), id)
+                .unwrap_or_else(|| id.replace(['-', '_'], " ")),
         }
     }
 
