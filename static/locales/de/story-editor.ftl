@@ -77,6 +77,7 @@ author-original-outcome = Ohne sie: { $outcome }
 author-replay-default = Dies ist derselbe Lauf, aber mit { $settings }.
 author-replay-caption = Text der Wiederholung
 author-replay-late = Dieser Text entfällt, weil die Geschichte vorher endet.
+author-replay-missed = Dieser Text erscheint nie, weil sein Ereignis bis zum Ende der Wiederholung nicht eintritt.
 author-replay-result = Ergebnis der Wiederholung
 author-replay-cause = Erklärung dieses Ergebnisses
 

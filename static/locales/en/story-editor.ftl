@@ -79,6 +79,7 @@ author-original-outcome = Without it: { $outcome }
 author-replay-default = This is the same run, but with { $settings }.
 author-replay-caption = Caption of the replay
 author-replay-late = This caption is left out, because it would appear after the story has ended.
+author-replay-missed = This caption never appears, because the event that it waits for does not happen before the replay ends.
 author-replay-result = Result of the replay
 author-replay-cause = Explanation of that result
 

@@ -77,6 +77,7 @@ author-original-outcome = Sin él: { $outcome }
 author-replay-default = Esta es la misma ejecución, pero con { $settings }.
 author-replay-caption = Texto de la repetición
 author-replay-late = Este texto se omite porque la historia termina antes.
+author-replay-missed = Este texto nunca aparece, porque el evento que espera no ocurre antes de que termine la repetición.
 author-replay-result = Resultado de la repetición
 author-replay-cause = Explicación de ese resultado
 

@@ -88,6 +88,11 @@ pub fn is_too_late(moment: &DraftMoment, run: &Scenario) -> bool {
     moment.moment.at.is_some_and(|time| time >= run.duration)
 }
 
+/// Returns whether one of the replay's moments becomes part of the story.
+pub fn is_in_replay(moment: &DraftMoment, run: &Scenario) -> bool {
+    !is_blank(&moment.moment.text) && !is_too_late(moment, run)
+}
+
 pub fn is_blank(text: &str) -> bool {
     text.trim().is_empty()
 }
@@ -127,12 +132,8 @@ fn usable_ending(draft: &DraftEnding, run: &Scenario, start: u64, outcomes: [&st
     let changes = replay.map(|replay| describe_changes(replay, run)).unwrap_or_default();
     let usable_replay = |replay: &Replay| {
         let caption = default_caption(&changes);
-        let mut moments: Vec<_> = replay
-            .moments
-            .iter()
-            .filter(|it| !is_blank(&it.moment.text) && !is_too_late(it, run))
-            .map(usable_moment)
-            .collect();
+        let mut moments: Vec<_> =
+            replay.moments.iter().filter(|it| is_in_replay(it, run)).map(usable_moment).collect();
         if moments.is_empty() {
             moments.push(DraftMoment::default());
             moments[0].moment.text.clone_from(&caption);

@@ -2,7 +2,7 @@
 
 use netsplit_lab::i18n::text::translate;
 
-use super::compose::{complete_question, is_blank, is_too_late};
+use super::compose::{complete_question, is_blank, is_in_replay, is_too_late};
 use super::editor::Editor;
 use super::entry::Page;
 use crate::util::format;
@@ -33,6 +33,17 @@ impl Editor {
             .chain([Page::Ending])
             .flat_map(|page| self.issues_of(page))
             .collect()
+    }
+
+    /// Returns the id of the message that says why the replay's moment with this index will not appear.
+    pub fn replay_warning(&self, index: usize) -> Option<&'static str> {
+        let (moments, story) = (&self.draft.ending.as_ref()?.active_replay()?.moments, &self.composed.story);
+        if is_too_late(&moments[index], story) {
+            return Some("author-replay-late");
+        }
+        let position = moments[..index].iter().filter(|it| is_in_replay(it, story)).count();
+        let is_missed = is_in_replay(&moments[index], story) && self.outcomes[1].misses(position);
+        is_missed.then_some("author-replay-missed")
     }
 
     pub fn issues_of(&self, page: Page) -> Vec<Issue> {

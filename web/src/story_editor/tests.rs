@@ -161,6 +161,29 @@ fn a_replay_needs_only_a_valid_setting() {
 }
 
 #[test]
+fn a_caption_that_the_replay_never_reaches_is_flagged() {
+    let mut editor = open(&json!([{"at": "1s", "text": "a"}]));
+    let moments = json!([
+        {"at": "500ms", "text": " "}, {"at": "1s", "text": "Early."},
+        {"when": {"event": "fault"}, "text": "Crash."}, {"at": "3s", "text": "Late."},
+    ]);
+    let ending = json!({"headline": "Down", "cause": "A crash.", "replay": {"nodes": 3, "moments": moments}});
+    editor.draft.ending = Some(from_value(&ending).unwrap());
+    let mut warnings = |end: Option<u64>| {
+        editor.edit(Edit::EndAt(end));
+        editor.recompose();
+        editor.outcomes[1].follow(editor.composed.story.with_fix());
+        while !editor.outcomes[1].advance(None) {}
+        [0, 1, 2, 3].map(|index| editor.replay_warning(index))
+    };
+    assert_eq!(warnings(None), [None; 4]);
+    assert_eq!(
+        warnings(Some(SECOND)),
+        [None, None, Some("author-replay-missed"), Some("author-replay-late")]
+    );
+}
+
+#[test]
 fn a_copy_of_each_gallery_story_is_complete() {
     for entry in gallery().iter().filter(|entry| entry.json.contains("\"moments\"")) {
         let story = read(entry.json, catalog()).unwrap();

@@ -12,7 +12,7 @@ use crate::settings::key::{key_settings, product_names, real_name};
 use crate::settings::params::{self, Section};
 use crate::setup::controls::{ParamControl, param_control};
 use crate::story::ending::conclusion;
-use crate::story_editor::compose::{assignment, default_caption, describe_changes, is_too_late};
+use crate::story_editor::compose::{assignment, default_caption, describe_changes};
 use crate::story_editor::draft::{DraftMoment, Replay};
 use crate::story_editor::entry::{Edit, EditorMsg, Field};
 use crate::widgets::controls::{dropdown, input_value, option, text_field};
@@ -199,8 +199,7 @@ impl View<'_> {
         let caption = |(index, draft): (usize, &DraftMoment)| {
             let default = if replay.moments.len() == 1 { default_caption(changes) } else { String::new() };
             field(Field::ReplayCaption(index), "author-replay-caption", &draft.moment.text, default).child(
-                is_too_late(draft, &self.editor.composed.story)
-                    .then(|| el("span").class("c-warn").child(raw_message("author-replay-late"))),
+                self.editor.replay_warning(index).map(|id| el("span").class("c-warn").child(raw_message(id))),
             )
         };
         el("div")
