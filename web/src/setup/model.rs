@@ -1,7 +1,8 @@
 //! The messages that change a scenario's setup, and how they apply to it.
 
+use netsplit_lab::gallery;
 use netsplit_lab::scenario::catalogue::Catalogue;
-use netsplit_lab::scenario::{Duration, Scenario, Seed};
+use netsplit_lab::scenario::{Duration, Scenario, Seed, json};
 use serde_json::Value;
 
 use crate::settings::params::{self, Section};
@@ -58,6 +59,9 @@ impl SetupMsg {
                 for name in before.iter().filter(|name| !after.contains(name)) {
                     scenario.system.overrides.remove(name);
                 }
+                if before != after {
+                    remove_gallery_texts(scenario);
+                }
             }
             Self::SetRestartTime(time) => scenario.system.restart_time = *time,
             Self::SetService(name) => scenario.system.set_service(Some(name.clone())),
@@ -98,6 +102,17 @@ impl SetupMsg {
     }
 }
 
+/// Removes the title and the notes that a setup of the gallery came with, because many of them count its nodes. A
+/// story keeps them, and is marked as modified instead.
+fn remove_gallery_texts(scenario: &mut Scenario) {
+    let original = gallery::document_with_title(&scenario.title).and_then(|text| json::parse(text).ok());
+    let Some(original) = original.filter(|_| scenario.moments.is_empty()) else { return };
+    if original["notes"] == scenario.notes.as_str() {
+        scenario.notes.clear();
+    }
+    (scenario.title, scenario.view.story) = Default::default();
+}
+
 #[cfg(test)]
 mod tests {
     use netsplit_lab::catalog::declarations::catalog;
@@ -112,6 +127,19 @@ mod tests {
         scenario.system.overrides = ["n3", "n4"].map(|name| (name.to_owned(), Default::default())).into();
         SetupMsg::SetNodeCount(3).apply(catalog(), &mut scenario);
         assert_eq!(Vec::from_iter(scenario.system.overrides.keys()), ["n3"]);
+    }
+
+    #[test]
+    fn a_resized_setup_loses_only_the_gallerys_title() {
+        let original =
+            netsplit_lab::scenario::read(gallery::document("five-servers").unwrap(), catalog()).unwrap();
+        for (title, count, is_kept) in
+            [(&*original.title, 5, true), (&original.title, 7, false), ("Mine", 7, true)]
+        {
+            let mut scenario = Scenario { title: title.to_owned(), ..original.clone() };
+            SetupMsg::SetNodeCount(count).apply(catalog(), &mut scenario);
+            assert_eq!([scenario.title == title, scenario.notes == original.notes], [is_kept; 2]);
+        }
     }
 
     #[test]
