@@ -108,6 +108,7 @@ test('a setting without an effect gets a notice, and the saved images show the m
     return [image.width, new Set(new Uint32Array(context.getImageData(0, 0, image.width, image.height).data.buffer)).size];
   }, `data:image/png;base64,${png.toString('base64')}`);
   assert.equal(width, 2 * Number(svg.match(/width="(\d+)"/)[1]));
+  assert.equal(width * 9, 2 * 16 * Number(svg.match(/height="(\d+)"/)[1]));
   assert.ok(colors > 20, `${colors} colors`);
   errors.none();
 });

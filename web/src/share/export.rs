@@ -15,6 +15,7 @@ use crate::shell::model::Toast;
 use crate::spacetime::model::{Diagram, DiagramMsg};
 use crate::stage::model::StageState;
 use crate::surfaces::Surfaces;
+use crate::util::format::file_stem;
 
 /// The event numbers of a whole run, however long it is.
 const ALL_EVENTS: Range<u64> = 1..u64::MAX;
@@ -45,6 +46,7 @@ pub fn export_file(
         Some((first, last)) if cx.ui.shows_diagram() => first..last + 1,
         _ => ALL_EVENTS,
     };
+    let story_name;
     let (file_name, media_type) = match format {
         ExportFormat::DiagramPng => {
             let (name, background) = ("space-time.png", &stage.renderer.theme().background);
@@ -80,7 +82,9 @@ pub fn export_file(
         }
         ExportFormat::Scenario => {
             text = session.document().to_json_pretty();
-            ("scenario.json", "application/json")
+            let is_story = !session.scenario.moments.is_empty();
+            story_name = format!("{}.json", file_stem(title));
+            (if is_story { story_name.as_str() } else { "scenario.json" }, "application/json")
         }
         ExportFormat::Csv => {
             text = export::metrics::csv(experiment);

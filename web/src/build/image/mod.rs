@@ -1,4 +1,4 @@
-//! Saves the map of a design as an SVG or PNG image, at whatever size it has. A story gets a slide instead.
+//! Saves the map of a design as a 16:9 SVG or PNG image that is large enough for all of it. A story gets a slide instead.
 //!
 //! The map consists of HTML elements, so `tracer` redraws them as plain SVG shapes, which any image editor can
 //! open. The PNG is a rendering of that SVG.
@@ -12,10 +12,12 @@ use web_sys::Element;
 use self::tracer::trace;
 use crate::browser;
 use crate::context::Context;
+use crate::run::title::run_title;
 use crate::screens::Stages;
 use crate::share::export::report_export;
 use crate::share::model::ExportFormat;
 use crate::shell::model::Toast;
+use crate::util::format::file_stem;
 
 /// The space around the map and below its headline (px). Badges reach into it.
 const MARGIN: f64 = 20.0;
@@ -28,11 +30,14 @@ pub(super) fn save(stages: &Stages<'_>, cx: &mut Context, format: ExportFormat) 
     let Some((svg, size)) = draw(stages, cx, &background) else {
         return cx.show_toast(Toast::notice(translate("build-image-no-map", &[]), NOTICE_MS));
     };
-    if format == ExportFormat::StageSvg {
-        report_export(cx, browser::download_text(&svg, "design.svg", "image/svg+xml"), "design.svg");
+    let is_svg = format == ExportFormat::StageSvg;
+    let name = format!("{}.{}", file_stem(&run_title(&cx.run).title), if is_svg { "svg" } else { "png" });
+    let is_saved = if is_svg {
+        browser::download_text(&svg, &name, "image/svg+xml")
     } else {
-        report_export(cx, browser::download_svg_as_png(&svg, size, PNG_SCALE, "design.png"), "design.png");
-    }
+        browser::download_svg_as_png(&svg, size, PNG_SCALE, &name)
+    };
+    report_export(cx, is_saved, &name);
 }
 
 /// Returns the headline, the whole map and its legend as an SVG document with its size, or `None` if the page shows no map.
@@ -47,13 +52,17 @@ fn draw(stages: &Stages<'_>, cx: &Context, background: &str) -> Option<(String, 
         shapes += &traced;
         (width, height) = (width.max(size.0), height + size.1 + MARGIN);
     }
-    let (width, height) = ((width + 2.0 * MARGIN).ceil(), height.ceil());
+    let content = (width + 2.0 * MARGIN, height);
+    let unit = (content.0 / 16.0).max(content.1 / 9.0).ceil();
+    let (width, height) = (16.0 * unit, 9.0 * unit);
+    let (left, top) = (((width - content.0) / 2.0).floor(), ((height - content.1) / 2.0).floor());
     let title = &cx.run.scenario.title;
     let title = escape(&if title.is_empty() { translate("build-diagram", &[]) } else { title.clone() });
     let svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
          role=\"img\" font-family=\"{}\">\n<title>{title}</title>\n\
-         <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n{shapes}</svg>\n",
+         <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n\
+         <g transform=\"translate({left} {top})\">\n{shapes}</g>\n</svg>\n",
         escape(&font),
         escape(background),
     );
