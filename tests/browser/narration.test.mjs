@@ -14,7 +14,7 @@ const STORY = {
   duration: '4s',
   system: { algorithm: 'raft', nodes: 3 },
   faults: [{ at: '2s', kind: 'crash', nodes: ['n1', 'n2'] }],
-  moments: [{ at: '1s', text: 'Three nodes are up.' }, { at: '2s', text: 'Two nodes have crashed, and no majority is left. '.repeat(3) }],
+  moments: [{ at: '1s', text: 'Three nodes are up.', subjects: ['n1'], callout: 'Still up' }, { at: '2s', text: 'Two nodes have crashed, and no majority is left. '.repeat(3) }],
   ending: {
     headline: 'The cluster stopped',
     cause: 'One node is not a majority.',
@@ -52,6 +52,18 @@ test('the stage keeps its size from moment to moment, and the end card replays t
   await page.locator('.caption').getByText('Three nodes are left.').waitFor();
   await page.getByRole('button', { name: 'Back to the original' }).click();
   await page.locator('.caption').getByText('Three nodes are up.').waitFor();
+  errors.none();
+});
+
+test('after its moment, a callout disappears and the caption gives its time', async () => {
+  const { page, errors } = await site.open(`?autoplay=0&speed=0.01${LINK}`, LAPTOP);
+  await stepTo(page, 1);
+  await page.locator('.stage[data-callout=placed]').waitFor();
+  await heading(page, 'What just happened');
+  await page.locator('.play').click();
+  await heading(page, 'What happened at 1.00 s');
+  await page.locator('.play').click();
+  await page.locator('.stage[data-subjects=n1][data-callout=none]').waitFor();
   errors.none();
 });
 

@@ -27,6 +27,8 @@ pub struct Options {
     pub height: f64,
     /// The spotlight.
     pub spotlight: Spotlight,
+    /// Whether the callout is left out. It keeps its space, so that nothing moves when it appears.
+    pub hides_callout: bool,
     /// Whether the map gets all the space.
     pub hides_board: bool,
     /// Whether the board, if there is one, gets all the space.
@@ -168,7 +170,12 @@ impl Picture {
     /// Lays out a snapshot.
     #[must_use]
     pub fn new(snapshot: &Snapshot, options: &Options) -> Self {
-        crate::compose::compose(snapshot, options, rect(0.0, 0.0, options.width, options.height))
+        let mut picture =
+            crate::compose::compose(snapshot, options, rect(0.0, 0.0, options.width, options.height));
+        if options.hides_callout {
+            (picture.callout, picture.callout_area) = (Vec::new(), None);
+        }
+        picture
     }
 
     /// Iterates over all shapes in drawing order.

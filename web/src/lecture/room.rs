@@ -17,6 +17,7 @@ use crate::context::Context;
 use crate::loading::parts;
 use crate::screens::model::LargeRoom;
 use crate::stage::model::StageState;
+use crate::story::caption::caption_heading;
 use crate::widgets::dom::{El, el};
 
 /// On this screen, the enlargement turns the stage's smallest text of 11 px into more than 24 px. `lecture.css` has them too.
@@ -90,9 +91,7 @@ impl Room {
             let ((width, height), scale) = (browser::client_size(&element), scale());
             let mut options = Options::new(width / scale, height / scale);
             options.spotlight = stage.overlay.framing.spotlight.clone();
-            if run > 0 {
-                options.spotlight.callout.clear();
-            }
+            options.hides_callout = run > 0 || stage.overlay.framing.hides_callout;
             if width > 0.0 && (is_moving || self.drawn_with[run].as_ref() != Some(&options)) {
                 let elapsed_ms = if is_moving { browser::now_ms() - self.captured_ms } else { 0.0 };
                 let mut drawing = Drawing { is_themed: true, ..Drawing::default() };
@@ -111,11 +110,15 @@ impl Room {
         Some(el("figure").class("room-design").node_ref(&self.elements[run]))
     }
 
-    /// Renders the current moment's number and label, and the choice of view.
+    /// Renders the current moment's number and its label or time, and the choice of view.
     pub fn footer(&self, stage: &StageState, cx: &Context) -> Option<El> {
         let session = cx.run.session.as_ref().filter(|_| cx.run.screen_layout.large_room.is_some())?;
         let content = current_content(cx);
         let moment = content.moment().and_then(|index| session.scenario.moments.get(index));
+        // A large room has no space for the heading above the caption.
+        let label = moment.map(|moment| {
+            if session.moment_at_cursor().is_some() { moment.label.clone() } else { caption_heading(session) }
+        });
         let button = |(view, label_id): (View, &'static str)| {
             let button = el("button").attr("aria-pressed", view == self.view);
             let button =
@@ -126,7 +129,7 @@ impl Room {
             .class("room-footer")
             .attr("aria-label", raw_message("present-large-room"))
             .child(el("b").child(content.position(session)))
-            .child(el("span").child(moment.map(|moment| moment.label.clone()).unwrap_or_default()))
+            .child(el("span").child(label.unwrap_or_default()))
             .child(el("div").class("seg").children(VIEWS.into_iter().filter_map(button)));
         Some(footer)
     }

@@ -11,6 +11,7 @@ use super::drawing::{Drawing, Paragraph, bold, divide, inset, rect, regular, tex
 use super::pane::{Key, Pane};
 use crate::run::lookahead::MomentCue;
 use crate::run::session::Session;
+use crate::story::caption::caption_heading;
 use crate::story::ending::sections;
 use crate::util::format;
 
@@ -19,7 +20,8 @@ pub const SIZE: (f64, f64) = (1280.0, 720.0);
 pub const PIXEL_RATIO: f64 = 1.5;
 
 /// The area above the legend.
-const CONTENT: Rect = rect(32.0, 20.0, 1216.0, 630.0);
+const CONTENT: Rect = rect(32.0, 28.0, 1216.0, 622.0);
+const HEADING_TOP: f64 = 8.0;
 const LEGEND: Rect = rect(CONTENT.x, 656.0, CONTENT.width, 24.0);
 const FOOTER: Rect = rect(CONTENT.x, 688.0, CONTENT.width, 20.0);
 const CAPTION_HEIGHT: f64 = 104.0;
@@ -152,18 +154,16 @@ impl Composer {
         // The end card keeps the last moment's board, but is about the whole run.
         let is_ending = content == Content::Ending;
         let moment = if is_ending { session.current_moment().map(|cue| cue.index) } else { content.moment() };
-        let is_upcoming = matches!(content, Content::Caption(cue) if cue.upcoming);
-        let mut moments = session.lookahead.iter().flat_map(|lookahead| lookahead.moments());
-        let has_passed = moments.any(|(index, time)| Some(index) == moment && time < session.now());
         for (index, (pane, experiment)) in self.panes.iter_mut().zip(session.experiments()).enumerate() {
             pane.capture(experiment, &session.scenario, moment, viewing_ms);
             if is_ending {
                 pane.options.spotlight = Default::default();
             }
-            // A callout describes the first run at its moment, and may be false at any other time.
-            if index > 0 || is_upcoming || has_passed {
+            // A callout describes the first run, and may be false for the second.
+            if index > 0 {
                 pane.options.spotlight.callout.clear();
             }
+            pane.options.hides_callout = !session.is_at_moment();
         }
     }
 
@@ -182,6 +182,10 @@ impl Composer {
         };
         let paragraphs = content.paragraphs(session, &self.title);
         drawing.paragraphs(text, &paragraphs);
+        // The heading uses the margin, so that the caption stays in place.
+        if matches!(content, Content::Caption(_)) && session.moment_at_cursor().is_none() {
+            drawing.text((CONTENT.x, HEADING_TOP), regular(16.0), "ink-2", &caption_heading(session));
+        }
         let legend = match session.second_run() {
             Some(run) => self.draw_comparison(
                 &mut drawing,

@@ -2,7 +2,7 @@ use serde_json::{Value, json};
 
 use super::drawing::{Drawing, Paragraph, bold, rect, text_width, wrap};
 use super::reel::Reel;
-use super::slide::Content;
+use super::slide::{Composer, Content};
 use super::storyboard::{self, FRAMES_PER_SECOND};
 use crate::navigation::request::{OpenRequest, from_json};
 use crate::run::session::Session;
@@ -94,6 +94,21 @@ fn a_video_has_the_pace_of_the_story_and_asks_before_it_answers() {
     assert!(matches!(rests[..], [Caption(_), Question(0), Answer(0), Caption(_), Ending]), "{rests:?}");
     let seconds = (shots.len() - rests.len()) as f64 / f64::from(FRAMES_PER_SECOND);
     assert!((seconds - lookahead.plan.viewing_seconds(lookahead.start_time(), u64::MAX)).abs() < 0.2);
+}
+
+#[test]
+fn between_moments_a_picture_dates_its_caption_and_has_no_callout() {
+    let mut session = open(&story());
+    session.advance_lookahead(f64::MAX, || 0.0);
+    for (time_ms, is_at_moment) in [(1_500, true), (1_501, false)] {
+        session.seek_eagerly(time_ms * 1_000_000, f64::MAX, || 0.0);
+        let content = Content::Caption(session.current_moment().expect("a moment"));
+        let mut composer = Composer::new(String::new());
+        composer.capture(&session, content, 0.0);
+        let svg = composer.compose(&session, content, None);
+        assert_eq!(svg.contains(">Still up<"), is_at_moment);
+        assert_eq!(svg.contains(">What happened at 1.50 s<"), !is_at_moment);
+    }
 }
 
 #[test]

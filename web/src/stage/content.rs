@@ -63,6 +63,7 @@ pub fn take_snapshot(stage: &mut StageState, cx: &Context, wall_ms: f64, lookup_
     stage.renderer.set_snapshot(snapshot);
 
     stage.overlay.framing.spotlight = spotlight;
+    stage.overlay.framing.hides_callout = !session.is_at_moment();
     (stage.snapshot_taken_ms, stage.snapshot_stale) = (wall_ms, false);
     board
 }

@@ -100,7 +100,7 @@ fn with_layout_report(element: El, renderer: &Renderer, spotlight: &Spotlight) -
     let missing: Vec<&str> = spotlight.subjects.iter().filter(is_missing).map(String::as_str).collect();
     let callout = match picture.callout_area {
         Some(_) => "placed",
-        None if spotlight.callout.is_empty() => "none",
+        None if spotlight.callout.is_empty() || renderer.options().hides_callout => "none",
         None => "missing",
     };
     element

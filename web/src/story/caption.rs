@@ -11,7 +11,22 @@ use crate::run::lookahead::MomentCue;
 use crate::run::model::Run;
 use crate::run::session::Session;
 use crate::stage::counters::counters;
+use crate::util::format;
 use crate::widgets::dom::{El, el};
+
+/// Returns the words above the caption. A caption stays until the next moment, so they say when it was true.
+pub fn caption_heading(session: &Session) -> String {
+    let past_time = session.past_moment_time();
+    let id = match (session.original_story.is_some(), past_time) {
+        _ if session.differs_from_story() => "story-changed",
+        (true, Some(_)) => "story-with-fix-at",
+        (true, None) => "story-with-fix",
+        (false, Some(_)) => "story-past-at",
+        (false, None) if session.moment_at_cursor().is_some() => "story-past",
+        (false, None) => "story-ahead",
+    };
+    translate(id, &[("time", format::time(past_time.unwrap_or(0)))])
+}
 
 /// Renders the current moment's caption, with the counters beside it. The block has a fixed height, so that
 /// the stage never moves.
@@ -24,19 +39,13 @@ pub fn narration(run: &Run, snapshot: &Snapshot, dispatch: &Callback<Msg>) -> El
     let is_replay = session.is_some_and(|session| session.original_story.is_some());
     let is_changed = session.is_some_and(Session::differs_from_story);
 
-    let heading_id = match (is_replay, upcoming) {
-        _ if is_changed => "story-changed",
-        (true, _) => "story-with-fix",
-        (false, true) => "story-ahead",
-        (false, false) => "story-past",
-    };
     let back_button = is_replay.then(|| {
         let label = translate("story-original", &[]);
         el("button").class("link").emit_on_click(dispatch, StoryMsg::BackToOriginal).child(label)
     });
     let heading = el("div")
         .class(if is_changed { "caption-head changed" } else { "caption-head" })
-        .child(el("h2").child(translate(heading_id, &[])));
+        .child(el("h2").child(session.map_or_else(|| translate("story-ahead", &[]), caption_heading)));
     // The style sheet chooses the font size from the caption's length.
     let length = format!("--chars:{}", text.chars().count().max(1));
     let caption = el("div")

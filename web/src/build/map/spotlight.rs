@@ -37,13 +37,16 @@ pub fn part_to_open<'a>(subjects: &'a [String], design: &Design) -> Option<&'a s
 
 /// Renders the callout next to a part's card. A narrow map has no room there, and keeps a strip of the card free.
 pub(super) fn callout(page: &Page<'_>, part: usize, layout: &Layout) -> El {
-    let text = &page.stage.overlay.framing.spotlight.callout;
+    let framing = &page.stage.overlay.framing;
+    let text = &framing.spotlight.callout;
+    // A hidden callout stays in the page, so that a phone can scroll to it.
+    let hidden = if framing.hides_callout { "visibility:hidden" } else { "" };
     let note = |Rect { x, y, width, height }: Rect| {
         let [x, y, width, height] = [x, y, width, height].map(px);
         el("p")
             .class("build-callout")
             .attr("id", CALLOUT_ID)
-            .attr("data-css", format!("left:{x}px;top:{y}px;width:{width}px;min-height:{height}px"))
+            .attr("data-css", format!("left:{x}px;top:{y}px;width:{width}px;min-height:{height}px;{hidden}"))
             .child(text)
     };
     if layout.style.is_narrow() {
@@ -52,7 +55,8 @@ pub(super) fn callout(page: &Page<'_>, part: usize, layout: &Layout) -> El {
     let callout = layout.callout(part, text, page.map_size);
     let [start, end] = callout.line.map(|point| format!("{} {}", px(point.x), px(point.y)));
     let line = el("svg").class("build-pointer").attr("aria-hidden", true);
-    fragment().child(line.child(path("", format!("M{start}L{end}")))).child(note(callout.bounds))
+    let line = (!framing.hides_callout).then(|| line.child(path("", format!("M{start}L{end}"))));
+    fragment().child(line).child(note(callout.bounds))
 }
 
 /// Renders the legend of the map's symbols.

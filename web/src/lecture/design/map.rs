@@ -1,7 +1,7 @@
 //! Draws a design's map: the Build page's columns, stretched to fill an area.
 
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::stage::{Point, Rect, SWATCH_SIZE, Spotlight};
+use netsplit_lab::stage::{Options, Point, Rect, SWATCH_SIZE};
 
 use super::card;
 use crate::build::graph::Edge;
@@ -76,9 +76,10 @@ pub fn draw(
     area: Rect,
     status: &Status,
     layout: &Layout,
-    spotlight: &Spotlight,
+    options: &Options,
     elapsed_ms: f64,
 ) {
+    let spotlight = &options.spotlight;
     let subject = spotlight
         .subjects
         .first()
@@ -98,7 +99,7 @@ pub fn draw(
     for (part, bounds) in layout.cards.iter().enumerate() {
         card::draw(drawing, *bounds, status, part, &spotlight.subjects);
     }
-    if let Some(part) = subject.filter(|_| !spotlight.callout.is_empty()) {
+    if let Some(part) = subject.filter(|_| !spotlight.callout.is_empty() && !options.hides_callout) {
         let callout = layout.callout(part, &spotlight.callout, (area.width, area.height));
         drawing.line(&callout.line, ("ink", 1.5), "none");
         drawing.boxes(&[callout.bounds], 6.0, "ink", ("none", 0.0));

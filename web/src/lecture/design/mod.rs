@@ -80,7 +80,7 @@ impl DesignPicture for Status {
             // A slide has the whole map, whereas a large room keeps the size of the text.
             let scale = if view == View::Both { map::scale_to_fit(&layout, area) } else { 1.0 };
             drawing.scaled(area, scale, &mut |drawing, area| {
-                map::draw(drawing, area, self, &layout, &options.spotlight, elapsed_ms)
+                map::draw(drawing, area, self, &layout, options, elapsed_ms)
             });
         }
     }

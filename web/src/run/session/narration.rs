@@ -40,17 +40,24 @@ impl Session {
         self.lookahead.as_ref()?.current_moment(self.now())
     }
 
-    /// Returns what the stage emphasizes for the current moment. The callout is empty until the moment occurs.
+    /// Returns what the stage emphasizes for the current moment.
     pub fn spotlight(&self) -> Option<Spotlight> {
         // Between moments, an author needs to see everything.
         let cue = self
             .current_moment()
             .filter(|_| !self.narration.is_edited || self.moment_at_cursor().is_some())?;
-        let mut spotlight = self.scenario.spotlight(cue.index);
-        if cue.upcoming {
-            spotlight.callout.clear();
-        }
-        Some(spotlight)
+        Some(self.scenario.spotlight(cue.index))
+    }
+
+    /// Returns whether the run stands still at a moment. Only then is a callout shown, because it describes the
+    /// picture beside it, and may be false at any other time.
+    pub fn is_at_moment(&self) -> bool {
+        self.moment_at_cursor().is_some() && (!self.playback.playing || self.is_resting())
+    }
+
+    /// Returns the time of the caption's moment, if the cursor has moved past it (ns).
+    pub fn past_moment_time(&self) -> Option<u64> {
+        self.lookahead.as_ref()?.moment_before(self.now()).filter(|_| self.moment_at_cursor().is_none())
     }
 
     /// Returns the story's conclusion, unless the user has changed the events that it describes.
@@ -217,9 +224,7 @@ mod tests {
     #[test]
     fn steps_land_on_each_moment_after_all_its_events() {
         let mut session = open(&[]);
-        assert_eq!(session.spotlight().expect("a moment").callout, "");
         assert_eq!(step(&mut session, Direction::Forward), SECOND);
-        assert_eq!(session.spotlight().expect("a moment").callout, "Still up");
         assert_eq!(step(&mut session, Direction::Forward), 2 * SECOND);
         assert_eq!(session.active_faults(), [0]);
         let events = session.event_count();
@@ -242,6 +247,27 @@ mod tests {
             }
         }
         assert!(rested_ms[1..].iter().all(|ms| *ms >= MIN_READING_MS - FRAME_MS), "{rested_ms:?}");
+    }
+
+    #[test]
+    fn a_callout_is_shown_only_while_the_run_stands_at_its_moment() {
+        for (auto_speed, expected) in [(true, &[1, 2, 3][..]), (false, &[])] {
+            let mut session = open(&[]);
+            session.advance_lookahead(f64::MAX, || 0.0);
+            session.playback.set_speed(1.0);
+            session.playback.auto_speed = auto_speed;
+            session.toggle_play();
+            let mut times = Vec::new();
+            while !session.finished() {
+                times.extend(session.is_at_moment().then(|| session.now()));
+                tick(&mut session);
+            }
+            times.dedup();
+            assert_eq!(times, Vec::from_iter(expected.iter().map(|seconds| seconds * SECOND)));
+            assert_eq!(session.past_moment_time(), Some(3 * SECOND));
+            step(&mut session, Direction::Backward);
+            assert!(session.is_at_moment() && session.past_moment_time().is_none());
+        }
     }
 
     #[test]

@@ -14,6 +14,8 @@ use crate::stage::layout::{self, Layout, LayoutKey};
 #[derive(Clone, Debug, Default)]
 pub struct Framing {
     pub spotlight: Spotlight,
+    /// Whether the spotlight's callout only keeps its space.
+    pub hides_callout: bool,
     /// Whether the map gets all the space.
     pub hides_board: bool,
     /// Whether the board gets all the space.
@@ -106,6 +108,7 @@ impl Renderer {
         let point = |(x, y): (f64, f64)| Point { x, y };
         let mut options = Options::new(width, height);
         options.spotlight = spotlight;
+        options.hides_callout = overlay.framing.hides_callout;
         options.hides_board = hides_board;
         // A topology needs the height, and its board is narrow.
         options.stacks = stacks && self.snapshot.scene.topology.is_none();
