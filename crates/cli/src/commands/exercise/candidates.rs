@@ -21,14 +21,6 @@ pub(super) struct Grade {
     pub warnings: Vec<String>,
 }
 
-impl Grade {
-    /// Whether the tested files have the prefixes of several students.
-    pub(super) fn has_several_students(&self) -> bool {
-        let paths = self.others.iter().chain([&self.best]).map(|candidate| &candidate.path);
-        !self.others.is_empty() && names::has_several_students(paths.flat_map(|path| path.split('/')))
-    }
-}
-
 /// The result of one file.
 pub(super) struct Candidate {
     /// The path within the submission. It is empty if the submission has no file to test.
@@ -144,13 +136,7 @@ pub(super) fn grade(tester: &Tester, submission: &Unpacked, main: Option<&str>) 
         warnings.extend(code.into_iter().map(|rejection| rejection.reason));
     }
     let warnings = warnings.iter().map(|warning| shorten(warning, submission)).collect();
-    let mut grade = Grade { best, others: candidates, warnings };
-    if grade.has_several_students() {
-        grade
-            .warnings
-            .insert(0, "this may be the work of several students, and only the best file counts".to_owned());
-    }
-    grade
+    Grade { best, others: candidates, warnings }
 }
 
 fn matches(pattern: &str, file: &str) -> bool {

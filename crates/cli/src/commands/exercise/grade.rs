@@ -71,33 +71,42 @@ pub(super) fn run(args: &GradeArgs) -> Result<(), Failure> {
     });
     // Ctrl-C deletes files that are still being tested, which makes their grades wrong.
     interrupt::exit_if_pending();
-    let grades = grades?;
+    let mut grades = grades?;
+    warn_about_classes(&submissions, &mut grades);
 
     let mut rows = vec![headings(&tester.exercise)];
     rows.extend(
         submissions.iter().zip(&grades).map(|(submission, grade)| row(&tester.exercise, submission, grade)),
     );
     write_csv(&rows, args.out.as_deref())?;
-    print_summary(&submissions, &grades);
+    print_summary(&grades);
     Ok(())
 }
 
-fn print_summary(submissions: &[Submission], grades: &[Grade]) {
+fn print_summary(grades: &[Grade]) {
     let [passed, failed, unreadable, not_run] =
         [Status::Passed, Status::Failed, Status::Unreadable, Status::CouldNotRun]
             .map(|status| grades.iter().filter(|grade| grade.best.status == status).count());
     eprintln!(
         "Submissions: {passed} passed, {failed} failed, {unreadable} unreadable, {not_run} could not be run."
     );
-    let readable: Vec<_> =
-        submissions.iter().zip(grades).filter(|(_, grade)| grade.best.status != Status::Unreadable).collect();
-    let may_be_class =
-        |grade: &Grade| grade.has_several_students() || (readable.len() == 1 && !grade.others.is_empty());
-    for (submission, grade) in readable.iter().filter(|(_, grade)| may_be_class(grade)) {
-        output::print_error_line(&format!(
-            "note: \"{}\" was graded as one student's work. If it contains the whole class, pass its path instead.",
-            submission.name_of(&grade.best.path)
-        ));
+}
+
+/// Warns about each submission that may be a whole class, in its row and on standard error.
+fn warn_about_classes(submissions: &[Submission], grades: &mut [Grade]) {
+    let readable_count = grades.iter().filter(|grade| grade.best.status != Status::Unreadable).count();
+    for (submission, grade) in submissions.iter().zip(grades).filter(|(_, grade)| !grade.others.is_empty()) {
+        let names = grade.others.iter().chain([&grade.best]).flat_map(|candidate| candidate.path.split('/'));
+        // A real class has more students than any of them has programs.
+        let has_too_many_programs = !submission.has_prefix() && grade.others.len() >= readable_count;
+        if has_too_many_programs || submissions::names::has_several_students(names) {
+            let warning = format!(
+                "\"{}\" was graded as one student's work. If it contains the whole class, pass its path instead.",
+                submission.name_of(&grade.best.path)
+            );
+            output::print_error_line(&format!("note: {warning}"));
+            grade.warnings.insert(0, warning);
+        }
     }
 }
 

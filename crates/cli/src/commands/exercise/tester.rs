@@ -202,6 +202,11 @@ fn is_javascript(file: &Path) -> bool {
     if !is_plain_text || languages::is_source(&name) {
         return program::is_script(&name);
     }
+    receives_messages(file)
+}
+
+/// Whether a file's text contains one of the calls with which a JavaScript node receives messages.
+fn receives_messages(file: &Path) -> bool {
     program::read_source(file, None).is_ok_and(|text| {
         !text.contains('\0') && ["node.on(", "process.stdin"].iter().any(|call| text.contains(call))
     })
@@ -221,6 +226,8 @@ pub(super) fn explain_unsupported(file: &Path) -> Rejection {
         "this is not a .js file; to run it without a sandbox, add --process".to_owned()
     } else if program::has_extension(file, &["zip", "7z", "rar", "tar", "gz", "tgz", "xz", "bz2"]) {
         "extract this archive first".to_owned()
+    } else if program::has_extension(file, &["rtf", "html", "htm"]) && receives_messages(file) {
+        "this formatted document contains code; copy the code into a .js file".to_owned()
     } else {
         return unreadable(file, "this is not a .js file or another program");
     };

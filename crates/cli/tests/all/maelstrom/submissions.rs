@@ -111,17 +111,31 @@ fn different_students_are_not_merged() {
         write(folder, "outer.zip", zip(&[("inner.zip", &zip(&[(ada, RIGHT), (second, WRONG)]))]));
         assert_eq!(column(&grade(folder, &["outer.zip"]), "status"), statuses);
     }
-    for class in ["classes/a.zip", "classes/b.zip"] {
-        write(folder, class, zip(&[(ada, RIGHT), (bo, WRONG)]));
-    }
-    let rows = grade(folder, &["classes"]);
-    assert_eq!(column(&rows, "status"), ["passed", "failed", "passed", "failed"]);
-    assert_eq!(rows[3]["submission"], "b.zip/Bo_2_assignsubmission_file");
-    // Beside a student's own archive, the others may be single submissions too.
-    write(folder, "classes/cy.zip", zip(&[("echo.js", RIGHT)]));
-    assert!(grade(folder, &["classes"])[1]["warnings"].contains("several students"));
-    assert_output(&run(folder, "exercise grade task.json classes"), 0, &["\"b.zip\" was graded as one"]);
     assert_output(&run(folder, "exercise grade echo task.json"), 2, &["not a zip archive", "exercise check"]);
+}
+
+#[test]
+fn several_classes_are_graded_student_by_student() {
+    let folder = &temp_dir("submissions-classes");
+    let [ada, bo] = ["Ada_1_assignsubmission_file/echo.js", "Bo_2_assignsubmission_file/echo.js"];
+    write(folder, "in/a.zip", zip(&[(ada, RIGHT), (bo, WRONG)]));
+    write(&folder.join("in/b"), ada, RIGHT);
+    write(&folder.join("in/b"), bo, WRONG);
+    write(folder, "in/cy.zip", zip(&[("echo.js", RIGHT), ("old.js", WRONG)]));
+    let rows = grade(folder, &["in"]);
+    assert_eq!(column(&rows, "status"), ["passed", "passed", "failed", "passed", "failed"]);
+    assert_eq!(
+        column(&rows, "submission")[2..4],
+        ["a.zip/Bo_2_assignsubmission_file", "b/Ada_1_assignsubmission_file"]
+    );
+    assert_eq!(column(&rows, "warnings"), [""; 5]);
+
+    // Without prefixes, a class looks like one student's folders.
+    for class in ["plain/a.zip", "plain/b.zip"] {
+        write(folder, class, zip(&[("ada/echo.js", RIGHT), ("bo/echo.js", WRONG), ("cy/echo.js", WRONG)]));
+    }
+    assert!(grade(folder, &["plain"])[1]["warnings"].contains("whole class"));
+    assert_output(&run(folder, "exercise grade task.json plain"), 0, &["\"b.zip\" was graded as one"]);
 }
 
 #[test]
@@ -156,9 +170,13 @@ fn the_solution_is_found_among_other_files() {
     write(folder, "in/cy/notes.txt", "I could not get node.on() to work.");
     write(folder, "in/di.txt", "Sorry, I was ill.");
     write(folder, "in/ed.zip", zip(&[("echo.js", b"("), ("../echo.js", RIGHT)]));
+    write(folder, "in/flo/onlinetext.html", format!("<p>{ECHO}</p>"));
     let rows = grade(folder, &["in"]);
-    assert_eq!(column(&rows, "file"), ["ada.txt", "echo", "mine.js", "", "echo.js"]);
-    assert_eq!(column(&rows, "status"), ["passed", "passed", "could_not_run", "unreadable", "passed"]);
+    assert_eq!(column(&rows, "file"), ["ada.txt", "echo", "mine.js", "", "echo.js", ""]);
+    assert_eq!(
+        column(&rows, "status"),
+        ["passed", "passed", "could_not_run", "unreadable", "passed", "could_not_run"]
+    );
 }
 
 #[test]

@@ -7,8 +7,9 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use zip::ZipArchive;
+use zip::result::ZipError;
 
-use super::names::is_metadata;
+use super::names::{has_prefix, is_metadata};
 
 const MAX_ARCHIVE_ENTRIES: usize = 200_000;
 const MAX_ARCHIVE_BYTES: u128 = 16 << 30;
@@ -71,7 +72,10 @@ impl Entry {
 
 /// Lists everything in a zip archive, except for metadata.
 pub(super) fn list_zip(file: File) -> Result<Vec<Entry>, String> {
-    let invalid = |error| format!("this is not a zip archive, or it is damaged ({error})");
+    let invalid = |error| match error {
+        ZipError::InvalidArchive(_) => "this is not a zip archive, or it is damaged".to_owned(),
+        _ => format!("this is not a zip archive, or it is damaged ({error})"),
+    };
     let archive = ZipArchive::new(BufReader::new(file)).map_err(invalid)?;
     let directory = archive.metadata();
     if directory.len() > MAX_ARCHIVE_ENTRIES {
@@ -126,7 +130,10 @@ pub(super) fn list_folder(folder: &Path, excluded: Option<&Path>) -> io::Result<
             continue;
         }
         let size = file.metadata().map_or(0, |metadata| metadata.len());
-        let is_own_file = |target: PathBuf| target.is_file() && target.starts_with(root.join(&path[0]));
+        // In a class's folder, the student's own is further down.
+        let owner_depth = path.iter().position(|name| has_prefix(name)).unwrap_or(0);
+        let own_folder = root.join(PathBuf::from_iter(&path[..=owner_depth]));
+        let is_own_file = |target: PathBuf| target.is_file() && target.starts_with(own_folder);
         let contents = if file.is_symlink() && !file.canonicalize().is_ok_and(is_own_file) {
             Contents::Unreadable(SYMBOLIC_LINK.to_owned())
         } else if file.is_file() {

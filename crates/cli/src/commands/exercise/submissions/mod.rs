@@ -15,7 +15,7 @@ pub(super) use unpack::{Unpacked, scratch_folder};
 
 /// The files that one student handed in.
 pub(super) struct Submission {
-    /// The name of the class's archive and a slash, unless there is only one.
+    /// The name of the class's archive or folder and a slash, if the download has more than that.
     location: String,
     /// The name of the folder, or of the first file.
     name: String,
@@ -36,6 +36,11 @@ impl Submission {
     pub(super) fn with_prefix(&self, path: &str) -> String {
         let (first, rest) = path.split_at(path.find('/').unwrap_or(path.len()));
         format!("{}{rest}", self.prefixed_names.get(first).map_or(first, String::as_str))
+    }
+
+    /// Whether the name shows that this is one student's work.
+    pub(super) fn has_prefix(&self) -> bool {
+        names::has_prefix(&self.name)
     }
 
     pub(super) fn unpack(&self) -> Result<Unpacked, Failure> {
@@ -60,44 +65,67 @@ pub(super) fn collect(
             })?
     };
     entries.retain(|entry| !names::is_hidden(&entry.path[0]));
-    while !path.is_dir() && has_enclosing_folder(&entries) {
-        entries.retain_mut(|entry| {
-            entry.path.remove(0);
-            entry.path.first().is_some_and(|name| !names::is_hidden(name))
-        });
+    if !path.is_dir() {
+        leave_enclosing_folders(&mut entries);
     }
     if entries.is_empty() {
         return Err(invalid("there are no submissions in it".to_owned()));
     }
-    Ok(split_downloads(entries, exercise_id))
+    Ok(split_classes(entries, exercise_id))
 }
 
-/// Groups the entries into submissions. If every top-level archive is a class's download, each is grouped on its own.
-fn split_downloads(mut entries: Vec<Entry>, exercise_id: &str) -> Vec<Submission> {
-    let is_archive = |entry: &Entry| entry.is_top_level_file() && unpack::is_archive(&entry.path);
-    entries.sort_by(|a, b| a.path.cmp(&b.path));
-    let open = |entry: &Entry| Some((entry.path[0].clone(), open_download(entry)?));
-    let downloads: Option<Vec<_>> = entries.iter().filter(|entry| is_archive(entry)).map(open).collect();
-    let Some(downloads) = downloads else { return group(entries, exercise_id) };
-    let is_alone = entries.len() == 1;
-    entries.retain(|entry| !is_archive(entry));
-    let mut submissions = group(entries, exercise_id);
-    for (name, entries) in downloads {
+/// Groups the entries into submissions. A top-level archive or folder that is a class's download is grouped on its own.
+fn split_classes(entries: Vec<Entry>, exercise_id: &str) -> Vec<Submission> {
+    let mut top_level: BTreeMap<String, Vec<Entry>> = BTreeMap::new();
+    for entry in entries {
+        top_level.entry(entry.path[0].clone()).or_default().push(entry);
+    }
+    let is_alone = top_level.len() == 1;
+    let (mut others, mut from_classes) = (Vec::new(), Vec::new());
+    for (name, mut entries) in top_level {
+        let Some(class) = open_class(&mut entries) else {
+            others.append(&mut entries);
+            continue;
+        };
         let location = if is_alone { String::new() } else { format!("{name}/") };
         let located = |submission| Submission { location: location.clone(), ..submission };
-        submissions.extend(group(entries, exercise_id).into_iter().map(located));
+        from_classes.extend(group(class, exercise_id).into_iter().map(located));
     }
-    submissions
+    group(others, exercise_id).into_iter().chain(from_classes).collect()
 }
 
-/// Lists an archive's contents if they have several students' prefixes. Any other archive is one student's work.
-fn open_download(entry: &Entry) -> Option<Vec<Entry>> {
-    if names::split_prefix(&entry.path[0]).is_some() {
-        return None;
+/// Takes the contents of a top-level archive or folder if they have several students' prefixes.
+fn open_class(entries: &mut Vec<Entry>) -> Option<Vec<Entry>> {
+    let has_students = |entries: &[Entry], depth: usize| {
+        names::has_several_students(entries.iter().filter_map(|entry| Some(entry.path.get(depth)?.as_str())))
+    };
+    match &entries[..] {
+        [first, ..] if names::has_prefix(&first.path[0]) => None,
+        [file] if file.is_top_level_file() && unpack::is_archive(&file.path) => {
+            let mut contents = file.list_archive(scratch_folder().ok()?.path()).ok()?;
+            contents.retain(|entry| !names::is_hidden(&entry.path[0]));
+            leave_enclosing_folders(&mut contents);
+            has_students(&contents, 0).then_some(contents)
+        }
+        _ => has_students(entries, 1).then(|| {
+            remove_top_level(entries);
+            std::mem::take(entries)
+        }),
     }
-    let mut entries = entry.list_archive(scratch_folder().ok()?.path()).ok()?;
-    entries.retain(|entry| !names::is_hidden(&entry.path[0]));
-    names::has_several_students(entries.iter().map(|entry| entry.path[0].as_str())).then_some(entries)
+}
+
+fn leave_enclosing_folders(entries: &mut Vec<Entry>) {
+    while has_enclosing_folder(entries) {
+        remove_top_level(entries);
+    }
+}
+
+/// Moves everything up by one folder, and drops what is then hidden at the top level.
+fn remove_top_level(entries: &mut Vec<Entry>) {
+    entries.retain_mut(|entry| {
+        entry.path.remove(0);
+        entry.path.first().is_some_and(|name| !names::is_hidden(name))
+    });
 }
 
 /// Whether everything is inside one folder that is not a student's, as it is after compressing a folder.

@@ -21,6 +21,11 @@ pub(super) fn split_prefix(name: &str) -> Option<(&str, &str)> {
     platform(name).filter(|(_, file)| !file.is_empty())
 }
 
+/// Whether the name of a file or a folder has a student's prefix.
+pub(super) fn has_prefix(name: &str) -> bool {
+    platform(name).is_some()
+}
+
 /// Whether these names of files and folders have the prefixes of more than one student.
 pub(crate) fn has_several_students<'a>(names: impl Iterator<Item = &'a str>) -> bool {
     let mut prefixes = names.filter_map(|name| Some(platform(name)?.0));
