@@ -67,6 +67,20 @@ test('after its moment, a callout disappears and the caption gives its time', as
   errors.none();
 });
 
+test("a design's callout appears only at its moment", async () => {
+  const moments = [{ at: '1s', text: 'Busy.', subjects: ['checkout'], callout: 'Here' }];
+  const { systems } = gallery().find(({ id }) => id === 'web-shop');
+  const { page, errors } = await site.open(`?autoplay=0&speed=0.01${linkTo({ version: 1, duration: '2s', systems, moments })}`, LAPTOP);
+  const callout = page.locator('.build-callout');
+  await callout.waitFor({ state: 'attached' });
+  assert.equal(await callout.isVisible(), false);
+  await stepTo(page, 1);
+  await callout.waitFor();
+  await page.locator('.play').click();
+  await callout.waitFor({ state: 'hidden' });
+  errors.none();
+});
+
 test('a link made in a story opens that story, even for a reader who prefers the workbench', async () => {
   const { page } = await site.open(`?autoplay=0${LINK}`, LAPTOP);
   await stepTo(page, 1);

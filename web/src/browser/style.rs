@@ -51,7 +51,7 @@ pub fn set_style(element: &Element, name: &str, value: &str) {
 }
 
 /// Applies the `data-css` attribute of every element under `root`. Views use it in place of `style`, as in
-/// `data-css="left:12px;width:3px"`.
+/// `data-css="left:12px;width:3px"`. A property keeps its value if the attribute no longer lists it.
 pub fn apply_data_css(root: &Element) {
     let Ok(elements) = root.query_selector_all("[data-css]") else { return };
     for index in 0..elements.length() {

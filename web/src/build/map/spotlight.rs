@@ -40,13 +40,16 @@ pub(super) fn callout(page: &Page<'_>, part: usize, layout: &Layout) -> El {
     let framing = &page.stage.overlay.framing;
     let text = &framing.spotlight.callout;
     // A hidden callout stays in the page, so that a phone can scroll to it.
-    let hidden = if framing.hides_callout { "visibility:hidden" } else { "" };
+    let visibility = if framing.hides_callout { "hidden" } else { "visible" };
     let note = |Rect { x, y, width, height }: Rect| {
         let [x, y, width, height] = [x, y, width, height].map(px);
         el("p")
             .class("build-callout")
             .attr("id", CALLOUT_ID)
-            .attr("data-css", format!("left:{x}px;top:{y}px;width:{width}px;min-height:{height}px;{hidden}"))
+            .attr(
+                "data-css",
+                format!("left:{x}px;top:{y}px;width:{width}px;min-height:{height}px;visibility:{visibility}"),
+            )
             .child(text)
     };
     if layout.style.is_narrow() {
