@@ -1,6 +1,7 @@
 //! Finds the words with which the stage labels a moment's subject.
 
 use netsplit_lab::i18n::text::raw_message;
+use netsplit_lab::scenario::design::Design;
 use netsplit_lab::scene::{Board, Header, Scene, Tracks};
 use netsplit_lab::stage::Snapshot;
 
@@ -18,6 +19,14 @@ pub fn label_of(snapshot: &Snapshot, id: &str) -> Option<String> {
     labels.map(|(_, label)| snapshot.text(label)).find(is_word).or_else(|| {
         let (_, name_id) = STAGE_ELEMENTS.iter().find(|(other, _)| *other == id)?;
         Some(raw_message(name_id).to_owned())
+    })
+}
+
+/// Returns the title of a design's part, followed by the node's name if the subject is one such as `db.n1`.
+pub fn part_label(design: &Design, subject: &str) -> Option<String> {
+    Some(match subject.split_once('.') {
+        Some((part, node)) => format!("{} {node}", design.part(part)?.label()),
+        None => design.part(subject)?.label().to_owned(),
     })
 }
 
@@ -87,6 +96,13 @@ mod tests {
     use netsplit_lab::{Experiment, gallery};
 
     use super::*;
+
+    #[test]
+    fn a_part_has_its_title() {
+        let design = read(gallery::document("web-shop").unwrap(), catalog()).unwrap().design().unwrap();
+        let names = ["db", "db.n1", "unknown"].map(|id| part_label(&design, id).unwrap_or_default());
+        assert_eq!(names, ["PostgreSQL", "PostgreSQL n1", ""]);
+    }
 
     #[test]
     fn an_element_has_the_name_that_the_stage_shows() {

@@ -92,8 +92,9 @@ impl View<'_> {
         let (catalog, run, dispatch) = (*self.cx.run.catalog, &self.editor.run, &self.cx.dispatch);
         let (declared, names) = (params::system_params(catalog, run), product_names(catalog, run));
         let row = |id: &String, value, control: Option<El>, edit| {
+            let name = declared.iter().find(|decl| decl.id == *id).map_or(id, |decl| &decl.label);
             let remove = self
-                .remove_button(translate("author-remove", &[("name", id.clone())]), EditorMsg::Edit(edit));
+                .remove_button(translate("author-remove", &[("name", name.clone())]), EditorMsg::Edit(edit));
             el("div")
                 .class("author-setting")
                 .child(control.unwrap_or_else(|| el("code").child(assignment(id, value))))

@@ -6,7 +6,7 @@ use netsplit_lab::stage::Rect;
 
 use super::View;
 use crate::story_editor::entry::Edit;
-use crate::story_editor::names::label_of;
+use crate::story_editor::names::{label_of, part_label};
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
@@ -59,6 +59,9 @@ impl View<'_> {
     }
 
     pub(super) fn subject_name(&self, id: &String) -> String {
+        if let Some(name) = self.editor.run.design().and_then(|design| part_label(&design, id)) {
+            return name;
+        }
         let picture = self.stages.stage.renderer.picture();
         let boxes = picture.boxes.iter().map(|it| (&it.id, &it.label));
         let mut named = boxes.chain(picture.targets.iter().map(|it| (&it.id, &it.name)));
