@@ -55,7 +55,7 @@ pub struct StandaloneContents<'a> {
 /// Downloads a standalone HTML file. Calls `done` with whether that succeeded.
 pub fn download_page(
     contents: &StandaloneContents<'_>,
-    file_name: &'static str,
+    file_name: String,
     done: impl FnOnce(bool) + 'static,
 ) {
     let Ok(promise) = build_standalone_page(contents.link, contents.systems, contents.gallery_id) else {
@@ -63,7 +63,7 @@ pub fn download_page(
     };
     on_settled(&promise, move |blob| {
         let blob = blob.and_then(|blob| blob.dyn_into::<web_sys::Blob>().ok());
-        done(blob.is_some_and(|blob| save_blob(&blob, file_name)));
+        done(blob.is_some_and(|blob| save_blob(&blob, &file_name)));
     });
 }
 

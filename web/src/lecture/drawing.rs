@@ -43,10 +43,24 @@ pub fn text_width(font: Font, text: &str) -> f64 {
     font.width(text) + 0.45 * font.size * text.chars().filter(|it| *it >= '\u{2e80}').count() as f64
 }
 
-/// Breaks text into lines at spaces, and inside a word that is too long for a line.
+/// Splits text at spaces, except between a number and its unit.
+fn words(text: &str) -> Vec<String> {
+    let mut words: Vec<String> = Vec::new();
+    for word in text.split_ascii_whitespace() {
+        let is_unit =
+            ["µs", "ms", "s", "min", "h"].contains(&word.trim_end_matches(['.', ',', ':', ';', ')']));
+        match words.last_mut().filter(|last| is_unit && last.ends_with(|it: char| it.is_ascii_digit())) {
+            Some(number) => number.extend([" ", word]),
+            None => words.push(word.to_owned()),
+        }
+    }
+    words
+}
+
+/// Breaks text into lines between words, and inside a word that is too long for a line.
 pub fn wrap(font: Font, text: &str, width: f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    for word in text.split_ascii_whitespace() {
+    for word in &words(text) {
         let mut line = match lines.pop_if(|line| text_width(font, &format!("{line} {word}")) <= width) {
             Some(line) => line + " ",
             None => String::new(),

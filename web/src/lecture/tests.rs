@@ -123,6 +123,12 @@ fn long_text_stays_inside_its_area() {
 }
 
 #[test]
+fn a_number_stays_with_its_unit() {
+    let width = text_width(bold(20.0), "Down for 0.4") + 1.0;
+    assert_eq!(wrap(bold(20.0), "Down for 0.4 s.", width), ["Down for", "0.4 s."]);
+}
+
+#[test]
 fn files_are_named_after_the_story() {
     let stems = ["Kafka’s acks=all: Größe", "../..", ""].map(file_stem);
     assert_eq!(stems, ["kafkas-acks-all-größe", "netsplit", "netsplit"]);

@@ -28,9 +28,11 @@ pub fn export_page(cx: &Context) {
         systems: &systems.join(" "),
         gallery_id: document.view.story.as_deref().unwrap_or_default(),
     };
-    browser::download_page(&contents, "netsplit.html", move |succeeded| {
+    let stem = format::file_stem(if document.moments.is_empty() { "" } else { &document.title });
+    let name = format!("{stem}.html");
+    browser::download_page(&contents, name.clone(), move |succeeded| {
         let text_id = if succeeded { "save-page" } else { "save-no-page" };
-        dispatch.emit(ShellMsg::ShowToast(translate(text_id, &[])).into());
+        dispatch.emit(ShellMsg::ShowToast(translate(text_id, &[("name", name.clone())])).into());
     });
 }
 

@@ -46,23 +46,24 @@ fn draw(stages: &Stages<'_>, cx: &Context, background: &str) -> Option<(String, 
     let find = |selector: &str| screen.query_selector(selector).ok().flatten();
     let map = find(".build-canvas")?;
     let font = tracer::Style::of(&map).get("font-family");
-    let (mut shapes, mut width, mut height) = (String::new(), 0.0_f64, MARGIN);
-    for element in find(".build-head h2").into_iter().chain([map]).chain(find(".build-path-legend")) {
-        let (traced, size) = trace(&element, (MARGIN, height));
-        shapes += &traced;
-        (width, height) = (width.max(size.0), height + size.1 + MARGIN);
-    }
-    let content = (width + 2.0 * MARGIN, height);
-    let unit = (content.0 / 16.0).max(content.1 / 9.0).ceil();
+    let elements = find(".build-head h2").into_iter().chain([map]).chain(find(".build-path-legend"));
+    let rows: Vec<_> = elements.map(|element| trace(&element)).collect();
+    let content_width = rows.iter().map(|(_, size)| size.0).fold(0.0, f64::max) + 2.0 * MARGIN;
+    let content_height = rows.iter().map(|(_, size)| size.1 + MARGIN).sum::<f64>() + MARGIN;
+    let unit = (content_width / 16.0).max(content_height / 9.0).ceil();
     let (width, height) = (16.0 * unit, 9.0 * unit);
-    let (left, top) = (((width - content.0) / 2.0).floor(), ((height - content.1) / 2.0).floor());
+    let (mut shapes, mut top) = (String::new(), (height - content_height) / 2.0 + MARGIN);
+    for (traced, size) in rows {
+        let left = (width - size.0) / 2.0;
+        shapes += &format!("<g transform=\"translate({left:.0} {top:.0})\">\n{traced}</g>\n");
+        top += size.1 + MARGIN;
+    }
     let title = &cx.run.scenario.title;
     let title = escape(&if title.is_empty() { translate("build-diagram", &[]) } else { title.clone() });
     let svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
          role=\"img\" font-family=\"{}\">\n<title>{title}</title>\n\
-         <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n\
-         <g transform=\"translate({left} {top})\">\n{shapes}</g>\n</svg>\n",
+         <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n{shapes}</svg>\n",
         escape(&font),
         escape(background),
     );

@@ -67,12 +67,12 @@ fn position(Rect { x, y, width, height }: Rect) -> String {
     format!(" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\"", px(x), px(y), px(width), px(height))
 }
 
-/// Returns the shapes for an element whose top left corner is at `origin`, and its size. Both are those from before
+/// Returns the shapes for an element whose top left corner is at the origin, and its size. Both are those from before
 /// the page has scaled the element.
-pub(super) fn trace(root: &Element, origin: (f64, f64)) -> (String, (f64, f64)) {
+pub(super) fn trace(root: &Element) -> (String, (f64, f64)) {
     let on_screen = root.get_bounding_client_rect();
     let scale = on_screen.width().max(1.0) / Style::of(root).number("width").max(1.0);
-    let offset = (origin.0 - on_screen.x() / scale, origin.1 - on_screen.y() / scale);
+    let offset = (-on_screen.x() / scale, -on_screen.y() / scale);
     let mut tracer = Tracer { scale, offset, shapes: String::new() };
     tracer.element(root);
     (tracer.shapes, (on_screen.width() / scale, on_screen.height() / scale))
