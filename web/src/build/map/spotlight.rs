@@ -40,7 +40,7 @@ pub(super) fn callout(page: &Page<'_>, part: usize, layout: &Layout) -> El {
     let framing = &page.stage.overlay.framing;
     let text = &framing.spotlight.callout;
     // A hidden callout stays in the page, so that a phone can scroll to it.
-    let visibility = if framing.hides_callout { "hidden" } else { "visible" };
+    let visibility = if framing.hides_callout { "hidden" } else { "inherit" };
     let note = |Rect { x, y, width, height }: Rect| {
         let [x, y, width, height] = [x, y, width, height].map(px);
         el("p")

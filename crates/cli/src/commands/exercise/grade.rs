@@ -97,9 +97,14 @@ fn warn_about_classes(submissions: &[Submission], grades: &mut [Grade]) {
     let readable_count = grades.iter().filter(|grade| grade.best.status != Status::Unreadable).count();
     for (submission, grade) in submissions.iter().zip(grades).filter(|(_, grade)| !grade.others.is_empty()) {
         let names = grade.others.iter().chain([&grade.best]).flat_map(|candidate| candidate.path.split('/'));
-        // A real class has more students than any of them has programs.
-        let has_too_many_programs = !submission.has_prefix() && grade.others.len() >= readable_count;
-        if has_too_many_programs || submissions::names::has_several_students(names) {
+        let file_name = |candidate: &Candidate| candidate.path.rsplit('/').next().map(str::to_owned);
+        let namesakes =
+            grade.others.iter().filter(|other| file_name(other) == file_name(&grade.best)).count();
+        // A real class has more students than any of them has programs, and few students keep three copies of a file.
+        let has_too_many_programs = grade.others.len() >= readable_count || namesakes >= 2;
+        if (has_too_many_programs && !submission.has_prefix())
+            || submissions::names::has_several_students(names)
+        {
             let warning = format!(
                 "\"{}\" was graded as one student's work. If it contains the whole class, pass its path instead.",
                 submission.name_of(&grade.best.path)

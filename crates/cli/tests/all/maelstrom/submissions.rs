@@ -135,6 +135,7 @@ fn several_classes_are_graded_student_by_student() {
         write(folder, class, zip(&[("ada/echo.js", RIGHT), ("bo/echo.js", WRONG), ("cy/echo.js", WRONG)]));
     }
     assert!(grade(folder, &["plain"])[1]["warnings"].contains("whole class"));
+    write(folder, "plain/zoe.js", RIGHT);
     assert_output(&run(folder, "exercise grade task.json plain"), 0, &["\"b.zip\" was graded as one"]);
 }
 
