@@ -7,6 +7,7 @@ mod tracer;
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::stage::svg::escape;
+use netsplit_on_demand::on_demand;
 use web_sys::Element;
 
 use self::tracer::trace;
@@ -31,7 +32,9 @@ pub(super) fn save(stages: &Stages<'_>, cx: &mut Context, format: ExportFormat) 
         return cx.show_toast(Toast::notice(translate("build-image-no-map", &[]), NOTICE_MS));
     };
     let is_svg = format == ExportFormat::StageSvg;
-    let name = format!("{}.{}", file_stem(&run_title(&cx.run).title), if is_svg { "svg" } else { "png" });
+    // The Unicode tables stay with the Share dialog, so that an embedded design does not download them.
+    let stem = on_demand!("workbench", file_stem(&run_title(&cx.run).title));
+    let name = format!("{stem}.{}", if is_svg { "svg" } else { "png" });
     let is_saved = if is_svg {
         browser::download_text(&svg, &name, "image/svg+xml")
     } else {
