@@ -106,6 +106,15 @@ slowTest('a story ends where its author stops it, and the draft keeps the rest o
   errors.none();
 });
 
+slowTest("the Build link leaves the preview of a design's story", async () => {
+  const { page, errors } = await editCopy('?scenario=web-shop&autoplay=0');
+  await button(page, 'Preview').click();
+  await field(page, 'Caption').waitFor({ state: 'detached' });
+  await page.getByRole('link', { name: 'Build', exact: true }).click();
+  await button(page, 'Add Users').waitFor();
+  errors.none();
+});
+
 slowTest('a marker drags its moment, and a new fault flags the moments after it', async () => {
   const { page, errors } = await editCopy(linkTo(QUIZ_STORY));
   const track = await page.locator('.strip').boundingBox();

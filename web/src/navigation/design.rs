@@ -5,11 +5,16 @@ use super::suspend::resume_suspended_run;
 use crate::browser;
 use crate::context::Context;
 use crate::review::entry::ReviewMsg;
+use crate::run::model::SuspendedRun;
 use crate::shell::mode::Mode;
 
 /// Shows the design that a replay has suspended or that a screen covers. Returns whether there is one.
 pub(super) fn return_to_design(cx: &mut Context) -> bool {
-    if cx.run.suspended.first().is_some_and(|run| run.lesson.is_none() && run.session.scenario.is_design()) {
+    // A lesson or the story editor would come back instead of the Build page.
+    let is_plain_design = |run: &SuspendedRun| {
+        run.lesson.is_none() && !run.session.narration.is_edited && run.session.scenario.is_design()
+    };
+    if cx.run.suspended.first().is_some_and(is_plain_design) {
         if cx.run.screen_layout.way_back.is_some() {
             cx.route(ReviewMsg::Close.into());
         }
