@@ -150,12 +150,17 @@ fn usable_ending(draft: &DraftEnding, run: &Scenario, start: u64, outcomes: [&st
     };
     DraftEnding {
         headline: or_default(&draft.headline, outcomes[0], limits::LINE_CHARS),
-        setting: or_default(&draft.setting, &changes, limits::NAME_CHARS),
+        setting: or_default(&draft.setting, suggested_setting(&changes), limits::NAME_CHARS),
         replay: replay.map(usable_replay),
         is_replay_off: false,
         is_unchecked: false,
         ..draft.clone()
     }
+}
+
+/// Returns the changes as the end card's setting, unless they would be cut off there.
+pub fn suggested_setting(changes: &str) -> &str {
+    if changes.chars().count() <= limits::NAME_CHARS { changes } else { "" }
 }
 
 pub fn default_caption(changes: &str) -> String {

@@ -191,6 +191,7 @@ fn a_copy_of_each_gallery_story_is_complete() {
         let copy = super::compose::compose(&without_story(story.clone()), &draft, ["", ""]).story;
         let [copy, story] = [copy, story].map(|it| to_value(&it));
         assert_eq!(copy["moments"], story["moments"], "{}", entry.id);
+        assert!(!copy["ending"]["setting"].as_str().is_some_and(|it| it.ends_with('…')), "{}", entry.id);
         let [copy, story] = [copy, story]
             .map(|it| from_value::<Draft>(&it).unwrap().ending.map(|it| (it.headline, it.replay)));
         assert_eq!(copy, story, "{}", entry.id);

@@ -12,7 +12,7 @@ use crate::settings::key::{key_settings, product_names, real_name};
 use crate::settings::params::{self, Section};
 use crate::setup::controls::{ParamControl, param_control};
 use crate::story::ending::conclusion;
-use crate::story_editor::compose::{assignment, default_caption, describe_changes};
+use crate::story_editor::compose::{assignment, default_caption, describe_changes, suggested_setting};
 use crate::story_editor::draft::{DraftMoment, Replay};
 use crate::story_editor::entry::{Edit, EditorMsg, Field};
 use crate::widgets::controls::{dropdown, input_value, option, text_field};
@@ -54,7 +54,7 @@ impl View<'_> {
         let changes = replay.map(|replay| describe_changes(replay, &self.editor.run)).unwrap_or_default();
         let setting = self
             .text(Field::Setting, raw_message("author-setting"), &ending.setting)
-            .attr("placeholder", &changes);
+            .attr("placeholder", suggested_setting(&changes).to_owned());
         let has_setting = !ending.setting.is_empty() || !changes.is_empty();
         let section = |title_id, hint_id, field, value, placeholder: String| {
             let field = self.text(field, raw_message(title_id), value).attr("placeholder", placeholder);
