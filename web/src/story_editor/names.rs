@@ -1,7 +1,6 @@
 //! Finds the words with which the stage labels a moment's subject.
 
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::scenario::design::Design;
 use netsplit_lab::scene::{Board, Header, Scene, Tracks};
 use netsplit_lab::stage::Snapshot;
 
@@ -22,12 +21,11 @@ pub fn label_of(snapshot: &Snapshot, id: &str) -> Option<String> {
     })
 }
 
-/// Returns the title of a design's part, followed by the node's name if the subject is one such as `db.n1`.
-pub fn part_label(design: &Design, subject: &str) -> Option<String> {
-    Some(match subject.split_once('.') {
-        Some((part, node)) => format!("{} {node}", design.part(part)?.label()),
-        None => design.part(subject)?.label().to_owned(),
-    })
+/// Returns the label of one of a screen's node groups, followed by the node's name for a subject such as `db.n1`.
+pub fn group_label(groups: &[(String, String)], subject: &str) -> Option<String> {
+    let (group, node) = subject.split_once('.').unwrap_or((subject, ""));
+    let (_, label) = groups.iter().find(|(name, _)| name == group)?;
+    Some(if node.is_empty() { label.clone() } else { format!("{label} {node}") })
 }
 
 fn header(header: &Header) -> Label<'_> {
@@ -98,9 +96,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_part_has_its_title() {
-        let design = read(gallery::document("web-shop").unwrap(), catalog()).unwrap().design().unwrap();
-        let names = ["db", "db.n1", "unknown"].map(|id| part_label(&design, id).unwrap_or_default());
+    fn a_group_has_its_label() {
+        let groups = [("db".to_owned(), "PostgreSQL".to_owned())];
+        let names = ["db", "db.n1", "unknown"].map(|id| group_label(&groups, id).unwrap_or_default());
         assert_eq!(names, ["PostgreSQL", "PostgreSQL n1", ""]);
     }
 

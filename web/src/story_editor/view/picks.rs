@@ -6,7 +6,7 @@ use netsplit_lab::stage::Rect;
 
 use super::View;
 use crate::story_editor::entry::Edit;
-use crate::story_editor::names::{label_of, part_label};
+use crate::story_editor::names::{group_label, label_of};
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 
@@ -59,7 +59,7 @@ impl View<'_> {
     }
 
     pub(super) fn subject_name(&self, id: &String) -> String {
-        if let Some(name) = self.editor.run.design().and_then(|design| part_label(&design, id)) {
+        if let Some(name) = group_label(&self.cx.run.screen_layout.node_groups, id) {
             return name;
         }
         let picture = self.stages.stage.renderer.picture();
