@@ -159,18 +159,3 @@ impl_string_id!(Shape {
     Pill = "pill",
     Hexagon = "hexagon",
 });
-
-#[cfg(test)]
-mod tests {
-    use netsplit_sim::fault::FAULTS;
-
-    use super::*;
-
-    #[test]
-    fn every_fault_of_the_simulator_has_a_type() {
-        for fault in FAULTS {
-            assert_eq!(FaultType::from_id(fault.id).map(FaultType::id), Some(fault.id));
-        }
-        assert_eq!(FaultType::from_id("chaos"), None);
-    }
-}

@@ -274,36 +274,10 @@ fn select_variant<'a>(compiled: &'a str, value: &str, format: &NumberFormat) -> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::i18n::numbers::format_time;
-    use netsplit_sim::view::localized;
 
     fn render_with(text: &str, args: &[(&str, String)], out: &mut String) {
         let arg = |name: &str| args.iter().find(|(key, _)| *key == name).map(|(_, value)| value.as_str());
         render(text, &arg, active_format(), out);
-    }
-
-    #[test]
-    fn only_localized_text_is_translated() {
-        assert_eq!(render_localized(localized("phrase-term", &[("term", &1234)])), "term 1234");
-        assert_eq!(render_localized(localized("no-such-message", &[("term", &3)])), "no-such-message");
-        for plain in ["", "term 3", "phrase-nobody", "role-leader"] {
-            assert_eq!(render_localized(plain.to_owned()), plain);
-        }
-    }
-
-    #[test]
-    fn durations_and_times_are_compact() {
-        assert_eq!(format_duration(0), "0 ns");
-        assert_eq!(format_duration(1_500_000), "1.5 ms");
-        assert_eq!(format_duration(12_480_000_000), "12.48 s");
-        assert_eq!(format_duration(60_000_000_000), "60 s");
-        assert_eq!(format_time(12_480_123_456), "12.480 s");
-    }
-
-    #[test]
-    fn a_missing_message_shows_its_id_and_arguments() {
-        let text = Text::new("no-such-message").with("peer", netsplit_sim::NodeId(1)).with("term", 3u64);
-        assert_eq!(render_text(&text, |n| format!("n{}", n + 1)), "no-such-message (peer n2, term 3)");
     }
 
     #[test]

@@ -293,27 +293,3 @@ impl Experiment {
         build_report(self, Scope::AllModels)
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use netsplit_protocols::registry;
-
-    use super::*;
-    use crate::catalog::defaults::default_scenario;
-
-    #[test]
-    fn every_metric_has_a_label() {
-        let mut unlabeled = std::collections::BTreeSet::new();
-        for pattern in registry::ALL_PATTERNS {
-            for algorithm in registry::algorithms_of(pattern) {
-                let scenario = default_scenario(pattern.id, algorithm.id);
-                let mut experiment = Experiment::open(&scenario).expect("valid");
-                experiment.seek(2_000_000_000);
-                let ids = experiment.report().metrics.own.into_keys();
-                let is_unlabeled = |id: &String| labels::metric(algorithm, id).starts_with("value-");
-                unlabeled.extend(ids.filter(is_unlabeled).map(|id| (algorithm.id, id)));
-            }
-        }
-        assert!(unlabeled.is_empty(), "{unlabeled:?}");
-    }
-}

@@ -1,8 +1,10 @@
 //! Editing the past creates a branch. The old timeline is kept, and a link carries both.
 
-use netsplit_lab::catalog::declarations::owned_catalog;
-use netsplit_lab::scenario::{self, Decoded, Duration, Fault, Operation, Scenario, Seed, Target};
-use netsplit_lab::{Branches, Experiment, capabilities_of};
+use netsplit_lab::catalog::declarations::{catalog, owned_catalog};
+use netsplit_lab::catalog::defaults::default_scenario;
+use netsplit_lab::scenario::{Decoded, Duration, Fault, Operation, Scenario, Seed, Target};
+use netsplit_lab::{Branches, Experiment, capabilities_of, scenario};
+use netsplit_scenario::Compare;
 use netsplit_testkit::{quick_or_soak, systems};
 use proptest::prelude::*;
 
@@ -233,4 +235,35 @@ fn every_system_with_clients_accepts_an_injected_operation() {
             result.err()
         );
     }
+}
+
+#[test]
+fn a_comparison_follows_a_rename_and_ends_with_a_delete() {
+    let scenario = default_scenario("leader_election", "raft");
+    let mut tree = Branches::from_experiment(Experiment::open(&scenario).expect("valid"));
+    tree.current_mut().seek(1_000_000_000);
+    let id = tree.fork().expect("below the branch limit");
+    let name = tree.list()[1].name.clone();
+    tree.set_compare(Some(Compare { branch: Some(name), ..Compare::default() }));
+    assert!(tree.rename(id, "what if"));
+    let document = tree.scenario();
+    assert_eq!(document.compare.as_ref().and_then(|compare| compare.branch.as_deref()), Some("what if"));
+    assert!(Branches::open(&document).is_ok(), "the document must still open");
+    assert_eq!(tree.delete(id), Ok(true));
+    assert_eq!(tree.compare(), None);
+    assert!(Branches::open(&tree.scenario()).is_ok());
+}
+
+#[test]
+fn a_fork_at_the_very_end_can_be_opened_again() {
+    let mut scenario = default_scenario("leader_election", "raft");
+    scenario.duration = Duration::from_secs(2);
+    let mut tree = Branches::from_experiment(Experiment::open(&scenario).expect("valid"));
+    tree.current_mut().seek(2_000_000_000);
+    tree.fork().expect("below the branch limit");
+    let document = tree.scenario();
+    let validated = netsplit_scenario::validate(netsplit_scenario::to_value(&document), catalog());
+    assert!(validated.is_ok(), "{validated:?}");
+    let reopened = Branches::open(&validated.unwrap_or(document)).expect("the document opens");
+    assert_eq!(reopened.list().len(), 2);
 }

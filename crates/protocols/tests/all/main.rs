@@ -38,6 +38,8 @@ mod docker;
 mod dynamo;
 #[path = "../../systems/dynamodb/tests/dynamodb/mod.rs"]
 mod dynamodb;
+#[path = "../../systems/epidemics/tests/epidemics/mod.rs"]
+mod epidemics;
 #[path = "../../systems/etcd/tests/etcd/mod.rs"]
 mod etcd;
 #[path = "../../systems/flink/tests/flink/mod.rs"]
@@ -58,8 +60,12 @@ mod load_balancing;
 mod logical_time;
 #[path = "../../systems/maelstrom/tests/maelstrom/mod.rs"]
 mod maelstrom;
+#[path = "../../systems/membership/tests/membership/mod.rs"]
+mod membership;
 #[path = "../../systems/mongodb/tests/mongodb/mod.rs"]
 mod mongodb;
+#[path = "../../systems/multi_leader/tests/multi_leader/mod.rs"]
+mod multi_leader;
 #[path = "../../systems/multi_paxos/tests/multi_paxos/mod.rs"]
 mod multi_paxos;
 #[path = "../../systems/paxos/tests/paxos/mod.rs"]

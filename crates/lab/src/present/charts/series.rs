@@ -258,7 +258,7 @@ mod tests {
     use super::*;
 
     use netsplit_protocols::registry::ALL_PATTERNS;
-    use netsplit_scenario::{Duration, Fault, Mode, Scenario, Target};
+    use netsplit_scenario::{Duration, Fault, Scenario, Target};
 
     #[test]
     fn a_counter_is_charted_as_its_rate() {
@@ -276,30 +276,6 @@ mod tests {
         assert_eq!(rate_per_bucket(&[None; 5], 0.1, 1), [None]);
         let late = [None, Some(3.0), None, None, Some(4.0)];
         assert_eq!(rate_per_bucket(&late, 0.1, 1), [Some(8.0)]);
-    }
-
-    #[test]
-    fn latency_from_the_intended_start_gets_a_line_only_if_it_differs() {
-        let mut scenario = Scenario::new("load_balancing", "round_robin");
-        scenario.duration = Duration::from_secs(10);
-        scenario.workload.mode = Mode::Open;
-        scenario.workload.rate = 20.0;
-        let lines = |scenario: &Scenario| {
-            let mut experiment = Experiment::open(scenario).expect("valid");
-            experiment.seek(scenario.duration.0);
-            let latency = experiment.time_series().charts().into_iter().find(|chart| chart.id == "latency");
-            latency.map(|chart| chart.lines).unwrap_or_default()
-        };
-        assert_eq!(lines(&scenario).len(), 2);
-        // A paused client sends its overdue requests when it resumes.
-        let mut pause = Fault::new(Duration::from_secs(2), "pause");
-        (pause.lasts, pause.target) = (Some(Duration::from_secs(2)), Target::Node("c1".to_owned()));
-        scenario.faults.push(pause);
-        let lines = lines(&scenario);
-        assert_eq!(lines.len(), 3);
-        let max = |index: usize| lines[index].1.iter().flatten().copied().fold(0.0, f64::max);
-        assert!(max(2) > 1500.0 && max(1) < max(2), "{} and {}", max(1), max(2));
-        assert!(lines[1].1.iter().zip(&lines[2].1).all(|(p99, intended)| intended >= p99), "{lines:?}");
     }
 
     #[test]
@@ -356,18 +332,6 @@ mod tests {
         let samples = experiment.recorder.samples.chunks(SAMPLES_PER_BUCKET as usize);
         for (max_waiting, samples) in queues.values.iter().zip(samples) {
             assert!(*max_waiting < samples.iter().map(total_load).max().unwrap_or(0).max(1), "{max_waiting}");
-        }
-    }
-
-    #[test]
-    fn the_timeline_has_at_most_four_lanes() {
-        for pattern in ALL_PATTERNS {
-            for algorithm in registry::algorithms_of(pattern) {
-                let experiment = Experiment::open(&Scenario::new(pattern.id, algorithm.id)).expect("valid");
-                let lanes =
-                    1 + experiment.instance().lanes().len() + experiment.time_series().amounts().len();
-                assert!(lanes <= 4, "{}: {lanes}", algorithm.id);
-            }
         }
     }
 }

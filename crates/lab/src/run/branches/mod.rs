@@ -612,7 +612,6 @@ fn switch_algorithm(scenario: &mut Scenario, id: &str) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::catalog::declarations::catalog;
     use crate::catalog::defaults::default_scenario;
     use netsplit_scenario::{Duration, Fault, Target};
 
@@ -640,37 +639,6 @@ mod tests {
             assert_eq!(tree.current().trace_hash(), *hash);
         }
         assert_eq!(tree.switch(7), Ok(None));
-    }
-
-    #[test]
-    fn a_comparison_follows_a_rename_and_ends_with_a_delete() {
-        let scenario = default_scenario("leader_election", "raft");
-        let mut tree = Branches::from_experiment(Experiment::open(&scenario).expect("valid"));
-        tree.current_mut().seek(1_000_000_000);
-        let id = tree.fork().expect("below the branch limit");
-        let name = tree.list()[1].name.clone();
-        tree.set_compare(Some(Compare { branch: Some(name), ..Compare::default() }));
-        assert!(tree.rename(id, "what if"));
-        let document = tree.scenario();
-        assert_eq!(document.compare.as_ref().and_then(|compare| compare.branch.as_deref()), Some("what if"));
-        assert!(Branches::open(&document).is_ok(), "the document must still open");
-        assert_eq!(tree.delete(id), Ok(true));
-        assert_eq!(tree.compare(), None);
-        assert!(Branches::open(&tree.scenario()).is_ok());
-    }
-
-    #[test]
-    fn a_fork_at_the_very_end_can_be_opened_again() {
-        let mut scenario = default_scenario("leader_election", "raft");
-        scenario.duration = Duration::from_secs(2);
-        let mut tree = Branches::from_experiment(Experiment::open(&scenario).expect("valid"));
-        tree.current_mut().seek(2_000_000_000);
-        tree.fork().expect("below the branch limit");
-        let document = tree.scenario();
-        let validated = netsplit_scenario::validate(netsplit_scenario::to_value(&document), catalog());
-        assert!(validated.is_ok(), "{validated:?}");
-        let reopened = Branches::open(&validated.unwrap_or(document)).expect("the document opens");
-        assert_eq!(reopened.list().len(), 2);
     }
 
     #[test]

@@ -159,6 +159,3 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     clients.selection_timeout = RETRY_PERIOD;
     hosted_cluster(setup, nodes, clients.with_objects(DYNAMODB.operations), 4)
 }
-
-#[cfg(test)]
-mod tests;

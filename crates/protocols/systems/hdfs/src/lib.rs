@@ -327,6 +327,3 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
 
 /// The client's pause before it retries a call to a NameNode.
 const RETRY_DELAY: Nanos = 400 * MILLISECOND;
-
-#[cfg(test)]
-mod tests;

@@ -437,6 +437,3 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     (clients.careful, clients.tells_patience) = (true, true);
     library_cluster(setup, nodes, clients, 3, || Member::Producer(Box::new(Producer::new(Arc::clone(&plan)))))
 }
-
-#[cfg(test)]
-mod tests;

@@ -180,6 +180,3 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     }
     hosted_cluster(setup, servers, clients, 1)
 }
-
-#[cfg(test)]
-mod tests;

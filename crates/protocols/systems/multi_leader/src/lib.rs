@@ -207,6 +207,3 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Site>> {
     clients.careful = true;
     hosted_cluster(setup, sites, clients.with_objects(MULTI_LEADER.operations), 1)
 }
-
-#[cfg(test)]
-mod tests;

@@ -266,6 +266,3 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let clients = ClientConfig::new(setup.workload.clone(), brokers, Route::Leader);
     hosted_cluster(setup, nodes, clients.with_objects(RABBITMQ.operations), 2)
 }
-
-#[cfg(test)]
-mod tests;

@@ -180,6 +180,3 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         Member::Library(Library::new(Arc::clone(&config), setup.nodes, Arc::clone(&homes)))
     })
 }
-
-#[cfg(test)]
-mod tests;

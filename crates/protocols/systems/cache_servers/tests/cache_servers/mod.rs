@@ -1,4 +1,5 @@
 //! Integration tests of the cache servers.
 
 mod fault_cases;
+mod protocol;
 mod stories;

@@ -1,4 +1,5 @@
 //! Integration tests of Cassandra.
 
 mod fault_cases;
+mod protocol;
 mod stories;

@@ -1,3 +1,4 @@
 //! Integration tests of chain replication.
 
 mod fault_cases;
+mod protocol;

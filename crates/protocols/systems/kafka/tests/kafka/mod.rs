@@ -1,4 +1,5 @@
 //! Integration tests of Kafka.
 
 mod fault_cases;
+mod protocol;
 mod scene;

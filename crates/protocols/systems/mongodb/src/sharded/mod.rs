@@ -326,6 +326,3 @@ fn meta(setup: &Setup, plan: &Plan, name: String, role: u8) -> NodeMeta {
     meta.patience = [0, 1, 2].map(|role| (role, plan.config.silence)).to_vec();
     meta
 }
-
-#[cfg(test)]
-mod tests;

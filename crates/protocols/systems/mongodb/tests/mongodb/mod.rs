@@ -2,5 +2,7 @@
 
 mod fault_cases;
 mod figures;
+mod protocol;
 mod random_schedules;
+mod sharded;
 mod stories;

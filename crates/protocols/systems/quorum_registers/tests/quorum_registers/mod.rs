@@ -1,4 +1,5 @@
 //! Integration tests of quorum registers.
 
 mod fault_cases;
+mod protocol;
 mod stories;

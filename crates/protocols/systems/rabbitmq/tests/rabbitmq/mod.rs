@@ -1,4 +1,5 @@
 //! Integration tests of RabbitMQ.
 
 mod fault_cases;
+mod protocol;
 mod stories;

@@ -2,3 +2,4 @@
 
 mod fault_cases;
 mod primary_backup;
+mod protocol;

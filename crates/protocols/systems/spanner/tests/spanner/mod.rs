@@ -1,4 +1,5 @@
 //! Integration tests of Spanner.
 
 mod fault_cases;
+mod protocol;
 mod stories;

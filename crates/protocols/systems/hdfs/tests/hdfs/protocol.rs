@@ -1,19 +1,20 @@
-//! Unit tests: the cost of a write, pipeline recovery, power failures, NameNode fencing, and random
-//! schedules.
+//! The cost of a write, pipeline recovery, power failures, NameNode fencing, and random schedules.
 
+use netsplit_parts::client::REQUESTS;
+use netsplit_parts::host::Hosted;
 use netsplit_parts::workload::{Arrivals, Workload};
-use netsplit_sim::Simulation;
-use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
+use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
-use netsplit_sim::node::Action;
+use netsplit_sim::node::{Action, NodeId};
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
+use netsplit_sim::{Cluster, Simulation, chaos};
+use netsplit_system_hdfs::*;
 use netsplit_testkit::faults::RandomFaults;
 use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
-
-use super::*;
 
 const HOP: Nanos = 10 * MILLISECOND;
 const SYNC: Nanos = 2 * MILLISECOND;

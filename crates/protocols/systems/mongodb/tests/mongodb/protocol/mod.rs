@@ -1,17 +1,21 @@
-//! Unit tests: costs of reads and writes, two replica sets in one cluster, and special members. Random
-//! schedules are in `tests/mongodb`.
+//! Costs of reads and writes, two replica sets in one cluster, and special members.
 
+use std::sync::Arc;
+
+use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
+use netsplit_parts::host::{Hosted, hosted_cluster};
+use netsplit_parts::record::Setup;
 use netsplit_parts::workload::{Arrivals, Workload};
-use netsplit_sim::Simulation;
 use netsplit_sim::declare::Value;
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{Fault, FaultKind, Selector};
 use netsplit_sim::history::{Observation, ObservationKind, Outcome};
-use netsplit_sim::time::SECOND;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
+use netsplit_sim::{Cluster, Simulation};
+use netsplit_system_mongodb::*;
 use netsplit_testkit::{SetupBuilder, faults};
-
-use super::*;
 
 mod members;
 

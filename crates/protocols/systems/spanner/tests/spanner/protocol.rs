@@ -1,20 +1,22 @@
-//! Unit tests: costs of transactions, leases and locks, and random schedules.
+//! Costs of transactions, leases and locks, and random schedules.
 
 use std::collections::BTreeMap;
 
+use netsplit_parts::host::Hosted;
+use netsplit_parts::record::Setup;
 use netsplit_parts::workload::{Arrivals, Workload};
-use netsplit_sim::Simulation;
-use netsplit_sim::chaos;
-use netsplit_sim::declare::Value;
+use netsplit_sim::declare::{Settings, Value};
+use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
-use netsplit_sim::node::Action;
+use netsplit_sim::node::{Action, NodeId};
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
+use netsplit_sim::{Cluster, Simulation, chaos};
+use netsplit_system_spanner::*;
 use netsplit_testkit::faults::RandomFaults;
 use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
-
-use super::*;
 
 const MS: Nanos = MILLISECOND;
 

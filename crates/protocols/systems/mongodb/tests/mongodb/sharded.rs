@@ -1,15 +1,18 @@
-//! Unit tests: costs of requests, range migration under load and under faults, and planted bugs.
+//! Costs of requests, range migration under load and under faults, and planted bugs.
 
+use netsplit_parts::host::Hosted;
+use netsplit_parts::record::Setup;
 use netsplit_parts::workload::{Arrivals, Workload};
-use netsplit_sim::Simulation;
+use netsplit_sim::declare::Value;
+use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::{Function, Observation, ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
-use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::{Cluster, Simulation};
+use netsplit_system_mongodb::sharded::*;
 use netsplit_testkit::faults::RandomFaults;
 use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
-
-use super::*;
 
 const ONE_WAY: Nanos = 7 * MILLISECOND;
 

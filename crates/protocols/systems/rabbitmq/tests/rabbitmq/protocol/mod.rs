@@ -1,17 +1,19 @@
-//! Unit tests: costs of confirms and deliveries, competing consumers, and random schedules.
+//! Costs of confirms and deliveries, competing consumers, and random schedules.
 
+use netsplit_parts::host::Hosted;
+use netsplit_parts::record::Setup;
 use netsplit_parts::workload::{Arrivals, Workload};
-use netsplit_sim::Simulation;
-use netsplit_sim::chaos;
 use netsplit_sim::declare::Value;
+use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Observation, ObservationKind, Operation, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
-use netsplit_sim::time::{MICROSECOND, MILLISECOND};
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MICROSECOND, MILLISECOND, Nanos, SECOND};
+use netsplit_sim::{Cluster, Simulation, chaos};
+use netsplit_system_rabbitmq::*;
 use netsplit_testkit::faults::RandomFaults;
 use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
-
-use super::*;
 
 mod flow_control;
 

@@ -1,17 +1,21 @@
-//! Unit tests: the cost of a write, leader changes and the ISR, consumer groups, and random schedules.
+//! The cost of a write, leader changes and the ISR, consumer groups, and random schedules.
 
+use netsplit_parts::client::REQUESTS;
+use netsplit_parts::host::Hosted;
+use netsplit_parts::record::Setup;
 use netsplit_parts::workload::{Arrivals, Workload};
-use netsplit_sim::Simulation;
 use netsplit_sim::declare::Value;
+use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{Fault, FaultKind};
 use netsplit_sim::history::{Function, Observation, ObservationKind, Operation, Outcome};
 use netsplit_sim::network::{Profile, Transport};
-use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
+use netsplit_sim::{Cluster, Simulation};
+use netsplit_system_kafka::*;
 use netsplit_testkit::faults::RandomFaults;
 use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
-
-use super::*;
 
 mod settings;
 mod transactions;

@@ -1,15 +1,18 @@
-//! Unit tests: the cost of a write in each topology, and convergence after random faults.
+//! The cost of a write in each topology, and convergence after random faults.
 
+use netsplit_parts::host::Hosted;
 use netsplit_parts::workload::{Arrivals, Workload};
-use netsplit_sim::Simulation;
+use netsplit_sim::distribution::Distribution;
 use netsplit_sim::fault::{FaultKind, Selector};
 use netsplit_sim::history::{Observation, ObservationKind};
 use netsplit_sim::network::{Network, Profile, Transport};
+use netsplit_sim::node::NodeId;
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
+use netsplit_sim::{Cluster, Simulation};
+use netsplit_system_multi_leader::*;
 use netsplit_testkit::faults::RandomFaults;
 use netsplit_testkit::{SetupBuilder, engine, faults, seeds};
-
-use super::*;
 
 const HOP: Nanos = 7 * MILLISECOND;
 const SYNC: Nanos = 2 * MILLISECOND;

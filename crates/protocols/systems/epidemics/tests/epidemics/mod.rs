@@ -1,0 +1,3 @@
+//! Integration tests of the epidemic algorithms.
+
+mod protocol;

@@ -1,0 +1,3 @@
+//! Integration tests of the failure detectors.
+
+mod protocol;

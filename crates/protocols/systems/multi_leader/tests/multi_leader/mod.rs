@@ -1,0 +1,3 @@
+//! Integration tests of multi-leader replication.
+
+mod protocol;
