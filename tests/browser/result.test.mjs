@@ -53,9 +53,17 @@ test('a result survives a break, passes grading, and opens for someone else with
   await primaryButton(page).click();
   await completeSteps(page, 4, 5);
   assert.deepEqual(await totals(page), ['4 of 5', '1 of 2']);
+  // The student starts typing before the rest of the page has been downloaded.
+  let finishDownload;
+  const download = new Promise((resolve) => { finishDownload = resolve; });
+  await page.route(/_declarations\.wasm/, (route) => download.then(() => route.continue()));
   await page.reload();
   assert.deepEqual(await totals(page), ['4 of 5', '1 of 2']);
-  const link = await copyResultLink(page, 'Zoë Park');
+  await page.locator('.result-form label input').pressSequentially('Zoë');
+  await page.getByText('Loading…').waitFor();
+  await page.keyboard.type(' ');
+  finishDownload();
+  const link = await copyResultLink(page, 'Park');
   assert.deepEqual((await axe(page)).map(({ id }) => id), []);
   await shot(page, 'result');
   const row = grade(link, QUIZ_FILE);
@@ -76,7 +84,7 @@ test('a result survives a break, passes grading, and opens for someone else with
   viewer.errors.none();
 });
 
-test('a solved challenge shows its faults and time, and leads to the next lesson', async () => {
+slowTest('a solved challenge shows its faults and time, and leads to the next lesson', async () => {
   const { page, errors } = await site.open('?scenario=challenge-two-leaders', PHONE);
   await showSolution(page);
   await primaryButton(page).click();

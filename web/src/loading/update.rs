@@ -10,8 +10,11 @@ use crate::code::entry::workload_parts;
 use crate::compare::model::CompareMsg;
 use crate::context::Context;
 use crate::embed::protocol::{self, HostCommand};
+use crate::event_log::model::EventLogMsg;
 use crate::kubernetes::entry::MANIFEST_PART;
+use crate::kubernetes::model::KubectlMsg;
 use crate::lesson::model::{ActiveLesson, LessonMsg};
+use crate::monitoring::entry::DashboardMsg;
 use crate::msg::{BrowserMsg, Msg};
 use crate::navigation::dialog::requested_route;
 use crate::navigation::request::{self, OpenRequest};
@@ -20,6 +23,7 @@ use crate::navigation::routing::is_home_entry;
 use crate::navigation::welcome_scenarios;
 use crate::pages::entry::PAGES_PART;
 use crate::playback::model::PlaybackMsg;
+use crate::quiz::entry::QuizMsg;
 use crate::run::session::Session;
 use crate::search::entry::SEARCH_PART;
 use crate::settings::difference::{self, Difference};
@@ -82,9 +86,24 @@ fn required_parts(cx: &Context, msg: &Msg) -> Vec<&'static str> {
             [cx.ui.awaited_parts.names(), parts_for_host(text)].concat()
         }
         Msg::Shell(ShellMsg::RunWelcomeAction) => vec![WORKBENCH_PART],
+        _ if sets_field_text(msg) => vec![WORKBENCH_PART],
         _ if !EDITING_PARTS.into_iter().all(parts::is_loaded) => EDITING_PARTS.to_vec(),
         _ => on_demand!("workbench", parts_in_workbench(cx, msg)),
     }
+}
+
+/// Returns whether `msg` only stores the text of a field, whose own part has therefore loaded. It must not wait for
+/// other parts, because a render in the meantime would reset the field to its old text.
+fn sets_field_text(msg: &Msg) -> bool {
+    screens::is_typing(msg)
+        || matches!(
+            msg,
+            Msg::Lesson(LessonMsg::SetName(_))
+                | Msg::Quiz(QuizMsg::SetName(_))
+                | Msg::Dashboard(DashboardMsg::EditQuery(_))
+                | Msg::Kubectl(KubectlMsg::SetLine(_))
+                | Msg::EventLog(EventLogMsg::SetSearchText(_))
+        )
 }
 
 fn parts_for_host(text: &str) -> Vec<&'static str> {
