@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { slowTest } from './slow.mjs';
 import { BASE, framed as inside, ready, shot, startServer, suite } from './support.mjs';
 
 const site = suite();
@@ -52,7 +53,7 @@ const open = async (path, options) => {
 };
 const shown = (frame) => frame.evaluate(() => document.querySelector('.app').className);
 
-test('the element fits on a phone before it is clicked', async () => {
+slowTest('the element fits on a phone before it is clicked', async () => {
   const { page } = await open('/phone');
   await page.setViewportSize({ width: 390, height: 844 });
   const poster = page.getByRole('button', { name: 'Play: Two leaders' });
@@ -106,7 +107,7 @@ test('what is not understood is named and changes nothing', async () => {
   errors.none();
 });
 
-test('a host can do no more than the buttons that it left in', async () => {
+slowTest('a host can do no more than the buttons that it left in', async () => {
   const { page } = await open('/fixed');
   await inside(page);
   await page.waitForFunction(() => window.port);
@@ -114,7 +115,7 @@ test('a host can do no more than the buttons that it left in', async () => {
   assert.match(answer.error, /editable/);
 });
 
-test('a plain link in a small frame is an embed; in a large one the wheel is the host\'s until it is clicked', async () => {
+slowTest('a plain link in a small frame is an embed; in a large one the wheel is the host\'s until it is clicked', async () => {
   const small = await open('/small');
   assert.match(await shown(await inside(small.page)), /embed/);
   const { page, errors } = await open('/large', { viewport: { width: 1300, height: 760 } });
@@ -127,6 +128,14 @@ test('a plain link in a small frame is an embed; in a large one the wheel is the
   await page.waitForFunction(() => scrollY > 200);
   await page.evaluate(() => scrollTo(0, 0));
   await page.waitForFunction(() => scrollY === 0);
+  // The full Chromium aims the pointer at the frame's old position until it has drawn the scrolled page.
+  await frame.locator('.stage canvas').first().evaluate((canvas) => {
+    addEventListener('pointermove', ({ clientY }) => { window.pointerY = clientY - canvas.getBoundingClientRect().y; });
+  });
+  for (let moves = 0; !await frame.evaluate(() => Math.abs(window.pointerY - 40) < 5); moves += 1) {
+    assert.ok(moves < 500, 'the pointer does not reach the stage');
+    await page.mouse.move(x, y);
+  }
   await page.mouse.click(x, y);
   // The click opens the menu of the cluster's box.
   await frame.locator('.menu').press('Escape');
@@ -141,7 +150,7 @@ test('a plain link in a small frame is an embed; in a large one the wheel is the
   errors.none();
 });
 
-test('the element loads nothing but its poster, then plays and can be spoken to', async () => {
+slowTest('the element loads nothing but its poster, then plays and can be spoken to', async () => {
   const { page, errors } = await site.page();
   const fetched = [];
   page.on('response', async (response) => {
@@ -172,7 +181,7 @@ test('the element loads nothing but its poster, then plays and can be spoken to'
   errors.none();
 });
 
-test('of several embeds only those run that are seen', async () => {
+slowTest('of several embeds only those run that are seen', async () => {
   const { page, errors } = await open('/three');
   const ours = () => page.frames().filter((frame) => frame.url().includes(BASE));
   const now = (frame) => frame.evaluate(() => Number(document.querySelector('[data-time]').dataset.time));
@@ -194,7 +203,7 @@ test('of several embeds only those run that are seen', async () => {
   errors.none();
 });
 
-test('an embed is as dark as its host declares', async () => {
+slowTest('an embed is as dark as its host declares', async () => {
   const { page } = await open('/dark', { colorScheme: 'light' });
   const frame = await inside(page);
   assert.equal(await frame.evaluate(() => document.documentElement.dataset.theme), 'dark');

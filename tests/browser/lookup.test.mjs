@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { axe } from './axe.mjs';
-import { suite } from './support.mjs';
+import { slowTest } from './slow.mjs';
+import { ready, suite } from './support.mjs';
 
 const site = suite();
 const PART = /netsplit-web_pages\.wasm/;
@@ -37,7 +38,7 @@ test('letters typed during the download are kept, and Enter opens the story of a
   errors.none();
 });
 
-test('the home page leads to a workbench, and from there to an exercise and the glossary', async () => {
+slowTest('the home page leads to a workbench, and from there to an exercise and the glossary', async () => {
   const { page, errors } = await site.open('', { first: true });
   await lookUp(page, 'etcd', 'Open etcd in the workbench');
   await page.keyboard.press('ArrowDown');
@@ -58,7 +59,7 @@ test('the home page leads to a workbench, and from there to an exercise and the 
   errors.none();
 });
 
-test('above the gallery it is accessible, names what is not covered, and returns the focus', async () => {
+slowTest('above the gallery it is accessible, names what is not covered, and returns the focus', async () => {
   const { page, errors } = await site.open('#gallery');
   await page.locator('.pagefind').focus();
   await lookUp(page, 'replica', /^Replica/);
@@ -75,7 +76,7 @@ test('above the gallery it is accessible, names what is not covered, and returns
   errors.none();
 });
 
-test('it understands German and Spanish, and English terms in both', async () => {
+slowTest('it understands German and Spanish, and English terms in both', async () => {
   for (const [lang, queries] of [
     ['de', [['Netzwerkpartitionen', /^Netzwerkpartition/], ['clock skew', /Uhr/], ['Kafka verliert Nachrichten', /acks=all/]]],
     ['es', [['particiones de red', /^Partición de red/], ['load balancer', /[Bb]alanceador/], ['elección de líder', /Raft/]]],
@@ -90,11 +91,15 @@ test('it understands German and Spanish, and English terms in both', async () =>
   }
 });
 
-test('a failed download is reported, and the next try works', async () => {
-  const { page } = await site.open('?scenario=lesson-cap');
-  await page.route(PART, (route) => route.abort());
+slowTest('a failed download is reported, and the next try works', async () => {
+  const { page } = await site.page();
+  // One route lasts for the whole test, so that no download overlaps with turning interception on or off.
+  let isBlocked = true;
+  await page.route(PART, (route) => (isBlocked ? route.abort() : route.continue()));
+  await page.goto(`${site.server.url}?scenario=lesson-cap`);
+  await ready(page);
   await page.keyboard.press('Control+k');
   await page.getByText('Part of netsplit failed to load.').first().waitFor();
-  await page.unroute(PART);
+  isBlocked = false;
   await lookUp(page, 'raft', /^Raft/);
 });

@@ -1,7 +1,8 @@
 // A run is handed on: each snippet of the dialog stands in the markup that its platform makes of it.
 
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
+import { after, before } from 'node:test';
+import { slowTest } from './slow.mjs';
 import { framed, ready, shot, startServer, suite } from './support.mjs';
 
 const site = suite();
@@ -30,20 +31,19 @@ const MADE = {
   Canvas: kept(['src', 'width', 'height', 'title', 'sandbox', 'style', 'allowfullscreen']),
 };
 
-test('every snippet shows the same run in its platform\'s page', async () => {
+slowTest('every snippet shows the same run in its platform\'s page', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader');
   await page.getByRole('button', { name: 'Share' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('tab', { name: 'Embed' }).click();
-  await dialog.locator('.preview iframe').waitFor();
-  const preview = page.frames().find((frame) => frame.url().includes('embed=1'));
-  await ready(preview);
+  await dialog.frameLocator('.preview iframe').locator('[data-hash]').waitFor();
   await shot(page, 'share-embed');
   const hash = (frame) => frame.locator('[data-hash]').getAttribute('data-hash');
   const right = await hash(page);
   const snippets = {};
   for (const name of Object.keys(MADE)) {
     await dialog.getByRole('button', { name, exact: true }).click();
+    await dialog.getByRole('button', { name, exact: true, pressed: true }).waitFor();
     snippets[name] = await dialog.locator('.snippet').textContent();
   }
   errors.none();
@@ -64,7 +64,7 @@ test('every snippet shows the same run in its platform\'s page', async () => {
   }
 });
 
-test('an address opens a scenario from another site, or says why not', async () => {
+slowTest('an address opens a scenario from another site, or says why not', async () => {
   const scenario = '{"version":1,"title":"From elsewhere","system":{"pattern":"leader_election","algorithm":"raft"}}';
   const answers = {
     '/good.json': { status: 200, body: scenario, headers: { 'access-control-allow-origin': '*' } },

@@ -24,7 +24,9 @@ export function seldom(rest) {
 /** In a page: it is transparent. The browser lays it out, finds what is under a pointer and lets it draw, but paints nothing. */
 export function veil() {
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync(':root { opacity: 0 }');
+  // The full Chromium runs a sandboxed frame in its own process. In a transparent host page, such a frame can miss clicks, and
+  // gets only one animation frame per second.
+  sheet.replaceSync(':root:not(:has(iframe, netsplit-lab)) { opacity: 0 }');
   document.adoptedStyleSheets = [sheet];
 }
 

@@ -24,6 +24,8 @@ const restsAt = (page, seconds) => page.locator(`[data-time="${seconds * 1e9}"][
 const audit = async (page) => assert.deepEqual((await axe(page)).map(({ id, nodes }) => `${id}: ${nodes[0].html}`), []);
 
 async function addMoment(page, seconds, caption) {
+  // The run keeps playing until the editor has been downloaded.
+  await button(page, 'Add a moment').waitFor();
   await page.locator('.time svg[role=slider]').press('Home');
   await restsAt(page, 0);
   await button(page, 'Add a moment').click();
