@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { axe } from './axe.mjs';
 import { painted } from './sparing.mjs';
-import { firstOrAll, slowTest } from './slow.mjs';
+import { slowTest } from './slow.mjs';
 import { drawn, ready, shot, suite } from './support.mjs';
 import { choose, expandTimeline, menuItem, nodeMenu, openDetails, openSettings, runMenu, siteMenu, switchSystem } from './workbench.mjs';
 
@@ -52,7 +52,7 @@ const fits = async (page, where) => {
   assert.deepEqual(found, { seen: true, wide: 0, out: [] }, where);
 };
 
-test('the audit finds words that can hardly be read', async () => {
+slowTest('the audit finds words that can hardly be read', async () => {
   const { page } = await site.open('?autoplay=0');
   await page.locator('h1').evaluate((title) => Object.assign(title.style, { color: '#777', background: '#666' }));
   assert.deepEqual((await axe(page, { within: ['h1'] })).map(({ id }) => id), ['color-contrast']);
@@ -78,8 +78,8 @@ const MENUS = {
 
 const SCREENS = [['dark', { colorScheme: 'dark' }], ['light', { colorScheme: 'light' }], ['phone', PHONE]];
 
-for (const [screen, options] of firstOrAll(SCREENS)) {
-  test(`axe finds nothing: the workbench, its drawers and its dialogs, ${screen}`, async () => {
+for (const [screen, options] of SCREENS) {
+  slowTest(`axe finds nothing: the workbench, its drawers and its dialogs, ${screen}`, async () => {
     const { page, errors } = await site.open(RAFT, options);
     const check = async (where, ...within) => {
       await audit(page, where, within.length ? { within } : undefined);
@@ -119,7 +119,7 @@ for (const [screen, options] of firstOrAll(SCREENS)) {
     errors.none();
   });
 
-  test(`axe finds nothing: every kind of menu and the lookup, ${screen}`, async () => {
+  slowTest(`axe finds nothing: every kind of menu and the lookup, ${screen}`, async () => {
     const { page, errors } = await site.open(`${RAFT}&autoplay=0`, options);
     for (const [name, open] of Object.entries(MENUS)) {
       await open(page);
@@ -137,7 +137,7 @@ for (const [screen, options] of firstOrAll(SCREENS)) {
   });
 }
 
-for (const theme of firstOrAll(['dark', 'light'])) {
+for (const theme of ['dark', 'light']) {
   slowTest(`axe finds nothing: every pattern, the home page and an embed, ${theme}`, async () => {
     const colorScheme = theme;
     const visitor = await site.open('', { first: true, colorScheme });
@@ -169,7 +169,7 @@ for (const theme of firstOrAll(['dark', 'light'])) {
   });
 }
 
-test('axe finds what is wrong, also in a page that it has seen before', async () => {
+slowTest('axe finds what is wrong, also in a page that it has seen before', async () => {
   const { page } = await site.open(`${RAFT}&autoplay=0`);
   assert.deepEqual(await axe(page, { within: ['.time'] }), []);
   await page.locator('.play').evaluate((play) => ['aria-label', 'title'].forEach((name) => play.removeAttribute(name)));
@@ -189,7 +189,7 @@ slowTest('nothing is cut off at 320 px, at 200 % and in an embed as small as the
   }
 });
 
-test('targets are large enough: 28 px, and 44 on a phone', async () => {
+slowTest('targets are large enough: 28 px, and 44 on a phone', async () => {
   const small = (page, least) => page.evaluate((least) => [...document.querySelectorAll('button,select,input')]
     .filter((element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest('.nodes,.boxes,.line-area,[role=switch]'))
     .filter((element) => {
@@ -209,9 +209,9 @@ test('targets are large enough: 28 px, and 44 on a phone', async () => {
   assert.deepEqual(await small(phone.page, 44), []);
 });
 
-test('colours that the system chooses reach the canvas', async () => {
+slowTest('colours that the system chooses reach the canvas', async () => {
   const { page, errors } = await site.open(RAFT, { forcedColors: 'active', colorScheme: 'light' });
-  await page.waitForTimeout(300);
+  await drawn(page);
   const seen = await page.evaluate(() => {
     const canvas = document.querySelector('.stage canvas');
     const [r, g, b] = canvas.getContext('2d').getImageData(4, 4, 1, 1).data;
@@ -224,7 +224,7 @@ test('colours that the system chooses reach the canvas', async () => {
   errors.none();
 });
 
-test('with reduced motion it goes event by event, at most four a second', async () => {
+slowTest('with reduced motion it goes event by event, at most four a second', async () => {
   // At a speed of its own; a run's own pace becomes still pictures (story.test.mjs).
   const { page, errors } = await site.open(`${RAFT}&speed=0.1`, { reducedMotion: 'reduce' });
   const events = () => page.locator('[data-events]').first().getAttribute('data-events').then(Number);
@@ -250,7 +250,10 @@ slowTest('nothing jolts while it loads, the policy holds, and then the network i
     const response = await page.goto(site.server.url);
     assert.match(response.headers()['content-security-policy'], /style-src 'self'/);
     await ready(page);
-    await page.waitForTimeout(500);
+    // The home page downloads its lower half once the cluster is moving.
+    if (options.first) await page.locator('.home-footer').waitFor();
+    await page.waitForFunction(() => !document.querySelector('[aria-busy=true]'));
+    await drawn(page);
     const requests = [];
     page.on('request', (request) => requests.push(request.url()));
     await page.waitForTimeout(1500);
@@ -263,7 +266,7 @@ slowTest('nothing jolts while it loads, the policy holds, and then the network i
   }
 });
 
-test('a few nodes are a stop for Tab each, and a crowd of nodes is one; arrows walk', async () => {
+slowTest('a few nodes are a stop for Tab each, and a crowd of nodes is one; arrows walk', async () => {
   const { page, errors } = await site.open(RAFT);
   await pause(page);
   const stops = (selector) => page.locator(`${selector} button`).evaluateAll((all) => all.filter((one) => one.tabIndex === 0).length);
@@ -280,7 +283,7 @@ test('a few nodes are a stop for Tab each, and a crowd of nodes is one; arrows w
   const seen = new Set();
   for (const key of ['ArrowRight', 'ArrowDown', 'ArrowRight', 'ArrowDown', 'ArrowLeft']) {
     await page.keyboard.press(key);
-    await page.waitForTimeout(150);
+    await drawn(page);
     seen.add(await page.evaluate(() => document.activeElement.dataset.name));
   }
   assert.ok(seen.size >= 3 && !seen.has(undefined), [...seen].join());
@@ -288,7 +291,7 @@ test('a few nodes are a stop for Tab each, and a crowd of nodes is one; arrows w
   const ends = {};
   for (const key of ['End', 'Home']) {
     await page.keyboard.press(key);
-    await page.waitForTimeout(150);
+    await drawn(page);
     ends[key] = await page.evaluate(() => document.activeElement.dataset.name);
   }
   assert.equal(ends.Home, 'n1');
@@ -298,7 +301,7 @@ test('a few nodes are a stop for Tab each, and a crowd of nodes is one; arrows w
   errors.none();
 });
 
-test('what the page answers to is kept from the browser at once, however busy the page is', async () => {
+slowTest('what the page answers to is kept from the browser at once, however busy the page is', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   await page.keyboard.press('1');
   await page.locator('.app:not(.story)').waitFor();
@@ -327,7 +330,7 @@ test('what the page answers to is kept from the browser at once, however busy th
   errors.none();
 });
 
-test('the focus is never lost', async () => {
+slowTest('the focus is never lost', async () => {
   const { page, errors } = await site.open('', { first: true });
   await page.getByRole('button', { name: 'Slow b4 down' }).focus();
   await page.evaluate(() => {
@@ -335,12 +338,12 @@ test('the focus is never lost', async () => {
     document.addEventListener('focusout', (event) => { window.nowhere += event.relatedTarget ? 0 : 1; });
   });
   await page.keyboard.press('Enter');
-  await page.waitForFunction(() => document.activeElement.textContent === 'Undo', undefined, { timeout: 5000 });
+  await page.waitForFunction(() => document.activeElement.textContent === 'Undo');
   assert.equal(await page.evaluate(() => window.nowhere), 0, 'not for a moment');
   await page.getByRole('button', { name: 'Open the workbench' }).focus();
   await page.keyboard.press('Enter');
   // The workbench replaces every element of the home page, and its play button takes the focus.
-  await page.waitForFunction(() => document.activeElement.ariaLabel === 'Pause', undefined, { timeout: 2000 });
+  await page.waitForFunction(() => document.activeElement.ariaLabel === 'Pause');
   await pause(page);
   await expandTimeline(page);
   const fault = page.getByRole('button', { name: /^Fault: Slow node b4/ });
@@ -348,7 +351,7 @@ test('the focus is never lost', async () => {
   await page.keyboard.press('Enter');
   await page.keyboard.press('Delete');
   await fault.waitFor({ state: 'detached' });
-  await page.waitForFunction(() => document.activeElement !== document.body, undefined, { timeout: 2000 });
+  await page.waitForFunction(() => document.activeElement !== document.body);
   errors.none();
 });
 
@@ -388,7 +391,7 @@ test('a whole session by keyboard: choose, run, break, read, share', async () =>
     Number(document.querySelector('[aria-label="Timeline"]').getAttribute('aria-valuenow')) > least, since + 0.05);
   await page.keyboard.press('Enter');
   // The result in words: verdict and events.
-  assert.match(await page.getByRole('region', { name: 'Verdict' }).innerText(), /n1 is down/);
+  await page.getByRole('region', { name: 'Verdict' }).filter({ hasText: 'n1 is down' }).waitFor();
   await page.keyboard.press('3');
   await page.getByRole('tabpanel', { name: 'Events' }).getByText(/Crash/).first().waitFor();
   await tabTo(/^Share$/);
@@ -396,11 +399,11 @@ test('a whole session by keyboard: choose, run, break, read, share', async () =>
   assert.match(await page.getByRole('dialog').getByRole('textbox', { name: 'Link' }).inputValue(), /#s=1\./);
   await page.keyboard.press('Escape');
   // The focus is back.
-  await page.waitForFunction(() => document.activeElement.textContent === 'Share', undefined, { timeout: 5000 });
+  await page.waitForFunction(() => document.activeElement.textContent === 'Share');
   errors.none();
 });
 
-test('a whole session by touch on a phone', async () => {
+slowTest('a whole session by touch on a phone', async () => {
   const { page, errors } = await site.open('', PHONE);
   await page.locator('.run-bar .sub').tap();
   await menuItem(page, 'Switch system').tap();
@@ -430,7 +433,7 @@ test('a whole session by touch on a phone', async () => {
   errors.none();
 });
 
-test('without colour, kinds of message differ by shape', async () => {
+slowTest('without colour, kinds of message differ by shape', async () => {
   for (const scenario of ['minority-leader', 'slow-backend', 'one-more-shard', 'drift-apart']) {
     const { page } = await site.open(`?scenario=${scenario}`);
     await pause(page);

@@ -1,14 +1,14 @@
 // A system's own actions, and the parts of the page that change for a system without clients.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { slowTest } from './slow.mjs';
 import { suite } from './support.mjs';
 import { choose, inspect, openDetails } from './workbench.mjs';
 
 const site = suite();
 const SPARK = '?scenario=spark-four-hosts&story=0&autoplay=0';
 
-test('an executor can be killed from its host\'s menu and from the inspector', async () => {
+slowTest('an executor can be killed from its host\'s menu and from the inspector', async () => {
   const { page, errors } = await site.open(SPARK);
   const inspector = page.locator('.ins');
   await inspect(page, 'driver1');
@@ -24,7 +24,7 @@ test('an executor can be killed from its host\'s menu and from the inspector', a
   errors.none();
 });
 
-test('the dashboard of a system without clients does not query requests', async () => {
+slowTest('the dashboard of a system without clients does not query requests', async () => {
   const { page, errors } = await site.open(SPARK);
   await openDetails(page, 'Dashboard');
   await page.locator('.dashboard-add').click();

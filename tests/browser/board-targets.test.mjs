@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { slowTest } from './slow.mjs';
 import { skip, suite } from './support.mjs';
 import { choose } from './workbench.mjs';
 
@@ -36,7 +37,7 @@ test('a message that the user sends arrives at once, and its events can be selec
   errors.none();
 });
 
-test('a tap selects an event in an embed, which has no buttons', async () => {
+slowTest('a tap selects an event in an embed, which has no buttons', async () => {
   const phone = { viewport: { width: 390, height: 700 }, isMobile: true, hasTouch: true };
   const { page, errors } = await site.open('?scenario=vector-clocks&embed=1&autoplay=0', { story: true, ...phone });
   await page.getByRole('button', { name: 'Next moment' }).first().tap();
@@ -46,7 +47,7 @@ test('a tap selects an event in an embed, which has no buttons', async () => {
   errors.none();
 });
 
-test('the user chooses the recipient and the amount of a transfer', async () => {
+slowTest('the user chooses the recipient and the amount of a transfer', async () => {
   const { page, errors } = await site.open('?scenario=snapshots-introduction&autoplay=0');
   await skip(page, 1);
   await choose(page, 'n1', 'Transfer money');
@@ -58,7 +59,7 @@ test('the user chooses the recipient and the amount of a transfer', async () => 
   errors.none();
 });
 
-test('the user can leave a board that fills the stage', async () => {
+slowTest('the user can leave a board that fills the stage', async () => {
   const { page, errors } = await site.open('?scenario=broken-small-quorum&autoplay=0');
   for (const board of ['space_time', 'views']) {
     await page.getByRole('combobox', { name: 'Board to show' }).selectOption(board);

@@ -1,8 +1,8 @@
 // The map's boxes as targets for faults, the board's controls, and how often the stage is painted.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { axe } from './axe.mjs';
+import { slowTest } from './slow.mjs';
 import { drawn, ready, shot, suite } from './support.mjs';
 import { expandTimeline, inspect, menuItem } from './workbench.mjs';
 
@@ -38,7 +38,7 @@ async function expectCutOff(page, servers) {
   await page.getByRole('button', { name: new RegExp(`^Fault: .*${servers.join(' ')}`) }).first().waitFor();
 }
 
-test('while partitioning, one click cuts off a whole rack and ends the mode', async () => {
+slowTest('while partitioning, one click cuts off a whole rack and ends the mode', async () => {
   const { page, errors } = await site.open(RACKS, LAPTOP);
   await page.getByRole('button', { name: 'Partition the network' }).click();
   const { button, servers } = await firstRack(page);
@@ -52,7 +52,7 @@ for (const [action, kind, label, expect] of [
   ['crashes', 'crash', 'Crash', expectCrashed],
   ['cuts off', 'partition', 'Isolate', expectCutOff],
 ]) {
-  test(`a box's menu ${action} a whole rack`, async () => {
+  slowTest(`a box's menu ${action} a whole rack`, async () => {
     const { page, errors } = await site.open(RACKS, LAPTOP);
     const { button, servers } = await firstRack(page);
     await page.mouse.click(...await centerOf(button));
@@ -62,7 +62,7 @@ for (const [action, kind, label, expect] of [
     errors.none();
   });
 
-  test(`the keyboard ${action} a whole rack`, async () => {
+  slowTest(`the keyboard ${action} a whole rack`, async () => {
     const { page, errors } = await site.open(RACKS, LAPTOP);
     const { button, servers } = await firstRack(page);
     await button.press('Enter');
@@ -78,7 +78,7 @@ for (const [action, kind, label, expect] of [
   });
 }
 
-test('the divider between the map and the board follows the pointer and the arrow keys', async () => {
+slowTest('the divider between the map and the board follows the pointer and the arrow keys', async () => {
   const { page, errors } = await site.open(RACKS, LAPTOP);
   const divider = page.getByRole('separator', { name: 'Divider between the map and the board' });
   await divider.waitFor();
@@ -100,7 +100,7 @@ test('the divider between the map and the board follows the pointer and the arro
   errors.none();
 });
 
-test('the board folds away and leaves its counters, and the list chooses another board', async () => {
+slowTest('the board folds away and leaves its counters, and the list chooses another board', async () => {
   const { page, errors } = await site.open(RACKS, LAPTOP);
   await page.locator('.stage[data-board=placement]').waitFor();
   assert.ok((await page.locator('.stage').boundingBox()).height >= 350, 'the stage has room on a laptop');
@@ -120,7 +120,7 @@ test('the board folds away and leaves its counters, and the list chooses another
   errors.none();
 });
 
-test('a selected node is the spotlight', async () => {
+slowTest('a selected node is the spotlight', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0', LAPTOP);
   await page.locator('.stage[data-subjects=""]').waitFor();
   await inspect(page, 'n3');
@@ -131,7 +131,7 @@ test('a selected node is the spotlight', async () => {
   errors.none();
 });
 
-test('the picture is painted at most ten times a second, and never while the run is paused', async () => {
+slowTest('the picture is painted at most ten times a second, and never while the run is paused', async () => {
   const { page, errors } = await site.page({ ...LAPTOP, fluent: true });
   await page.addInitScript(() => {
     globalThis.paints = 0;

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { firstOrAll } from './slow.mjs';
+import { slowTest } from './slow.mjs';
 import { ready, shot, suite } from './support.mjs';
 import { expandTimeline, inspect, openDetails } from './workbench.mjs';
 
@@ -26,7 +26,7 @@ const play = async (page) => {
   await goes(page, before);
 };
 
-test('at an instant, on an event, on a number, on a fact: playing stops there, and goes on beyond', async () => {
+slowTest('at an instant, on an event, on a number, on a fact: playing stops there, and goes on beyond', async () => {
   const { page, errors } = await site.open(RAFT);
   await expandTimeline(page);
   await page.getByRole('button', { name: 'Breakpoints' }).click();
@@ -102,7 +102,7 @@ test('by keys alone', async () => {
   errors.none();
 });
 
-test('they travel in the link, on or off, and stop the run where it is opened', async () => {
+slowTest('they travel in the link, on or off, and stop the run where it is opened', async () => {
   const { page, errors } = await site.open(RAFT);
   await page.keyboard.press('b');
   const form = list(page).getByRole('group', { name: 'Breakpoint settings' });
@@ -141,7 +141,7 @@ test('they travel in the link, on or off, and stop the run where it is opened', 
   errors.none();
 });
 
-test('with reduced motion as well, and on a phone', async () => {
+slowTest('with reduced motion as well, and on a phone', async () => {
   const { page, errors } = await site.open(RAFT, { ...PHONE, reducedMotion: 'reduce' });
   await expandTimeline(page);
   await page.getByRole('button', { name: 'Breakpoints' }).tap();
@@ -159,8 +159,8 @@ test('with reduced motion as well, and on a phone', async () => {
   errors.none();
 });
 
-for (const by of firstOrAll(['pointer', 'keys'])) {
-  test(`the inspector says what the last event changed, with the value before (${by})`, async () => {
+for (const by of ['pointer', 'keys']) {
+  slowTest(`the inspector says what the last event changed, with the value before (${by})`, async () => {
     const { page, errors } = await site.open(RAFT);
     // n1 is cut off with n2 and its successor is elected: somebody becomes a candidate.
     await page.keyboard.press('b');

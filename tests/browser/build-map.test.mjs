@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
+import { slowTest } from './slow.mjs';
 import { ready, suite } from './support.mjs';
 import { menuItem } from './workbench.mjs';
 
@@ -51,7 +52,7 @@ test('selecting an endpoint shows its path, and the chip changes the load', asyn
   errors.none();
 });
 
-test('regions get their names and their latency in the global balancer', async () => {
+slowTest('regions get their names and their latency in the global balancer', async () => {
   const app = (name) => ({ name, system: 'service', params: { cpu: 1 }, steps: [call('shared')] });
   const systems = [
     { name: 'users', system: 'users', calls: 'global' },
@@ -85,7 +86,7 @@ test('regions get their names and their latency in the global balancer', async (
   errors.none();
 });
 
-test('a story with two regions fits a laptop', async () => {
+slowTest('a story with two regions fits a laptop', async () => {
   const { page, errors } = await site.open('?scenario=two-region-failover', { story: true, viewport: { width: 1366, height: 768 } });
   await page.locator('.build-board').waitFor();
   await page.waitForFunction(() => {

@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
+import { slowTest } from './slow.mjs';
 import { ready, shot, suite } from './support.mjs';
 import { menuItem, openSettings } from './workbench.mjs';
 
@@ -83,7 +84,7 @@ test('a newcomer follows the suggestions to a running system, which is downloade
   errors.none();
 });
 
-test('a setting without an effect gets a notice, and the saved images show the map', async () => {
+slowTest('a setting without an effect gets a notice, and the saved images show the map', async () => {
   const [users, ...others] = SHOP.systems;
   const systems = [{ ...users, params: { ...users.params, backoff: '1s' } }, ...others];
   const { page, errors } = await site.open(linkTo({ ...SHOP, systems }));
@@ -113,7 +114,7 @@ test('a setting without an effect gets a notice, and the saved images show the m
   errors.none();
 });
 
-test('a design with the default latency of a file says so, and Compare sets current values apart', async () => {
+slowTest('a design with the default latency of a file says so, and Compare sets current values apart', async () => {
   const { page, errors } = await site.open(linkTo({ ...SHOP, network: undefined }));
   await button(page, 'Use 0.5 ms').click();
   await page.getByText('Each message takes 5 to 15 ms').waitFor({ state: 'detached' });
@@ -149,7 +150,7 @@ test('parts are added and wired by dragging and clicking, a senseless wire is ex
   errors.none();
 });
 
-test('a service gets endpoints, a traffic mix and a parallel group', async () => {
+slowTest('a service gets endpoints, a traffic mix and a parallel group', async () => {
   const { page, errors } = await site.open(linkTo(SHOP), STILL);
   const flow = page.locator('.flow');
   await choose(page, 'shop', 'Edit settings and steps');
@@ -180,7 +181,7 @@ test('a service gets endpoints, a traffic mix and a parallel group', async () =>
   errors.none();
 });
 
-test('a card opens into its own stage, where a fault hits one node', async () => {
+slowTest('a card opens into its own stage, where a fault hits one node', async () => {
   const { page, errors } = await site.open(linkTo(SHOP), STILL);
   await button(page, 'Look inside PostgreSQL').click();
   await page.locator('.build-node[data-name="db.n1"]').click();
@@ -195,7 +196,7 @@ test('a card opens into its own stage, where a fault hits one node', async () =>
   errors.none();
 });
 
-test('a node is placed in a zone, and a power cut there takes it down', async () => {
+slowTest('a node is placed in a zone, and a power cut there takes it down', async () => {
   const { page, errors } = await site.open(linkTo(SHOP), STILL);
   assert.equal(await button(page, 'Zones and machines').count(), 0);
   await choose(page, 'db', 'Edit settings');
@@ -225,7 +226,7 @@ test('a node is placed in a zone, and a power cut there takes it down', async ()
   errors.none();
 });
 
-test('a card and a wire have their faults, and All settings has the traffic', async () => {
+slowTest('a card and a wire have their faults, and All settings has the traffic', async () => {
   const { page, errors } = await site.open(linkTo(SHOP), STILL);
   await card(page, 'db').click();
   await page.getByRole('menu', { name: 'PostgreSQL' }).waitFor();
@@ -255,7 +256,7 @@ test('a card and a wire have their faults, and All settings has the traffic', as
   errors.none();
 });
 
-test('a phone wires by touch, and an embed shows the map without the editor', async () => {
+slowTest('a phone wires by touch, and an embed shows the map without the editor', async () => {
   const { page, errors } = await site.open(linkTo(SHOP), PHONE);
   await button(page, 'Add a part').tap();
   await page.locator('.rail-close').tap();
@@ -274,7 +275,7 @@ test('a phone wires by touch, and an embed shows the map without the editor', as
   embed.errors.none();
 });
 
-test('the guide connects Flink to two topics and a consumer, and its card opens', async () => {
+slowTest('the guide connects Flink to two topics and a consumer, and its card opens', async () => {
   const { page, errors } = await site.page();
   const systems = [SHOP.systems[0], { name: 'shop', system: 'service' }];
   await page.goto(`${site.server.url}${linkTo({ ...SHOP, systems })}`);
@@ -289,7 +290,7 @@ test('the guide connects Flink to two topics and a consumer, and its card opens'
   errors.none();
 });
 
-test('one click deploys a service on Kubernetes, which is downloaded only then', async () => {
+slowTest('one click deploys a service on Kubernetes, which is downloaded only then', async () => {
   const { page, errors } = await site.page();
   const parts = new Set();
   page.on('request', (request) => parts.add(/netsplit-web_(\w+)\.wasm/.exec(request.url())?.[1]));
@@ -310,7 +311,7 @@ test('one click deploys a service on Kubernetes, which is downloaded only then',
   errors.none();
 });
 
-test('a blueprint opens in Build, ready to edit', async () => {
+slowTest('a blueprint opens in Build, ready to edit', async () => {
   const { page, errors } = await site.open('#build&lang=en', { story: true });
   await page.locator('.build-start [data-scenario=web-shop]').click();
   await page.getByRole('heading', { name: /^A web shop/ }).waitFor();

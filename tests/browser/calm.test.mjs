@@ -1,8 +1,7 @@
 // Every system's workbench opens with few controls, and gives most of the window to the map and the board.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { firstOrAll } from './slow.mjs';
+import { slowTest } from './slow.mjs';
 import { painted } from './sparing.mjs';
 import { drawn, suite } from './support.mjs';
 import { runMenu, switchSystem } from './workbench.mjs';
@@ -11,8 +10,6 @@ const site = suite();
 const VIEWPORT = { width: 1366, height: 768 };
 const MAX_CONTROLS = 30;
 const MIN_STAGE_SHARE = 0.6;
-/** The systems with the most around their map: a line of decisions, long setting names, kubectl and a dashboard. */
-const SAMPLE = ['round_robin', 'flink', 'kubernetes', 'prometheus'];
 
 /** In a page: lists the controls that can be seen, except for the map's nodes and boxes. */
 function visibleControls() {
@@ -24,17 +21,15 @@ function visibleControls() {
   }).map((control) => control.getAttribute('aria-label') ?? control.textContent);
 }
 
-test('the workbench opens with at most 30 controls, and a stage that fills 60% of the window', { timeout: 600_000 }, async (context) => {
+slowTest('the workbench opens with at most 30 controls, and a stage that fills 60% of the window', { timeout: 600_000 }, async (context) => {
   const { page, errors } = await site.open('', { viewport: VIEWPORT });
   await runMenu(page, 'Switch system');
   const systems = await page.locator('.menu [data-system]').evaluateAll((items) => items.map((item) => [item.dataset.system, item.textContent]));
   await page.keyboard.press('Escape');
-  const isSampled = ([id]) => SAMPLE.includes(id);
-  const chosen = firstOrAll([systems.filter(isSampled), systems.filter((system) => !isSampled(system))]).flat();
-  assert.ok(chosen.length >= SAMPLE.length);
+  assert.ok(systems.length > 40, 'the menu lists the systems');
   const problems = [];
   let [mostControls, smallestShare] = [0, 1];
-  for (const [id, name] of chosen) {
+  for (const [id, name] of systems) {
     await switchSystem(page, id);
     await page.locator('.run-bar .sub').getByText(name, { exact: true }).waitFor();
     await page.mouse.move(0, 0);
@@ -50,7 +45,7 @@ test('the workbench opens with at most 30 controls, and a stage that fills 60% o
     if (isClipped) problems.push(`the chips of ${id} do not fit`);
     [mostControls, smallestShare] = [Math.max(mostControls, controls.length), Math.min(smallestShare, share)];
   }
-  context.diagnostic(`${chosen.length} systems: at most ${mostControls} controls, a stage of at least ${smallestShare.toFixed(3)}`);
+  context.diagnostic(`${systems.length} systems: at most ${mostControls} controls, a stage of at least ${smallestShare.toFixed(3)}`);
   assert.deepEqual(problems, []);
   errors.none();
 });

@@ -2,13 +2,13 @@
 // The board beside the ring can be switched.
 
 import assert from 'node:assert/strict';
-import test from 'node:test';
+import { slowTest } from './slow.mjs';
 import { skip, suite } from './support.mjs';
 import { choose } from './workbench.mjs';
 
 const site = suite();
 
-test('the user looks up a key, adds a node with an identifier, and chooses a board', async () => {
+slowTest('the user looks up a key, adds a node with an identifier, and chooses a board', async () => {
   const { page, errors } = await site.open('?scenario=chord-stabilization&autoplay=0');
   const field = page.locator('.menu input');
   const submit = async (number) => {

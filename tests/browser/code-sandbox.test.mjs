@@ -75,7 +75,7 @@ for (const [limit, sample, message] of [
   }
 }
 
-test('a sandboxed embed loads the interpreter', async () => {
+slowTest('a sandboxed embed loads the interpreter', async () => {
   site.server.extra['/course'] = `<!doctype html><title>Course</title>
     <iframe sandbox="allow-scripts" src="${site.server.url}?embed=1&autoplay=0${linkTo(SCENARIO)}" width="900" height="600"></iframe>`;
   const { page, errors } = await site.page();
@@ -84,7 +84,7 @@ test('a sandboxed embed loads the interpreter', async () => {
   errors.none(/sandbox/);
 });
 
-test('a sweep runs in workers, whose stack is large enough for the depth limit', async () => {
+slowTest('a sweep runs in workers, whose stack is large enough for the depth limit', async () => {
   // Recursion through a getter takes the most stack in V8.
   const scenario = scenarioWith(`let depth = 130; ({ get a() { return depth-- && this.a; } }).a; ${CODE}`, 2);
   scenario.workload.rate = 8;
@@ -100,7 +100,7 @@ test('a sweep runs in workers, whose stack is large enough for the depth limit',
   errors.none();
 });
 
-test('the interpreter is downloaded only for code, and then works offline', async () => {
+slowTest('the interpreter is downloaded only for code, and then works offline', async () => {
   const { page, context, errors } = await site.open('?autoplay=0', { serviceWorker: true });
   const isCached = () => page.evaluate(() => caches.match('interpreter.wasm', { ignoreSearch: true }).then(Boolean));
   await page.waitForFunction(() => navigator.serviceWorker.controller, undefined, SLOW);
@@ -136,7 +136,7 @@ slowTest('a run that is saved as one file includes the interpreter', async (t) =
   errors.none();
 });
 
-test('the JavaScript API runs and rewinds code in Node.js and in a browser', async () => {
+slowTest('the JavaScript API runs and rewinds code in Node.js and in a browser', async () => {
   const finalHash = async ([url, scenario]) => {
     const { Lab, loadInterpreter } = await import(url);
     await loadInterpreter();

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
+import { slowTest } from './slow.mjs';
 import { fileChooser, ready, shot, suite, workersEnded } from './support.mjs';
 import { expandTimeline, menuItem, openDetails, openSettings, runMenu, showEvidence } from './workbench.mjs';
 
@@ -95,7 +96,7 @@ test('a student fails the first exercise, solves it and hands it in', async () =
   errors.none();
 });
 
-test('the top bar and the gallery lead to the exercises', async () => {
+slowTest('the top bar and the gallery lead to the exercises', async () => {
   const { page, errors } = await site.open('', { first: true });
   for (const width of [1440, 1024, 768]) {
     await page.setViewportSize({ width, height: 844 });
@@ -119,7 +120,7 @@ test('the top bar and the gallery lead to the exercises', async () => {
   errors.none();
 });
 
-test('a small laptop shows the hint button, a long fault label, and each kind of fault once', async () => {
+slowTest('a small laptop shows the hint button, a long fault label, and each kind of fault once', async () => {
   const { page, errors } = await site.open('?exercise=counter&autoplay=0', { viewport: { width: 1280, height: 720 } });
   const hint = await button(page, 'Show hint 1 of 3').boundingBox();
   assert.ok(hint.y + hint.height <= (await page.locator('.code-tabs').boundingBox()).y);
@@ -171,7 +172,7 @@ test('an exception pauses playback at its line, and console lines lead to their 
   errors.none();
 });
 
-test('typing completes the API without triggering shortcuts or trapping the keyboard, and a syntax error is shown', async () => {
+slowTest('typing completes the API without triggering shortcuts or trapping the keyboard, and a syntax error is shown', async () => {
   const { page, errors } = await site.open(ECHO);
   await write(page, 'x');
   await page.keyboard.type(' / a ? node.disk.s');
@@ -189,7 +190,7 @@ test('typing completes the API without triggering shortcuts or trapping the keyb
   errors.none();
 });
 
-test('a comparison at time 0 shows running nodes, and Share says that the link contains the code', async () => {
+slowTest('a comparison at time 0 shows running nodes, and Share says that the link contains the code', async () => {
   const { page, errors } = await site.open('?exercise=efficient-broadcast&autoplay=0');
   await button(page, 'Compare').click();
   await button(page, 'n26, Node, run B').waitFor();
@@ -248,7 +249,7 @@ test("a lecturer's exercise and a script open from files", async () => {
   errors.none();
 });
 
-test('the German run bar fits, and the editor opens and closes wherever it covers the map', async () => {
+slowTest('the German run bar fits, and the editor opens and closes wherever it covers the map', async () => {
   const address = '?exercise=efficient-broadcast&autoplay=0&lang=de';
   const { page, errors } = await site.open(address);
   await button(page, 'Aufgabe 4 von 8').waitFor();
@@ -274,7 +275,7 @@ test('the German run bar fits, and the editor opens and closes wherever it cover
   embed.errors.none();
 });
 
-test('a phone without CodeMirror, storage or workers can still solve an exercise', async () => {
+slowTest('a phone without CodeMirror, storage or workers can still solve an exercise', async () => {
   const { page, errors } = await site.page(PHONE);
   await page.route('**/code-editor.js*', (route) => route.abort());
   await page.addInitScript(() => {

@@ -50,7 +50,7 @@ const link = async (page) => {
   return text;
 };
 
-test('acting in the past makes a branch and keeps what was there, to the very hash', async () => {
+slowTest('acting in the past makes a branch and keeps what was there, to the very hash', async () => {
   const { page, errors } = await openWithLanes(RAFT);
   await move(page, 20);
   const end = await time(page);
@@ -114,7 +114,7 @@ test('a fork that changes nothing has the same hash; it is named, left and taken
   errors.none();
 });
 
-test('a fault that is moved on the time line makes one branch, however many steps that takes', async () => {
+slowTest('a fault that is moved on the time line makes one branch, however many steps that takes', async () => {
   const { page, errors } = await openWithLanes(RAFT);
   await move(page, 60);
   await page.locator('.fbtn').first().focus();
@@ -127,7 +127,7 @@ test('a fault that is moved on the time line makes one branch, however many step
   errors.none();
 });
 
-test('what is made of a branch is made of it, not of the line that it left', async () => {
+slowTest('what is made of a branch is made of it, not of the line that it left', async () => {
   const { page, errors } = await openWithLanes('?scenario=leader-crash&autoplay=0');
   await move(page, 10);
   await move(page, -5);
@@ -200,7 +200,7 @@ test('two runs beside each other, by pointer: algorithm, numbers, the first diff
   errors.none();
 });
 
-test('two runs that differ in a parameter, and in a branch, by keyboard', async () => {
+slowTest('two runs that differ in a parameter, and in a branch, by keyboard', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', TALL);
   await page.keyboard.press('m');
   await page.waitForFunction(() => document.querySelectorAll('.stages canvas').length === 4);
@@ -244,7 +244,7 @@ test('two runs that differ in a parameter, and in a branch, by keyboard', async 
   errors.none();
 });
 
-test('the nodes of both runs have buttons: one that is picked in either is picked in both, by keys and by pointer', async () => {
+slowTest('the nodes of both runs have buttons: one that is picked in either is picked in both, by keys and by pointer', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0');
   await page.keyboard.press('m');
   await two(page);
@@ -295,7 +295,7 @@ test('the nodes of both runs have buttons: one that is picked in either is picke
   errors.none();
 });
 
-test('what the second run violates is marked on the time line, stops the playback, and is led to by keys', async () => {
+slowTest('what the second run violates is marked on the time line, stops the playback, and is led to by keys', async () => {
   const { page, errors } = await openWithLanes('?scenario=broken-log-not-persisted&autoplay=0&speed=10');
   await page.keyboard.press('m');
   await two(page);

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
+import { slowTest } from './slow.mjs';
 import { gallery, suite } from './support.mjs';
 import { menuItem, openDetails } from './workbench.mjs';
 
@@ -59,7 +60,7 @@ test('Prometheus loads on demand, and its query and rules survive mistakes and a
   errors.none();
 });
 
-test('in a design, each job is in the legend, and Prometheus can be crashed and then removed', async () => {
+slowTest('in a design, each job is in the legend, and Prometheus can be crashed and then removed', async () => {
   const { page, errors } = await site.open('?scenario=web-shop&story=0&autoplay=0');
   const button = (name) => page.getByRole('button', { name });
   await openDetails(page, 'Dashboard');
@@ -81,7 +82,7 @@ test('in a design, each job is in the legend, and Prometheus can be crashed and 
   errors.none();
 });
 
-test('on a phone, a lesson that asks for a query shows the editor, and Undo stays within the next step', async () => {
+slowTest('on a phone, a lesson that asks for a query shows the editor, and Undo stays within the next step', async () => {
   const { id, ...document } = gallery().find((entry) => entry.id === 'lesson-monitoring');
   const step = document.lesson.steps.findIndex(({ title }) => title === 'Write a query') + 1;
   const phone = { viewport: { width: 390, height: 750 }, isMobile: true, hasTouch: true };

@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { slowTest } from './slow.mjs';
 import { BASE, ready, shot, startServer, suite } from './support.mjs';
 
 const site = suite();
@@ -62,7 +63,7 @@ test('it waits until it is asked, in a sandbox where storage throws', async () =
   errors.none();
 });
 
-test('in a sandbox whose host lets nobody read its files it says why, and that can be read', async () => {
+slowTest('in a sandbox whose host lets nobody read its files it says why, and that can be read', async () => {
   const closed = await startServer({}, '', undefined, false);
   try {
     host.extra['/closed'] = `<!doctype html><title>A lesson</title>
@@ -81,7 +82,7 @@ test('in a sandbox whose host lets nobody read its files it says why, and that c
   }
 });
 
-test('it stands still while nobody can see it, and goes on when somebody can', async () => {
+slowTest('it stands still while nobody can see it, and goes on when somebody can', async () => {
   const { page, frame, errors } = await open('/plays');
   const start = await now(frame);
   await frame.waitForFunction((since) =>
@@ -100,7 +101,7 @@ test('it stands still while nobody can see it, and goes on when somebody can', a
   errors.none();
 });
 
-test('it takes no keys until it has the focus', async () => {
+slowTest('it takes no keys until it has the focus', async () => {
   const { page, frame, errors } = await open('/lesson');
   const playing = () => frame.locator('[data-playing]').getAttribute('data-playing');
   const field = page.getByRole('textbox', { name: 'Answer' });
@@ -118,7 +119,7 @@ test('it takes no keys until it has the focus', async () => {
   errors.none();
 });
 
-test('"Open in netsplit" opens the same run at the same moment', async () => {
+slowTest('"Open in netsplit" opens the same run at the same moment', async () => {
   const { page, frame, context, errors } = await open('/lesson');
   await frame.getByRole('button', { name: 'Play', exact: true }).click();
   await waits(page);
@@ -134,7 +135,7 @@ test('"Open in netsplit" opens the same run at the same moment', async () => {
   errors.none();
 });
 
-test('it follows ?theme=, else it is light, as pages are that declare nothing', async () => {
+slowTest('it follows ?theme=, else it is light, as pages are that declare nothing', async () => {
   const ground = (frame) => frame.evaluate(() => getComputedStyle(document.querySelector('.stage')).backgroundColor);
   const light = await open('/light', { colorScheme: 'dark' });
   assert.equal(await ground(light.frame), 'rgb(255, 255, 255)');
@@ -149,7 +150,7 @@ test('it follows ?theme=, else it is light, as pages are that declare nothing', 
     document.querySelector('.stage canvas').getContext('2d').getImageData(4, 4, 1, 1).data.join() === '255,255,255,255');
 });
 
-test('wishes that are not understood are named on the console and do nothing', async () => {
+slowTest('wishes that are not understood are named on the console and do nothing', async () => {
   const { frame, errors } = await open('/odd');
   await frame.getByRole('button', { name: 'Play', exact: true }).waitFor();
   const said = errors.heard.join('\n');
@@ -157,7 +158,7 @@ test('wishes that are not understood are named on the console and do nothing', a
   errors.none(/is not understood/);
 });
 
-test('controls, editing and panels can be left out or put in', async () => {
+slowTest('controls, editing and panels can be left out or put in', async () => {
   const bare = await site.open('?embed=1&scenario=slow-backend&controls=0&editable=0', { viewport: { width: 480, height: 320 } });
   assert.ok(await bare.page.getByRole('button', { name: 'Play', exact: true }).isVisible());
   assert.equal(await bare.page.getByRole('slider', { name: 'Timeline' }).isVisible(), false);
@@ -174,7 +175,7 @@ test('controls, editing and panels can be left out or put in', async () => {
   panels.errors.none();
 });
 
-test('in the smallest frame, the map has room, a node\'s menu fits, and the page does not scroll', async () => {
+slowTest('in the smallest frame, the map has room, a node\'s menu fits, and the page does not scroll', async () => {
   const { page, errors } = await site.open('?embed=1&scenario=minority-leader', { viewport: { width: 320, height: 240 } });
   assert.ok((await page.locator('.stage').boundingBox()).height >= 80);
   await page.locator('.nodes [data-name=n1]').press('Enter');
@@ -184,7 +185,7 @@ test('in the smallest frame, the map has room, a node\'s menu fits, and the page
   errors.none();
 });
 
-test('while the reader only watches, it asks the network for nothing', async () => {
+slowTest('while the reader only watches, it asks the network for nothing', async () => {
   const { page, frame } = await open('/plays');
   const requests = [];
   page.on('request', (request) => requests.push(request.url()));
@@ -193,7 +194,7 @@ test('while the reader only watches, it asks the network for nothing', async () 
   assert.deepEqual(requests, []);
 });
 
-test('panels=space-time opens the diagram, and a button leads back to the map', async () => {
+slowTest('panels=space-time opens the diagram, and a button leads back to the map', async () => {
   const { page, errors } = await site.open('?embed=1&scenario=minority-leader&panels=space-time');
   await page.getByRole('button', { name: 'Details' }).click();
   await page.getByRole('tab', { name: 'Diagram', selected: true }).waitFor();

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { firstOrAll } from './slow.mjs';
+import { sample, slowTest } from './slow.mjs';
 import { CLI, shot, suite } from './support.mjs';
 import { openDetails } from './workbench.mjs';
 
@@ -30,7 +30,7 @@ const busy = () => {
   return `#${execFileSync(CLI, ['link', 'encode', file]).toString().trim().split('#')[1]}`;
 };
 
-test('tens of thousands of entries: few rows, a scroll to any of them, filters by kind, node and text', async () => {
+slowTest('tens of thousands of entries: few rows, a scroll to any of them, filters by kind, node and text', async () => {
   const { page, errors } = await site.open(busy());
   const line = page.getByRole('slider', { name: 'Timeline' });
   await line.press('End');
@@ -70,7 +70,7 @@ test('tens of thousands of entries: few rows, a scroll to any of them, filters b
   errors.none();
 });
 
-for (const by of firstOrAll(['pointer', 'keys'])) {
+for (const by of sample(['pointer', 'keys'], 2)) {
   test(`one selection: an entry chosen in the log is chosen in the diagram and on the stage (${by})`, async () => {
     const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
     await page.getByRole('slider', { name: 'Timeline' }).focus();
@@ -107,7 +107,7 @@ for (const by of firstOrAll(['pointer', 'keys'])) {
   });
 }
 
-test('on a phone', async () => {
+slowTest('on a phone', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0', PHONE);
   await openDetails(page, 'Events');
   const box = await page.getByRole('searchbox', { name: 'Search events' }).boundingBox();

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
+import { slowTest } from './slow.mjs';
 import { CLI, shot, skip, suite } from './support.mjs';
 import { choose, expandTimeline, menuItem, nodeMenu, openDetails, openSettings, runMenu } from './workbench.mjs';
 
@@ -55,7 +56,7 @@ test('a block is moved and stretched by the pointer, and undone to the very hash
   errors.none();
 });
 
-test('by keys: moved, stretched, looked into, edited and taken out', async () => {
+slowTest('by keys: moved, stretched, looked into, edited and taken out', async () => {
   const { page, errors } = await site.open('?scenario=slow-backend&autoplay=0');
   await expandTimeline(page);
   const first = await times(page);
@@ -86,7 +87,7 @@ test('by keys: moved, stretched, looked into, edited and taken out', async () =>
   errors.none();
 });
 
-test('servers join and leave from a node\'s menu, and faults without an effect are only in the dialog, with a warning', async () => {
+slowTest('servers join and leave from a node\'s menu, and faults without an effect are only in the dialog, with a warning', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   const time = () => page.locator('[data-time]').first().getAttribute('data-time').then(Number);
   const on = async (seconds) => {
@@ -130,7 +131,7 @@ const linkTo = (scenario) => {
   return `?autoplay=0${link.slice(link.indexOf('#'))}`;
 };
 
-test('after a power cut HDFS asks for a failover, and the button performs it', async () => {
+slowTest('after a power cut HDFS asks for a failover, and the button performs it', async () => {
   const { page, errors } = await site.open(linkTo({ system: 'hdfs', duration: '20s' }));
   await choose(page, 'nn1', 'Power cut');
   await page.locator('.toast').getByText('Power cut nn1').waitFor();
@@ -143,7 +144,7 @@ test('after a power cut HDFS asks for a failover, and the button performs it', a
   errors.none();
 });
 
-test('a stuck system keeps its notice at the end of the run', async () => {
+slowTest('a stuck system keeps its notice at the end of the run', async () => {
   const faults = [{ at: '3s', for: '1s', kind: 'crash', node: 'nn1' }];
   const { page, errors } = await site.open(linkTo({ system: 'hdfs', duration: '6s', faults }));
   await skip(page, 80);
@@ -151,7 +152,7 @@ test('a stuck system keeps its notice at the end of the run', async () => {
   errors.none();
 });
 
-test('conflicting settings get a warning, and the model says what it leaves out', async () => {
+slowTest('conflicting settings get a warning, and the model says what it leaves out', async () => {
   const { page, errors } = await site.open(linkTo({ system: { algorithm: 'mongodb', params: { member: 'arbiter' } } }));
   await page.locator('.notice').getByText(/arbiter/).first().waitFor();
   const [manual] = await Promise.all([page.context().waitForEvent('page'), runMenu(page, 'About this model')]);

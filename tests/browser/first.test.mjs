@@ -63,7 +63,7 @@ async function comes(page, where, tab) {
 const usual = (page) => page.waitForFunction(
   () => Number(document.querySelector('[data-time]')?.getAttribute('data-time')) > 1.5e9, undefined, { timeout: 15_000 });
 
-test('every pattern opens with one number and one thing to do, and the number answers', async () => {
+slowTest('every pattern opens with one number and one thing to do, and the number answers', async () => {
   const { page, errors } = await site.open('', { first: true });
   await heading(page, 'Six servers share the work');
   await page.waitForFunction(() => /[1-9]\d* ms/.test(document.querySelector('.live-metric').innerText), undefined, { timeout: 3000 });
@@ -94,7 +94,7 @@ test('every pattern opens with one number and one thing to do, and the number an
 });
 
 for (const [device, options] of [['a desktop', {}], ['a phone', PHONE]]) {
-  test(`on ${device}, the home page explains the slow server, and its fix lowers the latency`, async () => {
+  slowTest(`on ${device}, the home page explains the slow server, and its fix lowers the latency`, async () => {
     const { page, errors } = await site.open('', { first: true, ...options });
     const latency = async () => Number.parseFloat((await page.locator('.live-metric b').textContent()).replace(',', ''));
     await page.getByText('A playground for breaking distributed systems').waitFor();
@@ -148,7 +148,7 @@ test('the workbench opens around the same run, and the history leads both ways',
   errors.none();
 });
 
-test("Enter on a node opens the workbench with that node's menu, and Escape leaves the focus on the node", async () => {
+slowTest("Enter on a node opens the workbench with that node's menu, and Escape leaves the focus on the node", async () => {
   const { page, errors } = await site.open('', { first: true });
   await page.locator('.nodes [data-name=b5]').press('Enter');
   await menuIsBeside(page, 'b5');
@@ -157,7 +157,7 @@ test("Enter on a node opens the workbench with that node's menu, and Escape leav
   errors.none();
 });
 
-test('the page scrolls over the cluster, which rests while it is out of view', async () => {
+slowTest('the page scrolls over the cluster, which rests while it is out of view', async () => {
   const { page, errors } = await site.open('', { first: true });
   await page.locator('.home-footer').waitFor();
   await page.locator('.stage').hover();
@@ -172,7 +172,7 @@ test('the page scrolls over the cluster, which rests while it is out of view', a
   errors.none();
 });
 
-test('the counts come from the catalog, and every system is a link', async () => {
+slowTest('the counts come from the catalog, and every system is a link', async () => {
   const { page, errors } = await site.open('', { first: true });
   const stories = gallery().filter(({ moments }) => moments?.length);
   await page.getByRole('link', { name: `All ${stories.length} stories` }).waitFor();
@@ -187,7 +187,7 @@ test('the counts come from the catalog, and every system is a link', async () =>
   errors.none();
 });
 
-test('Continue leads to the lesson and to the last run, also after the tab was closed', async () => {
+slowTest('Continue leads to the lesson and to the last run, also after the tab was closed', async () => {
   const { page: earlier, context } = await site.open('', { first: true, fluent: true });
   assert.equal(await earlier.locator('.resume').isVisible(), false);
   await earlier.getByRole('button', { name: 'Slow b4 down' }).click();
@@ -228,7 +228,7 @@ test('Continue goes on after a step that was completed but not left', async () =
   await page.getByText(/^Lesson 1, step 2 of \d/).waitFor();
 });
 
-test('Continue works without storage, and embeds and hosted lessons leave no trace in it', async () => {
+slowTest('Continue works without storage, and embeds and hosted lessons leave no trace in it', async () => {
   const { page, errors } = await site.open('?embed=1&scenario=leader-crash', { first: true });
   for (const where of ['?scenario=lesson-cap&progress=', '']) {
     await page.goto(site.server.url + where);
@@ -244,7 +244,7 @@ test('Continue works without storage, and embeds and hosted lessons leave no tra
   errors.none();
 });
 
-test("a story's link opens the story, whatever the reader did before", async () => {
+slowTest("a story's link opens the story, whatever the reader did before", async () => {
   const { page, errors } = await site.open('?scenario=leader-crash', { story: true });
   // A workbench shortcut leaves the story. Earlier versions stored that choice.
   await page.keyboard.press('2');
@@ -258,7 +258,7 @@ test("a story's link opens the story, whatever the reader did before", async () 
   errors.none();
 });
 
-test('a page has the top bar, stays open beneath Help, and leads back to a run if there is one', async () => {
+slowTest('a page has the top bar, stays open beneath Help, and leads back to a run if there is one', async () => {
   const { page, errors } = await site.open('#course', { first: true });
   const back = page.getByRole('button', { name: 'Back to the run' });
   assert.equal(await page.locator('.pages .site [aria-current]').textContent(), 'Learn');
@@ -275,7 +275,7 @@ test('a page has the top bar, stays open beneath Help, and leads back to a run i
   errors.none();
 });
 
-test('by keys alone: another pattern, its button, the workbench', async () => {
+slowTest('by keys alone: another pattern, its button, the workbench', async () => {
   const { page, errors } = await site.open('', { first: true });
   const reach = async (name) => {
     for (let at = 0; at < 40; at += 1) {
@@ -344,7 +344,7 @@ for (const [colorScheme, viewport, nodeTolerance] of [
   ['light', { width: 1440, height: 900 }, 2],
   ['dark', { width: 1280, height: 720 }, 2],
 ]) {
-  test(`what is seen before the program is there stays where it is: ${viewport.width} × ${viewport.height}, ${colorScheme}`, async () => {
+  slowTest(`what is seen before the program is there stays where it is: ${viewport.width} × ${viewport.height}, ${colorScheme}`, async () => {
     const { page, errors } = await site.page({ first: true, viewport, colorScheme });
     // A returning visitor has the Continue strip too.
     if (colorScheme === 'dark') await page.addInitScript(() => localStorage.setItem('netsplit-last-run', '#s=1.a\n0\n\nen\nA run'));
@@ -374,7 +374,7 @@ for (const [colorScheme, viewport, nodeTolerance] of [
   });
 }
 
-test('the stage is drawn when the first picture goes', async () => {
+slowTest('the stage is drawn when the first picture goes', async () => {
   const { page, errors } = await site.page({ first: true });
   await page.addInitScript(() => {
     let shown = false;

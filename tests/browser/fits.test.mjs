@@ -1,8 +1,7 @@
 // German and Spanish have longer words: nothing of the page is cut for them, or lies over something else.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { firstOrAll } from './slow.mjs';
+import { slowTest } from './slow.mjs';
 import { gallery, suite } from './support.mjs';
 
 const site = suite();
@@ -35,8 +34,8 @@ const untitled = (page, titles) => page.evaluate((titles) => {
   return cut;
 }, titles);
 
-for (const lang of firstOrAll(['de', 'en', 'es'])) {
-  test(`every title has room in ${lang}`, async () => {
+for (const lang of ['de', 'en', 'es']) {
+  slowTest(`every title has room in ${lang}`, async () => {
     const titles = gallery(lang).map((scenario) => scenario.title);
     const { page, errors } = await site.open(`?scenario=minority-leader&autoplay=0&lang=${lang}`, { ...DESKTOP, story: true });
     for (const face of ['.app.story', '.app:not(.story)']) {
@@ -52,8 +51,8 @@ for (const lang of firstOrAll(['de', 'en', 'es'])) {
 }
 
 for (const lang of ['de', 'es']) {
-  for (const [name, options] of firstOrAll([['desktop', DESKTOP], ['laptop', LAPTOP], ['phone', PHONE]])) {
-    test(`tools, verdict and the dialog that hands a run on have room in ${lang}: ${name}`, async () => {
+  for (const [name, options] of [['desktop', DESKTOP], ['laptop', LAPTOP], ['phone', PHONE]]) {
+    slowTest(`tools, verdict and the dialog that hands a run on have room in ${lang}: ${name}`, async () => {
       const { page, errors } = await site.open(`?scenario=minority-leader&autoplay=0&lang=${lang}`, options);
       await page.locator('.verdict b').first().waitFor();
       assert.deepEqual(await cut(page, '.tool-row .btn, .setting-chip b, .run-bar .btn, .verdict :is(b, p), .ctrl .btn'), []);
@@ -67,7 +66,7 @@ for (const lang of ['de', 'es']) {
     });
   }
 
-  test(`the home page's legend ends before its workbench button in ${lang}`, async () => {
+  slowTest(`the home page's legend ends before its workbench button in ${lang}`, async () => {
     const { page, errors } = await site.open(`?lang=${lang}`, { ...LAPTOP, first: true });
     await page.locator('[data-pattern=leader_election]').click();
     await page.locator('.live-legend li').nth(6).waitFor();

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { axe } from './axe.mjs';
-import { firstOrAll } from './slow.mjs';
+import { slowTest } from './slow.mjs';
 import { ready, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -13,7 +13,7 @@ const heading = (page, name) => page.getByRole('heading', { level: 1, name }).wa
 const cards = (page) => page.locator('.scene');
 const ids = (page) => cards(page).evaluateAll((all) => all.map((card) => card.dataset.scenario));
 
-test('what students say finds what shows it, and the list stays in the address', async () => {
+slowTest('what students say finds what shows it, and the list stays in the address', async () => {
   const { page, errors } = await site.open('');
   await page.evaluate(() => { location.hash = '#gallery'; });
   await heading(page, 'Explore');
@@ -34,7 +34,7 @@ test('what students say finds what shows it, and the list stays in the address',
   errors.none();
 });
 
-test('every card has a picture of its own cluster', async () => {
+slowTest('every card has a picture of its own cluster', async () => {
   const { page, errors } = await site.open('#gallery&pattern=leader_election');
   await page.locator('.scene .pic').first().waitFor();
   const pictures = await page.locator('.scene .frame').evaluateAll((all) => all.map((frame) => frame.innerHTML));
@@ -43,7 +43,7 @@ test('every card has a picture of its own cluster', async () => {
   errors.none();
 });
 
-test('mistakes stand apart, systems and patterns narrow the list', async () => {
+slowTest('mistakes stand apart, systems and patterns narrow the list', async () => {
   const { page, errors } = await site.open('#gallery');
   const group = page.getByRole('group', { name: 'Pattern' });
   await group.getByRole('button', { name: /^Shard/ }).click();
@@ -90,7 +90,7 @@ test('Escape and Back return to the run as it was, a card opens another one', as
   errors.none();
 });
 
-test('by keys alone: find, walk, open', async () => {
+slowTest('by keys alone: find, walk, open', async () => {
   const { page, errors } = await site.open('');
   await page.evaluate(() => { location.hash = '#gallery'; });
   await page.waitForFunction(() => document.activeElement.type === 'search');
@@ -115,8 +115,8 @@ test('by keys alone: find, walk, open', async () => {
   errors.none();
 });
 
-for (const [name, options] of firstOrAll([['dark', { colorScheme: 'dark' }], ['light', { colorScheme: 'light' }], ['phone', PHONE]])) {
-  test(`axe finds nothing, and all of it fits: ${name}`, async () => {
+for (const [name, options] of [['dark', { colorScheme: 'dark' }], ['light', { colorScheme: 'light' }], ['phone', PHONE]]) {
+  slowTest(`axe finds nothing, and all of it fits: ${name}`, async () => {
     const { page, errors } = await site.open('#gallery', options);
     await page.locator('.scene .pic').first().waitFor();
     for (const where of ['', '&find=retries', '&pattern=mistakes']) {
@@ -133,7 +133,7 @@ for (const [name, options] of firstOrAll([['dark', { colorScheme: 'dark' }], ['l
   });
 }
 
-test('a first visit may begin here, and an embed has no such page', async () => {
+slowTest('a first visit may begin here, and an embed has no such page', async () => {
   const { page, errors } = await site.open('#gallery', { first: true });
   await heading(page, 'Explore');
   await page.keyboard.press('Escape');

@@ -1,9 +1,8 @@
 // What is read at a glance is not covered, cut or crossed: notes, verdict, the words beside the lanes' marks, the playhead.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { firstOrAll, slowTest } from './slow.mjs';
+import { slowTest } from './slow.mjs';
 import { shot, skip, suite } from './support.mjs';
 import { expandTimeline, openDetails, runMenu } from './workbench.mjs';
 
@@ -47,8 +46,8 @@ const playhead = (page) => page.evaluate(() => {
   return inked.length && left + (inked[0] + inked.at(-1) + 1) / 2 * width / canvas.width;
 });
 
-for (const [name, options] of firstOrAll([['desktop', {}], ['laptop', LAPTOP], ['phone', PHONE]])) {
-  test(`what a scenario is about covers nothing of it: ${name}`, async () => {
+for (const [name, options] of [['desktop', {}], ['laptop', LAPTOP], ['phone', PHONE]]) {
+  slowTest(`what a scenario is about covers nothing of it: ${name}`, async () => {
     const { page, errors } = await site.open('?scenario=ring-worst-order&autoplay=0', options);
     const notes = page.getByRole('note', { name: 'Notes' });
     await runMenu(page, 'Notes on this run');
@@ -89,7 +88,7 @@ slowTest('two who believe in themselves are named, and the playhead crosses no w
   errors.none(READ);
 });
 
-test('the playhead stands where its instant is, also when the axis has grown under it', async () => {
+slowTest('the playhead stands where its instant is, also when the axis has grown under it', async () => {
   const { page, errors } = await site.open('?scenario=membership&autoplay=0');
   await expandTimeline(page);
   // The axis ends at 10 s, and soon after at 14 s.
@@ -103,7 +102,7 @@ test('the playhead stands where its instant is, also when the axis has grown und
   errors.none(READ);
 });
 
-test('of a lane with hundreds of bands none is missing, and of those together none hides another', async () => {
+slowTest('of a lane with hundreds of bands none is missing, and of those together none hides another', async () => {
   const { page, errors } = await site.open('?scenario=duelling-proposers&autoplay=0');
   await expandTimeline(page);
   await to(page, 130);
@@ -117,8 +116,8 @@ test('of a lane with hundreds of bands none is missing, and of those together no
   errors.none();
 });
 
-for (const [name, options] of firstOrAll([['desktop', {}], ['laptop', LAPTOP]])) {
-  test(`no title of the verdict is cut: ${name}`, async () => {
+for (const [name, options] of [['desktop', {}], ['laptop', LAPTOP]]) {
+  slowTest(`no title of the verdict is cut: ${name}`, async () => {
     for (const [id, tenths] of [['bully-partition', 70], ['late-client-none', 180], ['minority-leader', 90]]) {
       const { page, errors } = await site.open(`?scenario=${id}&autoplay=0`, options);
       await to(page, tenths);
@@ -132,7 +131,7 @@ for (const [name, options] of firstOrAll([['desktop', {}], ['laptop', LAPTOP]]))
   });
 }
 
-test('a switch that two runs differ in is said in both heads', async () => {
+slowTest('a switch that two runs differ in is said in both heads', async () => {
   const { page, errors } = await site.open('?scenario=cannot-hear&autoplay=0');
   await page.getByRole('button', { name: 'Compare', exact: true }).click();
   await page.locator('.sh').getByText('CheckQuorum: off').waitFor();

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { axe } from './axe.mjs';
-import { firstOrAll } from './slow.mjs';
+import { slowTest } from './slow.mjs';
 import { shot, suite } from './support.mjs';
 
 const site = suite();
@@ -24,8 +24,8 @@ test('a term has an address, is found by its other names, and leads to what show
   errors.none();
 });
 
-for (const [name, options] of firstOrAll([['dark', { colorScheme: 'dark' }], ['light', { colorScheme: 'light' }], ['phone', PHONE]])) {
-  test(`axe finds nothing, and all of it fits: ${name}`, async () => {
+for (const [name, options] of [['dark', { colorScheme: 'dark' }], ['light', { colorScheme: 'light' }], ['phone', PHONE]]) {
+  slowTest(`axe finds nothing, and all of it fits: ${name}`, async () => {
     const { page, errors } = await site.open('#glossary', options);
     await page.locator('.termcard').first().waitFor();
     // "#gallery&find=…" leads to another page, not past something on this one, for which axe takes it.

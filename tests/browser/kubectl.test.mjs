@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
+import { slowTest } from './slow.mjs';
 import { ready, skip, suite } from './support.mjs';
 import { menuItem, openSettings } from './workbench.mjs';
 
@@ -63,7 +64,7 @@ test('a pasted manifest starts a cluster, which a form scales and the console li
   errors.none();
 });
 
-test('an embed has the menu among its fault tools', async () => {
+slowTest('an embed has the menu among its fault tools', async () => {
   const { page, errors } = await site.open(`?embed=1${linkTo({ version: 1, system: 'kubernetes' })}`, { viewport: { width: 720, height: 480 } });
   await page.getByRole('button', { name: 'Faults', exact: true }).click();
   await page.locator('.kubectl-open').click();
@@ -73,7 +74,7 @@ test('an embed has the menu among its fault tools', async () => {
   errors.none();
 });
 
-test('a link with a manifest shows its most important warning, and leads to the others', async () => {
+slowTest('a link with a manifest shows its most important warning, and leads to the others', async () => {
   const container = '{name: shop, image: "shop:v1", readynessProbe: {tcpSocket: {port: 80}}, resources: {requests: {cpu: 64}}}';
   const template = `{metadata: {labels: {app: shop}}, spec: {containers: [${container}]}}`;
   const manifest = `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: shop}\nspec:\n  selector: {matchLabels: {app: shop}}\n  template: ${template}\n`;

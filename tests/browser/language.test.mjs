@@ -34,7 +34,7 @@ const listen = (page) => {
 /** The run's instant and hash. */
 const stands = (page) => page.locator('[data-hash]').evaluate(({ dataset }) => [dataset.time, dataset.hash]);
 
-test('its address says it, else the browser; it fetches no other language', async () => {
+slowTest('its address says it, else the browser; it fetches no other language', async () => {
   for (const [where, locale, code] of [
     ['?lang=de', 'en-US', 'de'],
     ['#lang=es', 'de-DE', 'es'],
@@ -53,7 +53,7 @@ test('its address says it, else the browser; it fetches no other language', asyn
   }
 });
 
-test('a language that is not known is named, and the browser asks for another', async () => {
+slowTest('a language that is not known is named, and the browser asks for another', async () => {
   const { page, errors } = await site.open('?lang=xx', { locale: 'es-ES' });
   assert.equal(await spoken(page), 'es');
   errors.none(/\?lang= is not understood/);
@@ -82,7 +82,7 @@ test('by hand it changes, is kept, and the run stays where it is', async () => {
   errors.none();
 });
 
-test('who gets a link reads it in their own language', async () => {
+slowTest('who gets a link reads it in their own language', async () => {
   const { page: sender } = await site.open(`?${RUN}`);
   await sender.getByRole('button', { name: 'Share' }).first().click();
   const link = await sender.locator('#share-link').inputValue();
@@ -96,7 +96,7 @@ test('who gets a link reads it in their own language', async () => {
   errors.none();
 });
 
-test('a first screen stays one, at its instant', async () => {
+slowTest('a first screen stays one, at its instant', async () => {
   const { page, errors } = await site.open('', { first: true, serviceWorker: true });
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) > 1e9);
   await choose(page, 'Español');
@@ -106,7 +106,7 @@ test('a first screen stays one, at its instant', async () => {
   errors.none();
 });
 
-test('the first picture has its words before the program is there', async () => {
+slowTest('the first picture has its words before the program is there', async () => {
   const { page } = await site.page({ first: true, locale: 'de-DE' });
   await page.route(/_bg\.wasm/, () => {});
   await page.goto(site.server.url, { waitUntil: 'commit' });
@@ -114,7 +114,7 @@ test('the first picture has its words before the program is there', async () => 
   assert.doesNotMatch(await page.locator('.boot.first').innerText(), /share the work|Open the workbench/);
 });
 
-test('numbers are written as the language does, and both forms can be typed', async () => {
+slowTest('numbers are written as the language does, and both forms can be typed', async () => {
   const { page, errors } = await site.open('?lang=de&first=0&autoplay=0');
   assert.match(await page.locator('.clock').first().textContent(), /\d,\d{3}/);
   await openSettings(page);
@@ -130,7 +130,7 @@ test('numbers are written as the language does, and both forms can be typed', as
   errors.none();
 });
 
-test('an embed has the language of its element', async () => {
+slowTest('an embed has the language of its element', async () => {
   const { page, errors } = await site.page();
   await page.goto(`${host.origin}/element`);
   assert.equal(await spoken(await framed(page)), 'de');

@@ -1,12 +1,12 @@
 // A run that is over can go on for longer.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { slowTest } from './slow.mjs';
 import { suite } from './support.mjs';
 
 const site = suite();
 
-test('at its end a run goes on: the time line grows, what was stays', async () => {
+slowTest('at its end a run goes on: the time line grows, what was stays', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   const line = page.getByRole('slider', { name: 'Timeline' });
   const longer = page.getByRole('button', { name: /^Run .+ longer/ });

@@ -47,7 +47,7 @@ test('slides load on demand, save as pictures, and print on one 16:9 page each',
   errors.none();
 });
 
-test('the video dialog says if its script is missing, or if the browser has no encoder', async () => {
+slowTest('the video dialog says if its script is missing, or if the browser has no encoder', async () => {
   const { page, errors } = await openShareDialog();
   await page.evaluate(() => { delete globalThis.VideoEncoder; });
   await page.route('**/video-encoder.js*', (route) => route.abort(), { times: 1 });

@@ -1,9 +1,8 @@
 // A lesson's picture, question and feedback are visible together, a phone's map stays in place, and nothing gives the answer away.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { linkTo } from './links.mjs';
-import { firstOrAll } from './slow.mjs';
+import { slowTest } from './slow.mjs';
 import { SOAK, drawn, gallery, suite } from './support.mjs';
 
 const site = suite();
@@ -43,8 +42,8 @@ const clippedHeight = (page, selector) => page.locator(selector).evaluateAll((el
   return Math.max(...boxes.map((box) => (box.height ? Math.max(panel.top - box.top, box.bottom - panel.bottom) : Infinity)));
 });
 
-for (const { name: size, query, ...options } of firstOrAll(SIZES)) {
-  test(`the question and the feedback fit on ${size}`, async () => {
+for (const { name: size, query, ...options } of SIZES) {
+  slowTest(`the question and the feedback fit on ${size}`, async () => {
     const problems = [];
     for (const lang of ['en', 'de', 'es']) {
       const cases = questionSteps(lang);
@@ -72,8 +71,8 @@ for (const { name: size, query, ...options } of firstOrAll(SIZES)) {
   });
 }
 
-for (const [width, height] of firstOrAll([[360, 640], [375, 667], [390, 844]])) {
-  test(`the map stays in place throughout a step on a ${width}×${height} phone`, async () => {
+for (const [width, height] of [[360, 640], [375, 667], [390, 844]]) {
+  slowTest(`the map stays in place throughout a step on a ${width}×${height} phone`, async () => {
     const { page, errors } = await site.open('?scenario=lesson-leader-crashes&speed=10', phone(width, height));
     const [node, primary] = [page.locator('.nodes [data-name=n1]'), page.locator('.rail > footer .btn').last()];
     const geometry = async () => {
@@ -108,7 +107,7 @@ for (const [width, height] of firstOrAll([[360, 640], [375, 667], [390, 844]])) 
   });
 }
 
-test('the goal and the tools appear only after the answer', async () => {
+slowTest('the goal and the tools appear only after the answer', async () => {
   const { page, errors } = await site.open('?scenario=lesson-leader-crashes');
   const { goal } = gallery().find(({ id }) => id === 'lesson-leader-crashes').lesson.steps[0];
   const giveaways = [page.getByText(goal.text, { exact: true }), page.locator('.tool-hint'), page.locator('.aims-at')];
@@ -119,7 +118,7 @@ test('the goal and the tools appear only after the answer', async () => {
   errors.none();
 });
 
-test('a phone shows the map or the board, with the counters and the limit on faults', async () => {
+slowTest('a phone shows the map or the board, with the counters and the limit on faults', async () => {
   const { page, errors } = await site.open('?scenario=challenge-one-wire', phone(390, 750));
   const node = page.locator('.nodes [data-name=n1]');
   await page.locator('.stage[data-board=""]').waitFor();

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
-import { firstOrAll, slowTest } from './slow.mjs';
+import { slowTest } from './slow.mjs';
 import { clickNode, drawn, SOAK, framed, ready, shot, skip, suite } from './support.mjs';
 import { menuItem, nodeMenu, runMenu } from './workbench.mjs';
 
@@ -197,15 +197,15 @@ const play = async (lesson, keys) => {
 
 // A native test solves every lesson. These use each kind of control: questions, settings, and tools for nodes, links,
 // partitions and traffic.
-const SAMPLE = firstOrAll(['lesson-last-writer', 'challenge-last-ticket', 'challenge-three-copies', 'lesson-latency', 'lesson-on-call']);
+const SAMPLE = ['lesson-last-writer', 'challenge-last-ticket', 'challenge-three-copies', 'lesson-latency', 'lesson-on-call'];
 
 // Both hands at the same time: most of it is waiting for the page.
 for (const lesson of LESSONS.filter(({ id }) => SOAK || SAMPLE.includes(id))) {
-  test(`${lesson.id} is done to its end by pointer and by keys alone, the wrong thing first`, () =>
+  slowTest(`${lesson.id} is done to its end by pointer and by keys alone, the wrong thing first`, () =>
     Promise.all([play(lesson, false), play(lesson, true)]));
 }
 
-test('what the page shows reaches the goal', async () => {
+slowTest('what the page shows reaches the goal', async () => {
   const { page, errors } = await site.open('?scenario=challenge-three-copies&speed=100');
   const tracker = page.locator('.tracker');
   const [hint, show] = [/^Hint/, 'Show solution'].map((name) => tracker.getByRole('button', { name }));
@@ -228,7 +228,7 @@ const after = async (id, done, options) => {
   return { page, errors, panel, step: lesson.lesson.steps[done] };
 };
 
-test('a lost write is seen, so is what success looks like, and a speed by hand ends with its step', async () => {
+slowTest('a lost write is seen, so is what success looks like, and a speed by hand ends with its step', async () => {
   const { page, errors, panel, step } = await after('lesson-write-vanishes', 3);
   const press = hand(page, false);
   const says = (words) => page.locator(`.nodes [data-name=n1][aria-label*="${words}"]`).waitFor({ state: 'attached' });
@@ -256,7 +256,7 @@ test('a lost write is seen, so is what success looks like, and a speed by hand e
   errors.none();
 });
 
-test('a phone has the setting of a step in its card', async () => {
+slowTest('a phone has the setting of a step in its card', async () => {
   const { page, errors, panel, step } = await after('lesson-write-vanishes', 4, PHONE);
   await answer(panel, hand(page, false), step.question, true);
   const list = panel.getByRole('combobox', { name: 'Replication' });
@@ -328,7 +328,7 @@ test('time waits for an answer, tools come one after the other, and a reload fin
   errors.none();
 });
 
-test('a lesson that a user wrote offers its own tools, with a duration and parameters', async () => {
+slowTest('a lesson that a user wrote offers its own tools, with a duration and parameters', async () => {
   const goal = { text: 'Crash n3', when: [{ fact: 'state', becomes: 'crashed', node: 'n3' }] };
   const steps = [{ text: 'Try the tools.', at: '1s', tools: ['pause', 'loss', 'settings', 'panels', 'heal'], goal }];
   const system = { pattern: 'leader_election', algorithm: 'raft', nodes: 3 };
@@ -349,7 +349,7 @@ test('a lesson that a user wrote offers its own tools, with a duration and param
   errors.none();
 });
 
-test('the course says what is done, and leads on', async () => {
+slowTest('the course says what is done, and leads on', async () => {
   const { page, errors } = await site.open('#course');
   await page.getByRole('heading', { name: 'Distributed Systems 101' }).waitFor();
   assert.deepEqual(await audit(page), []);
@@ -360,7 +360,7 @@ test('the course says what is done, and leads on', async () => {
   errors.none();
 });
 
-test('a phone has the step below the picture, and everything within reach', async () => {
+slowTest('a phone has the step below the picture, and everything within reach', async () => {
   const { page, errors } = await site.open('?scenario=lesson-leader-crashes', { ...PHONE, colorScheme: 'light' });
   const panel = page.getByRole('complementary', { name: 'Lesson' });
   const [words, stage] = [await panel.boundingBox(), await page.locator('.stage').boundingBox()];
@@ -373,7 +373,7 @@ test('a phone has the step below the picture, and everything within reach', asyn
   errors.none();
 });
 
-test('the page around an embed hears of answers and goals', async () => {
+slowTest('the page around an embed hears of answers and goals', async () => {
   site.server.extra['/host'] = `<!doctype html><title>A lecture</title>
     <iframe src="${site.server.url}?embed=1&scenario=lesson-leader-crashes" width="900" height="560"></iframe>
     <script>

@@ -36,12 +36,12 @@ test('every page has its own title and a preview, and its links lead to files an
   assert.ok(titles.has('Apache Kafka'));
 });
 
-test('the site serves the schema that the command prints', () => {
+slowTest('the site serves the schema that the command prints', () => {
   const printed = execFileSync(CLI, ['schema'], { maxBuffer: 1 << 24 });
   assert.deepEqual(JSON.parse(readFileSync(join(DIST, 'scenario.schema.json'))), JSON.parse(printed));
 });
 
-test("without JavaScript, the sidebar leads to a system's guarantees and settings", async () => {
+slowTest("without JavaScript, the sidebar leads to a system's guarantees and settings", async () => {
   const { page } = await open('', { javaScriptEnabled: false, fluent: true });
   await page.locator('.sidebar summary', { hasText: 'Replication' }).click();
   await page.getByRole('link', { name: 'Apache Kafka' }).click();
@@ -68,7 +68,7 @@ test('the live cluster takes a setting and a crash, and follows the theme', asyn
   errors.none();
 });
 
-test("the manual's search keeps early keys, and finds a setting and a story", async () => {
+slowTest("the manual's search keeps early keys, and finds a setting and a story", async () => {
   const { page, errors } = await open('links/');
   const results = page.frameLocator('#lookup iframe').getByRole('option');
   await page.keyboard.press('Control+k');
@@ -92,7 +92,7 @@ test("the manual's search keeps early keys, and finds a setting and a story", as
   errors.none();
 });
 
-test("the course page has the plan's material, and the app's search and top bar are the manual's", async () => {
+slowTest("the course page has the plan's material, and the app's search and top bar are the manual's", async () => {
   const { page, errors } = await site.open('#course', { first: true });
   const material = (links) => links.evaluateAll((all) => all.map(({ search }) => search).filter(Boolean));
   const topBar = () => page.locator('.site').last().locator('nav a').allInnerTexts();
@@ -106,12 +106,12 @@ test("the course page has the plan's material, and the app's search and top bar 
   errors.none();
 });
 
-test('the top bar fits the narrowest window that shows its links', async () => {
+slowTest('the top bar fits the narrowest window that shows its links', async () => {
   const { page } = await site.open('?lang=es', { first: true, viewport: { width: 600, height: 700 } });
   assert.ok(await page.locator('.site').evaluate((bar) => bar.lastElementChild.getBoundingClientRect().right <= innerWidth));
 });
 
-test('the home page downloads none of the manual, and a page that was read opens offline', async (t) => {
+slowTest('the home page downloads none of the manual, and a page that was read opens offline', async (t) => {
   const server = await startServer();
   t.after(() => server.close());
   const { page, context } = await site.page({ first: true, serviceWorker: true });

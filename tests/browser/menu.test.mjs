@@ -56,7 +56,7 @@ test("a node's menu crashes it, then offers Restart first, and the toast undoes 
   errors.none();
 });
 
-test("a link's menu cuts it, then offers Heal first, and leads to the inspector", async () => {
+slowTest("a link's menu cuts it, then offers Heal first, and leads to the inspector", async () => {
   const { page, errors } = await site.open(AT_REST);
   await page.mouse.click(...await onLink(page));
   await page.getByRole('menu', { name: 'Link n1 – n5' }).waitFor();
@@ -82,7 +82,7 @@ test("a link's menu cuts it, then offers Heal first, and leads to the inspector"
   errors.none();
 });
 
-test('More faults opens beside the menu, and lists the other ends for a link fault', async () => {
+slowTest('More faults opens beside the menu, and lists the other ends for a link fault', async () => {
   const { page, errors } = await site.open(AT_REST);
   await choose(page, 'n3', 'More faults');
   assert.deepEqual(await page.locator('.menu-group').allTextContents(), ['Disk', 'Clock', 'Network']);
@@ -102,7 +102,7 @@ test('More faults opens beside the menu, and lists the other ends for a link fau
   errors.none();
 });
 
-test("a client's menu starts with the faults of the traffic", async () => {
+slowTest("a client's menu starts with the faults of the traffic", async () => {
   const { page, errors } = await site.open('?scenario=slow-backend&autoplay=0');
   await nodeMenu(page, 'c1');
   assert.equal((await itemNames(page))[0], 'Traffic spike');
@@ -113,7 +113,7 @@ test("a client's menu starts with the faults of the traffic", async () => {
   errors.none();
 });
 
-test('a partition of picked nodes ends the mode, and Escape cancels it', async () => {
+slowTest('a partition of picked nodes ends the mode, and Escape cancels it', async () => {
   const { page, errors } = await site.open(AT_REST);
   await page.keyboard.press('p');
   await clickNode(node(page, 'n4'));
@@ -161,7 +161,7 @@ slowTest('a message on its way is dropped by its menu', async () => {
   errors.none();
 });
 
-test('Enter and the menu key open the menu, arrows move in it, and the focus returns to the node', async () => {
+slowTest('Enter and the menu key open the menu, arrows move in it, and the focus returns to the node', async () => {
   const { page, errors } = await site.open(AT_REST);
   await node(page, 'n2').press('Shift+F10');
   await page.getByRole('menu', { name: 'Server n2' }).waitFor();
@@ -181,7 +181,7 @@ test('Enter and the menu key open the menu, arrows move in it, and the focus ret
   errors.none();
 });
 
-test('a fault key acts in the open menu or on the focused node, and otherwise asks for a target', async () => {
+slowTest('a fault key acts in the open menu or on the focused node, and otherwise asks for a target', async () => {
   const { page, errors } = await site.open(AT_REST);
   await page.keyboard.press('c');
   await page.locator('.toast').getByText('Select a node or a link first').waitFor();

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
+import { slowTest } from './slow.mjs';
 import { gallery, ready, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -55,7 +56,7 @@ test('the stage keeps its size from moment to moment, and the end card replays t
   errors.none();
 });
 
-test('after its moment, a callout disappears and the caption gives its time', async () => {
+slowTest('after its moment, a callout disappears and the caption gives its time', async () => {
   const { page, errors } = await site.open(`?autoplay=0&speed=0.01${LINK}`, LAPTOP);
   await stepTo(page, 1);
   await page.locator('.stage[data-callout=placed]').waitFor();
@@ -67,7 +68,7 @@ test('after its moment, a callout disappears and the caption gives its time', as
   errors.none();
 });
 
-test("a design's callout appears only at its moment", async () => {
+slowTest("a design's callout appears only at its moment", async () => {
   const moments = [{ at: '1s', text: 'Busy.', subjects: ['checkout'], callout: 'Here' }];
   const { systems } = gallery().find(({ id }) => id === 'web-shop');
   const { page, errors } = await site.open(`?autoplay=0&speed=0.01${linkTo({ version: 1, duration: '2s', systems, moments })}`, LAPTOP);
@@ -81,7 +82,7 @@ test("a design's callout appears only at its moment", async () => {
   errors.none();
 });
 
-test('a link made in a story opens that story, even for a reader who prefers the workbench', async () => {
+slowTest('a link made in a story opens that story, even for a reader who prefers the workbench', async () => {
   const { page } = await site.open(`?autoplay=0${LINK}`, LAPTOP);
   await stepTo(page, 1);
   await page.getByRole('button', { name: 'Share' }).click();
@@ -94,14 +95,14 @@ test('a link made in a story opens that story, even for a reader who prefers the
   reader.errors.none();
 });
 
-test('a gallery card opens its story after a visit to the workbench', async () => {
+slowTest('a gallery card opens its story after a visit to the workbench', async () => {
   const { page } = await site.open('#gallery');
   await page.locator('[data-scenario=leader-crash]').first().click();
   await page.locator('.app.story').waitFor();
 });
 
 for (const [name, query, width] of [['an embed', 'embed=1', 390], ['presentation mode', 'autoplay=0&story=1', 1280]]) {
-  test(`${name} shows the captions, the verdict and the end card`, async () => {
+  slowTest(`${name} shows the captions, the verdict and the end card`, async () => {
     const { page, errors } = await site.open(`?${query}${LINK}`, { viewport: { width, height: 700 } });
     await page.locator('.play').focus();
     await page.keyboard.press('a');
@@ -115,7 +116,7 @@ for (const [name, query, width] of [['an embed', 'embed=1', 390], ['presentation
   });
 }
 
-test('"Try it yourself" opens the workbench before the end of the run', async () => {
+slowTest('"Try it yourself" opens the workbench before the end of the run', async () => {
   const { page, errors } = await site.open(`?autoplay=0${LINK}`, LAPTOP);
   await stepTo(page, 1, 2, 4);
   await page.getByRole('button', { name: 'Try it yourself' }).click();
@@ -124,7 +125,7 @@ test('"Try it yourself" opens the workbench before the end of the run', async ()
   errors.none();
 });
 
-test('a tutorial pauses at its last moment and opens the console, which answers while paused', async () => {
+slowTest('a tutorial pauses at its last moment and opens the console, which answers while paused', async () => {
   const tutorial = { ...STORY, faults: [], ending: undefined, lesson: { steps: ['Write a value.'] } };
   const { page, errors } = await site.open(`?autoplay=0${linkTo(tutorial)}`, LAPTOP);
   await stepTo(page, 1, 2);
@@ -135,7 +136,7 @@ test('a tutorial pauses at its last moment and opens the console, which answers 
   errors.none();
 });
 
-test('a story that pauses at a violation says why', async () => {
+slowTest('a story that pauses at a violation says why', async () => {
   const buggy = gallery().find(({ id }) => id === 'broken-log-not-persisted');
   const link = linkTo({ ...buggy, id: undefined, moments: [{ at: '1ms', text: 'The log is not saved.' }] });
   const { page, errors } = await site.open(`?speed=10${link}`, LAPTOP);
@@ -148,7 +149,7 @@ test('a story that pauses at a violation says why', async () => {
   errors.none();
 });
 
-test('the verdict under a story that loses data reports the loss', async () => {
+slowTest('the verdict under a story that loses data reports the loss', async () => {
   const { page, errors } = await site.open('?scenario=kafka-three-copies&embed=1', { viewport: { width: 720, height: 644 } });
   await page.locator('.play').focus();
   await stepTo(page, 4, 6, 25, 31, 39, 42, 48);

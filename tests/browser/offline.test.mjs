@@ -65,7 +65,7 @@ test('after the first visit it runs without a network, and a new version is ther
   errors.none();
 });
 
-test('Kubernetes, Docker and Prometheus are cached only after they have been opened', async () => {
+slowTest('Kubernetes, Docker and Prometheus are cached only after they have been opened', async () => {
   const { page, context, errors } = await site.page();
   const { id } = gallery().find(({ system }) => system?.algorithm === 'docker');
   await page.goto(`${host.url}?scenario=${id}`);
@@ -112,7 +112,7 @@ slowTest('after a first visit in English, every language works offline, with its
   errors.none();
 });
 
-test('it can be installed', async () => {
+slowTest('it can be installed', async () => {
   const { page, context } = await site.open();
   const session = await context.newCDPSession(page);
   const { errors, data } = await session.send('Page.getAppManifest');
@@ -125,7 +125,7 @@ test('it can be installed', async () => {
   assert.deepEqual(installabilityErrors.map(({ errorId }) => errorId).filter((id) => id !== 'in-incognito'), []);
 });
 
-test('a frame in another page keeps nothing', async () => {
+slowTest('a frame in another page keeps nothing', async () => {
   host.extra['/lesson'] = `<!doctype html><title>A lesson</title><iframe src="${site.server.url}?embed=1" width="720" height="458"></iframe>`;
   const { page, errors } = await site.page();
   await page.goto(`${host.origin}/lesson`);
@@ -201,9 +201,9 @@ slowTest('a saved file has every language, but only the systems of its run', asy
   await saved.locator('.run-bar h1', { hasText: titleIn('de', id) }).waitFor();
   errors.none();
 
-  // Only a release build is optimized and split into systems.
+  // The page that `serve` builds is not split into systems, and only a release build is optimized.
   if (!await saved.evaluate(() => 'netsplitParts' in globalThis)) return;
-  assert.ok(bytes < 3.4e6, `${bytes} bytes`);
+  if (!process.env.NETSPLIT_FAST_PAGE) assert.ok(bytes < 3.4e6, `${bytes} bytes`);
   await saved.locator('.site>.btn').click();
   const chooser = await fileChooser(saved, () => saved.locator('[data-open-file]').click());
   const buffer = Buffer.from('{"version":1,"system":{"pattern":"leader_election","algorithm":"bully"}}');

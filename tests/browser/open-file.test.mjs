@@ -43,7 +43,7 @@ const drag = (page, type, files) => page.evaluate(([type, files]) => {
   return !document.body.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
 }, [type, files]);
 
-test('a dropped file opens from the home page, the workbench, the gallery and the course', async () => {
+slowTest('a dropped file opens from the home page, the workbench, the gallery and the course', async () => {
   for (const where of ['?first=1', RUN, '#gallery', '#course']) {
     const { page, errors } = await site.open(where);
     const files = { 'mine.json': json('My run') };
@@ -106,7 +106,7 @@ test('files open in every form that the command line accepts', async () => {
   errors.none();
 });
 
-test('a design in YAML, a rule file and a manifest open as they are', async () => {
+slowTest('a design in YAML, a rule file and a manifest open as they are', async () => {
   const { page, errors } = await site.open(RUN);
   const pod = '{metadata: {labels: {app: shop}}, spec: {containers: [{name: shop, image: "shop:v1", args: [--qps=1.5]}]}}';
   const manifest = `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: shop}\nspec:\n  selector: {matchLabels: {app: shop}}\n  template: ${pod}\n`;
@@ -124,7 +124,7 @@ test('a design in YAML, a rule file and a manifest open as they are', async () =
   errors.none();
 });
 
-test('a lesson file opens as a lesson', async () => {
+slowTest('a lesson file opens as a lesson', async () => {
   const { id, ...lesson } = gallery().find((entry) => entry.id === 'lesson-leader-crashes');
   const { page, errors } = await site.open('?first=1');
   await pick(page, `${id}.json`, JSON.stringify({ ...lesson, title: 'My lesson' }));
@@ -169,7 +169,7 @@ slowTest('an error names the file and the cause, and keeps the open lesson', asy
   errors.none();
 });
 
-test('closing an error returns to the gallery, and another file can be picked from the error', async () => {
+slowTest('closing an error returns to the gallery, and another file can be picked from the error', async () => {
   const { page, errors } = await site.open('#gallery');
   await pick(page, 'empty.json', '');
   await page.getByRole('alertdialog').locator('.btn.solid').click();
@@ -181,7 +181,7 @@ test('closing an error returns to the gallery, and another file can be picked fr
   errors.none();
 });
 
-test('a file that is dropped while the app is loading opens once it has started', async () => {
+slowTest('a file that is dropped while the app is loading opens once it has started', async () => {
   const { page, errors } = await site.page({ fluent: true });
   let release;
   const released = new Promise((resolve) => { release = resolve; });
@@ -195,7 +195,7 @@ test('a file that is dropped while the app is loading opens once it has started'
   errors.none();
 });
 
-test('an embed ignores a dropped file and does not navigate to it', async () => {
+slowTest('an embed ignores a dropped file and does not navigate to it', async () => {
   const { page, errors } = await site.open(`${RUN}&embed=1`);
   const files = { 'mine.json': json('My run') };
   assert.ok(await drag(page, 'dragover', files));

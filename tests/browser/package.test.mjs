@@ -51,7 +51,7 @@ function commandResult(command, scenario, options) {
   return JSON.parse(stdout);
 }
 
-test('find and shrink return the same results as the command', () => {
+slowTest('find and shrink return the same results as the command', () => {
   const find = (options) => withPackage((netsplit, ...args) => netsplit.find(...args), RAFT, options);
   const hit = find(LOSE_DISKS);
   assert.equal(hit.found, true);
@@ -68,7 +68,7 @@ test('find and shrink return the same results as the command', () => {
   assert.deepEqual(explained, commandResult('explain', failing, '--promise durable'));
 });
 
-test('a search in slices reports its progress, and has a result at any time', () => {
+slowTest('a search in slices reports its progress, and has a result at any time', () => {
   const { progress, early, last, whole } = withPackage(({ Search, find }, scenario, options) => {
     const search = new Search(scenario, options);
     const slices = [search.advance(1)];
@@ -83,13 +83,13 @@ test('a search in slices reports its progress, and has a result at any time', ()
   assert.deepEqual(last, whole);
 });
 
-test('guarantees lists what a search can attack', () => {
+slowTest('guarantees lists what a search can attack', () => {
   const durable = withPackage((netsplit, scenario) => netsplit.guarantees(scenario), RAFT).find(({ id }) => id === 'durable');
   assert.equal(durable.promised, true);
   assert.ok(durable.faults.includes('crash') && !durable.faults.includes('disk_lost'));
 });
 
-test('bad options throw an Error that names the cause', () => {
+slowTest('bad options throw an Error that names the cause', () => {
   const cases = [
     ['find', 'durable', /must be an object/],
     ['find', { run: 5 }, /unknown option "run"/],

@@ -151,7 +151,7 @@ const redeploy = (page) => page.route(/_workbench\.wasm/, (route) => {
   return route.fulfill({ headers: { 'Access-Control-Allow-Origin': '*' }, body: Buffer.from(bytes, 'latin1') });
 }, { times: 1 });
 
-test('a command that meets a new deployment says so, and works after the reload', async () => {
+slowTest('a command that meets a new deployment says so, and works after the reload', async () => {
   const { page, element } = await openElement();
   await redeploy(page);
   const [reason, title] = await element.evaluate(async (lab) => {
@@ -163,7 +163,7 @@ test('a command that meets a new deployment says so, and works after the reload'
   assert.equal(title, gallery().find(({ id }) => id === 'minority-leader').title);
 });
 
-test('a command that is unanswered when the frame reloads is rejected', async () => {
+slowTest('a command that is unanswered when the frame reloads is rejected', async () => {
   const { page, element, frame } = await openElement();
   await hold(page, 'workbench');
   const requested = page.waitForRequest(/_workbench/);
@@ -173,7 +173,7 @@ test('a command that is unanswered when the frame reloads is rejected', async ()
   assert.match(await reason, /reloaded|could not be downloaded/);
 });
 
-test('only the host can repeat a command whose download failed', async () => {
+slowTest('only the host can repeat a command whose download failed', async () => {
   const { page, element, frame } = await openElement();
   await page.route(/_workbench\.wasm/, (route) => route.abort(), { times: 1 });
   await assert.rejects(element.evaluate((lab) => lab.scenario()), /could not be downloaded/);
@@ -181,7 +181,7 @@ test('only the host can repeat a command whose download failed', async () => {
   assert.equal(await frame.getByRole('button', { name: 'Try again' }).count(), 0);
 });
 
-test('a command does not overtake one that is waiting for its download', async () => {
+slowTest('a command does not overtake one that is waiting for its download', async () => {
   const { element } = await openElement();
   const { branches } = await element.evaluate(async (lab) => {
     await Promise.all([lab.pause(), lab.seek(0), lab.inject({ kind: 'crash', node: 'n2' }), lab.seek(1000)]);
@@ -216,7 +216,7 @@ async function hold(page, part) {
   };
 }
 
-test('a later choice replaces one that is still waiting for its download', async () => {
+slowTest('a later choice replaces one that is still waiting for its download', async () => {
   const { page } = await open('', { first: true });
   const release = await hold(page, 'consistent_hashing');
   await Promise.all([page.waitForRequest(/_consistent_hashing/), page.getByRole('tab', { name: 'Sharding' }).click()]);
@@ -229,7 +229,7 @@ test('a later choice replaces one that is still waiting for its download', async
   assert.equal(await page.locator('.run-bar h1').innerText(), title);
 });
 
-test('Escape cancels a search that is still downloading', async () => {
+slowTest('Escape cancels a search that is still downloading', async () => {
   const { page } = await open('');
   const release = await hold(page, 'pages');
   await Promise.all([page.waitForRequest(/_pages/), page.keyboard.press('Control+k')]);
@@ -238,7 +238,7 @@ test('Escape cancels a search that is still downloading', async () => {
   assert.equal(await page.locator('.lookup').count(), 0);
 });
 
-test('an impatient second click does not cancel the first', async () => {
+slowTest('an impatient second click does not cancel the first', async () => {
   const { page } = await open('?embed=1&scenario=minority-leader');
   const release = await hold(page, 'workbench');
   await page.getByRole('button', { name: 'Faults' }).dblclick();
@@ -246,14 +246,14 @@ test('an impatient second click does not cancel the first', async () => {
   await page.locator('.tool-row').waitFor();
 });
 
-test('the checkers of transactions are fetched with a system that has transactions', async () => {
+slowTest('the checkers of transactions are fetched with a system that has transactions', async () => {
   const { page, pieces, errors } = await open('?scenario=broken-two-phase-early');
   await moves(page, 0);
   assert.ok(pieces.includes('checkers'), pieces.join(', '));
   errors.none();
 });
 
-test('the dashboard is fetched when Prometheus is chosen in the workbench', async () => {
+slowTest('the dashboard is fetched when Prometheus is chosen in the workbench', async () => {
   const { page, pieces, errors } = await open('?scenario=broken-docker-stop');
   await moves(page, 0);
   assert.ok(!pieces.includes('dashboard'), pieces.join(', '));
@@ -281,7 +281,7 @@ slowTest('no algorithm needs a part that was not brought', async (t) => {
   t.diagnostic(`${known.size} algorithms`);
 });
 
-test('a sandboxed embed on another origin fetches what its scenario needs', async () => {
+slowTest('a sandboxed embed on another origin fetches what its scenario needs', async () => {
   const { page, errors } = await site.page();
   const pieces = hear(page);
   await page.goto(host.origin + '/lesson');
@@ -302,7 +302,7 @@ test('a part that cannot be fetched says so, and can be tried again', async () =
   await page.locator('.run-bar .sub', { hasText: /ring/i }).waitFor();
 });
 
-test('a home page whose system or texts cannot be fetched says so, and can be tried again', async () => {
+slowTest('a home page whose system or texts cannot be fetched says so, and can be tried again', async () => {
   const { page } = await site.page({ first: true });
   for (const file of [/_load_balancing\.wasm/, /main\.txt/]) {
     await page.route(file, (route) => route.abort());
@@ -314,14 +314,14 @@ test('a home page whose system or texts cannot be fetched says so, and can be tr
   }
 });
 
-test('a home page without its loader shows the frame that reports a failed start', async () => {
+slowTest('a home page without its loader shows the frame that reports a failed start', async () => {
   const { page } = await site.page({ first: true });
   await page.route(/boot\.js/, (route) => route.abort());
   await page.goto(site.server.url);
   await page.locator('.boot-late').waitFor();
 });
 
-test('what nobody has brought is fetched at the last moment', async () => {
+slowTest('what nobody has brought is fetched at the last moment', async () => {
   const { page, errors } = await open('');
   await page.evaluate(() => {
     const { ready: isReady } = globalThis.netsplitParts;

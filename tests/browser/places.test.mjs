@@ -1,8 +1,7 @@
 // Legend, tools and toasts have places of their own: they cover no node.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { firstOrAll, slowTest } from './slow.mjs';
+import { slowTest } from './slow.mjs';
 import { shot, suite } from './support.mjs';
 
 const site = suite();
@@ -23,8 +22,8 @@ const clear = async (page, what) => {
 
 const SIZES = [[1024, 576], [1280, 720], [1440, 900], [700, 600], [390, 844]];
 
-for (const [width, height] of firstOrAll(SIZES)) {
-  test(`nothing lies over a node at ${width} × ${height}`, async () => {
+for (const [width, height] of SIZES) {
+  slowTest(`nothing lies over a node at ${width} × ${height}`, async () => {
     const { page, errors } = await site.open('?scenario=minority-leader', { viewport: { width, height } });
     await page.waitForTimeout(800);
     await clear(page, 'legend and tools');
@@ -42,7 +41,7 @@ for (const [width, height] of firstOrAll(SIZES)) {
   });
 }
 
-test('the legend has the kinds of message that are on the stage', async () => {
+slowTest('the legend has the kinds of message that are on the stage', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   const entries = () => page.locator('.bar .legend li:not(:has(.sample))').allInnerTexts();
   await page.keyboard.press('Home');

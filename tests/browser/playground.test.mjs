@@ -77,7 +77,7 @@ const toEnd = async (page) => {
 };
 
 for (const [pattern, first, algorithms] of PATTERNS) {
-  test(`${pattern}: algorithms run, move and answer`, async () => {
+  slowTest(`${pattern}: algorithms run, move and answer`, async () => {
     const { page, errors } = await site.open();
     await openDetails(page, 'Metrics');
     const systems = page.getByRole('menu').getByRole('group', { name: pattern });
@@ -112,7 +112,7 @@ for (const [pattern, first, algorithms] of PATTERNS) {
   });
 }
 
-test('a node is crashed by a click and brought back', async () => {
+slowTest('a node is crashed by a click and brought back', async () => {
   const { page, errors } = await site.open();
   await pause(page);
   await choose(page, 'n1', 'Crash');
@@ -128,7 +128,7 @@ test('a node is crashed by a click and brought back', async () => {
   errors.none();
 });
 
-test("every fault in a node's menu can be injected, healed and removed", async () => {
+slowTest("every fault in a node's menu can be injected, healed and removed", async () => {
   const { page, errors } = await site.open();
   await pause(page);
   await expandTimeline(page);
@@ -165,7 +165,7 @@ test("every fault in a node's menu can be injected, healed and removed", async (
   errors.none();
 });
 
-test('a partition is drawn by hand, and the sides are named', async () => {
+slowTest('a partition is drawn by hand, and the sides are named', async () => {
   const { page, errors } = await site.open();
   await pause(page);
   const start = page.getByRole('button', { name: 'Partition the network' });
@@ -184,7 +184,7 @@ test('a partition is drawn by hand, and the sides are named', async () => {
   errors.none();
 });
 
-test('with the keyboard alone: crash, step, heal', async () => {
+slowTest('with the keyboard alone: crash, step, heal', async () => {
   const { page, errors } = await site.open();
   await pause(page);
   const before = await page.locator('[data-events]').getAttribute('data-events');
@@ -197,7 +197,7 @@ test('with the keyboard alone: crash, step, heal', async () => {
   errors.none();
 });
 
-test('what is folded away stays open, and says how much of it is set', async () => {
+slowTest('what is folded away stays open, and says how much of it is set', async () => {
   const { page, errors } = await site.open();
   const fold = (name) => page.locator('.drawer details').filter({ has: page.locator('summary', { hasText: name }) });
   await openSettings(page, 'Workload');
@@ -227,7 +227,7 @@ test('what is folded away stays open, and says how much of it is set', async () 
   errors.none();
 });
 
-test("a product's defaults are chosen, and say where they come from", async () => {
+slowTest("a product's defaults are chosen, and say where they come from", async () => {
   const { page, errors } = await site.open('?scenario=queue-in-balancer');
   await openSettings(page);
   const defaults = page.getByRole('combobox', { name: 'Defaults from', exact: true });
@@ -258,7 +258,7 @@ test("a product's defaults are chosen, and say where they come from", async () =
   errors.none();
 });
 
-test('a list shows what holds, also after an undo', async () => {
+slowTest('a list shows what holds, also after an undo', async () => {
   const { page, errors } = await site.open();
   await reach(page, 0.1);
   await openSettings(page, 'Network');
@@ -275,7 +275,7 @@ test('a list shows what holds, also after an undo', async () => {
   errors.none();
 });
 
-test('a fault from the list of all faults', async () => {
+slowTest('a fault from the list of all faults', async () => {
   const { page, errors } = await site.open();
   await pause(page);
   await choose(page, 'n2', 'More faults', 'All faults');
@@ -328,7 +328,7 @@ test('a shared run opens at the same moment with the same hash, in another brows
   other.errors.none();
 });
 
-test('the address follows what is shared, and Back leads back', async () => {
+slowTest('the address follows what is shared, and Back leads back', async () => {
   const { page, errors } = await site.open();
   await pause(page);
   const { link } = await shared(page);
@@ -375,7 +375,7 @@ slowTest('each way in which a link can be bad is told apart', async () => {
   await visitor.getByRole('alertdialog').waitFor({ state: 'detached' });
 });
 
-test('a scenario that cannot run names each fault with its path', async () => {
+slowTest('a scenario that cannot run names each fault with its path', async () => {
   const { page } = await site.open();
   const document = { version: 1, system: { pattern: 'leader_election', algorithm: 'raft', nodes: 999 }, surprise: true };
   const refused = await page.evaluate(async ({ document, api }) => {

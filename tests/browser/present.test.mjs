@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { firstOrAll } from './slow.mjs';
+import { slowTest } from './slow.mjs';
 import { drawn, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -36,8 +36,8 @@ const smallest = (page, { waitsForRepaint = true } = {}) => page.evaluate(async 
   return { least: all.reduce((a, b) => (b.size < a.size ? b : a)), count: all.length, scale: window.written[0]?.scale, texts: all.map(({ text }) => text) };
 }, waitsForRepaint);
 
-for (const theme of firstOrAll(['dark', 'light'])) {
-  test(`by the button: nothing below 24 px with the board folded away; Escape ends it (${theme})`, async () => {
+for (const theme of ['dark', 'light']) {
+  slowTest(`by the button: nothing below 24 px with the board folded away; Escape ends it (${theme})`, async () => {
     const { page, errors } = await site.page({ ...PROJECTOR, colorScheme: theme });
     await measure(page);
     await page.goto(`${site.server.url}?scenario=minority-leader&story=0&theme=${theme}`);
@@ -61,7 +61,7 @@ for (const theme of firstOrAll(['dark', 'light'])) {
   });
 }
 
-test('a story has the largest type at which its map and its board still fit', async () => {
+slowTest('a story has the largest type at which its map and its board still fit', async () => {
   const { page, errors } = await site.page({ story: true, viewport: { width: 1920, height: 1080 } });
   await measure(page);
   await page.goto(`${site.server.url}?scenario=minority-leader`);
@@ -73,8 +73,8 @@ test('a story has the largest type at which its map and its board still fit', as
   errors.none();
 });
 
-for (const id of firstOrAll(['minority-leader', 'orders-double-charge', 'two-choices', 'kubernetes-silent-node'])) {
-  test(`a large room has the map or the board, names the moment, and has no label under 24 px (${id})`, async () => {
+for (const id of ['minority-leader', 'orders-double-charge', 'two-choices', 'kubernetes-silent-node']) {
+  slowTest(`a large room has the map or the board, names the moment, and has no label under 24 px (${id})`, async () => {
     const { page, errors } = await site.page({ story: true, viewport: { width: 1366, height: 768 } });
     await measure(page);
     await page.goto(`${site.server.url}?scenario=${id}&autoplay=0`);
@@ -113,7 +113,7 @@ test('by keys alone: A, Space, A', async () => {
   errors.none();
 });
 
-test('a lesson can be answered while presenting, and a button ends the presentation', async () => {
+slowTest('a lesson can be answered while presenting, and a button ends the presentation', async () => {
   const { page, errors } = await site.open('?scenario=lesson-leader-crashes', PROJECTOR);
   await page.getByRole('button', { name: 'Present', exact: true }).click();
   await page.locator('.presenting').getByRole('radio').last().check();

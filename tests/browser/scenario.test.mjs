@@ -1,13 +1,13 @@
 // The small static page of each scenario: there, readable without a script, and a way into the run.
 
 import assert from 'node:assert/strict';
-import test from 'node:test';
+import { slowTest } from './slow.mjs';
 import { gallery, ready, suite } from './support.mjs';
 
 const site = suite();
 const scenarios = gallery();
 
-test('scenarios have pages, with what previews show', async () => {
+slowTest('scenarios have pages, with what previews show', async () => {
   const { page, errors } = await site.page({ javaScriptEnabled: false });
   const said = (name) => page.locator(`meta[property="${name}"], meta[name="${name}"]`).getAttribute('content');
   await page.goto(`${site.server.url}scenario/`);
@@ -23,7 +23,7 @@ test('scenarios have pages, with what previews show', async () => {
   errors.none();
 });
 
-test('its link opens that run', async () => {
+slowTest('its link opens that run', async () => {
   const { page, errors } = await site.page();
   await page.goto(`${site.server.url}scenario/no-quorum/`);
   await page.getByRole('link', { name: 'Open in the simulator' }).click();
@@ -33,7 +33,7 @@ test('its link opens that run', async () => {
   errors.none();
 });
 
-test('the page itself has what previews show', async () => {
+slowTest('the page itself has what previews show', async () => {
   const { page } = await site.page({ javaScriptEnabled: false });
   await page.goto(site.server.url);
   const description = await page.locator('meta[name="description"]').getAttribute('content');

@@ -136,7 +136,7 @@ slowTest('a search can be stopped, continued and closed, and says what it has no
   errors.none();
 });
 
-test('"Show why" offers to simplify the run, which works without workers too', async () => {
+slowTest('"Show why" offers to simplify the run, which works without workers too', async () => {
   const { page, errors } = await site.page(PHONE);
   await page.addInitScript(() => {
     window.Worker = class { constructor() { throw new DOMException('not here', 'SecurityError'); } };
@@ -154,7 +154,7 @@ test('"Show why" offers to simplify the run, which works without workers too', a
   errors.none();
 });
 
-test('an embedded lesson unlocks the tools, and its step survives watching the result', async () => {
+slowTest('an embedded lesson unlocks the tools, and its step survives watching the result', async () => {
   const answers = [{ text: 'One', right: true, why: 'It is the partition.' }, { text: 'Three', why: 'Only one matters.' }];
   const question = { text: 'How many faults remain?', answers };
   const steps = [{ title: 'Shrinking', text: 'Simplify the run.', tools: ['simplify'], question }];

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
+import { slowTest } from './slow.mjs';
 import { suite } from './support.mjs';
 import { choose, expandTimeline, menuItem, openSettings, runMenu, switchSystem } from './workbench.mjs';
 
@@ -17,7 +18,7 @@ const under = (field, row) => field.evaluate((input, row) => {
 }, row);
 const focused = (field) => field.evaluate((input) => input === document.activeElement);
 
-test('a setting out of bounds gives way to what was there, and its bounds are said', async () => {
+slowTest('a setting out of bounds gives way to what was there, and its bounds are said', async () => {
   const { page, errors } = await site.open(RAFT);
   await openSettings(page);
   const nodes = page.getByRole('textbox', { name: 'Nodes, value' });
@@ -43,7 +44,7 @@ test('a setting out of bounds gives way to what was there, and its bounds are sa
   errors.none();
 });
 
-test('so do the amounts of a new fault, of an existing one and of the run beside', async () => {
+slowTest('so do the amounts of a new fault, of an existing one and of the run beside', async () => {
   const { page, errors } = await site.open(RAFT);
   await choose(page, 'n3', 'More faults', 'All faults');
   await page.locator('[data-kind=slow]').click();
@@ -94,7 +95,7 @@ test('what is being typed stays while the run plays, and the page is made anew a
   errors.none();
 });
 
-test('after a chip changes acks, Compare shows the new value beside the previous one', async () => {
+slowTest('after a chip changes acks, Compare shows the new value beside the previous one', async () => {
   const { page, errors } = await site.open(RAFT);
   await switchSystem(page, 'kafka');
   const chip = page.locator('[data-setting=acks]');
@@ -116,7 +117,7 @@ test('after a chip changes acks, Compare shows the new value beside the previous
   errors.none();
 });
 
-test('"Find a setting" searches every tab, including collapsed groups', async () => {
+slowTest('"Find a setting" searches every tab, including collapsed groups', async () => {
   const { page, errors } = await site.open(RAFT);
   await openSettings(page);
   const [search, panel] = [page.getByRole('searchbox', { name: 'Find a setting' }), page.getByRole('tabpanel')];
@@ -150,7 +151,7 @@ test('Rename changes only the title', async () => {
   errors.none();
 });
 
-test('"Reset settings and faults" restores the defaults, and can be undone', async () => {
+slowTest('"Reset settings and faults" restores the defaults, and can be undone', async () => {
   const { page, errors } = await site.open(RAFT);
   await page.getByRole('button', { name: 'PreVote off' }).click();
   await page.getByRole('menuitemradio', { name: 'on', exact: true }).click();
@@ -166,7 +167,7 @@ test('"Reset settings and faults" restores the defaults, and can be undone', asy
   errors.none();
 });
 
-test('Compare starts with a key setting, and says if no other algorithm fits the run', async () => {
+slowTest('Compare starts with a key setting, and says if no other algorithm fits the run', async () => {
   const { page, errors } = await site.open('?scenario=docker-introduction&autoplay=0');
   await page.getByRole('button', { name: 'Compare', exact: true }).click();
   const differs = page.getByRole('combobox', { name: 'Setting to compare' });

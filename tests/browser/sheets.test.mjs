@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { firstOrAll, slowTest } from './slow.mjs';
+import { slowTest } from './slow.mjs';
 import { CLI, clickNode, ready, shot, suite } from './support.mjs';
 import { expandTimeline, menuItem, showEvidence } from './workbench.mjs';
 
@@ -42,8 +42,8 @@ const ask = async (page, by, node, line) => {
   await page.keyboard.press('Enter');
 };
 
-for (const by of firstOrAll(['pointer', 'keys'])) {
-  test(`a stale read by hand in primary-backup: found, explained, shared, reopened (${by})`, async () => {
+for (const by of ['pointer', 'keys']) {
+  slowTest(`a stale read by hand in primary-backup: found, explained, shared, reopened (${by})`, async () => {
     const { page, context, errors } = await site.open('?scenario=try-a-copy&autoplay=0');
     await page.getByText('cut off n1 and c1').waitFor();
     await until(page, 3);
@@ -114,8 +114,8 @@ for (const by of firstOrAll(['pointer', 'keys'])) {
   });
 }
 
-for (const theme of firstOrAll(['dark', 'light'])) {
-  test(`what a partition cost, beside other settings with the same faults, ${theme}`, async () => {
+for (const theme of ['dark', 'light']) {
+  slowTest(`what a partition cost, beside other settings with the same faults, ${theme}`, async () => {
     const { page, errors } = await site.open(`?scenario=drift-apart&autoplay=0&theme=${theme}`);
     await until(page, 16);
     await page.locator('.status-summary').click();
@@ -146,7 +146,7 @@ for (const theme of firstOrAll(['dark', 'light'])) {
   });
 }
 
-test('the sheets fit a phone', async () => {
+slowTest('the sheets fit a phone', async () => {
   const { page, errors } = await site.open('?scenario=drift-apart&speed=20', PHONE);
   await page.locator('.status-why').waitFor({ state: 'attached', timeout: 30_000 });
   await page.locator('.status-summary').tap();
@@ -166,7 +166,7 @@ test('the sheets fit a phone', async () => {
   errors.none();
 });
 
-test('a broken invariant stops the run, is named and explained', async () => {
+slowTest('a broken invariant stops the run, is named and explained', async () => {
   const file = join(mkdtempSync(join(tmpdir(), 'netsplit-')), 'amnesia.json');
   writeFileSync(file, JSON.stringify({
     version: 1, seed: 5, duration: '12s', title: 'Amnesia',
@@ -200,7 +200,7 @@ test('a broken invariant stops the run, is named and explained', async () => {
   errors.none();
 });
 
-test('a breach without an excuse is marked as one, in the inspector as under the stage', async () => {
+slowTest('a breach without an excuse is marked as one, in the inspector as under the stage', async () => {
   const { page, errors } = await site.open('?scenario=broken-ring&speed=20');
   await stopped(page);
   await expandTimeline(page);

@@ -60,7 +60,7 @@ test('a key opens the diagram, keys walk along lanes and messages, and the chain
   errors.none();
 });
 
-test('a click selects, a drag moves time, buttons zoom', async () => {
+slowTest('a click selects, a drag moves time, buttons zoom', async () => {
   const { page, errors } = await open();
   await openDetails(page, 'Diagram');
   await shown(page).waitFor();
@@ -108,7 +108,7 @@ test('a click selects, a drag moves time, buttons zoom', async () => {
   errors.none();
 });
 
-test('two fingers zoom it', async () => {
+slowTest('two fingers zoom it', async () => {
   const { page, context, errors } = await site.open('?scenario=minority-leader&autoplay=0', {
     viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true,
   });
@@ -137,7 +137,7 @@ test('two fingers zoom it', async () => {
   errors.none();
 });
 
-test('every file can be saved and is what it says', async () => {
+slowTest('every file can be saved and is what it says', async () => {
   const { page, errors } = await open();
   await page.keyboard.press('4');
   await shown(page).waitFor();
@@ -199,7 +199,7 @@ async function held(scenario, tenths, options) {
   return opened;
 }
 
-test('leases, locks, waits and what clocks say stand on the lines, and in words beside them', async () => {
+slowTest('leases, locks, waits and what clocks say stand on the lines, and in words beside them', async () => {
   const { page, errors } = await held('spanner-commit-wait', 21);
   const key = page.locator('.lasting li');
   await page.locator('.lasting .on-clock').waitFor();
@@ -217,13 +217,13 @@ test('leases, locks, waits and what clocks say stand on the lines, and in words 
   errors.none();
 });
 
-test('another system has its leases there as well', async () => {
+slowTest('another system has its leases there as well', async () => {
   const { page, errors } = await held('late-client-none', 20);
   await page.locator('.lasting .on-lease').waitFor();
   errors.none();
 });
 
-test('it is there on a phone as well', async () => {
+slowTest('it is there on a phone as well', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&panels=space-time', {
     viewport: { width: 390, height: 844 }, hasTouch: true,
   });

@@ -1,7 +1,7 @@
 // The stage under a hand: pan, zoom, moved nodes, the whole screen; with a pointer, the wheel, two fingers and keys.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { slowTest } from './slow.mjs';
 import { drawn, shot, suite } from './support.mjs';
 import { expandTimeline, openDetails, switchSystem } from './workbench.mjs';
 
@@ -26,7 +26,7 @@ async function until(page, done, why) {
   return assert.fail(`${why}: ${JSON.stringify(await places(page))}`);
 }
 
-test('the wheel magnifies what is under the pointer, a drag moves the stage, and a key tidies it', async () => {
+slowTest('the wheel magnifies what is under the pointer, a drag moves the stage, and a key tidies it', async () => {
   const { page, errors } = await site.open(AT_REST);
   const first = await places(page);
   const [x, y] = first.n3;
@@ -46,7 +46,7 @@ test('the wheel magnifies what is under the pointer, a drag moves the stage, and
   errors.none();
 });
 
-test('a node is moved by a drag and by Alt with arrows, and a click still opens its menu', async () => {
+slowTest('a node is moved by a drag and by Alt with arrows, and a click still opens its menu', async () => {
   const { page, errors } = await site.open(AT_REST);
   const first = await places(page);
   await page.mouse.move(...first.n2);
@@ -68,7 +68,7 @@ test('a node is moved by a drag and by Alt with arrows, and a click still opens 
   errors.none();
 });
 
-test('two fingers magnify and move', async () => {
+slowTest('two fingers magnify and move', async () => {
   const { page, errors } = await site.open(AT_REST, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
   const first = await places(page);
   const box = await page.locator('.stage canvas').first().boundingBox();
@@ -85,7 +85,7 @@ test('two fingers magnify and move', async () => {
   errors.none();
 });
 
-test('the stage takes the whole page and gives it back', async () => {
+slowTest('the stage takes the whole page and gives it back', async () => {
   const { page, errors } = await site.open(AT_REST);
   const height = () => page.locator('.stage').evaluate((stage) => stage.clientHeight);
   const before = await height();
@@ -97,7 +97,7 @@ test('the stage takes the whole page and gives it back', async () => {
   errors.none();
 });
 
-test('the line of a partition is drawn, and one end of it dragged elsewhere', async () => {
+slowTest('the line of a partition is drawn, and one end of it dragged elsewhere', async () => {
   const { page, errors } = await site.open(AT_REST);
   await expandTimeline(page);
   await drawn(page);
@@ -133,7 +133,7 @@ test('the line of a partition is drawn, and one end of it dragged elsewhere', as
   errors.none();
 });
 
-test('on a low stage legend and tools lie over no node, whatever the algorithm', async () => {
+slowTest('on a low stage legend and tools lie over no node, whatever the algorithm', async () => {
   const { page, errors } = await site.open(AT_REST, { viewport: { width: 900, height: 700 } });
   const covered = () => page.evaluate(() => {
     const over = ['.legend', '.tool-row', '.look', '.board-controls'].map((which) => document.querySelector(which).getBoundingClientRect());
@@ -153,7 +153,7 @@ test('on a low stage legend and tools lie over no node, whatever the algorithm',
   errors.none();
 });
 
-test('a crowd is counted by what its nodes know, and drawn beside the theory', async () => {
+slowTest('a crowd is counted by what its nodes know, and drawn beside the theory', async () => {
   const { page, errors } = await site.open('?scenario=paper-table-1&autoplay=0');
   for (let at = 0; at < 32; at += 1) await page.keyboard.press('Shift+ArrowRight');
   await page.waitForFunction(() => Number(document.querySelector('[data-time]')?.dataset.time) >= 3.2e9);

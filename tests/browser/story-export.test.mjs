@@ -74,7 +74,7 @@ test("the exported SVG shows the map and the board, and escapes the user's text"
 });
 
 for (const lang of ['de', 'es']) {
-  test(`the end card is translated: ${lang}`, async () => {
+  slowTest(`the end card is translated: ${lang}`, async () => {
     const { page, errors } = await site.open(`${STORY_QUERY}&lang=${lang}`);
     const text = await endCardText(page);
     for (const field of ['headline', 'cause']) {
@@ -97,7 +97,7 @@ const EDITS = {
 };
 
 for (const [name, edit] of Object.entries(EDITS)) {
-  test(`after a change to ${name}, neither the page nor a link to it shows the story's ending`, async () => {
+  slowTest(`after a change to ${name}, neither the page nor a link to it shows the story's ending`, async () => {
     const { page, errors } = await site.open(`?scenario=${STORY_ID}&autoplay=0`);
     await edit(page);
     await runMenu(page);

@@ -1,9 +1,9 @@
 // A story: its own pace, its moments, and its end; by pointer, by keys, on a phone, without motion.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
+import { slowTest } from './slow.mjs';
 import { gallery, shot, suite } from './support.mjs';
 import { expandTimeline, runMenu } from './workbench.mjs';
 
@@ -16,7 +16,7 @@ const audit = async (page) => (await axe(page)).map((found) => found.id);
 /** A link to the story without its ending, so that its end card is the latency chart. */
 const withoutEnding = () => `?autoplay=0${linkTo({ ...gallery().find(({ id }) => id === 'leader-crash'), id: undefined, ending: undefined })}`;
 
-test('a story opens just before its first moment, which comes within five seconds', async () => {
+slowTest('a story opens just before its first moment, which comes within five seconds', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', STORY);
   await page.locator('.moments').getByText('6 moments').waitFor();
   const opens = await now(page);
@@ -37,7 +37,7 @@ test('a story opens just before its first moment, which comes within five second
   errors.none();
 });
 
-test('one goes from moment to moment, and the end says what clients lived through', async () => {
+slowTest('one goes from moment to moment, and the end says what clients lived through', async () => {
   const { page, errors } = await site.open(withoutEnding(), STORY);
   const next = page.getByRole('button', { name: 'Next moment' });
   for (const at of [1, 2, 3, 4, 5, 6]) {
@@ -63,7 +63,7 @@ test('one goes from moment to moment, and the end says what clients lived throug
   errors.none();
 });
 
-test('the workbench is one click away, and stays for who wants it', async () => {
+slowTest('the workbench is one click away, and stays for who wants it', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', STORY);
   await page.getByRole('button', { name: 'Open the workbench' }).click();
   await expandTimeline(page);
@@ -75,7 +75,7 @@ test('the workbench is one click away, and stays for who wants it', async () => 
   errors.none();
 });
 
-test('who sets the speed has it, and can give it back', async () => {
+slowTest('who sets the speed has it, and can give it back', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', STORY);
   const own = page.getByRole('menuitemradio', { name: 'Story speed' });
   const speed = page.getByRole('button', { name: /^Speed: / });
@@ -95,7 +95,7 @@ test('who sets the speed has it, and can give it back', async () => {
   errors.none();
 });
 
-test('a phone has the sentence, the moments and the end as well', async () => {
+slowTest('a phone has the sentence, the moments and the end as well', async () => {
   const { page, errors } = await site.open(withoutEnding(), { ...STORY, ...PHONE, colorScheme: 'light' });
   await page.locator('.moments').getByText('6 moments').waitFor();
   await shot(page, 'story-phone');
@@ -113,7 +113,7 @@ test('a phone has the sentence, the moments and the end as well', async () => {
   errors.none();
 });
 
-test('without motion the pace becomes steps', async () => {
+slowTest('without motion the pace becomes steps', async () => {
   const { page, errors } = await site.open('?scenario=leader-crash&autoplay=0', { ...STORY, reducedMotion: 'reduce' });
   await page.locator('.moments').getByText('6 moments').waitFor();
   const seen = new Set([await now(page)]);

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
-import { firstOrAll, slowTest } from './slow.mjs';
+import { slowTest } from './slow.mjs';
 import { BASE, CLI, ready, shot, story, suite, workersEnded } from './support.mjs';
 import { openSettings, runMenu } from './workbench.mjs';
 
@@ -83,7 +83,7 @@ test('in workers: progress, figures as on the command line, a bar opens its run'
   errors.none();
 });
 
-test('by keys: bars are walked along, Enter opens one; as a table', async () => {
+slowTest('by keys: bars are walked along, Enter opens one; as a table', async () => {
   const { page, errors } = await site.open(WHERE);
   await open(page);
   await page.getByRole('combobox', { name: 'Number of seeds' }).selectOption('50');
@@ -108,7 +108,7 @@ test('by keys: bars are walked along, Enter opens one; as a table', async () => 
   errors.none();
 });
 
-test('it can be cancelled, and what is done stays', async () => {
+slowTest('it can be cancelled, and what is done stays', async () => {
   const { page, errors } = await site.open(WHERE);
   await open(page);
   await page.getByRole('combobox', { name: 'Number of seeds' }).selectOption('1000');
@@ -132,7 +132,7 @@ const BLOCKED = {
   'its script does not load': (page) => page.route(/worker\.js/, (route) => route.abort()),
 };
 for (const [how, block] of Object.entries(BLOCKED)) {
-  test(`without workers, on the page's own thread: ${how}`, async () => {
+  slowTest(`without workers, on the page's own thread: ${how}`, async () => {
     const { page, errors } = await site.page();
     await block(page);
     await page.goto(site.server.url + WHERE);
@@ -149,7 +149,7 @@ for (const [how, block] of Object.entries(BLOCKED)) {
   });
 }
 
-test('in a sandboxed frame without an origin of its own', async () => {
+slowTest('in a sandboxed frame without an origin of its own', async () => {
   const { page, errors } = await site.page();
   await page.goto(`${site.server.origin}/host.html`);
   const frame = page.frames()[1];
@@ -179,8 +179,8 @@ slowTest('the paper\'s figure from the gallery: its sweep runs, with the publish
   errors.none();
 });
 
-for (const options of firstOrAll([{ colorScheme: 'light' }, { colorScheme: 'dark' }, PHONE])) {
-  test(`axe finds nothing, and it fits: ${options.colorScheme ?? 'phone'}`, async () => {
+for (const options of [{ colorScheme: 'light' }, { colorScheme: 'dark' }, PHONE]) {
+  slowTest(`axe finds nothing, and it fits: ${options.colorScheme ?? 'phone'}`, async () => {
     const { page, errors } = await site.open(WHERE, options);
     await open(page);
     await audit(page, 'empty');
@@ -198,7 +198,7 @@ for (const options of firstOrAll([{ colorScheme: 'light' }, { colorScheme: 'dark
   });
 }
 
-test('a varied setting has a row per value, which opens the same runs as the command line', async () => {
+slowTest('a varied setting has a row per value, which opens the same runs as the command line', async () => {
   const design = { version: 1, duration: '1s', systems: [
     { name: 'users', system: 'users', params: { rate: 50 }, calls: 'shop' },
     { name: 'shop', system: 'service', nodes: 1, params: { workers: 4 }, endpoints: [{ name: 'GET /a?b=1,2', work: '40ms' }] }] };

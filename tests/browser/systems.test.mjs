@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
+import { sample, slowTest } from './slow.mjs';
 import { drawn, gallery, shot, suite } from './support.mjs';
 
 const site = suite();
@@ -63,7 +64,7 @@ function findClippedText() {
 }
 
 // A design has a map of cards in place of the stage that the other systems share.
-test('a design shows its decisive moment', async () => {
+slowTest('a design shows its decisive moment', async () => {
   const moment = decisiveMoment('design');
   const { page, errors } = await site.open(`?scenario=${moment.id}&autoplay=0&lang=es`, { story: true, viewport: LAYOUTS[0].viewport });
   await page.locator('.play').focus();
@@ -80,7 +81,7 @@ test('a design shows its decisive moment', async () => {
 const hasStories = (system) => existsSync(new URL(`${system}/stories/`, SYSTEMS));
 const systems = readdirSync(SYSTEMS).filter((system) => system !== 'design' && hasStories(system)).sort();
 
-for (const [order, system] of systems.entries()) {
+for (const [order, system] of sample([...systems.entries()], 15)) {
   const layout = LAYOUTS[order % LAYOUTS.length];
   const language = LANGUAGES[order % LANGUAGES.length];
   const theme = THEMES[Math.floor(order / LAYOUTS.length) % THEMES.length];

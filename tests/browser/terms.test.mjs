@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import test from 'node:test';
 import { axe } from './axe.mjs';
+import { slowTest } from './slow.mjs';
 import { drawn, shot, suite } from './support.mjs';
 import { inspect } from './workbench.mjs';
 
@@ -28,7 +28,7 @@ async function openWithTerm(term, options) {
   return { page, errors, word };
 }
 
-test('under a pointer: it stays while the pointer is on it, and Escape takes it away alone', async () => {
+slowTest('under a pointer: it stays while the pointer is on it, and Escape takes it away alone', async () => {
   const { page, errors, word } = await openWithTerm('heartbeat');
   await word.hover();
   await said(page).getByText(definition('heartbeat')).waitFor();
@@ -50,7 +50,7 @@ test('under a pointer: it stays while the pointer is on it, and Escape takes it 
   errors.none();
 });
 
-test('with the focus it is said as well, and Enter leads into the glossary', async () => {
+slowTest('with the focus it is said as well, and Enter leads into the glossary', async () => {
   const { page, errors, word } = await openWithTerm('heartbeat');
   await word.focus();
   await said(page).getByText(definition('heartbeat')).waitFor();
@@ -63,7 +63,7 @@ test('with the focus it is said as well, and Enter leads into the glossary', asy
   errors.none();
 });
 
-test('the first touch explains, the second one leads on', async () => {
+slowTest('the first touch explains, the second one leads on', async () => {
   const { page, errors, word } = await openWithTerm('heartbeat', PHONE);
   await word.tap();
   await said(page).getByText(definition('heartbeat')).waitFor();

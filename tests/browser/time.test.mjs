@@ -5,7 +5,6 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { veil } from './sparing.mjs';
 import { slowTest } from './slow.mjs';
 import { CLI, story, suite } from './support.mjs';
@@ -35,7 +34,7 @@ slowTest('the hash is the same at every speed', async () => {
   }
 });
 
-test('a tab that was hidden goes on where it was', async () => {
+slowTest('a tab that was hidden goes on where it was', async () => {
   const { page, errors } = await site.page({ fluent: true });
   // A browser asks for no pictures of a tab that nobody sees, and goes on with the wall's time.
   await page.addInitScript(() => {

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
+import { slowTest } from './slow.mjs';
 import { drawn, shot, story, suite } from './support.mjs';
 import { expandTimeline, showEvidence } from './workbench.mjs';
 
@@ -55,7 +56,7 @@ test('a dot in the timeline opens its trace, from which any other request can be
   errors.none();
 });
 
-test('a request can be followed into the replication of its database, where a message can be dropped', async () => {
+slowTest('a request can be followed into the replication of its database, where a message can be dropped', async () => {
   const checkout = { name: 'checkout', system: 'service', nodes: 1, steps: [{ do: 'write', to: 'db' }] };
   const users = { name: 'users', system: 'users', params: { rate: 20 }, calls: 'checkout' };
   const db = { name: 'db', title: 'PostgreSQL', system: 'postgresql', nodes: 3 };
@@ -78,7 +79,7 @@ test('a request can be followed into the replication of its database, where a me
   errors.none();
 });
 
-test('a fix forks the run, and the fork can be kept and undone', async () => {
+slowTest('a fix forks the run, and the fork can be kept and undone', async () => {
   const { page, errors } = await site.open(ORDERS, STILL);
   await button(page, 'Show why').click();
   await showEvidence(page);
@@ -102,7 +103,7 @@ test('a fix forks the run, and the fork can be kept and undone', async () => {
   errors.none();
 });
 
-test('a phone traces a request from the tool row, or by tapping its dot', async () => {
+slowTest('a phone traces a request from the tool row, or by tapping its dot', async () => {
   const { page, errors } = await site.open(ORDERS, PHONE);
   await button(page, 'Trace a request').tap();
   await page.locator('.build-waterfall').waitFor();

@@ -3,13 +3,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
+import { slowTest } from './slow.mjs';
 import { shot, suite } from './support.mjs';
 import { expandTimeline, inspect, openDetails, openSettings, runMenu } from './workbench.mjs';
 
 const site = suite();
 const now = (page) => page.locator('[data-time]').first().getAttribute('data-time').then(Number);
 
-test('keys and buttons go to what is worth seeing, also where it has yet to be simulated', async () => {
+slowTest('keys and buttons go to what is worth seeing, also where it has yet to be simulated', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   await expandTimeline(page);
   const start = await now(page);
@@ -30,7 +31,7 @@ test('keys and buttons go to what is worth seeing, also where it has yet to be s
   errors.none();
 });
 
-test('the speed is said beside real time', async () => {
+slowTest('the speed is said beside real time', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0&speed=0.05');
   await page.getByRole('button', { name: 'Speed: 0.05×' }).click();
   const slider = page.getByRole('slider', { name: 'Speed' });
@@ -45,7 +46,7 @@ test('the speed is said beside real time', async () => {
   errors.none();
 });
 
-test('a chart is also a table', async () => {
+slowTest('a chart is also a table', async () => {
   const { page, errors } = await site.open('?scenario=slow-backend&autoplay=0');
   await openDetails(page, 'Metrics');
   const button = page.getByRole('button', { name: 'Latency: view as table' });
@@ -62,7 +63,7 @@ test('a chart is also a table', async () => {
   errors.none();
 });
 
-test('settings that make no sense together are spoken of beside them', async () => {
+slowTest('settings that make no sense together are spoken of beside them', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   await openSettings(page);
   const drawer = page.getByRole('complementary', { name: 'Settings' });
@@ -77,7 +78,7 @@ test('settings that make no sense together are spoken of beside them', async () 
   errors.none();
 });
 
-test('an entry of the event log leads to its moment and its node, by pointer and by keys', async () => {
+slowTest('an entry of the event log leads to its moment and its node, by pointer and by keys', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   const stands = (want) => page.waitForFunction((want) => Math.abs(Number(document.querySelector('[data-time]').dataset.time) / 1e9 - want) < 0.001, want);
   await page.getByRole('slider', { name: 'Timeline' }).focus();
@@ -130,7 +131,7 @@ test('charts are read at an instant, by pointer and by keys', async () => {
   errors.none();
 });
 
-test('the inspector tells memory from disk, own clock from true time, and lives', async () => {
+slowTest('the inspector tells memory from disk, own clock from true time, and lives', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   await inspect(page, 'n4');
   const panel = page.getByRole('tabpanel', { name: 'Inspector' });
@@ -147,7 +148,7 @@ test('the inspector tells memory from disk, own clock from true time, and lives'
   errors.none();
 });
 
-test('where nobody asks, nothing is said of clients', async () => {
+slowTest('where nobody asks, nothing is said of clients', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   await openSettings(page);
   const system = page.locator('.run-bar .sub');

@@ -7,7 +7,6 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { slowTest } from './slow.mjs';
 import { CLI, clickNode, drawn, framed, ready, skip, suite } from './support.mjs';
@@ -179,7 +178,7 @@ slowTest('tutorial: embed a story', async (t) => {
   course.errors.none();
 });
 
-test('tutorial: check a service in CI', async () => {
+slowTest('tutorial: check a service in CI', async () => {
   const { page, errors } = await site.open('#build', reader(1440, 1200));
   const parts = page.getByRole('complementary', { name: 'Parts' });
   await press(page, 'Add Users');

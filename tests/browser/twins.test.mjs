@@ -1,13 +1,13 @@
 // Making a server Byzantine from its menu.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { slowTest } from './slow.mjs';
 import { skip, suite } from './support.mjs';
 import { choose, menuItem, nodeMenu } from './workbench.mjs';
 
 const site = suite();
 
-test('a Byzantine server gets a twin that breaks Raft, and one undo removes it', async () => {
+slowTest('a Byzantine server gets a twin that breaks Raft, and one undo removes it', async () => {
   const { page, errors } = await site.open('?scenario=five-servers&autoplay=0');
   const twin = page.locator('.nodes [data-name="n1\'"]');
   await choose(page, 'n1', 'Make Byzantine');

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { slowTest } from './slow.mjs';
 import { suite } from './support.mjs';
 import { choose, expandTimeline, menuItem, openSettings, runMenu } from './workbench.mjs';
 
@@ -57,7 +58,7 @@ test('a crash, a parameter and another algorithm are undone and done again, by k
   errors.none();
 });
 
-test('on a phone, the toast and the title\'s menu undo and redo, and say what they undo', async () => {
+slowTest('on a phone, the toast and the title\'s menu undo and redo, and say what they undo', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0', { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
   const [undo, redo] = ['Undo', 'Redo'].map((name) => menuItem(page, name));
   const first = await hash(page);
@@ -78,7 +79,7 @@ test('on a phone, the toast and the title\'s menu undo and redo, and say what th
   errors.none();
 });
 
-test('another set-up and another seed are named by the buttons that undo them', async () => {
+slowTest('another set-up and another seed are named by the buttons that undo them', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   await expandTimeline(page);
   const undo = page.getByRole('contentinfo').getByRole('button', { name: /^Undo/ });
@@ -98,7 +99,7 @@ test('another set-up and another seed are named by the buttons that undo them', 
   errors.none();
 });
 
-test('what was done in a branch is named by the button that undoes it, and when it is undone', async () => {
+slowTest('what was done in a branch is named by the button that undoes it, and when it is undone', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   await expandTimeline(page);
   const label = (back) => page.getByRole('contentinfo').getByRole('button', { name: back ? /^Undo/ : /^Redo/ }).getAttribute('aria-label');

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
+import { slowTest } from './slow.mjs';
 import { gallery, shot, suite } from './support.mjs';
 import { expandTimeline, inspect, showEvidence } from './workbench.mjs';
 
@@ -21,7 +22,7 @@ const first = async (page) => {
 };
 const time = (page) => page.locator('[data-time]').first().getAttribute('data-time').then(Number);
 
-test('a stale read that nobody ruled out does not stop the run; it is explained, and travels in the link', async () => {
+slowTest('a stale read that nobody ruled out does not stop the run; it is explained, and travels in the link', async () => {
   // n1 is cut off by hand together with a client, and goes on acknowledging; n2 takes over.
   const { page, context, errors } = await site.open('?scenario=acknowledged-then-gone&autoplay=0');
   const verdict = page.getByRole('region', { name: 'Verdict' });
@@ -92,7 +93,7 @@ test('a stale read that nobody ruled out does not stop the run; it is explained,
   errors.none();
 });
 
-test('the run stops once for a kind of violation that was ruled out, and goes on', async () => {
+slowTest('the run stops once for a kind of violation that was ruled out, and goes on', async () => {
   const { page, errors } = await site.open('?scenario=broken-log-not-persisted&speed=5');
   await stopped(page);
   const at = await time(page);
@@ -101,7 +102,7 @@ test('the run stops once for a kind of violation that was ruled out, and goes on
   errors.none();
 });
 
-test('taking the cause out makes the run, and its verdict, anew', async () => {
+slowTest('taking the cause out makes the run, and its verdict, anew', async () => {
   const { page, errors } = await site.open('?scenario=acknowledged-then-gone&autoplay=0');
   await first(page);
   await page.locator('.fbtn').first().focus();
@@ -114,7 +115,7 @@ test('taking the cause out makes the run, and its verdict, anew', async () => {
   errors.none();
 });
 
-test('on a phone the reason opens as a sheet', async () => {
+slowTest('on a phone the reason opens as a sheet', async () => {
   const { page, errors } = await site.open('?scenario=fast-clock&speed=10', { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true, colorScheme: 'light' });
   await page.locator('.status-result:is(.alarm,.warned)').waitFor({ timeout: 30_000 });
   // What a fast clock excuses does not stop the run: there may be more by now.
@@ -130,7 +131,7 @@ test('on a phone the reason opens as a sheet', async () => {
   errors.none();
 });
 
-test('what is typed at one node is read at another, and travels in the link', async () => {
+slowTest('what is typed at one node is read at another, and travels in the link', async () => {
   const { page, context, errors } = await site.open('?scenario=drift-apart&autoplay=0');
   const at = async (node, line) => {
     await inspect(page, node);
@@ -169,7 +170,7 @@ test('what is typed at one node is read at another, and travels in the link', as
   errors.none();
 });
 
-test('on a phone the menu has what the status line leaves out, and a scenario says at first what it is about', async () => {
+slowTest('on a phone the menu has what the status line leaves out, and a scenario says at first what it is about', async () => {
   // A story has its captions instead.
   const scenario = { ...gallery().find(({ id }) => id === 'minority-leader'), id: undefined, moments: [], ending: undefined };
   const { page, errors } = await site.open(`?autoplay=0${linkTo(scenario)}`, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
+import { slowTest } from './slow.mjs';
 import { suite } from './support.mjs';
 import { choose, openDetails } from './workbench.mjs';
 
@@ -34,7 +35,7 @@ test('"Show why" goes from the fault to the harm, and replays the run with the f
   errors.none();
 });
 
-test("a client's failure is explained from its menu, and the diagram opens on one exchange", async () => {
+slowTest("a client's failure is explained from its menu, and the diagram opens on one exchange", async () => {
   const { page, errors } = await site.open(runAt('5s', 'consistent_hashing', [{ at: '1s', kind: 'crash', node: 'n2' }]));
   await reaches(page, 5);
   await choose(page, 'c2', 'Why did its request fail');
@@ -49,7 +50,7 @@ test("a client's failure is explained from its menu, and the diagram opens on on
   errors.none();
 });
 
-test('a lesson announces a new run, says what an attempt missed, and ends on the open breaker', async () => {
+slowTest('a lesson announces a new run, says what an attempt missed, and ends on the open breaker', async () => {
   const document = JSON.parse(readFileSync(new URL('../../crates/lab/lessons/lesson-cascading-failures.json', import.meta.url), 'utf8'));
   const step = document.lesson.steps[6];
   const { page, errors } = await site.open(`?speed=100${linkTo({ ...document, view: { step: 7 } })}`);
