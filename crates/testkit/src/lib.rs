@@ -57,5 +57,5 @@ pub mod toy_system;
 pub use figure::Figure;
 pub use history::ClientHistory;
 pub use parallel::for_each_in_parallel;
-pub use seeds::{Seeds, quick_or_soak, requested_seed, sample, seeds, soak_seeds};
+pub use seeds::{Seeds, quick_or_soak, requested_seed, sample, sample_size, seeds, soak_seeds};
 pub use setup::{SetupBuilder, with_node_param, with_param};

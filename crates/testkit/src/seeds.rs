@@ -5,7 +5,7 @@
 //!
 //! | variable | effect |
 //! | --- | --- |
-//! | `NETSPLIT_ALL=1` | [`sample`] returns every case |
+//! | `NETSPLIT_ALL=1` | [`sample`] and [`sample_size`] cover every case |
 //! | `NETSPLIT_SOAK=1` | the same, and [`seeds`] and [`quick_or_soak`] return their larger amounts |
 //! | `NETSPLIT_SOAK_SECONDS` | [`soak_seeds`] keeps producing seeds for this many seconds |
 //! | `NETSPLIT_SEED` | tests that reproduce a failure run this seed |
@@ -20,14 +20,24 @@ pub fn quick_or_soak<T>(quick: T, soak: T) -> T {
     if is_soak { soak } else { quick }
 }
 
-/// Returns every fourth case, starting with the first. `cargo xtask test --all` and the soak get all of them.
-pub fn sample<T>(cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+fn sample_step() -> usize {
     let runs_all = env::var("NETSPLIT_ALL").is_ok_and(|value| value == "1");
-    cases.into_iter().step_by(if runs_all { 1 } else { quick_or_soak(4, 1) })
+    if runs_all { 1 } else { quick_or_soak(4, 1) }
 }
 
-/// Returns the seeds `0..quick`, or `0..soak` if `NETSPLIT_SOAK=1`.
+/// Returns every fourth case, starting with the first. `cargo xtask test --all` and the soak get all of them.
+pub fn sample<T>(cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    cases.into_iter().step_by(sample_step())
+}
+
+/// Returns the size of a [`sample`] of `count` cases.
+pub fn sample_size(count: u64) -> u64 {
+    count.div_ceil(sample_step() as u64)
+}
+
+/// Returns the seeds `0..quick`, or `0..soak` if `NETSPLIT_SOAK=1`. The default check samples a `quick` of 100 or more.
 pub fn seeds(quick: u64, soak: u64) -> Seeds {
+    let quick = if quick < 100 { quick } else { sample_size(quick) };
     Seeds { count: quick_or_soak(quick, soak), soak_count: soak }
 }
 

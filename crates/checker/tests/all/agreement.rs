@@ -1,16 +1,15 @@
 //! Compares the linearizability checker with brute force on many small histories. Both the verdict and the
 //! shortest violating prefix must match.
 
-use crate::common::{Kind, Params, Rng, format_history, history};
+use crate::common::{Kind, Params, Rng, format_history, history, history_count};
 use netsplit_checker::brute;
 use netsplit_checker::linear::{self, Verdict};
 use netsplit_checker::model::{Interner, Model};
 
 fn assert_agreement(kind: Kind, seed: u64) {
-    const HISTORIES: u32 = 100_000;
     let mut rng = Rng(seed);
     let (mut violated, mut found_without_search) = (0, 0);
-    for round in 0..HISTORIES {
+    for round in 0..history_count() {
         let params = Params {
             kind,
             ops: 2 + rng.below(6),
@@ -52,8 +51,8 @@ fn assert_agreement(kind: Kind, seed: u64) {
         kind == Kind::Kv || found_without_search * 2 > violated,
         "{kind:?}: {found_without_search} of {violated}"
     );
-    let share = violated * 100 / HISTORIES;
-    println!("{kind:?}: {share} % of {HISTORIES} violated");
+    let share = violated * 100 / history_count();
+    println!("{kind:?}: {share} % violated");
     assert!((20..=80).contains(&share), "{kind:?}: {share} % of the histories are not linearizable");
 }
 

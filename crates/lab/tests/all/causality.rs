@@ -9,7 +9,7 @@ use netsplit_lab::present::spacetime::{
 };
 use netsplit_lab::scenario::{Duration, Fault, Scenario, Target};
 use netsplit_testkit::stories::busy_scenario;
-use netsplit_testkit::systems;
+use netsplit_testkit::{sample, systems};
 
 const END: u64 = 3_000_000_000;
 
@@ -30,7 +30,7 @@ fn run(mut scenario: Scenario, crash: bool) -> Experiment {
 }
 
 fn run_all(crash: bool) -> Vec<Experiment> {
-    systems::busy().into_iter().map(|scenario| run(scenario, crash)).collect()
+    sample(systems::busy()).map(|scenario| run(scenario, crash)).collect()
 }
 
 /// Computes the causal past of `target` directly from the definition, by graph search.

@@ -23,7 +23,7 @@ fn run_all() -> Vec<Experiment> {
         experiment.seek(END);
         experiment
     };
-    systems::busy().into_iter().map(open).collect()
+    sample(systems::busy()).map(open).collect()
 }
 
 #[test]

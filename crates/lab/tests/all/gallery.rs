@@ -12,6 +12,7 @@ use netsplit_lab::scenario::{self, Action, Duration, Scenario, Target};
 use netsplit_lab::teach::first_screen::FirstScreen;
 use netsplit_lab::teach::story::{Lookahead, MomentTime};
 use netsplit_lab::{Experiment, default_scenario, gallery};
+use netsplit_testkit::sample;
 use netsplit_testkit::stories::run_to_end;
 
 fn golden_path() -> PathBuf {
@@ -137,6 +138,18 @@ fn a_scenario_has_key_moments_or_a_topic_that_exempts_it() {
         }
         assert!((3..=7).contains(&count), "{id}: {count} moments");
         assert_eq!(scenario.view.speed, None, "{id}: a story has its own pace");
+        for moment in &scenario.moments {
+            // Labels must fit on the timeline, and texts must be short enough to read during playback.
+            let (label, text) = (moment.label.chars().count(), moment.text.chars().count());
+            assert!((1..=32).contains(&label), "{id}: \"{}\"", moment.label);
+            assert!(text <= 150 && moment.text.ends_with('.'), "{id}: {}", moment.text);
+        }
+    }
+}
+
+#[test]
+fn the_moments_of_a_story_occur_in_order() {
+    for (id, scenario) in sample(scenarios()).filter(|(_, scenario)| !scenario.moments.is_empty()) {
         let mut lookahead = Lookahead::new(&scenario).expect("valid");
         while !lookahead.advance(u64::MAX) {}
         let mut previous = 0;
@@ -150,10 +163,6 @@ fn a_scenario_has_key_moments_or_a_topic_that_exempts_it() {
                 moment.text
             );
             previous = at;
-            // Labels must fit on the timeline, and texts must be short enough to read during playback.
-            let (label, text) = (moment.label.chars().count(), moment.text.chars().count());
-            assert!((1..=32).contains(&label), "{id}: \"{}\"", moment.label);
-            assert!(text <= 150 && moment.text.ends_with('.'), "{id}: {}", moment.text);
         }
     }
 }

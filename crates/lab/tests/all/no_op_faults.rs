@@ -64,7 +64,7 @@ fn no_op_predictions_match_the_runs() {
     let catalog = owned_catalog();
     let mut mismatches = Vec::new();
     for pattern in &catalog.patterns {
-        for algorithm in sample(&pattern.algorithms) {
+        for algorithm in sample(sample(&pattern.algorithms)) {
             let mut scenario = default_scenario(&pattern.id, &algorithm.id);
             scenario.duration = Duration(END);
             // Bitcoin reads clocks only to adjust the difficulty, and syncs only when the shop ships.

@@ -54,7 +54,7 @@ fn every_moment_is_drawn_without_problems() {
     let mut problems = Vec::new();
     // A translation changes only the lengths of the texts.
     let stories = if language.is_some() { sample(stories()).collect() } else { stories() };
-    for (id, story) in stories {
+    for (id, story) in sample(stories) {
         problems.extend(picture_problems(&story).iter().map(|problem| format!("{id}, {problem}")));
         let replay_problems = story.with_fix().map(|replay| picture_problems(&replay)).unwrap_or_default();
         problems.extend(replay_problems.iter().map(|problem| format!("{id} with the fix, {problem}")));

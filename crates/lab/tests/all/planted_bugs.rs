@@ -11,7 +11,7 @@ use netsplit_protocols::registry;
 use netsplit_sim::declare::Kind;
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::stories::{alternative_of, story};
-use netsplit_testkit::{for_each_in_parallel, stories};
+use netsplit_testkit::{for_each_in_parallel, sample_size, stories};
 
 /// Returns the id and the scenario of every story about a planted bug.
 fn bug_stories() -> Vec<(&'static str, Scenario)> {
@@ -77,8 +77,8 @@ fn every_planted_bug_has_a_story() {
 }
 
 #[test]
-fn every_planted_bug_shows_on_its_own_seed_and_three_seeds_without_it_are_clean() {
-    check_stories(3);
+fn every_planted_bug_shows_on_its_own_seed_and_other_seeds_without_it_are_clean() {
+    check_stories(sample_size(3));
 }
 
 #[test]

@@ -36,7 +36,7 @@ fn play(experiment: &mut Experiment, plan: &PlaybackPlan, from: u64, times: &[u6
 fn every_story_starts_within_five_seconds_and_ends_within_ninety() {
     let stories = gallery().iter().map(|entry| (entry.id, story(entry.id)));
     let mut problems = Vec::new();
-    for (id, scenario) in sample(stories.filter(|(_, scenario)| !scenario.moments.is_empty())) {
+    for (id, scenario) in sample(sample(stories.filter(|(_, scenario)| !scenario.moments.is_empty()))) {
         let lookahead = lookahead_to_end(&scenario);
         let moments: Vec<u64> = lookahead.moments().iter().filter_map(|time| time.at()).collect();
         let mut experiment = Experiment::open(&scenario).expect("valid");

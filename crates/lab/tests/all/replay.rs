@@ -4,7 +4,7 @@
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{Action, Duration, Fault, LinkName, Scenario, Target, catalogue::TargetKind};
-use netsplit_testkit::{quick_or_soak, systems};
+use netsplit_testkit::{quick_or_soak, sample, systems};
 use proptest::prelude::*;
 
 const END: u64 = 3_000_000_000;
@@ -255,7 +255,7 @@ fn duplicating_a_message_queued_at_a_paused_node_does_not_schedule_it_in_the_pas
 
 #[test]
 fn seeking_back_restores_the_same_state_in_every_algorithm() {
-    for algorithm_index in 0..systems::busy().len() {
+    for algorithm_index in sample(0..systems::busy().len()) {
         let scenario = scenario(algorithm_index, 7).expect("it exists");
         let mut experiment = Experiment::open(&scenario).expect("valid");
         let mut checkpoints = Vec::new();
@@ -291,7 +291,7 @@ fn seeking_back_restores_the_same_state_in_every_algorithm() {
 
 #[test]
 fn the_event_budget_does_not_affect_the_run() {
-    for algorithm_index in 0..systems::busy().len() {
+    for algorithm_index in sample(0..systems::busy().len()) {
         let scenario = scenario(algorithm_index, 3).expect("it exists");
         let mut reference = Experiment::open(&scenario).expect("valid");
         finish(&mut reference);

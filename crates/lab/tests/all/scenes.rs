@@ -5,6 +5,7 @@ use netsplit_lab::scene::BoardKind;
 use netsplit_lab::stage::{Options, Picture, describe_board};
 use netsplit_lab::teach::story::STAGE_SIZES;
 use netsplit_lab::{Experiment, default_scenario, scenario};
+use netsplit_testkit::sample;
 use serde_json::json;
 
 const SECOND: u64 = 1_000_000_000;
@@ -52,7 +53,7 @@ fn every_algorithm_is_drawn_under_faults() {
             let (min, max, usual) = netsplit_protocols::registry::find(&pattern.id, &algorithm.id)
                 .expect("it is registered")
                 .nodes;
-            for nodes in [min, usual, max.min(MAX_NODES)] {
+            for nodes in sample([usual, min, max.min(MAX_NODES)]) {
                 let mut document = scenario::record::to_value(&default);
                 document["system"]["nodes"] = json!(nodes);
                 // Some sizes contradict the other default settings.

@@ -4,7 +4,7 @@ use netsplit_lab::batch::sweep;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{Duration, Fault, Scenario, Target, read};
 use netsplit_lab::{Experiment, capabilities_of};
-use netsplit_testkit::systems;
+use netsplit_testkit::{sample, systems};
 
 /// Returns the sorted `(promise, verdict)` pairs of a fully recorded run, including violated invariants.
 fn full_verdicts(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
@@ -30,7 +30,7 @@ fn sweep_verdicts(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
 
 #[test]
 fn sweep_verdicts_match_those_of_full_runs() {
-    for mut scenario in systems::defaults() {
+    for mut scenario in sample(systems::defaults()) {
         scenario.duration = Duration::from_secs(6);
         let mut cut = Fault::new(Duration::from_secs(2), "partition");
         let names = initial_nodes(&scenario);

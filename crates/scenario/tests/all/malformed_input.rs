@@ -241,7 +241,7 @@ fn assert_round_trips_or_explains(document: Value) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(2_000))]
+    #![proptest_config(ProptestConfig::with_cases(common::case_count(2_000)))]
 
     #[test]
 fn arbitrary_json_is_handled(value in json_value()) {

@@ -207,7 +207,7 @@ prop_compose! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(400))]
+    #![proptest_config(ProptestConfig::with_cases(common::case_count(400)))]
 
     #[test]
 fn documents_round_trip(scenario in scenario()) {

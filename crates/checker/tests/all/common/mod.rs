@@ -5,6 +5,14 @@ pub mod multi_key;
 use netsplit_checker::linear::Ops;
 use netsplit_checker::model::{Action, Interner};
 
+/// The number of histories to compare with a brute-force search. The default check takes a sample.
+pub fn history_count() -> u32 {
+    let runs_all = ["NETSPLIT_ALL", "NETSPLIT_SOAK"]
+        .into_iter()
+        .any(|name| std::env::var(name).is_ok_and(|value| value == "1"));
+    if runs_all { 100_000 } else { 20_000 }
+}
+
 /// The SplitMix64 generator.
 pub struct Rng(pub u64);
 

@@ -4,7 +4,7 @@
 mod generate;
 mod workloads;
 
-use crate::common::Rng;
+use crate::common::{Rng, history_count};
 use generate::{Params, Workload, format_history, history};
 use netsplit_checker::linear::{End, Verdict};
 use netsplit_checker::spec::live::LiveChecker;
@@ -15,7 +15,6 @@ use netsplit_checker::spec::{
 use workloads::{Banks, Counters, Locks, Logs, Queues, Sets};
 
 const STEPS: u64 = 25_000_000;
-const HISTORIES: u32 = 100_000;
 
 /// Wraps a specification and hides its direct check, which forces a search.
 struct SearchOnly<S>(S);
@@ -54,7 +53,7 @@ fn assert_agreement<W: Workload>(workload: &W, seed: u64) {
     let mut rng = Rng(seed);
     let (mut violated, mut sizes) = (0, [0; 12]);
     let search_only = SearchOnly(workload.spec());
-    for round in 0..HISTORIES {
+    for round in 0..history_count() {
         let params = Params {
             ops: 2 + rng.below(6),
             clients: 2 + rng.below(3),
@@ -86,8 +85,8 @@ fn assert_agreement<W: Workload>(workload: &W, seed: u64) {
             sizes[witness.calls.len().min(11)] += 1;
         }
     }
-    let share = violated * 100 / HISTORIES;
-    println!("{share} % of {HISTORIES} violated; witness sizes: {sizes:?}");
+    let share = violated * 100 / history_count();
+    println!("{share} % violated; witness sizes: {sizes:?}");
     assert!((10..=85).contains(&share), "{share} % of the histories are not linearizable");
 }
 

@@ -9,7 +9,8 @@ use netsplit_checker::transactions::{
     KeyAssumption, Kind, Level, LiveChecker, Object, Order, Outcome, Report, Steps, Witness, check,
 };
 
-const HISTORIES: u32 = 100_000;
+use crate::common::history_count;
+
 const STEPS: u64 = 1_000_000;
 
 /// Checks a history and asserts that every reported cycle is closed.
@@ -39,7 +40,7 @@ fn serial(txns: &[Txn], object: Object) -> [(Level, bool); 3] {
 fn lists_agree_with_brute_force_serializability() {
     let mut rng = Rng(11);
     let mut allowed = [0; 3];
-    for round in 0..HISTORIES {
+    for round in 0..history_count() {
         let txns = random_history(&mut rng, Params::any(Object::List));
         let report = check_and_validate(&txns, Object::List, KeyAssumption::Unknown);
         for (index, (level, expected)) in serial(&txns, Object::List).into_iter().enumerate() {
@@ -52,10 +53,10 @@ fn lists_agree_with_brute_force_serializability() {
             allowed[index] += u32::from(expected);
         }
     }
-    println!("of {HISTORIES} histories, allowed: {allowed:?}");
+    println!("allowed: {allowed:?}");
     // The histories must be varied enough to tell the levels apart.
     assert!(
-        allowed[2] > HISTORIES / 5 && allowed[0] < HISTORIES * 4 / 5 && allowed[2] < allowed[1],
+        allowed[2] > history_count() / 5 && allowed[0] < history_count() * 4 / 5 && allowed[2] < allowed[1],
         "{allowed:?}"
     );
 }
@@ -64,7 +65,7 @@ fn lists_agree_with_brute_force_serializability() {
 fn lists_agree_with_brute_force_snapshot_isolation() {
     let mut rng = Rng(12);
     let mut violated = 0;
-    for round in 0..HISTORIES {
+    for round in 0..history_count() {
         let txns = random_history(&mut rng, Params { transactions: 4, ..Params::any(Object::List) });
         let report = check_and_validate(&txns, Object::List, KeyAssumption::Unknown);
         let session = |a: &Txn, b: &Txn| a.process == b.process && a.precedes(b);
@@ -85,7 +86,7 @@ fn lists_agree_with_brute_force_snapshot_isolation() {
             violated += u32::from(!expected);
         }
     }
-    assert!(violated > HISTORIES / 10, "{violated}");
+    assert!(violated > history_count() / 10, "{violated}");
 }
 
 /// A level is allowed if some version order has none of the cycles that the level forbids.
@@ -93,7 +94,7 @@ fn lists_agree_with_brute_force_snapshot_isolation() {
 fn each_level_agrees_with_its_definition() {
     let mut rng = Rng(13);
     let (mut compared, mut ruled) = (0, [0_u32; 14]);
-    for round in 0..HISTORIES {
+    for round in 0..history_count() {
         let txns = random_history(&mut rng, Params::any(Object::List));
         let report = check_and_validate(&txns, Object::List, KeyAssumption::Unknown);
         // The definitions only cover cycles.
@@ -124,14 +125,14 @@ fn each_level_agrees_with_its_definition() {
         }
     }
     println!("{compared} compared; ruled out: {ruled:?}");
-    assert!(compared > HISTORIES / 2 && ruled.iter().all(|count| *count > 20), "{ruled:?}");
+    assert!(compared > history_count() / 2 && ruled.iter().all(|count| *count > 20), "{ruled:?}");
 }
 
 #[test]
 fn registers_have_no_false_positives() {
     let mut rng = Rng(14);
     let (mut allowed, mut detected) = (0, 0);
-    for round in 0..HISTORIES {
+    for round in 0..history_count() {
         let txns = random_history(&mut rng, Params::any(Object::Register));
         let report = check_and_validate(&txns, Object::Register, KeyAssumption::Unknown);
         let expected = serial(&txns, Object::Register);
@@ -158,7 +159,7 @@ fn registers_have_no_false_positives() {
             );
         }
     }
-    let violated = HISTORIES * 3 - allowed;
+    let violated = history_count() * 3 - allowed;
     println!("detected: {detected} of {violated}");
     assert!(detected > violated / 2, "{detected} of {violated}");
 }
@@ -167,7 +168,7 @@ fn registers_have_no_false_positives() {
 #[test]
 fn registers_without_blind_writes_agree_with_brute_force() {
     let mut rng = Rng(15);
-    for round in 0..HISTORIES {
+    for round in 0..history_count() {
         let txns = random_history(
             &mut rng,
             Params { reads_first: true, unknown_outcomes: false, ..Params::any(Object::Register) },
@@ -188,7 +189,7 @@ fn registers_without_blind_writes_agree_with_brute_force() {
 #[test]
 fn the_incremental_checker_agrees_with_the_full_check() {
     let mut rng = Rng(16);
-    for round in 0..HISTORIES / 5 {
+    for round in 0..history_count() / 5 {
         let object = if round % 4 == 0 { Object::Register } else { Object::List };
         let txns = random_history(&mut rng, Params { transactions: 8, ..Params::any(object) });
         let mut was_allowed = true;

@@ -2,6 +2,7 @@
 
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::lesson::{Lesson, Solution};
+use netsplit_testkit::sample;
 use serde_json::{Value, json};
 
 use super::{cut, fault, lessons, partition, try_step, with_settings};
@@ -15,7 +16,7 @@ fn assert_steps_unsolved(
     attempts: &[(&str, usize, Value, &str)],
 ) {
     let mut problems = Vec::new();
-    for (id, step, attempt, reason) in attempts {
+    for (id, step, attempt, reason) in sample(attempts) {
         let (_, document, lesson) = all_lessons.iter().find(|(other, ..)| other == id).expect("a lesson");
         let (reached, violation) = try_step(document, lesson, step - 1, attempt);
         let unsolved = match *reason {

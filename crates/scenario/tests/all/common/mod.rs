@@ -138,3 +138,11 @@ pub fn catalogue() -> Catalogue {
         ],
     }
 }
+
+/// The number of cases of a property test. The default check runs a quarter of them.
+pub fn case_count(all: u32) -> u32 {
+    let runs_all = ["NETSPLIT_ALL", "NETSPLIT_SOAK"]
+        .into_iter()
+        .any(|name| std::env::var(name).is_ok_and(|value| value == "1"));
+    if runs_all { all } else { all / 4 }
+}

@@ -21,7 +21,7 @@ use std::{env, panic};
 
 use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_sim::draw;
-use netsplit_testkit::for_each_in_parallel;
+use netsplit_testkit::{for_each_in_parallel, sample_size};
 use serde_json::{Value, json};
 
 /// One run of a matrix.
@@ -53,11 +53,11 @@ fn is_chosen(algorithm: &Algorithm) -> bool {
 }
 
 /// A fixed sample of the cells. It depends on their names only, so a new cell displaces at most one other.
-fn sample(algorithm: &Algorithm, mut cells: Vec<Cell>, default_size: usize) -> Vec<Cell> {
+fn sample(algorithm: &Algorithm, mut cells: Vec<Cell>, default_size: u64) -> Vec<Cell> {
     let size = match env::var("NETSPLIT_CELLS").as_deref() {
         Ok("all") => usize::MAX,
         Ok(number) => number.parse().expect("NETSPLIT_CELLS is a number or `all`"),
-        Err(_) => default_size,
+        Err(_) => sample_size(default_size) as usize,
     };
     let only = env::var("NETSPLIT_ONLY").unwrap_or_default();
     cells.retain(|cell| cell.name.contains(&only));
@@ -67,7 +67,7 @@ fn sample(algorithm: &Algorithm, mut cells: Vec<Cell>, default_size: usize) -> V
 }
 
 /// Checks a sample of each algorithm's cells, and reports all that fail.
-fn check(cells: fn(&Algorithm) -> Vec<Cell>, default_size: usize) {
+fn check(cells: fn(&Algorithm) -> Vec<Cell>, default_size: u64) {
     let algorithms = registry::algorithms().filter(|algorithm| is_chosen(algorithm));
     let failures = Mutex::new(Vec::new());
     let check_one = |algorithm: &Algorithm| {
