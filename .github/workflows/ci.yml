@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  # A release runs these checks first.
+  workflow_call:
 
 permissions:
   contents: read
@@ -36,7 +38,7 @@ jobs:
           - --quick --only native
           - --only browser
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     permissions:
       contents: read
       pages: read
@@ -83,6 +85,34 @@ jobs:
         uses: actions/upload-pages-artifact@v3
         with:
           path: dist
+
+  # The tests run only on Linux, but a release also has the command for these platforms.
+  command:
+    name: check the command on ${{ matrix.runner }}
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - name: Rust
+        run: |
+          rustup toolchain install "$RUST_VERSION" --profile minimal
+          rustup default "$RUST_VERSION"
+      - uses: Swatinem/rust-cache@v2
+      - name: Compile the command with a release's features
+        env:
+          # Any folder with an index.html exercises the embedding, which saves building the page here.
+          NETSPLIT_DIST: ${{ github.workspace }}/web
+        run: cargo check --locked -p netsplit-cli --features page,jit
 
   publish:
     if: github.ref == 'refs/heads/main' && github.event_name == 'push'

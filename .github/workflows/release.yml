@@ -15,7 +15,16 @@ env:
   NETSPLIT_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
 
 jobs:
+  test:
+    uses: ./.github/workflows/ci.yml
+    # GitHub requires the permissions of every job in that workflow, although a tag skips the one that publishes the site.
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+
   page:
+    needs: test
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
