@@ -16,6 +16,7 @@ use crate::{Result, page, setup};
 
 /// The folder of the browser tests, relative to the repository root.
 pub const TESTS_FOLDER: &str = "tests/browser";
+const TEST_SUFFIX: &str = ".test.mjs";
 /// The number of lanes. With two, one can use the CPU while the other waits for its page.
 const LANE_COUNT: usize = 2;
 /// Gives a retry 25 minutes, in milliseconds.
@@ -24,25 +25,37 @@ const RETRY_TIMEOUT_FLAG: &str = "--test-timeout=1500000";
 /// Environment variables, as pairs of name and value.
 pub type EnvVars = Vec<(&'static str, OsString)>;
 
-/// Runs the whole test suite in Chromium. Returns the names of the flaky tests.
-pub fn run_chromium_tests(extra_env_vars: &[(&'static str, &str)]) -> Result<Vec<String>> {
-    let mut env_vars = prepare_environment(setup::ensure_headless_chrome()?)?;
-    env_vars.extend(extra_env_vars.iter().map(|(name, value)| (*name, OsString::from(value))));
-    run_with_retries("chromium", &root().join(TESTS_FOLDER), &env_vars)
+/// Returns the test files with these names, such as `story-editor`, or every file if there are no names.
+pub(crate) fn select_test_files(names: &[String]) -> Result<Vec<String>> {
+    let files = list_test_files(&root().join(TESTS_FOLDER))?;
+    if names.is_empty() {
+        return Ok(files);
+    }
+    let select = |name: &String| {
+        let file = format!("{}{TEST_SUFFIX}", name.trim_end_matches(TEST_SUFFIX));
+        let found = files.iter().find(|candidate| Path::new(&file).ends_with(candidate));
+        found.cloned().ok_or_else(|| format!("unknown browser test `{name}`: {TESTS_FOLDER} has no {file}"))
+    };
+    names.iter().map(select).collect()
+}
+
+/// Runs test files in Chromium, given a [`page_environment`]. Returns the names of the flaky tests.
+pub fn run_chromium_tests(files: &[String], env_vars: EnvVars) -> Result<Vec<String>> {
+    run_with_retries(&root().join(TESTS_FOLDER), files, &with_cli(env_vars)?)
 }
 
 /// Runs the smoke test in another browser engine, which `env_vars` locates. Returns the names of the flaky
 /// tests.
 pub fn run_smoke_test(engine: &str, mut env_vars: EnvVars) -> Result<Vec<String>> {
-    env_vars.push(("ENGINE", engine.into()));
-    env_vars.extend(prepare_environment(setup::ensure_headless_chrome()?)?);
-    run_with_retries(engine, &root().join(TESTS_FOLDER).join("engines"), &env_vars)
+    env_vars.extend([("ENGINE", engine.into()), ("NETSPLIT_DIST", page::dist().into())]);
+    let folder = root().join(TESTS_FOLDER).join("engines");
+    run_with_retries(&folder, &list_test_files(&folder)?, &with_cli(env_vars)?)
 }
 
 /// Runs a screenshot or benchmark script in [`TESTS_FOLDER`]. These use the full browser, not the headless
 /// shell.
 pub fn run_script(script: &str, args: &[String]) -> Result {
-    let env_vars = prepare_environment(setup::ensure_chrome()?)?;
+    let env_vars = with_cli(page_environment(setup::ensure_chrome()?)?)?;
     run(command("node").current_dir(root().join(TESTS_FOLDER)).arg(script).args(args).envs(env_vars))
 }
 
@@ -52,22 +65,20 @@ pub fn run_page_script(script: &str, args: &[String]) -> Result {
     run(command("node").current_dir(root().join(TESTS_FOLDER)).arg(script).args(args).envs(env_vars))
 }
 
-fn page_environment(chrome: PathBuf) -> Result<EnvVars> {
+/// Installs the browser driver. Returns the variables that tell the scripts where the browser and the page are.
+pub(crate) fn page_environment(chrome: PathBuf) -> Result<EnvVars> {
     setup::ensure_npm_packages(TESTS_FOLDER, "the browser driver")?;
     Ok(vec![("CHROME", chrome.into()), ("NETSPLIT_DIST", page::dist().into())])
 }
 
-/// Installs the browser driver and builds the CLI, whose results the tests compare with the page's. Returns
-/// the variables that tell the scripts where the browser, the page and the CLI are.
-fn prepare_environment(chrome: PathBuf) -> Result<EnvVars> {
-    Ok([page_environment(chrome)?, vec![("NETSPLIT_CLI", build_cli()?.into())]].concat())
+/// Builds the CLI, whose results the tests compare with the page's, and adds its path to `env_vars`.
+fn with_cli(env_vars: EnvVars) -> Result<EnvVars> {
+    Ok([env_vars, vec![("NETSPLIT_CLI", build_cli()?.into())]].concat())
 }
 
-/// Runs the tests in `folder`, then retries each failure alone. Stops at the first test that fails twice.
+/// Runs the test `files` in `folder`, then retries each failure alone. Stops at the first test that fails twice.
 /// Returns the names of the flaky tests.
-///
-/// `run_name` names the results folder, so that concurrent runs do not overwrite each other's files.
-fn run_with_retries(run_name: &str, folder: &Path, env_vars: &[(&str, OsString)]) -> Result<Vec<String>> {
+fn run_with_retries(folder: &Path, files: &[String], env_vars: &[(&str, OsString)]) -> Result<Vec<String>> {
     let node_command = || {
         let mut node = command("node");
         // If `NODE_TEST_CONTEXT` were inherited, Node.js would act as a child of another test runner.
@@ -79,9 +90,8 @@ fn run_with_retries(run_name: &str, folder: &Path, env_vars: &[(&str, OsString)]
         }
         node
     };
-    let files = list_test_files(folder)?;
-    let report = run_lanes(node_command, &files, &folder.join("test-results").join(run_name))?;
-    let failures = parse_failures(&files, &report);
+    let report = run_lanes(node_command, files, &folder.join("test-results"))?;
+    let failures = parse_failures(files, &report);
 
     let mut flaky_tests = Vec::new();
     for (index, failure) in failures.iter().enumerate() {
@@ -104,7 +114,7 @@ fn list_test_files(folder: &Path) -> Result<Vec<String>> {
         .map_err(|error| format!("{}: {error}", folder.display()))?
         .flatten()
         .map(|entry| entry.file_name().to_string_lossy().into_owned())
-        .filter(|name| name.ends_with(".test.mjs"))
+        .filter(|name| name.ends_with(TEST_SUFFIX))
         .collect();
     files.sort_by_cached_key(|file| {
         let size = fs::metadata(folder.join(file)).map_or(0, |metadata| metadata.len());
@@ -235,10 +245,31 @@ mod tests {
         folder
     }
 
+    fn run_folder(folder: &Path) -> Result<Vec<String>> {
+        run_with_retries(folder, &list_test_files(folder)?, &[])
+    }
+
+    #[test]
+    fn a_name_or_a_path_selects_exactly_one_file() {
+        let select = |name: &str| select_test_files(&[name.to_owned()]);
+        for name in ["story", "story.test.mjs", "tests/browser/story.test.mjs"] {
+            assert_eq!(select(name).unwrap(), ["story.test.mjs"]);
+        }
+        assert!(select("stor").unwrap_err().contains("has no stor.test.mjs"));
+    }
+
+    #[test]
+    fn the_default_check_stays_within_its_budget_of_tests() {
+        let read = |file: &String| fs::read_to_string(root().join(TESTS_FOLDER).join(file)).unwrap();
+        let source: String = select_test_files(&[]).unwrap().iter().map(read).collect();
+        let count = source.lines().filter(|line| line.trim_start().starts_with("test(")).count();
+        assert!((1..=70).contains(&count), "{count} tests run by default. See tests/browser/slow.mjs");
+    }
+
     #[test]
     fn test_that_passes_on_retry_is_reported_as_flaky() {
         let folder = create_folder("flaky", &[("a.test.mjs", PASSING_FILE), ("b.test.mjs", FLAKY_FILE)]);
-        let flaky_tests = run_with_retries("test", &folder, &[]);
+        let flaky_tests = run_folder(&folder);
         fs::remove_dir_all(folder).unwrap();
         assert_eq!(flaky_tests.unwrap(), ["b.test.mjs: flaky (a \"row\": 1 + 1)"]);
     }
@@ -246,7 +277,7 @@ mod tests {
     #[test]
     fn test_that_fails_twice_fails_the_run() {
         let folder = create_folder("failing", &[("a.test.mjs", FLAKY_FILE), ("b.test.mjs", FAILING_FILE)]);
-        let result = run_with_retries("test", &folder, &[]);
+        let result = run_folder(&folder);
         fs::remove_dir_all(folder).unwrap();
         assert_eq!(result.unwrap_err(), "failed twice: b.test.mjs: fails");
     }
@@ -265,7 +296,7 @@ mod tests {
         ] {
             let code = format!("import {{ after, test }} from 'node:test';\n{code}\n");
             let folder = create_folder(case, &[("a.test.mjs", &code), ("b.test.mjs", PASSING_FILE)]);
-            let result = run_with_retries("test", &folder, &[]);
+            let result = run_folder(&folder);
             fs::remove_dir_all(folder).unwrap();
             assert_eq!(result.unwrap_err(), "failed twice: a.test.mjs", "{case}");
         }
@@ -285,7 +316,7 @@ mod tests {
         let files = ["a", "b", "c", "d", "e"].map(|letter| (format!("{letter}.test.mjs"), code(letter)));
         let files = files.each_ref().map(|(file, code)| (file.as_str(), code.as_str()));
         let folder = create_folder("once", &files);
-        let flaky_tests = run_with_retries("test", &folder, &[]);
+        let flaky_tests = run_folder(&folder);
         let mut logged_letters = fs::read(folder.join("log")).unwrap();
         fs::remove_dir_all(folder).unwrap();
         logged_letters.sort_unstable();

@@ -6,13 +6,12 @@
 use std::fs::{self, File};
 use std::path::PathBuf;
 use std::process::Child;
-use std::thread;
 use std::time::Instant;
 
 use crate::browser::EnvVars;
 use crate::shell::{command, run};
 use crate::steps::{Status, Steps, passed, passed_or_flaky};
-use crate::workspace::{ALL_CHECKS_VAR, CHECK_PROFILE, JIT_INTERPRETER, root, target_dir};
+use crate::workspace::{ALL_CASES, CHECK_PROFILE, JIT_INTERPRETER, root, target_dir};
 use crate::{Result, browser, javascript, lints, native_tests, renew, setup, wasm};
 
 /// How much `cargo xtask test` checks. Each level includes the groups of the one before.
@@ -20,9 +19,9 @@ use crate::{Result, browser, javascript, lints, native_tests, renew, setup, wasm
 pub enum Level {
     /// `--quick`, which compiles incrementally and needs no browser.
     Quick,
-    /// The default, which tests the page that `serve` builds, and samples the largest tests.
+    /// The default: a gate that catches most mistakes. It samples the tests, and uses the page that `serve` builds.
     Default,
-    /// `--all`, which tests the page that is released.
+    /// `--all`, which runs every test, and opens the released page in the full browser.
     All,
 }
 
@@ -62,18 +61,21 @@ fn select_groups(level: Level, only: Option<&str>) -> Result<Vec<Group>> {
     }
 }
 
-/// Runs the checks of a level, or only one group of them.
-pub fn run_checks(level: Level, only: Option<&str>) -> Result {
+/// Runs the checks of a level, or only one group of them. `browser_tests` can name files, which then run in full.
+pub fn run_checks(level: Level, only: Option<&str>, browser_tests: &[String]) -> Result {
     let start = Instant::now();
     let groups = select_groups(level, only)?;
     let profile = if level == Level::Quick { "test" } else { CHECK_PROFILE };
-    let test_env: &[_] = if level == Level::All { &[(ALL_CHECKS_VAR, "1")] } else { &[] };
+    let runs_all = level == Level::All;
 
     // Set up the required tools first, so that a missing one fails now and not after twenty minutes.
     setup::ensure_rustfmt_and_clippy()?;
-    setup::ensure_python()?;
     setup::ensure_wasm_target()?;
-    let browser_setup = groups.contains(&Group::Browser).then(|| BrowserSetup::start(level)).transpose()?;
+    if runs_all && groups.contains(&Group::Native) {
+        setup::ensure_python()?;
+    }
+    let start_browser_checks = || BrowserChecks::start(runs_all, browser_tests);
+    let browser_checks = groups.contains(&Group::Browser).then(start_browser_checks).transpose()?;
 
     let mut steps = Steps::default();
     if groups.contains(&Group::Lints) {
@@ -88,12 +90,12 @@ pub fn run_checks(level: Level, only: Option<&str>) -> Result {
     }
     if groups.contains(&Group::Native) {
         let mut programs = Vec::new();
-        steps.run("native build", "cargo test --workspace --no-run", || {
-            native_tests::build(profile).map(|built| programs = built).map(passed)
+        steps.run("native build", "cargo test --no-run", || {
+            native_tests::build(profile, runs_all).map(|built| programs = built).map(passed)
         });
         if steps.has_passed("native build") {
             steps.run("native tests", "the test programs, several at a time", || {
-                native_tests::run_all(programs, profile, test_env).map(passed)
+                native_tests::run_tests(programs, profile, runs_all).map(passed)
             });
         }
     }
@@ -104,12 +106,18 @@ pub fn run_checks(level: Level, only: Option<&str>) -> Result {
         });
     }
     if groups.contains(&Group::Extras) {
+        steps.run("frontends", "cargo clippy, without the tests", || lints::frontends(profile).map(passed));
         steps.run("rustdoc", "cargo doc, warnings are errors", || lints::rustdoc(profile).map(passed));
         steps.run("fuzz targets", "cargo clippy, warnings are errors", || lints::fuzz_targets().map(passed));
         steps.run("benchmarks", "cargo build", || lints::benchmarks().map(passed));
     }
-    if let Some(browser_setup) = browser_setup {
-        run_browser_checks(&mut steps, browser_setup, test_env)?;
+    if let Some(browser_checks) = browser_checks {
+        browser_checks.run(&mut steps);
+    }
+    if runs_all && browser_tests.is_empty() && steps.has_passed("page") {
+        steps.run("size", "download size limits", || browser::run_page_script("size.mjs", &[]).map(passed));
+        steps.run("firefox", "smoke test in Firefox", || smoke_test("firefox", setup::ensure_firefox()));
+        steps.run("webkit", "smoke test in Safari's engine", || smoke_test("webkit", setup::ensure_webkit()));
     }
     if groups.contains(&Group::Trunk) {
         steps.run("trunk", "trunk build, from the same index.html", check_trunk_build);
@@ -117,52 +125,32 @@ pub fn run_checks(level: Level, only: Option<&str>) -> Result {
     steps.report(start)
 }
 
-/// The background work that the browser tests wait for.
-struct BrowserSetup {
+/// The browser tests that wait for the page's build.
+struct BrowserChecks {
     page_build: BackgroundPageBuild,
-    /// Installs Firefox and WebKit, for [`Level::All`].
-    other_browsers: Option<thread::JoinHandle<(Result<EnvVars>, Result<EnvVars>)>>,
+    files: Vec<String>,
+    env_vars: EnvVars,
 }
 
-impl BrowserSetup {
-    fn start(level: Level) -> Result<Self> {
-        let is_release = level == Level::All;
-        let page_build = BackgroundPageBuild::spawn(if is_release { &[] } else { &["--fast", "--split"] })?;
-        setup::ensure_npm_packages(browser::TESTS_FOLDER, "the browser driver")?;
-        setup::ensure_headless_chrome()?;
-        let other_browsers =
-            is_release.then(|| thread::spawn(|| (setup::ensure_firefox(), setup::ensure_webkit())));
-        Ok(Self { page_build, other_browsers })
+impl BrowserChecks {
+    fn start(runs_all: bool, names: &[String]) -> Result<Self> {
+        let files = browser::select_test_files(names)?;
+        let page_build = BackgroundPageBuild::spawn(if runs_all { &[] } else { &["--fast", "--split"] })?;
+        let chrome = if runs_all { setup::ensure_chrome() } else { setup::ensure_headless_chrome() };
+        let mut env_vars = browser::page_environment(chrome?)?;
+        env_vars.extend((runs_all || !names.is_empty()).then(|| (ALL_CASES.0, ALL_CASES.1.into())));
+        env_vars.extend((!runs_all).then(|| ("NETSPLIT_FAST_PAGE", "1".into())));
+        Ok(Self { page_build, files, env_vars })
     }
-}
 
-fn run_browser_checks(steps: &mut Steps, setup: BrowserSetup, test_env: &[(&'static str, &str)]) -> Result {
-    // Finish all background work, so that it does not compete with the browser tests.
-    steps
-        .run("page", "waiting for the build of the page and the API", || setup.page_build.wait().map(passed));
-    let other_browsers = setup.other_browsers.map(thread::JoinHandle::join).transpose();
-    let other_browsers = other_browsers.map_err(|_| "setting up Firefox and WebKit panicked")?;
-    if !steps.has_passed("page") {
-        return Ok(());
+    fn run(self, steps: &mut Steps) {
+        steps.run("page", "waiting for the page and the API", || self.page_build.wait().map(passed));
+        if steps.has_passed("page") {
+            steps.run("browser tests", "Chromium, driven by Node's test runner", || {
+                browser::run_chromium_tests(&self.files, self.env_vars).map(passed_or_flaky)
+            });
+        }
     }
-    steps.run("browser tests", "Chromium, driven by Node's test runner", || {
-        browser::run_chromium_tests(test_env).map(passed_or_flaky)
-    });
-    if let Some((firefox, webkit)) = other_browsers {
-        // Each of these two sequences keeps only one core busy.
-        steps.run_in_parallel(
-            |steps| {
-                steps.run("size", "download size limits", || {
-                    browser::run_page_script("size.mjs", &[]).map(passed)
-                })
-            },
-            |steps| {
-                steps.run("firefox", "smoke test in Firefox", || smoke_test("firefox", firefox));
-                steps.run("webkit", "smoke test in WebKit, Safari's engine", || smoke_test("webkit", webkit));
-            },
-        );
-    }
-    Ok(())
 }
 
 /// Runs the smoke test in an optional browser, or skips it if `browser_setup` failed.

@@ -5,16 +5,20 @@ use crate::shell::{cargo, run};
 use crate::wasm::{self, API_PACKAGE, PAGE_PACKAGE};
 use crate::workspace::{PRODUCT_PACKAGES, XTASK_PACKAGE, target_dir};
 
-/// Lints each package for the targets that it ships on, which leaves out the few lines that only the page's native
-/// tests use. With the tests' `profile`, macros and build scripts are compiled only once.
+/// Lints every package and its tests on the host, and the interpreter's browser backend for WebAssembly. With the
+/// tests' `profile`, macros and build scripts are compiled only once.
 pub fn workspace(profile: &str) -> Result {
-    let common = ["--profile", profile, "--all-targets"];
-    let native =
-        [&common[..], &PRODUCT_PACKAGES, &["--exclude", PAGE_PACKAGE, "--exclude", API_PACKAGE]].concat();
-    // Clippy also lints the workspace's packages that these two depend on.
-    let browser = [&common[..], &["--target", wasm::TARGET, "-p", PAGE_PACKAGE, "-p", API_PACKAGE]].concat();
-    let xtask = [&["--all-targets"], &XTASK_PACKAGE[..]].concat();
-    [native, browser, xtask].map(|args| clippy(&args)).into_iter().collect()
+    // `--all-targets` would also check the libraries without unit tests twice.
+    let host = [&["--profile", profile, "--tests", "--examples"], &PRODUCT_PACKAGES[..]].concat();
+    let browser = vec!["--profile", profile, "--target", wasm::TARGET, "-p", "netsplit-interpreter"];
+    let xtask = [&["--tests"], &XTASK_PACKAGE[..]].concat();
+    [host, browser, xtask].map(|args| clippy(&args)).into_iter().collect()
+}
+
+/// Lints the frontends for their own targets and without their tests, which finds code that only tests use.
+pub fn frontends(profile: &str) -> Result {
+    clippy(&[&["--profile", profile, "--bin", "netsplit"], &PRODUCT_PACKAGES[..]].concat())?;
+    clippy(&["--profile", profile, "--target", wasm::TARGET, "-p", PAGE_PACKAGE, "-p", API_PACKAGE])
 }
 
 /// Runs Clippy with these Cargo arguments. Warnings are errors.

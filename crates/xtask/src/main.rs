@@ -76,11 +76,12 @@ Build:
   shots [NAME…]                 Take screenshots for tests/browser/shots/ and the README
 
 Test:
-  test [OPTIONS]                Check formatting and lints, then run the native and browser tests
+  test [OPTIONS]                Check formatting and lints, then run a sample of the native and browser tests
                                 --quick: skip the browser, and compile incrementally
-                                --all: test the optimized page, and add the slow checks
+                                --all: run every check, with the optimized page in the full browser (needs Python 3)
                                 --only GROUP: run one of lints, native, browser, wasmtime, extras and trunk
-  test SYSTEM                   Run the native tests of one system, such as kafka
+                                --only browser NAME…: run every test in tests/browser/NAME.test.mjs
+  test SYSTEM                   Run all native tests of one system, such as kafka
   soak [SECONDS] [ARGS]         Run random fault schedules for SECONDS per algorithm (default: 60). Then, unless
                                 SECONDS is 0, run the other tests with all seeds, fault matrix cells and lessons
   theory                        Compare results with queueing theory, ten million jobs each (takes minutes)
@@ -224,8 +225,10 @@ fn test(mut flags: Flags) -> Result {
         (false, true) => Level::All,
     };
     let only = flags.take_value("--only")?;
+    let is_file_name = |arg: &mut String| only.as_deref() == Some("browser") && !arg.starts_with('-');
+    let browser_tests: Vec<String> = flags.0.extract_if(.., is_file_name).collect();
     flags.finish()?;
-    checks::run_checks(level, only.as_deref())
+    checks::run_checks(level, only.as_deref(), &browser_tests)
 }
 
 /// Runs a folder of PromQL test files.

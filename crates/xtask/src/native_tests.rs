@@ -4,6 +4,7 @@
 //! module runs several programs at once.
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 use std::process::{Command, Stdio};
@@ -12,7 +13,7 @@ use serde_json::Value;
 
 use crate::Result;
 use crate::shell::{capture_output, cargo, command, in_parallel, log, run};
-use crate::workspace::{PRODUCT_PACKAGES, XTASK_PACKAGE, root};
+use crate::workspace::{ALL_CASES, PRODUCT_PACKAGES, XTASK_PACKAGE, root};
 
 /// A command that runs tests, and its name in the log.
 pub struct TestProgram {
@@ -20,12 +21,23 @@ pub struct TestProgram {
     command: Command,
 }
 
+/// Leaves out the packages whose unit tests only `--all` builds, because compiling them a second time takes minutes.
+/// Excluding lab would turn off its default feature, and so recompile it after all.
+const WITHOUT_SLOW_PACKAGES: [&str; 3] =
+    ["--exclude=netsplit-system-*", "--exclude=netsplit-lab", "--features=netsplit-lab/default"];
+
 /// Compiles the product's tests. Returns their programs, largest first, because those also take longest.
-pub fn build(profile: &str) -> Result<Vec<TestProgram>> {
-    let mut build = cargo();
-    build.args(["test", "--no-run", "--message-format=json-render-diagnostics", "--profile", profile]);
-    let messages = capture_output(build.args(PRODUCT_PACKAGES).stderr(Stdio::inherit()))?;
-    let mut programs: Vec<TestProgram> = messages.lines().filter_map(parse_test_program).collect();
+pub fn build(profile: &str, runs_all: bool) -> Result<Vec<TestProgram>> {
+    let selections: &[&[&str]] = if runs_all { &[&[]] } else { &[&["--test=*"], &WITHOUT_SLOW_PACKAGES] };
+    let mut programs = BTreeMap::new();
+    for selection in selections {
+        let mut build = cargo();
+        build.args(["test", "--no-run", "--message-format=json-render-diagnostics", "--profile", profile]);
+        let messages =
+            capture_output(build.args(PRODUCT_PACKAGES).args(*selection).stderr(Stdio::inherit()))?;
+        programs.extend(messages.lines().filter_map(parse_test_program).map(|it| (it.name.clone(), it)));
+    }
+    let mut programs: Vec<TestProgram> = programs.into_values().collect();
     programs.sort_by_cached_key(|program| {
         Reverse(fs::metadata(program.command.get_program()).map_or(0, |metadata| metadata.len()))
     });
@@ -43,12 +55,23 @@ fn parse_test_program(message: &str) -> Option<TestProgram> {
     Some(TestProgram { name: source.strip_prefix(root()).unwrap_or(source).display().to_string(), command })
 }
 
-/// Runs `programs`, the doctests and xtask's own tests, with these environment variables.
-pub fn run_all(mut programs: Vec<TestProgram>, profile: &str, env_vars: &[(&str, &str)]) -> Result {
-    let doctests = [&["--doc", "--profile", profile], &PRODUCT_PACKAGES[..]].concat();
-    programs.push(TestProgram { name: "doctests".into(), command: cargo_test_command(&doctests) });
+/// Runs `programs` and xtask's own tests. Unless `runs_all` is set, large tests take a sample, and the slow tests and
+/// the doctests are left out.
+pub fn run_tests(mut programs: Vec<TestProgram>, profile: &str, runs_all: bool) -> Result {
+    if runs_all {
+        let doctests = [&["--doc", "--profile", profile], &PRODUCT_PACKAGES[..]].concat();
+        programs.push(TestProgram { name: "doctests".into(), command: cargo_test_command(&doctests) });
+    } else {
+        for program in &mut programs {
+            program.command.args(slow_tests().map(|name| format!("--skip={name}")));
+        }
+    }
     programs.push(TestProgram { name: "xtask".into(), command: cargo_test_command(&XTASK_PACKAGE) });
-    run_programs(programs, env_vars)
+    run_programs(programs, runs_all.then_some(ALL_CASES).as_slice())
+}
+
+fn slow_tests() -> impl Iterator<Item = &'static str> {
+    include_str!("../slow-tests.txt").lines().filter(|line| !line.is_empty() && !line.starts_with('#'))
 }
 
 /// Prints the output of each program when it ends. Fails with the names of the programs that failed.
@@ -91,9 +114,9 @@ pub fn run_system(system: &str) -> Result {
     Ok(())
 }
 
-/// Runs `cargo test` with these arguments.
+/// Runs `cargo test` with these arguments, and with all cases of each test.
 pub fn cargo_test(args: &[&str]) -> Result {
-    run(&mut cargo_test_command(args))
+    run(cargo_test_command(args).envs([ALL_CASES]))
 }
 
 fn cargo_test_command(args: &[&str]) -> Command {
@@ -105,6 +128,7 @@ fn cargo_test_command(args: &[&str]) -> Command {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::workspace::files_in;
 
     #[test]
     fn only_executables_with_a_test_harness_are_test_programs() {
@@ -121,6 +145,21 @@ mod tests {
         let program = message(true).unwrap();
         assert_eq!(program.name, "crates/cli/src/main.rs");
         assert_eq!(program.command.get_current_dir(), Some(root().join("crates/cli").as_path()));
+    }
+
+    #[test]
+    fn every_slow_test_still_exists() {
+        let sources = ["crates/cli/tests", "crates/lab/tests", "crates/protocols", "crates/scenario/tests"]
+            .map(|folder| {
+                let folder = root().join(folder);
+                let files = files_in(&folder).unwrap().into_iter().filter(|file| file.ends_with(".rs"));
+                files.map(|file| fs::read_to_string(folder.join(file)).unwrap()).collect::<String>()
+            });
+        for path in slow_tests() {
+            let name = path.trim_end_matches("::").rsplit("::").next().unwrap();
+            let item = if path.ends_with("::") { format!("mod {name};") } else { format!("fn {name}()") };
+            assert!(sources.iter().any(|source| source.contains(&item)), "slow-tests.txt lists {path}");
+        }
     }
 
     #[test]

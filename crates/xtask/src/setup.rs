@@ -41,12 +41,12 @@ pub fn ensure_rustfmt_and_clippy() -> Result {
     Ok(())
 }
 
-/// Installs Python 3 if it is missing. The tests of `netsplit maelstrom` run nodes that are written in it.
+/// Installs Python 3 if it is missing. The slow tests of `netsplit maelstrom` run nodes that are written in it.
 pub fn ensure_python() -> Result {
     if find_on_path("python3").is_some() || try_apt_install("Python", &["python3"])? {
         return Ok(());
     }
-    Err("the tests need `python3`, but it was not found. Install it from https://www.python.org".into())
+    Err("`--all` needs `python3`, but it was not found. Install it from https://www.python.org".into())
 }
 
 /// Returns the path of the wasm-opt script, which runs in Node.js.

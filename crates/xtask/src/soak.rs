@@ -5,7 +5,7 @@ use std::process::Command;
 use crate::shell::{self, cargo, log};
 use crate::wasm::BuildMode;
 use crate::workspace::{JIT_INTERPRETER, PRODUCT_PACKAGES};
-use crate::{Result, browser, page};
+use crate::{Result, browser, page, setup};
 
 const DEFAULT_SECONDS: &str = "60";
 /// The beginnings of the test names in `crates/lab/tests/all/search/benchmark.rs`.
@@ -43,7 +43,9 @@ pub fn run(args: &[String]) -> Result {
     log("soak: running the browser tests on every lesson and every algorithm");
     page::build(BuildMode::Release, None)?;
     page::build_api(BuildMode::Release)?;
-    browser::run_chromium_tests(&[("NETSPLIT_SOAK", "1")]).map(drop)
+    let mut env_vars = browser::page_environment(setup::ensure_headless_chrome()?)?;
+    env_vars.push(("NETSPLIT_SOAK", "1".into()));
+    browser::run_chromium_tests(&browser::select_test_files(&[])?, env_vars).map(drop)
 }
 
 /// Runs `cargo xtask theory`, which compares the load balancers with queueing theory.

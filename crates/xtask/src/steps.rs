@@ -1,6 +1,5 @@
 //! Runs a series of steps, continues after a failure, and ends with a table of results and durations.
 
-use std::thread;
 use std::time::Instant;
 
 use crate::Result;
@@ -45,20 +44,6 @@ impl Steps {
             Status::Failed(error)
         });
         self.finished.push(FinishedStep { name, seconds: start.elapsed().as_secs_f64(), status });
-    }
-
-    /// Runs two sequences of steps at the same time, and waits for both.
-    pub fn run_in_parallel(
-        &mut self,
-        background: impl FnOnce(&mut Self) + Send,
-        foreground: impl FnOnce(&mut Self),
-    ) {
-        let mut background_steps = Self::default();
-        thread::scope(|scope| {
-            scope.spawn(|| background(&mut background_steps));
-            foreground(self);
-        });
-        self.finished.append(&mut background_steps.finished);
     }
 
     pub fn has_passed(&self, name: &str) -> bool {

@@ -15,8 +15,8 @@ pub const PRODUCT_PACKAGES: [&str; 3] = ["--workspace", "--exclude", "xtask"];
 /// The Cargo arguments that select xtask, in the profile that it has already been compiled with.
 pub const XTASK_PACKAGE: [&str; 4] = ["-p", "xtask", "--profile", "xtask"];
 
-/// The environment variable that tells tests to run the cases that the default check leaves out.
-pub const ALL_CHECKS_VAR: &str = "NETSPLIT_ALL";
+/// The environment variable, with its value, that tells tests to run the cases that the default check leaves out.
+pub const ALL_CASES: (&str, &str) = ("NETSPLIT_ALL", "1");
 
 /// The Cargo arguments that select the JavaScript interpreter with Wasmtime, which takes minutes to build.
 pub const JIT_INTERPRETER: [&str; 4] = ["-p", "netsplit-interpreter", "--features", "jit"];

@@ -9,8 +9,7 @@ use super::*;
 /// that cost no range its quorum.
 fn fail_every_pair(tokens: i64, allocated: bool) -> (f64, f64) {
     let params = [("num_tokens", Value::Int(tokens)), ("allocate_tokens", Value::Bool(allocated))];
-    let sim =
-        engine::monitored(cluster(&SetupBuilder::new(&CASSANDRA).nodes(12).params(&params).build()));
+    let sim = engine::monitored(cluster(&SetupBuilder::new(&CASSANDRA).nodes(12).params(&params).build()));
     let ring = &sim.nodes()[0].server().expect("a node").ring;
     let (mut sum, mut harmless, mut pairs) = (0.0, 0, 0);
     for a in 0..12 {
