@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { QUIZ, QUIZ_FILE, answer, completeSteps, primaryButton, reachGoal, stepIsOpen, totals } from './quiz.mjs';
 import { slowTest } from './slow.mjs';
-import { CLI, ready, shot, suite } from './support.mjs';
+import { CLI, drawn, ready, shot, suite } from './support.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
@@ -60,7 +60,9 @@ test('a result survives a break, passes grading, and opens for someone else with
   await page.reload();
   assert.deepEqual(await totals(page), ['4 of 5', '1 of 2']);
   await page.locator('.result-form label input').pressSequentially('Zoë');
-  await page.getByText('Loading…').waitFor();
+  // A change of theme makes the page render.
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await drawn(page);
   await page.keyboard.type(' ');
   finishDownload();
   const link = await copyResultLink(page, 'Park');

@@ -25,10 +25,15 @@ const noViolations = async (page) => assert.deepEqual(
   (await axe(page)).map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`), []);
 
 /** Returns the position on the screen of the first dot for an end-to-end problem. */
-const flaggedDot = (page) => page.locator('.build-requests .flagged[d^=M]').evaluate((path) => {
-  const { x, y } = path.getPointAtLength(0).matrixTransform(path.getScreenCTM());
-  return [x, y];
-});
+async function flaggedDot(page) {
+  // The dots move until the run has reached the link's cursor and the timeline has been drawn at its new size.
+  await page.locator('[data-time="11000000000"] .timeline-toggle[aria-expanded=true]').waitFor();
+  await drawn(page);
+  return page.locator('.build-requests .flagged[d^=M]').evaluate((path) => {
+    const { x, y } = path.getPointAtLength(0).matrixTransform(path.getScreenCTM());
+    return [x, y];
+  });
+}
 
 test('a dot in the timeline opens its trace, from which any other request can be reached', async () => {
   const { page, errors } = await site.open(ORDERS, STILL);
@@ -109,8 +114,6 @@ slowTest('a phone traces a request from the tool row, or by tapping its dot', as
   await page.locator('.build-waterfall').waitFor();
   await page.keyboard.press('Escape');
   await expandTimeline(page);
-  // The dots move once the expanded timeline has been measured.
-  await drawn(page);
   await page.touchscreen.tap(...await flaggedDot(page));
   await headline(page, /customers were charged twice/);
   assert.ok(await page.locator('.build-trace').evaluate((trace) => trace.scrollWidth <= trace.clientWidth));
