@@ -5,7 +5,7 @@ use netsplit_lab::catalog::defaults::default_scenario;
 use netsplit_lab::scenario::{Decoded, Duration, Fault, Operation, Scenario, Seed, Target};
 use netsplit_lab::{Branches, Experiment, capabilities_of, scenario};
 use netsplit_scenario::Compare;
-use netsplit_testkit::{quick_or_soak, systems};
+use netsplit_testkit::{quick_or_soak, sample_size, systems};
 use proptest::prelude::*;
 
 const END: u64 = 3_000_000_000;
@@ -105,7 +105,7 @@ fn reopen(branches: &Branches) -> Branches {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: quick_or_soak(32, 64), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: quick_or_soak(sample_size(32) as u32, 64), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn every_branch_matches_a_standalone_run_of_its_document(

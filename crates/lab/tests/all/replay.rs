@@ -4,7 +4,7 @@
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{Action, Duration, Fault, LinkName, Scenario, Target, catalogue::TargetKind};
-use netsplit_testkit::{quick_or_soak, sample, systems};
+use netsplit_testkit::{quick_or_soak, sample, sample_size, systems};
 use proptest::prelude::*;
 
 const END: u64 = 3_000_000_000;
@@ -199,7 +199,7 @@ fn check(algorithm_index: usize, seed: u64, user_actions: &[UserAction]) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: quick_or_soak(64, 200), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: quick_or_soak(sample_size(64) as u32, 200), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn live_injection_equals_replay(

@@ -3,7 +3,7 @@
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{Duration, Fault, Mode, Scenario, Seed};
 use netsplit_lab::{Experiment, default_scenario};
-use netsplit_testkit::{quick_or_soak, systems};
+use netsplit_testkit::{quick_or_soak, sample_size, systems};
 use proptest::prelude::*;
 
 const END: u64 = 4_000_000_000;
@@ -47,7 +47,7 @@ fn assert_same_results(a: &Experiment, b: &Experiment) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: quick_or_soak(32, 96), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: quick_or_soak(sample_size(32) as u32, 96), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn seeking_anywhere_and_playing_on_changes_nothing(

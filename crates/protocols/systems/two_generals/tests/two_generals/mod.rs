@@ -7,7 +7,7 @@ use netsplit_sim::time::SECOND;
 use netsplit_system_two_generals::TWO_GENERALS;
 use netsplit_testkit::results::{counter, first_logged};
 use netsplit_testkit::stories::{run_to_end, story};
-use netsplit_testkit::{SetupBuilder, documents, engine, seeds};
+use netsplit_testkit::{SetupBuilder, documents, engine, quick_or_soak};
 use serde_json::json;
 
 use crate::space_time::diagram;
@@ -22,7 +22,7 @@ fn five_messengers_all_fail_with_the_fifth_power_of_the_capture_probability() {
     let params =
         [("acknowledgments", Value::Int(0)), ("messengers", Value::Int(5)), ("capture", Value::Real(0.3))];
     let (mut lone, mut joint) = (0.0, 0.0);
-    for seed in seeds(100, 10_000).range() {
+    for seed in 0..quick_or_soak(100, 10_000) {
         let setup = SetupBuilder::new(&TWO_GENERALS).seed(seed).datagrams().params(&params).build();
         let mut simulation = (TWO_GENERALS.build)(&setup);
         simulation.run(1_200 * SECOND, u64::MAX);
