@@ -77,7 +77,21 @@ slowTest('at an instant, on an event, on a number, on a fact: playing stops ther
   errors.none();
 });
 
-test('by keys alone', async () => {
+test('a breakpoint survives a reload, and pauses the run', async () => {
+  const { page, errors } = await site.open(RAFT);
+  await page.keyboard.press('b');
+  await list(page).getByLabel('Pause at', { exact: true }).fill('4.5');
+  const saved = await page.evaluate(() => history.state);
+  await page.keyboard.press('Enter');
+  await page.waitForFunction((before) => history.state !== before, saved);
+  await page.reload();
+  await ready(page);
+  await play(page);
+  assert.equal(await now(page), 4_500_000_000);
+  errors.none();
+});
+
+slowTest('by keys alone', async () => {
   const { page, errors } = await site.open(RAFT);
   await page.keyboard.press('b');
   await page.waitForFunction(() => document.activeElement?.getAttribute('aria-label') === 'Type');

@@ -96,6 +96,7 @@ mod tests {
         assert_eq!(read(&mut bank, &[10, 90]), None);
         assert_eq!(read(&mut bank, &[15, 85]), None);
         assert_eq!(read(&mut bank, &[15, 90]), Some(Violation::Total(105)));
+        assert_eq!(read(&mut bank, &[0, 100]), None);
         assert_eq!(read(&mut bank, &[-1, 101]), Some(Violation::Negative(vec![0])));
         assert_eq!(read(&mut bank, &[50, 50, 0]), Some(Violation::Accounts(vec![2])));
         assert_eq!(bank.read(&[(0, Some(100)), (1, None)]), Some(Violation::Missing(vec![1])));

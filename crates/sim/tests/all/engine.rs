@@ -315,6 +315,14 @@ fn each_node_has_its_own_clocks() {
 }
 
 #[test]
+fn a_clock_keeps_its_error_after_it_stops_drifting() {
+    let mut sim = cluster(3, constant_link(1, Datagram), &[Behavior::SendSequence, Behavior::Collect]);
+    sim.schedule_fault(fault(0, Some(500), FaultKind::ClockDrift(100_000.0), 0));
+    sim.run(SECOND, u64::MAX);
+    assert_eq!(sim.core().clock(NodeId(0)), 1_050_000_000);
+}
+
+#[test]
 fn a_fault_on_one_direction_spares_the_other() {
     let received = |kind: &FaultKind, from: u32, directed: bool| {
         let mut sim = cluster(3, constant_link(10, Datagram), &[Behavior::SendSequence, Behavior::Collect]);

@@ -73,4 +73,8 @@ fn the_longest_wait_leaves_out_the_time_in_which_a_fault_is_active() {
     // A fault is active throughout these runs.
     assert_eq!(longest_wait(&crash("0s"), "live", 4), None);
     assert_eq!(longest_wait(&design, "db.live", 4), None);
+    let mut nested = crash("0s");
+    let brief_fault = json!({"at": "1s", "for": "500ms", "kind": "slow", "node": "n2", "factor": 2});
+    nested["faults"].as_array_mut().expect("a list").push(brief_fault);
+    assert_eq!(longest_wait(&nested, "live", 4), None);
 }

@@ -2,3 +2,4 @@
 
 mod fault_cases;
 mod stories;
+mod versions;
