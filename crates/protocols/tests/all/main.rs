@@ -30,6 +30,8 @@ mod chain;
 mod chord;
 #[path = "../../systems/consistent_hashing/tests/consistent_hashing/mod.rs"]
 mod consistent_hashing;
+#[path = "../../systems/crdt/tests/crdt/mod.rs"]
+mod crdt;
 #[path = "../../systems/design/tests/design/mod.rs"]
 mod design;
 #[path = "../../systems/docker/tests/docker/mod.rs"]
@@ -98,5 +100,7 @@ mod spanner;
 mod spark;
 #[path = "../../systems/two_generals/tests/two_generals/mod.rs"]
 mod two_generals;
+#[path = "../../systems/two_phase_commit/tests/two_phase_commit/mod.rs"]
+mod two_phase_commit;
 #[path = "../../systems/zookeeper/tests/zookeeper/mod.rs"]
 mod zookeeper;

@@ -1,3 +1,3 @@
 //! Integration tests of the epidemic algorithms.
 
-mod protocol;
+mod published_figures;

@@ -1,3 +1,3 @@
 //! Integration tests of the failure detectors.
 
-mod protocol;
+mod published_figures;

@@ -1,0 +1,3 @@
+//! Integration tests of two-phase commit.
+
+mod protocol;
