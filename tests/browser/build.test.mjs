@@ -123,7 +123,7 @@ slowTest('a design with the default latency of a file says so, and Compare sets 
   errors.none();
 });
 
-test('parts are added and wired by dragging and clicking, a senseless wire is explained, and edits are undone', async () => {
+slowTest('parts are added and wired by dragging and clicking, a senseless wire is explained, and edits are undone', async () => {
   const { page, errors } = await site.open(linkTo(SHOP));
   await button(page, 'Connect Users to another part').click();
   await card(page, 'db').click();

@@ -50,7 +50,7 @@ const link = async (page) => {
   return text;
 };
 
-slowTest('acting in the past makes a branch and keeps what was there, to the very hash', async () => {
+test('acting in the past makes a branch and keeps what was there, to the very hash', async () => {
   const { page, errors } = await openWithLanes(RAFT);
   await move(page, 20);
   const end = await time(page);
@@ -88,7 +88,7 @@ slowTest('acting in the past makes a branch and keeps what was there, to the ver
   errors.none();
 });
 
-test('a fork that changes nothing has the same hash; it is named, left and taken out by keys', async () => {
+slowTest('a fork that changes nothing has the same hash; it is named, left and taken out by keys', async () => {
   const { page, errors } = await openWithLanes(RAFT);
   await move(page, 10);
   await page.keyboard.press('f');

@@ -187,7 +187,7 @@ slowTest('the counts come from the catalog, and every system is a link', async (
   errors.none();
 });
 
-slowTest('Continue leads to the lesson and to the last run, also after the tab was closed', async () => {
+test('Continue leads to the lesson and to the last run, also after the tab was closed', async () => {
   const { page: earlier, context } = await site.open('', { first: true, fluent: true });
   assert.equal(await earlier.locator('.resume').isVisible(), false);
   await earlier.getByRole('button', { name: 'Slow b4 down' }).click();
@@ -218,7 +218,7 @@ slowTest('Continue leads to the lesson and to the last run, also after the tab w
   assert.equal(await page.locator('.resume').isVisible(), false);
 });
 
-test('Continue goes on after a step that was completed but not left', async () => {
+slowTest('Continue goes on after a step that was completed but not left', async () => {
   const { page } = await site.open('?scenario=lesson-three-words', { fluent: true });
   await page.getByRole('radio', { name: /^It sends a request/ }).check();
   await page.getByRole('button', { name: 'Submit and play' }).click();

@@ -79,7 +79,7 @@ slowTest('a run is kept past the gallery, and from a first visit on', async () =
   visitor.errors.none();
 });
 
-slowTest('Back leads to the run before, whichever way the next one was opened, and to where a first visit began', async () => {
+test('Back leads to the run before, whichever way the next one was opened, and to where a first visit began', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader&autoplay=0');
   await crash(page, 'n3');
   await page.waitForTimeout(300);

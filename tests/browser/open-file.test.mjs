@@ -195,7 +195,7 @@ slowTest('a file that is dropped while the app is loading opens once it has star
   errors.none();
 });
 
-slowTest('an embed ignores a dropped file and does not navigate to it', async () => {
+test('an embed ignores a dropped file and does not navigate to it', async () => {
   const { page, errors } = await site.open(`${RUN}&embed=1`);
   const files = { 'mine.json': json('My run') };
   assert.ok(await drag(page, 'dragover', files));

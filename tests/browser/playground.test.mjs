@@ -275,7 +275,7 @@ slowTest('a list shows what holds, also after an undo', async () => {
   errors.none();
 });
 
-slowTest('a fault from the list of all faults', async () => {
+test('a fault from the list of all faults', async () => {
   const { page, errors } = await site.open();
   await pause(page);
   await choose(page, 'n2', 'More faults', 'All faults');
@@ -375,7 +375,7 @@ slowTest('each way in which a link can be bad is told apart', async () => {
   await visitor.getByRole('alertdialog').waitFor({ state: 'detached' });
 });
 
-slowTest('a scenario that cannot run names each fault with its path', async () => {
+test('a scenario that cannot run names each fault with its path', async () => {
   const { page } = await site.open();
   const document = { version: 1, system: { pattern: 'leader_election', algorithm: 'raft', nodes: 999 }, surprise: true };
   const refused = await page.evaluate(async ({ document, api }) => {

@@ -1,6 +1,7 @@
 // The small static page of each scenario: there, readable without a script, and a way into the run.
 
 import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { slowTest } from './slow.mjs';
 import { gallery, ready, suite } from './support.mjs';
 
@@ -23,7 +24,7 @@ slowTest('scenarios have pages, with what previews show', async () => {
   errors.none();
 });
 
-slowTest('its link opens that run', async () => {
+test('its link opens that run', async () => {
   const { page, errors } = await site.page();
   await page.goto(`${site.server.url}scenario/no-quorum/`);
   await page.getByRole('link', { name: 'Open in the simulator' }).click();

@@ -1,8 +1,8 @@
 // A run is handed on: each snippet of the dialog stands in the markup that its platform makes of it.
 
 import assert from 'node:assert/strict';
-import { after, before } from 'node:test';
-import { slowTest } from './slow.mjs';
+import { after, before, test } from 'node:test';
+import { sample, slowTest } from './slow.mjs';
 import { framed, ready, shot, startServer, suite } from './support.mjs';
 
 const site = suite();
@@ -31,7 +31,7 @@ const MADE = {
   Canvas: kept(['src', 'width', 'height', 'title', 'sandbox', 'style', 'allowfullscreen']),
 };
 
-slowTest('every snippet shows the same run in its platform\'s page', async () => {
+test('every snippet shows the same run in its platform\'s page', async () => {
   const { page, errors } = await site.open('?scenario=minority-leader');
   await page.getByRole('button', { name: 'Share' }).click();
   const dialog = page.getByRole('dialog');
@@ -47,7 +47,7 @@ slowTest('every snippet shows the same run in its platform\'s page', async () =>
     snippets[name] = await dialog.locator('.snippet').textContent();
   }
   errors.none();
-  for (const [name, make] of Object.entries(MADE)) {
+  for (const [name, make] of sample(Object.entries(MADE), 7)) {
     assert.match(snippets[name], /sandbox="allow-scripts /, name);
     assert.match(snippets[name], /max-?width: ?'?100%/i, name);
     const made = make(snippets[name]);

@@ -1,12 +1,12 @@
 // The engine stops with an error: the page says so.
 
 import assert from 'node:assert/strict';
-import { slowTest } from './slow.mjs';
+import { test } from 'node:test';
 import { suite } from './support.mjs';
 
 const site = suite({}, { traps: true });
 
-slowTest('a stop of the engine is shown with the link that reproduces it', async () => {
+test('a stop of the engine is shown with the link that reproduces it', async () => {
   const { page } = await site.open();
   await page.waitForFunction(() => Number(document.querySelector('[aria-label="Timeline"]')?.getAttribute('aria-valuenow')) >= 2.05);
   await page.evaluate(async () => {

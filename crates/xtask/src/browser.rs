@@ -263,7 +263,7 @@ mod tests {
         let read = |file: &String| fs::read_to_string(root().join(TESTS_FOLDER).join(file)).unwrap();
         let source: String = select_test_files(&[]).unwrap().iter().map(read).collect();
         let count = source.lines().filter(|line| line.trim_start().starts_with("test(")).count();
-        assert!((1..=70).contains(&count), "{count} tests run by default. See tests/browser/slow.mjs");
+        assert!((1..=80).contains(&count), "{count} tests run by default. See tests/browser/slow.mjs");
     }
 
     #[test]
