@@ -86,7 +86,7 @@ jobs:
         with:
           path: dist
 
-  # The tests run only on Linux, but a release also has the command for these platforms.
+  # The tests run only on Linux, but a release also includes binaries for these platforms.
   command:
     name: check the command on ${{ matrix.runner }}
     strategy:

@@ -24,7 +24,6 @@ jobs:
       id-token: write
 
   page:
-    needs: test
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
@@ -53,7 +52,7 @@ jobs:
           if-no-files-found: error
 
   command:
-    needs: page
+    needs: [test, page]
     strategy:
       matrix:
         include:
@@ -118,6 +117,7 @@ jobs:
       - uses: actions/download-artifact@v4
         with:
           path: release
+          pattern: '{page,command-*}'
           merge-multiple: true
       - run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes release/*
         env:
