@@ -26,6 +26,7 @@ fn sample_step() -> usize {
 }
 
 /// Returns every fourth case, starting with the first. `cargo xtask test --all` and the soak get all of them.
+/// The slowest tests apply it twice, for every sixteenth case.
 pub fn sample<T>(cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
     cases.into_iter().step_by(sample_step())
 }
@@ -35,7 +36,8 @@ pub fn sample_size(count: u64) -> u64 {
     count.div_ceil(sample_step() as u64)
 }
 
-/// Returns the seeds `0..quick`, or `0..soak` if `NETSPLIT_SOAK=1`. The default check samples a `quick` of 100 or more.
+/// Returns the seeds `0..quick`, or `0..soak` if `NETSPLIT_SOAK=1`. If `quick` is 100 or more, the default check runs
+/// a quarter of those seeds.
 pub fn seeds(quick: u64, soak: u64) -> Seeds {
     let quick = if quick < 100 { quick } else { sample_size(quick) };
     Seeds { count: quick_or_soak(quick, soak), soak_count: soak }

@@ -22,7 +22,7 @@ pub struct TestProgram {
 }
 
 /// Leaves out the packages whose unit tests only `--all` builds, because compiling them a second time takes minutes.
-/// Excluding lab would turn off its default feature, and so recompile it after all.
+/// `--features` keeps lab's features the same as in the integration tests, so that Cargo reuses that build.
 const WITHOUT_SLOW_PACKAGES: [&str; 3] =
     ["--exclude=netsplit-system-*", "--exclude=netsplit-lab", "--features=netsplit-lab/default"];
 

@@ -92,8 +92,8 @@ fn required_parts(cx: &Context, msg: &Msg) -> Vec<&'static str> {
     }
 }
 
-/// Returns whether `msg` only stores the text of a field, whose own part has therefore loaded. It must not wait for
-/// other parts, because a render in the meantime would reset the field to its old text.
+/// Returns whether `msg` only reports typing in a field that can appear before the [`EDITING_PARTS`] have loaded. It must
+/// not wait for them, because a render in the meantime would reset the field to its old text.
 fn sets_field_text(msg: &Msg) -> bool {
     screens::is_typing(msg)
         || matches!(

@@ -53,6 +53,7 @@ fn every_algorithm_is_drawn_under_faults() {
             let (min, max, usual) = netsplit_protocols::registry::find(&pattern.id, &algorithm.id)
                 .expect("it is registered")
                 .nodes;
+            // The default check draws only the usual size.
             for nodes in sample([usual, min, max.min(MAX_NODES)]) {
                 let mut document = scenario::record::to_value(&default);
                 document["system"]["nodes"] = json!(nodes);

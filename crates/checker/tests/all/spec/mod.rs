@@ -1,4 +1,4 @@
-//! Compares the checker of each specification with brute force on 100,000 random histories, both with and
+//! Compares the checker of each specification with brute force on many random histories, both with and
 //! without its direct check.
 
 mod generate;
