@@ -1,4 +1,4 @@
-//! What the catalog declares about systems, designs and their settings.
+//! The catalog's declarations of systems, designs and their settings.
 
 mod advice;
 mod declarations;
