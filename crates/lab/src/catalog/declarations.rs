@@ -34,13 +34,22 @@ use crate::i18n::{labels, text};
 pub use netsplit_protocols::registry::{PROMISE_FUNCTIONS, folder, index as algorithm_index};
 
 /// The version of the simulator's behavior. Increment it whenever the trace of an unchanged scenario changes.
-pub const ENGINE_SEMANTICS: u32 = 6;
+pub const ENGINE_SEMANTICS: u32 = 7;
 
 /// Returns whether the engine with this semantics number runs a scenario as the current engine does.
 pub(crate) fn runs_as_current_engine(engine: u32, scenario: &Scenario) -> bool {
-    // Engine 5 differs only after a restart.
     let mut faults = scenario.faults.iter().chain(scenario.branches.iter().flat_map(|branch| &branch.faults));
-    engine == ENGINE_SEMANTICS || (engine == 5 && faults.all(|fault| fault.kind != "restart"))
+    // Engine 6 changed restarts, and engine 7 changed TCP after a power cut. Recorded processes exchange datagrams.
+    let has_power_cut =
+        faults.clone().any(|fault| fault.params.get("host").is_some_and(|host| *host == true));
+    let oldest_equivalent = if has_power_cut && scenario.system.recording().is_none() {
+        7
+    } else if faults.any(|fault| fault.kind == "restart") {
+        6
+    } else {
+        5
+    };
+    (oldest_equivalent..=ENGINE_SEMANTICS).contains(&engine)
 }
 
 /// Returns the capabilities of the scenario's system.

@@ -179,6 +179,9 @@ impl Engine<'_> {
         if self.core.nodes[index].incarnation() > 0 {
             self.core.resolve_half_open(NodeId(node));
         }
+        if std::mem::take(&mut self.core.machines[index].was_off) {
+            self.core.reset_old_segments(NodeId(node));
+        }
     }
 
     /// Ends a node's process, and discards its connections, work, open operations and in-memory state.
@@ -191,6 +194,7 @@ impl Engine<'_> {
             self.core.drop_send_buffers(NodeId(node));
         }
         self.core.machines[index].starts_at = None;
+        self.core.machines[index].was_off |= silent;
         if !self.core.nodes[index].up {
             self.core.nodes[index].silent |= silent;
             return;

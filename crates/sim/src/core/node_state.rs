@@ -201,6 +201,8 @@ pub(crate) struct Machine {
     pub max_supervisor_delay: Nanos,
     /// Whether the process is down because it called [`Context::halt`](crate::Context::halt).
     pub has_halted: bool,
+    /// Whether the machine has been without power since its process last ran.
+    pub was_off: bool,
 }
 
 impl Machine {
@@ -219,6 +221,7 @@ impl Machine {
             starts_at: None,
             max_supervisor_delay: 0,
             has_halted: false,
+            was_off: false,
         }
     }
 

@@ -343,8 +343,8 @@ impl Core {
 
     /// Resolves the half-open connections to a node that has just restarted.
     ///
-    /// A peer with keepalives receives a reset, and loses what it sent in the meantime. Any other peer
-    /// continues on a new connection without noticing.
+    /// A peer with keepalives receives a reset, and loses what it sent in the meantime. A peer that has
+    /// sent nothing continues on a new connection without noticing.
     pub(crate) fn resolve_half_open(&mut self, node: NodeId) {
         for peer in (0..self.streams.len() as u32).map(NodeId) {
             let has_keepalive = self.keepalive_timeout(peer, node).is_some();
@@ -355,6 +355,24 @@ impl Core {
             let was_half_open = stream.is_some_and(|stream| std::mem::take(&mut stream.half_open));
             if was_half_open && has_keepalive {
                 self.break_stream(peer, node, self.reset_arrival(node, peer));
+            }
+        }
+    }
+
+    /// Resets the connections that still have segments for a machine that has just come back from a power cut.
+    ///
+    /// A rebooted host does not know its old connections, and answers their segments with a reset (RFC 9293,
+    /// section 3.5.1). The sender learns this at once instead of at its next retransmission, because a stream also
+    /// carries its replies on the connections that the new process opens. A message with a dedicated connection
+    /// causes no reset: its sender is still connecting, or has given up.
+    pub(crate) fn reset_old_segments(&mut self, node: NodeId) {
+        for slot in 0..self.slots.len() {
+            let event = self.slots[slot];
+            let is_segment = event.kind == EventKind::Message && event.on_stream && event.node == node.0;
+            let has_dedicated_connection = event.aux != 0;
+            let sender = NodeId(event.peer);
+            if is_segment && !has_dedicated_connection && event.epoch == self.stream_mut(sender, node).epoch {
+                self.break_stream(sender, node, self.now);
             }
         }
     }

@@ -164,7 +164,7 @@ fn a_keepalive_timeout_closes_a_silent_connection() {
 }
 
 #[test]
-fn a_rebooted_machine_resets_keepalive_connections() {
+fn a_rebooted_machine_resets_its_old_connections() {
     for keepalive in [None, Some(5 * SECOND)] {
         let mut sim = crate::common::cluster_with(
             3,
@@ -178,15 +178,10 @@ fn a_rebooted_machine_resets_keepalive_connections() {
         sim.run(2_499 * MILLISECOND, u64::MAX);
         assert!(sim.nodes()[0].lost_peers.is_empty(), "a dead machine is silent");
         sim.run(1_000 * SECOND, u64::MAX);
-        assert_eq!(
-            sim.nodes()[0].lost_peers.len(),
-            usize::from(keepalive.is_some()),
-            "only a peer with keepalives is notified, and only once"
-        );
-        // Without keepalives, the messages sent during the outage reach the new incarnation.
+        assert_eq!(sim.nodes()[0].lost_peers, [1], "the sender is notified once");
+        // The messages that were sent during the outage never reach the new process.
         let received = &sim.nodes()[1].received;
-        let first = if keepalive.is_some() { 2_499 } else { 499 };
-        assert!(received[0].abs_diff(first) < 20, "{}", received[0]);
+        assert!(received[0].abs_diff(2_499) < 20, "{}", received[0]);
         assert!(received.windows(2).all(|pair| pair[1] == pair[0] + 1), "in order, and nothing is missing");
     }
 }

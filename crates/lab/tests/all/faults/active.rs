@@ -108,6 +108,18 @@ fn only_a_run_with_a_restart_may_have_changed_since_engine_5() {
 }
 
 #[test]
+fn only_a_run_with_a_power_cut_may_have_changed_since_engine_6() {
+    let warnings = |host: bool| {
+        let faults = json!([{"at": "1s", "kind": "crash", "node": "n1", "host": host}]);
+        let semantics = json!({"engine": 6, "algorithm": 1});
+        let scenario =
+            json!({"duration": "3s", "system": "crdt_set", "semantics": semantics, "faults": faults});
+        documents::open(&scenario).diagnostics().document_warnings().len()
+    };
+    assert_eq!(warnings(true), warnings(false) + 1);
+}
+
+#[test]
 fn a_fault_stays_active_until_something_ends_it() {
     // The restart comes too early for the crash, and does nothing for a disk.
     let faults = json!([
