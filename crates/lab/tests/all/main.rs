@@ -24,6 +24,7 @@ mod faults;
 mod figures;
 mod frames;
 mod gallery;
+mod group_commit;
 mod inspector;
 mod instances;
 mod intervals;

@@ -27,6 +27,7 @@ pub struct Durable<E, W> {
     synced_ticket: u64,
     /// Whether anything has been written since the latest sync was requested.
     dirty: bool,
+    has_group_commit: bool,
     refused_writes: Vec<W>,
     /// Deferred effects in order, each with the ticket that it waits for.
     deferred: Vec<(u64, E)>,
@@ -38,6 +39,7 @@ impl<E, W> Default for Durable<E, W> {
             requested_ticket: 0,
             synced_ticket: 0,
             dirty: false,
+            has_group_commit: false,
             refused_writes: Vec::new(),
             deferred: Vec::new(),
         }
@@ -51,6 +53,12 @@ impl<E, W: Clone> Durable<E, W> {
     pub fn in_group(group: u32) -> Self {
         let base_ticket = u64::from(group) << TICKET_GROUP_SHIFT;
         Self { requested_ticket: base_ticket, synced_ticket: base_ticket, ..Self::default() }
+    }
+
+    /// Makes the writes that arrive during a sync share the next one. See [`Context::group_sync`].
+    #[must_use]
+    pub fn with_group_commit(self) -> Self {
+        Self { has_group_commit: true, ..self }
     }
 
     /// Returns the number of writes that are waiting for space on a full disk.
@@ -86,7 +94,11 @@ impl<E, W: Clone> Durable<E, W> {
     fn sync<M: Message, T: Copy>(&mut self, ctx: &mut Context<'_, M, T, W>) {
         self.dirty = false;
         self.requested_ticket += 1;
-        ctx.sync(self.requested_ticket);
+        if self.has_group_commit {
+            ctx.group_sync(self.requested_ticket);
+        } else {
+            ctx.sync(self.requested_ticket);
+        }
     }
 
     /// Returns `effect` for the caller to run if all earlier writes are durable. Otherwise defers it until

@@ -34,6 +34,8 @@ pub(crate) struct Disk {
     dirty_since: Nanos,
     /// The number of syncs started so far.
     syncs: u64,
+    /// When the device begins the latest of them.
+    last_sync_begins: Nanos,
     /// The slots of the syncs that are waiting for a stall to end.
     pub(crate) stalled_syncs: Vec<u32>,
 }
@@ -81,8 +83,24 @@ impl Core {
         let bits = draw::keyed(draw::join(key, SYNC.0), disk.syncs);
         let duration = self.meta[node.index()].sync.sample(bits);
         disk.syncs += 1;
-        let at = disk.free_at.max(self.now).saturating_add(duration);
-        disk.free_at = at;
+        disk.last_sync_begins = disk.free_at.max(self.now);
+        disk.free_at = disk.last_sync_begins.saturating_add(duration);
+        self.report_sync_when_idle(node, ticket, before);
+    }
+
+    /// Adds all writes so far to a sync that the device has not begun yet, or else starts one.
+    pub(crate) fn disk_group_sync(&mut self, node: NodeId, ticket: u64) {
+        let disk = &self.machines[node.index()].disk;
+        if disk.last_sync_begins > self.now {
+            self.report_sync_when_idle(node, ticket, disk.written);
+        } else {
+            self.disk_sync(node, ticket);
+        }
+    }
+
+    /// Schedules the completion of a sync for when the device has finished its queued operations.
+    fn report_sync_when_idle(&mut self, node: NodeId, ticket: u64, before: u64) {
+        let at = self.machines[node.index()].disk.free_at;
         let slot = self.allocate();
         // A sync reuses the `sent` and `aux` fields for its number of writes and its ticket.
         let event = Event { sent: before, aux: ticket, ..self.local_event(EventKind::Synced, node) };
@@ -137,7 +155,7 @@ impl Core {
     /// Discards the pending disk operations of a process that has ended.
     pub(crate) fn abandon_syncs(&mut self, node: NodeId) {
         let disk = &mut self.machines[node.index()].disk;
-        disk.free_at = 0;
+        (disk.free_at, disk.last_sync_begins) = (0, 0);
         for slot in std::mem::take(&mut disk.stalled_syncs) {
             self.release(slot);
         }

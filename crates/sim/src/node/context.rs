@@ -242,6 +242,12 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
         self.core.disk_sync(self.me, ticket);
     }
 
+    /// Like [`Context::sync`], with group commit: all calls that are made while one sync is running share the next
+    /// one. [`Node::synced`] is still called for each `ticket`, in order.
+    pub fn group_sync(&mut self, ticket: u64) {
+        self.core.disk_group_sync(self.me, ticket);
+    }
+
     /// Syncs a file that is not modeled in [`Storage`], such as a small checkpoint.
     ///
     /// This takes as long as [`Context::sync`], stalls with the disk and also calls [`Node::synced`], but it

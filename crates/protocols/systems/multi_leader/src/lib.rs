@@ -62,7 +62,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 /// Asynchronous multi-leader replication.
 pub static MULTI_LEADER: Algorithm = Algorithm {
     id: "multi_leader",
-    semantics: 2,
+    semantics: 3,
     also: &[EVENTUAL_CONSISTENCY],
     nodes: (2, state::MAX_SITES as u32, 3),
     params: Config::TABLE,

@@ -92,7 +92,7 @@ impl Site {
             me,
             site_count: sites,
             state: SiteState::default(),
-            disk: Durable::default(),
+            disk: Durable::default().with_group_commit(),
             durable_end: 0,
             channels,
             dropped: 0,

@@ -67,7 +67,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
 /// Single-leader replication.
 pub static SINGLE_LEADER: Algorithm = Algorithm {
     id: "single_leader",
-    semantics: 4,
+    semantics: 5,
     nodes: netsplit_parts::ranges::SINGLE_LEADER_NODES,
     params: Config::TABLE,
     aliases: aliases::ALIASES,

@@ -185,7 +185,11 @@ impl Server {
     pub(super) fn after_sync(&mut self, action: AfterSync, ctx: &mut Ctx<'_, Self>) {
         self.ticket += 1;
         self.syncing.push((self.ticket, action));
-        ctx.sync(self.ticket);
+        if self.rules.is_classic {
+            ctx.sync(self.ticket);
+        } else {
+            ctx.group_sync(self.ticket);
+        }
     }
 
     /// Whether no sync is in progress.

@@ -1,4 +1,7 @@
 //! How the log reaches the disk: at once, through the WAL writer, or not at all while the disk is full.
+//!
+//! Commits that arrive during a sync share the next one, as in PostgreSQL's `XLogFlush` and MySQL's `ordered_commit`. A
+//! sync does not wait for more commits, because `commit_delay` and `binlog_group_commit_sync_delay` default to 0.
 
 use netsplit_sim::node::Ctx;
 use netsplit_sim::time::{Nanos, SECOND};

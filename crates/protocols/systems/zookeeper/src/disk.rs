@@ -123,11 +123,12 @@ impl Server {
         }
     }
 
+    /// Syncs the log. Transactions that queue up during one flush share the next, as in `SyncRequestProcessor`.
     pub(super) fn sync(&mut self, ctx: &mut ZkCtx<'_>) {
         if self.pending.dirty {
             self.pending.dirty = false;
             self.pending.last_ticket += 1;
-            ctx.sync(self.pending.last_ticket);
+            ctx.group_sync(self.pending.last_ticket);
         }
     }
 

@@ -76,7 +76,7 @@ pub static ZOOKEEPER: Algorithm = Algorithm {
     id: "zookeeper",
     pattern: LEADER_ELECTION,
     also: &[REPLICATION],
-    semantics: 4,
+    semantics: 5,
     params: Config::TABLE,
     aliases: aliases::ALIASES,
     leader: netsplit_parts::record::Leader::Marked("server"),
