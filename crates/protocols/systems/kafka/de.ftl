@@ -35,6 +35,11 @@ kafka-param-processing = Verarbeitungszeit pro Record
     .help = Wie lange ein Consumer braucht, um einen Record zu verarbeiten.
 kafka-param-max-poll = Maximale Records pro Poll
     .help = Wie viele Records ein Poll höchstens an den Consumer liefert (max.poll.records).
+kafka-param-offset-reset = Offset-Reset
+    .help = Wo ein Consumer beginnt, wenn seine Gruppe noch keinen Offset committet hat (auto.offset.reset). Standardmäßig springt er ans Ende der Partition, außer er schreibt Ergebnisse oder gehört zu einem Entwurf.
+    .default = Standard
+    .latest = Am Ende
+    .earliest = Am Anfang
 kafka-param-sharing = Zuweisung der Partitionen
     .help = Wie Consumer ihre Partitionen erhalten. Ein Eager Rebalance hält die ganze Gruppe an, ein kooperatives entzieht nur die Partitionen, die umziehen. Mit group.protocol=consumer berechnet der Koordinator die Zuweisung.
     .assigned = Manuell

@@ -35,6 +35,11 @@ kafka-param-processing = Processing time per record
     .help = How long a consumer takes to process one record.
 kafka-param-max-poll = Maximum records per poll
     .help = The maximum number of records that one poll returns to a consumer (max.poll.records).
+kafka-param-offset-reset = Offset reset
+    .help = Where a consumer starts if its group has no committed offset (auto.offset.reset). By default, it skips to the end of the partition, unless it writes results or is part of a design.
+    .default = Default
+    .latest = Latest
+    .earliest = Earliest
 kafka-param-sharing = Partition assignment
     .help = How consumers get their partitions. An eager rebalance stops the whole group, whereas a cooperative one revokes only the partitions that move. With group.protocol=consumer, the coordinator computes the assignment.
     .assigned = Manual

@@ -35,6 +35,11 @@ kafka-param-processing = Tiempo de proceso por registro
     .help = Lo que tarda un consumidor en procesar un registro.
 kafka-param-max-poll = Máximo de registros por poll
     .help = Número máximo de registros que un poll devuelve al consumidor (max.poll.records).
+kafka-param-offset-reset = Reinicio del offset
+    .help = Dónde empieza un consumidor si su grupo no tiene ningún offset confirmado (auto.offset.reset). Por defecto salta al final de la partición, salvo que escriba resultados o forme parte de un diseño.
+    .default = Predeterminado
+    .latest = Al final
+    .earliest = Al principio
 kafka-param-sharing = Asignación de particiones
     .help = Cómo reciben los consumidores sus particiones. Un rebalanceo eager detiene a todo el grupo; uno cooperativo solo revoca las particiones que se mueven. Con group.protocol=consumer, el coordinador calcula la asignación.
     .assigned = Manual

@@ -17,6 +17,7 @@ pub(super) const ALIASES: &[Alias] = &[
     alias("max.poll.records", "max_poll"),
     alias("max.poll.interval.ms", "poll_interval").unit("ms"),
     alias("session.timeout.ms", "member_session").unit("ms"),
+    alias("auto.offset.reset", "offset_reset"),
     alias("isolation.level", "isolation"),
     alias("transaction.timeout.ms", "transaction").unit("ms"),
     alias("transaction.max.timeout.ms", "transaction_max").unit("ms"),

@@ -40,7 +40,7 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
 const IGNORED_PARAMS: &[Rule] = &[
     ("acks idempotence records", Because("design-ignored-no-publisher", Fact::NoPublisher)),
     ("idempotence", Is("acks", "0 1")),
-    ("commits max_poll sharing join poll_interval member_session", NO_CONSUMER),
+    ("commits offset_reset max_poll sharing join poll_interval member_session", NO_CONSUMER),
     ("join poll_interval member_session", Is("sharing", "assigned")),
     (
         "isolation transaction transaction_min_insync",

@@ -159,14 +159,14 @@ impl Consumer {
         ctx.set_timer(BACKOFF * 5, Timer::Settle);
     }
 
-    /// Starts from the group's committed offsets. A partition without one starts at its end, or at its
-    /// beginning if transactions are used (auto.offset.reset).
+    /// Starts from the group's committed offsets. The `offset_reset` module describes where a partition without
+    /// one starts.
     fn init_positions(&mut self, offsets: &[(u32, u64)], ctx: &mut Ctx<'_, Member>) {
         let mut without_offset_by_leader: Map<u32, Vec<u32>> = Map::new();
         for (partition, position) in self.lines.iter_mut().filter(|(_, position)| position.next.is_none()) {
             if let Some((_, offset)) = offsets.iter().find(|(other, _)| other == partition) {
                 *position = PartitionPosition { next: Some(*offset), until: *offset, last_epoch: None };
-            } else if self.plan.has_transactions() {
+            } else if self.plan.has_transactions() && !self.plan.group_start.skips_records() {
                 position.next = Some(0);
             } else if let Some(leader) = self.metadata.leader(*partition) {
                 without_offset_by_leader.get_or_insert_with(leader, Vec::new).push(*partition);
@@ -457,7 +457,8 @@ impl Role<Member> for Consumer {
                     if let Some(position) =
                         self.lines.get_mut(partition).filter(|position| position.next.is_none())
                     {
-                        *position = PartitionPosition { next: Some(*end), until: *end, last_epoch: None };
+                        let first = self.plan.group_start.first_offset(*end);
+                        *position = PartitionPosition { next: Some(first), until: first, last_epoch: None };
                     }
                 }
                 self.poll(ctx);

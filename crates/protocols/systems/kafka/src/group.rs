@@ -15,10 +15,13 @@ use netsplit_sim::view::Text;
 use super::broker::Broker;
 use super::group_ids::GroupId;
 use super::message::{Code, Kafka, MemberPartitions, MemberStatus};
+use super::offset_reset::GroupStart;
 use super::{Member, Mistake, Sharing, Timer, envelope};
 
 /// group.initial.rebalance.delay.ms.
 const INITIAL_REBALANCE_DELAY: Nanos = 3 * SECOND;
+/// The time in which the members of a group that is already running find each other at the start of a run.
+const RUNNING_GROUP_DELAY: Nanos = SECOND / 20;
 
 /// The state of a group in the classic protocol.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -206,6 +209,11 @@ impl Broker {
             self.group_mut(id).members.insert(from, new_member.clone());
         }
         match self.group(id).stage {
+            Stage::Empty
+                if self.plan.group_start == GroupStart::Running && self.group(id).generation == 0 =>
+            {
+                self.prepare_rebalance(id, RUNNING_GROUP_DELAY, ctx);
+            }
             Stage::Empty => self.prepare_rebalance(id, INITIAL_REBALANCE_DELAY, ctx),
             Stage::Prepares => {}
             Stage::Completes | Stage::Stable => {

@@ -50,6 +50,7 @@ mod message;
 mod metadata;
 mod metadata_cache;
 mod observer;
+mod offset_reset;
 mod offsets;
 mod params;
 mod producer;
@@ -179,6 +180,7 @@ pub struct Plan {
     /// The consumer groups, of which there is at least one.
     groups: Vec<ConsumerGroup>,
     limits: params::Limits,
+    group_start: offset_reset::GroupStart,
 }
 
 impl Plan {
@@ -393,6 +395,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         image,
         partition_of_key,
         keys_per_partition,
+        group_start: offset_reset::GroupStart::of(&setup.settings),
         connectors,
         groups,
         limits,

@@ -10,6 +10,8 @@ use netsplit_parts::declare::{concat, count, duration, switch};
 use netsplit_parts::record::Setup;
 use netsplit_parts::{choices, parameters};
 
+use crate::offset_reset::{GroupStart, StartConfig};
+
 choices! {
     /// The acknowledgment that a producer waits for (`acks`).
     pub enum Acks {
@@ -124,8 +126,10 @@ parameters! {
 }
 
 /// All parameters.
-pub(crate) const PARAMS: &[Param] =
-    &concat::<Param, { Config::TABLE.len() + Limits::TABLE.len() }>(&[Config::TABLE, Limits::TABLE]);
+pub(crate) const PARAMS: &[Param] = &concat::<
+    Param,
+    { Config::TABLE.len() + StartConfig::TABLE.len() + Limits::TABLE.len() },
+>(&[Config::TABLE, Limits::TABLE, StartConfig::TABLE]);
 
 impl Config {
     /// broker.heartbeat.interval.ms. It is 2 s for the default session of 9 s, and scales with the session
@@ -193,7 +197,8 @@ pub fn promises(settings: &Settings) -> Vec<Promise> {
         promise("live", Aspect::Liveness, true, reachable),
     ];
     if config.results() {
-        let is_exactly_once = config.transactional() && !config.unclean;
+        let is_exactly_once =
+            config.transactional() && !config.unclean && !GroupStart::of(settings).skips_records();
         promises.push(promise("exactly_once", Aspect::Consistency, is_exactly_once, no_power_loss));
         let committed = config.isolation == Isolation::Committed;
         promises.push(promise("read_committed", Aspect::Consistency, committed, &[]));

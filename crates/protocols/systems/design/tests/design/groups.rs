@@ -12,7 +12,7 @@ use netsplit_testkit::documents::{advance, open, run};
 use netsplit_testkit::results::{assert_no_broken_promise, metric, verdict};
 use serde_json::{Value, json};
 
-use crate::design::{design, index_of, run_of};
+use crate::design::{design, index_of, run_of, totals};
 
 const TOPIC: usize = 2;
 const EMAIL: usize = 4;
@@ -208,4 +208,19 @@ fn validation_refuses_what_a_queue_cannot_serve() {
     ] {
         assert_eq!(validate(document, catalog()).expect_err(id).list[0].message.id, id);
     }
+}
+
+#[test]
+fn groups_are_running_from_the_start_unless_they_are_declared_new() {
+    for sharing in ["eager", "cooperative", "consumer"] {
+        let experiment = run(&fan_out(json!({"sharing": sharing}), "2500ms", json!([])));
+        assert_receives_all(&experiment, "billing", 0, 2 * SECOND);
+    }
+    let new_group =
+        |reset| run(&fan_out(json!({"sharing": "eager", "auto.offset.reset": reset}), "5s", json!([])));
+    let (earliest, latest) = (new_group("earliest"), new_group("latest"));
+    assert_receives_all(&earliest, "billing", 0, 4 * SECOND);
+    // A new group waits 3 s for its members, during which about 60 records are published.
+    let skipped = totals(&earliest, "billing").succeeded - totals(&latest, "billing").succeeded;
+    assert!((40..80).contains(&skipped), "{skipped}");
 }
