@@ -10,10 +10,12 @@ use netsplit_parts::raft::Command;
 pub enum Settlement {
     /// The message was processed (`basic.ack`).
     Done,
-    /// The message is requeued (`basic.nack`).
+    /// The message is requeued (`basic.nack`), which does not count toward the delivery limit.
     Requeue,
     /// The message is discarded or dead-lettered (`basic.reject`, without requeue).
     Reject,
+    /// The message is requeued as a failed delivery (`basic.reject`, with requeue; rabbitmq-server#15387).
+    Failed,
 }
 
 /// A queue command. Consumers are identified by session, and messages by id.
@@ -81,6 +83,7 @@ impl CommandKind {
             Self::DiskLost => (13, 0, 0),
             Self::NoOp => (14, 0, 0),
             Self::Recover => (15, 0, 0),
+            Self::Settle(session, message_id, Settlement::Failed) => (16, session, message_id),
         };
         let function = if tag == 0 { Function::Publish } else { Function::Deliver };
         let operation = Operation { number: sender.number, function, key, value, expected: 0 };
@@ -107,6 +110,7 @@ impl CommandKind {
             12 => Self::DropTransient,
             13 => Self::DiskLost,
             15 => Self::Recover,
+            16 => Self::Settle(key, value, Settlement::Failed),
             _ => Self::NoOp,
         };
         (command_kind, Sender { broker: command.client.0, incarnation: (command.tag >> 8) as u32, number })
@@ -120,7 +124,7 @@ mod tests {
     #[test]
     fn commands_survive_encoding_and_decoding() {
         let sender = Sender { broker: 2, incarnation: 3, number: 9 };
-        let verdicts = [Settlement::Done, Settlement::Requeue, Settlement::Reject];
+        let verdicts = [Settlement::Done, Settlement::Requeue, Settlement::Reject, Settlement::Failed];
         let settled = verdicts.map(|verdict| CommandKind::Settle(7 << 32, 5, verdict));
         let others = [
             CommandKind::Enqueue(1, 2),

@@ -3,6 +3,9 @@
 //! If its connection breaks, it finishes the current message, discards the prefetched ones and connects to
 //! the next broker. If it is canceled after a consumer timeout, it subscribes again. It cannot tell which
 //! messages timed out, so it still processes all that it has received.
+//!
+//! In a design, it rejects and requeues a message that its service fails to process, so that the delivery limit applies.
+//! Spring AMQP's listener containers do the same (spring-amqp#3559).
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -173,6 +176,7 @@ impl Consumer {
         let service_failed = ctx.finished_job().is_some_and(|job| !job.succeeded);
         let failed = is_poison || service_failed;
         let verdict = match config.trouble {
+            _ if service_failed && config.failure_limit().is_some() => Settlement::Failed,
             _ if service_failed => Settlement::Requeue,
             Trouble::Crashes if is_poison => {
                 ctx.complete(number, Outcome::Fail(Cause::ClientCrash), 1);

@@ -313,6 +313,7 @@ impl Fifo {
                 self.print = digest::of(&[self.print, 7, session, message_id]);
             }
             Settlement::Requeue => self.requeue(message, false),
+            Settlement::Failed => self.requeue(message, true),
             Settlement::Reject => self.discard(message),
         }
         self.enqueue_if_ready(session);

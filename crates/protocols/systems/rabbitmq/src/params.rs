@@ -153,7 +153,9 @@ pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
         let broker_config = Config::of(setup.settings_of(&format!("n{}", broker + 1)));
         broker_config.disk > 0 && broker_config.disk < broker_config.disk_free_limit
     };
+    let requeues_poison = config.poison > 0 && config.trouble == Trouble::Requeues;
     let checks = [
+        (requeues_poison && config.failure_limit().is_some(), "rabbitmq-warning-uncounted-requeue"),
         (config.dead_lettering() != config.letters, "rabbitmq-warning-classic-letters"),
         ((0..setup.nodes).any(has_no_space), "rabbitmq-warning-small-disk"),
     ];

@@ -5,6 +5,7 @@ mod balancers;
 mod blueprints;
 mod cores;
 mod diagnosis;
+mod fidelity;
 mod flink;
 mod format;
 mod groups;
