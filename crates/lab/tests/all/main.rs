@@ -40,6 +40,7 @@ mod pictures;
 mod planted_bugs;
 mod playback;
 mod products;
+mod random_settings;
 mod released;
 mod replay;
 mod scenes;

@@ -5,8 +5,9 @@
 
 use std::sync::Mutex;
 
-use netsplit_lab::batch::search::{DEFAULT_RUNS, Query, shrink};
-use netsplit_lab::scenario::{Duration, Scenario};
+use netsplit_lab::batch::search::{DEFAULT_RUNS, Query, Search, shrink};
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::scenario::{self, Duration, Scenario};
 use netsplit_lab::{Grade, gallery};
 use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_protocols::systems;
@@ -15,7 +16,14 @@ use netsplit_testkit::stories::{alternative_of, story};
 use netsplit_testkit::{documents, for_each_in_parallel};
 use serde_json::json;
 
+use crate::random_settings;
 use crate::search::{first_violation, grade};
+
+/// The number of runs that share one draw of the settings.
+const RUNS_PER_DRAW: u64 = 20;
+/// The database and the queue of each correct design.
+const DESIGN_PARTS: [(&str, &str); 3] =
+    [("single_leader", "kafka"), ("mongodb", "rabbitmq"), ("cassandra", "kafka")];
 
 fn is_selected(name: &str) -> bool {
     std::env::var("NETSPLIT_ONLY").map_or(true, |only| only.split(',').any(|wanted| wanted == name))
@@ -88,22 +96,39 @@ fn planted_bugs_are_found() {
     println!("The search found {} of those bugs. The median number of faults is {median}.", sizes.len());
 }
 
-/// Designs in which a service uses a cache, a database and a queue.
-fn correct_designs() -> Vec<Scenario> {
-    let stores = [("postgresql", "kafka"), ("mongodb", "rabbitmq"), ("cassandra", "kafka")];
-    let design = |(store, queue)| {
-        documents::validate(&json!({"systems": [
-            {"name": "users", "system": "users", "params": {"rate": 20, "write_share": 0.5}, "calls": "app"},
-            {"name": "app", "system": "service", "steps": [
-                {"do": "look_aside", "to": "cache"},
-                {"do": "read", "to": "db", "when": "miss"},
-                {"do": "write", "to": "db", "when": "write"},
-                {"do": "publish", "to": "queue", "when": "write"}]},
-            {"name": "cache", "system": "cache"},
-            {"name": "db", "system": store},
-            {"name": "queue", "system": queue}]}))
-    };
-    stores.map(design).into()
+/// A design in which a service uses a cache, a database and a queue.
+fn correct_design((store, queue): (&str, &str)) -> Scenario {
+    documents::validate(&json!({"systems": [
+        {"name": "users", "system": "users", "params": {"rate": 20, "write_share": 0.5}, "calls": "app"},
+        {"name": "app", "system": "service", "steps": [
+            {"do": "look_aside", "to": "cache"},
+            {"do": "read", "to": "db", "when": "miss"},
+            {"do": "write", "to": "db", "when": "write"},
+            {"do": "publish", "to": "queue", "when": "write"}]},
+        {"name": "cache", "system": "cache"},
+        {"name": "db", "system": store},
+        {"name": "queue", "system": queue}]}))
+}
+
+/// A correct design whose database and queue have random settings.
+fn random_design(seed: u64) -> Scenario {
+    let (store, queue) = DESIGN_PARTS[seed as usize % DESIGN_PARTS.len()];
+    let mut design = correct_design((store, queue));
+    for (part, system) in [("db", store), ("queue", queue)] {
+        let algorithm = registry::algorithms().find(|algorithm| algorithm.id == system).expect("a system");
+        for (id, value) in random_settings::params(algorithm, seed) {
+            let mut changed = design.clone();
+            changed.system.params.insert(format!("{part}.{id}"), value);
+            // A design sets some parameters itself, and refuses those.
+            design = scenario::validate(scenario::to_value(&changed), catalog()).unwrap_or(design);
+        }
+    }
+    design
+}
+
+fn algorithms_of(name: &str) -> Vec<&'static Algorithm> {
+    let is_own = |algorithm: &&Algorithm| registry::folder(algorithm.pattern.id, algorithm.id) == Some(name);
+    registry::algorithms().filter(is_own).collect()
 }
 
 /// One client that writes one key. A key that never recovers then stalls every request.
@@ -113,10 +138,9 @@ fn with_one_key(mut scenario: Scenario) -> Scenario {
 }
 
 /// Each of a system's algorithms with its default settings and workload, and again with one key if it has keys.
-fn correct_scenarios(name: &str) -> Vec<Scenario> {
-    let is_own = |algorithm: &&Algorithm| registry::folder(algorithm.pattern.id, algorithm.id) == Some(name);
-    let mut scenarios = if name == "design" { correct_designs() } else { Vec::new() };
-    for algorithm in registry::algorithms().filter(is_own) {
+fn default_scenarios(name: &str) -> Vec<Scenario> {
+    let mut scenarios = if name == "design" { DESIGN_PARTS.map(correct_design).into() } else { Vec::new() };
+    for algorithm in algorithms_of(name) {
         let scenario = Scenario::new(algorithm.pattern.id, algorithm.id);
         let has_keys = (algorithm.uses)(&Settings::defaults(algorithm.params)).keys;
         scenarios.extend(has_keys.then(|| with_one_key(scenario.clone())));
@@ -125,18 +149,40 @@ fn correct_scenarios(name: &str) -> Vec<Scenario> {
     scenarios
 }
 
-/// Searches each system, dividing the runs among its algorithms. The user's own programs have no correct default.
-fn assert_correct_systems_hold(runs: u64, duration: Duration) {
+/// A system's algorithms in turn, each time with other random settings. Settings that get a warning are skipped.
+fn random_scenarios(name: &str, count: u64) -> Vec<Scenario> {
+    let algorithms = algorithms_of(name);
+    let scenario = |seed: u64| {
+        if name == "design" {
+            return random_design(seed);
+        }
+        let system = random_settings::system(algorithms[seed as usize % algorithms.len()], seed);
+        documents::validate(&json!({"seed": seed, "system": system}))
+    };
+    let has_no_warning =
+        |scenario: &Scenario| documents::open_scenario(scenario).diagnostics().setting_warnings().is_empty();
+    (0..100 * count).map(scenario).filter(has_no_warning).take(count as usize).collect()
+}
+
+/// Searches each system, dividing the runs among its scenarios. The user's own programs have no correct default.
+fn assert_correct_systems_hold(
+    runs: u64,
+    duration: Duration,
+    scenarios_of: impl Fn(&str) -> Vec<Scenario> + Sync,
+) {
     let failures = Mutex::new(Vec::new());
     let selected = systems::FOLDERS.iter().filter(|name| **name != "maelstrom" && is_selected(name));
     for_each_in_parallel(selected, |name| {
-        let scenarios = correct_scenarios(name);
+        let scenarios = scenarios_of(name);
         assert!(!scenarios.is_empty(), "{name} is not searched");
         let runs = runs.div_ceil(scenarios.len() as u64);
-        for mut scenario in scenarios {
+        for (index, mut scenario) in (0..).zip(scenarios) {
             // Bitcoin finds a block only every 600 seconds.
             scenario.duration = Duration(duration.0 * if *name == "bitcoin" { 600 } else { 1 });
-            let Some((seed, violation)) = first_violation(&scenario, &Query::default(), runs) else {
+            let search = Search::new(&scenario, &Query::default()).expect("the query is valid");
+            // Each scenario has its own seeds, and so its own faults.
+            let mut seeds = index * runs..(index + 1) * runs;
+            let Some((seed, violation)) = seeds.find_map(|seed| Some((seed, search.attempt(seed)?))) else {
                 eprintln!("{name}, {}: nothing in {runs} runs", scenario.system.algorithm);
                 continue;
             };
@@ -154,12 +200,20 @@ fn assert_correct_systems_hold(runs: u64, duration: Duration) {
 #[test]
 #[ignore = "takes about half an hour; run `cargo xtask search`"]
 fn correct_systems_survive_a_long_search() {
-    assert_correct_systems_hold(requested_runs(), Duration::from_secs(30));
+    assert_correct_systems_hold(requested_runs(), Duration::from_secs(30), default_scenarios);
+}
+
+#[test]
+#[ignore = "takes about half an hour; run `cargo xtask search`"]
+fn correct_systems_survive_random_settings() {
+    let runs = requested_runs();
+    let draws = runs.div_ceil(RUNS_PER_DRAW);
+    assert_correct_systems_hold(runs, Duration::from_secs(30), |name| random_scenarios(name, draws));
 }
 
 #[test]
 fn correct_systems_survive_a_short_search() {
-    assert_correct_systems_hold(12, Duration::from_secs(6));
+    assert_correct_systems_hold(12, Duration::from_secs(6), default_scenarios);
 }
 
 #[test]
