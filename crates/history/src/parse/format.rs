@@ -1,7 +1,7 @@
 //! The file formats of a history, and how to detect them.
 
 use super::splitter::FormScanner;
-use super::{Syntax, find_closing_quote, jepsen_log};
+use super::{Syntax, comments, find_closing_quote, jepsen_log};
 
 /// The file format of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,16 +21,19 @@ pub enum Format {
 impl Format {
     /// Detects the format from the start of a history. Returns `None` if no format matches.
     pub(super) fn detect(preview: &str) -> Option<Self> {
-        let content = preview.trim_start_matches(|c: char| c.is_whitespace() || matches!(c, '[' | '(' | ','));
+        let mut content = comments::trim_start(preview);
         // JSON Lines has no list around its records, so its very first character is a brace.
-        let starts_with_record = preview.trim_start().starts_with('{');
+        let starts_with_record = content.starts_with('{');
+        while let Some(rest) = content.strip_prefix(['[', '(', ',']) {
+            content = comments::trim_start(rest);
+        }
         match content.chars().next() {
-            Some('{') if !is_json_object(content[1..].trim_start()) => Some(Self::Edn),
+            Some('{') if !is_json_object(comments::trim_start(&content[1..])) => Some(Self::Edn),
             Some('{') if starts_with_record && is_json_lines(content) => Some(Self::Jsonl),
             Some('{') => Some(Self::Json),
             // An EDN comment.
             Some(';') => Some(Self::Edn),
-            // An EDN tag or metadata. With a space after it, `#` is more likely a comment in a log.
+            // An EDN tag or metadata.
             Some('#' | '^') if !content[1..].starts_with(' ') => Some(Self::Edn),
             // An empty file or an empty list.
             None | Some(']' | ')') => Some(Self::Json),

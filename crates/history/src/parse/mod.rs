@@ -3,9 +3,11 @@
 //! Histories come as JSON, as EDN (Clojure's data notation, which Jepsen uses) or as Jepsen's log.
 //!
 //! - [`mod@format`] detects which of these a history uses.
+//! - [`comments`] skips comments and Markdown code fences.
 //! - [`splitter`] cuts the stream into records, so that the whole history is never in memory as text.
 //! - [`parser`] and [`edn`] parse a JSON or EDN record, and [`jepsen_log`] parses a log line.
 
+mod comments;
 mod edn;
 mod format;
 mod jepsen_log;
@@ -19,7 +21,9 @@ pub(crate) use value::{SMALL_INT_LIMIT, Value};
 
 use crate::Error;
 use crate::encoding::DecodedText;
+use comments::WithoutComments;
 use splitter::{RawRecord, Splitter};
+use std::io::BufReader;
 
 /// The notation that a value is written in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,7 +43,13 @@ impl<'a> RecordReader<'a> {
     /// Creates a reader. If `format` is `None`, it is detected from the start of the text.
     pub(crate) fn new(text: DecodedText<'a>, format: Option<Format>) -> Self {
         let format = format.or_else(|| Format::detect(&text.preview));
-        Self { splitter: Splitter::new(text.into_reader()), format }
+        let splitter = match format {
+            Some(Format::Json | Format::Jsonl) => {
+                Splitter::new(BufReader::new(WithoutComments::new(text.into_reader())))
+            }
+            _ => Splitter::new(text.into_reader()),
+        };
+        Self { splitter, format }
     }
 
     /// Returns the next record and the line on which it starts, or `None` at the end of the input. The record

@@ -40,6 +40,10 @@ fn parse(text: &str, syntax: Syntax) -> Result<Value, String> {
     parser.skip_whitespace(0)?;
     let value = parser.parse_value(0)?;
     parser.skip_whitespace(0)?;
+    // A line that was copied from a list ends with a comma.
+    if parser.text[parser.position..].trim_end() == "," {
+        return Ok(value);
+    }
     match parser.peek() {
         None => Ok(value),
         Some(byte) => Err(format!(
@@ -133,6 +137,16 @@ impl Parser<'_> {
         self.skip_whitespace(depth)
     }
 
+    /// Skips the comma after an element, which JSON needs unless the element is the last.
+    fn skip_comma(&mut self, closing_bracket: u8, depth: u32) -> Result<(), String> {
+        self.skip_whitespace(depth)?;
+        if self.is_edn() || self.peek() == Some(closing_bracket) {
+            Ok(())
+        } else {
+            self.skip_separator(b',', depth)
+        }
+    }
+
     /// Skips decimal digits and returns how many there were.
     fn skip_digits(&mut self) -> usize {
         let start = self.position;
@@ -199,10 +213,8 @@ impl Parser<'_> {
                 self.position += 1;
                 return Ok(elements);
             }
-            if self.is_json() && !elements.is_empty() {
-                self.skip_separator(b',', depth)?;
-            }
             elements.push(self.parse_value(depth + 1)?);
+            self.skip_comma(closing_bracket, depth)?;
         }
     }
 
@@ -217,13 +229,8 @@ impl Parser<'_> {
                     None => Ok(entries),
                 };
             }
-            if self.is_json() {
-                if !entries.is_empty() {
-                    self.skip_separator(b',', depth)?;
-                }
-                if self.peek() != Some(b'"') {
-                    return self.expected("a field name");
-                }
+            if self.is_json() && self.peek() != Some(b'"') {
+                return self.expected("a field name");
             }
             let key = self.parse_value(depth + 1)?;
             self.skip_whitespace(depth)?;
@@ -232,6 +239,7 @@ impl Parser<'_> {
             }
             let value = self.parse_value(depth + 1)?;
             entries.push((key, value));
+            self.skip_comma(b'}', depth)?;
         }
     }
 

@@ -7,6 +7,7 @@
 use std::io::{self, BufRead, Read as _};
 
 use super::Syntax;
+use super::comments::LINE_MARKERS;
 use crate::Error;
 use crate::encoding::describe_read_error;
 
@@ -28,6 +29,8 @@ enum Item {
     Form,
     /// EDN's `#_` (discard) or `^` (metadata). Either way, the next form is not a record.
     SkipMarker,
+    /// One of the [`LINE_MARKERS`]. The rest of the line is not a record.
+    LineMarker,
 }
 
 /// Reads one [`RawRecord`] at a time from a stream.
@@ -85,8 +88,9 @@ impl<'a> Splitter<'a> {
     pub(super) fn next_form(&mut self, syntax: Syntax) -> Result<Option<RawRecord<'_>>, Error> {
         // Markers can be stacked: `#_ #_ a b` discards two forms.
         let mut forms_to_skip = 0_u64;
+        let mut in_comment = false;
         loop {
-            let Some(line) = self.skip_gap(syntax)? else {
+            let Some(line) = self.skip_gap(syntax, std::mem::take(&mut in_comment))? else {
                 return if forms_to_skip == 0 {
                     Ok(None)
                 } else {
@@ -95,6 +99,7 @@ impl<'a> Splitter<'a> {
             };
             let is_skipping = forms_to_skip > 0;
             match self.read_item(syntax, is_skipping)? {
+                Item::LineMarker => in_comment = true,
                 Item::SkipMarker => forms_to_skip += 1,
                 Item::Form if is_skipping => forms_to_skip -= 1,
                 Item::Form => return self.current_record(line).map(Some),
@@ -104,8 +109,7 @@ impl<'a> Splitter<'a> {
 
     /// Skips whitespace, commas, list brackets and comments. Returns the line on which the next item starts, or
     /// `None` at the end of the input.
-    fn skip_gap(&mut self, syntax: Syntax) -> Result<Option<u64>, Error> {
-        let mut in_comment = false;
+    fn skip_gap(&mut self, syntax: Syntax, mut in_comment: bool) -> Result<Option<u64>, Error> {
         // Each iteration skips one byte.
         for _ in 0..=MAX_RECORD_BYTES {
             let available = self.input.fill_buf().map_err(|error| read_error(self.line, &error))?;
@@ -146,6 +150,10 @@ impl<'a> Splitter<'a> {
                     && self.buffer[0] != b'#';
                 outcome = if syntax == Syntax::Edn && matches!(&self.buffer[..], b"^" | b"#_") {
                     Some(Ok(Item::SkipMarker))
+                } else if scanner.is_at_top_level()
+                    && LINE_MARKERS.iter().any(|marker| marker.as_bytes() == self.buffer)
+                {
+                    Some(Ok(Item::LineMarker))
                 } else if closes_form || ends_atom {
                     Some(Ok(Item::Form))
                 } else if syntax == Syntax::Json && scanner.in_string && byte == b'\n' {

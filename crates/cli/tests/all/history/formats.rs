@@ -211,3 +211,25 @@ fn the_format_flag_overrides_detection() {
     assert_eq!(status_and_stderr(edn.as_bytes(), &["--format", "jsonl"]).0, Some(2));
     assert_eq!(verdict(&HISTORY.replace("READ", "1"), &["--format", "json"]).1, Some(0));
 }
+
+#[test]
+fn comments_fences_and_trailing_commas_are_ignored() {
+    // The two values differ only after what looks like a comment.
+    let json = HISTORY.replace("1}", r#""\"//#1"}"#).replace("READ", r#""\"//#2""#);
+    let edn = "{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value 7}\n";
+    for history in [
+        format!("// A \"stale read\n{json}# The end"),
+        format!("#note\n/* Two\n * lines {{ */\n{json}"),
+        format!("```jsonl\n{json}```\n"),
+        format!("[ // All records\n{}]", json.replace("}\n", ", \"x\": [1,],}, // }\n")),
+        format!("{},\n", json.trim_end()),
+        format!("```edn\n# A stale read\n{edn}// The end\n```"),
+    ] {
+        assert_verdict(&history, &[], VIOLATED);
+    }
+    for (rest, expected) in [("/* open", "has no */"), ("// a\n{\"a\": 1/2}", "-:6: "), ("{,}", "field name")]
+    {
+        let (status, message) = status_and_stderr(format!("{json}{rest}").as_bytes(), &[]);
+        assert!(status == Some(2) && message.contains(expected), "{message}");
+    }
+}
