@@ -4,7 +4,7 @@ use netsplit_lab::batch::compare::{LatencyCurve, MetricComparison, VerdictCompar
 use netsplit_lab::batch::sweep::check_title;
 use netsplit_lab::i18n::labels;
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::{Chart, Grade, StringId};
+use netsplit_lab::{Chart, Grade};
 use yew::prelude::*;
 
 use super::model::{CompareMsg, Comparison};
@@ -115,9 +115,9 @@ fn results_table(run: &Run, results: &ComparisonResults) -> El {
         let cell = |value| el("td").child(format_value(value, row.unit));
         table_row(metric_label(run, row), cell(row.a), cell(row.b), &row.words)
     };
-    let promise_row = |(verdict, [violates_a, violates_b]): &(VerdictComparison, [bool; 2])| {
-        let is_same = verdict.a == verdict.b && violates_a == violates_b;
-        let (a, b) = (grade_cell(&verdict.a, *violates_a), grade_cell(&verdict.b, *violates_b));
+    let promise_row = |(verdict, [outcome_a, outcome_b]): &(VerdictComparison, [Option<Grade>; 2])| {
+        let is_same = verdict.a == verdict.b && outcome_a == outcome_b;
+        let (a, b) = (grade_cell(&verdict.a, *outcome_a), grade_cell(&verdict.b, *outcome_b));
         table_row(
             promise_title(&verdict.promise),
             a,
@@ -153,17 +153,17 @@ fn metric_label(run: &Run, row: &MetricComparison) -> String {
 }
 
 /// Renders one run's grade for a promise. `grade_id` is `None` if that run does not make the promise.
-fn grade_cell(grade_id: &Option<String>, is_violated: bool) -> El {
-    let Some(grade_id) = grade_id else {
+fn grade_cell(grade_id: &Option<String>, outcome: Option<Grade>) -> El {
+    let (Some(grade_id), Some(outcome)) = (grade_id, outcome) else {
         return el("td").child(el("small").child(raw_message("compare-no-promise")));
     };
-    let (label_id, icon_id, icon_class) = match Grade::from_id(grade_id) {
-        Some(Grade::Kept) => ("grade-kept", "i-ok", "i16 c-ok"),
-        Some(Grade::Broken) => ("grade-broken", "i-bad", "i16 c-bad"),
-        Some(Grade::Undecided) => ("grade-undecided", "i-unsure", "i16 c-ink"),
-        Some(Grade::NeverPromised) if !is_violated => ("compare-no-violation", "i-ok", "i16 c-ink"),
-        Some(Grade::NeverPromised) => ("grade-never", "i-never", "i16 c-warn"),
-        Some(Grade::AssumptionBroken) | None => ("grade-assumption", "i-warn", "i16 c-warn"),
+    let (label_id, icon_id, icon_class) = match outcome {
+        Grade::Kept if grade_id == Grade::NeverPromised.id() => ("compare-no-violation", "i-ok", "i16 c-ink"),
+        Grade::Kept => ("grade-kept", "i-ok", "i16 c-ok"),
+        Grade::Broken => ("grade-broken", "i-bad", "i16 c-bad"),
+        Grade::Undecided => ("grade-undecided", "i-unsure", "i16 c-ink"),
+        Grade::NeverPromised => ("grade-never", "i-never", "i16 c-warn"),
+        Grade::AssumptionBroken => ("grade-assumption", "i-warn", "i16 c-warn"),
     };
     el("td").child(icon(icon_id, icon_class)).child(el("small").child(raw_message(label_id)))
 }

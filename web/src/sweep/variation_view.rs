@@ -47,7 +47,7 @@ pub(super) fn value_table(sheet: &SweepSheet, metric: &str, dispatch: &Callback<
             .emit_on_click(dispatch, SweepMsg::SelectValue(index))
             .child(values[index].clone());
         let spread = spread_of(results, metric);
-        let violating = results.iter().filter(|result| !result.against.is_empty()).count();
+        let violating = results.iter().filter(|result| result.has_violation()).count();
         let counts = [("count", violating.to_string()), ("all", results.len().to_string())];
         let cells = [
             rate_of(results, metric).map(format_rate).or(spread.map(|spread| format::number(spread.median))),

@@ -1,14 +1,12 @@
 //! The sweep sheet: a histogram of one metric across seeds, and each promise's grades. Every bar opens a run.
-//!
-//! `SeedResult::against` lists the properties that a run violated, whether or not the system promises them.
 
+use netsplit_lab::Grade;
 use netsplit_lab::batch::sweep::{
     Histogram, Rate, SeedResult, Spread, check_title, is_sample_count, metric_names, rate_of,
-    round_histogram, seeds_by_verdict, spread_of,
+    round_histogram, seeds_by_outcome, spread_of,
 };
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::present::breakpoint_choices::metric_choices;
-use netsplit_lab::{Grade, StringId};
 use yew::prelude::*;
 
 use super::model::{
@@ -49,13 +47,14 @@ struct GradeStyle {
 }
 
 impl GradeStyle {
-    fn for_id(grade_id: &str) -> Self {
-        let (label_id, icon_id, icon_class) = match Grade::from_id(grade_id).unwrap_or(Grade::Undecided) {
-            Grade::Kept => ("grade-kept", "i-ok", "i16 c-ok"),
-            Grade::Broken => ("grade-broken", "i-bad", "i16 c-bad"),
-            Grade::NeverPromised => ("grade-unpromised", "i-never", "i16"),
-            Grade::AssumptionBroken => ("grade-excused", "i-warn", "i16 c-warn"),
-            Grade::Undecided => ("grade-undecided", "i-unsure", "i16"),
+    fn for_outcome(outcome: Option<Grade>) -> Self {
+        let (label_id, icon_id, icon_class) = match outcome {
+            Some(Grade::Kept) => ("grade-kept", "i-ok", "i16 c-ok"),
+            Some(Grade::Broken) => ("grade-broken", "i-bad", "i16 c-bad"),
+            Some(Grade::NeverPromised) => ("grade-never", "i-warn", "i16 c-warn"),
+            Some(Grade::AssumptionBroken) => ("grade-excused", "i-warn", "i16 c-warn"),
+            Some(Grade::Undecided) => ("grade-undecided", "i-unsure", "i16"),
+            None => ("grade-unpromised", "i-never", "i16"),
         };
         Self { label_id, icon_id, icon_class }
     }
@@ -244,7 +243,7 @@ fn results_view(run: &Run, dispatch: &Callback<Msg>, sweep_sheet: &SweepSheet, r
             .as_ref()
             .map_or_else(String::new, |session| check_title(session.experiment(), promise));
         let title = format::sentence_case(&title);
-        let seeds_by_grade = seeds_by_verdict(results, promise);
+        let seeds_by_grade = seeds_by_outcome(results, promise);
         if sweep_sheet.as_table {
             grade_table(dispatch, title, &seeds_by_grade)
         } else {
@@ -302,7 +301,7 @@ fn histogram_chart(
     let has_violation = |seed: &u64| {
         // The results are sorted by seed.
         let index = results.partition_point(|result| result.seed < *seed);
-        results.get(index).is_some_and(|result| !result.against.is_empty())
+        results.get(index).is_some_and(SeedResult::has_violation)
     };
     // Only the first bar that has runs is a tab stop.
     let first_filled = histogram.bars.iter().position(|seeds| !seeds.is_empty()).unwrap_or(0);
@@ -434,18 +433,18 @@ fn checked_promises(results: &[SeedResult]) -> Vec<String> {
 }
 
 /// Renders one promise's grades as a table.
-fn grade_table(dispatch: &Callback<Msg>, title: String, seeds_by_grade: &[(String, Vec<u64>)]) -> El {
+fn grade_table(dispatch: &Callback<Msg>, title: String, seeds_by_grade: &[(Option<Grade>, Vec<u64>)]) -> El {
     let groups = seeds_by_grade
         .iter()
-        .map(|(grade_id, seeds)| (raw_message(GradeStyle::for_id(grade_id).label_id).to_owned(), seeds));
+        .map(|(outcome, seeds)| (raw_message(GradeStyle::for_outcome(*outcome).label_id).to_owned(), seeds));
     let table = seed_table(dispatch, &title, "label-verdict", groups);
     fragment().child(el("h4").child(title)).child(table)
 }
 
 /// Renders one promise's grades as a stacked bar. Each segment opens its first seed.
-fn grade_bar(dispatch: &Callback<Msg>, title: String, seeds_by_grade: &[(String, Vec<u64>)]) -> El {
-    let segment = |(index, (grade_id, seeds)): (usize, &(String, Vec<u64>))| {
-        let style = GradeStyle::for_id(grade_id);
+fn grade_bar(dispatch: &Callback<Msg>, title: String, seeds_by_grade: &[(Option<Grade>, Vec<u64>)]) -> El {
+    let segment = |(index, (outcome, seeds)): (usize, &(Option<Grade>, Vec<u64>))| {
+        let style = GradeStyle::for_outcome(*outcome);
         let seed = seeds.first().copied().unwrap_or(0);
         let label = format!("{} {}", format::count(seeds.len() as u64), raw_message(style.label_id));
         let args = [("what", title.clone()), ("runs", label.clone()), ("seed", seed.to_string())];
@@ -518,7 +517,7 @@ fn notable_runs(dispatch: &Callback<Msg>, results: &[SeedResult], metric: &str) 
 /// Renders links to the runs that have a violation, if there are any.
 fn violating_runs(dispatch: &Callback<Msg>, results: &[SeedResult]) -> Option<El> {
     let seeds: Vec<u64> =
-        results.iter().filter(|result| !result.against.is_empty()).map(|result| result.seed).collect();
+        results.iter().filter(|result| result.has_violation()).map(|result| result.seed).collect();
     (!seeds.is_empty()).then(|| {
         el("section")
             .class("pad")

@@ -27,6 +27,11 @@ impl Grade {
     pub fn id(self) -> &'static str {
         StringId::id(self)
     }
+
+    /// Whether the run violated the property, regardless of whether the system is at fault.
+    pub(crate) fn is_violation(self) -> bool {
+        !matches!(self, Self::Kept | Self::Undecided)
+    }
 }
 
 impl_string_id!(Grade {

@@ -162,7 +162,8 @@ impl Verdict {
     }
 }
 
-fn build_report(experiment: &Experiment, scope: Scope) -> Report {
+/// Returns the report, and the outcome of each of its verdicts.
+pub(crate) fn build_report(experiment: &Experiment, scope: Scope) -> (Report, Vec<Grade>) {
     let metrics = experiment.metrics();
     let operations = metrics.operations();
     let (latency_ms, latency_from_intended_ms) =
@@ -177,7 +178,8 @@ fn build_report(experiment: &Experiment, scope: Scope) -> Report {
     let faults = experiment.faults();
     let mut own_metrics = series_values(experiment);
     own_metrics.extend(experiment.grader().metrics(experiment));
-    Report {
+    let mut outcomes = Vec::new();
+    let report = Report {
         title: experiment.scenario.title.clone(),
         pattern: experiment.scenario.system.pattern.clone(),
         algorithm: experiment.scenario.system.algorithm.clone(),
@@ -202,11 +204,12 @@ fn build_report(experiment: &Experiment, scope: Scope) -> Report {
             queues: queues(experiment),
             own: own_metrics.into_iter().map(|(id, value)| (id.to_owned(), value)).collect(),
         },
-        verdicts: verdicts(experiment, DEFAULT_STEP_BUDGET, scope),
+        verdicts: verdicts(experiment, DEFAULT_STEP_BUDGET, scope, &mut outcomes),
         no_effect: faults.into_iter().filter(|fault| fault.no_effect).map(|fault| fault.label).collect(),
         leader_faults: leader_faults(experiment),
         remedy: experiment.remedy(),
-    }
+    };
+    (report, outcomes)
 }
 
 fn leader_faults(experiment: &Experiment) -> Vec<LeaderFault> {
@@ -262,13 +265,20 @@ fn to_verdict(experiment: &Experiment, mut result: CheckResult) -> Verdict {
     }
 }
 
-pub(super) fn verdicts(experiment: &Experiment, steps: u64, scope: Scope) -> Vec<Verdict> {
+/// Grades the run, and appends the outcome of each verdict to `outcomes`.
+pub(super) fn verdicts(
+    experiment: &Experiment,
+    steps: u64,
+    scope: Scope,
+    outcomes: &mut Vec<Grade>,
+) -> Vec<Verdict> {
     let results =
         experiment.grader().results(experiment, CheckRequest { step_budget: steps, scope, only_id: None });
+    outcomes.extend(results.iter().map(|result| result.grade));
     let mut verdicts: Vec<Verdict> =
         results.into_iter().map(|result| to_verdict(experiment, result)).collect();
     for name in experiment.graded_members() {
-        verdicts.extend(on_demand!("design", part_verdicts(experiment, name, steps, scope)));
+        verdicts.extend(on_demand!("design", part_verdicts(experiment, name, steps, scope, outcomes)));
     }
     verdicts
 }
@@ -277,19 +287,28 @@ pub(super) fn verdicts(experiment: &Experiment, steps: u64, scope: Scope) -> Vec
 /// [`Experiment::report`], which checks only the declared promises.
 #[must_use]
 pub fn all_verdicts(experiment: &Experiment, steps: u64) -> Vec<Verdict> {
-    verdicts(experiment, steps, Scope::AllModels)
+    verdicts(experiment, steps, Scope::AllModels, &mut Vec::new())
 }
 
 impl Experiment {
     /// Summarizes the run up to the cursor.
     #[must_use]
     pub fn report(&self) -> Report {
-        build_report(self, Scope::Declared)
+        build_report(self, Scope::Declared).0
     }
 
     /// Like [`Self::report`], but with the verdicts of [`all_verdicts`].
     #[must_use]
     pub fn full_report(&self) -> Report {
+        self.full_report_with_outcomes().0
+    }
+
+    /// Like [`Self::full_report`], and also returns the *outcome* of each verdict: the grade that its check gave.
+    ///
+    /// The two differ for a property that is not promised. Its verdict is always "never_promised", but its outcome is
+    /// [`Grade::Kept`] or [`Grade::Undecided`] unless the run violated it.
+    #[must_use]
+    pub fn full_report_with_outcomes(&self) -> (Report, Vec<Grade>) {
         build_report(self, Scope::AllModels)
     }
 }

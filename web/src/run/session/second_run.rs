@@ -10,7 +10,7 @@ use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::text::{translate, translate_count};
 use netsplit_lab::scenario::{Compare, Problems};
 use netsplit_lab::{
-    AmountLane, Band, Chart, Consistency, Experiment, LegendEntry, SeekTarget, capabilities_of,
+    AmountLane, Band, Chart, Consistency, Experiment, Grade, LegendEntry, SeekTarget, capabilities_of,
 };
 use netsplit_on_demand::on_demand;
 
@@ -320,7 +320,7 @@ impl Session {
             charts,
             latency_curves: both.curves().into(),
             rows: both.rows(),
-            verdicts: both.verdicts_with_violations(),
+            verdicts: both.verdicts_with_outcomes(),
             consistency: Pair { a: both.a.checks().consistency(), b: both.b.checks().consistency() },
             violations: EventMark::from_pairs(both.b.checks().violations()),
             invariant_violations: EventMark::from_pairs(both.b.checks().invariant_violation_marks()),
@@ -347,9 +347,8 @@ pub struct ComparisonResults {
     pub latency_curves: Pair<LatencyCurve>,
     /// Summary metrics of both runs.
     pub rows: Vec<MetricComparison>,
-    /// The outcome of each guarantee in both runs.
-    /// Each property's grades, and whether each run violated it.
-    pub verdicts: Vec<(VerdictComparison, [bool; 2])>,
+    /// Each property's verdicts, and its outcome in each run.
+    pub verdicts: Vec<(VerdictComparison, [Option<Grade>; 2])>,
     /// The checker's verdict on each run's client history.
     pub consistency: Pair<Option<Consistency>>,
     /// The second run's consistency violations.

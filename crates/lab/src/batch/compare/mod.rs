@@ -12,12 +12,14 @@ use netsplit_scenario::{Problems, Scenario};
 use serde::Serialize;
 
 use crate::batch::sweep::measure_endpoints;
+use crate::check::grade::Grade;
+use crate::check::promises::Scope;
 use crate::i18n::labels;
 use crate::i18n::numbers::format_decimal;
 use crate::i18n::text::translate;
 use crate::present::charts::Chart;
 use crate::present::charts::current::CurrentValues;
-use crate::present::report::{Metrics, Report};
+use crate::present::report::{Metrics, Report, build_report};
 use crate::run::branches::compared_scenario;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::stepping::Advance;
@@ -254,14 +256,23 @@ impl Comparison<'_> {
     /// not promised is the same either way.
     #[must_use]
     pub fn verdicts_with_violations(&self) -> Vec<(VerdictComparison, [bool; 2])> {
-        let reports = [self.a.report(), self.b.report()];
-        let with_violations = |row: VerdictComparison| {
-            let is_violated =
-                |report: &Report| report.verdicts.iter().any(|it| it.promise == row.promise && it.number > 0);
-            let violations = reports.each_ref().map(is_violated);
-            (row, violations)
+        let is_violated = |outcome: Option<Grade>| outcome.is_some_and(Grade::is_violation);
+        let rows = self.verdicts_with_outcomes().into_iter();
+        rows.map(|(row, outcomes)| (row, outcomes.map(is_violated))).collect()
+    }
+
+    /// Like [`Self::verdicts`], with each run's [outcome](Experiment::full_report_with_outcomes). That is `None` if the
+    /// run has no such property.
+    #[must_use]
+    pub fn verdicts_with_outcomes(&self) -> Vec<(VerdictComparison, [Option<Grade>; 2])> {
+        let runs = [build_report(self.a, Scope::Declared), build_report(self.b, Scope::Declared)];
+        let with_outcomes = |row: VerdictComparison| {
+            let outcomes = runs.each_ref().map(|(report, outcomes)| {
+                Some(outcomes[report.verdicts.iter().position(|it| it.promise == row.promise)?])
+            });
+            (row, outcomes)
         };
-        compare_verdicts(&reports[0], &reports[1]).into_iter().map(with_violations).collect()
+        compare_verdicts(&runs[0].0, &runs[1].0).into_iter().map(with_outcomes).collect()
     }
 }
 

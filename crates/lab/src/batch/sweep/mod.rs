@@ -18,11 +18,12 @@ use netsplit_scenario::{Problems, Scenario, Seed, View};
 use serde::Serialize;
 
 use crate::catalog::declarations::capabilities_of;
+use crate::catalog::ids::StringId;
 use crate::check::design::part_check_title;
 use crate::check::grade::Grade;
-use crate::check::promises::check_one;
+use crate::check::promises::{DEFAULT_STEP_BUDGET, Scope, check_one};
 use crate::i18n::text::{self, translate};
-use crate::present::report::{Report, Verdict};
+use crate::present::report::{Report, build_report};
 use crate::run::experiment::Experiment;
 use crate::run::experiment::pacing::WorkLimit;
 use crate::run::setup::part_name;
@@ -31,7 +32,8 @@ pub use design::EndpointMetric;
 pub(crate) use design::measure_endpoints;
 pub use rates::{Rate, is_sample_count, rate_of};
 pub use statistics::{
-    Histogram, Spread, histogram, metric_names, round_histogram, seeds_by_verdict, spread_of,
+    Histogram, Spread, histogram, metric_names, round_histogram, seeds_by_outcome, seeds_by_verdict,
+    spread_of,
 };
 pub use variation::{parse_value, split_values, variant, with_settings};
 
@@ -55,6 +57,28 @@ pub struct SeedResult {
     pub verdicts: BTreeMap<String, String>,
     /// The ids of the properties that the run violated, whether or not the system promises them.
     pub against: Vec<String>,
+}
+
+impl SeedResult {
+    /// A property's [outcome](Experiment::full_report_with_outcomes). Returns `None` if the run has no such property,
+    /// or if the result only says that it is not promised and that no violation was found.
+    #[must_use]
+    pub fn outcome(&self, id: &str) -> Option<Grade> {
+        let grade = Grade::from_id(self.verdicts.get(id)?).unwrap_or_default();
+        (grade != Grade::NeverPromised || self.against.iter().any(|other| other == id)).then_some(grade)
+    }
+
+    /// Whether the run violated a property. Unlike `against`, this includes violations after an assumption broke.
+    #[must_use]
+    pub fn violates(&self, id: &str) -> bool {
+        self.outcome(id).is_some_and(Grade::is_violation)
+    }
+
+    /// Whether the run [violates](Self::violates) any property.
+    #[must_use]
+    pub fn has_violation(&self) -> bool {
+        self.verdicts.keys().any(|id| self.violates(id))
+    }
 }
 
 /// The combined results of a sweep.
@@ -116,7 +140,7 @@ pub fn without_seed(scenario: &Scenario) -> Scenario {
 
 /// Extracts the metrics and verdicts of a finished run.
 fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
-    let report = experiment.report();
+    let (report, outcomes) = build_report(experiment, Scope::Declared);
     let metrics = &report.metrics;
     let mut values: BTreeMap<String, f64> = BTreeMap::new();
     let mut record = |name: &str, value: f64| {
@@ -142,18 +166,31 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
             record(&metric.id(), value);
         }
     }
-    let violated = report.verdicts.iter().filter(|verdict| verdict.is_violated());
-    let violated_ids = violated.map(|verdict| verdict.promise.clone()).collect();
-    let to_grade = |verdict: Verdict| {
+    let (mut verdicts, mut against) = (BTreeMap::new(), Vec::new());
+    let mut record_grade = |id: &String, outcome: Grade, reported: Grade| {
+        verdicts.insert(id.clone(), reported.id().to_owned());
+        if matches!(outcome, Grade::Broken | Grade::NeverPromised) {
+            against.push(id.clone());
+        }
+    };
+    let expected = &experiment.document().expect;
+    for (verdict, outcome) in report.verdicts.iter().zip(outcomes) {
         // If a system checks the properties that it does not guarantee, its sweep counts the runs in which they held.
         // So does that of a system without clients, whose few properties are the main result.
         let is_end_to_end = capabilities.checks_every_property && !verdict.promise.contains('.');
-        let has_held = (is_end_to_end || !has_clients) && !verdict.promised && verdict.number == 0;
-        (verdict.promise, if has_held { Grade::Kept.id().to_owned() } else { verdict.verdict })
-    };
-    let verdicts = report.verdicts.into_iter().map(to_grade).collect();
-    let (trace_hash, events) = (report.trace_hash, report.events);
-    SeedResult { seed, trace_hash, events, values, verdicts, against: violated_ids }
+        // "Not guaranteed" must not hide a suspected violation, or an expectation that could not be checked.
+        let is_in_doubt =
+            outcome == Grade::Undecided && (verdict.number > 0 || expected.contains(&verdict.promise));
+        let reports_outcome = is_end_to_end || !has_clients || is_in_doubt;
+        record_grade(&verdict.promise, outcome, if reports_outcome { outcome } else { verdict.grade() });
+    }
+    // A scenario can expect a consistency model that the system does not mention with these settings.
+    for id in expected.iter().filter(|id| report.verdicts.iter().all(|verdict| verdict.promise != **id)) {
+        if let Some(result) = check_one(experiment, id, DEFAULT_STEP_BUDGET) {
+            record_grade(id, result.grade, result.grade);
+        }
+    }
+    SeedResult { seed, trace_hash: report.trace_hash, events: report.events, values, verdicts, against }
 }
 
 fn record_request_metrics(report: &Report, record: &mut dyn FnMut(&str, f64)) {

@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use crate::batch::sweep::{SeedResult, rate_of};
+use crate::check::grade::Grade;
 
 /// The distribution of one metric over the seeds.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
@@ -135,12 +136,26 @@ pub fn spread_of(results: &[SeedResult], metric: &str) -> Option<Spread> {
 /// Groups the seeds by the grade of one promise, as `(grade id, seeds)` in order of first appearance.
 #[must_use]
 pub fn seeds_by_verdict(results: &[SeedResult], promise: &str) -> Vec<(String, Vec<u64>)> {
-    let mut groups: Vec<(String, Vec<u64>)> = Vec::new();
+    group_seeds(results, |result| result.verdicts.get(promise).cloned())
+}
+
+/// Like [`seeds_by_verdict`], but groups by [`SeedResult::outcome`], which sets apart the runs that violated a property
+/// that is not promised.
+#[must_use]
+pub fn seeds_by_outcome(results: &[SeedResult], promise: &str) -> Vec<(Option<Grade>, Vec<u64>)> {
+    group_seeds(results, |result| result.verdicts.contains_key(promise).then(|| result.outcome(promise)))
+}
+
+fn group_seeds<T: PartialEq>(
+    results: &[SeedResult],
+    grade_of: impl Fn(&SeedResult) -> Option<T>,
+) -> Vec<(T, Vec<u64>)> {
+    let mut groups: Vec<(T, Vec<u64>)> = Vec::new();
     for result in results {
-        let Some(grade) = result.verdicts.get(promise) else { continue };
-        match groups.iter_mut().find(|(group_grade, _)| group_grade == grade) {
+        let Some(grade) = grade_of(result) else { continue };
+        match groups.iter_mut().find(|(group_grade, _)| *group_grade == grade) {
             Some((_, seeds)) => seeds.push(result.seed),
-            None => groups.push((grade.clone(), vec![result.seed])),
+            None => groups.push((grade, vec![result.seed])),
         }
     }
     groups

@@ -16,6 +16,7 @@ use serde::Serialize;
 
 use crate::check::design::part_finding;
 use crate::check::failures::{FirstFailure, Startup, first_failures, startup};
+use crate::check::grade::Grade;
 use crate::check::promises::Scope;
 use crate::i18n::text::render_text;
 use crate::present::monitoring::{self, MonitoringReport};
@@ -214,12 +215,18 @@ fn part_report(experiment: &Experiment, run: Run<'_>, index: usize) -> PartRepor
 }
 
 /// The verdicts of a part that is an existing system, with ids such as `db.durable`.
-pub(super) fn part_verdicts(design: &Experiment, name: &str, steps: u64, scope: Scope) -> Vec<Verdict> {
+pub(super) fn part_verdicts(
+    design: &Experiment,
+    name: &str,
+    steps: u64,
+    scope: Scope,
+    outcomes: &mut Vec<Grade>,
+) -> Vec<Verdict> {
     let Some(part) = design.part_after(name, u64::MAX) else { return Vec::new() };
     let rename = |verdict: Verdict| Verdict {
         promise: format!("{name}.{}", verdict.promise),
         found: verdict.found.map(|found| part_finding(design, name, found)),
         ..verdict
     };
-    verdicts(&part, steps, scope).into_iter().map(rename).collect()
+    verdicts(&part, steps, scope, outcomes).into_iter().map(rename).collect()
 }
