@@ -10,6 +10,12 @@ pub use crate::compat::distribution::*;
 pub const KINDS: [&str; 7] =
     ["uniform", "normal", "log_normal", "exponential", "pareto", "mixture", "empirical"];
 
+/// The field with the median, in the shorthand for a log-normal distribution.
+pub(crate) const MEDIAN: &str = "p50";
+/// The percentiles of which that shorthand has one, each with its quantile of the standard normal distribution.
+pub(crate) const TAILS: [(&str, f64); 5] =
+    [("p75", 0.674_490), ("p90", 1.281_552), ("p95", 1.644_854), ("p99", 2.326_348), ("p99.9", 3.090_232)];
+
 /// Describes the accepted syntax in error messages.
 pub const ACCEPTED: &str = "a duration such as \"5ms\", or an object such as {\"kind\":\"uniform\",\"min\":\"5ms\",\"max\":\"15ms\"}";
 

@@ -72,6 +72,7 @@ pub mod story;
 pub mod timeline;
 pub mod topology;
 pub mod twins;
+pub mod units;
 pub mod url_params;
 pub mod validate;
 

@@ -31,12 +31,14 @@ problem-zero = 0 bedeutet im echten Produkt etwas anderes als in diesem Modell; 
 problem-entries = die Liste darf nicht die Länge { $size } haben
 problem-long = der Text ist zu lang
 problem-empty = der Name ist leer
+problem-percentiles = nötig sind "{ $name }" und genau ein höheres Perzentil
 problem-falls = die Quantile müssen aufsteigend sortiert sein
 problem-below = „max“ ist kleiner als „min“
 
 ## Names. $what is one of the "problem-a-…" nouns below.
 
 problem-unknown = { $what } „{ $name }“ ist nicht bekannt
+problem-not-modeled = Parameter „{ $name }“ ist nicht bekannt; unter diesem Namen wird er nicht modelliert
 problem-unknown-near = { $what } „{ $name }“ ist nicht bekannt; meinst du „{ $near }“?
 problem-newer = { $what } „{ $name }“ braucht ein neueres netsplit
 problem-set-twice = „{ $name }“ wird schon durch „{ $first }“ gesetzt
@@ -203,6 +205,7 @@ problem-search-clients-stopped = Zu diesem Zeitpunkt senden die Clients keine An
 problem-objective = ein Ziel besteht aus einer Metrik, "<" und einem Grenzwert
 problem-objective-metric = die Metrik des Ziels ist unbekannt
 problem-objective-errors = der Grenzwert muss ein Prozentsatz ab 0.0001% und unter 100% sein
+problem-objective-availability = der Grenzwert muss ein Prozentsatz über 0% und bis 99.9999% sein
 problem-objective-latency = der Grenzwert muss eine Dauer von 1us bis 1h sein
 problem-objective-system = nur ein Entwurf mit "systems" kann Ziele haben
 problem-wire-no-endpoints = { $to } hat keine Endpunkte

@@ -33,12 +33,14 @@ problem-zero = the real product and this model interpret 0 differently; to get t
 problem-entries = the list can't have a length of { $size }
 problem-long = the text is too long
 problem-empty = the name is empty
+problem-percentiles = give "{ $name }" and exactly one higher percentile
 problem-falls = quantiles must be in ascending order
 problem-below = "max" is less than "min"
 
 ## Names. $what is one of the "problem-a-…" nouns below.
 
 problem-unknown = unknown { $what } "{ $name }"
+problem-not-modeled = unknown parameter "{ $name }"; it is not modeled under this name
 problem-unknown-near = unknown { $what } "{ $name }"; did you mean "{ $near }"?
 problem-newer = { $what } "{ $name }" needs a newer netsplit; the document was saved with { $newer }
 problem-set-twice = "{ $name }" is already set by "{ $first }"
@@ -172,6 +174,7 @@ problem-wire-marked = this step of { $from } runs only if a marker was found, bu
 problem-objective = an objective consists of a metric, "<" and a limit
 problem-objective-metric = the objective's metric is unknown
 problem-objective-errors = the limit must be a percentage of at least 0.0001% and below 100%
+problem-objective-availability = the limit must be a percentage above 0% and at most 99.9999%
 problem-objective-latency = the limit must be a duration from 1us to 1h
 problem-objective-system = only a design, which has "systems", can have objectives
 problem-wire-no-endpoints = { $to } has no endpoints

@@ -31,12 +31,14 @@ problem-zero = 0 no significa lo mismo en el producto real que en este modelo; p
 problem-entries = la lista no puede tener longitud { $size }
 problem-long = el texto es demasiado largo
 problem-empty = el nombre está vacío
+problem-percentiles = indica "{ $name }" y exactamente un percentil superior
 problem-falls = los cuantiles deben estar en orden ascendente
 problem-below = «max» es menor que «min»
 
 ## Names. $what is one of the "problem-a-…" nouns below.
 
 problem-unknown = no se conoce «{ $name }» ({ $what })
+problem-not-modeled = no se conoce «{ $name }» (parámetro); no está modelado con este nombre
 problem-unknown-near = no se conoce «{ $name }» ({ $what }); ¿quieres decir «{ $near }»?
 problem-newer = «{ $name }» ({ $what }) necesita un netsplit más reciente
 problem-set-twice = «{ $name }» ya está definido por «{ $first }»
@@ -203,6 +205,7 @@ problem-search-clients-stopped = En ese momento los clientes ya han dejado de en
 problem-objective = un objetivo consta de una métrica, "<" y un límite
 problem-objective-metric = la métrica del objetivo es desconocida
 problem-objective-errors = el límite debe ser un porcentaje de al menos 0.0001% y menor que 100%
+problem-objective-availability = el límite debe ser un porcentaje mayor que 0% y de hasta 99.9999%
 problem-objective-latency = el límite debe ser una duración de 1us a 1h
 problem-objective-system = solo un diseño, que tiene "systems", puede tener objetivos
 problem-wire-no-endpoints = { $to } no tiene endpoints

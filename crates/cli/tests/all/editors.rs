@@ -12,6 +12,8 @@ use crate::json_schema::is_valid;
 const HANDWRITTEN: &str = r#"
 {"«$schema¦schema»": "scenario.schema.json", "system": "«kafka¦replication»", "duration": "«1m30s¦90»"}
 {"system": "«postgres¦postgre»", "workload": {"«clients¦client»": 2}}
+{"system": "raft", "network": {"loss": "«1%¦1m»", "latency": {"p50": "5ms", "«p99¦p98»": "80ms"}}, "workload": {"rate": "«600/min¦6%»"}}
+{"systems": [{"name": "a", "system": "service", "params": {"cpu": "«500m¦5x»"}}], "objectives": ["p99 <= 1s", "availability «>¦<» 99.9%"]}
 {"preset": "«haproxy¦haprox»"}
 {"system": {"algorithm": "maglev", "overrides": {"b1": {"«workers¦worker»": 2}}}}
 {"system": {"algorithm": "kafka", "params": {"«min.insync.replicas¦min.insync.replica»": "2", "acks": "«ALL¦al»"}}}

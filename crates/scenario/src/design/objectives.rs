@@ -9,6 +9,8 @@ use std::str::FromStr;
 
 /// The name of the top-level field. In `expect`, it stands for all objectives.
 pub(crate) const FIELD: &str = "objectives";
+/// The valid percentages. A smaller one would be written with an exponent.
+const PERCENTAGES: std::ops::Range<f64> = 0.0001..100.0;
 
 /// The figure that an [`Objective`] limits.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -36,19 +38,31 @@ pub struct Objective {
     pub endpoint: Option<String>,
     /// The figure that is measured.
     pub metric: Metric,
-    /// The exclusive upper limit, in the metric's unit.
+    /// The upper limit, in the metric's unit.
     pub limit: f64,
+    /// Whether a value that equals the limit meets the objective.
+    is_inclusive: bool,
 }
 
 impl Objective {
     /// Creates an objective for all requests.
     pub fn new(metric: Metric, limit: f64) -> Self {
-        Self { endpoint: None, metric, limit }
+        Self { endpoint: None, metric, limit, is_inclusive: false }
     }
 
-    /// Returns whether the id of a guarantee is that of an objective. No other id has a `<`.
+    /// Returns `<` or `<=`.
+    pub fn operator(&self) -> &'static str {
+        if self.is_inclusive { "<=" } else { "<" }
+    }
+
+    /// Returns the lowest value that violates the objective, to a nanosecond or a millionth of a percent.
+    pub fn threshold(&self) -> f64 {
+        if self.is_inclusive { self.limit + 1e-6 } else { self.limit }
+    }
+
+    /// Returns whether the id of a guarantee is that of an objective. No other id has a `<` or a `>`.
     pub fn is_id(id: &str) -> bool {
-        id.contains('<')
+        id.contains('<') || id.contains('>')
     }
 }
 
@@ -67,9 +81,10 @@ impl fmt::Display for Objective {
             write!(f, "{endpoint}: ")?;
         }
         let Self { metric, limit, .. } = self;
+        let operator = self.operator();
         match metric {
-            Metric::Latency(_) => write!(f, "{metric} < {}", Duration((limit * 1e6).round() as u64)),
-            Metric::Errors => write!(f, "{metric} < {}%", format_percent(*limit)),
+            Metric::Latency(_) => write!(f, "{metric} {operator} {}", Duration((limit * 1e6).round() as u64)),
+            Metric::Errors => write!(f, "{metric} {operator} {}%", format_percent(*limit)),
         }
     }
 }
@@ -79,20 +94,32 @@ impl FromStr for Objective {
 
     fn from_str(text: &str) -> Result<Self, Problem> {
         let problem = |id, accepted: &str| Problem::new("syntax", "", ProblemMessage::new(id, &[]), accepted);
+        let examples =
+            r#""p99 < 300ms", "errors < 1%", "availability > 99.9%" or "GET /product: p50 < 80ms""#;
         // Split from the right, because an endpoint's name can have both separators, as in `GET /users/:id`.
-        let Some((subject, limit)) = text.rsplit_once('<').filter(|(_, limit)| !limit.starts_with('='))
-        else {
-            let examples = r#""p99 < 300ms", "errors < 1%" or "GET /product: p50 < 80ms""#;
-            return Err(problem("problem-objective", examples));
-        };
+        let (subject, limit) =
+            text.rsplit_once(['<', '>']).ok_or_else(|| problem("problem-objective", examples))?;
+        let is_minimum = text[subject.len()..].starts_with('>');
+        let (limit, is_inclusive) = limit.strip_prefix('=').map_or((limit, false), |limit| (limit, true));
         let (endpoint, metric) = match subject.rsplit_once(':') {
             Some((endpoint, metric)) => (Some(endpoint.trim().to_owned()), metric.trim()),
             None => (None, subject.trim()),
         };
+        if is_minimum != metric.eq_ignore_ascii_case("availability") {
+            return Err(problem("problem-objective", examples));
+        }
+        let percent = limit.trim().strip_suffix('%').and_then(parse_percent);
+        if is_minimum {
+            // Rounding removes the error of the subtraction, so that 99.9 gives exactly 0.1.
+            let errors = percent.map(|percent| ((100.0 - percent) * 1e9).round() / 1e9);
+            let limit = (errors.filter(|errors| PERCENTAGES.contains(errors)))
+                .ok_or_else(|| problem("problem-objective-availability", r#"a limit such as "99.9%""#))?;
+            return Ok(Self { endpoint, metric: Metric::Errors, limit, is_inclusive });
+        }
         if metric.eq_ignore_ascii_case("errors") {
-            let limit = (limit.trim().strip_suffix('%').and_then(parse_percent))
+            let limit = percent
                 .ok_or_else(|| problem("problem-objective-errors", r#"a limit such as "1%" or "0.1%""#))?;
-            return Ok(Self { endpoint, metric: Metric::Errors, limit });
+            return Ok(Self { endpoint, metric: Metric::Errors, limit, is_inclusive });
         }
         let percentile = metric.strip_prefix(['p', 'P']).and_then(parse_percent).ok_or_else(|| {
             problem("problem-objective-metric", r#""errors", or a percentile such as "p50" or "p99.9""#)
@@ -100,7 +127,12 @@ impl FromStr for Objective {
         let limit = (limit.parse::<Duration>().ok())
             .filter(|limit| (Duration::from_micros(1)..=Duration::from_secs(3600)).contains(limit))
             .ok_or_else(|| problem("problem-objective-latency", r#"a limit such as "300ms" or "1.5s""#))?;
-        Ok(Self { endpoint, metric: Metric::Latency(percentile), limit: limit.nanos() as f64 / 1e6 })
+        Ok(Self {
+            endpoint,
+            metric: Metric::Latency(percentile),
+            limit: limit.nanos() as f64 / 1e6,
+            is_inclusive,
+        })
     }
 }
 
@@ -109,9 +141,8 @@ fn format_percent(percent: f64) -> String {
     crate::json::compact(&percent.into()).trim_end_matches(".0").to_owned()
 }
 
-/// Parses a number that is below 100, and large enough to be written without an exponent.
 fn parse_percent(text: &str) -> Option<f64> {
-    crate::json::to_number(&text.trim().into()).filter(|percent| (0.0001..100.0).contains(percent))
+    crate::json::to_number(&text.trim().into()).filter(|percent| PERCENTAGES.contains(percent))
 }
 
 impl Scenario {

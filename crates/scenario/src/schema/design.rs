@@ -7,14 +7,14 @@ use crate::catalogue::AlgorithmDecl;
 use crate::design::{Category, DesignCatalog, PartDecl, SYSTEMS, StepKind, objectives, provenance};
 use crate::limits;
 use crate::timeline::LEADER;
+use crate::units::Unit;
 use serde_json::{Value, json};
 
 /// The regular expression for the name of a part or a machine.
 const PART_PATTERN: &str = "[a-z]([a-z0-9_-]*[a-z0-9_])?";
 
 /// The regular expression for an objective. Only validation checks the ranges of its numbers.
-const OBJECTIVE_PATTERN: &str =
-    "^(.+:)? *([pP] *[0-9.]+ *< *([0-9.]+ *[a-zµμ]+ *)+|([eE]rrors|ERRORS) *< *[0-9.]+ *% *)$";
+const OBJECTIVE_PATTERN: &str = "^(.+:)? *([pP] *[0-9.]+ *<=? *([0-9.]+ *[a-zµμ]+ *)+|(([eE]rrors|ERRORS) *<|[aA]vailability *>)=? *[0-9.]+ *% *)$";
 
 /// Makes a document's schema accept `systems`, and the names that designs use for nodes.
 pub(super) fn allow(schema: &mut Value, catalog: &DesignCatalog) {
@@ -90,7 +90,8 @@ fn part(decl: &PartDecl, catalog: &DesignCatalog) -> Value {
         fields["writes_to"] = part_name.clone();
     }
     if decl.category == Category::Users {
-        let weight = json!({"type": "number", "minimum": 0, "maximum": limits::MIX_WEIGHT});
+        let weight =
+            Unit::Ratio.extend_schema(json!({"type": "number", "minimum": 0, "maximum": limits::MIX_WEIGHT}));
         fields["mix"] = json!({"type": "object", "additionalProperties": weight});
     }
     if decl.category == Category::GlobalBalancer {

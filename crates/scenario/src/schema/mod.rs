@@ -11,10 +11,12 @@ use crate::breakpoint::{EVENTS, GRADES};
 use crate::catalogue::{
     ActionDecl, AlgorithmDecl, Catalogue, FaultDecl, NodeUse, ParamDecl, ParamKind, PatternDecl, TargetKind,
 };
+use crate::distribution::{MEDIAN, TAILS};
 use crate::lesson::step_run_fields;
 use crate::product::ProductNames;
 use crate::story::BOARD_IDS;
 use crate::timeline::{CHAOS, LEADER};
+use crate::units::Unit;
 use crate::validate::PER_NODE_PARAM;
 use crate::{LazyAlgorithm, VERSION, limits};
 use serde_json::{Map, Value, json};
@@ -126,6 +128,9 @@ pub fn param_schema(decl: &ParamDecl) -> Value {
         ParamKind::Text { max } => json!({"type": "string", "maxLength": max}),
         ParamKind::Node => json!({"$ref": "#/$defs/node"}),
     };
+    if let Some(unit) = Unit::of(decl) {
+        schema = unit.extend_schema(schema);
+    }
     schema["title"] = json!(decl.label);
     let unit = if decl.unit.is_empty() { String::new() } else { format!(" ({})", decl.unit) };
     schema["description"] = json!(format!("{}{unit}", decl.help));
@@ -305,7 +310,7 @@ fn fault(catalogue: &Catalogue) -> Value {
         "for": {"$ref": "#/$defs/duration"},
         "kind": {"const": CHAOS, "description": "Generates random faults from the seed."},
         "kinds": {"type": "array", "items": {"enum": names}, "minItems": 1, "maxItems": limits::CHAOS_KINDS},
-        "rate": {"type": "number", "minimum": 0, "maximum": limits::CHAOS_RATE},
+        "rate": Unit::PerSecond.extend_schema(json!({"type": "number", "minimum": 0, "maximum": limits::CHAOS_RATE})),
         "max_at_once": {"type": "integer", "minimum": 1, "maximum": limits::NODES, "default": 1},
         "each": {"$ref": "#/$defs/duration"},
         "host": {"type": "boolean", "default": false},
@@ -599,7 +604,7 @@ fn breakpoint() -> Value {
     let off = json!({"type": "boolean"});
     let limit = json!({"type": "number", "minimum": -limits::BREAKPOINT_THRESHOLD, "maximum": limits::BREAKPOINT_THRESHOLD});
     let becomes = json!({"type": "string", "maxLength": limits::TEXT_CHARS});
-    let share = json!({"type": "number", "minimum": 0, "maximum": 1});
+    let share = Unit::Ratio.extend_schema(json!({"type": "number", "minimum": 0, "maximum": 1}));
     let time = json!({"$ref": "#/$defs/duration"});
     json!({"anyOf": [
         object(json!({"at": {"$ref": "#/$defs/duration"}, "off": off}), &["at"]),
@@ -622,7 +627,8 @@ fn distribution() -> Value {
         let required: Vec<&str> = required.iter().map(String::as_str).collect();
         object(Value::Object(fields), &required)
     };
-    let positive = json!({"type": "number", "exclusiveMinimum": 0});
+    let positive = Unit::Ratio.extend_schema(json!({"type": "number", "exclusiveMinimum": 0}));
+    let percentiles = TAILS.map(|(tail, _)| object(json!({MEDIAN: time, tail: time}), &[MEDIAN, tail]));
     let part = object(json!({"weight": positive, "of": {"$ref": "#/$defs/distribution"}}), &["weight", "of"]);
     json!({"anyOf": [
         time,
@@ -633,5 +639,6 @@ fn distribution() -> Value {
         kind("pareto", json!({"scale": time, "shape": {"type": "number", "minimum": 0.1, "maximum": 100}})),
         kind("mixture", json!({"parts": list(part, limits::MIXTURE_PARTS)})),
         kind("empirical", json!({"quantiles": list(time.clone(), limits::QUANTILES)})),
+        {"anyOf": percentiles},
     ]})
 }

@@ -8,6 +8,7 @@ use super::format::{field_path, format_list};
 use super::validator::Validator;
 use crate::breakpoint::{self, BreakpointSpec};
 use crate::record::field_names;
+use crate::units::Unit;
 use crate::{Duration, limits};
 use serde_json::{Map, Value};
 
@@ -49,7 +50,7 @@ impl Validator<'_> {
             self.check_one_of(&path, value, "problem-a-grade", &breakpoint::GRADES);
         }
         if let Some((value, path)) = lookup("answered") {
-            self.check_number(&path, value, 0.0, 1.0);
+            self.check_quantity(&path, value, Unit::Ratio, 0.0, 1.0);
         }
         if let Some((value, path)) = lookup("within") {
             self.check_duration(&path, value, Duration::from_nanos(1), self.scope.limits.max_duration);

@@ -1,4 +1,4 @@
-//! Accepts a value of the wrong JSON type if its meaning is unambiguous, as that of `"3"`, `3.0` and `"true"` is.
+//! Accepts a value of the wrong JSON type if its meaning is unambiguous, as that of `"3"`, `"70%"` and `"true"` is.
 //!
 //! Only the checks know which type each field has. So a check reports such a value as a problem that carries the
 //! converted value, [`apply`] writes that into the document, and validation starts over.
@@ -30,11 +30,13 @@ pub(super) fn apply(document: &mut Value, problems: &Problems) -> bool {
     has_changed
 }
 
-/// Returns the string or number at the path `target`, within a value whose own path is `path`.
+/// Returns the value at the path `target`, within a value whose own path is `path`.
 fn find<'v>(value: &'v mut Value, path: &str, target: &str) -> Option<&'v mut Value> {
     let rest = target.strip_prefix(path)?;
+    if rest.is_empty() {
+        return Some(value);
+    }
     match value {
-        Value::String(_) | Value::Number(_) => rest.is_empty().then_some(value),
         Value::Array(list) => {
             let index: usize = rest.strip_prefix('[')?.split_once(']')?.0.parse().ok()?;
             find(list.get_mut(index)?, &format!("{path}[{index}]"), target)
@@ -49,6 +51,6 @@ fn find<'v>(value: &'v mut Value, path: &str, target: &str) -> Option<&'v mut Va
             }
             find(value, &field_path(path, name), target)
         }),
-        Value::Null | Value::Bool(_) => None,
+        _ => None,
     }
 }

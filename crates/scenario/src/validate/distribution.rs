@@ -3,10 +3,14 @@
 //! These methods follow the conventions of [`Validator`]: `report` takes an error code, a path, a message
 //! id (`problem-…`) and a description of the accepted values, and `require` reports a missing field.
 
+use super::ProblemMessage;
 use super::format::{field_path, format_list};
 use super::validator::Validator;
-use crate::record::field_names;
+use crate::distribution::{Distribution, MEDIAN, TAILS};
+use crate::record::{field_names, to_value};
+use crate::units::Unit;
 use crate::{Duration, distribution, duration, limits};
+use netsplit_on_demand::on_demand;
 use serde_json::Value;
 
 impl Validator<'_> {
@@ -20,6 +24,12 @@ impl Validator<'_> {
             self.report_wrong_type(path, value, distribution::ACCEPTED);
             return;
         };
+        let has_percentile =
+            map.contains_key(MEDIAN) || TAILS.iter().any(|(name, _)| map.contains_key(*name));
+        if has_percentile && !map.contains_key("kind") {
+            on_demand!("design workbench", self.convert_percentiles(path, value, max));
+            return;
+        }
         let Some(kind) = self.require(path, map, "kind", &format_list(&distribution::KINDS)) else { return };
         let kinds = &distribution::KINDS;
         let Some(kind) = self.check_one_of(&field_path(path, "kind"), kind, "problem-a-distribution", kinds)
@@ -54,6 +64,29 @@ impl Validator<'_> {
         }
     }
 
+    /// Replaces a median and one higher percentile with the log-normal distribution that has both.
+    fn convert_percentiles(&mut self, path: &str, value: &Value, max: Duration) -> Option<()> {
+        let fields = [&[MEDIAN][..], &TAILS.map(|(name, _)| name)].concat();
+        let map = self.check_object(path, value, &fields)?;
+        // The conversion would hide an unknown field.
+        if map.keys().any(|name| !fields.contains(&name.as_str())) {
+            return None;
+        }
+        let mut tails = TAILS.into_iter().filter(|(name, _)| map.contains_key(*name));
+        let (Some(median), Some((name, z_score)), None) = (map.get(MEDIAN), tails.next(), tails.next())
+        else {
+            let message = ProblemMessage::new("problem-percentiles", &[("name", MEDIAN)]);
+            self.report("conflict", path, message, &format_list(&fields[1..]));
+            return None;
+        };
+        let median = self.check_duration(&field_path(path, MEDIAN), median, Duration::from_nanos(1), max)?;
+        let tail = self.check_duration(&field_path(path, name), &value[name], median, max)?;
+        let sigma = libm::log(tail.as_secs_f64() / median.as_secs_f64()) / z_score;
+        let fitted = Distribution::LogNormal { median, sigma: (sigma * 1e4).round() / 1e4 };
+        self.report_convertible(path, value, Some(to_value(&fitted)), distribution::ACCEPTED);
+        Some(())
+    }
+
     fn check_quantiles(&mut self, path: &str, value: &Value, max: Duration) {
         let mut previous = Duration::ZERO;
         for (index, value) in self.check_list(path, value, 2, limits::QUANTILES).iter().enumerate() {
@@ -74,7 +107,7 @@ impl Validator<'_> {
                 continue;
             };
             if let Some(weight) = self.require(&path, map, "weight", "a number above 0") {
-                self.check_number(&field_path(&path, "weight"), weight, 1e-9, 1e9);
+                self.check_quantity(&field_path(&path, "weight"), weight, Unit::Ratio, 1e-9, 1e9);
             }
             if let Some(component) = self.require(&path, map, "of", distribution::ACCEPTED) {
                 self.check_distribution(&field_path(&path, "of"), component, max);

@@ -25,6 +25,7 @@ impl<'a> Validator<'a> {
         // Dereferencing a `LazyAlgorithm` builds its declaration.
         self.scope.algorithm = algorithm.map(|algorithm| &**algorithm);
         self.scope.limits = algorithm.map(LazyAlgorithm::limits).unwrap_or_default();
+        self.scope.is_system_invalid = algorithm.is_none();
         // This comes first, because it changes how unknown names are reported.
         if let Some(semantics) = map.get("semantics") {
             self.check_semantics(semantics);
@@ -221,12 +222,14 @@ impl<'a> Validator<'a> {
         pattern: Option<&PatternDecl>,
         algorithm: Option<&LazyAlgorithm>,
     ) {
-        let accepts_manifest = algorithm.is_some_and(|algorithm| algorithm.accepts_manifest());
+        let accepts_manifest = algorithm.is_none_or(|algorithm| algorithm.accepts_manifest());
         let mut fields = with_preset(field_names::<System>());
         let manifest_fields = [crate::initial_manifest::FIELD, crate::initial_manifest::SERVICE_FIELD];
         fields.retain(|name| accepts_manifest || !manifest_fields.contains(name));
         let accepts_code = pattern.is_some_and(|pattern| pattern.id == crate::code::PATTERN);
-        fields.retain(|name| accepts_code || ![crate::code::FIELD, crate::recording::FIELD].contains(name));
+        fields.retain(|name| {
+            accepts_code || pattern.is_none() || ![crate::code::FIELD, crate::recording::FIELD].contains(name)
+        });
         let Some(map) = self.check_object("system", value, &fields) else { return };
         if let Some(value) = map.get(crate::code::FIELD) {
             self.check_code(value);

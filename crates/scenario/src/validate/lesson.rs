@@ -129,7 +129,7 @@ impl Validator<'_> {
                 }
             }
         }
-        if let Some((value, path)) = lookup("tools") {
+        if let Some((value, path)) = lookup("tools").filter(|_| !self.scope.is_system_invalid) {
             // A step can unlock any fault kind, any of the algorithm's actions, or a built-in tool.
             let faults = self.catalogue.faults.iter().map(|fault| fault.kind.as_str());
             let actions = self.scope.algorithm.into_iter().flat_map(|decl| &decl.actions);

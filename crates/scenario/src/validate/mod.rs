@@ -18,6 +18,7 @@ mod conversions;
 mod design;
 mod distribution;
 mod document;
+mod follow_on;
 mod format;
 mod lesson;
 mod message;
@@ -98,6 +99,7 @@ fn check(mut document: Value, catalogue: &Catalogue) -> Result<Scenario, Problem
     validator.expand_shorthands(&mut document);
     validator.check_document(&document);
     if !validator.problems.is_empty() {
+        follow_on::remove(&mut validator.problems);
         return Err(validator.problems);
     }
     // Deserialization only fails here if the validator missed something.

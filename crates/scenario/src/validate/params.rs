@@ -4,11 +4,15 @@ use super::format::{distinct, field_path};
 use super::validator::Validator;
 use crate::catalogue::{ParamDecl, ParamKind};
 use crate::limits;
+use crate::units::Unit;
 use serde_json::Value;
 
 impl Validator<'_> {
     /// Checks a value against the type and bounds of its declaration.
     pub(super) fn check_param(&mut self, path: &str, decl: &ParamDecl, value: &Value) {
+        if let Some(number) = Unit::convert_param(decl, value) {
+            return self.report_convertible(path, value, Some(number), "a number");
+        }
         match &decl.kind {
             ParamKind::Bool => drop(self.check_bool(path, value)),
             ParamKind::Int { min, max } => drop(self.check_integer(path, value, *min, *max)),

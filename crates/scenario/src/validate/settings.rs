@@ -10,7 +10,8 @@ use super::format::{distinct, field_path};
 use super::validator::{Validator, quoted_number};
 use crate::catalogue::{ParamDecl, ParamKind};
 use crate::product::AliasDecl;
-use crate::{Duration, LazyAlgorithm, json};
+use crate::units::{Unit, parse_config_duration};
+use crate::{LazyAlgorithm, json};
 use serde_json::{Map, Value};
 
 /// Records which written setting set a parameter, to detect two settings that set the same one.
@@ -160,12 +161,12 @@ fn is_choice(decl: &ParamDecl) -> bool {
 
 /// Converts another spelling of a number or a Boolean to the parameter's type.
 fn convert_scalar(decl: &ParamDecl, value: &Value) -> Option<Value> {
-    match decl.kind {
+    Unit::convert_param(decl, value).or_else(|| match decl.kind {
         ParamKind::Bool => json::to_bool(value).map(Value::from),
         ParamKind::Int { .. } => json::to_integer(value).map(Value::from),
         ParamKind::Real { .. } => quoted_number(value),
         _ => None,
-    }
+    })
 }
 
 /// Parses a value the way configuration files spell it: quoted numbers, `on` and `off`, options in any case,
@@ -182,29 +183,4 @@ fn parse_config_value(decl: &ParamDecl, text: &str, unit: &str) -> Option<Value>
         ),
         _ => convert_scalar(decl, &text.into()),
     }
-}
-
-/// The long names of units that Flink accepts, in the singular. A name comes before any name that it ends with.
-const UNIT_NAMES: [(&str, &str); 11] = [
-    ("nanosecond", "ns"),
-    ("microsecond", "us"),
-    ("millisecond", "ms"),
-    ("nano", "ns"),
-    ("micro", "us"),
-    ("milli", "ms"),
-    ("second", "s"),
-    ("sec", "s"),
-    ("minute", "m"),
-    ("hour", "h"),
-    ("day", "d"),
-];
-
-/// Parses a duration whose unit may be in capitals or spelled out (`30 seconds`), or in ISO 8601 (`PT1M30S`).
-fn parse_config_duration(text: &str) -> Option<Duration> {
-    let text = text.to_ascii_lowercase();
-    let singular = text.strip_suffix('s').unwrap_or(&text);
-    let abbreviated =
-        UNIT_NAMES.iter().find_map(|(name, unit)| Some(format!("{}{unit}", singular.strip_suffix(name)?)));
-    let iso = || text.strip_prefix('p').map(|terms| terms.replace('t', ""));
-    abbreviated.or_else(iso).as_deref().unwrap_or(&text).parse().ok()
 }

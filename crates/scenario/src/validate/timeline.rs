@@ -18,6 +18,7 @@ use crate::names::{LINK_ACCEPTED, MESSAGE_ACCEPTED, NameSet, split_node};
 use crate::record::field_names;
 use crate::timeline::{Branch, CHAOS, Chaos, FAULT_FIELDS, LEADER, Operation, TARGET_FIELDS};
 use crate::twins::BYZANTINE;
+use crate::units::Unit;
 use crate::{Duration, LinkName, MessageName, limits};
 use serde_json::{Map, Value};
 
@@ -54,7 +55,9 @@ impl Validator<'_> {
             {
                 self.report_wrong_type(&field_path(&path, "client"), client, &accepted);
             }
-            if let Some(function) = self.require(&path, map, "f", &format_list(&functions)) {
+            if let Some(function) = self.require(&path, map, "f", &format_list(&functions))
+                && !self.scope.is_system_invalid
+            {
                 self.check_one_of(&field_path(&path, "f"), function, "problem-an-operation", &functions);
             }
             if let Some(key) = map.get("key") {
@@ -207,7 +210,7 @@ impl Validator<'_> {
             }
         }
         if let Some(rate) = self.require(path, map, "rate", "the number of faults per second") {
-            self.check_number(&field_path(path, "rate"), rate, 0.0, limits::CHAOS_RATE);
+            self.check_quantity(&field_path(path, "rate"), rate, Unit::PerSecond, 0.0, limits::CHAOS_RATE);
         }
         if let Some(value) = map.get("max_at_once") {
             self.check_integer(&field_path(path, "max_at_once"), value, 1, i64::from(limits::NODES));

@@ -15,6 +15,7 @@ use super::suggest::unknown_name;
 use super::{NOUN_ARG, Problem, ProblemMessage, Problems};
 use crate::catalogue::{AlgorithmDecl, Catalogue};
 use crate::names::NameSet;
+use crate::units::Unit;
 use crate::{Duration, NodeNames, duration, json, limits};
 use serde_json::{Map, Value};
 use std::rc::Rc;
@@ -41,6 +42,9 @@ pub(super) fn quoted_number(value: &Value) -> Option<Value> {
 pub(super) struct Scope<'a> {
     /// `None` if the document does not name a known algorithm.
     pub(super) algorithm: Option<&'a AlgorithmDecl>,
+    /// Whether the system is unknown or malformed, which has been reported. Its nodes, operations, actions and limits
+    /// are then unknown too, so references to them are not checked.
+    pub(super) is_system_invalid: bool,
     pub(super) limits: limits::RunLimits,
     /// The message that explains why the system accepts no operations, if it has clients.
     pub(super) no_operations_message: Option<&'static str>,
@@ -271,6 +275,14 @@ impl<'a> Validator<'a> {
         None
     }
 
+    /// Checks a number that may be written with a suffix of its unit.
+    pub(super) fn check_quantity(&mut self, path: &str, value: &Value, unit: Unit, min: f64, max: f64) {
+        match unit.convert(value) {
+            Some(number) => self.report_convertible(path, value, Some(number), "a number"),
+            None => drop(self.check_number(path, value, min, max)),
+        }
+    }
+
     pub(super) fn check_duration(
         &mut self,
         path: &str,
@@ -282,7 +294,8 @@ impl<'a> Validator<'a> {
             self.report_wrong_type(path, value, duration::ACCEPTED);
             return None;
         };
-        if parsed < min || parsed > max {
+        let is_max_known = !self.scope.is_system_invalid || max != self.scope.limits.max_duration;
+        if parsed < min || (parsed > max && is_max_known) {
             self.report_out_of_range(path, &parsed.to_string(), &format!("a duration from {min} to {max}"));
             return None;
         }
@@ -332,7 +345,7 @@ impl<'a> Validator<'a> {
 
     pub(super) fn check_node_exists(&mut self, path: &str, name: &str) -> bool {
         let exists = self.scope.nodes.contains(name);
-        if !exists {
+        if !exists && !self.scope.is_system_invalid {
             let message = match self.scope.nodes.nearest(name) {
                 Some(suggestion) => ProblemMessage::new(
                     "problem-no-node-near",

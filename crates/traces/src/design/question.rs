@@ -2,7 +2,7 @@
 
 use crate::Error;
 use netsplit_scenario::design::ranges;
-use netsplit_scenario::{Duration, from_value, to_value};
+use netsplit_scenario::{Duration, from_value, to_value, units};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -140,6 +140,12 @@ impl Setting {
     }
 
     pub(super) fn read(self, value: &Value) -> Option<f64> {
+        let converted = match self {
+            Self::Rate => units::Unit::PerSecond.convert(value),
+            Self::Cpu => units::Unit::Cores.convert(value),
+            _ => None,
+        };
+        let value = converted.as_ref().unwrap_or(value);
         match self.declaration().1 {
             Unit::Count => value.as_f64().filter(|count| count.fract() == 0.0),
             Unit::Real => value.as_f64(),

@@ -98,7 +98,7 @@ impl Tally {
                 latency > HANG_TIME.max(2 * self.slowest_success)
             }
             Metric::Errors => span.ending.is_failure(),
-            _ => latency as f64 >= self.objective.limit * 1e6,
+            _ => latency as f64 >= self.objective.threshold() * 1e6,
         }
     }
 

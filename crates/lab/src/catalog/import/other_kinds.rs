@@ -104,6 +104,11 @@ pub(super) fn of_document(document: &Value) -> Option<&'static str> {
     if object["kind"] == "Kustomization" {
         return Some("file-is-kustomization");
     }
+    // Compose's services are a map, and have no `system`. Any others are a design's parts under the wrong name.
+    let mut services = object["services"].as_object().into_iter().flatten();
+    if object["services"].is_array() || services.any(|(_, service)| service.get("system").is_some()) {
+        return None;
+    }
     if is_grafana_alerting(object) {
         return Some("file-is-grafana-alerting");
     }

@@ -89,7 +89,7 @@ pub fn measure_all(experiment: &Experiment) -> Vec<Measurement> {
 /// Measures any objective, even one that the scenario lacks. It needs no request traces.
 #[must_use]
 pub fn measure(experiment: &Experiment, objective: &Objective) -> Measurement {
-    let limit = to_nanos(objective.limit);
+    let limit = to_nanos(objective.threshold());
     let Sample { successes, failed, hung } = match objective.endpoint.as_ref().zip(experiment.design()) {
         Some((name, run)) => Sample::of_endpoint(run, name, limit),
         None => Sample::of_all(experiment, limit),
@@ -120,7 +120,7 @@ pub fn measure(experiment: &Experiment, objective: &Objective) -> Measurement {
     let is_lost = unanswered + slow > (needed as f64 * allowed_percent / 100.0).round() as u64;
     let grade = match graded_value {
         _ if requests < needed && !is_lost => Grade::Undecided,
-        Some(value) if value < objective.limit => Grade::Kept,
+        Some(value) if value < objective.threshold() => Grade::Kept,
         _ => Grade::Broken,
     };
     let warm_up_end = Some(experiment.metrics().warm_up).filter(|end| experiment.now() < *end);
@@ -141,17 +141,18 @@ impl Measurement {
     #[must_use]
     pub fn sentence(&self) -> String {
         let Objective { metric, limit, .. } = self.objective;
+        let threshold = self.objective.threshold();
         let id = match self.value {
             _ if self.warm_up_end.is_some() => "objective-warming-up",
             _ if self.grade == Grade::Undecided => "objective-too-few",
             _ if metric == Metric::Errors => "objective-errors",
             None => "objective-no-success",
-            Some(value) if self.grade == Grade::Broken && value < limit => "objective-hanging",
+            Some(value) if self.grade == Grade::Broken && value < threshold => "objective-hanging",
             Some(_) => "objective-latency",
         };
         let args = [
             ("metric", metric_label(metric)),
-            ("value", format_value(metric, round_beside(self.value.unwrap_or(0.0), limit))),
+            ("value", format_value(metric, round_beside(self.value.unwrap_or(0.0), threshold))),
             ("limit", format_value(metric, limit)),
             ("late", format_count(self.unanswered + self.slow)),
             ("unanswered", format_count(self.unanswered)),
@@ -197,7 +198,7 @@ pub fn metric_label(metric: Metric) -> String {
 pub fn label(objective: &Objective) -> String {
     let Objective { endpoint, metric, limit, .. } = objective;
     let prefix = endpoint.as_ref().map(|name| format!("{name}: ")).unwrap_or_default();
-    format!("{prefix}{} < {}", metric_label(*metric), format_value(*metric, *limit))
+    format!("{prefix}{} {} {}", metric_label(*metric), objective.operator(), format_value(*metric, *limit))
 }
 
 /// Parses the id of a guarantee, if it is an objective that this run can measure.
@@ -234,7 +235,7 @@ pub(in crate::check) fn results(experiment: &Experiment, only_id: Option<&str>) 
     objectives.iter().map(to_result).collect()
 }
 
-/// Warns about the objectives that the whole run leaves undecided, because `expect` does not fail on them.
+/// Warns about the objectives that the whole run leaves undecided.
 pub(in crate::check) fn warnings(experiment: &Experiment) -> Vec<String> {
     let measured = if experiment.finished() { measure_all(experiment) } else { Vec::new() };
     let undecided = measured.iter().filter(|it| it.grade == Grade::Undecided);

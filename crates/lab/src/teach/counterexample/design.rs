@@ -54,7 +54,7 @@ fn slowest_activity(run: Run<'_>, objective: &Objective) -> Option<(u32, Span, S
     let is_slow = |span: &Span| {
         objective.metric != Metric::Errors
             && span.start >= run.design().warm_up
-            && (span.end - span.start) as f64 >= objective.limit * 1e6
+            && (span.end - span.start) as f64 >= objective.threshold() * 1e6
             && objective.endpoint.as_deref().is_none_or(|name| run.endpoint_of(span) == Some(name))
     };
     let mut slow: Vec<_> = run.ended_requests().filter(|(_, span)| is_slow(span)).collect();

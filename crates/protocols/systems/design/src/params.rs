@@ -24,7 +24,7 @@ parameters! {
     #[non_exhaustive]
     pub struct UsersConfig {
         /// New requests per second outside peaks, from all of the part's nodes together.
-        rate: f64 = real(100.0, 0.0, MAX_RATE),
+        rate: f64 = real(100.0, 0.0, MAX_RATE).with_unit("1/s"),
         traffic: Traffic = Traffic::OPTION,
         /// The fraction of requests that change something, such as placing an order.
         write_share: f64 = real(0.1, 0.0, 1.0),
@@ -67,7 +67,7 @@ parameters! {
         /// The service's own processing time, before its first step.
         work: Distribution = SERVICE_WORK,
         /// The cores on which that work runs, or 0 for no limit.
-        cpu: f64 = real(0.0, 0.0, MAX_CPU),
+        cpu: f64 = real(0.0, 0.0, MAX_CPU).with_unit("vCPU"),
         /// The connections to each database, or 0 for no limit.
         pool_size: u32 = count(0, 0, MAX_POOL_SIZE).in_group("design_pool"),
         /// The longest wait for a connection, or 0 for no limit. The default is HikariCP's `connectionTimeout`.
@@ -166,9 +166,9 @@ parameters! {
         workers: u32 = count(4, 1, MAX_WORKERS),
         work: Distribution = distribution(Constant(100 * MICROSECOND), HOUR),
         /// The lookups per second before the run. Above 0, a warm cache starts in the steady state of that traffic.
-        prior_lookups: f64 = real(0.0, 0.0, 1e9),
+        prior_lookups: f64 = real(0.0, 0.0, 1e9).with_unit("1/s"),
         /// The invalidations per second in that traffic.
-        prior_invalidations: f64 = real(0.0, 0.0, 1e9),
+        prior_invalidations: f64 = real(0.0, 0.0, 1e9).with_unit("1/s"),
     }
 }
 
@@ -251,7 +251,7 @@ parameters! {
         /// Whether each pause is drawn uniformly between 0 and its full length.
         jitter: bool = switch(false),
         /// The average number of retries allowed per call, or 0 for no limit.
-        retry_budget: f64 = real(0.0, 0.0, 10.0),
+        retry_budget: f64 = real(0.0, 0.0, 10.0).with_unit("×"),
         /// The number of consecutive failures that opens the circuit breaker, or 0 for no breaker.
         breaker: u32 = count(0, 0, 10_000),
         /// How long an open breaker rejects calls before it lets one through.

@@ -32,7 +32,7 @@ parameters! {
         counters: u32 = count(2, 1, MAX_PARALLELISM),
         sinks: u32 = count(2, 1, MAX_PARALLELISM),
 
-        rate: u64 = count(1000, 1, 100_000).in_group("input"),
+        rate: u64 = count(1000, 1, 100_000).with_unit("1/s").in_group("input"),
         pages: u32 = count(8, 1, 10_000).in_group("input"),
         partitions: u32 = count(4, 1, 32).in_group("input"),
         disorder: Nanos = duration(500 * MILLISECOND, 0, HOUR).in_group("input"),

@@ -58,7 +58,7 @@ parameters! {
     /// The settings of all nodes.
     struct Config {
         timestamps: Timestamps = Timestamps::OPTION,
-        rate: f64 = real(1.0, 0.0, 100.0),
+        rate: f64 = real(1.0, 0.0, 100.0).with_unit("1/s"),
         jitter: Nanos = duration(0, 0, 10 * SECOND),
         broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }

@@ -72,6 +72,7 @@ fn check_document(validator: &mut Validator<'_>, document: &Value, run_end: Dura
         provenance::check_origin(validator, origin);
     }
     let promises = validator.scope.algorithm.map(|algorithm| algorithm.promises.clone()).unwrap_or_default();
+    validator.scope.is_system_invalid = design.is_none();
     validator.scope.no_operations_message = Some("problem-design-operations");
     validator.scope.design = Some(Rc::new(names::Names::new(catalog, promises, design)));
 }

@@ -4,6 +4,7 @@ use super::Context;
 use super::provenance::check_marks;
 use crate::design::{Endpoint, Step, StepKind};
 use crate::record::{field_names, field_names_of};
+use crate::units::Unit;
 use crate::validate::ProblemMessage;
 use crate::validate::format::{field_path, format_list};
 use crate::validate::validator::Validator;
@@ -20,7 +21,7 @@ pub(super) fn count_steps(owner: &Value) -> usize {
 pub(super) fn check_mix(validator: &mut Validator<'_>, path: &str, value: &Value) {
     let Some(mix) = validator.check_map(path, value) else { return };
     for (name, weight) in mix {
-        validator.check_number(&field_path(path, name), weight, 0.0, limits::MIX_WEIGHT);
+        validator.check_quantity(&field_path(path, name), weight, Unit::Ratio, 0.0, limits::MIX_WEIGHT);
     }
     if !mix.is_empty() && mix.values().all(|weight| weight.as_f64() == Some(0.0)) {
         validator.report("out_of_range", path, "problem-design-empty-mix", "a weight above 0");
@@ -91,9 +92,11 @@ impl Context {
         mut fields: Vec<&'p str>,
         params: &[&'p ParamDecl],
     ) -> Option<&'v Map<String, Value>> {
-        let settings: Vec<&str> = params.iter().map(|param| param.id.as_str()).collect();
+        let mut settings: Vec<&str> = params.iter().map(|param| param.id.as_str()).collect();
         fields.extend(&settings);
         let map = validator.check_object(path, value, &fields)?;
+        // The kind of a step can be a guess too.
+        settings.extend(fields.iter().filter(|field| **field == "do"));
         check_marks(validator, path, map, &settings);
         for param in params {
             if let Some(value) = map.get(&param.id) {

@@ -21,6 +21,7 @@ mod resources;
 mod review;
 mod settings;
 mod shards;
+mod spellings;
 mod steps;
 mod stories;
 mod trace_import;

@@ -51,10 +51,22 @@ fn objectives_get_one_spelling_and_survive_edits() {
 }
 
 #[test]
+fn a_limit_can_be_inclusive_or_a_minimum_availability() {
+    let objectives =
+        json!(["GET /:id: p50<=7ms", "GET /:id: p50 < 7ms", "availability > 99.9%", "Availability >= 95 %"]);
+    let run = documents::run(&shop(objectives, json!([])));
+    let ids: Vec<String> = run.document().objectives().iter().map(ToString::to_string).collect();
+    assert_eq!(ids, ["GET /:id: p50 <= 7ms", "GET /:id: p50 < 7ms", "errors < 0.1%", "errors <= 5%"]);
+    assert_eq!(grades(&run), [Grade::Kept, Grade::Broken, Grade::Undecided, Grade::Kept]);
+}
+
+#[test]
 fn mistakes_are_named() {
     let error = |document| scenario::validate(document, catalog()).unwrap_err().to_string();
     for (text, expected) in [
-        ("p99 <= 1s", "consists of a metric"),
+        ("p99 > 1s", "consists of a metric"),
+        ("availability < 99%", "consists of a metric"),
+        ("availability >= 100%", "at most 99.9999%"),
         ("p999 < 1s", "metric is unknown"),
         ("p99 < 300", "must be a duration"),
         ("errors < 0%", "must be a percentage"),
