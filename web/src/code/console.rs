@@ -147,12 +147,7 @@ fn line_list(page: &Page<'_>) -> El {
         let moment = page
             .button("", CodeMsg::GoToEvent { event: line.event + u64::from(line.is_crash), time: line.time })
             .attr("title", raw_message("editor-console-hint"))
-            .child(
-                el("span").child(format::localize_decimal(&format!(
-                    "{:.3} ",
-                    (line.time / 1_000_000) as f64 / 1e3
-                ))),
-            )
+            .child(el("span").child(format::short_time(line.time, 3) + " "))
             .child(el("b").child(format!("{} ", line.node_name)))
             .child(el("samp").child(line.text.clone()));
         let position =

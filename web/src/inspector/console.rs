@@ -1,7 +1,6 @@
 //! A node's console, which sends a client request to that node and lists the replies.
 
 use netsplit_lab::LogEntry;
-use netsplit_lab::i18n::numbers::format_decimal;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -15,6 +14,7 @@ use crate::navigation::request::has_guided_steps;
 use crate::run::actions::RunMsg;
 use crate::run::command::{examples, supported_operations, usage};
 use crate::run::model::Run;
+use crate::util::format::short_time;
 use crate::widgets::dom::{El, el, fragment};
 
 const INPUT_ID: &str = "console";
@@ -66,7 +66,7 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, node: &str) -> Option<El> {
         .child(raw_message("console-ask"));
     let replies = run.session.as_ref().map(|session| session.console_replies()).unwrap_or_default();
     let reply_item = |entry: &LogEntry| {
-        let time = el("time").child(format_decimal(entry.time as f64 / 1e9, 3));
+        let time = el("time").child(short_time(entry.time, 3));
         el("li").child(time).child(el("span").child(&entry.sentence))
     };
     let list =

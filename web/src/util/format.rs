@@ -1,13 +1,13 @@
 //! Formats times, numbers and speeds in the current language. The examples show English output.
 
 use netsplit_lab::i18n::numbers::{
-    DAY, HOUR, decimal_separator, format_decimal, format_long_time, format_time, group_digits,
+    DAY, HOUR, decimal_separator, format_decimal, format_long_time, group_digits,
 };
 use netsplit_lab::i18n::text::{translate, translate_count};
 
 use super::math;
 
-pub use netsplit_lab::i18n::numbers::format_count as count;
+pub use netsplit_lab::i18n::numbers::{format_count as count, format_time as precise_time};
 
 /// Formats a time as "00:12.480", as "1:02:03" from one hour on, or as "2 d 1:02" from two days on, so that it
 /// never gets much wider.
@@ -38,15 +38,11 @@ pub fn time(ns: u64) -> String {
     }
 }
 
-/// Formats a time to the millisecond: "12.480 s".
-pub fn precise_time(ns: u64) -> String {
-    if ns >= HOUR { format_time(ns) } else { format!("{} s", format_decimal(ns as f64 / 1e9, 3)) }
-}
-
 /// Formats a time for a narrow column: in seconds without a unit, or like a clock once they would have four digits.
+/// Like [`clock`], it ignores fractions of a millisecond.
 pub fn short_time(ns: u64, decimals: u32) -> String {
     match ns {
-        0..1_000_000_000_000 => format_decimal(ns as f64 / 1e9, decimals),
+        0..1_000_000_000_000 => format_decimal((ns / 1_000_000) as f64 / 1e3, decimals),
         _ if ns < HOUR => format_long_time(ns),
         _ => clock(ns),
     }
@@ -198,7 +194,11 @@ mod tests {
         assert_eq!(clock(3_723_480_000_000), "1:02:03");
         assert_eq!(clock(12 * DAY + 3_723_480_000_000), "12 d 1:02");
         assert_eq!(time(12_480_000_000), "12.48 s");
-        assert_eq!(precise_time(12_480_000_000), "12.480 s");
+        let instant = 2_799_900_000;
+        assert_eq!(
+            [clock(instant), precise_time(instant), short_time(instant, 3)],
+            ["00:02.799", "2.799 s", "2.799"]
+        );
         assert_eq!(time(182_000_000_000), "3 min 2 s");
         assert_eq!(duration(1_500_000), "1.5 ms");
         assert_eq!([time(3 * HOUR), duration(3 * HOUR), duration(14 * DAY)], ["3:00:00", "3 h", "14 d"]);

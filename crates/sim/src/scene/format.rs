@@ -49,10 +49,10 @@ pub fn duration(nanos: Nanos) -> String {
     format!("{} {symbol}", decimal(nanos as f64 / unit as f64, u32::from(needs_decimal)))
 }
 
-/// Formats a point in time to the millisecond, such as "2.025 s".
+/// Formats a point in time to the millisecond, such as "2.025 s". It rounds down, as a clock does.
 #[must_use]
 pub fn time(nanos: Nanos) -> String {
-    format!("{} s", decimal(nanos as f64 / SECOND as f64, 3))
+    format!("{} s", decimal((nanos / MILLISECOND) as f64 / 1e3, 3))
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use netsplit_sim::scene::{Annotation, Counter, Scene, Tone, Topology, time};
 use netsplit_sim::text;
-use netsplit_sim::time::{MILLISECOND, Nanos};
+use netsplit_sim::time::Nanos;
 
 use super::Run;
 use crate::text::excerpt;
@@ -67,8 +67,6 @@ pub(super) fn draw(run: &Run<'_>, scene: &mut Scene, topology: &mut Topology) {
             text!("scene-code-id-shared", node = name, other = run.context.name(*second), id = id),
         )
     };
-    // The clock and the verdict round down.
-    let [first_at, second_at] = [first_at, second_at].map(|at| time(at - at % MILLISECOND));
-    let detail = text!("scene-code-id-times", first = first_at, second = second_at);
+    let detail = text!("scene-code-id-times", first = time(*first_at), second = time(*second_at));
     topology.annotation = Some(Annotation::new(nodes, title).detail(detail).tone(Tone::Bad));
 }
