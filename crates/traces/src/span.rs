@@ -26,8 +26,17 @@ pub(crate) struct Span {
     pub process: Option<u32>,
     pub peer: Peer,
     pub action: Action,
+    /// Whether the command is unknown, so that the action is a guess.
+    pub is_guess: bool,
+    pub messaging: Option<Messaging>,
     /// A hash of a database statement without its literals, [`CLEANUP`], or 0.
     pub statement: u32,
+}
+
+impl Span {
+    pub fn is_overhead(&self) -> bool {
+        self.messaging == Some(Messaging::Overhead)
+    }
 }
 
 /// Stands for any statement that ends the use of a connection: a commit, a rollback or a pool's reset.
@@ -40,6 +49,19 @@ pub(crate) enum Kind {
     Server,
     Consumer,
     Internal,
+}
+
+/// A span's role in passing on a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Messaging {
+    Create,
+    Send,
+    Receive,
+    Process,
+    /// A span around those that process messages.
+    Batch,
+    /// An exchange with the broker that is no message of its own, such as an offset commit or an empty poll.
+    Overhead,
 }
 
 /// The other side of a call.

@@ -64,7 +64,7 @@ pub enum Skip {
     MissingTime,
     /// A span is its own ancestor, or has more than 200 ancestors.
     TooDeep,
-    /// The trace is only a database or cache command outside any request.
+    /// The trace is only a command to a database, a cache or a broker, outside any request.
     NoRequest,
 }
 
@@ -109,6 +109,8 @@ pub enum Repair {
     PartialTrace,
     /// A commit, a rollback or a pool's reset directly followed a query, and counts as part of it.
     Cleanup,
+    /// A trace had several root spans, each of which counts as a request from users.
+    SeveralRoots,
 }
 
 impl Repair {
@@ -127,6 +129,7 @@ impl Repair {
             Self::Retry => "retry",
             Self::PartialTrace => "partial-trace",
             Self::Cleanup => "cleanup",
+            Self::SeveralRoots => "several-roots",
         }
     }
 }
@@ -167,6 +170,8 @@ pub enum Caveat {
     GuessedIds,
     /// Some of the service's calls occurred only in requests that failed, and are not in the design.
     CallsInFailedRequests,
+    /// Some of the service's database or cache commands are unknown, and count as reads.
+    GuessedOperations,
 }
 
 impl Caveat {
@@ -188,6 +193,7 @@ impl Caveat {
             Self::Capped => "capped",
             Self::GuessedIds => "guessed-ids",
             Self::CallsInFailedRequests => "calls-in-failed-requests",
+            Self::GuessedOperations => "guessed-operations",
         }
     }
 }

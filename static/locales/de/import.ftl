@@ -56,8 +56,8 @@ traces-skip-too-deep = { $count ->
 }
     .short = { $count } zu tief verschachtelt
 traces-skip-no-request = { $count ->
-    [one] 1 Trace wurde übersprungen, weil er ein Datenbank- oder Cache-Befehl ohne Anfrage ist.
-   *[other] { $count } Traces wurden übersprungen, weil sie Datenbank- oder Cache-Befehle ohne Anfrage sind.
+    [one] 1 Trace wurde übersprungen, weil er ein Datenbank-, Cache- oder Broker-Befehl ohne Anfrage ist.
+   *[other] { $count } Traces wurden übersprungen, weil sie Datenbank-, Cache- oder Broker-Befehle ohne Anfrage sind.
 }
     .short = { $count } ohne Anfrage
 traces-skip-rare-parts = { $count ->
@@ -103,6 +103,10 @@ traces-repair-missing-server-span = { $count ->
     [one] 1 Aufruf hat keinen Server-Span und wurde über die Adresse einem Dienst zugeordnet.
    *[other] { $count } Aufrufe haben keinen Server-Span und wurden über die Adresse einem Dienst zugeordnet.
 }
+traces-repair-several-roots = { $count ->
+    [one] 1 Trace hat mehrere Root-Spans, die jeweils als Nutzeranfrage zählen. Möglicherweise hat ein Dienst die ID des Eltern-Spans verloren.
+   *[other] { $count } Traces haben mehrere Root-Spans, die jeweils als Nutzeranfrage zählen. Möglicherweise hat ein Dienst die IDs der Eltern-Spans verloren.
+}
 traces-repair-retry = { $count ->
     [one] 1 Aufruf folgt auf einen fehlgeschlagenen und gilt als Wiederholung.
    *[other] { $count } Aufrufe folgen auf fehlgeschlagene und gelten als Wiederholungen.
@@ -147,6 +151,7 @@ traces-caveat-exclusive-steps = Einige Schritte liefen nie für dieselbe Anfrage
 traces-caveat-no-look-aside = Einige Cache-Befehle folgen keinem Look-aside-Muster, daher lösen ihre Misses im Entwurf keine weiteren Aufrufe aus. Das betrifft { $parts }.
 traces-caveat-guessed-ids = Einige Wörter in den Pfaden von { $parts } variieren wie IDs, daher wurden diese Pfade zusammengefasst. Zeichne http.route auf, um sie zu unterscheiden.
 traces-caveat-calls-in-failed-requests = Einige Aufrufe von { $parts } kamen nur in fehlgeschlagenen Anfragen vor und fehlen daher im Entwurf.
+traces-caveat-guessed-operations = Einige Datenbank- oder Cache-Befehle von { $parts } sind unbekannt und gelten im Entwurf als Lesezugriffe. Falls sie schreiben, müssen diese Schritte geändert werden.
 traces-caveat-capped = Instanzen, Rate oder Wiederholungen wurden auf die Obergrenzen eines Entwurfs gesenkt. Das betrifft { $parts }.
 
 ## Questions

@@ -56,8 +56,8 @@ traces-skip-too-deep = { $count ->
 }
     .short = { $count } nested too deeply
 traces-skip-no-request = { $count ->
-    [one] 1 trace was skipped because it is a database or cache command outside any request.
-   *[other] { $count } traces were skipped because they are database or cache commands outside any request.
+    [one] 1 trace was skipped because it is a database, cache or broker command outside any request.
+   *[other] { $count } traces were skipped because they are database, cache or broker commands outside any request.
 }
     .short = { $count } without a request
 traces-skip-rare-parts = { $count ->
@@ -103,6 +103,10 @@ traces-repair-missing-server-span = { $count ->
     [one] 1 call has no server span, and was assigned to a service by its address.
    *[other] { $count } calls have no server span, and were assigned to services by their addresses.
 }
+traces-repair-several-roots = { $count ->
+    [one] 1 trace has several root spans, and each counts as a user request. A service may have lost its parent span ID.
+   *[other] { $count } traces have several root spans, and each root counts as a user request. A service may have lost its parent span IDs.
+}
 traces-repair-retry = { $count ->
     [one] 1 call repeats a failed call, and counts as a retry.
    *[other] { $count } calls repeat failed calls, and count as retries.
@@ -147,6 +151,7 @@ traces-caveat-exclusive-steps = Some steps of { $parts } never ran for the same 
 traces-caveat-no-look-aside = Some cache commands from { $parts } follow no look-aside pattern, so their misses cause no extra calls in the design.
 traces-caveat-guessed-ids = Some words in the paths of { $parts } vary like IDs, so those paths were merged. Record http.route to keep them apart.
 traces-caveat-calls-in-failed-requests = Some calls from { $parts } occurred only in failed requests, so the design omits them.
+traces-caveat-guessed-operations = Some database or cache commands from { $parts } are unknown, so the design guesses that they are reads. Change those steps if they write.
 traces-caveat-capped = The instances, rate or repeats of { $parts } were reduced to the limits of a design.
 
 ## Questions

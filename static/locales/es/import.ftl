@@ -56,8 +56,8 @@ traces-skip-too-deep = { $count ->
 }
     .short = { $count } con demasiados niveles
 traces-skip-no-request = { $count ->
-    [one] Se omitió 1 traza porque es un comando de base de datos o de caché sin petición.
-   *[other] Se omitieron { $count } trazas porque son comandos de base de datos o de caché sin petición.
+    [one] Se omitió 1 traza porque es un comando de base de datos, de caché o de broker sin petición.
+   *[other] Se omitieron { $count } trazas porque son comandos de base de datos, de caché o de broker sin petición.
 }
     .short = { $count } sin petición
 traces-skip-rare-parts = { $count ->
@@ -103,6 +103,10 @@ traces-repair-missing-server-span = { $count ->
     [one] 1 llamada no tiene span de servidor y se asignó a un servicio por su dirección.
    *[other] { $count } llamadas no tienen span de servidor y se asignaron a un servicio por su dirección.
 }
+traces-repair-several-roots = { $count ->
+    [one] 1 traza tiene varios spans raíz, y cada uno cuenta como una petición de usuario. Puede que un servicio haya perdido el ID del span padre.
+   *[other] { $count } trazas tienen varios spans raíz, y cada uno cuenta como una petición de usuario. Puede que un servicio haya perdido los ID de los spans padre.
+}
 traces-repair-retry = { $count ->
     [one] 1 llamada repite otra fallida y cuenta como reintento.
    *[other] { $count } llamadas repiten otras fallidas y cuentan como reintentos.
@@ -147,6 +151,7 @@ traces-caveat-exclusive-steps = Algunos pasos de { $parts } nunca se ejecutaron 
 traces-caveat-no-look-aside = Algunos comandos de caché de { $parts } no siguen el patrón look-aside, así que sus fallos no causan más llamadas en el diseño.
 traces-caveat-guessed-ids = Algunas palabras de las rutas de { $parts } varían como si fueran ID, así que esas rutas se fusionaron. Registra http.route para distinguirlas.
 traces-caveat-calls-in-failed-requests = Algunas llamadas de { $parts } solo aparecen en peticiones fallidas, así que el diseño las omite.
+traces-caveat-guessed-operations = Algunos comandos de base de datos o de caché de { $parts } son desconocidos, así que el diseño supone que son lecturas. Cambia esos pasos si escriben.
 traces-caveat-capped = Las instancias, la tasa o las repeticiones de { $parts } se redujeron a los límites de un diseño.
 
 ## Questions

@@ -8,7 +8,7 @@ use super::slots::{self, Detail, Slot};
 use crate::Caveat;
 use crate::join::graph::Call;
 use crate::span::{Action, Name};
-use netsplit_scenario::design::{Step, StepKind};
+use netsplit_scenario::design::{Mark, Step, StepKind};
 use netsplit_scenario::{limits, to_value};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -75,6 +75,10 @@ impl Builder<'_> {
         let mut step = Step::new(kind, &self.context.part_names[&target.node]);
         step.endpoint =
             (target.endpoint != Name::NONE).then(|| self.context.names.text(target.endpoint).to_owned());
+        if calls().any(|call| call.is_guess) {
+            step.marks.set("do", Some(Mark::Guessed));
+            self.caveats.insert(Caveat::GuessedOperations);
+        }
         if kind.has_param("query_time") {
             let times = calls().map(|call| call.duration() - self.context.round_trip);
             step = with(step, "query_time", to_value(&distribution(times.collect())));

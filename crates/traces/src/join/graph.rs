@@ -74,6 +74,8 @@ pub(crate) struct Call {
     pub served: Option<Micros>,
     pub failed: bool,
     pub retries: u32,
+    /// Whether the target's action is a guess.
+    pub is_guess: bool,
     /// For a lookup that missed, the calls that fetched the value.
     pub fetch: Vec<Call>,
 }

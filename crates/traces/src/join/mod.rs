@@ -2,6 +2,7 @@
 
 mod broken;
 pub(crate) mod graph;
+mod messaging;
 mod tree;
 mod walk;
 
@@ -25,16 +26,19 @@ pub(crate) fn join(mut spans: Vec<Span>, summary: &mut Summary) -> Graph {
         }
         is_duplicate
     });
+    messaging::deduplicate(&mut spans);
     let mut traces: Vec<&[Span]> = spans.chunk_by(|a, b| a.trace == b.trace).collect();
     traces.sort_by_cached_key(|trace| trace.iter().map(|span| span.start).min());
 
     let orphan_votes = orphan_votes(&traces);
     let is_entry = |span: &Span| {
         span.parent == 0
+            || span.is_overhead()
             || span.kind == Kind::Consumer
             || (span.kind == Kind::Server && orphan_votes[&(span.service, span.operation)] > 0)
     };
-    let is_command = |span: &Span| span.kind == Kind::Client && span.peer.product.is_some();
+    let is_command =
+        |span: &Span| span.is_overhead() || (span.kind == Kind::Client && span.peer.product.is_some());
     let (mut graph, mut broken) = (Graph::default(), Vec::new());
     for trace in traces {
         let tree = Tree::new(trace);

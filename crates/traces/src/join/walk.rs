@@ -2,7 +2,7 @@
 
 use super::graph::{Call, Graph, Identity, NodeId, Request, Target};
 use super::tree::Tree;
-use crate::span::{Action, CLEANUP, Kind, Micros, Name, Span};
+use crate::span::{Action, CLEANUP, Kind, Messaging, Micros, Name, Span};
 use crate::{Repair, Summary};
 
 /// The error of a time from a clock that counts milliseconds.
@@ -20,8 +20,12 @@ pub(super) fn add_trace(tree: &Tree<'_>, graph: &mut Graph, summary: &mut Summar
             .filter(|child| tree.spans[**child].id == span.id)
             .for_each(|_| summary.count(Repair::SharedId));
     }
+    let is_request = |span: &&Span| span.parent == 0 && span.kind != Kind::Consumer && !span.is_overhead();
+    if tree.roots.iter().map(|root| &tree.spans[*root]).filter(is_request).count() > 1 {
+        summary.count(Repair::SeveralRoots);
+    }
     let mut walk = Walk { tree, graph, summary };
-    for &root in &tree.roots {
+    for &root in tree.roots.iter().filter(|root| !tree.spans[**root].is_overhead()) {
         // A consumer gets its messages from its queue, and not from users.
         if tree.spans[root].parent != 0 && tree.spans[root].kind != Kind::Consumer {
             walk.summary.count(Repair::UntracedCaller);
@@ -56,6 +60,12 @@ impl<'a> Walk<'a> {
         match (span.kind, server) {
             // A root that only makes one call is the user's side of a request.
             (Kind::Client, Some((server, _))) => self.enter(server),
+            // Each message of a batch names its own topic.
+            _ if span.messaging == Some(Messaging::Batch) => {
+                let messages =
+                    self.children(index).filter(|(_, child)| child.kind == Kind::Consumer && child.is_timed);
+                messages.for_each(|(message, _)| self.enter(message));
+            }
             (Kind::Consumer, _) => {
                 let queue = self.graph.node(Identity::Peer(span.peer), 0);
                 self.consume(index, queue);
@@ -87,8 +97,9 @@ impl<'a> Walk<'a> {
         let Span { operation: endpoint, instance, start, mut end, failed, .. } = *span;
         if span.kind == Kind::Consumer {
             // Zipkin's consumer span ends when the message has arrived, and its children process the message.
-            let local =
-                self.children(index).filter(|(_, child)| child.service == span.service && child.is_timed);
+            let local = self
+                .children(index)
+                .filter(|(_, child)| child.service == span.service && child.is_timed && !child.is_overhead());
             end = local.map(|(_, child)| child.end).fold(end, Micros::max);
         }
         let request = Request {
@@ -144,6 +155,11 @@ impl<'a> Walk<'a> {
         let is_local = span.service == handler.span.service || (span.kind == Kind::Internal && is_same_host);
         match span.kind {
             _ if !span.is_timed => self.visit_children(index, handler),
+            _ if span.is_overhead() => self.visit_overhead(index, handler),
+            // The handler asked for these messages, so it did not publish them.
+            _ if is_local && matches!(span.messaging, Some(Messaging::Receive | Messaging::Batch)) => {
+                self.enter(index)
+            }
             Kind::Client | Kind::Producer => self.visit_call(index, handler),
             Kind::Consumer => {
                 let end = handler.request.end;
@@ -157,6 +173,17 @@ impl<'a> Walk<'a> {
             }
             _ if is_local => self.visit_children(index, handler),
             _ => self.call_service(None, index, handler),
+        }
+    }
+
+    /// Skips an exchange with a broker, whose time counts as work, but not the messages in it.
+    fn visit_overhead(&mut self, index: usize, handler: &mut Handler<'_>) {
+        for (child, span) in self.children(index) {
+            match span.kind {
+                Kind::Producer => self.visit(child, handler),
+                Kind::Consumer if span.is_timed => self.enter(child),
+                _ => self.visit_overhead(child, handler),
+            }
         }
     }
 
@@ -234,9 +261,18 @@ impl<'a> Walk<'a> {
 
 impl Handler<'_> {
     fn add_call(&mut self, span: &Span, node: NodeId, endpoint: Name, served: Option<Micros>) {
-        let Span { start, end, action, statement, failed, .. } = *span;
+        let Span { start, end, action, statement, failed, is_guess, .. } = *span;
         let is_background = end > self.request.end + CLOCK_RESOLUTION;
         let target = Target { node, action, endpoint, statement, is_background };
-        self.request.calls.push(Call { target, start, end, served, failed, retries: 0, fetch: Vec::new() });
+        self.request.calls.push(Call {
+            target,
+            start,
+            end,
+            served,
+            failed,
+            retries: 0,
+            is_guess,
+            fetch: Vec::new(),
+        });
     }
 }

@@ -1,6 +1,9 @@
 //! Interprets a span's attributes, under their current and former names in OpenTelemetry, OpenTracing and Zipkin.
+//!
+//! The source is `docs/` in open-telemetry/semantic-conventions.
 
-use crate::span::{Action, CLEANUP, Kind, Names, Peer, Product, Role, hash};
+use super::command::{self, is_cleanup, statement_hash};
+use crate::span::{Action, CLEANUP, Kind, Messaging, Names, Peer, Product, Role, hash};
 use serde_json::Value;
 
 const fn product(title: &'static str, system: &'static str, role: Role) -> Product {
@@ -30,27 +33,36 @@ static OTHER_QUEUE: Product = product("queue", "rabbitmq", Role::Queue);
 const DATABASE: &[&str] = &["db.system.name", "db.system", "db.type"];
 const STATEMENT: &[&str] = &["db.query.text", "db.statement", "sql.query", "cassandra.query"];
 const HOST: &[&str] = &["server.address", "net.peer.name", "peer.hostname", "http.host"];
-const TOPIC: &[&str] =
-    &["messaging.destination.name", "messaging.destination", "message_bus.destination", "kafka.topic"];
-const STORE_WRITES: &[&str] = &[
-    "insert",
-    "update",
-    "delete",
-    "upsert",
-    "merge",
-    "replace",
-    "put",
-    "batchwrite",
-    "bulk",
-    "findandmodify",
+const PEER_IP: &[&str] =
+    &["network.peer.address", "net.sock.peer.addr", "net.peer.ip", "peer.ipv4", "peer.ipv6"];
+const PEER_PORT: &[&str] = &["server.port", "net.peer.port", "peer.port"];
+const SOCKET_PORT: &[&str] = &["network.peer.port", "net.sock.peer.port"];
+const PEER_NAME: &[&str] = &["service.peer.name", "peer.service"];
+const TOPIC: &[&str] = &[
+    "messaging.destination.name",
+    "messaging.destination",
+    "messaging.source.name",
+    "messaging.destination.template",
+    "message_bus.destination",
+    "kafka.topic",
 ];
-/// `INVALID_ARGUMENT`, `NOT_FOUND`, `ALREADY_EXISTS`, `PERMISSION_DENIED`, `FAILED_PRECONDITION`, `OUT_OF_RANGE`
-/// and `UNAUTHENTICATED`.
-const GRPC_ANSWERS: [i64; 7] = [3, 5, 6, 7, 9, 11, 16];
-/// The commands that start a connection's last statement. The final two are the resets of asyncpg and Npgsql.
-const CLEANUP_COMMANDS: [&str; 5] =
-    ["commit", "rollback", "reset all", "select pg_advisory_unlock_all()", "discard all"];
-const CACHE_WRITES: &[&str] = &["set", "add", "put", "push", "incr", "decr", "replace", "expire", "cas"];
+const RPC_STATUS: &[&str] = &[
+    "rpc.status_code",
+    "rpc.response.status_code",
+    "rpc.grpc.status_code",
+    "rpc.connect_rpc.error_code",
+    "grpc.status_code",
+];
+/// The gRPC status codes that blame the request.
+const GRPC_ANSWERS: [(i64, &str); 7] = [
+    (3, "INVALID_ARGUMENT"),
+    (5, "NOT_FOUND"),
+    (6, "ALREADY_EXISTS"),
+    (7, "PERMISSION_DENIED"),
+    (9, "FAILED_PRECONDITION"),
+    (11, "OUT_OF_RANGE"),
+    (16, "UNAUTHENTICATED"),
+];
 
 pub(super) fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
@@ -95,11 +107,34 @@ impl<'a> Attributes<'a> {
         self.get(keys).map_or("", text)
     }
 
-    pub fn kind(&self) -> Kind {
+    /// Returns the span's kind and its messaging operation. The operation decides, because the conventions have changed
+    /// the kind of each one.
+    pub fn classify(&self, name: &str) -> (Kind, Option<Messaging>) {
+        let kind = self.kind();
+        let keys = ["messaging.operation.type", "messaging.operation", "messaging.operation.name"];
+        let declared = keys.iter().find_map(|key| messaging_operation(self.text(&[key])));
+        let calls_broker = kind == Kind::Client && self.get(&["messaging.system"]).is_some();
+        let messaging = match declared {
+            _ if self.get(&["messaging.batch.message_count"]).and_then(integer) == Some(0) => {
+                Some(Messaging::Overhead)
+            }
+            None if calls_broker => {
+                name.split([' ', '.', '/']).find_map(messaging_operation).or(Some(Messaging::Overhead))
+            }
+            _ => declared,
+        };
+        let kind = messaging.map_or(kind, |messaging| match messaging {
+            Messaging::Create | Messaging::Send => Kind::Producer,
+            Messaging::Receive | Messaging::Process | Messaging::Batch => Kind::Consumer,
+            Messaging::Overhead => Kind::Client,
+        });
+        (kind, messaging)
+    }
+
+    fn kind(&self) -> Kind {
         let kind = self.get(&["span.kind"]).unwrap_or(&Value::Null);
         match (integer(kind), text(kind).to_ascii_lowercase().trim_start_matches("span_kind_")) {
             (Some(2), _) | (_, "server") => Kind::Server,
-            (Some(3), _) | (_, "client") if self.is_publish() => Kind::Producer,
             (Some(3), _) | (_, "client") => Kind::Client,
             (Some(4), _) | (_, "producer") => Kind::Producer,
             (Some(5), _) | (_, "consumer") => Kind::Consumer,
@@ -108,28 +143,24 @@ impl<'a> Attributes<'a> {
         }
     }
 
-    fn is_publish(&self) -> bool {
-        matches!(self.text(&["messaging.operation.type", "messaging.operation"]), "send" | "publish")
-    }
-
     fn is_query(&self) -> bool {
         self.get(DATABASE).or_else(|| self.get(STATEMENT)).is_some()
     }
 
     /// Returns whether the operation failed. A status such as HTTP's 404 or gRPC's `NOT_FOUND` is an ordinary answer.
     pub fn has_failed(&self) -> bool {
+        let is_answer = |status: &Value| {
+            GRPC_ANSWERS
+                .iter()
+                .any(|(code, name)| integer(status) == Some(*code) || text(status).eq_ignore_ascii_case(name))
+        };
         match self.get(&["http.response.status_code", "http.status_code"]).and_then(integer) {
             Some(408 | 429 | 500..) => true,
             Some(400..) => false,
-            _ if self
-                .get(&["rpc.grpc.status_code"])
-                .and_then(integer)
-                .is_some_and(|code| GRPC_ANSWERS.contains(&code)) =>
-            {
-                false
-            }
+            _ if self.get(RPC_STATUS).is_some_and(is_answer) => false,
             _ => {
                 self.get(&["error"]).is_some_and(|error| error != false && error != "false")
+                    || !self.text(&["error.type"]).is_empty()
                     || self
                         .get(&["otel.status_code"])
                         .is_some_and(|code| code == 2 || text(code).ends_with("ERROR"))
@@ -153,8 +184,11 @@ impl<'a> Attributes<'a> {
 
     fn product(&self, kind: Kind) -> Option<&'static Product> {
         let is_message = matches!(kind, Kind::Producer | Kind::Consumer);
-        let names = [self.text(DATABASE), self.text(&["messaging.system"]), self.text(&["peer.service"])]
-            .map(str::to_ascii_lowercase);
+        let is_aws = self.text(&["rpc.system.name", "rpc.system"]) == "aws-api";
+        let aws_service = if is_aws { self.rpc_service() } else { "" };
+        let names =
+            [self.text(DATABASE), self.text(&["messaging.system"]), self.text(PEER_NAME), aws_service]
+                .map(str::to_ascii_lowercase);
         // Zipkin's instrumentations name the product only in their keys, as in `cassandra.keyspace`.
         let mut hints = names
             .iter()
@@ -176,78 +210,83 @@ impl<'a> Attributes<'a> {
         }
     }
 
-    fn address(&self) -> u32 {
+    /// Returns `rpc.service`, which newer conventions include in `rpc.method`.
+    fn rpc_service(&self) -> &'a str {
+        let in_method = self.text(&["rpc.method"]).rsplit_once('/').map_or("", |(service, _)| service);
+        self.get(&["rpc.service"]).map_or(in_method, text)
+    }
+
+    /// Hashes the peer's name, host and port. Its IP address is the last resort, because each replica has its own.
+    fn address(&self, name: &str) -> u32 {
         let in_url = self
             .text(&["url.full", "http.url"])
             .split_once("://")
             .and_then(|(_, rest)| rest.split(['/', '?']).next());
-        let port = self.get(&["server.port", "net.peer.port", "peer.port"]).and_then(integer).unwrap_or(0);
-        hash(self.get(HOST).map(text).or(in_url).unwrap_or_default().bytes()) as u32 ^ port as u32
+        let (host, port) = match self.get(HOST).map(text).or(in_url).unwrap_or(name) {
+            "" => (self.text(PEER_IP), self.get(SOCKET_PORT).or(self.get(PEER_PORT))),
+            host => (host, self.get(PEER_PORT)),
+        };
+        let name = if name == host { "" } else { name };
+        hash(name.bytes().chain(host.bytes())) as u32 ^ port.and_then(integer).unwrap_or(0) as u32
     }
 
-    /// Returns the span's peer, what it asks of that peer, and the hash of its statement.
-    pub fn call(&self, kind: Kind, name: &str, names: &mut Names) -> (Peer, Action, u32) {
+    pub fn peer(&self, kind: Kind, names: &mut Names) -> Peer {
         if matches!(kind, Kind::Server | Kind::Internal) {
-            return (Peer::default(), Action::Call, 0);
+            return Peer::default();
         }
+        let name = self.text(PEER_NAME);
         let Some(product) = self.product(kind) else {
-            // Some instrumentations put a host here.
-            let service = Some(self.text(&["peer.service"])).filter(|name| !name.contains(['.', ':', '/']));
-            let service = service.unwrap_or_default();
-            let address = if service.is_empty() { self.address() } else { 0 };
-            return (Peer { product: None, service: names.intern(service), address }, Action::Call, 0);
+            // Some instrumentations put a host in the name.
+            let service =
+                if name.is_empty() || name.contains(['.', ':', '/']) { self.rpc_service() } else { name };
+            let namespace = hash(self.text(&["service.peer.namespace"]).bytes()) as u32;
+            let address = if service.is_empty() { self.address(name) } else { namespace };
+            return Peer { product: None, service: names.intern(service), address };
         };
+        // The product's own name does not tell two of its servers apart.
+        let name = if name.eq_ignore_ascii_case(product.title) { "" } else { name };
         let address = match product.system {
             _ if product.role == Role::Queue => hash(self.text(TOPIC).bytes()) as u32,
             // The clients of one cluster talk to many addresses.
-            "cassandra" | "mongodb" | "etcd" => 0,
-            _ => self.address(),
+            "cassandra" | "mongodb" | "etcd" if name == self.text(HOST) => 0,
+            "cassandra" | "mongodb" | "etcd" => hash(name.bytes()) as u32,
+            _ => self.address(name),
         };
+        Peer { product: Some(product), address, ..Peer::default() }
+    }
+
+    /// Returns what the span asks of its peer, or `None` if the command is unknown.
+    pub fn action(&self, peer: Peer, name: &str) -> Option<Action> {
+        let Some(product) = peer.product else { return Some(Action::Call) };
+        if product.role == Role::Queue {
+            return Some(Action::Publish);
+        }
+        let operation = self.text(&["db.operation.name", "db.operation", "db.query.summary", "rpc.method"]);
+        match [operation, self.text(STATEMENT)] {
+            ["", ""] => command::action(product, &[name]),
+            descriptions => command::action(product, &descriptions),
+        }
+    }
+
+    /// Returns the value for [`Span::statement`](crate::span::Span::statement).
+    pub fn statement(&self, peer: Peer, name: &str) -> u32 {
         let statement = self.get(STATEMENT).map_or(name, text);
-        let command = self.get(&["db.operation.name", "db.operation"]).map_or(statement, text);
-        let statement = match product.role {
-            Role::Store if is_cleanup(statement) => CLEANUP,
-            Role::Store => statement_hash(statement),
+        match peer.product.map(|product| product.role) {
+            Some(Role::Store) if is_cleanup(statement) => CLEANUP,
+            Some(Role::Store) => statement_hash(statement),
             _ => 0,
-        };
-        (
-            Peer { product: Some(product), address, ..Peer::default() },
-            action(product.role, command),
-            statement,
-        )
+        }
     }
 }
 
-fn action(role: Role, command: &str) -> Action {
-    let mut command = command.trim_start();
-    // ORMs and query generators put comments first.
-    while let Some((_, rest)) = [("/*", "*/"), ("--", "\n")]
-        .iter()
-        .find_map(|(start, end)| command.strip_prefix(start)?.split_once(end))
-    {
-        command = rest.trim_start();
+/// Recognizes an operation's current or former type, or a broker's name for it.
+fn messaging_operation(word: &str) -> Option<Messaging> {
+    match word.to_ascii_lowercase().as_str() {
+        "create" => Some(Messaging::Create),
+        "send" | "publish" | "produce" | "sendmessage" | "sendmessagebatch" => Some(Messaging::Send),
+        "receive" | "poll" | "pull" | "receivemessage" => Some(Messaging::Receive),
+        "process" | "deliver" | "consume" => Some(Messaging::Process),
+        "settle" | "ack" | "nack" | "reject" | "commit" | "complete" | "abandon" => Some(Messaging::Overhead),
+        _ => None,
     }
-    // The verb of a MongoDB command is its first key.
-    let mut words = command.split(|c: char| c.is_whitespace() || "{\"".contains(c));
-    let verb = words.find(|word| !word.is_empty()).unwrap_or_default().to_ascii_lowercase();
-    let is_any = |words: &[&str]| words.iter().any(|word| verb.contains(word));
-    match role {
-        Role::Queue => Action::Publish,
-        Role::Cache if is_any(&["get"]) => Action::Lookup,
-        Role::Cache if is_any(&["del", "unlink"]) => Action::Invalidate,
-        Role::Cache if is_any(CACHE_WRITES) => Action::Fill,
-        Role::Cache => Action::Lookup,
-        _ if is_any(STORE_WRITES) => Action::Write,
-        _ => Action::Read,
-    }
-}
-
-fn is_cleanup(statement: &str) -> bool {
-    let command = statement.split(';').next().unwrap_or_default().trim();
-    CLEANUP_COMMANDS.iter().any(|cleanup| command.eq_ignore_ascii_case(cleanup))
-}
-
-/// Hashes the letters outside quotes, so that a statement's numbers and strings do not matter.
-fn statement_hash(statement: &str) -> u32 {
-    hash(statement.split('\'').step_by(2).flat_map(str::bytes).filter(u8::is_ascii_alphabetic)) as u32
 }

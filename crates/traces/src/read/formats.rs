@@ -2,11 +2,12 @@
 
 use super::attributes::{Attributes, integer, text};
 use super::operation::operation_name;
-use crate::span::{Kind, Micros, Name, Names, Span, hash};
+use crate::span::{Action, Kind, Micros, Name, Names, Role, Span, hash};
 use crate::{Format, Repair, Summary};
 use base64ct::{Base64, Encoding as _};
 use netsplit_scenario::design::is_write_endpoint;
 use serde_json::Value;
+use std::collections::BTreeMap;
 
 /// The latest time that fits into 63 bits as nanoseconds.
 const MAX_TIME: Micros = i64::MAX / 1000;
@@ -17,6 +18,8 @@ const MAX_DURATION: Micros = 86_400_000_000;
 pub(super) struct Collector {
     spans: Vec<Span>,
     names: Names,
+    /// The plain name of each service, by its name with its namespace.
+    services: BTreeMap<Name, Name>,
     pub summary: Summary,
 }
 
@@ -67,7 +70,7 @@ fn jaeger(span: &Value) -> Fields<'_> {
 }
 
 fn zipkin(span: &Value) -> Fields<'_> {
-    let local = &span["localEndpoint"];
+    let (local, remote) = (&span["localEndpoint"], &span["remoteEndpoint"]);
     Fields {
         format: Format::Zipkin,
         ids: [&span["traceId"], &span["id"], &span["parentId"]],
@@ -78,7 +81,10 @@ fn zipkin(span: &Value) -> Fields<'_> {
             .with("span.kind", &span["kind"])
             .with("service.name", &local["serviceName"])
             .with("ip", local.get("ipv4").unwrap_or(&local["ipv6"]))
-            .with("peer.service", &span["remoteEndpoint"]["serviceName"]),
+            .with("peer.service", &remote["serviceName"])
+            .with("peer.ipv4", &remote["ipv4"])
+            .with("peer.ipv6", &remote["ipv6"])
+            .with("network.peer.port", &remote["port"]),
     }
 }
 
@@ -131,8 +137,11 @@ impl Collector {
         }
         let start = fields.start.filter(|start| (0..MAX_TIME).contains(start));
         let duration = fields.duration.filter(|duration| (0..MAX_DURATION).contains(duration));
-        let kind = attributes.kind();
-        let (peer, action, statement) = attributes.call(kind, name, &mut self.names);
+        let (kind, messaging) = attributes.classify(name);
+        let service = self.service(attributes.text(&["service.name"]), attributes);
+        let peer = attributes.peer(kind, &mut self.names);
+        let action = attributes.action(peer, name);
+        let is_cache = peer.product.is_some_and(|product| product.role == Role::Cache);
         // The name of a call may be a statement, a key or a host.
         let operation = match kind {
             Kind::Server | Kind::Internal => self.operation(name, attributes),
@@ -148,14 +157,24 @@ impl Collector {
             is_timed: start.and(duration).is_some(),
             kind,
             failed: attributes.has_failed(),
-            service: self.names.intern(attributes.text(&["service.name"])),
+            service,
             operation,
             instance: attributes.instance(),
             process: Some(process),
             peer,
-            action,
-            statement,
+            action: action.unwrap_or(if is_cache { Action::Lookup } else { Action::Read }),
+            is_guess: action.is_none(),
+            messaging,
+            statement: attributes.statement(peer, name),
         });
+    }
+
+    fn service(&mut self, name: &str, attributes: &Attributes<'_>) -> Name {
+        let (plain, namespace) = (self.names.intern(name), attributes.text(&["service.namespace"]));
+        let has_both = plain != Name::NONE && !namespace.is_empty();
+        let qualified = if has_both { self.names.intern(&format!("{namespace}/{name}")) } else { plain };
+        self.services.insert(qualified, plain);
+        qualified
     }
 
     fn operation(&mut self, name: &str, attributes: &Attributes<'_>) -> Name {
@@ -176,10 +195,10 @@ impl Collector {
     }
 
     fn set_processes(&mut self, first_span: usize, processes: Vec<(&str, Attributes<'_>)>) {
-        let mut known = std::collections::BTreeMap::new();
+        let mut known = BTreeMap::new();
         for (key, attributes) in processes {
             let service =
-                self.names.intern(attributes.get(&["service.name"]).map_or("unknown_service", text));
+                self.service(attributes.get(&["service.name"]).map_or("unknown_service", text), &attributes);
             known.insert(hash(key.bytes()) as u32, (service, attributes.instance()));
         }
         for span in &mut self.spans[first_span..] {
@@ -193,6 +212,15 @@ impl Collector {
     pub fn finish(mut self) -> (Vec<Span>, Names, Summary) {
         for _ in self.spans.extract_if(.., |span| span.service == Name::NONE) {
             self.summary.count(Repair::Unreadable);
+        }
+        // A service keeps its namespace only if another one has the same name.
+        let mut namesakes = BTreeMap::<Name, usize>::new();
+        self.services.values().for_each(|plain| *namesakes.entry(*plain).or_default() += 1);
+        for span in &mut self.spans {
+            let plain = self.services[&span.service];
+            if namesakes[&plain] == 1 {
+                span.service = plain;
+            }
         }
         self.summary.spans = self.spans.len();
         (self.spans, self.names, self.summary)

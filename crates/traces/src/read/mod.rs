@@ -1,6 +1,7 @@
 //! [`Reader`]: decompresses files as they arrive, and enforces the limit on their size.
 
 mod attributes;
+mod command;
 mod formats;
 mod operation;
 mod splitter;

@@ -1,6 +1,7 @@
 //! Tests of the importer through its public API.
 
 mod answers;
+mod conventions;
 mod joining;
 mod limits;
 mod reading;
