@@ -1,6 +1,7 @@
 # Texts on the map and the boards that all systems share.
 
 scene-of = von { $total }
+scene-of-with-down = von { $total }, { $down } offline
 scene-lists-hidden = Nicht angezeigt: { $titles }
 scene-cluster = Cluster
 scene-control-plane = Control Plane

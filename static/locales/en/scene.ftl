@@ -1,6 +1,7 @@
 # Texts on the map and the boards that all systems share.
 
 scene-of = of { $total }
+scene-of-with-down = of { $total }, { $down } down
 scene-lists-hidden = Not shown: { $titles }
 scene-cluster = Cluster
 scene-control-plane = Control plane

@@ -1,6 +1,7 @@
 # Texts on the map and the boards that all systems share.
 
 scene-of = de { $total }
+scene-of-with-down = de { $total }, { $down } sin servicio
 scene-lists-hidden = No se muestra: { $titles }
 scene-cluster = Clúster
 scene-control-plane = Plano de control

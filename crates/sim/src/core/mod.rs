@@ -92,6 +92,8 @@ pub struct Core {
     pub traffic: Traffic,
     /// Running totals of client operations.
     pub tally: Tally,
+    /// The totals of `Context::count_for_scene`, by name. No hash covers them.
+    pub(crate) scene_totals: Map<&'static str, u64>,
     /// The lists that operations use as arguments and results.
     pub lists: Lists,
     /// The most recent events.
@@ -163,6 +165,7 @@ impl Core {
             ended_by_restart: Vec::new(),
             traffic: NORMAL_TRAFFIC,
             tally: Tally::default(),
+            scene_totals: Map::new(),
             lists: Lists::default(),
             trace: Ring::new(TRACE_BITS),
             hash: Hash::default(),

@@ -338,6 +338,12 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
         }
     }
 
+    /// Adds one to a [total](crate::scene::SceneContext::total) that the system's scene shows. Unlike a count in the
+    /// node's own state, it survives a crash.
+    pub fn count_for_scene(&mut self, name: &'static str) {
+        *self.core.scene_totals.get_or_insert_with(name, || 0) += 1;
+    }
+
     /// Labels the notes recorded during `run`, to show which part of the node they came from. `label` is the
     /// id of a message that receives each note as `$sentence`.
     pub fn labeled<R>(&mut self, label: &'static str, run: impl FnOnce(&mut Self) -> R) -> R {

@@ -2,7 +2,7 @@
 
 use std::hash::{Hash, Hasher};
 
-use super::BoardKind;
+use super::{BoardKind, Counter};
 use crate::NodeId;
 use crate::core::Core;
 use crate::node::{Action, NodeStatus};
@@ -23,6 +23,8 @@ pub struct SceneContext<'a> {
     pub selected: Option<&'a str>,
     /// The number of acknowledged writes that have been lost, if the system has the series `lost_writes`.
     pub lost_writes: u64,
+    /// The key and the value of each of those writes.
+    pub lost_values: &'a [(u64, u64)],
     /// If a script drives the system, the actions that are still to come, in order.
     pub upcoming_actions: &'a [&'a Action],
 }
@@ -31,7 +33,15 @@ impl<'a> SceneContext<'a> {
     /// Creates a context for the system's usual board, without a spotlight.
     #[must_use]
     pub fn new(core: &'a Core) -> Self {
-        Self { core, board: None, subjects: &[], selected: None, lost_writes: 0, upcoming_actions: &[] }
+        Self {
+            core,
+            board: None,
+            subjects: &[],
+            selected: None,
+            lost_writes: 0,
+            lost_values: &[],
+            upcoming_actions: &[],
+        }
     }
 
     /// Returns the true time.
@@ -74,6 +84,30 @@ impl<'a> SceneContext<'a> {
     #[must_use]
     pub fn can_reach(&self, from: u32, to: u32) -> bool {
         self.is_running(from) && self.is_running(to) && !self.core.is_cut(NodeId(from), NodeId(to))
+    }
+
+    /// Returns how often any node has [counted](crate::node::Context::count_for_scene) this name during the run.
+    #[must_use]
+    pub fn total(&self, name: &'static str) -> u64 {
+        self.core.scene_totals.get(&name).copied().unwrap_or(0)
+    }
+
+    /// Creates a counter such as "1 of 3, 2 down" from each replica's node and whether its data is current. A replica
+    /// that is down cannot serve its data, so it does not count as current.
+    #[must_use]
+    pub fn replica_counter(&self, label: String, replicas: impl Iterator<Item = (u32, bool)>) -> Counter {
+        let (mut current, mut down, mut total) = (0, 0, 0);
+        for (node, is_current) in replicas {
+            current += u64::from(is_current && self.is_up(node));
+            down += u64::from(!self.is_up(node));
+            total += 1;
+        }
+        let counter = Counter::part(label, current, total);
+        if down == 0 {
+            counter
+        } else {
+            counter.unit(crate::text!("scene-of-with-down", total = total, down = down))
+        }
     }
 
     /// Returns whether the story asks for this board.

@@ -171,7 +171,11 @@ impl Counter {
     /// Creates a counter that reads "`part` of `total`", with a warning unless the two are equal.
     #[must_use]
     pub fn part(label: String, part: u64, total: u64) -> Self {
-        let tone = if part == total { Tone::Good } else { Tone::Warning };
+        let tone = match (part, total) {
+            (0, 0) => Tone::Normal,
+            _ if part == total => Tone::Good,
+            _ => Tone::Warning,
+        };
         Self::count(label, part).unit(crate::text!("scene-of", total = count(total))).tone(tone)
     }
 

@@ -191,11 +191,11 @@ impl<'a> Replicas<'a> {
     }
 
     fn counters(&self) -> Vec<Counter> {
-        let current = self.replicas.iter().filter(|replica| self.stale_keys(replica) == 0).count();
+        let replicas = (0..).zip(self.replicas.iter().map(|replica| self.stale_keys(replica) == 0));
         let differs = |key: &&u64| self.replicas.iter().any(|replica| !self.is_current(replica, **key));
         let divergent = self.highest.keys().filter(differs).count();
         let mut counters = vec![
-            Counter::part(text!("scene-anti-entropy-current"), current as u64, self.replicas.len() as u64),
+            self.context.replica_counter(text!("scene-anti-entropy-current"), replicas),
             Counter::problem(text!("scene-anti-entropy-divergent"), divergent as u64, Tone::Warning),
         ];
         if self.highest.len() <= MAX_DETAILED_KEYS {

@@ -59,6 +59,7 @@ impl Server {
         if let Some(stored) = stored.filter(|stored| *stored > cell) {
             if self.ring.now.replicas(ring_position(key)).next() == Some(self.me) {
                 self.shadowed_writes += 1;
+                ctx.count_for_scene(crate::scene::DISCARDED_WRITES);
             }
             self.recent.0.discarded = Some(ShadowedWrite { key, discarded: cell, kept: stored });
             let ahead = stored.time.saturating_sub(ctx.clock() / 1_000);

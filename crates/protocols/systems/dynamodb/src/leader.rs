@@ -281,6 +281,7 @@ impl Replica {
             self.meter.add(if bucket == 1 { cost } else { 0 }, event.now);
         } else {
             *event.throttled += 1;
+            event.ctx.count_for_scene(crate::scene::THROTTLED_REQUESTS);
             self.recent.0.throttled.add(u64::from(bucket == 1), event.now);
             let (layout, partition) = (event.plan, self.group);
             event.ctx.note(|| {

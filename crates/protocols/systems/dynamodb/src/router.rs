@@ -116,6 +116,7 @@ impl Router {
         self.demand[kind] += cost;
         if self.tokens[kind] < cost {
             self.throttled += 1;
+            ctx.count_for_scene(crate::scene::THROTTLED_REQUESTS);
             ctx.note(|| Text::new(if is_write { "dynamodb-no-writes" } else { "dynamodb-no-reads" }));
             if now >= self.tokens_requested_at + GRANT_PERIOD / 20 {
                 self.request_tokens(ctx);

@@ -69,9 +69,13 @@ impl Component for Database {
                 let is_stale = token < *highest;
                 *highest = token.max(*highest);
                 let is_accepted = !is_stale || self.topology.config.database_writes != DatabaseWrites::Fenced;
-                self.stale_writes += u64::from(is_stale && is_accepted);
+                if is_stale && is_accepted {
+                    self.stale_writes += 1;
+                    ctx.count_for_scene(crate::scene::STALE_WRITES);
+                }
                 if !is_accepted {
                     self.rejected_writes += 1;
+                    ctx.count_for_scene(crate::scene::REJECTED_WRITES);
                     ctx.note(|| {
                         Text::new("kubernetes-write-fenced")
                             .with("pod", &*pod)

@@ -71,6 +71,7 @@ impl Store {
         let late = LateRequest { worker: from, at: ctx.elapsed(), token, newest, overwritten: None };
         if self.config.guard == Guard::Fencing && token < newest {
             self.fenced += 1;
+            ctx.count_for_scene(crate::scene::FENCED_REQUESTS);
             self.recent.0.late = Some(late);
             ctx.notable(|| {
                 Text::new("lease-fenced").with("holder", from).with("token", token).with("newest", newest)
@@ -92,6 +93,7 @@ impl Store {
                     *last = (token, count);
                     if token < newest {
                         self.stale += 1;
+                        ctx.count_for_scene(crate::scene::STALE_WRITES);
                         self.recent.0.overwrite(late, &self.kept.document);
                         ctx.notable(|| {
                             let text = Text::new("lease-overwrites").with("holder", from);

@@ -319,6 +319,7 @@ impl Server {
                 {
                     self.highest_rejecting_ballot = self.highest_rejecting_ballot.max(promised);
                     self.preempted += 1;
+                    ctx.count_for_scene(crate::scene::REJECTED_BALLOTS);
                     self.rejected.0.rotate_right(1);
                     self.rejected.0[0] = Some((attempt, promised));
                     ctx.note(|| {

@@ -176,6 +176,7 @@ impl Machine {
         };
         if t2 < t1 {
             self.impossible += 1;
+            ctx.count_for_scene(crate::scene::IMPOSSIBLE_ORDERS);
             // Only the first one from each peer is a notable event.
             if self.warned.add(from.0) {
                 ctx.notable(|| text("ping-impossible"));

@@ -25,6 +25,9 @@ use cluster::{Cluster, FocusRow};
 use netsplit_parts::client::Client;
 pub(super) use recent::{HeldUp, Recent, ShadowedWrite};
 
+/// The name of the total of writes that lost to a higher timestamp.
+pub(crate) const DISCARDED_WRITES: &str = "discarded_writes";
+
 const SECONDS_PER_DAY: u64 = 86_400;
 
 pub(super) fn build(
@@ -68,7 +71,6 @@ fn availability_counters(cluster: &Cluster<'_>, clients: &[(usize, &Client)]) ->
 
 fn row_counters(cluster: &Cluster<'_>, row: &FocusRow) -> Vec<Counter> {
     let cells = || row.replicas.iter().map(|node| cluster.cell(*node, row.key));
-    let replicas = row.replicas.len() as u64;
     let days = cluster.plan.config.days;
     if days > 1 {
         // Runs speed up the days in order to show tombstones expiring.
@@ -81,11 +83,11 @@ fn row_counters(cluster: &Cluster<'_>, row: &FocusRow) -> Vec<Counter> {
             Counter::problem(text!("scene-cassandra-resurrected-copies"), resurrected, Tone::Bad),
         ];
     }
-    let current = cells().filter(|cell| *cell == row.newest).count() as u64;
+    let replicas = row.replicas.iter().map(|node| (*node, cluster.cell(*node, row.key) == row.newest));
     let hints = cluster.members().map(|(_, server)| server.store.hint_count() as u64).sum();
-    let discarded = cluster.members().map(|(_, server)| server.shadowed_writes).sum();
+    let discarded = cluster.context.total(DISCARDED_WRITES);
     vec![
-        Counter::part(text!("scene-cassandra-up-to-date"), current, replicas),
+        cluster.context.replica_counter(text!("scene-cassandra-up-to-date"), replicas),
         Counter::count(text!("scene-cassandra-hints-stored"), hints),
         Counter::problem(text!("scene-cassandra-writes-discarded"), discarded, Tone::Bad),
     ]

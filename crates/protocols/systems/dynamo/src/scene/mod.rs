@@ -90,7 +90,7 @@ fn flows(cart: &Cart<'_>) -> Vec<Flow> {
 }
 
 fn counters(cart: &Cart<'_>) -> Vec<Counter> {
-    let current = cart.homes.iter().filter(|node| cart.stored_on(**node) == cart.latest).count();
+    let replicas = cart.homes.iter().map(|node| (*node, cart.stored_on(*node) == cart.latest));
     let outcome = if cart.has_removals() {
         Counter::problem(text!("scene-dynamo-items-back"), cart.returned_items.len() as u64, Tone::Bad)
     } else if is_name(cart.key) {
@@ -102,7 +102,7 @@ fn counters(cart: &Cart<'_>) -> Vec<Counter> {
     let versions = cart.latest.len() as u64;
     let tone = if versions > 1 { Tone::Warning } else { Tone::Normal };
     vec![
-        Counter::part(text!("scene-dynamo-up-to-date"), current as u64, cart.homes.len() as u64),
+        cart.context.replica_counter(text!("scene-dynamo-up-to-date"), replicas),
         Counter::count(text!("scene-dynamo-versions"), versions).tone(tone),
         outcome,
     ]

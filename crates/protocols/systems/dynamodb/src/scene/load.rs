@@ -57,14 +57,11 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
     scene.board = Some(Board::KeySpace(board));
 
     let busiest = loads.iter().map(|load| load.units).max().unwrap_or(0);
-    let throttled = cluster.members.iter().map(|(_, member)| {
-        member.storage().map_or(0, |server| server.throttled)
-            + member.router().map_or(0, |router| router.throttled)
-    });
+    let throttled = cluster.context.total(super::THROTTLED_REQUESTS);
     scene.counters = vec![
         percentage(text!("scene-dynamodb-table-usage"), used, config.write_units),
         percentage(text!("scene-dynamodb-busiest"), busiest, LIMIT),
-        Counter::problem(text!("scene-dynamodb-throttled-total"), throttled.sum(), Tone::Bad),
+        Counter::problem(text!("scene-dynamodb-throttled-total"), throttled, Tone::Bad),
     ];
     scene.legend = vec![
         Chip::new(text!("scene-dynamodb-used")).hue(1),

@@ -25,6 +25,9 @@ use crate::params::Layout;
 use crate::replica::Replica;
 use crate::server::Member;
 
+/// The name of the total of requests that a router or a partition has throttled.
+pub(crate) const THROTTLED_REQUESTS: &str = "throttled_requests";
+
 /// The nodes and the engine's state.
 struct Cluster<'a> {
     /// All nodes except the clients, by node number.

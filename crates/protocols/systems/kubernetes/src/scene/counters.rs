@@ -23,12 +23,13 @@ impl Cluster<'_> {
             self.objects.workloads.values().filter(|workload| is_counted(&workload.meta, &workload.template));
         let desired: u64 = workloads.map(|workload| u64::from(workload.replicas)).sum();
         if self.has_writers() {
-            let database = self.components.database;
+            let [stale, rejected] =
+                [super::STALE_WRITES, super::REJECTED_WRITES].map(|name| self.context.total(name));
             let running = self.containers().filter(|(_, container)| container.is_running()).count() as u64;
             return vec![
                 pod_count(text!("scene-kubernetes-pods-running"), running, desired),
-                Counter::problem(text!("scene-kubernetes-stale-writes"), database.stale_writes, Tone::Bad),
-                Counter::count(text!("scene-kubernetes-rejected-writes"), database.rejected_writes),
+                Counter::problem(text!("scene-kubernetes-stale-writes"), stale, Tone::Bad),
+                Counter::count(text!("scene-kubernetes-rejected-writes"), rejected),
             ];
         }
         let ready = self.containers().filter(|(_, container)| {

@@ -19,6 +19,11 @@ use crate::objects::{Endpoint, Meta, Objects, Service, Template};
 use crate::params::{Config, DatabaseWrites, Entry};
 use crate::worker::{Container, Worker};
 
+/// The name of the total of writes that were rejected for an old token.
+pub(crate) const REJECTED_WRITES: &str = "rejected_writes";
+/// The name of the total of writes that were accepted with an old token.
+pub(crate) const STALE_WRITES: &str = "stale_writes";
+
 /// The hues of consecutive revisions. Those that resemble a warning come last.
 const REVISION_HUES: [u32; 5] = [5, 4, 2, 3, 1];
 /// A longer pod name keeps only its suffix, and [`ABBREVIATED_NAME`] characters of its workload's name.

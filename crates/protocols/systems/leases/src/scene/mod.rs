@@ -19,6 +19,11 @@ use crate::store::Store;
 use crate::worker::Worker;
 use crate::{Config, Guard};
 
+/// The name of the total of requests that were rejected for an old token.
+pub(crate) const FENCED_REQUESTS: &str = "fenced_requests";
+/// The name of the total of writes that were accepted with an old token.
+pub(crate) const STALE_WRITES: &str = "stale_writes";
+
 /// The nodes and the engine's state.
 struct Cluster<'a> {
     workers: Vec<(u32, &'a Worker)>,
@@ -66,12 +71,16 @@ fn grants(nodes: &[(usize, &Node)], context: &SceneContext<'_>) -> Vec<Grant> {
 
 fn counters(cluster: &Cluster<'_>) -> Vec<Counter> {
     let claims = cluster.workers.iter().filter(|(_, worker)| worker.token.is_some()).count() as u64;
-    let (store, tone) = (cluster.store.1, if claims > 1 { Tone::Bad } else { Tone::Normal });
+    let tone = if claims > 1 { Tone::Bad } else { Tone::Normal };
     let mut counters = vec![Counter::count(text!("scene-leases-claims"), claims).tone(tone)];
     if cluster.config.guard == Guard::Fencing {
-        counters.push(Counter::count(text!("scene-leases-fenced"), store.fenced));
+        counters.push(Counter::count(text!("scene-leases-fenced"), cluster.context.total(FENCED_REQUESTS)));
     }
-    counters.push(Counter::problem(text!("scene-leases-stale-writes"), store.stale, Tone::Bad));
+    counters.push(Counter::problem(
+        text!("scene-leases-stale-writes"),
+        cluster.context.total(STALE_WRITES),
+        Tone::Bad,
+    ));
     counters
 }
 

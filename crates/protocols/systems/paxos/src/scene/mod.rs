@@ -16,6 +16,9 @@ use netsplit_sim::text;
 use crate::server::{Attempt, Server};
 use netsplit_parts::paxos::{Ballot, ballot_name};
 
+/// The name of the total of ballots that a higher one has preempted.
+pub(crate) const REJECTED_BALLOTS: &str = "rejected_ballots";
+
 /// The outlines of more proposers than this could not be told apart.
 const MAX_OUTLINES: usize = 2;
 
@@ -34,7 +37,7 @@ pub(crate) fn build(servers: &[(usize, &Server)], context: &SceneContext<'_>) ->
             NodeLabel::new(*node as u32, text!("scene-kind-server")).state(state(server)).hue(hue(ballot)),
         );
     }
-    scene.counters = counters(servers);
+    scene.counters = counters(servers, context);
     if context.wants(BoardKind::Versions) {
         scene.board = Some(Board::Versions(ballots::board(servers, decree, context)));
         scene.legend = ballots::legend();
@@ -83,9 +86,9 @@ fn quorum(
     (!nodes.is_empty()).then(|| Outline::new(id, label, nodes).hue(hue(attempt.ballot)))
 }
 
-fn counters(servers: &[(usize, &Server)]) -> Vec<Counter> {
+fn counters(servers: &[(usize, &Server)], context: &SceneContext<'_>) -> Vec<Counter> {
     let decided = servers.iter().map(|(_, server)| server.decided.len()).max().unwrap_or(0);
-    let rejected = servers.iter().map(|(_, server)| server.preempted).sum();
+    let rejected = context.total(REJECTED_BALLOTS);
     let is_stuck = rejected > 0 && decided == 0;
     vec![
         Counter::count(text!("scene-paxos-decrees"), decided as u64).tone(if is_stuck {

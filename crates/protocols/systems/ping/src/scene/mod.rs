@@ -15,6 +15,9 @@ use netsplit_sim::time::{MILLISECOND, Nanos};
 use crate::estimate::Estimate;
 use crate::protocol::Machine;
 
+/// The name of the total of messages that seem to arrive before they were sent.
+pub(crate) const IMPOSSIBLE_ORDERS: &str = "impossible_orders";
+
 /// A clock that is less wrong than this counts as being in sync.
 const SYNC_TOLERANCE: Nanos = 5 * MILLISECOND;
 
@@ -44,7 +47,7 @@ pub(crate) fn scene(machines: &[Machine], context: &SceneContext<'_>) -> Scene {
     } else {
         exchange::add_to(&mut scene, &cluster);
     }
-    let impossible = machines.iter().map(|machine| machine.impossible).sum();
+    let impossible = context.total(IMPOSSIBLE_ORDERS);
     scene.counters.push(Counter::problem(text!("scene-ping-impossible"), impossible, Tone::Warning));
     scene
 }

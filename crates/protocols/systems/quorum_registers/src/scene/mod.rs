@@ -159,7 +159,7 @@ impl Register<'_> {
 
     fn counters(&self, nodes: &[(usize, &Server)]) -> Vec<Counter> {
         let copies = self.servers[0].homes().len() as u32;
-        let current = (0..copies).filter(|node| !self.is_stale(*node)).count();
+        let replicas = (0..copies).map(|node| (node, !self.is_stale(node)));
         let (reads, missed) = nodes
             .iter()
             .fold((0, 0), |sum, (_, server)| (sum.0 + server.checked.0, sum.1 + server.checked.1));
@@ -170,6 +170,6 @@ impl Register<'_> {
         } else {
             self.latest_outcome()
         };
-        vec![Counter::part(text!("scene-quorum-current"), current as u64, u64::from(copies)), freshness]
+        vec![self.context.replica_counter(text!("scene-quorum-current"), replicas), freshness]
     }
 }
