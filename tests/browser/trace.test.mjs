@@ -88,15 +88,15 @@ slowTest('a fix forks the run, and the fork can be kept and undone', async () =>
   const { page, errors } = await site.open(ORDERS, STILL);
   await button(page, 'Show why').click();
   await showEvidence(page);
-  const before = await total(page, 'Charged twice').textContent();
+  const before = await total(page, 'Orders charged more than once').textContent();
   await page.getByRole('radio', { name: /Send an idempotency key/ }).check();
   await button(page, 'Fork with this fix').click();
-  await total(page, 'Charged twice').filter({ hasText: /^B0$/ }).waitFor();
-  assert.deepEqual(await total(page, 'Charged twice').allTextContents(), [`A${before}`, 'B0']);
+  await total(page, 'Orders charged more than once').filter({ hasText: /^B0$/ }).waitFor();
+  assert.deepEqual(await total(page, 'Orders charged more than once').allTextContents(), [`A${before}`, 'B0']);
   await shot(page, 'build-fork');
   await noViolations(page);
 
-  await total(page, 'Charged twice').getByRole('button').click();
+  await total(page, 'Orders charged more than once').getByRole('button').click();
   await button(page, 'B').click();
   await page.locator('.build-waterfall').getByText('Recognized as a retry').waitFor();
 
@@ -104,7 +104,7 @@ slowTest('a fix forks the run, and the fork can be kept and undone', async () =>
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) >= 11e9);
   await page.getByText('No customer was charged twice').waitFor();
   await page.keyboard.press('Control+z');
-  await total(page, 'Charged twice').filter({ hasText: `A${before}` }).waitFor();
+  await total(page, 'Orders charged more than once').filter({ hasText: `A${before}` }).waitFor();
   errors.none();
 });
 

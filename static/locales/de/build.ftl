@@ -82,10 +82,7 @@ build-holds-locks = { $count ->
 build-holds-outbox = { $count } in der Outbox
 build-no-request-failed = { $cause } Keine Anfrage schlug fehl.
 build-badge-queued = { $count } in der Queue
-build-badge-charged-twice = { $count ->
-    [one] { $count } Doppelabbuchung
-   *[other] { $count } Doppelabbuchungen
-}
+build-badge-charged-twice = { $count } mehrfach abgebucht
 build-badge-unshipped = { $count ->
     [one] { $count } nicht versandt
    *[other] { $count } nicht versandt
@@ -181,10 +178,10 @@ build-no-data-lost = Keine bestätigten Writes verloren
 build-no-checks = Keine Ziele festgelegt
 build-exactly-once-check = Jeder Record wird genau einmal gezählt
 build-part-guarantees = Diese Prüfungen gelten Ende zu Ende. Wähle einen Baustein, um seine eigenen Garantien zu sehen.
-build-found-charged-twice = { $count ->
-    [one] { $count } Kunde wurde doppelt belastet
-   *[other] { $count } Kunden wurden doppelt belastet
-}
+build-found-charged-twice = { $count } { $count ->
+        [one] Kunde wurde
+       *[other] Kunden wurden
+    } mehrfach belastet
 build-found-lost = { $count ->
     [one] { $count } bestätigte Anfrage ging verloren
    *[other] { $count } bestätigte Anfragen gingen verloren

@@ -82,10 +82,10 @@ build-holds-locks = { $count ->
 build-holds-outbox = { $count } in the outbox
 build-no-request-failed = { $cause } No request failed.
 build-badge-queued = { $count } queued
-build-badge-charged-twice = { $count ->
-    [one] { $count } double charge
-   *[other] { $count } double charges
-}
+build-badge-charged-twice = { $count } { $count ->
+        [one] order
+       *[other] orders
+    } overcharged
 build-badge-unshipped = { $count ->
     [one] { $count } order not shipped
    *[other] { $count } orders not shipped
@@ -181,10 +181,10 @@ build-no-data-lost = No acknowledged write was lost
 build-no-checks = No objectives are set
 build-exactly-once-check = Each record is counted exactly once
 build-part-guarantees = These checks are end to end. Select a part to see its own guarantees.
-build-found-charged-twice = { $count ->
-    [one] { $count } customer was charged twice
-   *[other] { $count } customers were charged twice
-}
+build-found-charged-twice = { $count } { $count ->
+        [one] customer was
+       *[other] customers were
+    } charged twice or more
 build-found-lost = { $count ->
     [one] { $count } acknowledged request was lost
    *[other] { $count } acknowledged requests were lost

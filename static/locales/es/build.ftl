@@ -82,10 +82,10 @@ build-holds-locks = { $count ->
 build-holds-outbox = { $count } en el outbox
 build-no-request-failed = { $cause } No falló ninguna petición.
 build-badge-queued = { $count } en cola
-build-badge-charged-twice = { $count ->
-    [one] { $count } cobro doble
-   *[other] { $count } cobros dobles
-}
+build-badge-charged-twice = { $count } { $count ->
+        [one] cobrado
+       *[other] cobrados
+    } de más
 build-badge-unshipped = { $count ->
     [one] { $count } pedido sin enviar
    *[other] { $count } pedidos sin enviar
@@ -181,10 +181,10 @@ build-no-data-lost = Ninguna escritura confirmada perdida
 build-no-checks = No hay objetivos definidos
 build-exactly-once-check = Cada registro se cuenta exactamente una vez
 build-part-guarantees = Estas comprobaciones son de extremo a extremo. Selecciona un componente para ver sus propias garantías.
-build-found-charged-twice = { $count ->
-    [one] { $count } cliente ha pagado dos veces
-   *[other] { $count } clientes han pagado dos veces
-}
+build-found-charged-twice = { $count } { $count ->
+        [one] cliente ha
+       *[other] clientes han
+    } pagado más de una vez
 build-found-lost = { $count ->
     [one] Se ha perdido { $count } petición confirmada
    *[other] Se han perdido { $count } peticiones confirmadas

@@ -22,7 +22,7 @@ const INVALIDATION_GRACE: Nanos = 5 * SECOND;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Finding {
-    /// The customer was charged more than once for an order.
+    /// The customer was charged more than once for an order. Each order is one case, however often it was charged.
     ChargedTwice,
     /// A paid order was neither shipped nor refunded within the payment provider's `ship_within`.
     Unshipped,
@@ -108,6 +108,8 @@ struct LatestWrite {
 pub(crate) struct Findings {
     ships: bool,
     accounts: Sparse<Account>,
+    /// The charges of orders that were already paid.
+    pub duplicate_charges: u64,
     /// The paid orders whose deadline has not passed yet, by deadline.
     deadlines: VecDeque<Case>,
     /// Indexed by [`store_key`].
@@ -142,6 +144,7 @@ impl Findings {
         match (config.effect, span.ending) {
             (Effect::Charge, Ending::Effect) => {
                 account.charges = account.charges.saturating_add(1);
+                self.duplicate_charges += u64::from(account.charges > 1);
                 if account.charges > 1 && !std::mem::replace(&mut account.was_charged_twice, true) {
                     self.cases[Finding::ChargedTwice as usize].push(case);
                 }

@@ -156,6 +156,12 @@ impl<'a> Run<'a> {
         all.map(|(order, at)| (ledger.requests.get(order).number, at))
     }
 
+    /// Returns the number of charges for orders that were already paid. An order that is charged three times adds two.
+    #[must_use]
+    pub fn duplicate_charges(&self) -> u64 {
+        self.ledger().findings.duplicate_charges
+    }
+
     /// Returns how many cases of a finding have come to light at one part, such as one of a job's consumers.
     #[must_use]
     pub fn findings_at(&self, finding: Finding, part: usize) -> usize {
