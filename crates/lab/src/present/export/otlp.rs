@@ -112,9 +112,14 @@ impl Exporter<'_> {
             let parent = ancestors.last().map(|(_, id)| format!("{id:016x}")).unwrap_or_default();
             ancestors.push((*depth, span.id));
             let mut attributes = Attributes::default();
-            let name = json::compact(&self.describe(span, kind, &mut attributes).into());
+            let response =
+                if kind == Kind::Client { received_status(span, trace) } else { sent_status(span.ending) };
+            let name = json::compact(&self.describe(span, kind, response, &mut attributes).into());
+            // A 4xx response is not an error of the server.
+            let blames_client =
+                kind == Kind::Server && self.http_route(span).is_some() && matches!(response, Some(400..500));
             let mut status = 0;
-            if span.ending.is_failure() {
+            if span.ending.is_failure() && !blames_client {
                 attributes.text("error.type", span.ending.id());
                 status = STATUS_CODE_ERROR;
             }
@@ -146,8 +151,20 @@ impl Exporter<'_> {
         }
     }
 
+    /// Returns the method and the route, if the span's endpoint is named after them.
+    fn http_route(&self, span: &Span) -> Option<(&str, &str)> {
+        let endpoint = self.run.endpoint_of(span)?;
+        is_write_endpoint(endpoint).and(endpoint.split_once(' '))
+    }
+
     /// Adds a span's attributes, and returns its name.
-    fn describe(&self, span: &Span, kind: Kind, attributes: &mut Attributes) -> String {
+    fn describe(
+        &self,
+        span: &Span,
+        kind: Kind,
+        response: Option<u32>,
+        attributes: &mut Attributes,
+    ) -> String {
         let (target, category) = (&self.parts[usize::from(span.target)], self.category(span.target));
         if matches!(kind, Kind::Producer | Kind::Consumer) {
             let queue = self.parts.iter().find(|part| Some(&part.name) == target.input()).unwrap_or(target);
@@ -160,29 +177,39 @@ impl Exporter<'_> {
         }
         attributes.text("server.address", &target.name);
         if matches!(category, Category::Store | Category::Cache) {
+            let system = if category == Category::Cache { "memcached" } else { &target.system };
+            let (product, read, write) = database_terms(system);
             let operation = match span.action {
-                Action::Read => "SELECT".to_owned(),
-                Action::Write | Action::Undo => "UPDATE".to_owned(),
+                Action::Read => read.to_owned(),
+                Action::Write | Action::Undo => write.to_owned(),
                 action => action.id().to_ascii_uppercase(),
             };
-            attributes.text(
-                "db.system.name",
-                if category == Category::Cache { "memcached" } else { &target.system },
-            );
+            attributes.text("db.system.name", product);
+            attributes.text("db.system", product.trim_start_matches("aws."));
             attributes.text("db.operation.name", &operation);
             return format!("{operation} {}", target.name);
         }
         if kind == Kind::Client {
+            attributes.text("service.peer.name", &target.name);
             attributes.text("peer.service", &target.name);
         }
         let endpoint = self.run.endpoint_of(span).unwrap_or(&target.name);
-        if let Some((method, route)) = is_write_endpoint(endpoint).and(endpoint.split_once(' ')) {
+        if let Some((method, route)) = self.http_route(span) {
             attributes.text("http.request.method", method);
-            attributes.text(if kind == Kind::Server { "http.route" } else { "url.template" }, route);
+            attributes.integer("server.port", 80);
+            attributes.text("url.scheme", "http");
+            let path = format!("/{}", route.trim_start_matches('/'));
+            if kind == Kind::Server {
+                attributes.text("http.route", route);
+                attributes.text("url.path", &path);
+            } else {
+                attributes.text("url.template", route);
+                attributes.text("url.full", &format!("http://{}{path}", target.name));
+            }
             if span.attempt > 0 {
                 attributes.integer("http.request.resend_count", span.attempt.into());
             }
-            if let Some(status) = http_status(span.ending) {
+            if let Some(status) = response {
                 attributes.integer("http.response.status_code", status);
             }
         }
@@ -190,8 +217,35 @@ impl Exporter<'_> {
     }
 }
 
-/// Returns `None` if there was no response.
-fn http_status(ending: Ending) -> Option<u32> {
+/// Returns a system's `db.system.name`, and its commands for a read and a write.
+fn database_terms(system: &str) -> (&str, &str, &str) {
+    match system {
+        "dynamodb" => ("aws.dynamodb", "GetItem", "PutItem"),
+        "redis" | "redis_cluster" => ("redis", "GET", "SET"),
+        "mongodb" | "mongodb_sharded" => ("mongodb", "find", "update"),
+        "etcd" => (system, "Range", "Put"),
+        "postgres" => ("postgresql", "SELECT", "UPDATE"),
+        "single_leader" => ("other_sql", "SELECT", "UPDATE"),
+        _ => (system, "SELECT", "UPDATE"),
+    }
+}
+
+/// Returns the HTTP status that an attempt got, or `None` if there was no response.
+fn received_status(attempt: &Span, trace: &Trace) -> Option<u32> {
+    if matches!(attempt.ending, Ending::Timeout | Ending::DeadlineExceeded) {
+        return None;
+    }
+    // Only the server's span says why it failed. If a load balancer tried several servers, the last one answered.
+    let mut spans = trace.spans.iter().map(|(_, span)| span);
+    let server = spans.rfind(|span| span.parent == attempt.id && span.kind == SpanKind::Serve);
+    let failure =
+        server.filter(|it| it.end <= attempt.end && it.ending.is_failure() && attempt.ending.is_failure());
+    sent_status(attempt.ending)
+        .map(|own| failure.and_then(|server| sent_status(server.ending)).unwrap_or(own))
+}
+
+/// Returns the HTTP status for a server's ending, or `None` if there was no response.
+fn sent_status(ending: Ending) -> Option<u32> {
     match ending {
         Ending::Timeout | Ending::Refused | Ending::BreakerOpen | Ending::Crashed => None,
         Ending::RateLimited => Some(429),

@@ -222,3 +222,32 @@ fn a_run_with_fewer_calls_than_the_traces_does_not_ask_for_more_traces() {
     let detail = &import.report().verdict.as_ref().unwrap().detail;
     assert!(detail.contains("enter the sampling"), "{detail}");
 }
+
+#[test]
+fn an_export_follows_the_conventions_for_http_and_databases() {
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 20}, "calls": "shop"},
+        {"name": "shop", "system": "service", "steps": [{"do": "read", "to": "db"}, {"do": "call", "to": "tax"}]},
+        {"name": "tax", "system": "service", "nodes": 1, "params": {"rate_limit": 1, "burst": 1},
+            "endpoints": [{"name": "GET /rate"}]},
+        {"name": "db", "system": "dynamodb"},
+    ]);
+    let document: Value = serde_json::from_str(&export(&design("2s", systems, json!([])))).unwrap();
+    let describe = |span: &Value| {
+        let keys = ["db.system.name", "db.system", "url.full", "url.path", "http.response.status_code"];
+        let attributes = span["attributes"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|it| keys.iter().any(|key| it["key"] == *key));
+        let values: Vec<&str> =
+            attributes.filter_map(|it| it["value"].as_object()?.values().next()?.as_str()).collect();
+        format!("{}: {}", values.join(" "), span["status"]["code"])
+    };
+    let batches = document["resourceSpans"].as_array().unwrap().iter();
+    let spans: BTreeSet<String> =
+        batches.flat_map(|batch| batch["scopeSpans"][0]["spans"].as_array().unwrap()).map(describe).collect();
+    for expected in ["/rate 429: 0", "http://tax/rate 429: 2", "aws.dynamodb dynamodb: 0"] {
+        assert!(spans.contains(expected), "{expected}: {spans:?}");
+    }
+}
