@@ -4,11 +4,11 @@ use std::ops::Range;
 
 use clap::Args;
 use netsplit_lab::batch::sweep::with_settings;
-use netsplit_lab::scenario::{Problems, Scenario};
+use netsplit_lab::scenario::{Duration, Problems, Scenario, Seed};
 use serde_json::{Map, Value};
 
-use crate::Failure;
 use crate::input::{self, LoadedScenario};
+use crate::{Failure, output};
 
 /// The positional argument that names a scenario.
 #[derive(Args)]
@@ -30,14 +30,42 @@ impl ScenarioArg {
     }
 }
 
-/// The arguments of `validate` and `story`.
+/// The options of the commands that examine a single run.
 #[derive(Args)]
-pub(crate) struct InspectArgs {
+pub(crate) struct RunOptions {
     #[command(flatten)]
-    pub scenario: ScenarioArg,
-    /// Print the result as a JSON object.
+    pub overrides: Overrides,
+    /// Stop at this time, such as "12.5s", instead of the end of the scenario.
+    #[arg(long, value_name = "TIME")]
+    pub until: Option<Duration>,
+}
+
+impl RunOptions {
+    /// The time at which to stop (ns), which may be after the end of the run.
+    pub(crate) fn stop_time(&self) -> u64 {
+        self.until.map_or(u64::MAX, Duration::nanos)
+    }
+}
+
+/// The options that change a scenario's seed and parameters.
+#[derive(Args)]
+pub(crate) struct Overrides {
+    /// Use this seed instead of the scenario's. It can be a number or any text.
     #[arg(long)]
-    pub json: bool,
+    seed: Option<String>,
+    #[command(flatten)]
+    params: ParamOverrides,
+}
+
+impl Overrides {
+    /// Like [`ParamOverrides::load`], and also overrides the seed.
+    pub(crate) fn load(&self, source: &str) -> Result<Scenario, Failure> {
+        let mut scenario = self.params.load(source)?;
+        if let Some(seed) = &self.seed {
+            scenario.seed = Seed::from_text(seed);
+        }
+        Ok(scenario)
+    }
 }
 
 /// The repeatable option `--set NAME=VALUE`.
@@ -54,8 +82,10 @@ pub(crate) struct ParamOverrides {
 }
 
 impl ParamOverrides {
-    /// Overrides the scenario's `system.params`.
-    pub(crate) fn apply(&self, scenario: &mut Scenario) -> Result<(), Failure> {
+    /// Loads a scenario, prints the warnings about its text, and overrides its `system.params`.
+    pub(crate) fn load(&self, source: &str) -> Result<Scenario, Failure> {
+        let LoadedScenario { mut scenario, warnings } = input::load_scenario(source)?;
+        output::print_warnings(&warnings);
         if let Some(name) = &self.service {
             if scenario.system.manifest().is_none() {
                 return Err(Failure::BadInput(
@@ -70,9 +100,7 @@ impl ParamOverrides {
                 return Err(Failure::BadInput(format!("--set: \"{name}\" is set twice")));
             }
         }
-        *scenario = with_settings(scenario, params)
-            .map_err(|problems| Failure::invalid_scenario("--set", &problems))?;
-        Ok(())
+        with_settings(&scenario, params).map_err(|problems| Failure::invalid_scenario("--set", &problems))
     }
 }
 

@@ -6,7 +6,21 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 
-use crate::{Failure, output};
+use crate::output_file::OutputFile;
+use crate::{Failure, input, output};
+
+/// The first two column headings of an exercise's grade sheet and of a lesson's.
+const SHEET_HEADINGS: [[&str; 2]; 2] = [["submission", "file"], ["source", "label"]];
+
+/// Whether a file holds the grades of an earlier run. No other file among the submissions may be overwritten.
+pub(crate) fn is_grade_sheet(path: &Path) -> bool {
+    let Some(start) = input::peek(path, 64) else { return false };
+    // A spreadsheet may have saved the file with quotes or another separator.
+    let text = String::from_utf8_lossy(&start);
+    let words: Vec<&str> = text.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty()).collect();
+    SHEET_HEADINGS.iter().any(|headings| words.starts_with(headings))
+        || (start.is_empty() && path.extension().is_some_and(|extension| extension == "csv"))
+}
 
 /// Whether a file or folder is hidden, or is the metadata that macOS adds to archives.
 fn is_hidden(name: &OsStr) -> bool {
@@ -33,7 +47,7 @@ pub(crate) fn files_in(folder: &Path) -> Result<Vec<PathBuf>, String> {
 }
 
 /// Writes CSV to `out`, or else to standard output. If the rows are structs, their field names are the heading.
-pub(crate) fn write_csv(rows: &[impl Serialize], out: Option<&Path>) -> Result<(), Failure> {
+pub(crate) fn write_csv(rows: &[impl Serialize], out: Option<OutputFile>) -> Result<(), Failure> {
     let mut bytes = Vec::new();
     let mut writer = csv::Writer::from_writer(&mut bytes);
     rows.iter()
@@ -44,7 +58,7 @@ pub(crate) fn write_csv(rows: &[impl Serialize], out: Option<&Path>) -> Result<(
     let csv = String::from_utf8_lossy(&bytes);
     match out {
         // Without a byte order mark, Excel misreads names that are not ASCII.
-        Some(path) => output::write_file(path, format!("\u{feff}{csv}")),
+        Some(file) => file.write(format!("\u{feff}{csv}")),
         None => output::print(&csv),
     }
 }

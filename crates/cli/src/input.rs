@@ -12,7 +12,7 @@ use netsplit_lab::run::code::recording::{self, Recording};
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
 use netsplit_lab::scenario::{self, Decoded, Scenario, limits};
 
-use crate::{Failure, duplicate_keys};
+use crate::{Failure, duplicate_keys, hints, output_file};
 
 /// A valid scenario.
 pub(crate) struct LoadedScenario {
@@ -23,7 +23,6 @@ pub(crate) struct LoadedScenario {
 
 /// Loads and validates the scenario that a command-line argument refers to.
 pub(crate) fn load_scenario(source: &str) -> Result<LoadedScenario, Failure> {
-    let mut warnings = Vec::new();
     let scenario = if let Some(id) = source.strip_prefix("gallery:") {
         load_from_gallery(id)?
     } else if !Path::new(source).exists() && gallery::find(source).is_some() {
@@ -31,6 +30,8 @@ pub(crate) fn load_scenario(source: &str) -> Result<LoadedScenario, Failure> {
         load_from_gallery(source)?
     } else if is_link(source) {
         decode_link(source)?
+    } else if let Some(hint) = hints::for_missing_file(source) {
+        return Err(Failure::with_context(source, hint));
     } else {
         let text = read_text(source)?;
         if text.starts_with(recording::SIGNATURE) {
@@ -38,26 +39,27 @@ pub(crate) fn load_scenario(source: &str) -> Result<LoadedScenario, Failure> {
         } else if files::is_link(&text) {
             decode_link(text.trim())?
         } else {
-            let converted = import_text(&text, source)?;
-            warnings = duplicate_keys::warnings(&converted);
-            if converted == text {
-                parse_scenario(&text, source)?
-            } else {
-                netsplit_lab::run::import::read(&text, &converted)
-                    .map_err(|problems| Failure::invalid_scenario(source, &problems))?
-            }
+            return load_document(&text, source)
+                .map_err(|failure| hints::for_contents(source, text.as_bytes()).unwrap_or(failure));
         }
     };
-    Ok(LoadedScenario { scenario, warnings })
+    Ok(LoadedScenario { scenario, warnings: Vec::new() })
+}
+
+fn load_document(text: &str, source: &str) -> Result<LoadedScenario, Failure> {
+    let converted = import_text(text, source)?;
+    let scenario = if converted == text {
+        parse_scenario(text, source)?
+    } else {
+        netsplit_lab::run::import::read(text, &converted)
+            .map_err(|problems| Failure::invalid_scenario(source, &problems))?
+    };
+    Ok(LoadedScenario { scenario, warnings: duplicate_keys::warnings(&converted) })
 }
 
 pub(crate) fn load_from_gallery(id: &str) -> Result<Scenario, Failure> {
     let entry = gallery::find(id).ok_or_else(|| {
-        let valid_ids: Vec<&str> = gallery::gallery().iter().map(|entry| entry.id).collect();
-        Failure::BadInput(format!(
-            "unknown gallery scenario \"{id}\". The available ids are: {}",
-            valid_ids.join(", ")
-        ))
+        Failure::BadInput(format!("unknown gallery scenario \"{id}\". {}", hints::for_name(id)))
     })?;
     parse_scenario(entry.json, id)
 }
@@ -79,12 +81,30 @@ pub(crate) fn decode_link(link: &str) -> Result<Scenario, Failure> {
     }
 }
 
+/// Opens a file for reading, and protects it from the command's outputs.
+pub(crate) fn open_file(path: &Path) -> io::Result<File> {
+    File::open(path).inspect(|_| output_file::protect(path))
+}
+
+/// Reads up to `length` bytes to find out what kind of file this is, without making it an input.
+pub(crate) fn peek(path: &Path, length: u64) -> Option<Vec<u8>> {
+    // Reading from a pipe would block, or take the data from its reader.
+    if !path.is_file() {
+        return None;
+    }
+    let mut start = Vec::new();
+    File::open(path).ok()?.take(length).read_to_end(&mut start).ok()?;
+    Some(start)
+}
+
 /// Opens a file, or standard input if `path` is `-`.
 pub(crate) fn open(path: &str) -> Result<Box<dyn Read>, Failure> {
     if path == "-" {
+        // The shell may have connected standard input to a file.
+        output_file::protect(Path::new("/dev/stdin"));
         return Ok(Box::new(io::stdin()));
     }
-    let file = File::open(path).map_err(|error| Failure::with_context(path, error))?;
+    let file = open_file(Path::new(path)).map_err(|error| Failure::with_context(path, error))?;
     Ok(Box::new(file))
 }
 
@@ -105,10 +125,8 @@ pub(crate) fn read_text(path: &str) -> Result<String, Failure> {
     };
     read_up_to(max_bytes + 1, &mut bytes)?;
     if bytes.len() > max_bytes {
-        return Err(Failure::with_context(
-            path,
-            format!("the file exceeds the size limit for a {kind} ({max_bytes} bytes)"),
-        ));
+        let reason = format!("the file exceeds the size limit for a {kind} ({max_bytes} bytes)");
+        return Err(hints::for_contents(path, &bytes).unwrap_or_else(|| Failure::with_context(path, reason)));
     }
     String::from_utf8(bytes)
         .map_err(|_| Failure::with_context(path, "the file is not valid text. Save it as UTF-8."))

@@ -7,16 +7,20 @@
 mod args;
 mod commands;
 mod duplicate_keys;
+mod examples;
+mod expectations;
 mod failure;
 mod grading;
+mod hints;
 mod input;
 mod interrupt;
 mod output;
+mod output_file;
 mod progress;
 
 use std::process::ExitCode;
 
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 
 use commands::{
     cards, check_history, compare, completions, exercise, explain, export, find, hash, import, lesson, link,
@@ -56,7 +60,7 @@ enum Command {
     Export(export::ExportArgs),
     /// Show when each moment of a scenario's story occurs, how the web app paces it, and what clients experienced.
     /// Exits with 1 if a moment never occurs.
-    Story(args::InspectArgs),
+    Story(story::StoryArgs),
     /// Draw each moment of a story as the web app shows it. Exits with 1 if a moment's subject is missing from its
     /// picture, or if elements overlap.
     Pictures(pictures::PicturesArgs),
@@ -70,7 +74,7 @@ enum Command {
     #[command(subcommand)]
     Maelstrom(maelstrom::MaelstromCommand),
     /// Check a scenario and list all of its errors. Warnings do not affect the exit code.
-    Validate(args::InspectArgs),
+    Validate(validate::ValidateArgs),
     /// Print the JSON Schema of scenario files, with which an editor can complete and check them.
     Schema,
     /// Serve the web app from this machine.
@@ -93,7 +97,27 @@ enum Command {
 }
 
 fn main() -> ExitCode {
-    let result = match Cli::parse().command {
+    match parse_arguments().and_then(execute) {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(failure) => failure.report(),
+    }
+}
+
+fn parse_arguments() -> Result<Command, Failure> {
+    let parsed = examples::add_to(Cli::command(), "").try_get_matches();
+    let parsed = parsed.and_then(|matches| Cli::from_arg_matches(&matches));
+    parsed.map(|cli| cli.command).map_err(|error| {
+        let word = std::env::args_os().nth(1).unwrap_or_default().to_string_lossy().into_owned();
+        let is_unknown = error.use_stderr() && !Command::has_subcommand(&word);
+        match is_unknown.then(|| hints::for_subcommand(&word)).flatten() {
+            Some(hint) => Failure::BadInput(format!("error: unrecognized subcommand '{word}'\n{hint}")),
+            None => error.exit(),
+        }
+    })
+}
+
+fn execute(command: Command) -> Result<(), Failure> {
+    match command {
         Command::Run(args) => run::run(&args),
         Command::Sweep(args) => sweep::run(&args),
         Command::Review(args) => review::run(&args),
@@ -118,9 +142,5 @@ fn main() -> ExitCode {
         Command::Cards => cards::run(),
         Command::Link(command) => link::run(&command),
         Command::Completions(args) => completions::run(&args),
-    };
-    match result {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(failure) => failure.report(),
     }
 }

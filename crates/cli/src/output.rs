@@ -1,10 +1,8 @@
-//! Writes to standard output, standard error and files.
+//! Writes to standard output and standard error.
 //!
 //! Commands use these functions instead of `println!`, which panics on a closed pipe, as in `netsplit … | head`.
 
-use std::fs;
-use std::io::{self, Write as _};
-use std::path::Path;
+use std::io::{self, Write};
 
 use serde::Serialize;
 
@@ -19,6 +17,11 @@ pub(crate) fn print_line(text: &str) -> Result<(), Failure> {
 /// Prints `text` without adding a newline.
 pub(crate) fn print(text: &str) -> Result<(), Failure> {
     ignore_broken_pipe(io::stdout().lock().write_all(text.as_bytes()))
+}
+
+/// Prints what `fill` writes.
+pub(crate) fn print_with(fill: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Result<(), Failure> {
+    ignore_broken_pipe(fill(&mut io::stdout().lock()))
 }
 
 /// Pretty-prints `value` as JSON.
@@ -53,10 +56,6 @@ pub(crate) fn grade_label(id: &str) -> &str {
         "never_promised" => "not guaranteed",
         other => other,
     }
-}
-
-pub(crate) fn write_file(path: &Path, contents: impl AsRef<[u8]>) -> Result<(), Failure> {
-    fs::write(path, contents).map_err(|error| Failure::with_context(path.display(), error))
 }
 
 fn ignore_broken_pipe(result: io::Result<()>) -> Result<(), Failure> {

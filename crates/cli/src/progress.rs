@@ -1,4 +1,4 @@
-//! Shows the progress of a sweep or a search on standard error: as a bar on a terminal, and otherwise as periodic
+//! Shows the progress of long work on standard error: as a bar on a terminal, and otherwise as periodic
 //! status lines.
 
 use std::cell::Cell;
@@ -9,9 +9,12 @@ use std::thread;
 use std::time::Duration;
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+use netsplit_lab::Experiment;
 use netsplit_lab::i18n::numbers::format_duration;
 
 const STATUS_INTERVAL: Duration = Duration::from_secs(10);
+const TERMINAL_INTERVAL: Duration = Duration::from_secs(1);
+const EVENTS_PER_UPDATE: u64 = 1 << 14;
 
 /// Progress is counted in thousandths of a seed, so that the estimate also moves during long runs.
 const UNITS_PER_SEED: u64 = 1000;
@@ -68,22 +71,9 @@ impl Progress {
 
     /// Displays the progress until `work` returns.
     pub(crate) fn display_during<T>(&self, work: impl FnOnce() -> T) -> T {
-        // Nothing is ever sent on this channel. Dropping the sender wakes the status thread and ends its loop.
-        let (stop_sender, stop_receiver) = mpsc::channel::<()>();
-        let result = thread::scope(|scope| {
-            if self.bar.is_hidden() {
-                scope.spawn(move || {
-                    let mut elapsed = Duration::ZERO;
-                    while stop_receiver.recv_timeout(STATUS_INTERVAL) == Err(RecvTimeoutError::Timeout) {
-                        elapsed += STATUS_INTERVAL;
-                        eprintln!("{}", self.status_line(elapsed));
-                    }
-                });
-            }
-            let result = work();
-            drop(stop_sender);
-            result
-        });
+        let print_status = |elapsed| eprintln!("{}", self.status_line(elapsed));
+        let result =
+            if self.bar.is_hidden() { tick_during(STATUS_INTERVAL, print_status, work) } else { work() };
         self.bar.finish_and_clear();
         result
     }
@@ -91,19 +81,70 @@ impl Progress {
     fn status_line(&self, elapsed: Duration) -> String {
         let finished_units = self.finished_units.load(Relaxed);
         let fraction = finished_units as f64 / (UNITS_PER_SEED * self.seed_count) as f64;
-        let mut line = format!(
-            "{} of {} {} finished, {:.0}% complete",
-            self.finished_seeds.load(Relaxed),
+        let finished_seeds = self.finished_seeds.load(Relaxed);
+        format!(
+            "{finished_seeds} of {} {} finished, {}",
             self.seed_count,
             self.noun,
-            fraction * 100.0
-        );
-        if finished_units > 0 {
-            let remaining_seconds = (elapsed.as_secs_f64() * (1.0 / fraction - 1.0)).ceil() as u64;
-            line += &format!(", about {} left", format_duration(remaining_seconds * 1_000_000_000));
-        }
-        line
+            estimate(fraction, elapsed)
+        )
     }
+}
+
+/// Simulates a run up to the time `until` (ns) or its end, and shows the progress if that takes long.
+pub(crate) fn simulate(experiment: &mut Experiment, until: u64) {
+    let (start, end) = (experiment.now(), until.min(experiment.duration()));
+    let simulated = AtomicU64::new(0);
+    let fraction = || simulated.load(Relaxed) as f64 / end.saturating_sub(start).max(1) as f64;
+    let status = |elapsed| format!("Simulating: {}", estimate(fraction(), elapsed));
+    show_status(status, || {
+        while !experiment.advance(until, EVENTS_PER_UPDATE).done {
+            simulated.store(experiment.now() - start, Relaxed);
+        }
+    });
+}
+
+/// Does work of unknown length, and shows the elapsed time if it takes long.
+pub(crate) fn show_elapsed<T>(activity: &str, work: impl FnOnce() -> T) -> T {
+    show_status(|elapsed| format!("{activity}: {} s so far", elapsed.as_secs()), work)
+}
+
+fn show_status<T>(status: impl Fn(Duration) -> String + Sync, work: impl FnOnce() -> T) -> T {
+    let spinner = ProgressBar::new_spinner();
+    if spinner.is_hidden() {
+        return tick_during(STATUS_INTERVAL, |elapsed| eprintln!("{}", status(elapsed)), work);
+    }
+    let result = tick_during(TERMINAL_INTERVAL, |elapsed| spinner.set_message(status(elapsed)), work);
+    spinner.finish_and_clear();
+    result
+}
+
+/// Calls `tick` with the elapsed time after each interval, until `work` returns.
+fn tick_during<T>(interval: Duration, tick: impl Fn(Duration) + Send, work: impl FnOnce() -> T) -> T {
+    // Nothing is ever sent on this channel. Dropping the sender wakes the status thread and ends its loop.
+    let (stop_sender, stop_receiver) = mpsc::channel::<()>();
+    thread::scope(|scope| {
+        scope.spawn(move || {
+            let mut elapsed = Duration::ZERO;
+            while stop_receiver.recv_timeout(interval) == Err(RecvTimeoutError::Timeout) {
+                elapsed += interval;
+                tick(elapsed);
+            }
+        });
+        let result = work();
+        drop(stop_sender);
+        result
+    })
+}
+
+/// A phrase such as "25% complete, about 30 s left".
+fn estimate(fraction: f64, elapsed: Duration) -> String {
+    let mut text = format!("{:.0}% complete", fraction * 100.0);
+    if fraction > 0.0 {
+        let remaining_seconds = (elapsed.as_secs_f64() * (1.0 / fraction - 1.0)).ceil() as u64;
+        text += &format!(", about {} left", format_duration(remaining_seconds.saturating_mul(1_000_000_000)));
+    }
+    text
 }
 
 #[cfg(test)]

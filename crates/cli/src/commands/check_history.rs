@@ -8,6 +8,7 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 use netsplit_history::{Amount, Consistency, Format, KeyOrder, Model, Options, ParseAmountError, Verdict};
 
+use crate::output_file::OutputFile;
 use crate::{Failure, input, output};
 
 #[derive(Args)]
@@ -138,14 +139,15 @@ pub(crate) fn run(args: &CheckHistoryArgs) -> Result<(), Failure> {
     reject_inapplicable_flags(args)?;
     let options = build_options(args)?;
     let path = &args.history;
-    let report =
-        netsplit_history::check(input::open(path)?, &options).map_err(|error| match error.line() {
-            Some(line) => Failure::with_context(format!("{path}:{line}"), error.message()),
-            None => Failure::with_context(path, error.message()),
-        })?;
+    let history = input::open(path)?;
+    let html = OutputFile::claim_optional("--html", args.html.as_deref())?;
+    let report = netsplit_history::check(history, &options).map_err(|error| match error.line() {
+        Some(line) => Failure::with_context(format!("{path}:{line}"), error.message()),
+        None => Failure::with_context(path, error.message()),
+    })?;
 
-    if let Some(html_path) = &args.html {
-        output::write_file(html_path, report.to_html(path))?;
+    if let Some(file) = html {
+        file.write(report.to_html(path))?;
     }
     if args.json {
         output::print_json(&report.to_json())?;
@@ -155,7 +157,7 @@ pub(crate) fn run(args: &CheckHistoryArgs) -> Result<(), Failure> {
     match report.verdict() {
         Verdict::Holds => Ok(()),
         Verdict::Violated => Err(Failure::CheckFailed(None)),
-        Verdict::Undecided => Err(Failure::Undecided),
+        Verdict::Undecided => Err(Failure::Undecided(None)),
     }
 }
 

@@ -3,16 +3,15 @@
 use std::fmt::Write as _;
 
 use clap::Args;
-use netsplit_lab::Experiment;
 use netsplit_lab::batch::compare::{self, MetricComparison, Pair, SettingDifference};
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::scenario::{Compare, Scenario};
+use netsplit_lab::{Experiment, Grade};
 use serde_json::{Value, json};
 
-use super::EVENTS_PER_BATCH;
-use crate::args::ParamOverrides;
-use crate::{Failure, input, output};
+use crate::args::RunOptions;
+use crate::{Failure, output, progress};
 
 /// The number of characters after which a setting's value is cut off.
 const MAX_VALUE_LENGTH: usize = 80;
@@ -28,7 +27,7 @@ pub(crate) struct CompareArgs {
     #[arg(long, value_name = "ALGORITHM")]
     with: Option<String>,
     #[command(flatten)]
-    overrides: ParamOverrides,
+    options: RunOptions,
     /// Print the result as a JSON object.
     #[arg(long)]
     json: bool,
@@ -36,12 +35,11 @@ pub(crate) struct CompareArgs {
 
 impl CompareArgs {
     fn load(&self, source: &str) -> Result<Scenario, Failure> {
-        let mut scenario = input::load_scenario(source)?.scenario;
+        let scenario = self.options.overrides.load(source)?;
         scenario
             .system
             .refuse_recording()
             .map_err(|problems| Failure::invalid_scenario(source, &problems))?;
-        self.overrides.apply(&mut scenario)?;
         Ok(scenario)
     }
 
@@ -72,7 +70,7 @@ impl CompareArgs {
 pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
     let (mut pair, [setup_a, setup_b]) = args.open()?;
     for run in [&mut pair.a, &mut pair.b] {
-        while !run.advance(run.duration(), EVENTS_PER_BATCH).done {}
+        progress::simulate(run, args.options.stop_time());
     }
 
     let settings = pair.comparison().settings();
@@ -80,30 +78,28 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
     let (title_a, title_b) = &pair.titles;
     let metrics = pair.comparison().rows();
     let divergence = pair.comparison().divergence();
+    let verdicts = pair.comparison().verdicts_with_outcomes();
     if args.json {
+        let outcomes: Value =
+            verdicts.iter().map(|(row, [a, b])| json!({"promise": row.promise, "a": a, "b": b})).collect();
         return output::print_json(&json!({
             "a": { "title": title_a, "report": pair.a.extend_report(pair.a.report()) },
             "b": { "title": title_b, "report": pair.b.extend_report(pair.b.report()) },
             "settings": settings,
             "notes": notes,
             "differences": metrics,
-            "verdicts": pair.comparison().verdicts(),
+            "verdicts": Vec::from_iter(verdicts.iter().map(|(row, _)| row)),
+            "outcomes": outcomes,
             "diverges": divergence,
         }));
     }
 
     let mut rows = vec![[String::new(), "A".to_owned(), "B".to_owned(), "B compared with A".to_owned()]];
     rows.extend(metrics.iter().map(metric_row));
-    for (verdict, violations) in pair.comparison().verdicts_with_violations() {
+    for (verdict, outcomes) in verdicts {
         let [a, b] = [&verdict.a, &verdict.b]
             .map(|grade| output::grade_label(grade.as_deref().unwrap_or("-")).to_owned());
-        let difference = match violations {
-            [true, false] => "violated only in A",
-            [false, true] => "violated only in B",
-            [true, true] => "violated in both",
-            [false, false] => "",
-        };
-        rows.push([verdict.promise, a, b, difference.to_owned()]);
+        rows.push([verdict.promise, a, b, describe_outcomes(outcomes).to_owned()]);
     }
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
     let (label_width, value_width) = (width(0), width(1).max(width(2)));
@@ -127,6 +123,22 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
         None => out.push_str("The two runs are identical."),
     }
     output::print_line(&output::printable(&out))
+}
+
+/// Says which runs violated a property, or left it undecided.
+fn describe_outcomes(outcomes: [Option<Grade>; 2]) -> &'static str {
+    use Grade::{Kept, Undecided};
+    match outcomes {
+        [None | Some(Kept), None | Some(Kept)] => "",
+        [Some(Undecided), Some(Undecided)] => "undecided in both",
+        [Some(Undecided), None | Some(Kept)] => "undecided in A",
+        [None | Some(Kept), Some(Undecided)] => "undecided in B",
+        [_, None | Some(Kept)] => "violated only in A",
+        [None | Some(Kept), _] => "violated only in B",
+        [_, Some(Undecided)] => "violated in A, undecided in B",
+        [Some(Undecided), _] => "undecided in A, violated in B",
+        _ => "violated in both",
+    }
 }
 
 /// The reasons, other than the systems, why the results can differ.

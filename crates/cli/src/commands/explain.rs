@@ -1,11 +1,10 @@
 //! `netsplit explain`: says why a run violated a guarantee, or why a request failed.
 
 use clap::Args;
-use netsplit_lab::teach::explanation::{Question, explain};
+use netsplit_lab::teach::explanation::{Explainer, Question};
 
-use crate::args::{ParamOverrides, ScenarioArg};
-use crate::input::LoadedScenario;
-use crate::{Failure, output};
+use crate::args::{RunOptions, ScenarioArg};
+use crate::{Failure, output, progress};
 
 #[derive(Args)]
 pub(crate) struct ExplainArgs {
@@ -19,19 +18,22 @@ pub(crate) struct ExplainArgs {
     #[arg(long, value_name = "N", conflicts_with = "promise")]
     request: Option<u64>,
     #[command(flatten)]
-    overrides: ParamOverrides,
+    options: RunOptions,
     /// Print the result as a JSON object.
     #[arg(long)]
     json: bool,
 }
 
 pub(crate) fn run(args: &ExplainArgs) -> Result<(), Failure> {
-    let LoadedScenario { mut scenario, warnings } = args.scenario.load()?;
-    args.overrides.apply(&mut scenario)?;
-    output::print_warnings(&warnings);
+    let scenario = args.options.overrides.load(&args.scenario.source)?;
     let question = args.promise.clone().map(Question::Promise).or(args.request.map(Question::Request));
-    let explanation = explain(&scenario, &question.unwrap_or(Question::Worst))
-        .map_err(|error| Failure::BadInput(error.to_string()))?;
+    let question = question.unwrap_or(Question::Worst);
+    let explainer = progress::show_elapsed("Simulating", || {
+        Explainer::new(&scenario, &question, args.options.stop_time())
+    });
+    let mut explainer = explainer.map_err(|error| Failure::BadInput(error.to_string()))?;
+    progress::show_elapsed("Testing causes and fixes", || while !explainer.step() {});
+    let explanation = explainer.explanation();
     if args.json {
         return output::print_json(&explanation);
     }

@@ -1,6 +1,5 @@
 //! `netsplit pictures`: draws each moment of a story as an SVG file, and checks its spotlight.
 
-use std::fs;
 use std::path::PathBuf;
 
 use clap::Args;
@@ -10,13 +9,16 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_lab::stage::describe_board;
 use netsplit_lab::teach::story::{STAGE_SIZES, Still, stills};
 
-use crate::args::ScenarioArg;
+use crate::args::{Overrides, ScenarioArg};
+use crate::output_file::OutputFolder;
 use crate::{Failure, output};
 
 #[derive(Args)]
 pub(crate) struct PicturesArgs {
     #[command(flatten)]
     scenario: ScenarioArg,
+    #[command(flatten)]
+    overrides: Overrides,
     /// Save the pictures in this folder as 1.svg, 2.svg, etc. Pictures of the replay are named fix-1.svg, etc.
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
@@ -29,16 +31,23 @@ pub(crate) struct PicturesArgs {
 }
 
 pub(crate) fn run(args: &PicturesArgs) -> Result<(), Failure> {
-    let scenario = args.scenario.load()?.scenario;
+    let scenario = args.overrides.load(&args.scenario.source)?;
     if scenario.moments.is_empty() {
         return Err(Failure::BadInput(
             "this scenario has no story moments. To draw it anyway, use `netsplit export --format stage`."
                 .to_owned(),
         ));
     }
-    let mut problem_count = draw_story(args, &scenario, "")?;
-    if let Some(replay) = scenario.with_fix() {
-        problem_count += draw_story(args, &replay, "fix-")?;
+    let replay = scenario.with_fix();
+    let mut stories = vec![("", scenario)];
+    stories.extend(replay.map(|replay| ("fix-", replay)));
+    let names = stories.iter().flat_map(|(prefix, story)| {
+        (1..=story.moments.len()).map(move |number| format!("{prefix}{number}.svg"))
+    });
+    let folder = args.out.as_deref().map(|path| OutputFolder::claim("--out", path, names)).transpose()?;
+    let mut problem_count = 0;
+    for (prefix, story) in &stories {
+        problem_count += draw_story(args, story, prefix, folder.as_ref())?;
     }
     match problem_count {
         0 => Ok(()),
@@ -47,7 +56,12 @@ pub(crate) fn run(args: &PicturesArgs) -> Result<(), Failure> {
 }
 
 /// Draws and checks each moment, and returns the number of problems.
-fn draw_story(args: &PicturesArgs, scenario: &Scenario, prefix: &str) -> Result<usize, Failure> {
+fn draw_story(
+    args: &PicturesArgs,
+    scenario: &Scenario,
+    prefix: &str,
+    folder: Option<&OutputFolder<'_>>,
+) -> Result<usize, Failure> {
     let (_, width, height) =
         STAGE_SIZES.into_iter().find(|size| size.0 == args.size).unwrap_or(STAGE_SIZES[0]);
     let stills = stills(scenario).map_err(|problems| args.scenario.invalid(&problems))?;
@@ -64,11 +78,8 @@ fn draw_story(args: &PicturesArgs, scenario: &Scenario, prefix: &str) -> Result<
             still.filter(|_| args.describe).into_iter().flat_map(|still| describe(still, width, height)),
         );
         output::print_line(&lines.join("\n       "))?;
-        if let (Some(folder), Some(still)) = (&args.out, still) {
-            let path = folder.join(format!("{name}.svg"));
-            fs::create_dir_all(folder)
-                .and_then(|()| fs::write(&path, still.svg((width, height), &scenario.title)))
-                .map_err(|error| Failure::BadInput(format!("{}: {error}", path.display())))?;
+        if let (Some(folder), Some(still)) = (folder, still) {
+            folder.file(&format!("{name}.svg"))?.write(still.svg((width, height), &scenario.title))?;
         }
     }
     Ok(problem_count)

@@ -1,17 +1,17 @@
 //! `netsplit shrink`: reduces a failing scenario to a minimal one. `netsplit find` reports its result in the same
 //! way.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::Args;
 use netsplit_lab::batch::search;
-use netsplit_lab::capabilities_of;
 use netsplit_lab::scenario::{Duration, Scenario};
 use netsplit_lab::teach::counterexample::report::{Example, Size};
+use netsplit_lab::{Experiment, capabilities_of};
 
-use crate::args::{ParamOverrides, ScenarioArg};
-use crate::input::LoadedScenario;
-use crate::{Failure, output};
+use crate::args::{RunOptions, ScenarioArg};
+use crate::output_file::OutputFile;
+use crate::{Failure, output, progress};
 
 #[derive(Args)]
 pub(crate) struct ShrinkArgs {
@@ -22,7 +22,7 @@ pub(crate) struct ShrinkArgs {
     #[arg(long, value_name = "ID")]
     promise: Option<String>,
     #[command(flatten)]
-    overrides: ParamOverrides,
+    options: RunOptions,
     /// Save the shrunk scenario to this file.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
@@ -32,37 +32,29 @@ pub(crate) struct ShrinkArgs {
 }
 
 pub(crate) fn run(args: &ShrinkArgs) -> Result<(), Failure> {
-    let LoadedScenario { mut scenario, warnings } = args.scenario.load()?;
-    args.overrides.apply(&mut scenario)?;
-    output::print_warnings(&warnings);
-    check_writable(args.out.as_deref())?;
+    let mut scenario = args.options.overrides.load(&args.scenario.source)?;
+    let out = OutputFile::claim_optional("--out", args.out.as_deref())?;
+    if let Some(until) = args.options.until.filter(|until| *until < scenario.duration) {
+        // Random faults depend on the duration, so draw them before shortening the run.
+        let run =
+            Experiment::open_lightweight(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
+        scenario = Scenario { duration: until, ..run.expanded_scenario() };
+    }
     let example = shrink_and_explain(&scenario, args.promise.as_deref())?;
-    save(&example, args.out.as_deref())?;
+    save(&example, out)?;
     if args.json { output::print_json(&example) } else { output::print_line(&describe_example(&example)) }
 }
 
 pub(super) fn shrink_and_explain(scenario: &Scenario, promise: Option<&str>) -> Result<Example, Failure> {
-    let shrunk = search::shrink(scenario, promise).map_err(|error| Failure::BadInput(error.to_string()))?;
+    let shrunk = progress::show_elapsed("Shrinking", || search::shrink(scenario, promise))
+        .map_err(|error| Failure::BadInput(error.to_string()))?;
     Example::new(&shrunk).map_err(|problems| Failure::invalid_scenario("the shrunk scenario", &problems))
 }
 
-/// Fails if `path` clearly cannot be written, so that this is known before a long search. Creates nothing.
-pub(super) fn check_writable(path: Option<&Path>) -> Result<(), Failure> {
-    let Some(path) = path else { return Ok(()) };
-    let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
-    if path.is_dir() {
-        Err(Failure::with_context(path.display(), "this is a folder, but --out needs the name of a file"))
-    } else if folder.is_some_and(|folder| !folder.is_dir()) {
-        Err(Failure::with_context(path.display(), "its folder does not exist"))
-    } else {
-        Ok(())
-    }
-}
-
 /// Writes the example's scenario to the file given by `--out`, if any.
-pub(super) fn save(example: &Example, path: Option<&Path>) -> Result<(), Failure> {
-    match (path, &example.scenario) {
-        (Some(path), Some(scenario)) => output::write_file(path, scenario.to_json_pretty() + "\n"),
+pub(super) fn save(example: &Example, out: Option<OutputFile>) -> Result<(), Failure> {
+    match (out, &example.scenario) {
+        (Some(file), Some(scenario)) => file.write(scenario.to_json_pretty() + "\n"),
         _ => Ok(()),
     }
 }

@@ -5,6 +5,7 @@
 
 use std::fmt::Write as _;
 
+use clap::Args;
 use netsplit_lab::check::client_impact::format_wait;
 use netsplit_lab::i18n::numbers::{format_count, format_time};
 use netsplit_lab::scenario::Scenario;
@@ -12,12 +13,23 @@ use netsplit_lab::teach::story::{Lookahead, MomentTime, PlaybackPlan};
 use serde_json::{Value, json};
 
 use super::EVENTS_PER_BATCH;
-use crate::args::InspectArgs;
+use crate::args::{Overrides, ScenarioArg};
 use crate::{Failure, output};
 
+#[derive(Args)]
+pub(crate) struct StoryArgs {
+    #[command(flatten)]
+    scenario: ScenarioArg,
+    #[command(flatten)]
+    overrides: Overrides,
+    /// Print the result as a JSON object.
+    #[arg(long)]
+    json: bool,
+}
+
 /// Simulates the whole run with a [`Lookahead`], which finds the time of each moment, and prints the result.
-pub(crate) fn run(args: &InspectArgs) -> Result<(), Failure> {
-    let scenario = args.scenario.load()?.scenario;
+pub(crate) fn run(args: &StoryArgs) -> Result<(), Failure> {
+    let scenario = args.overrides.load(&args.scenario.source)?;
     let mut lookahead = Lookahead::new(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
     while !lookahead.advance(EVENTS_PER_BATCH) {}
     if args.json {

@@ -1,13 +1,23 @@
 //! `netsplit validate`: reports a scenario's errors, or its warnings if it has no errors.
 
+use clap::Args;
 use netsplit_lab::Experiment;
 use serde_json::json;
 
-use crate::args::{InspectArgs, ScenarioArg};
+use crate::args::ScenarioArg;
 use crate::input::LoadedScenario;
 use crate::{Failure, output};
 
-pub(crate) fn run(args: &InspectArgs) -> Result<(), Failure> {
+#[derive(Args)]
+pub(crate) struct ValidateArgs {
+    #[command(flatten)]
+    scenario: ScenarioArg,
+    /// Print the result as a JSON object.
+    #[arg(long)]
+    json: bool,
+}
+
+pub(crate) fn run(args: &ValidateArgs) -> Result<(), Failure> {
     let result = open_with_warnings(&args.scenario);
     if args.json
         && let Err(Failure::BadInput(error)) = &result

@@ -107,7 +107,7 @@ fn grades_a_folder_as_a_learning_platform_exports_it() {
             ("in/e.txt", b"https://example.org/?scenario=lesson-cap"),
             ("in/f.pdf", b"%PDF-1.7\0\xff"),
             ("in/.DS_Store", b"\0"),
-            ("in/grades.csv", b"from an earlier run"),
+            ("in/grades.csv", b"source,label,name"),
         ],
     );
     let output = netsplit_lesson(&folder, &[QUIZ_PATH, "--grade", "in", "--out", "in/grades.csv"]);

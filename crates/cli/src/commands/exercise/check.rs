@@ -1,17 +1,18 @@
 //! `netsplit exercise check`: runs one solution, and reports each goal.
 
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::io;
+use std::path::PathBuf;
 
 use clap::Args;
 use netsplit_lab::i18n::numbers::format_time;
-use netsplit_lab::teach::exercise::{Exercise, Goal, GoalResult, GoalStatus};
+use netsplit_lab::teach::exercise::{Exercise, Goal, GoalResult, GoalStatus, Run};
 use serde_json::{Value, json};
 
 use super::processes::ProcessArgs;
 use super::tester::{Outcome, Replay, Status, Tester};
 use super::{ExerciseArg, file_name, wrap};
-use crate::{Failure, output};
+use crate::output_file::{self, OutputFolder};
+use crate::{Failure, input, output};
 
 #[derive(Args)]
 pub(crate) struct CheckArgs {
@@ -36,6 +37,10 @@ pub(super) fn run(args: &CheckArgs) -> Result<(), Failure> {
         return Err(Failure::bad_input("--command: also name the program's file, after the exercise"));
     }
     let path = args.file.clone().unwrap_or_else(|| file_name(exercise));
+    output_file::protect(&path);
+    let names = exercise.runs.iter().flat_map(|run| saved_names(exercise, run));
+    let folder =
+        args.save.as_deref().map(|folder| OutputFolder::claim("--save", folder, names)).transpose()?;
     let outcome = tester.test(&path, None, true).map_err(|rejection| Failure::BadInput(rejection.reason))?;
     for warning in &outcome.warnings {
         output::print_error_line(&format!("warning: {warning}"));
@@ -49,16 +54,20 @@ pub(super) fn run(args: &CheckArgs) -> Result<(), Failure> {
             .zip(&outcome.goals)
             .map(|(goal, result)| goal_json(exercise, goal, result))
             .collect();
-        output::print_json(
-            &json!({ "exercise": exercise.id, "passed": has_passed, "status": outcome.status.id(), "goals": goals }),
-        )?;
+        output::print_json(&json!({
+            "exercise": exercise.id,
+            "passed": has_passed,
+            "status": outcome.status.id(),
+            "goals": goals,
+            "warnings": outcome.warnings,
+        }))?;
     } else {
         output::print(&report(exercise, &outcome))?;
     }
     if has_passed {
         return Ok(());
     }
-    match &args.save {
+    match &folder {
         Some(folder) => save_failing_runs(exercise, &outcome, folder)?,
         None if args.json => {}
         None => {
@@ -108,22 +117,33 @@ fn goal_json(exercise: &Exercise, goal: &Goal, result: &GoalResult) -> Value {
     })
 }
 
-fn save_failing_runs(exercise: &Exercise, outcome: &Outcome, folder: &Path) -> Result<(), Failure> {
-    fs::create_dir_all(folder).map_err(|error| Failure::with_context(folder.display(), error))?;
+/// The file names for a run that is saved as a scenario, and as a recording.
+fn saved_names(exercise: &Exercise, run: &Run) -> [String; 2] {
+    ["json", "jsonl"].map(|extension| format!("{}-{}-{}.{extension}", exercise.id, run.id, run.seed))
+}
+
+fn save_failing_runs(
+    exercise: &Exercise,
+    outcome: &Outcome,
+    folder: &OutputFolder<'_>,
+) -> Result<(), Failure> {
     for (index, run) in exercise.runs.iter().enumerate() {
         if outcome.goals.iter().any(|result| result.status == GoalStatus::Failed && result.run == Some(index))
         {
-            let mut path = folder.join(format!("{}-{}-{}.json", exercise.id, run.id, run.seed));
-            match &outcome.replay {
-                Replay::Code(code) => output::write_file(&path, run.scenario(code).to_json())?,
+            let [scenario_name, recording_name] = saved_names(exercise, run);
+            let name = match &outcome.replay {
+                Replay::Code(code) => {
+                    folder.file(&scenario_name)?.write(run.scenario(code).to_json())?;
+                    scenario_name
+                }
                 Replay::Recordings { files, .. } => {
                     let Some(recording) = files.get(index) else { continue };
-                    path.set_extension("jsonl");
-                    fs::copy(recording, &path)
-                        .map_err(|error| Failure::with_context(path.display(), error))?;
+                    let file = folder.file(&recording_name)?;
+                    file.write_with(|writer| io::copy(&mut input::open_file(recording)?, writer).map(drop))?;
+                    recording_name
                 }
-            }
-            eprintln!("Saved {}", path.display());
+            };
+            eprintln!("Saved {}", folder.path.join(name).display());
         }
     }
     Ok(())

@@ -11,7 +11,8 @@ use super::candidates::{self, Candidate, Grade};
 use super::processes::ProcessArgs;
 use super::submissions::{self, Submission};
 use super::tester::{Status, Tester};
-use crate::grading::{escape_formulas, write_csv};
+use crate::grading::{escape_formulas, is_grade_sheet, write_csv};
+use crate::output_file::OutputFile;
 use crate::progress::Progress;
 use crate::{Failure, interrupt, output};
 
@@ -50,12 +51,9 @@ pub(super) fn run(args: &GradeArgs) -> Result<(), Failure> {
             "--command: add --main to say which files it runs, as in --main main.go",
         ));
     }
-    let submissions = submissions::collect(&args.submissions, &tester.exercise.id, args.out.as_deref())?;
-    if let Some(path) = &args.out {
-        // Grading can take minutes, so find out now whether the file is writable.
-        let opened = std::fs::File::options().create(true).append(true).open(path);
-        opened.map_err(|error| Failure::with_context(path.display(), error))?;
-    }
+    let earlier_grades = args.out.as_deref().filter(|path| is_grade_sheet(path));
+    let submissions = submissions::collect(&args.submissions, &tester.exercise.id, earlier_grades)?;
+    let out = OutputFile::claim_optional("--out", args.out.as_deref())?;
 
     let progress = Progress::counting(submissions.len() as u64, "submissions");
     let grade = |submission: &Submission| {
@@ -78,9 +76,20 @@ pub(super) fn run(args: &GradeArgs) -> Result<(), Failure> {
     rows.extend(
         submissions.iter().zip(&grades).map(|(submission, grade)| row(&tester.exercise, submission, grade)),
     );
-    write_csv(&rows, args.out.as_deref())?;
+    write_csv(&rows, out)?;
     print_summary(&grades);
-    Ok(())
+    ensure_all_graded(&grades)
+}
+
+fn ensure_all_graded(grades: &[Grade]) -> Result<(), Failure> {
+    let ungraded: Vec<_> = grades.iter().filter(|grade| grade.best.status == Status::NotGraded).collect();
+    let Some(first) = ungraded.first() else { return Ok(()) };
+    Err(Failure::Host(format!(
+        "Not graded: {} of {}. Fix this problem on your computer, and grade again:\n{}",
+        ungraded.len(),
+        grades.len(),
+        first.best.reason
+    )))
 }
 
 fn print_summary(grades: &[Grade]) {
@@ -131,16 +140,18 @@ fn row(
     Grade { best, others, warnings }: &Grade,
 ) -> Vec<String> {
     let goal_count = exercise.goals.len();
+    let score =
+        |count: usize| if best.status == Status::NotGraded { String::new() } else { count.to_string() };
     let mut cells = vec![
         submission.name_of(&best.path),
         submission.with_prefix(&best.file),
         best.status.id().to_owned(),
-        best.passed_count.to_string(),
+        score(best.passed_count),
         goal_count.to_string(),
     ];
     for (index, goal) in exercise.goals.iter().enumerate() {
         let result = best.goals.get(index);
-        cells.push(u8::from(result.is_some_and(|result| result.status == GoalStatus::Passed)).to_string());
+        cells.push(score(result.is_some_and(|result| result.status == GoalStatus::Passed).into()));
         // Four decimals, because spreadsheets in many locales would read 23.800 as a whole number.
         let value = result.and_then(|result| result.value).map(|value| format!("{value:.4}"));
         cells.extend(goal.mark.map(|_| value.unwrap_or_default()));

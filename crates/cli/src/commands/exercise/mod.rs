@@ -10,13 +10,12 @@ mod submissions;
 mod tester;
 
 use std::fmt::Write as _;
-use std::fs::File;
-use std::io::{ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
 use netsplit_lab::teach::exercise::Exercise;
 
+use crate::output_file::OutputFile;
 use crate::{Failure, output};
 use paragraphs::{wrap, wrap_markup};
 
@@ -119,14 +118,14 @@ fn show(exercise: &Exercise, hint_count: usize) -> Result<(), Failure> {
 fn start(arg: &ExerciseArg, file: Option<&Path>) -> Result<(), Failure> {
     let exercise = arg.load()?;
     let path = file.map_or_else(|| file_name(&exercise), Path::to_owned);
-    let written = File::create_new(&path).and_then(|mut file| file.write_all(exercise.starter.as_bytes()));
+    if path.symlink_metadata().is_ok() {
+        return Err(Failure::with_context(
+            path.display(),
+            "this file already exists. To start over, name a new file.",
+        ));
+    }
+    OutputFile::claim("exercise start", &path)?.write(exercise.starter.as_bytes())?;
     let (name, path) = (&arg.exercise, path.display());
-    written.map_err(|error| match error.kind() {
-        ErrorKind::AlreadyExists => {
-            Failure::with_context(&path, "this file already exists. To start over, name a new file.")
-        }
-        _ => Failure::with_context(&path, error),
-    })?;
     output::print_line(&format!(
         "Created {path}.\nRead the task:   netsplit exercise show {name}\nCheck your code: netsplit exercise check {name} {path}"
     ))

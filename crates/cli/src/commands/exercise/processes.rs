@@ -1,7 +1,5 @@
 //! Runs an exercise with real processes, in the same way as `netsplit maelstrom test`.
 
-use std::fs::File;
-use std::io::Read as _;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -11,7 +9,7 @@ use netsplit_lab::teach::exercise::{Run, RunResult, evaluate};
 use super::tester::original_name;
 use crate::commands::maelstrom::program::{Executable, has_extension, is_script};
 use crate::commands::maelstrom::{languages, live, options, store};
-use crate::{Failure, interrupt};
+use crate::{Failure, input, interrupt};
 
 /// The first bytes of a script, and of an executable for Linux, macOS (one or several architectures) and Windows.
 const PROGRAM_SIGNATURES: [&[u8]; 5] = [b"#!", b"\x7fELF", b"\xcf\xfa\xed\xfe", b"\xca\xfe\xba\xbe", b"MZ"];
@@ -100,8 +98,7 @@ pub(super) fn is_program(file: &Path) -> bool {
         return true;
     }
     // Libraries, object files and Rust's `#![…]` start in the same way as programs.
-    let mut start = Vec::new();
     !has_extension(file, &["o", "so", "dylib", "dll", "class", "rs"])
-        && File::open(file).and_then(|file| file.take(4).read_to_end(&mut start)).is_ok()
-        && PROGRAM_SIGNATURES.iter().any(|signature| start.starts_with(signature))
+        && input::peek(file, 4)
+            .is_some_and(|start| PROGRAM_SIGNATURES.iter().any(|signature| start.starts_with(signature)))
 }

@@ -1,18 +1,17 @@
 //! Combines the output of `netsplit find --json` from several machines, for `netsplit merge`.
 
-use std::fs::File;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use netsplit_history::encoding;
 use netsplit_lab::teach::counterexample::report::{SearchReport, Seeds};
 
-use crate::Failure;
 use crate::commands::merge::different_releases;
+use crate::{Failure, input};
 
 /// Reads the result of a search. The file may be in UTF-16, which is what PowerShell's `>` writes.
 pub(crate) fn read(path: &Path) -> Result<SearchReport, Failure> {
-    let file = File::open(path).map_err(|error| Failure::with_context(path.display(), error))?;
+    let file = input::open_file(path).map_err(|error| Failure::with_context(path.display(), error))?;
     let text = encoding::decode(file).map_err(|error| Failure::with_context(path.display(), error))?;
     serde_json::from_reader(text.into_reader()).map_err(|_| {
         Failure::with_context(path.display(), "this is not the complete output of `netsplit find --json`")

@@ -15,9 +15,9 @@ use netsplit_lab::scenario::Duration;
 use netsplit_lab::teach::counterexample::report::{SearchReport, Seeds};
 use netsplit_lab::{Experiment, no_op_reason};
 
-use super::shrink::{check_writable, save, shrink_and_explain};
+use super::shrink::{save, shrink_and_explain};
 use crate::args::{ParamOverrides, ScenarioArg, parse_seed_range};
-use crate::input::LoadedScenario;
+use crate::output_file::OutputFile;
 use crate::progress::Progress;
 use crate::{Failure, output};
 
@@ -79,8 +79,7 @@ impl FindArgs {
 }
 
 pub(crate) fn run(args: &FindArgs) -> Result<(), Failure> {
-    let LoadedScenario { mut scenario, mut warnings } = args.scenario.load()?;
-    args.overrides.apply(&mut scenario)?;
+    let scenario = args.overrides.load(&args.scenario.source)?;
     let experiment =
         Experiment::open_lightweight(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
     if args.from.is_some_and(|from| from > scenario.duration) {
@@ -88,8 +87,8 @@ pub(crate) fn run(args: &FindArgs) -> Result<(), Failure> {
     }
     let (seeds, query) = (args.seeds()?, args.query());
     let search = Search::new(&scenario, &query).map_err(|error| Failure::BadInput(error.to_string()))?;
-    check_writable(args.out.as_deref())?;
-    warnings.extend(experiment.diagnostics().document_warnings());
+    let out = OutputFile::claim_optional("--out", args.out.as_deref())?;
+    let mut warnings = experiment.diagnostics().document_warnings();
     for kind in query.faults.iter().flatten() {
         if kind == "restart" {
             warnings.push(
@@ -104,7 +103,7 @@ pub(crate) fn run(args: &FindArgs) -> Result<(), Failure> {
     match first_violation(&search, result.seeds, args.jobs.unwrap_or(0))? {
         Some((seed, violation)) => {
             result.set_violation(seed, shrink_and_explain(&violation.scenario, Some(&violation.promise))?);
-            save(&result.example, args.out.as_deref())?;
+            save(&result.example, out)?;
         }
         None => result.runs = result.seeds.count(),
     }

@@ -2,15 +2,15 @@
 
 mod report;
 
-use std::fs::File;
 use std::io::{self, IsTerminal as _, Read as _};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::Args;
 use netsplit_lab::batch::trace_import::{self, Answers, Error, Import, MAX_BYTES, Model, Reader};
 use serde_json::Value;
 
 use crate::args::parse_assignment;
+use crate::output_file::{self, OutputFile};
 use crate::{Failure, input, output};
 
 const CHUNK_BYTES: u64 = 1 << 20;
@@ -36,22 +36,25 @@ pub(crate) struct ImportArgs {
 }
 
 pub(crate) fn run(args: &ImportArgs) -> Result<(), Failure> {
+    // A trace file is not always named as an input, as in `--out *.json`.
     if let Some(out) = &args.out
-        && (is_input(out, args) || has_spans(out))
+        && input::peek(out, CHUNK_BYTES).is_some_and(|start| has_spans(&start))
     {
         return Err(Failure::bad_input(format!(
             "--out: the design would overwrite the trace file {}",
             out.display()
         )));
     }
+    args.traces.iter().for_each(|path| output_file::protect(path.as_ref()));
+    let out = OutputFile::claim_optional("--out", args.out.as_deref())?;
     let model = read(args)?;
     let answers = args.set.iter().cloned().collect();
     let mut import = Import::start(&model, &answers).map_err(|failure| answer_failure(&failure, &model))?;
     while !import.advance() {}
 
     let (report, design) = (import.report(), import.report().scenario.to_json_pretty() + "\n");
-    if let Some(path) = &args.out {
-        output::write_file(path, &design)?;
+    if let Some(file) = out {
+        file.write(&design)?;
     }
     let text = output::printable(&report::format(report));
     match &args.out {
@@ -67,20 +70,11 @@ pub(crate) fn run(args: &ImportArgs) -> Result<(), Failure> {
     }
 }
 
-fn is_input(out: &Path, args: &ImportArgs) -> bool {
-    let Ok(out) = out.canonicalize() else { return false };
-    args.traces.iter().any(|path| Path::new(path).canonicalize().is_ok_and(|path| path == out))
-}
-
-/// Recognizes a trace file that is not named as an input, as in `--out *.json`, or behind standard input.
-fn has_spans(path: &Path) -> bool {
-    let (mut reader, mut start) = (Reader::new(CHUNK_BYTES), Vec::new());
-    if path.is_file()
-        && File::open(path).and_then(|file| file.take(CHUNK_BYTES).read_to_end(&mut start)).is_ok()
-    {
-        // Spans before an error count too.
-        let _ = reader.push(&start).and_then(|()| reader.end_file());
-    }
+/// Recognizes a trace file by its first bytes.
+pub(crate) fn has_spans(start: &[u8]) -> bool {
+    let mut reader = Reader::new(CHUNK_BYTES);
+    // Spans before an error count too.
+    let _ = reader.push(&start[..start.len().min(CHUNK_BYTES as usize)]).and_then(|()| reader.end_file());
     reader.span_count() > 0
 }
 

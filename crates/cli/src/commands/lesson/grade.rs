@@ -10,6 +10,7 @@ use rayon::prelude::*;
 use super::duplicates;
 use super::sheet::{Row, Status};
 use super::submissions::{self, Entry};
+use crate::output_file::OutputFile;
 use crate::{Failure, grading, input};
 
 const CAVEAT: &str = "A result link proves that a solution works, not who made it. Names, first answers and \
@@ -42,11 +43,13 @@ pub(super) fn run(
     paths: &[PathBuf],
     out: Option<&Path>,
 ) -> Result<(), Failure> {
+    let earlier_grades = out.filter(|path| grading::is_grade_sheet(path));
     let mut entries = Vec::new();
     for path in paths {
         reject_lesson_as_submission(path)?;
-        entries.extend(submissions::collect(path, out)?);
+        entries.extend(submissions::collect(path, earlier_grades)?);
     }
+    let out = OutputFile::claim_optional("--out", out)?;
     if entries.is_empty() {
         return Err(Failure::bad_input("--grade: there are no files to grade"));
     }

@@ -16,6 +16,7 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::lesson::{self, Lesson};
 use netsplit_lab::teach::story::{Lookahead, MomentTime};
 
+use crate::output_file::OutputFile;
 use crate::{Failure, input, output};
 
 #[derive(Args)]
@@ -60,13 +61,14 @@ fn load_lesson(source: &str) -> Result<(Scenario, Lesson), Failure> {
 }
 
 fn test_and_package(args: &LessonArgs, scenario: &Scenario, lesson: &Lesson) -> Result<(), Failure> {
+    let package = OutputFile::claim_optional("--scorm", args.scorm.as_deref())?;
     if lesson::from_scenario(scenario).is_some() {
         test_steps(args, scenario, lesson)?;
     } else {
         test_questions(scenario)?;
     }
-    if let (Some(path), Some(site_url)) = (&args.scorm, &args.page) {
-        output::write_file(path, lesson::scorm_package(scenario, lesson, site_url))?;
+    if let (Some(file), Some(site_url)) = (package, &args.page) {
+        file.write(lesson::scorm_package(scenario, lesson, site_url))?;
     }
     Ok(())
 }

@@ -1,6 +1,5 @@
 //! Collects the result links from the files and folders that a lecturer has exported.
 
-use std::fs;
 use std::io::Read as _;
 use std::path::Path;
 
@@ -43,7 +42,7 @@ pub(super) fn collect(path: &Path, output: Option<&Path>) -> Result<Vec<Entry>, 
     let mut entries = Vec::new();
     for file in files_in(path).map_err(Failure::BadInput)? {
         if output.is_none() || file.canonicalize().ok() != output {
-            let text = fs::File::open(&file).map_err(|error| error.to_string()).and_then(read_text);
+            let text = input::open_file(&file).map_err(|error| error.to_string()).and_then(read_text);
             entries.extend(file_entries(&file.display().to_string(), text));
         }
     }

@@ -1,10 +1,9 @@
 //! How to compile or start a source file in each language.
 
-use std::fs::File;
-use std::io::Read as _;
 use std::path::Path;
 
 use super::program::{has_extension, is_script};
+use crate::input;
 
 /// Languages that must be compiled: their extensions, their names, and a command in which `FILE` is the source.
 const COMPILED: [(&[&str], &str, &str); 13] = [
@@ -64,8 +63,7 @@ pub(super) fn advice(path: &Path) -> Option<String> {
     if (compiled.is_none() && interpreted.is_none()) || !path.is_file() {
         return None;
     }
-    let mut start = Vec::new();
-    File::open(path).ok()?.take(3).read_to_end(&mut start).ok()?;
+    let start = input::peek(path, 3)?;
     // In Rust, `#![` starts an attribute.
     if cfg!(unix) && start.starts_with(b"#!") && start != b"#![" {
         return None;

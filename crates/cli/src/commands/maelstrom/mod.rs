@@ -23,6 +23,7 @@ use netsplit_lab::run::code::TestPlan;
 use netsplit_lab::scenario::{Code, Scenario};
 
 use super::serve;
+use crate::output_file::OutputFile;
 use crate::{Failure, input, output};
 use logs::LogOptions;
 use options::TestArgs;
@@ -140,7 +141,7 @@ fn test_script(args: &TestArgs, plan: &TestPlan, code: &Code) -> Result<Report, 
     let mut experiment =
         Experiment::open(&scenario).map_err(|problems| ScriptError::NeedsProcess(problems.to_string()))?;
     let path = create_run_folder(args, plan)?.join("scenario.json");
-    output::write_file(&path, scenario.to_json_pretty())?;
+    OutputFile::claim("--store", &path)?.write(scenario.to_json_pretty())?;
     note_if_slow(Duration::from_nanos(scenario.duration.0), || logs::run_to_end(&mut experiment, args.logs));
     let crashes = experiment.crashes();
     if let Some(crash) = crashes.iter().find(|crash| matches!(crash.kind, CrashKind::NeedsNode(_))) {

@@ -1,7 +1,7 @@
 //! Finds the program that `--bin` names: JavaScript for the embedded interpreter, or an executable.
 
 use std::ffi::OsString;
-use std::fs::{self, File};
+use std::fs;
 use std::io::{self, ErrorKind, Read as _};
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -11,7 +11,8 @@ use netsplit_lab::run::code::Program;
 use netsplit_lab::scenario::{Code, limits};
 
 use super::languages;
-use crate::Failure;
+use crate::failure::is_out_of_resources;
+use crate::{Failure, input};
 
 /// Returns whether the embedded interpreter runs this file.
 pub(crate) fn is_script(path: &Path) -> bool {
@@ -53,7 +54,8 @@ pub(crate) fn read_source(path: &Path, root: Option<&Path>) -> io::Result<String
     {
         return Err(io::Error::other("a submission cannot use files outside its own file or folder"));
     }
-    let decoded = encoding::decode(File::open(path)?).map_err(|error| io::Error::other(error.to_string()))?;
+    let decoded =
+        encoding::decode(input::open_file(path)?).map_err(|error| io::Error::other(error.to_string()))?;
     let mut bytes = Vec::new();
     decoded.into_reader().take(limits::DOCUMENT_BYTES as u64 + 1).read_to_end(&mut bytes)?;
     if bytes.len() > limits::DOCUMENT_BYTES {
@@ -124,6 +126,13 @@ impl Executable {
             }
             _ => "",
         };
-        Failure::BadInput(format!("could not start {}: {error}.{hint}", self.program.display()))
+        let message = format!("could not start {}: {error}.{hint}", self.program.display());
+        // A bare name, such as python3, is a command that this computer should have.
+        let is_host_command = self.program.components().count() == 1;
+        if is_host_command || is_out_of_resources(error) {
+            Failure::Host(message)
+        } else {
+            Failure::BadInput(message)
+        }
     }
 }

@@ -1,12 +1,13 @@
 //! Saves each run in a new folder, `STORE/WORKLOAD/NUMBER`.
 
-use std::fs::{self, File};
-use std::io::{self, BufWriter};
+use std::fs;
+use std::io;
 use std::path::{Path, PathBuf};
 
 use netsplit_lab::run::code::recording::Recording;
 
 use crate::Failure;
+use crate::output_file::OutputFile;
 
 /// Creates the folder for a run. Commands that run at the same time get different folders.
 pub(super) fn create_run_folder(store: &Path, workload: &str) -> Result<PathBuf, Failure> {
@@ -35,6 +36,5 @@ fn create_next_folder(parent: &Path) -> io::Result<PathBuf> {
 }
 
 pub(crate) fn write_recording(path: &Path, recording: &Recording) -> Result<(), Failure> {
-    let result = File::create(path).and_then(|file| recording.write(BufWriter::new(file)));
-    result.map_err(|error| Failure::with_context(path.display(), error))
+    OutputFile::claim("--store", path)?.write_with(|writer| recording.write(writer))
 }

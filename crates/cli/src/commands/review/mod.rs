@@ -1,10 +1,10 @@
 //! `netsplit review`: reports a design's capacity, the instances that it needs, and the failures that it survives.
 
-pub(super) mod parts;
+pub(crate) mod parts;
 mod workers;
 
 use std::ops::Range;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::Args;
 use netsplit_lab::Experiment;
@@ -12,7 +12,7 @@ use netsplit_lab::batch::review::{Format, Options, Review};
 
 use super::sweep::part_file::PartWriter;
 use crate::args::{ParamOverrides, ScenarioArg, parse_seed_range};
-use crate::input::LoadedScenario;
+use crate::output_file::OutputFile;
 use crate::{Failure, output};
 
 #[derive(Args)]
@@ -62,43 +62,35 @@ pub(super) struct Exports {
     url: String,
 }
 
+type ExportFiles = [(Option<OutputFile>, Format); 2];
+
 impl Exports {
     pub(super) fn has_files(&self) -> bool {
         self.html.is_some() || self.markdown.is_some()
     }
 
-    fn protect(&self, input: &Path) -> Result<(), Failure> {
-        refuse_overwrite("--html", self.html.as_deref(), input)?;
-        refuse_overwrite("--markdown", self.markdown.as_deref(), input)
+    fn claim(&self) -> Result<ExportFiles, Failure> {
+        Ok([
+            (OutputFile::claim_optional("--html", self.html.as_deref())?, Format::Html),
+            (OutputFile::claim_optional("--markdown", self.markdown.as_deref())?, Format::Markdown),
+        ])
     }
 
-    /// Prints the report before it writes the files, so that a bad path does not lose the results.
-    fn write(&self, review: &Review, as_json: bool) -> Result<(), Failure> {
+    /// Prints the report before it writes the files, so that a full disk does not lose the results.
+    fn write(&self, files: ExportFiles, review: &Review, as_json: bool) -> Result<(), Failure> {
         output::print(&review.export(if as_json { Format::Json } else { Format::Text }, &self.url))?;
-        for (path, format) in [(&self.html, Format::Html), (&self.markdown, Format::Markdown)] {
-            if let Some(path) = path {
-                output::write_file(path, review.export(format, &self.url))?;
+        for (file, format) in files {
+            if let Some(file) = file {
+                file.write(review.export(format, &self.url))?;
             }
         }
         Ok(())
     }
 }
 
-fn refuse_overwrite(flag: &str, output: Option<&Path>, input: &Path) -> Result<(), Failure> {
-    if let Some(output) = output.and_then(|path| path.canonicalize().ok())
-        && input.canonicalize().is_ok_and(|input| input == output)
-    {
-        return Err(Failure::BadInput(format!("{flag}: the review would overwrite its input file")));
-    }
-    Ok(())
-}
-
 pub(crate) fn run(args: &ReviewArgs) -> Result<(), Failure> {
-    let input = Path::new(&args.scenario.source);
-    args.exports.protect(input)?;
-    refuse_overwrite("--out", args.out.as_deref(), input)?;
-    let LoadedScenario { mut scenario, mut warnings } = args.scenario.load()?;
-    args.overrides.apply(&mut scenario)?;
+    let scenario = args.overrides.load(&args.scenario.source)?;
+    let files = args.exports.claim()?;
     let mut options = Options::default();
     options.seeds = args.seeds.clone();
     options.target_load = args.target_load;
@@ -106,13 +98,12 @@ pub(crate) fn run(args: &ReviewArgs) -> Result<(), Failure> {
     let invalid = |problems| args.scenario.invalid(&problems);
     let mut review = Review::new(&scenario, &options).map_err(invalid)?;
     let experiment = Experiment::open_lightweight(&scenario).map_err(invalid)?;
-    warnings.extend(experiment.diagnostics().document_warnings());
-    output::print_warnings(&warnings);
+    output::print_warnings(&experiment.diagnostics().document_warnings());
     let part_writer = args.out.as_deref().map(PartWriter::create).transpose()?;
 
     workers::complete(&mut review, args.jobs)?;
     match part_writer {
         Some(writer) => parts::write(writer, &experiment, options, &review),
-        None => args.exports.write(&review, args.json),
+        None => args.exports.write(files, &review, args.json),
     }
 }

@@ -19,7 +19,7 @@ use crate::Failure;
 use crate::commands::sweep::part_file::{ANALYSIS_VERSION, PartWriter, read_lines};
 
 /// Raise this when the format changes, or when a job gives another result for the same design.
-const FORMAT_VERSION: u32 = 3;
+const FORMAT_VERSION: u32 = 4;
 
 #[derive(Serialize, Deserialize)]
 struct Header {
@@ -98,10 +98,10 @@ pub(in crate::commands) fn merge(
     exports: &Exports,
     as_json: bool,
 ) -> Result<(), Failure> {
-    paths.iter().try_for_each(|path| exports.protect(path))?;
     let parts =
         paths.iter().map(|path| read(path).map_err(|error| Failure::with_context(path.display(), error)));
     let parts = parts.collect::<Result<Vec<_>, _>>()?;
+    let files = exports.claim()?;
     let (first, _) = &parts[0];
     let mut options = first.options.clone();
     for (path, (header, _)) in paths.iter().zip(&parts) {
@@ -122,7 +122,7 @@ pub(in crate::commands) fn merge(
             "note: the parts lacked some loads or sizes, so the merge added runs ({extra_runs} in total)"
         );
     }
-    exports.write(&review, as_json)
+    exports.write(files, &review, as_json)
 }
 
 /// Returns the union of some ranges of seeds. It must have no gap, and cover the required ones.

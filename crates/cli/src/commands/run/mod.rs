@@ -3,11 +3,9 @@
 mod design;
 
 use std::fmt::Write as _;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::Args;
-use netsplit_lab::Experiment;
-use netsplit_lab::capabilities_of;
 use netsplit_lab::i18n::labels;
 use netsplit_lab::i18n::numbers::{format_duration, format_time};
 use netsplit_lab::present::design::RunReport;
@@ -15,26 +13,20 @@ use netsplit_lab::present::export::history::history_line;
 use netsplit_lab::present::monitoring::MonitoringReport;
 use netsplit_lab::present::report::{Metrics, Verdict};
 use netsplit_lab::run::recording::Latency;
-use netsplit_lab::scenario::{Duration, Seed};
+use netsplit_lab::{Experiment, Grade, capabilities_of};
 
-use super::EVENTS_PER_BATCH;
-use crate::args::{ParamOverrides, ScenarioArg};
-use crate::input::LoadedScenario;
-use crate::{Failure, output};
+use crate::args::{RunOptions, ScenarioArg};
+use crate::expectations::{UnmetExpectations, warn_not_applicable};
+use crate::output_file::OutputFile;
+use crate::{Failure, output, progress};
 use design::RequestChoice;
 
 #[derive(Args)]
 pub(crate) struct RunArgs {
     #[command(flatten)]
     scenario: ScenarioArg,
-    /// Use this seed instead of the scenario's. It can be a number or any text.
-    #[arg(long)]
-    seed: Option<String>,
     #[command(flatten)]
-    overrides: ParamOverrides,
-    /// Stop at this time, such as "12.5s", instead of the end of the scenario.
-    #[arg(long)]
-    until: Option<Duration>,
+    options: RunOptions,
     /// Stop after N events and print the last one. This helps to find where two runs diverge.
     #[arg(long, value_name = "N", conflicts_with = "until")]
     events: Option<u64>,
@@ -54,17 +46,14 @@ pub(crate) struct RunArgs {
 }
 
 pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
-    let LoadedScenario { mut scenario, mut warnings } = args.scenario.load()?;
-    args.overrides.apply(&mut scenario)?;
-    if let Some(seed) = &args.seed {
-        scenario.seed = Seed::from_text(seed);
-    }
+    let scenario = args.options.overrides.load(&args.scenario.source)?;
+    let history = OutputFile::claim_optional("--history", args.history.as_deref())?;
     if args.trace.is_some() && !capabilities_of(&scenario).traces_requests {
         return Err(Failure::BadInput("--trace needs a design: a scenario with a `systems` list".to_owned()));
     }
     let open = if args.trace.is_some() { Experiment::open } else { Experiment::open_for_report };
     let mut experiment = open(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
-    warnings.extend(experiment.diagnostics().all_warnings());
+    let mut warnings = experiment.diagnostics().all_warnings();
     if !args.json && !args.expand && args.trace.is_none() {
         // The report has these warnings below the alerts that they explain.
         let monitoring = experiment.monitoring().map(|dashboard| dashboard.report());
@@ -82,29 +71,29 @@ pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
         experiment.record_calls();
     }
     if let Some(event_count) = args.events {
-        experiment.run_to_event(event_count);
+        progress::show_elapsed("Simulating", || experiment.run_to_event(event_count));
         if let Some(event) = experiment.last_event() {
             eprintln!("{event}");
         }
     } else {
-        let until = args.until.map_or(experiment.duration(), Duration::nanos);
-        while !experiment.advance(until, EVENTS_PER_BATCH).done {}
+        progress::simulate(&mut experiment, args.options.stop_time());
     }
     output::print_warnings(&experiment.diagnostics().run_warnings());
 
-    if let Some(path) = &args.history {
-        write_history(&experiment, path)?;
+    if let Some(file) = history {
+        write_history(&experiment, file)?;
     }
     if let Some(choice) = args.trace {
         return print_trace(&experiment, choice, args.json);
     }
-    let run_report = experiment.extend_report(experiment.full_report());
+    let (report, outcomes) = progress::show_elapsed("Checking", || experiment.full_report_with_outcomes());
+    let run_report = experiment.extend_report(report);
     if args.json {
         output::print_json(&run_report)?;
     } else {
-        output::print_line(format_report(&experiment, &run_report).trim_end())?;
+        output::print_line(format_report(&experiment, &run_report, &outcomes).trim_end())?;
     }
-    check_expectations(&scenario.expect, &run_report.report.verdicts)
+    check_expectations(&scenario.expect, &run_report.report.verdicts, &outcomes)
 }
 
 fn print_trace(experiment: &Experiment, choice: RequestChoice, as_json: bool) -> Result<(), Failure> {
@@ -118,33 +107,30 @@ fn print_trace(experiment: &Experiment, choice: RequestChoice, as_json: bool) ->
     }
 }
 
-fn write_history(experiment: &Experiment, path: &Path) -> Result<(), Failure> {
+fn write_history(experiment: &Experiment, file: OutputFile) -> Result<(), Failure> {
     let records = experiment.instance().history().records().iter();
     let lines: String = records.map(|record| history_line(experiment, record) + "\n").collect();
-    output::write_file(path, lines)
+    file.write(lines)
 }
 
-/// Fails if the run violated any of the promises in the scenario's `expect` field. The message lists a witness for
-/// each of them.
-fn check_expectations(expected_promises: &[String], verdicts: &[Verdict]) -> Result<(), Failure> {
-    let mut message = String::new();
-    for verdict in verdicts {
-        if expected_promises.contains(&verdict.promise) && verdict.is_violated() {
-            let _ = writeln!(
-                message,
-                "violated: {}: {}",
-                verdict.promise,
-                verdict.found.as_deref().unwrap_or_default()
-            );
-            for (number, operation) in (1..).zip(&verdict.witness) {
-                let _ = writeln!(message, "  ({number}) {operation}");
-            }
-        }
+/// Fails unless the promises in the scenario's `expect` field held. The message lists a witness for each violation.
+fn check_expectations(expected: &[String], verdicts: &[Verdict], outcomes: &[Grade]) -> Result<(), Failure> {
+    for id in expected.iter().filter(|id| verdicts.iter().all(|verdict| verdict.promise != **id)) {
+        warn_not_applicable(id);
     }
-    if message.is_empty() { Ok(()) } else { Err(Failure::CheckFailed(Some(message.trim_end().to_owned()))) }
+    let mut unmet = UnmetExpectations::default();
+    for (verdict, outcome) in verdicts.iter().zip(outcomes).filter(|(it, _)| expected.contains(&it.promise)) {
+        let found = verdict.found.as_deref().unwrap_or("This run did not check it.");
+        let mut details = format!("{}: {found}", verdict.promise);
+        for (number, operation) in (1..).zip(&verdict.witness) {
+            let _ = write!(details, "\n  ({number}) {operation}");
+        }
+        unmet.record(*outcome, &details);
+    }
+    unmet.into_result()
 }
 
-fn format_report(experiment: &Experiment, run_report: &RunReport) -> String {
+fn format_report(experiment: &Experiment, run_report: &RunReport, outcomes: &[Grade]) -> String {
     let RunReport { report, design, monitoring, .. } = run_report;
     let mut out = String::new();
     let title = if report.title.is_empty() { "untitled" } else { &report.title };
@@ -196,11 +182,12 @@ fn format_report(experiment: &Experiment, run_report: &RunReport) -> String {
         }
         let grade = output::grade_label(&verdict.verdict);
         // The grade of a property that is not guaranteed says nothing about this run. Replicas that differ may still converge.
-        let outcome = match verdict.number {
+        let outcome = match outcomes[index] {
             _ if verdict.promised || verdict.promise.ends_with("eventual") => "",
-            0 if checks_every_property => ", held in this run",
-            0 if verdict.found.is_none() => ", not checked in this run",
-            0 => "",
+            Grade::Kept if checks_every_property => ", held in this run",
+            Grade::Kept => "",
+            Grade::Undecided if verdict.found.is_none() => ", not checked in this run",
+            Grade::Undecided => ", undecided in this run",
             _ => ", violated in this run",
         };
         // An invariant has only a name, and so has a consistency model that the system says nothing about.
@@ -214,7 +201,7 @@ fn format_report(experiment: &Experiment, run_report: &RunReport) -> String {
         // Omit the details if they only repeat that a property held.
         if let Some(details) = &verdict.found
             && !is_only_name
-            && (verdict.number > 0 || verdict.promised || !checks_every_property)
+            && (outcomes[index] != Grade::Kept || verdict.promised || !checks_every_property)
         {
             let _ = writeln!(out, "    {details}");
         }

@@ -12,15 +12,15 @@ use std::ops::Range;
 use std::path::PathBuf;
 
 use clap::Args;
-use netsplit_lab::Experiment;
 use netsplit_lab::batch::sweep::{self, Rate, SeedResult, Sweep};
 use netsplit_lab::scenario::{Problems, Scenario};
+use netsplit_lab::{Experiment, Grade};
 use rayon::prelude::*;
 use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::args::{ParamOverrides, ScenarioArg, parse_seed_range};
-use crate::input::LoadedScenario;
+use crate::expectations::{UnmetExpectations, warn_not_applicable};
 use crate::progress::Progress;
 use crate::{Failure, output};
 use part_file::{Header, PartWriter};
@@ -65,8 +65,7 @@ fn parse_limited_seed_range(text: &str) -> Result<Range<u64>, String> {
 }
 
 pub(crate) fn run(args: &SweepArgs) -> Result<(), Failure> {
-    let LoadedScenario { mut scenario, mut warnings } = args.scenario.load()?;
-    args.overrides.apply(&mut scenario)?;
+    let scenario = args.overrides.load(&args.scenario.source)?;
     scenario.system.refuse_recording().map_err(|problems| args.scenario.invalid(&problems))?;
     // Errors in the scenario and an unwritable output file are reported before any seed runs.
     let experiment =
@@ -79,7 +78,7 @@ pub(crate) fn run(args: &SweepArgs) -> Result<(), Failure> {
             "--vary: that makes {run_count} runs, and the limit is {MAX_SEEDS}; split the seeds and use --out"
         )));
     }
-    warnings.extend(variant_warnings(&variants, vary).map_err(|problems| args.scenario.invalid(&problems))?);
+    let warnings = variant_warnings(&variants, vary).map_err(|problems| args.scenario.invalid(&problems))?;
     output::print_warnings(&warnings);
     let part_writer = args.out.as_deref().map(PartWriter::create).transpose()?;
 
@@ -129,12 +128,14 @@ struct SweepJson<'a> {
     value: Option<Value>,
     #[serde(flatten)]
     summary: &'a Sweep,
+    /// The number of runs that violated each property, whether or not it is guaranteed or excused.
+    violations: BTreeMap<&'a str, usize>,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     rates: Rates<'a>,
 }
 
-/// Prints the summary, and fails if any run violated an `expected` promise. `results` has one list for each value of
-/// `vary`, or else a single list.
+/// Prints the summary, and fails unless the `expected` promises held in every run. `results` has one list for each
+/// value of `vary`, or else a single list.
 pub(super) fn report(
     results: Vec<Vec<SeedResult>>,
     vary: Option<&Variation>,
@@ -145,6 +146,7 @@ pub(super) fn report(
     let to_json = |index: usize| SweepJson {
         value: vary.map(|vary| sweep::parse_value(&vary.values[index])),
         summary: &summaries[index],
+        violations: violations(&summaries[index]),
         rates: rates(&summaries[index]),
     };
     let print_text = |text: String| output::print_line(output::printable(&text).trim_end());
@@ -157,14 +159,12 @@ pub(super) fn report(
         Some(vary) => print_text(vary.format(&summaries)),
         None => print_text(format_table(&summaries[0]) + &format_rates(&rates(&summaries[0]))),
     }?;
-    let describe =
-        |(index, summary)| Some(with_assignment(&first_violation(expected, summary)?, vary, index));
-    let violations: Vec<String> = summaries.iter().enumerate().filter_map(describe).collect();
-    if violations.is_empty() {
-        Ok(())
-    } else {
-        Err(Failure::CheckFailed(Some(output::printable(&violations.join("\n")))))
-    }
+    check_expectations(expected, &summaries, vary)
+}
+
+fn violations(summary: &Sweep) -> BTreeMap<&str, usize> {
+    let count = |id: &str| summary.seeds.iter().filter(|result| result.violates(id)).count();
+    summary.verdicts.keys().map(|id| (id.as_str(), count(id))).collect()
 }
 
 fn rates(summary: &Sweep) -> Rates<'_> {
@@ -172,14 +172,26 @@ fn rates(summary: &Sweep) -> Rates<'_> {
     summary.spreads.keys().map(String::as_str).filter_map(rate).collect()
 }
 
-/// Describes the first of the `expected` promises that any seed violated.
-fn first_violation(expected: &[String], summary: &Sweep) -> Option<String> {
-    expected.iter().find_map(|promise| {
-        let mut violating = summary.seeds.iter().filter(|result| result.against.contains(promise));
-        let seed = violating.next()?.seed;
-        let (count, total) = (1 + violating.count(), summary.seeds.len());
-        Some(format!("violated: {promise} in {count} of {total} runs, first with seed {seed}"))
-    })
+fn check_expectations(
+    expected: &[String],
+    summaries: &[Sweep],
+    vary: Option<&Variation>,
+) -> Result<(), Failure> {
+    let mut unmet = UnmetExpectations::default();
+    for (index, summary) in summaries.iter().enumerate() {
+        for id in expected {
+            if !summary.verdicts.contains_key(id) {
+                warn_not_applicable(&with_assignment(id, vary, index));
+            }
+            for (grade, seeds) in sweep::seeds_by_outcome(&summary.seeds, id) {
+                let Some(grade) = grade else { continue };
+                let (count, total) = (seeds.len(), summary.seeds.len());
+                let details = format!("{id} in {count} of {total} runs, first with seed {}", seeds[0]);
+                unmet.record(grade, &with_assignment(&details, vary, index));
+            }
+        }
+    }
+    unmet.into_result()
 }
 
 /// Formats one row per metric with its distribution over the seeds, then one line per promise with its grades.
@@ -201,17 +213,27 @@ fn format_table(summary: &Sweep) -> String {
             stats.count, stats.mean, stats.median, stats.p90, stats.p99, stats.p999, stats.max
         );
     }
-    for (promise, grade_counts) in &summary.verdicts {
-        let _ = writeln!(out, "{promise}: {}", format_grades(grade_counts, summary.seeds.len()));
+    for promise in summary.verdicts.keys() {
+        let _ = writeln!(out, "{promise}: {}", format_grades(summary, promise));
     }
     out
 }
 
-fn format_grades(counts: &BTreeMap<String, u64>, total: usize) -> String {
-    let grades = counts
-        .iter()
-        .map(|(grade, count)| format!("{} in {count} of {total} runs", output::grade_label(grade)));
-    grades.collect::<Vec<_>>().join(", ")
+fn format_grades(summary: &Sweep, promise: &str) -> String {
+    let Some(counts) = summary.verdicts.get(promise) else { return "not applicable".to_owned() };
+    // The grade of a property that is not guaranteed does not say whether it was violated.
+    let violating =
+        summary.seeds.iter().filter(|result| result.outcome(promise) == Some(Grade::NeverPromised));
+    let violation_count = violating.count();
+    let describe = |(grade, count): (&String, &u64)| {
+        let text = format!("{} in {count} of {} runs", output::grade_label(grade), summary.seeds.len());
+        if grade == Grade::NeverPromised.id() && violation_count > 0 {
+            format!("{text} (violated in {violation_count})")
+        } else {
+            text
+        }
+    };
+    counts.iter().map(describe).collect::<Vec<_>>().join(", ")
 }
 
 /// Formats one line per rate, as a percentage with its standard error.

@@ -4,10 +4,9 @@
 //! seed, in ascending order. With `--vary`, the seeds repeat for each value. `docs/sweeps.md` describes the fields.
 
 use std::collections::BTreeMap;
-use std::fs::{self, File, OpenOptions};
-use std::io::{self, BufRead, BufWriter, Write};
+use std::io::BufRead;
 use std::ops::Range;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use netsplit_history::encoding;
 use netsplit_lab::batch::sweep::SeedResult;
@@ -17,7 +16,8 @@ use serde_json::Value;
 use serde_json::value::RawValue;
 
 use super::Variation;
-use crate::Failure;
+use crate::output_file::OutputFile;
+use crate::{Failure, input};
 
 const FORMAT_VERSION: u32 = 1;
 /// The version of the rules that turn a run into metrics and verdicts. Raise it when they give another result for the
@@ -81,75 +81,25 @@ pub(crate) fn is_redefined(metric: &str, older: u32, newer: u32) -> bool {
             .any(|(name, version)| [metric, group].contains(name) && (older + 1..=newer).contains(version))
 }
 
-/// Writes a part file atomically: it writes to a temporary file, and renames that file when it is complete.
-pub(crate) struct PartWriter {
-    file: File,
-    temp_path: PathBuf,
-    final_path: PathBuf,
-    finished: bool,
-}
+/// Writes a part file atomically.
+pub(crate) struct PartWriter(OutputFile);
 
 impl PartWriter {
-    /// Creates the temporary file next to `path`.
     pub(crate) fn create(path: &Path) -> Result<Self, Failure> {
-        let Some(file_name) = path.file_name().filter(|_| !path.is_dir()) else {
-            return Err(Failure::with_context(
-                path.display(),
-                "this is a directory; --out needs a file name",
-            ));
-        };
-        // Other machines may be writing the same part to a shared directory, so look for an unused name.
-        let mut attempt = 0_u64;
-        loop {
-            let temp_path =
-                path.with_file_name(format!(".{}.{attempt}.unfinished", file_name.to_string_lossy()));
-            match OpenOptions::new().write(true).create_new(true).open(&temp_path) {
-                Ok(file) => {
-                    return Ok(Self { file, temp_path, final_path: path.to_owned(), finished: false });
-                }
-                Err(error) if error.kind() == io::ErrorKind::AlreadyExists => attempt += 1,
-                Err(error) => return Err(Failure::with_context(path.display(), error)),
-            }
-        }
+        OutputFile::claim("--out", path)?.atomic().map(Self)
     }
 
-    /// Writes the contents and moves the file into place.
-    pub(crate) fn finish(
-        mut self,
-        header: &impl Serialize,
-        results: &[impl Serialize],
-    ) -> Result<(), Failure> {
-        self.write_contents(header, results)
-            .and_then(|()| fs::rename(&self.temp_path, &self.final_path))
-            .map_err(|error| Failure::with_context(self.final_path.display(), error))?;
-        self.finished = true;
-        Ok(())
-    }
-
-    fn write_contents(&self, header: &impl Serialize, results: &[impl Serialize]) -> io::Result<()> {
-        let mut writer = BufWriter::new(&self.file);
-        serde_json::to_writer(&mut writer, header)?;
-        writeln!(writer)?;
-        for result in results {
-            serde_json::to_writer(&mut writer, result)?;
-            writeln!(writer)?;
-        }
-        writer.flush()?;
-        self.file.sync_all()
-    }
-}
-
-impl Drop for PartWriter {
-    fn drop(&mut self) {
-        if !self.finished {
-            let _ = fs::remove_file(&self.temp_path);
-        }
+    pub(crate) fn finish(self, header: &impl Serialize, results: &[impl Serialize]) -> Result<(), Failure> {
+        self.0.write_with(|writer| {
+            writeln!(writer, "{}", serde_json::to_string(header)?)?;
+            results.iter().try_for_each(|result| writeln!(writer, "{}", serde_json::to_string(result)?))
+        })
     }
 }
 
 /// Opens a text file in any supported encoding.
 pub(crate) fn read_lines(path: &Path) -> Result<impl Iterator<Item = Result<String, String>>, String> {
-    let file = File::open(path).map_err(|error| error.to_string())?;
+    let file = input::open_file(path).map_err(|error| error.to_string())?;
     let lines = encoding::decode(file).map_err(|error| error.to_string())?.into_reader().lines();
     Ok(lines.map(|line| line.map_err(|error| encoding::describe_read_error(&error))))
 }

@@ -124,18 +124,8 @@ impl Variation {
     fn format_verdicts(&self, summaries: &[Sweep]) -> String {
         let mut out = String::new();
         for promise in summaries.iter().flat_map(|it| it.verdicts.keys()).collect::<BTreeSet<_>>() {
-            let describe = |summary: &Sweep| {
-                let Some(counts) = summary.verdicts.get(promise) else { return "not applicable".to_owned() };
-                let grades = format_grades(counts, summary.seeds.len());
-                // The grade of a property that is not guaranteed does not say whether it was violated.
-                match summary.seeds.iter().filter(|result| result.against.contains(promise)).count() {
-                    count if count > 0 && !counts.contains_key("broken") => {
-                        format!("{grades} (violated in {count})")
-                    }
-                    _ => grades,
-                }
-            };
-            let lines: Vec<String> = summaries.iter().map(describe).collect();
+            let lines: Vec<String> =
+                summaries.iter().map(|summary| format_grades(summary, promise)).collect();
             if lines.iter().all(|line| *line == lines[0]) {
                 let _ = writeln!(out, "{promise}: {} for each value", lines[0]);
                 continue;

@@ -2,10 +2,13 @@
 
 mod designs;
 mod import;
+mod outcomes;
+mod outputs;
 mod reports;
 mod review;
 mod search;
 mod stored;
+mod usage;
 
 use std::process::{Command, Output};
 

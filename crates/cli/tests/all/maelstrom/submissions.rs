@@ -219,7 +219,7 @@ fn ctrl_c_deletes_the_scratch_folders() {
         kill_process(Pid::from_raw(child.id().cast_signed()).unwrap(), Signal::INT).unwrap();
         assert_eq!(child.wait().unwrap().signal(), Some(Signal::INT.as_raw()));
         assert_eq!(fs::read_dir(scratch).unwrap().count(), 0);
-        assert_eq!(fs::read(folder.join("grades.csv")).unwrap(), b"");
+        assert!(!folder.join("grades.csv").exists());
     }
 }
 
@@ -288,4 +288,42 @@ fn other_languages_run_only_with_the_flag() {
         &["could not be run"],
     );
     assert_output(&run(folder, "maelstrom replay runs/echo-healthy-1.jsonl"), 1, &["missing_library"]);
+}
+
+/// Grades the folder `in` after a shell command that restricts the host.
+#[cfg(target_os = "linux")]
+fn grade_after(restriction: &str, folder: &Path, exit_code: i32, message: &str) -> Vec<Row> {
+    let script = format!(r#"{restriction} && exec "$0" exercise grade echo in --process"#);
+    let mut command = Command::new("sh");
+    command.current_dir(folder).env("RAYON_NUM_THREADS", "1");
+    let output = command.args(["-c", &script, env!("CARGO_BIN_EXE_netsplit")]).output().unwrap();
+    assert_output(&output, exit_code, &[message]);
+    csv::Reader::from_reader(&output.stdout[..]).deserialize().map(Result::unwrap).collect()
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn a_host_without_enough_memory_gives_no_grade() {
+    let folder = &temp_dir("submissions-memory");
+    write(folder, "in/ada.js", format!("globalThis.cache = new ArrayBuffer(55e6); {ECHO}"));
+    grade_after("ulimit -v 4000000", folder, 0, "1 passed");
+
+    // Exceeding a node's own limit is still the student's mistake.
+    write(folder, "in/bo.js", "node.on('echo', () => new ArrayBuffer(99e6));");
+    let rows = grade_after("ulimit -d 100000", folder, 2, "not enough memory");
+    assert_eq!(column(&rows, "status"), ["not_graded", "failed"]);
+    assert_eq!(column(&rows, "goals_passed"), ["", "0"]);
+    assert_eq!(column(&rows, "echoes.passed"), ["", "0"]);
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn a_host_without_the_language_gives_no_grade_unless_another_file_passes() {
+    let folder = &temp_dir("submissions-no-python");
+    for (student, source) in [("ada", WRONG), ("bo", RIGHT)] {
+        write(folder, &format!("in/{student}/echo.js"), source);
+        write(folder, &format!("in/{student}/other.py"), "import json");
+    }
+    let rows = grade_after("PATH=$PWD", folder, 2, "could not start python3");
+    assert_eq!(column(&rows, "status"), ["not_graded", "passed"]);
 }

@@ -10,6 +10,7 @@ use zip::ZipArchive;
 use zip::result::ZipError;
 
 use super::names::{has_prefix, is_metadata};
+use crate::{input, output_file};
 
 const MAX_ARCHIVE_ENTRIES: usize = 200_000;
 const MAX_ARCHIVE_BYTES: u128 = 16 << 30;
@@ -61,7 +62,7 @@ impl Entry {
         };
         match &self.contents {
             Contents::Folder => Err(io::ErrorKind::IsADirectory.into()),
-            Contents::File(path) => copy(&mut File::open(path)?),
+            Contents::File(path) => copy(&mut input::open_file(path)?),
             Contents::Zipped(archive, index) => {
                 copy(&mut archive.lock().unwrap_or_else(PoisonError::into_inner).by_index(*index)?)
             }
@@ -129,6 +130,8 @@ pub(super) fn list_folder(folder: &Path, excluded: Option<&Path>) -> io::Result<
         if path.iter().any(|part| is_metadata(part)) || excluded.as_ref() == Some(&file) {
             continue;
         }
+        // The file is not opened until its submission is graded.
+        output_file::protect(&file);
         let size = file.metadata().map_or(0, |metadata| metadata.len());
         // In a class's folder, the student's own is further down.
         let owner_depth = path.iter().position(|name| has_prefix(name)).unwrap_or(0);

@@ -6,10 +6,9 @@ pub(super) mod names;
 mod unpack;
 
 use std::collections::BTreeMap;
-use std::fs::File;
 use std::path::Path;
 
-use crate::Failure;
+use crate::{Failure, input};
 use entries::{Entry, list_folder, list_zip};
 pub(super) use unpack::{Unpacked, scratch_folder};
 
@@ -59,7 +58,7 @@ pub(super) fn collect(
     let mut entries = if path.is_dir() {
         list_folder(path, output).map_err(|error| invalid(error.to_string()))?
     } else {
-        let file = File::open(path).map_err(|error| invalid(error.to_string()))?;
+        let file = input::open_file(path).map_err(|error| invalid(error.to_string()))?;
         list_zip(file).map_err(|reason| {
                 invalid(format!("{reason}. Name a folder or a zip archive of submissions, or use `netsplit exercise check` for one file."))
             })?

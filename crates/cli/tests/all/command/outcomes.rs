@@ -1,0 +1,53 @@
+//! A property that is violated, excused or undecided never looks as if it held.
+
+use serde_json::{Value, json};
+
+use super::{netsplit, partition_scenario, stderr, stdout, temp_file};
+use crate::documents::parse_json;
+
+/// A run without requests, which cannot decide a property that the system does not guarantee either.
+fn idle() -> Value {
+    json!({"duration": "1s", "system": "single_leader", "workload": {"start": "1s"}, "expect": ["linearizable"]})
+}
+
+#[test]
+fn an_undecided_or_excused_expectation_exits_with_3() {
+    let few_requests = json!({"duration": "1s", "expect": ["p99 < 1s"], "systems": [
+        {"name": "users", "system": "users", "params": {"rate": 5}, "calls": "shop"},
+        {"name": "shop", "system": "service"}]});
+    let lost_disks = json!({"duration": "3s", "system": {"algorithm": "raft", "nodes": 3}, "expect": ["durable"],
+        "faults": [{"at": "1500ms", "kind": "disk_lost", "all": true}]});
+    for (document, message) in [
+        (few_requests, "undecided: p99 < 1s"),
+        (idle(), "undecided: linearizable"),
+        (lost_disks, "assumption not met: durable"),
+    ] {
+        let (path, part) = (temp_file("unmet.json", &document.to_string()), temp_file("unmet.jsonl", ""));
+        assert!(netsplit(&["sweep", &path, "--seeds=1..2", "--out", &part]).status.success());
+        for arguments in [&["run", &path][..], &["sweep", &path, "--seeds=1..2"], &["merge", &part]] {
+            let output = netsplit(arguments);
+            assert!(output.status.code() == Some(3) && stderr(&output).contains(message), "{output:?}");
+        }
+    }
+}
+
+#[test]
+fn a_sweep_counts_the_violations_of_a_property_that_is_not_guaranteed() {
+    let path = temp_file("unpromised.json", &partition_scenario(&[]));
+    let text = stdout(&netsplit(&["sweep", &path, "--seeds=0..2"]));
+    assert!(text.contains("linearizable: not guaranteed in 2 of 2 runs (violated in 2)"), "{text}");
+    let summary = parse_json(&stdout(&netsplit(&["sweep", &path, "--seeds=0..2", "--json"])));
+    assert_eq!(summary["violations"]["linearizable"], 2);
+    assert_eq!(summary["violations"]["eventual"], 0);
+}
+
+#[test]
+fn compare_says_that_a_property_is_undecided() {
+    let (a, b) =
+        (temp_file("stale.json", &partition_scenario(&[])), temp_file("idle.json", &idle().to_string()));
+    let text = stdout(&netsplit(&["compare", &a, &b]));
+    assert!(text.contains("violated in A, undecided in B"), "{text}");
+    let result = parse_json(&stdout(&netsplit(&["compare", &a, &b, "--json"])));
+    let expected = json!({"promise": "linearizable", "a": "never_promised", "b": "undecided"});
+    assert!(result["outcomes"].as_array().unwrap().contains(&expected), "{result}");
+}
