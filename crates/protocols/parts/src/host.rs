@@ -315,6 +315,11 @@ where
             }
         }
     }
+    fn keep_display_state(&mut self, crashed: Self) {
+        if let (Self::Server(server), Self::Server(crashed)) = (self, crashed) {
+            server.keep_display_state(crashed);
+        }
+    }
     fn note_durable(&mut self, durable: &Self::Disk) {
         if let Self::Server(server) = self {
             server.note_durable(durable);

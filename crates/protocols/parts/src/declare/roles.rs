@@ -25,6 +25,12 @@ pub trait Role<N: Node> {
     }
     /// Receives the disk without its page cache; see [`Node::note_durable`].
     fn note_durable(&mut self, _durable: &N::Disk) {}
+    /// Copies what the scene still needs from the state before a crash; see [`Node::keep_display_state`].
+    fn keep_display_state(&mut self, _crashed: &Self)
+    where
+        Self: Sized,
+    {
+    }
     /// Handles a completed disk sync; see [`Node::synced`].
     fn synced(&mut self, _ticket: u64, _ctx: &mut Ctx<'_, N>) {}
     /// Returns the CPU time that a message needs; see [`Node::demand`].
@@ -151,6 +157,13 @@ macro_rules! roles {
             }
             fn note_durable(&mut self, durable: &$disk) {
                 match self { $(Self::$role(node) => $crate::declare::Role::<Self>::note_durable(node, durable),)* }
+            }
+            fn keep_display_state(&mut self, crashed: Self) {
+                match self {
+                    $(Self::$role(node) => if let Some(crashed) = crashed.$getter() {
+                        <$type as $crate::declare::Role<Self>>::keep_display_state(node, crashed);
+                    })*
+                }
             }
             fn recall(&mut self, disk: &$disk) -> bool {
                 match self { $(Self::$role(node) => $crate::declare::Role::<Self>::recall(node, disk),)* }

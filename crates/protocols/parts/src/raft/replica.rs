@@ -118,6 +118,8 @@ pub struct Replica {
     pub leader: Option<NodeId>,
     /// The highest index known to be committed (`commitIndex`).
     pub commit: u64,
+    /// The index and the term of the last entry that an earlier incarnation knew to be committed.
+    commit_before_crash: DisplayOnly<(u64, u64)>,
     /// A snapshot that the host must take and load into its state machine.
     pub restored: Option<Arc<Snapshot>>,
     /// The ids of the reads that the host can now answer from its state machine.
@@ -221,6 +223,7 @@ impl Replica {
             role: Role::Follower,
             leader: None,
             commit: 0,
+            commit_before_crash: DisplayOnly::default(),
             restored: None,
             ready: Vec::new(),
             progress: Map::new(),
@@ -298,6 +301,21 @@ impl Replica {
         self.commit = self.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
         self.restored = self.snapshot.clone();
         self.reload_members();
+    }
+
+    /// Remembers the commit index of the `crashed` incarnation for [`Self::displayed_commit`].
+    pub fn keep_display_state(&mut self, crashed: &Self) {
+        let commit = (crashed.commit, crashed.log.term_at(crashed.commit));
+        self.commit_before_crash.0 = commit.max(crashed.commit_before_crash.0);
+    }
+
+    /// Returns the commit index for a scene. It includes the entries of this log that a replica in `group` had committed
+    /// before it crashed, because they stay committed although no replica may know it.
+    #[must_use]
+    pub fn displayed_commit(&self, group: &[&Self]) -> u64 {
+        let forgotten = group.iter().map(|replica| replica.commit_before_crash.0);
+        let in_log = forgotten.filter(|(index, term)| self.log.term_at(*index) == *term);
+        in_log.map(|(index, _)| index).fold(self.commit, u64::max)
     }
 
     /// Starts or restarts the replica from the state on `disk`.

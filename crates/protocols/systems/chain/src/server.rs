@@ -60,6 +60,8 @@ pub struct Server {
     pub(super) lease_expiry: Nanos,
     pub(super) disk: Durable<(u64, u64), Write>,
     pub(super) reads_answered: DisplayOnly<u64>,
+    /// The last write that an earlier incarnation knew to be committed.
+    pub(super) commit_before_crash: DisplayOnly<u64>,
     /// The last range of writes that a planted bug made this server skip.
     pub(super) skipped: DisplayOnly<Option<(u64, u64)>>,
 }
@@ -88,6 +90,7 @@ impl Server {
             asked: 0,
             disk: Durable::default(),
             reads_answered: DisplayOnly(0),
+            commit_before_crash: DisplayOnly(0),
             skipped: DisplayOnly(None),
         }
     }
@@ -271,6 +274,12 @@ impl Role<Member> for Server {
             (self.plan, self.link, self.lease_expiry) = (Arc::default(), Link::default(), 0);
         }
         self.send_heartbeat(ctx);
+    }
+
+    fn keep_display_state(&mut self, crashed: &Self) {
+        self.commit_before_crash.0 =
+            if crashed.ready { crashed.clean } else { crashed.commit_before_crash.0 };
+        self.reads_answered = crashed.reads_answered;
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {

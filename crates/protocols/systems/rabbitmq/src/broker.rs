@@ -377,6 +377,12 @@ impl Role<Member> for Broker {
         self.finish_event(ctx);
     }
 
+    fn keep_display_state(&mut self, crashed: &Self) {
+        for (queue, crashed) in self.queues.iter_mut().zip(&crashed.queues) {
+            queue.replica.keep_display_state(&crashed.replica);
+        }
+    }
+
     fn recall(&mut self, disk: &Disk) -> bool {
         for (queue, local_queue) in (0..).zip(&mut self.queues) {
             local_queue.replica.recall(disk.log(queue));

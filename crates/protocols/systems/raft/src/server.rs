@@ -237,6 +237,10 @@ impl Node for Server {
         self.apply_committed(ctx);
     }
 
+    fn keep_display_state(&mut self, crashed: Self) {
+        self.replica.keep_display_state(&crashed.replica);
+    }
+
     fn recall(&mut self, disk: &Disk) -> bool {
         self.replica.recall(disk);
         true

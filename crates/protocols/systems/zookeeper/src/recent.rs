@@ -33,6 +33,8 @@ pub(super) struct ServerEvents {
     pub replaced_at: Nanos,
     /// The last session that this server expired, and when.
     pub expiry: Option<(u64, Nanos)>,
+    /// The highest zxid that an earlier incarnation knew to be committed.
+    pub commit_before_crash: u64,
 }
 
 impl Server {

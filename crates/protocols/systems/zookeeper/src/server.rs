@@ -229,6 +229,10 @@ impl Server {
 }
 
 impl declare::Role<Member> for Server {
+    fn keep_display_state(&mut self, crashed: &Self) {
+        self.recent.0.commit_before_crash = crashed.commit.max(crashed.recent.0.commit_before_crash);
+    }
+
     fn recall(&mut self, disk: &Disk) -> bool {
         (self.accepted, self.current) = (disk.accepted, disk.current);
         (self.base, self.log) = (Arc::clone(&disk.base), disk.log.clone());

@@ -148,10 +148,11 @@ impl<'a> RaftScene<'a> {
     /// the axis to include it.
     #[must_use]
     pub fn log_board(&self) -> Tracks {
-        let committer = self.replicas.iter().copied().max_by_key(|replica| replica.commit);
-        let commit = committer.map_or(0, |replica| replica.commit);
+        let commit_of = |replica: &Replica| replica.displayed_commit(&self.replicas);
+        let committer = self.replicas.iter().copied().max_by_key(|replica| commit_of(replica));
+        let commit = committer.map_or(0, commit_of);
         let rows: Vec<LogRow<'_>> =
-            self.replicas.iter().map(|replica| self.row(replica, committer)).collect();
+            self.replicas.iter().map(|replica| self.row(replica, committer, commit)).collect();
         let last = self.replicas.iter().map(|replica| replica.log.last_index()).max().unwrap_or(0);
         let write = self.spotlighted_write();
         let firsts = rows.iter().filter_map(|row| self.first_of_interest(row));
@@ -185,8 +186,8 @@ impl<'a> RaftScene<'a> {
         (agreed < replica.log.last_index()).then_some(agreed)
     }
 
-    fn row(&self, replica: &'a Replica, committer: Option<&Replica>) -> LogRow<'a> {
-        let shared = committer.map_or(0, |committer| common_prefix(replica, committer).min(committer.commit));
+    fn row(&self, replica: &'a Replica, committer: Option<&Replica>, commit: u64) -> LogRow<'a> {
+        let shared = committer.map_or(0, |committer| common_prefix(replica, committer).min(commit));
         let elapsed = self.context.status(self.node(replica)).elapsed;
         let truncation = replica.last_truncation.0.map(|cut| (cut, elapsed.saturating_sub(cut.at)));
         let conflict = self.conflict(replica);
@@ -277,6 +278,11 @@ impl<'a> RaftScene<'a> {
     fn stalled_bracket(&self) -> Option<Bracket> {
         let leader = self.leader.filter(|leader| !self.has_quorum(leader))?;
         let note = Note::new(text!("scene-raft-stalled"), Tone::Warning);
-        Some(Bracket::new("uncommitted", leader.commit, leader.log.last_index(), note))
+        Some(Bracket::new(
+            "uncommitted",
+            leader.displayed_commit(&self.replicas),
+            leader.log.last_index(),
+            note,
+        ))
     }
 }

@@ -21,17 +21,18 @@ fn replica(broker: &Broker) -> &Replica {
 pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     let hosts = || snapshot.brokers.iter().filter(|broker| snapshot.plan.has_replica(broker.me, MAIN));
     let commits =
-        || hosts().filter(|broker| snapshot.context.is_up(broker.me)).map(|broker| replica(broker).commit);
+        hosts().filter(|broker| snapshot.context.is_up(broker.me)).map(|broker| replica(broker).commit);
     let last = hosts().map(|broker| replica(broker).log.last_index()).max().unwrap_or(0);
     let to = (last + 1).next_multiple_of(STEP).max(MIN_WINDOW);
-    let slowest = commits().min().unwrap_or(last).saturating_sub(STEP / 2) / STEP * STEP;
+    let slowest = commits.min().unwrap_or(last).saturating_sub(STEP / 2) / STEP * STEP;
     let from = slowest.clamp(to.saturating_sub(MAX_WINDOW), to - MIN_WINDOW);
 
     let mut board = Tracks::new(text!("scene-rabbitmq-log"), from, to).axis(text!("scene-rabbitmq-index"));
-    board.rows = hosts().map(|broker| row(snapshot, broker, from)).collect();
-    board
-        .markers
-        .push(Marker::line(commits().max().unwrap_or(0), text!("scene-commit-index")).id("commit-index"));
+    let group: Vec<&Replica> = hosts().map(|broker| replica(broker)).collect();
+    let commit = |broker: &Broker| replica(broker).displayed_commit(&group);
+    board.rows = hosts().map(|broker| row(snapshot, broker, from, commit(broker))).collect();
+    let highest = hosts().map(|broker| commit(broker)).max().unwrap_or(0);
+    board.markers.push(Marker::line(highest, text!("scene-commit-index")).id("commit-index"));
     scene.board = Some(Board::Logs(board));
     scene.legend = vec![
         Chip::new(text!("scene-rabbitmq-legend-publish")).hue(HUE),
@@ -42,7 +43,7 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
 }
 
 /// Draws the entries after `from`. A message that occurs twice among them is marked as a duplicate.
-fn row(snapshot: &Snapshot<'_>, broker: &Broker, from: u64) -> Track {
+fn row(snapshot: &Snapshot<'_>, broker: &Broker, from: u64, commit: u64) -> Track {
     let replica = replica(broker);
     let mut row = Track::new(Header::node(broker.me).note(map::role(snapshot, broker)));
     let mut messages = Set::new();
@@ -57,11 +58,9 @@ fn row(snapshot: &Snapshot<'_>, broker: &Broker, from: u64) -> Track {
                 cell = cell.id("duplicates").tone(Tone::Warning);
             }
         }
-        // A crashed broker has forgotten its commit index.
-        let is_pending = index > replica.commit && snapshot.context.is_up(broker.me);
-        row.push(if is_pending { cell.id("uncommitted").fill(Fill::Pending) } else { cell });
+        row.push(if index > commit { cell.id("uncommitted").fill(Fill::Pending) } else { cell });
     }
-    let pending = replica.log.last_index().saturating_sub(replica.commit);
+    let pending = replica.log.last_index().saturating_sub(commit);
     if broker.leads(MAIN) && pending > 0 && map::role(snapshot, broker).tone == Tone::Warning {
         row.note = Note::new(text!("scene-rabbitmq-cannot-commit"), Tone::Warning);
     }

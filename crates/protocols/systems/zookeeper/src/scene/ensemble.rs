@@ -4,6 +4,7 @@ use netsplit_sim::history::{Function, Outcome};
 use netsplit_sim::scene::SceneContext;
 use netsplit_sim::time::Nanos;
 
+use super::window;
 use crate::recent::Access;
 use crate::{Contender, Member, Server};
 use netsplit_parts::client::Client;
@@ -15,7 +16,7 @@ pub(super) struct Ensemble<'a> {
     pub contenders: Vec<(u32, &'a Contender)>,
     /// The server whose history will prevail: the newest leader, or else the one that would win an election.
     pub latest: (u32, &'a Server),
-    /// The highest zxid that any server knows to be committed.
+    /// The highest zxid that any server knows to be committed, or knew before it crashed.
     pub commit: u64,
 }
 
@@ -30,7 +31,9 @@ impl<'a> Ensemble<'a> {
             (context.is_up(*node), server.current, server.established(), server.last_zxid())
         };
         let latest = servers.iter().copied().max_by_key(rank)?;
-        let commit = servers.iter().map(|(_, server)| server.commit).max()?;
+        let forgotten = servers.iter().map(|(_, server)| server.recent.0.commit_before_crash);
+        let surviving = forgotten.filter(|zxid| window::find(latest.1, *zxid).is_some());
+        let commit = servers.iter().map(|(_, server)| server.commit).chain(surviving).max()?;
         Some(Self { context: *context, servers, contenders, latest, commit })
     }
 
