@@ -335,7 +335,11 @@ design-consumer-uneven = { $part } ist der Engpass: { $node } schafft seinen Ant
 design-catching-up = { $part } holt den Rückstau aus { $queue } auf. Er ist auf { $count } gesunken.
 design-slow = { $part } ist die Ursache: { $node } braucht { $time } für Arbeit, die { $usual } dauern sollte.
     .past = { $part } war die Ursache: { $node } brauchte in der Spitze { $time } für Arbeit, die { $usual } dauern sollte.
-design-slow-part = { $part } ist die Ursache und braucht { $time } für Arbeit, die { $usual } dauern sollte.
+design-slow-part =
+    { $percentile ->
+        [lower] { $part } ist die Ursache und braucht { $time } für Arbeit, die { $usual } dauern sollte. Im p99 fehlt unfertige und aufgegebene Arbeit.
+       *[consistent] { $part } ist die Ursache und braucht { $time } für Arbeit, die { $usual } dauern sollte.
+    }
     .past = { $part } war die Ursache und brauchte in der Spitze { $time } für Arbeit, die { $usual } dauern sollte.
 design-down = { $part } ist die Ursache: { $count } von { $nodes } { $unit ->
             [instances] Instanzen
@@ -464,6 +468,16 @@ design-failing = { $part } ist die Ursache: { $errors } % der Aufrufe schlagen f
     .past = { $part } war die Ursache: Aufrufe schlugen fehl, obwohl alle Knoten liefen.
 design-declining = { $part } ist die Ursache: { $errors } % der Aufrufe schlagen fehl. Bestellungen werden abgelehnt, weil decline_share { $value } beträgt.
     .past = { $part } war die Ursache: Aufrufe schlugen fehl. Bestellungen wurden abgelehnt, weil decline_share { $value } beträgt.
+design-declined-redelivered = { $part } hat { $count } { $count ->
+        [one] Bestellung abgelehnt, die { $service } immer wieder zugestellt wird und nie gelingen kann.
+       *[other] Bestellungen abgelehnt, die { $service } immer wieder zugestellt werden und nie gelingen können.
+    }
+    .past = Von { $part } abgelehnte Bestellungen wurden { $service } immer wieder zugestellt, { $count ->
+        [one] jeweils eine
+       *[other] bis zu { $count } gleichzeitig
+    }, und konnten nie gelingen.
+design-compensated-retried = Bei { $part } gescheiterte Bestellungen wurden kompensiert, daher lehnt { $target } jeden neuen Versuch mit demselben Idempotenzschlüssel ab.
+    .past = Bei { $part } gescheiterte Bestellungen wurden kompensiert, daher lehnte { $target } jeden neuen Versuch mit demselben Idempotenzschlüssel ab.
 design-tolerated = { $errors } % der Aufrufe an { $part } schlagen fehl, aber die Anfragen gelingen auch ohne sie.
 design-breaker = { $part } ist die Ursache: Aufrufe schlugen fehl, und ein offener Circuit Breaker weist sie jetzt sofort ab.
     .past = { $part } war die Ursache: Aufrufe waren fehlgeschlagen, daher wies ein offener Circuit Breaker sie sofort ab.
@@ -653,7 +667,7 @@ design-series-retries = Retries
 design-series-queued = Anfragen in Queues
 design-series-hit-rate = Aktuelle Cache-Trefferquote
     .unit = %
-design-series-charged-twice = Doppelt abgebuchte Bestellungen
+design-series-charged-twice = Mehrfach abgebuchte Bestellungen
 design-series-unshipped = Bezahlte, nicht versandte Bestellungen
 design-series-stale-reads = Veraltete Treffer
 value-outbox-rows = In der Outbox verbliebene Events
@@ -663,7 +677,7 @@ design-lane-bottleneck = Engpass
 
 design-promise-charged-once = Keinem Kunden wird eine Bestellung doppelt abgebucht.
 design-promise-paid-shipped = Jede bezahlte Bestellung wird versandt oder erstattet.
-design-promise-fresh-cache = Kein Cache behält einen veralteten Wert für immer.
+design-promise-fresh-cache = Kein Cache-Eintrag ohne Ablaufzeit wird noch ausgeliefert, wenn sein Wert seit 5 s überschrieben ist.
 design-promise-acknowledged-kept = Kein Write geht verloren, nachdem er dem Nutzer als erfolgreich gemeldet wurde.
 invariant-charged-once = eine Abbuchung pro Bestellung
 invariant-paid-shipped = bezahlte Bestellungen werden versandt
@@ -703,7 +717,7 @@ scene-design-bottleneck = Engpass
 scene-design-legend-bottleneck = Der Engpass
 scene-design-legend-part = Andere Komponenten
 scene-design-goodput = Erfolge pro Sekunde
-scene-design-charged-twice = Doppelt abgebucht
+scene-design-charged-twice = Mehrfach abgebucht
 scene-design-unshipped = Bezahlt, nicht versandt
 scene-design-stale-reads = Veraltete Treffer
 

@@ -339,7 +339,11 @@ design-consumer-uneven = { $part } is the bottleneck: { $node } cannot keep up w
 design-catching-up = { $part } is catching up with { $queue }. Its backlog is down to { $count }.
 design-slow = { $part } is the root cause: { $node } takes { $time } for work that should take { $usual }.
     .past = { $part } was the root cause: at the peak, { $node } took { $time } for work that should take { $usual }.
-design-slow-part = { $part } is the root cause: it takes { $time } for work that should take { $usual }.
+design-slow-part =
+    { $percentile ->
+        [lower] { $part } is the root cause: it takes { $time } for work that should take { $usual }. Its p99 leaves out unfinished and abandoned work.
+       *[consistent] { $part } is the root cause: it takes { $time } for work that should take { $usual }.
+    }
     .past = { $part } was the root cause: at the peak, it took { $time } for work that should take { $usual }.
 design-down = { $part } is the root cause: { $count } of its { $nodes } { $unit ->
             [instances] instances
@@ -474,6 +478,16 @@ design-failing = { $part } is the root cause: { $errors }% of calls to it are fa
     .past = { $part } was the root cause: calls to it failed, even though none of its nodes were down.
 design-declining = { $part } is the root cause: { $errors }% of calls to it are failing. It declines orders because its decline_share is { $value }.
     .past = { $part } was the root cause: calls to it failed. It declined orders because its decline_share is { $value }.
+design-declined-redelivered = { $part } has declined { $count } { $count ->
+        [one] order, which is
+       *[other] orders, which are
+    } redelivered to { $service } again and again and can never succeed.
+    .past = Orders that { $part } had declined were redelivered to { $service } again and again, { $count ->
+        [one] one at a time
+       *[other] up to { $count } at a time
+    }, and could never succeed.
+design-compensated-retried = Orders that failed at { $part } have been compensated, so { $target } refuses every new attempt with the same idempotency key.
+    .past = Orders that failed at { $part } were compensated, so { $target } refused every new attempt with the same idempotency key.
 design-tolerated = { $errors }% of calls to { $part } are failing, but requests succeed without them.
 design-breaker = { $part } is the root cause: its calls failed, and an open circuit breaker now rejects them immediately.
     .past = { $part } was the root cause: its calls had failed, so an open circuit breaker rejected them immediately.
@@ -663,7 +677,7 @@ design-series-retries = Retries
 design-series-queued = Requests in queues
 design-series-hit-rate = Current cache hit rate
     .unit = %
-design-series-charged-twice = Orders charged twice
+design-series-charged-twice = Orders charged more than once
 design-series-unshipped = Orders paid but not shipped
 design-series-stale-reads = Stale cache hits
 value-outbox-rows = Events left in the outbox
@@ -673,7 +687,7 @@ design-lane-bottleneck = Bottleneck
 
 design-promise-charged-once = No customer is charged twice for one order.
 design-promise-paid-shipped = Every paid order is shipped or refunded.
-design-promise-fresh-cache = No cache keeps an outdated value forever.
+design-promise-fresh-cache = No cache entry without an expiry is still served 5 s after its value was overwritten.
 design-promise-acknowledged-kept = No write is lost after the user was told that it succeeded.
 invariant-charged-once = one charge per order
 invariant-paid-shipped = paid orders are shipped
@@ -713,7 +727,7 @@ scene-design-bottleneck = bottleneck
 scene-design-legend-bottleneck = The bottleneck
 scene-design-legend-part = Other parts
 scene-design-goodput = Successes per second
-scene-design-charged-twice = Charged twice
+scene-design-charged-twice = Orders overcharged
 scene-design-unshipped = Paid but not shipped
 scene-design-stale-reads = Stale cache hits
 

@@ -332,7 +332,11 @@ design-consumer-uneven = { $part } es el cuello de botella: { $node } no da abas
 design-catching-up = { $part } se está poniendo al día con { $queue }. Los mensajes pendientes han bajado a { $count }.
 design-slow = { $part } es la causa: { $node } tarda { $time } en un trabajo que debería llevar { $usual }.
     .past = { $part } fue la causa: en el peor momento, { $node } tardaba { $time } en un trabajo que debería llevar { $usual }.
-design-slow-part = { $part } es la causa: tarda { $time } en un trabajo que debería llevar { $usual }.
+design-slow-part =
+    { $percentile ->
+        [lower] { $part } es la causa: tarda { $time } en un trabajo que debería llevar { $usual }. Su p99 no incluye el trabajo inacabado o abandonado.
+       *[consistent] { $part } es la causa: tarda { $time } en un trabajo que debería llevar { $usual }.
+    }
     .past = { $part } fue la causa: en el peor momento, tardaba { $time } en un trabajo que debería llevar { $usual }.
 design-down = { $part } es la causa: { $count } de sus { $nodes } { $unit ->
             [instances] instancias
@@ -461,6 +465,16 @@ design-failing = { $part } es la causa: falla el { $errors } % de sus llamadas, 
     .past = { $part } fue la causa: sus llamadas fallaban, aunque todos sus nodos estaban en marcha.
 design-declining = { $part } es la causa: falla el { $errors } % de sus llamadas. Rechaza pedidos porque su decline_share es { $value }.
     .past = { $part } fue la causa: sus llamadas fallaban. Rechazó pedidos porque su decline_share es { $value }.
+design-declined-redelivered = { $part } ha rechazado { $count } { $count ->
+        [one] pedido, que se entrega a { $service } una y otra vez y nunca podrá completarse.
+       *[other] pedidos, que se entregan a { $service } una y otra vez y nunca podrán completarse.
+    }
+    .past = Los pedidos que { $part } había rechazado se entregaban a { $service } una y otra vez, { $count ->
+        [one] de uno en uno
+       *[other] hasta { $count } a la vez
+    }, y nunca podían completarse.
+design-compensated-retried = Los pedidos que fallaron en { $part } se han compensado, así que { $target } rechaza cada nuevo intento con la misma clave de idempotencia.
+    .past = Los pedidos que fallaron en { $part } se compensaron, así que { $target } rechazó cada nuevo intento con la misma clave de idempotencia.
 design-tolerated = Falla el { $errors } % de las llamadas a { $part }, pero las peticiones se completan sin ellas.
 design-breaker = { $part } es la causa: sus llamadas fallaron y ahora un circuit breaker abierto las rechaza de inmediato.
     .past = { $part } fue la causa: sus llamadas habían fallado, así que un circuit breaker abierto las rechazaba de inmediato.
@@ -650,7 +664,7 @@ design-series-retries = Reintentos
 design-series-queued = Peticiones en cola
 design-series-hit-rate = Tasa actual de aciertos de la caché
     .unit = %
-design-series-charged-twice = Pedidos cobrados dos veces
+design-series-charged-twice = Pedidos cobrados más de una vez
 design-series-unshipped = Pedidos pagados sin enviar
 design-series-stale-reads = Aciertos obsoletos
 value-outbox-rows = Eventos que quedan en el outbox
@@ -660,7 +674,7 @@ design-lane-bottleneck = Cuello de botella
 
 design-promise-charged-once = A ningún cliente se le cobra dos veces un pedido.
 design-promise-paid-shipped = Todo pedido pagado se envía o se reembolsa.
-design-promise-fresh-cache = Ninguna caché conserva un valor obsoleto para siempre.
+design-promise-fresh-cache = Ninguna entrada de caché sin caducidad se sigue sirviendo 5 s después de sobrescribirse su valor.
 design-promise-acknowledged-kept = Ninguna escritura se pierde después de decirle al usuario que tuvo éxito.
 invariant-charged-once = un cobro por pedido
 invariant-paid-shipped = los pedidos pagados se envían
@@ -700,7 +714,7 @@ scene-design-bottleneck = cuello de botella
 scene-design-legend-bottleneck = El cuello de botella
 scene-design-legend-part = Otros componentes
 scene-design-goodput = Éxitos por segundo
-scene-design-charged-twice = Cobrados dos veces
+scene-design-charged-twice = Pedidos cobrados de más
 scene-design-unshipped = Pagados sin enviar
 scene-design-stale-reads = Aciertos obsoletos
 

@@ -7,6 +7,7 @@ mod endpoints;
 mod findings;
 mod gauge;
 mod meter;
+mod order_history;
 mod parallel_waits;
 pub(crate) mod span;
 mod span_map;
@@ -36,6 +37,7 @@ pub(crate) use gauge::Gauged;
 use gauge::Gauges;
 pub use meter::Totals;
 pub(crate) use meter::{Meter, WINDOW};
+pub(crate) use order_history::OrderHistory;
 use parallel_waits::ParallelWaits;
 use span::{Action, Ending, Span, SpanKind};
 use span_map::SpanMap;
@@ -112,6 +114,8 @@ pub(crate) struct Ledger {
     pub last_failed_request: Option<u32>,
     /// The requests by id.
     pub requests: Sparse<Request>,
+    /// The failures of each request, by id.
+    pub histories: Sparse<OrderHistory>,
     /// The ids of the requests in the order of their numbers.
     pub ids: Chunked<u64>,
     /// One meter per part.
@@ -144,6 +148,7 @@ impl Ledger {
             slowest_request: None,
             last_failed_request: None,
             requests: Sparse::default(),
+            histories: Sparse::default(),
             ids: Chunked::default(),
             meters: vec![Meter::default(); layout.design.parts.len()],
             endpoints: EndpointMeters::default(),
@@ -323,6 +328,7 @@ impl Ledger {
         let span = Span { ending, ..span.until(now) };
         self.closed.push(span);
         self.activity.add(&span);
+        order_history::record(&mut self.histories, &self.layout.design, &span);
         if let Some(wait) = self.parallel_waits.end(&span, now) {
             self.activity.add_wait(&wait);
         }
@@ -366,6 +372,7 @@ impl Ledger {
         let lists = self.closed.heap()
             + self.ids.heap()
             + self.requests.heap()
+            + self.histories.heap()
             + self.single_key_writes.as_ref().map_or(0, Chunked::heap);
         self.open.iter().map(SpanMap::heap).sum::<usize>()
             + lists

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
+use super::drain::QueueTrend;
 use super::observer::{Mark, TICK};
 use super::symptoms::{Evidence, HARM_OF_TOLERATED_FAILURES, RECOVERY};
 use super::{Cause, Finding};
@@ -43,6 +44,7 @@ pub struct Incident {
     severity: f64,
     /// The longest queue of its part at the end of a second.
     pub(super) longest_queue: u32,
+    queues: QueueTrend,
     /// The most calls that arrived at its part in one second.
     pub(super) peak_rate: u64,
     /// The highest load of its part in one second.
@@ -114,11 +116,11 @@ impl Incident {
     /// Returns true if this is an overload or a limit that took effect when an incident of another kind ended, or the
     /// overload of a fallback during the incident of the part that it replaces.
     pub(super) fn is_triggered_by(&self, before: &Self) -> bool {
-        // Without retries, cache misses or a failover to sustain it, an overload that long after is due to the traffic.
+        // Without a backlog, retries, cache misses or a failover to sustain it, a late overload is due to the traffic.
         let refills_cache = self.cache == Some(before.finding.part);
         let is_plain =
             self.sentence.id.starts_with("design-saturated") && !self.follows_failover && !refills_cache;
-        if is_plain && self.to > before.to + RECOVERY {
+        if is_plain && !self.queues.is_draining() && self.to > before.to + RECOVERY {
             return false;
         }
         if self.replaced_part.is_some() && self.replaced_part == before.part() {
@@ -142,6 +144,11 @@ impl Incident {
         let follows = (earliest..=before.to + BUILD_UP).contains(&self.from)
             || (release..=release + BUILD_UP).contains(&self.from);
         can_follow && is_trigger && follows
+    }
+
+    /// Returns true if this overload only works off the calls that piled up during an earlier incident.
+    pub(super) fn is_backlog_of(&self, before: &Self) -> bool {
+        self.queues.is_draining() && self.replaced_part.is_none() && self.is_triggered_by(before)
     }
 
     /// Returns the start of the second in which the outage behind an earlier incident ended. The calls that it held back
@@ -193,6 +200,8 @@ impl Incident {
             && match (cause, next_cause) {
                 // A circuit breaker opens only because of earlier trouble.
                 (_, Cause::Breaker(..)) => true,
+                // An order is compensated only because of earlier trouble.
+                (_, Cause::DoomedOrders(orders)) => !orders.history.is_declined,
                 // The calls that were waiting time out after the part has caught up.
                 (Cause::Saturated(_) | Cause::Slow(..), Cause::Unanswered) => next.from == self.to,
                 // The setting behind these symptoms may show only later.
@@ -221,6 +230,7 @@ impl Incident {
             self.confirmed_at = next.to;
         }
         self.absorb(&next);
+        self.queues.extend(next.queues, next.to - self.from);
         self.seconds += next.seconds;
         self.backlogs |= next.backlogs;
         // A cause is more telling than a symptom. Among equals, the sentence that fits most of the harm wins.
@@ -316,6 +326,10 @@ impl Incidents {
             finding: *finding,
             severity: evidence.severity(finding),
             longest_queue: evidence.queue_length(finding.part),
+            queues: match finding.cause {
+                Cause::Saturated(_) => QueueTrend::new(evidence),
+                _ => QueueTrend::default(),
+            },
             peak_rate: evidence.arrival_rate(finding.part).round() as u64,
             peak_load: evidence.parts[finding.part].saturated.map_or(0.0, |usage| usage.load),
             marks: [start, end].map(Arc::clone),

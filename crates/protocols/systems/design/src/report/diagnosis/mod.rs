@@ -14,6 +14,8 @@
 
 mod aftereffects;
 mod dependencies;
+mod doomed_orders;
+mod drain;
 mod episodes;
 mod failures;
 mod figures;
@@ -36,6 +38,7 @@ use netsplit_sim::view::Text;
 use super::Run;
 use super::load::Usage;
 use aftereffects::Origin;
+use doomed_orders::DoomedOrders;
 pub use incidents::Incident;
 use limits::Limit;
 use links::Flight;
@@ -83,6 +86,8 @@ enum Cause {
     Unanswered,
     /// It answers with errors.
     Errors,
+    /// Orders that failed at it are tried again, and can never succeed.
+    DoomedOrders(DoomedOrders),
     /// Calls to it time out, although it works at its usual speed.
     Timeouts,
     /// Calls to it take too long, and the time is not spent in its workers or queues.
@@ -126,9 +131,11 @@ impl Cause {
             Self::NoPods | Self::JobFailed => "down",
             Self::Slow(..) => "slow",
             Self::Saturated(_) | Self::JobBehind | Self::CatchingUp => "overload",
-            Self::Errors | Self::PodsUnreachable | Self::Breaker(_, Origin::Problem(_)) | Self::NoBackend => {
-                "errors"
-            }
+            Self::Errors
+            | Self::DoomedOrders(_)
+            | Self::PodsUnreachable
+            | Self::Breaker(_, Origin::Problem(_))
+            | Self::NoBackend => "errors",
             Self::Timeouts | Self::Unanswered => "timeouts",
             Self::Limit(limit) if limit.is_timeout() => "timeouts",
             Self::Limit(_) => "limit",

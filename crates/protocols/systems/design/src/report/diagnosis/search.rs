@@ -79,7 +79,7 @@ impl Evidence<'_> {
                 let suspect = self.parts[finding.part].suspect;
                 !finding.cause.is_recovery() || suspect.is_some_and(|it| it.last_seen >= self.start)
             }
-            Cause::Slow(..) | Cause::NoPods | Cause::Limit(_) => true,
+            Cause::Slow(..) | Cause::NoPods | Cause::Limit(_) | Cause::DoomedOrders(_) => true,
             Cause::JobFailed | Cause::JobRestarts | Cause::NoCheckpoint => true,
             Cause::Errors => self.spec(finding.part).category == Category::Api,
             Cause::Saturated(_) => {
@@ -99,7 +99,7 @@ impl Evidence<'_> {
             && (is_output || is_called(part) || self.run.design().router_of(part).is_some_and(is_called))
     }
 
-    fn outage_of(&self, part: usize) -> Option<Finding> {
+    pub(super) fn outage_of(&self, part: usize) -> Option<Finding> {
         self.outage_behind(part, part)
     }
 
@@ -345,6 +345,8 @@ impl Evidence<'_> {
             _ if symptoms.is_failing && !may_pass_errors_on => {
                 if self.impatient_caller(part).is_some() {
                     Cause::Unanswered
+                } else if let Some(finding) = self.explain_doomed_orders(part) {
+                    return finding;
                 } else {
                     Cause::Errors
                 }

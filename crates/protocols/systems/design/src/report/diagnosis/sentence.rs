@@ -101,7 +101,9 @@ impl Evidence<'_> {
             Cause::PodsUnreachable => with_errors("design-pods-unreachable"),
             Cause::Slow(node, slowdown) => {
                 let is_whole_part = self.slow_nodes(part).count() as u32 >= stats.nodes_up;
+                let is_p99_lower = !stats.is_p99_cut_off && stats.p99.is_some_and(|p99| p99 < slowdown.mean);
                 with_slowdown(if is_whole_part { "design-slow-part" } else { "design-slow" }, slowdown)
+                    .with("percentile", if is_p99_lower { "lower" } else { "consistent" })
                     .with("node", self.node_name(node))
             }
             Cause::Saturated(usage) if self.parts[part].is_behind && usage.resource == Resource::Workers => {
@@ -120,6 +122,7 @@ impl Evidence<'_> {
                 share if share > 0.0 => with_errors("design-declining").with("value", share.to_string()),
                 _ => with_errors("design-failing"),
             },
+            Cause::DoomedOrders(orders) => self.describe_doomed_orders(orders),
             Cause::Limit(limit) => self.describe_limit(part, limit),
             Cause::LimitOrOutage(Limit { setting, .. }) => Text::new("design-limit-or-outage")
                 .with("setting", setting.to_owned())

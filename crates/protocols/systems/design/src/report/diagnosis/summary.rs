@@ -35,7 +35,8 @@ fn root_causes(incidents: &[Incident]) -> Vec<usize> {
     let mut roots: Vec<usize> = Vec::new();
     for (index, incident) in incidents.iter().enumerate() {
         let earlier = &incidents[..index];
-        let related = (earlier.iter().position(|before| before.has_cause_of(incident)))
+        let related = (earlier.iter().position(|before| incident.is_backlog_of(before)))
+            .or_else(|| earlier.iter().position(|before| before.has_cause_of(incident)))
             .or_else(|| earlier.iter().position(|before| incident.is_triggered_by(before)));
         roots.push(related.map_or(index, |related| roots[related]));
     }
@@ -60,6 +61,18 @@ fn worst(incidents: &[Incident], roots: &[usize], is_candidate: &dyn Fn(usize) -
     let candidates = (0..incidents.len()).filter(is_root_cause).filter(|index| is_candidate(*index));
     let ranked = candidates.map(|index| (index, harm(&index)));
     ranked.reduce(|worst, other| if other.1 >= worst.1 { other } else { worst }).map(|(index, _)| index)
+}
+
+/// Makes each backlog that has been worked off a part of the incident that left it behind.
+fn join_backlogs(incidents: Vec<Incident>) -> Vec<Incident> {
+    let mut joined: Vec<Incident> = Vec::new();
+    for incident in incidents {
+        match joined.iter_mut().find(|before| !incident.is_ongoing && incident.is_backlog_of(before)) {
+            Some(trigger) => trigger.absorb(&incident),
+            None => joined.push(incident),
+        }
+    }
+    joined
 }
 
 impl Run<'_> {
@@ -134,7 +147,8 @@ impl Run<'_> {
         if self.design().warm_up > 0 {
             summary.push(Text::new("design-run-warm-up").with("time", Arg::Time(self.design().warm_up)));
         }
-        Diagnosis { part: bottleneck.and_then(|index| incidents[index].part()), incidents, summary }
+        let part = bottleneck.and_then(|index| incidents[index].part());
+        Diagnosis { part, incidents: join_backlogs(incidents), summary }
     }
 
     /// Says how many messages a consumer has skipped and why, and names the setting that prevents it.

@@ -211,6 +211,7 @@ impl Evidence<'_> {
             }
             // The queue can be longest after the calls that filled it have stopped coming.
             Cause::Saturated(_) if !self.parts[finding.part].is_behind => self.arrival_rate(finding.part),
+            Cause::DoomedOrders(orders) => orders.count.into(),
             Cause::JobRestarts => self.run.ledger().observer.parts[finding.part].job.restarts as f64,
             _ => finding.harm,
         }

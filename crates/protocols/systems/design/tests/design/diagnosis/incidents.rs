@@ -1,6 +1,7 @@
 //! The causes, times and figures of incidents, also when several things go wrong.
 
 use netsplit_sim::time::SECOND;
+use netsplit_testkit::documents;
 use serde_json::{Value, json};
 
 use super::{assert_blames, part, report, with_database, with_queue};
@@ -18,6 +19,19 @@ fn with_payments() -> Value {
         {"name": "db", "system": "postgresql"},
         {"name": "pay", "system": "api", "params": {"work": "30ms"}},
     ])
+}
+
+#[test]
+fn a_slow_part_says_why_its_p99_is_lower_than_its_mean() {
+    let faults = json!([{"at": "2s", "for": "1s", "kind": "slow", "node": "pay", "factor": 80}]);
+    let mut experiment = documents::open(&design("10s", with_payments(), faults));
+    // At first, calls time out. Later, new calls are fast while the abandoned ones are still running.
+    for (time, is_explained) in [(3 * SECOND, false), (9 * SECOND / 2, true)] {
+        documents::advance(&mut experiment, time);
+        let sentence = format!("{:?}", experiment.design().expect("a design").bottleneck());
+        assert!(sentence.contains("design-slow-part"), "{sentence}");
+        assert_eq!(sentence.contains("lower"), is_explained, "{sentence}");
+    }
 }
 
 #[test]
@@ -188,4 +202,38 @@ fn requests_that_fail_during_the_first_election_are_explained() {
     let report = report(&design("5s", systems, json!([])));
     assert!(part(&report, "users").failed > 0 && report.bottleneck.is_none(), "{}", report.summary);
     assert!(report.summary.contains("When the run began, db was not ready yet."), "{}", report.summary);
+}
+
+#[test]
+fn a_long_backlog_belongs_to_its_outage_unless_the_traffic_has_risen() {
+    let mut systems = with_database("read", json!({}));
+    systems[1]["params"] = json!({"workers": 1, "work": "28ms", "queue_limit": 0});
+    let pause = json!({"at": "2s", "for": "6s", "kind": "pause", "node": "db"});
+    let drained = report(&design("40s", systems.clone(), json!([pause])));
+    assert_blames(&drained, "db", "That led to an overload of shop");
+    assert!(matches!(&drained.incidents[..], [it] if it.to_ns > 20 * SECOND), "{:?}", drained.incidents);
+
+    let spike = json!({"at": "8s", "for": "20s", "kind": "traffic_spike", "factor": 2});
+    assert_blames(&report(&design("40s", systems, json!([pause, spike]))), "shop", "was the bottleneck");
+}
+
+#[test]
+fn a_healthy_api_is_not_blamed_for_refusing_compensated_orders() {
+    let saga = |decline_share: f64, faults: Value| {
+        let mut systems = with_queue(10, "kafka", json!({}), json!({}));
+        systems[3]["steps"].as_array_mut().unwrap().extend([
+            json!({"do": "call", "to": "pay", "compensate": true, "idempotency_key": true}),
+            json!({"do": "call", "to": "post"}),
+        ]);
+        systems.as_array_mut().unwrap().extend([
+            json!({"name": "pay", "system": "api", "params": {"work": "10ms"}}),
+            json!({"name": "post", "system": "api", "params": {"effect": "ship", "work": "10ms", "decline_share": decline_share}}),
+        ]);
+        report(&design("20s", systems, faults))
+    };
+    assert_eq!(saga(0.0, json!([])).bottleneck, None);
+    assert_blames(&saga(0.1, json!([])), "post", "had declined were redelivered to mailer");
+    let outage = saga(0.0, json!([{"at": "5s", "for": "2s", "kind": "crash", "node": "post"}]));
+    assert_blames(&outage, "post", "were compensated, so pay refused");
+    assert_eq!(outage.incidents.len(), 1, "{:?}", outage.incidents);
 }
