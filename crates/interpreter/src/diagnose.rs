@@ -68,7 +68,10 @@ pub(crate) fn vm_error(program: &Program, error: VmError, trap_stack: &str) -> C
         VmError::Exception { message, stack } => {
             return crash(program, CrashKind::Exception, &message, &stack);
         }
-        VmError::Unavailable(reason) => return Crash::new(CrashKind::Internal, reason.to_string()),
+        VmError::Unavailable(reason) => return Crash::new(CrashKind::Host, reason.to_string()),
+        VmError::Trap(Trap::HostMemory) => {
+            return Crash::new(CrashKind::Host, "there is not enough memory for the JavaScript interpreter");
+        }
         VmError::Trap(Trap::Fuel) => (
             CrashKind::EndlessLoop,
             "The code ran for too long on a single event. Look for an endless loop. Simulated time stands still while code runs, so use a timer to wait.",

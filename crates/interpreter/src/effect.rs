@@ -118,6 +118,8 @@ pub enum CrashKind {
     TimerFlood,
     /// The program stored too much on its disk.
     DiskLimit,
-    /// The interpreter is unavailable, or the program damaged the runtime inside its sandbox.
+    /// QuickJS failed, or the program damaged the runtime inside its sandbox.
     Internal,
+    /// The host has no interpreter, or too little memory for it. This says nothing about the program.
+    Host,
 }

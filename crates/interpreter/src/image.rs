@@ -77,7 +77,10 @@ impl Image {
             _ => {
                 let (vm, entry_points) = cached_guest().map_err(to_crash)?;
                 let image = Self::compile(vm, entry_points, program).map(Rc::new).map_err(to_crash);
-                *latest = Some((program.clone(), image.clone()));
+                // The host may have enough memory next time.
+                if !image.as_ref().is_err_and(|crash| crash.kind == CrashKind::Host) {
+                    *latest = Some((program.clone(), image.clone()));
+                }
                 image
             }
         })

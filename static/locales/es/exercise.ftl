@@ -22,6 +22,7 @@ exercise-failure-too_many_events = La ejecución se detuvo tras { $limit } event
 exercise-failure-too_slow = La ejecución se detuvo porque el código superó su límite de cómputo. Busca bucles largos o valores grandes que se copien en cada mensaje o temporizador.
 exercise-failure-undecided = El verificador no llegó a un veredicto. { $reason }
 exercise-failure-not_started = No se pudo iniciar la ejecución: { $reason }
+exercise-failure-host = Este equipo no pudo ejecutar el código: { $reason }
 exercise-no-code = el escenario no tiene código
 
 ## Errors in an exercise file. Each follows the path of a field.

@@ -78,7 +78,8 @@ impl Job for GoalJob {
     }
 
     fn on_reply(&mut self, reply: &str) {
-        let Some((index, result)) = decode(reply) else { return self.on_failure(reply) };
+        let decoded = decode::<RunResult>(reply).filter(|(_, result)| result.host_failure().is_none());
+        let Some((index, result)) = decoded else { return self.on_failure(reply) };
         self.results[index] = Some(result);
         if self.results.iter().all(Option::is_some) {
             self.state = CheckState::Finished;

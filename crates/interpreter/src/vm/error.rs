@@ -29,8 +29,10 @@ pub enum Trap {
     Stack,
     /// The code reached its memory limit.
     Memory,
-    /// QuickJS itself failed, or the host ran out of resources.
+    /// QuickJS itself failed.
     Internal,
+    /// The code was within its memory limit, but the host had no more memory to give.
+    HostMemory,
 }
 
 /// The reason why the interpreter cannot be used.

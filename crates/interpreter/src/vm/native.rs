@@ -37,9 +37,25 @@ fn compile() -> Result<Module, engine::Error> {
     // module, so compiling on that thread or in that pool could deadlock.
     let pool = rayon::ThreadPoolBuilder::new().build()?;
     let (sender, receiver) = std::sync::mpsc::channel();
-    let engine = Engine::new(&Config::new())?;
+    let engine = Engine::new(&jit_config())?;
     pool.spawn(move || _ = sender.send(Module::new(&engine, MODULE_BYTES)));
     receiver.recv()?
+}
+
+/// By default, Wasmtime reserves over 4 GiB of address space per instance, which saves it the bounds checks. If address
+/// space is scarce, as under `ulimit -v`, this configuration reserves little more than an instance uses.
+#[cfg(feature = "jit")]
+fn jit_config() -> Config {
+    /// The default reservations of about a thousand instances.
+    const AMPLE_BYTES: u64 = 4 << 40;
+    let has_ample_space = Engine::new(Config::new().memory_reservation(AMPLE_BYTES)).is_ok_and(|probe| {
+        Memory::new(&mut Store::new(&probe, ()), engine::MemoryType::new(1, None)).is_ok()
+    });
+    let mut config = Config::new();
+    if !has_ample_space {
+        config.memory_reservation(0).memory_reservation_for_growth(2 << 20).memory_guard_size(64 << 10);
+    }
+    config
 }
 
 /// Checks that there is an interpreter to run JavaScript with.

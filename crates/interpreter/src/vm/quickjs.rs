@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use super::exports::{Function, Global};
+use super::exports::{Function, Global, PAGE_BYTES};
 use super::host::Instance;
 use super::{Trap, VmError};
 
@@ -164,6 +164,8 @@ impl QuickJs<'_> {
             Trap::Stack
         } else if get(Global::MaxPages) < 0 {
             Trap::Memory
+        } else if get(Global::Pages) as usize > self.0.memory_bytes() / PAGE_BYTES {
+            Trap::HostMemory
         } else {
             Trap::Internal
         }

@@ -144,3 +144,20 @@ fn nothing_depends_on_the_clock_or_the_processor() {
         assert_eq!(eval(&mut vm, &format!("bits({nan})")), "7ff8000000000000");
     }
 }
+
+/// With its default configuration, Wasmtime reserves more than this limit for a single VM.
+#[cfg(target_os = "linux")]
+#[test]
+fn a_cluster_fits_into_a_limited_address_space() {
+    if std::env::var_os("IS_LIMITED").is_some() {
+        let mut cluster = vec![vm_with(""); 25];
+        for vm in &mut cluster {
+            assert_eq!(eval(vm, "new ArrayBuffer(4e6).byteLength"), "4000000");
+        }
+        return;
+    }
+    let script = r#"ulimit -v 4000000 && IS_LIMITED=1 RAYON_NUM_THREADS=2 exec "$0" limited_address_space"#;
+    let program = std::env::current_exe().unwrap();
+    let output = std::process::Command::new("sh").args(["-c", script]).arg(program).output().unwrap();
+    assert!(String::from_utf8_lossy(&output.stdout).contains("1 passed"), "{output:?}");
+}

@@ -11,6 +11,7 @@ use netsplit_sim::time::MILLISECOND;
 use netsplit_sim::{NodeId, Simulation};
 
 use super::recording::{OutputKind, Recording};
+use crate::catalog::ids::{FaultType, StringId as _};
 use crate::run::experiment::Experiment;
 
 /// A run that is being recorded. Nodes are identified by their indices, and times are in nanoseconds.
@@ -37,6 +38,15 @@ impl LiveRun {
             entry.prepare(&experiment, &testbed).schedule(&mut testbed);
         }
         Ok(Self { scenario: scenario.clone(), testbed, tape, has_hit_limit: false })
+    }
+
+    /// Whether the scenario has a power failure. A real process keeps its unsynced writes through one.
+    #[must_use]
+    pub fn has_power_failure(&self) -> bool {
+        self.scenario.faults.iter().any(|fault| {
+            fault.kind == FaultType::UnsyncedLost.id()
+                || fault.params.get("host").is_some_and(|host| *host == true)
+        })
     }
 
     /// Simulates up to `time`, and returns what the processes must get.

@@ -23,13 +23,14 @@ const WORK_PER_EVENT: u64 = 100;
 const MIN_EVENTS_BETWEEN_CHECKS: u64 = 256;
 /// Bounds the search for a linearization in each check before the end of the run.
 const CHECKER_STEPS: u64 = 100_000;
+const HOST_FAILURE: &str = "host";
 
 /// The reason why a run does not meet a goal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct RunFailure {
     /// One of [`FAILURE_IDS`](crate::check::code::FAILURE_IDS), or `missed_mark`, `not_measured`,
-    /// `forbidden_service`, `too_many_events`, `too_slow`, `undecided` or `not_started`.
+    /// `forbidden_service`, `too_many_events`, `too_slow`, `undecided`, `not_started` or `host`.
     pub id: String,
     /// An explanation for the student. It may quote the student's output.
     pub text: String,
@@ -74,6 +75,12 @@ impl RunResult {
         self.could_not_run
     }
 
+    /// Says why this computer could not finish the run, if it could not. Such a result must not become a grade.
+    #[must_use]
+    pub fn host_failure(&self) -> Option<&RunFailure> {
+        self.failure.as_ref().filter(|failure| failure.id == HOST_FAILURE)
+    }
+
     fn failed(failure: RunFailure) -> Self {
         Self {
             failure: Some(failure),
@@ -89,6 +96,10 @@ impl RunResult {
     }
 
     fn new(experiment: &Experiment, results: &CodeResults) -> Self {
+        if let Some(crash) = experiment.crashes().iter().find(|crash| crash.kind == CrashKind::Host) {
+            let failure = RunFailure::new(HOST_FAILURE, &[("reason", crash.message.clone())]);
+            return Self { could_not_run: true, ..Self::failed(failure) };
+        }
         let failure = results.failures.first().map(|failure| RunFailure {
             id: failure.id.to_owned(),
             text: failure.sentence.clone(),
