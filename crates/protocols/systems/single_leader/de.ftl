@@ -97,7 +97,7 @@ single-leader-series-lag = Replikations-Lag (Schreibvorgänge)
 single-leader-series-lost-writes = Bestätigt und verloren
 single-leader-action-promote = Zum Leader befördern
 single-leader-action-demote = Zum Follower herabstufen
-single-leader-promise-durable = Ein bestätigter Schreibvorgang übersteht einen Failover, weil ein Follower übernimmt, der ihn hat.
+single-leader-promise-durable = Ein bestätigter Schreibvorgang geht nie verloren, auch nicht bei einem Failover.
 single-leader-promise-durable-asynchronous = Bei einem Failover können die zuletzt bestätigten Schreibvorgänge verloren gehen.
 single-leader-promise-durable-fallback = Nach dem Rückfall auf asynchrone Replikation kann ein Failover bestätigte Schreibvorgänge verlieren.
 single-leader-promise-durable-any = Dem nächsten Leader können bestätigte Schreibvorgänge fehlen.
@@ -109,12 +109,11 @@ single-leader-promise-read-lasts-early = Clients können einen Schreibvorgang le
 single-leader-promise-read-lasts-fallback = Nach dem Rückfall auf asynchrone Replikation können Clients Daten lesen, die kein Follower hat.
 single-leader-promise-read-lasts-cancel = Bricht ein Client seinen Commit ab, können andere Daten lesen, die kein Follower hat.
 single-leader-promise-read-lasts-any = Dem nächsten Leader können Daten fehlen, die ein Client gelesen hat.
-single-leader-promise-read-your-writes = Clients lesen vom Leader, der ihre Schreibvorgänge hat.
+single-leader-promise-read-your-writes = Ein Client sieht seine früheren Schreibvorgänge, wenn er vom Leader liest.
 single-leader-promise-read-your-writes-followers = Ein Follower hat vielleicht noch nicht, was der Client zuletzt geschrieben hat.
-single-leader-promise-read-your-writes-position = Gelesen wird erst, wenn der Follower hat, was der Client zuletzt geschrieben hat.
+single-leader-promise-read-your-writes-position = Ein Client sieht seine früheren Schreibvorgänge, auch wenn er von einem Follower liest.
 single-leader-promise-linearizable = Ein abgeschnittener Leader antwortet weiter, während schon ein anderer übernommen hat.
 single-leader-promise-linearizable-followers = Follower können veraltete Daten liefern.
-single-leader-promise-live = Anfragen werden beantwortet, solange ein Leader läuft.
 single-leader-promise-live-synchronous = Schreibvorgänge blockieren, wenn zu wenige Follower sie bestätigen.
 
 async-primary-backup = Primary-Backup, asynchron
@@ -139,11 +138,11 @@ primary-backup-param-broken =
 primary-backup-series-primaries = Primarys
 primary-backup-series-lag = Replikations-Lag (Schreibvorgänge)
 primary-backup-series-lost-writes = Bestätigt und verloren
-primary-backup-promise-durable-sync = Was bestätigt ist, liegt auf der Platte jedes Backups, das bestätigen musste.
+primary-backup-promise-durable-sync = Ein bestätigter Schreibvorgang geht nie verloren, auch nicht bei einem Failover.
 primary-backup-promise-durable-async = Bei einem Failover können die zuletzt bestätigten Schreibvorgänge verloren gehen.
 primary-backup-promise-linearizable = Ein abgeschnittener Primary antwortet weiter, während schon ein anderer übernommen hat.
 primary-backup-promise-live-sync = Schreibvorgänge blockieren, wenn ein erforderliches Backup sie nicht bestätigt.
-primary-backup-promise-live-async = Anfragen werden beantwortet, solange ein Primary läuft.
+primary-backup-promise-live-async = Solange ein Primary läuft, fällt der Cluster nie länger als 10 s für alle Anfragen aus.
 
 role-primary = Primary
 role-backup = Backup
@@ -217,11 +216,6 @@ scene-sl-scale =
         [one] eine Zelle ist ein Write
        *[other] eine Zelle sind { $count } Writes
     }
-scene-sl-writes =
-    { $count ->
-        [one] { $count } Write
-       *[other] { $count } Writes
-    }
 scene-sl-behind =
     { $count ->
         [one] { $count } Write fehlt
@@ -242,6 +236,7 @@ scene-sl-legend-missing = Nicht erhalten
 scene-sl-legend-discarded = Verworfen
 scene-sl-axis = Log-Position
 scene-sl-subtitle = Zahlen sind die Epochen der Leader
-scene-sl-never-copied = von { $node } bestätigt, aber nie auf { $leader } kopiert
+scene-sl-never-copied = { $count } bestätigt, aber nie auf { $leader } kopiert
+scene-sl-partly-lost = { $count } verloren, { $others } unbeantwortet oder wiederholt
 scene-sl-was-cut-off = alter Leader, war isoliert
 scene-sl-was-leader = alter Leader

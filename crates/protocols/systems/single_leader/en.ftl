@@ -97,7 +97,7 @@ single-leader-series-lag = Replication lag (writes)
 single-leader-series-lost-writes = Acknowledged writes lost
 single-leader-action-promote = Promote to leader
 single-leader-action-demote = Demote to follower
-single-leader-promise-durable = An acknowledged write survives a failover, because the new leader is a follower that has it.
+single-leader-promise-durable = An acknowledged write is never lost, even in a failover.
 single-leader-promise-durable-asynchronous = A failover can lose the most recently acknowledged writes.
 single-leader-promise-durable-fallback = After a fallback to asynchronous replication, a failover can lose acknowledged writes.
 single-leader-promise-durable-any = The next leader may lack acknowledged writes.
@@ -109,12 +109,11 @@ single-leader-promise-read-lasts-early = Clients can read a write before any fol
 single-leader-promise-read-lasts-fallback = After a fallback to asynchronous replication, clients can read writes that no follower has.
 single-leader-promise-read-lasts-cancel = After a client cancels its commit, others can read a write that no follower has.
 single-leader-promise-read-lasts-any = The next leader may lack a write that a client has read.
-single-leader-promise-read-your-writes = Clients read from the leader, which has their writes.
+single-leader-promise-read-your-writes = A client sees its own earlier writes when it reads from the leader.
 single-leader-promise-read-your-writes-followers = A follower may not have the client's last write yet.
-single-leader-promise-read-your-writes-position = A read waits until the follower has the client's last write.
+single-leader-promise-read-your-writes-position = A client sees its own earlier writes, even when it reads from a follower.
 single-leader-promise-linearizable = A partitioned leader keeps answering requests after another server has taken over.
 single-leader-promise-linearizable-followers = Followers can return stale data.
-single-leader-promise-live = Requests are answered as long as a leader is up.
 single-leader-promise-live-synchronous = Writes block if too few followers acknowledge them.
 
 async-primary-backup = Primary-backup, asynchronous
@@ -139,11 +138,11 @@ primary-backup-param-broken =
 primary-backup-series-primaries = Primaries
 primary-backup-series-lag = Replication lag (writes)
 primary-backup-series-lost-writes = Acknowledged writes lost
-primary-backup-promise-durable-sync = An acknowledged write is on the disk of every backup that had to acknowledge it.
+primary-backup-promise-durable-sync = An acknowledged write is never lost, even in a failover.
 primary-backup-promise-durable-async = A failover can lose the most recently acknowledged writes.
 primary-backup-promise-linearizable = A partitioned primary keeps answering requests after a backup has taken over.
 primary-backup-promise-live-sync = Writes block if a required backup does not acknowledge them.
-primary-backup-promise-live-async = Requests are answered as long as a primary is up.
+primary-backup-promise-live-async = While a primary is up, the cluster never stops serving requests altogether for more than 10 s.
 
 role-primary = Primary
 role-backup = Backup
@@ -212,11 +211,6 @@ scene-sl-scale =
         [one] one cell is one write
        *[other] one cell is { $count } writes
     }
-scene-sl-writes =
-    { $count ->
-        [one] { $count } write
-       *[other] { $count } writes
-    }
 scene-sl-behind =
     { $count ->
         [one] { $count } write behind
@@ -233,6 +227,7 @@ scene-sl-legend-missing = Not received
 scene-sl-legend-discarded = Dropped
 scene-sl-axis = Log position
 scene-sl-subtitle = numbers are the leaders’ epochs
-scene-sl-never-copied = acknowledged by { $node }, but never copied to { $leader }
+scene-sl-never-copied = { $count } acknowledged, but never copied to { $leader }
+scene-sl-partly-lost = { $count } lost, and { $others } unanswered or retried
 scene-sl-was-cut-off = old leader, was cut off
 scene-sl-was-leader = old leader

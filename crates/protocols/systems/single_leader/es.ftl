@@ -97,7 +97,7 @@ single-leader-series-lag = Retraso de replicación (escrituras)
 single-leader-series-lost-writes = Escrituras confirmadas perdidas
 single-leader-action-promote = Promover a líder
 single-leader-action-demote = Degradar a seguidor
-single-leader-promise-durable = Una escritura confirmada sobrevive a un failover, porque el nuevo líder es un seguidor que la tiene.
+single-leader-promise-durable = Una escritura confirmada nunca se pierde, ni siquiera en un failover.
 single-leader-promise-durable-asynchronous = Un failover puede perder las últimas escrituras confirmadas.
 single-leader-promise-durable-fallback = Tras pasar a replicación asíncrona, un failover puede perder escrituras confirmadas.
 single-leader-promise-durable-any = Al siguiente líder pueden faltarle escrituras confirmadas.
@@ -109,12 +109,11 @@ single-leader-promise-read-lasts-early = Los clientes pueden leer una escritura 
 single-leader-promise-read-lasts-fallback = Tras pasar a replicación asíncrona, los clientes pueden leer escrituras que no tiene ningún seguidor.
 single-leader-promise-read-lasts-cancel = Si un cliente cancela su commit, otros pueden leer una escritura que ningún seguidor tiene.
 single-leader-promise-read-lasts-any = Al siguiente líder puede faltarle una escritura que un cliente ha leído.
-single-leader-promise-read-your-writes = Los clientes leen en el líder, que tiene sus escrituras.
+single-leader-promise-read-your-writes = Un cliente ve sus escrituras anteriores cuando lee del líder.
 single-leader-promise-read-your-writes-followers = A un seguidor le puede faltar aún la última escritura del cliente.
-single-leader-promise-read-your-writes-position = Una lectura espera hasta que el seguidor tiene la última escritura del cliente.
+single-leader-promise-read-your-writes-position = Un cliente ve sus escrituras anteriores, incluso cuando lee de un seguidor.
 single-leader-promise-linearizable = Un líder que quedó aislado sigue respondiendo mientras otro ya lo ha relevado.
 single-leader-promise-linearizable-followers = Los seguidores pueden devolver datos obsoletos.
-single-leader-promise-live = Las peticiones reciben respuesta mientras haya un líder activo.
 single-leader-promise-live-synchronous = Las escrituras se bloquean si las confirman muy pocos seguidores.
 
 async-primary-backup = Primario-respaldo, asíncrono
@@ -139,11 +138,11 @@ primary-backup-param-broken =
 primary-backup-series-primaries = Primarios
 primary-backup-series-lag = Retraso de replicación (escrituras)
 primary-backup-series-lost-writes = Escrituras confirmadas perdidas
-primary-backup-promise-durable-sync = Una escritura confirmada está en el disco de todos los respaldos que tenían que confirmarla.
+primary-backup-promise-durable-sync = Una escritura confirmada nunca se pierde, ni siquiera en un failover.
 primary-backup-promise-durable-async = Un failover puede perder las últimas escrituras confirmadas.
 primary-backup-promise-linearizable = Un primario que quedó aislado sigue respondiendo mientras otro ya lo ha relevado.
 primary-backup-promise-live-sync = Las escrituras se bloquean si no las confirma un respaldo necesario.
-primary-backup-promise-live-async = Las peticiones reciben respuesta mientras haya un primario activo.
+primary-backup-promise-live-async = Mientras haya un primario activo, el clúster nunca deja de atender peticiones por completo durante más de 10 s.
 
 role-primary = Primario
 role-backup = Respaldo
@@ -217,11 +216,6 @@ scene-sl-scale =
         [one] una celda es una escritura
        *[other] una celda son { $count } escrituras
     }
-scene-sl-writes =
-    { $count ->
-        [one] { $count } escritura
-       *[other] { $count } escrituras
-    }
 scene-sl-behind =
     { $count ->
         [one] falta { $count } escritura
@@ -242,6 +236,7 @@ scene-sl-legend-missing = No recibida
 scene-sl-legend-discarded = Descartada
 scene-sl-axis = Posición
 scene-sl-subtitle = los números son las épocas de los líderes
-scene-sl-never-copied = confirmadas por { $node }, pero nunca copiadas a { $leader }
+scene-sl-never-copied = { $count } con confirmación, pero sin copia en { $leader }
+scene-sl-partly-lost = perdidas: { $count }; sin respuesta o repetidas: { $others }
 scene-sl-was-cut-off = líder anterior, estuvo aislado
 scene-sl-was-leader = líder anterior

@@ -8,7 +8,7 @@ use netsplit_sim::time::SECOND;
 use crate::present::charts::{Chart, LATENCY_BY_OUTCOME};
 use crate::present::presenter::presenter;
 use crate::run::experiment::Experiment;
-use crate::run::monitors::lost_writes::{LOST_WRITES_SERIES, count_for_picture};
+use crate::run::monitors::lost_writes::{LOST_WRITES_SERIES, values_for_picture};
 use crate::run::recording::LastSecond;
 
 /// The figures of one run at its cursor.
@@ -55,7 +55,7 @@ impl<'a> CurrentValues<'a> {
         } else if series.counts {
             self.counter_rate(index)
         } else if series.id == LOST_WRITES_SERIES {
-            Some(count_for_picture(experiment) as f64)
+            Some(values_for_picture(experiment).len() as f64)
         } else {
             self.levels
                 .iter()

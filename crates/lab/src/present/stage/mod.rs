@@ -54,7 +54,8 @@ impl Experiment {
         context.subjects = subjects;
         let upcoming_actions = self.upcoming_actions();
         context.upcoming_actions = &upcoming_actions;
-        context.lost_writes = lost_writes::count_for_picture(self);
+        let lost_values = lost_writes::values_for_picture(self);
+        (context.lost_writes, context.lost_values) = (lost_values.len() as u64, &lost_values);
         let mut scene = presenter(self).scene(self).unwrap_or_else(|| self.simulation.scene(&context));
         figures::complete(self, &mut scene);
         if self.has_twins() {

@@ -187,21 +187,23 @@ fn count_at_cursor(experiment: &Experiment) -> Option<u64> {
 
 /// Like [`count_at_cursor`], but `None` if the history is too long to search for every picture.
 pub(crate) fn count_if_cheap(experiment: &Experiment) -> Option<u64> {
-    let is_short = experiment.instance().history().prefix(experiment.events()).len() <= SHORT_HISTORY_RECORDS;
-    is_short.then(|| count_at_cursor(experiment)).flatten()
+    has_short_history(experiment).then(|| count_at_cursor(experiment)).flatten()
 }
 
-/// Like [`count_at_cursor`], but fast enough for every picture. A long history gives the count of the last search. A
-/// system without the series [`LOST_WRITES_SERIES`] has none until its first loss has been reported.
-pub(crate) fn count_for_picture(experiment: &Experiment) -> u64 {
-    if experiment.recorder.lost_writes().is_some() {
-        return count_if_cheap(experiment)
-            .unwrap_or_else(|| experiment.recorder.lost_writes_at(experiment.now()));
+fn has_short_history(experiment: &Experiment) -> bool {
+    experiment.instance().history().prefix(experiment.events()).len() <= SHORT_HISTORY_RECORDS
+}
+
+/// The key and the value of each lost write, fast enough for every picture. A long history gives the result of the last
+/// search. A system without the series [`LOST_WRITES_SERIES`] has none until its first loss has been reported.
+pub(crate) fn values_for_picture(experiment: &Experiment) -> Vec<(u64, u64)> {
+    if experiment.recorder.lost_writes().is_none() && reported_writes(experiment, 0).next().is_none() {
+        return Vec::new();
     }
-    match reported_writes(experiment, 0).count() as u64 {
-        0 => 0,
-        reported => count_if_cheap(experiment).unwrap_or(reported),
-    }
+    let history = experiment.instance().history();
+    let versions = has_short_history(experiment).then(|| experiment.simulation.data().versions).flatten();
+    let lost = losses_at_cursor(experiment, versions, Access::Write).unwrap_or_default();
+    lost.iter().filter_map(|write| written_version(history.call(&history.records()[write.invoke])?)).collect()
 }
 
 /// The history indices of the writes that have been reported as lost from `first_event` up to the cursor.

@@ -303,6 +303,7 @@ impl Server {
         for (index, request) in std::mem::replace(&mut self.pending_writes, still_waiting) {
             if let Some(entry) = self.log.get(index as usize - 1) {
                 self.acknowledged.insert(index, *entry);
+                self.last_acknowledged.0 = index;
             }
             let session = if self.rules.is_classic { 0 } else { session_token(self.epoch, index) };
             reply(&request, Answer::Ok(None), session, ctx);

@@ -124,6 +124,8 @@ pub struct Server {
     pub(super) last_loss: Option<Loss>,
     /// The number of writes that this server discarded after a client had read them.
     pub vanished: u64,
+    /// The log position of the last write that this server acknowledged, even before a crash.
+    pub(super) last_acknowledged: DisplayOnly<u64>,
     /// The entries that were last dropped from the log.
     pub(super) discarded: DisplayOnly<Option<Discarded>>,
     /// The last read that came before its client's own write was applied: the client and the operation's number.
@@ -144,6 +146,7 @@ impl Server {
             applied: 0,
             values: Map::new(),
             acknowledged: Map::new(),
+            last_acknowledged: DisplayOnly(0),
             unconfirmed_reads: Map::new(),
             written: 0,
             flush_scheduled: false,
@@ -288,11 +291,12 @@ impl Server {
                 });
             }
         }
-        if let Some(first) = self.log.get(keep as usize).copied() {
+        if keep < self.log.len() as u64 {
             let positions = keep..self.log.len() as u64;
-            let acknowledged = lost_writes.len() as u64;
-            self.discarded.0 = Some(Discarded { at: ctx.elapsed(), positions, first, acknowledged });
+            let entries = self.log.slice(keep as usize, self.log.len()).into();
+            self.discarded.0 = Some(Discarded { at: ctx.elapsed(), positions, entries });
         }
+        self.last_acknowledged.0 = self.last_acknowledged.0.min(keep);
         self.log.truncate(keep as usize);
         if keep < self.applied {
             self.applied = 0;
@@ -347,10 +351,15 @@ impl Node for Server {
         ctx.set_timer(self.rules.heartbeat, Timer::Watch);
     }
 
+    fn keep_display_state(&mut self, crashed: Self) {
+        self.last_acknowledged = crashed.last_acknowledged;
+    }
+
     fn recall(&mut self, disk: &Disk) -> bool {
         self.epoch = disk.epoch;
         self.was_leader = disk.was_leader && !self.rules.is_classic;
         self.log = disk.log.clone();
+        self.last_acknowledged.0 = self.last_acknowledged.0.min(self.log.len() as u64);
         self.written = self.log.len() as u64;
         self.applied = 0;
         self.values.clear();

@@ -6,7 +6,7 @@ use netsplit_sim::scene::{Bracket, Chip, Fill, Header, Note, Span, Tone, Track, 
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
 
-use super::{Discarded, Snapshot, acknowledged, common_prefix, first_mismatch, uncopied};
+use super::{Discarded, Snapshot, acknowledged, common_prefix, first_mismatch, uncopied, writes_at_risk};
 use crate::message::Entry;
 use crate::server::Server;
 use netsplit_parts::names::{format_key, format_value};
@@ -30,7 +30,7 @@ pub(super) fn board(snapshot: &Snapshot<'_>) -> Tracks {
     for server in &snapshot.servers {
         board.rows.extend(discarded(snapshot, server).map(|it| discarded_row(snapshot, server, it, &window)));
     }
-    board.brackets.extend(snapshot.leaders().filter_map(|leader| bracket(snapshot, leader)));
+    board.brackets.extend(snapshot.servers.iter().filter_map(|server| bracket(snapshot, server)));
     board
 }
 
@@ -70,7 +70,8 @@ fn window(snapshot: &Snapshot<'_>) -> Range<u64> {
 fn log_row(snapshot: &Snapshot<'_>, server: &Server, window: &Range<u64>) -> Track {
     let mut row = Track::new(Header::node(server.me.0));
     let (length, acknowledged) = (server.log.len() as u64, acknowledged(server));
-    let uncopied = if snapshot.is_leader(server) { uncopied(snapshot, server).start } else { acknowledged };
+    let uncopied =
+        if writes_at_risk(snapshot, server) > 0 { uncopied(snapshot, server).start } else { acknowledged };
     let parts = [
         (window.start..uncopied, "", Fill::Solid),
         (uncopied..acknowledged, "uncopied", Fill::Solid),
@@ -124,15 +125,12 @@ fn discarded_row(
     window: &Range<u64>,
 ) -> Track {
     let Range { start, end } = discarded.positions;
-    let note = if window.end == SHORT_LOG && end - start == 1 {
-        describe(&discarded.first)
-    } else if discarded.acknowledged > 1 {
-        let (node, leader) = (snapshot.name(server), snapshot.name(snapshot.newest));
-        text!("scene-sl-never-copied", node = node, leader = leader)
-    } else if discarded.acknowledged == 0 && snapshot.context.lost_writes == 0 {
-        text!("scene-sl-never-acknowledged")
-    } else {
-        text!("scene-sl-writes", count = end - start)
+    let (lost, leader) = (snapshot.count_lost(&discarded.entries), snapshot.name(snapshot.newest));
+    let note = match (&*discarded.entries, (end - start).saturating_sub(lost)) {
+        ([entry], _) if window.end == SHORT_LOG => describe(entry),
+        _ if lost == 0 => text!("scene-sl-never-acknowledged"),
+        (_, 0) => text!("scene-sl-never-copied", count = lost, leader = leader),
+        (_, others) => text!("scene-sl-partly-lost", count = lost, others = others),
     };
     Track::new(Header::new(text!("scene-sl-discarded-by", node = snapshot.name(server))).id("discarded"))
         .with(Span::cells(start, end).id("discarded").fill(Fill::Lost))
@@ -143,12 +141,14 @@ fn discarded_row(
 fn bracket(snapshot: &Snapshot<'_>, leader: &Server) -> Option<Bracket> {
     let Range { start, end } = uncopied(snapshot, leader);
     let count = leader.pending_writes.len() as u64;
-    if start < end {
-        let text = text!("scene-sl-only-on", count = end - start, node = snapshot.name(leader));
+    let at_risk = writes_at_risk(snapshot, leader);
+    if at_risk > 0 {
+        let text = text!("scene-sl-only-on", count = at_risk, node = snapshot.name(leader));
         Some(Bracket::new("uncopied", start, end, Note::new(text, Tone::Warning)))
     } else if count > 0 && leader.needed() > 0 {
         let note = Note::new(text!("scene-sl-unconfirmed", count = count), Tone::Waiting);
-        Some(Bracket::new("waiting", end, end + count, note))
+        let first = acknowledged(leader);
+        Some(Bracket::new("waiting", first, first + count, note))
     } else {
         None
     }

@@ -66,7 +66,10 @@ fn follower_state(snapshot: &Snapshot<'_>, server: &Server) -> Note {
         Some(_) if silence > 2 * server.rules.heartbeat => {
             Note::new(text!("scene-sl-no-heartbeat"), Tone::Warning)
         }
-        Some(_) if discarded(snapshot, server).is_some_and(|it| it.acknowledged > 0) => {
+        Some(_)
+            if discarded(snapshot, server)
+                .is_some_and(|it| server.last_loss.as_ref().is_some_and(|loss| loss.at == it.at)) =>
+        {
             let text = if was_cut_off(snapshot, server) {
                 text!("scene-sl-was-cut-off")
             } else {

@@ -15,10 +15,11 @@ mod map;
 
 use std::cmp::Reverse;
 use std::ops::Range;
+use std::sync::Arc;
 
 use netsplit_sim::scene::{Board, Counter, Scene, SceneContext, Tone};
-use netsplit_sim::text;
 use netsplit_sim::time::Nanos;
+use netsplit_sim::{small, text};
 
 use super::Reads;
 use super::message::Entry;
@@ -32,10 +33,7 @@ pub(super) struct Discarded {
     pub(super) at: Nanos,
     /// Their positions, counted from 0.
     pub(super) positions: Range<u64>,
-    /// The first of them.
-    pub(super) first: Entry,
-    /// How many of them the server had acknowledged as the leader.
-    pub(super) acknowledged: u64,
+    pub(super) entries: Arc<[Entry]>,
 }
 
 /// The state that the map, the board and the counters are drawn from.
@@ -57,6 +55,16 @@ impl Snapshot<'_> {
 
     fn name(&self, server: &Server) -> &str {
         self.context.name(server.me.0)
+    }
+
+    /// Counts the lost writes among these entries. A retried write can have several entries, and a write whose
+    /// acknowledgment never reached its client is not lost.
+    fn count_lost(&self, entries: &[Entry]) -> u64 {
+        let mut written: Vec<_> = entries.iter().map(|it| (it.operation.key, it.operation.value)).collect();
+        // The sort is stable, so this orders by key and then by value.
+        small::sort_by_key(&mut written, |(_, value)| *value);
+        small::sort_by_key(&mut written, |(key, _)| *key);
+        self.context.lost_values.iter().filter(|write| written.binary_search(write).is_ok()).count() as u64
     }
 
     /// The number of the newest leader's entries that a server lacks.
@@ -98,12 +106,8 @@ fn counters(snapshot: &Snapshot<'_>) -> Vec<Counter> {
         let tone = if leaders == 1 { Tone::Normal } else { Tone::Warning };
         Counter::count(text!("scene-sl-leaders"), leaders).tone(tone)
     };
-    let uncopied = snapshot
-        .leaders()
-        .map(|leader| uncopied(snapshot, leader))
-        .map(|range| range.end - range.start)
-        .sum();
-    vec![first, Counter::problem(text!("scene-sl-uncopied"), uncopied, Tone::Warning), lost_writes(snapshot)]
+    let at_risk = snapshot.servers.iter().map(|server| writes_at_risk(snapshot, server)).sum();
+    vec![first, Counter::problem(text!("scene-sl-uncopied"), at_risk, Tone::Warning), lost_writes(snapshot)]
 }
 
 /// Counts the acknowledged writes that the newest leader lacks. They are not gone yet while a running server has them.
@@ -125,15 +129,25 @@ fn acknowledged(server: &Server) -> u64 {
     server.pending_writes.keys().next().map_or(server.log.len() as u64, |index| index - 1)
 }
 
-/// The positions of a leader's acknowledged writes that no other server has.
-fn uncopied(snapshot: &Snapshot<'_>, leader: &Server) -> Range<u64> {
-    let end = acknowledged(leader);
-    // A follower that is down still has what it confirmed, and one that is up may have more than it has confirmed.
-    let confirmed = leader.followers.values().map(|follower| follower.confirmed);
-    let others = snapshot.servers.iter().filter(|other| other.me != leader.me);
-    let copied =
-        others.map(|other| common_prefix(leader, other)).chain(confirmed).fold(leader.inherited, u64::max);
+/// The positions of the writes that a server has acknowledged and that no other server has.
+fn uncopied(snapshot: &Snapshot<'_>, server: &Server) -> Range<u64> {
+    let end = server.last_acknowledged.0;
+    let others = snapshot.servers.iter().filter(|other| other.me != server.me);
+    let copied = others.map(|other| common_prefix(server, other)).max().unwrap_or(0);
     copied.min(end)..end
+}
+
+/// Counts a server's [`uncopied`] writes. Those of a crashed leader are at risk until a successor takes over without
+/// them, and lost from then on.
+fn writes_at_risk(snapshot: &Snapshot<'_>, server: &Server) -> u64 {
+    let Range { start, end } = uncopied(snapshot, server);
+    if server.me == snapshot.newest.me {
+        end - start
+    } else if snapshot.is_leader(server) {
+        snapshot.count_lost(&server.log.slice(start as usize, end as usize))
+    } else {
+        0
+    }
 }
 
 /// The number of entries at the start of both logs that are equal.
