@@ -50,13 +50,13 @@ review-capacity-below = Der Entwurf erfüllt seine Ziele nur bis **{ $load } Anf
 }
 review-capacity-none = Der Entwurf **verfehlt seine Ziele bei der heutigen Last** und hat sie bei keiner Last bis hinab zu { $load } Anfragen pro Sekunde erfüllt.
 review-capacity-undecided = Die Läufe haben **zu wenige Anfragen**, um zu zeigen, dass der Entwurf seine Ziele erfüllt.
-review-capacity-behind = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, aber schon bei { $at ->
-    [highest] dieser Last
-   *[other] **{ $behind }**
-} kommen die Consumer von **{ $part }** nicht mehr nach.
-review-capacity-background = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, aber **{ $part }** ist schon bei { $at ->
-    [highest] dieser Last
-   *[other] **{ $behind }**
+review-capacity-behind = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, aber die Consumer von **{ $part }** kommen { $at ->
+    [today] schon bei der heutigen Last
+   *[other] oberhalb von etwa **{ $sustained }**
+} nicht mehr nach.
+review-capacity-background = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, aber **{ $part }** ist { $at ->
+    [today] schon bei der heutigen Last
+   *[other] oberhalb von etwa **{ $sustained }**
 } ausgelastet, was die Ziele nicht zeigen.
 review-capacity-unlimited = Der Entwurf erfüllt seine Ziele bis **mindestens { $load } Anfragen pro Sekunde**. Die doppelte Last ist für die Simulation zu groß.
 review-capacity-unsettled = Die tatsächliche Grenze kann niedriger sein, weil die langfristige Trefferquote von { $part } nur grob geschätzt ist.
@@ -131,7 +131,7 @@ review-instances = Instanzen
 
 review-failures = Einzelne Ausfälle
 review-failures-summary = Jeder Ausfall tritt bei der heutigen Last ein und wird nach { $fault } s behoben. Der Lauf geht danach bis zu { $recovery } s weiter.
-review-failures-footnote = Die Ziele werden jede Sekunde geprüft, und „+“ bedeutet, dass sie am Ende des Laufs noch verfehlt waren. Hat eine Komponente einen Leader oder Primary, fällt dieser aus. Eine Verlangsamung trifft alle Instanzen. Verlorene Writes prüft nur die Wiedergabe eines Laufs, nicht diese Tabelle. { $count ->
+review-failures-footnote = Die Ziele werden jede Sekunde geprüft, und „+“ bedeutet, dass sie am Ende des Laufs noch verfehlt waren. Hat eine Komponente einen Leader oder Primary, fällt dieser aus. Eine Verlangsamung trifft alle Instanzen. Jeder Lauf wird auch auf verletzte Garantien geprüft, etwa auf verlorene Writes. { $count ->
     [one] Jeder Ausfall läuft mit einem Seed.
    *[other] Jeder Ausfall läuft mit { $count } Seeds, und der schlechteste zählt.
 }
@@ -144,6 +144,10 @@ review-failures-held = Die Ziele werden bei **{ $held } von { $all } einzelnen A
 review-failures-inconclusive = Die Ziele werden bei **{ $held } von { $all } einzelnen Ausfällen** erfüllt, und der Rest ist unklar.
 review-failures-lingering = In { $count } der simulierten Fälle scheitern weiter Aufrufe oder es bleibt ein Rückstau, was die Ziele nicht zeigen.
 review-failures-operator = In { $count } der simulierten Fälle muss ein Operator { $part } reparieren.
+review-failures-guarantees = In { $count } der simulierten Fälle wird eine Garantie verletzt { $count ->
+        [one] ({ $example })
+       *[other] (Beispiel: { $example })
+    }.
 review-failures-failback = In { $count } der simulierten Fälle endet der Lauf zu früh, um die Rückkehr des Traffics in seine Region zu prüfen.
 review-failures-recovered = **{ $count } von { $all } einzelnen Ausfällen** { $count ->
     [one] verletzt
@@ -154,7 +158,7 @@ review-failures-stuck = **{ $count } von { $all } einzelnen Ausfällen** { $coun
    *[other] verletzen
 } die Ziele, und nach **{ $stuck }** davon erholt sich der Entwurf nicht innerhalb von { $seconds } s{ $cause ->
     [retries] , weil Wiederholungen { $part } weiter überlasten.
-    [overload] , weil { $part } überlastet bleibt.
+    [overload] , und { $part } ist dann noch überlastet.
    *[other] .
 }
 review-killed = Eine Instanz beendet
@@ -172,9 +176,25 @@ review-spike = Kurze Spitze
 review-peak = Lastspitze
     .description = Die Spitze der Nutzer bringt bis zu { $seconds } s lang { $load } Anfragen pro Sekunde.
 review-held = Erfüllt
+    .guarantees = { $count } { $count ->
+        [one] Garantie
+       *[other] Garantien
+    } verletzt
 review-violated = { $seconds } s verfehlt
+    .guarantees = { $seconds } s verfehlt; { $count } { $count ->
+        [one] Garantie
+       *[other] Garantien
+    } verletzt
 review-still-violated = { $seconds } s+ verfehlt
+    .guarantees = { $seconds } s+ verfehlt; { $count } { $count ->
+        [one] Garantie
+       *[other] Garantien
+    } verletzt
 review-inconclusive = Unklar
+    .guarantees = Unklar; { $count } { $count ->
+        [one] Garantie
+       *[other] Garantien
+    } verletzt
 review-same-as-killed = Wie beendet
 review-not-run = Nicht geprüft
 review-pending = Ausstehend
@@ -208,7 +228,7 @@ review-why-round-robin-retries = Aufrufer nutzen die Instanzen von { $part } rei
 review-why-region-instances = Ein globaler Balancer entfernt nur ganze Regionen, und { $part } hat keinen eigenen Load Balancer, daher erhält die ausgefallene Instanz weiter ihren Anteil der Anfragen.
 review-why-steering = Clients wechseln erst nach einem gescheiterten Aufruf zu einem anderen Knoten von { $part } und versuchen später wieder den ersten.
 review-why-timeout = Eine Maschine ohne Strom antwortet nicht, daher scheitern Aufrufe an sie erst nach ihrem Timeout von { $seconds } s.
-review-why-failover = Eine andere Instanz von { $part } muss übernehmen, und das Failover braucht Zeit.
+review-why-failover = Eine andere Instanz von { $part } übernahm vor der Reparatur.
 review-why-survivors = Der Rest von { $part } ist voll ausgelastet.
 review-why-saturated = Solange der Cache ausfällt, ist { $resource ->
     [connections] ein Verbindungspool von { $part }
@@ -220,6 +240,48 @@ review-why-region-checks = Die Health Checks von { $part } brauchen bis zu { $se
 review-why-no-health-checks = { $part } hat keine aktiven Health Checks, daher gehen weiter Anfragen an die ausgefallene Instanz.
 review-why-endpoints = Endpunkte, die { $part } brauchen: { $names }.
 review-why-unknown = Die Diagnose weist auf keine einzelne Komponente hin.
+review-why-invalidation = Scheitert eine Invalidierung in { $part }, scheitert die ganze Anfrage.
+review-why-marker = Lässt sich ein Marker in { $part } nicht setzen, scheitert die ganze Anfrage.
+review-why-retries = Wiederholungen halten { $part } überlastet.
+review-replay-held = Mit { $count ->
+        [one] dieser Änderung
+       *[other] diesen Änderungen
+    } erfüllt derselbe Lauf die Ziele: { $changes }.
+review-replay-recovered = Mit { $count ->
+        [one] dieser Änderung
+       *[other] diesen Änderungen
+    } verfehlt derselbe Lauf die Ziele nur { $seconds } s lang: { $changes }.
+review-change-replicas = { $value } Instanzen von { $part }
+review-change-balancer = ein Load Balancer mit schnellen Health Checks vor { $part }
+review-change-fast-checks = schnelle Health Checks in { $part }
+review-change-failover = automatisches Failover in { $part }
+review-change-fencing = Fencing in { $part }
+review-change-spared = kein Stromausfall für { $part }
+review-change-optional = on_failure auf „continue“ für Aufrufe an { $part }
+review-change-timeout = ein Timeout von { $value } ms für Aufrufe an { $part }
+review-change-retry = eine Wiederholung für Aufrufe an { $part }
+review-change-no-retries = keine Wiederholungen
+review-violated-guarantee = Verletzte Garantie
+review-found-charged-once = { $count } { $count ->
+        [one] Bestellung wird
+       *[other] Bestellungen werden
+    } mehrfach abgebucht
+review-found-paid-shipped = { $count } { $count ->
+        [one] bezahlte Bestellung wird
+       *[other] bezahlte Bestellungen werden
+    } nicht rechtzeitig versandt oder erstattet
+review-found-fresh-cache = { $count } { $count ->
+        [one] Lesezugriff liefert
+       *[other] Lesezugriffe liefern
+    } einen veralteten Wert, der nie abläuft
+review-found-acknowledged-kept = { $count } { $count ->
+        [one] erfolgreiche Anfrage verliert ihren Write
+       *[other] erfolgreiche Anfragen verlieren ihre Writes
+    }
+review-found-exactly-once-end-to-end = { $count } { $count ->
+        [one] Datensatz ist ein Duplikat oder fehlt
+       *[other] Datensätze sind Duplikate oder fehlen
+    }
 
 review-assumptions = Annahmen
 review-measured = Aus Traces gemessen

@@ -52,13 +52,13 @@ review-capacity-below = The design meets its objectives only up to **{ $load } r
 }
 review-capacity-none = The design **violates its objectives at today’s load**, and met them at no load down to { $load } requests a second.
 review-capacity-undecided = The runs have **too few requests** to show that the design meets its objectives.
-review-capacity-behind = The design meets its objectives up to **{ $load } requests a second**, but at { $at ->
-    [highest] that load
-   *[other] **{ $behind }**
-} the consumers of **{ $part }** already fall behind.
-review-capacity-background = The design meets its objectives up to **{ $load } requests a second**, but **{ $part }** is already saturated at { $at ->
-    [highest] that load
-   *[other] **{ $behind }**
+review-capacity-behind = The design meets its objectives up to **{ $load } requests a second**, but the consumers of **{ $part }** { $at ->
+    [today] already fall behind at today’s load
+   *[other] fall behind above about **{ $sustained }**
+}.
+review-capacity-background = The design meets its objectives up to **{ $load } requests a second**, but **{ $part }** { $at ->
+    [today] is already saturated at today’s load
+   *[other] saturates above about **{ $sustained }**
 }, which the objectives do not show.
 review-capacity-unlimited = The design meets its objectives up to **at least { $load } requests a second**. Twice that load is too much to simulate.
 review-capacity-unsettled = The real limit may be lower, because the long-term hit rate of { $part } is only a rough estimate.
@@ -135,7 +135,7 @@ review-instances = Instances
 # Single failures
 review-failures = Single failures
 review-failures-summary = Each failure is injected at today’s load and repaired after { $fault } s. The run continues for up to { $recovery } s more.
-review-failures-footnote = The objectives are checked every second, and “+” means that they were still violated when the run ended. If a part has a leader or primary, the review kills that instance or cuts its power. A slowdown affects all instances. The table does not check for lost writes, but a replay does. { $count ->
+review-failures-footnote = The objectives are checked every second, and “+” means that they were still violated when the run ended. If a part has a leader or primary, the review kills that instance or cuts its power. A slowdown affects all instances. Each run is also checked for violated guarantees, such as lost writes. { $count ->
     [one] Each failure runs with one seed.
    *[other] Each failure runs with { $count } seeds, and the worst one counts.
 }
@@ -148,6 +148,10 @@ review-failures-held = The objectives hold in **{ $held } of { $all } single fai
 review-failures-inconclusive = The objectives hold in **{ $held } of { $all } single failures**, and the rest are inconclusive.
 review-failures-lingering = In { $count } of the simulated cases, calls keep failing or a backlog remains, which the objectives do not show.
 review-failures-operator = In { $count } of the simulated cases, an operator has to repair { $part }.
+review-failures-guarantees = In { $count } of the simulated cases, a guarantee is violated { $count ->
+        [one] ({ $example })
+       *[other] (for example, { $example })
+    }.
 review-failures-failback = In { $count } of the simulated cases, the run ends too soon to test the traffic’s return to its region.
 review-failures-recovered = **{ $count } of { $all } single failures** { $count ->
     [one] violates
@@ -158,7 +162,7 @@ review-failures-stuck = **{ $count } of { $all } single failures** { $count ->
    *[other] violate
 } the objectives, and after **{ $stuck }** of them the design does not recover within { $seconds } s{ $cause ->
     [retries] , because retries keep { $part } overloaded.
-    [overload] , because { $part } stays overloaded.
+    [overload] , and { $part } is still overloaded then.
    *[other] .
 }
 review-killed = One instance killed
@@ -176,9 +180,25 @@ review-spike = Short spike
 review-peak = Traffic peak
     .description = The users’ own peak brings { $load } requests a second for up to { $seconds } s.
 review-held = Held
+    .guarantees = { $count } { $count ->
+        [one] guarantee
+       *[other] guarantees
+    } violated
 review-violated = Violated for { $seconds } s
+    .guarantees = Violated for { $seconds } s; { $count } { $count ->
+        [one] guarantee
+       *[other] guarantees
+    } violated
 review-still-violated = Violated for { $seconds } s+
+    .guarantees = Violated for { $seconds } s+; { $count } { $count ->
+        [one] guarantee
+       *[other] guarantees
+    } violated
 review-inconclusive = Inconclusive
+    .guarantees = Inconclusive; { $count } { $count ->
+        [one] guarantee
+       *[other] guarantees
+    } violated
 review-same-as-killed = Same as killed
 review-not-run = Not run
 review-pending = Pending
@@ -212,7 +232,7 @@ review-why-round-robin-retries = Callers use the instances of { $part } in turn,
 review-why-region-instances = A global balancer removes only whole regions, and { $part } has no load balancer of its own, so the failed instance still gets its share of the requests.
 review-why-steering = Clients switch to another node of { $part } only after a call has failed, and later try the first one again.
 review-why-timeout = A machine without power does not answer, so calls to it fail only after their timeout of { $seconds } s.
-review-why-failover = Another instance of { $part } has to take over, and the failover takes time.
+review-why-failover = Another instance of { $part } took over before the repair.
 review-why-survivors = The load saturates what is left of { $part }.
 review-why-saturated = While the cache is down, { $resource ->
     [connections] a connection pool of { $part }
@@ -224,6 +244,48 @@ review-why-region-checks = The health checks of { $part } take up to { $seconds 
 review-why-no-health-checks = { $part } has no active health checks, so requests still reach the failed instance.
 review-why-endpoints = Endpoints that need { $part }: { $names }.
 review-why-unknown = The diagnosis does not point to one part.
+review-why-invalidation = If an invalidation in { $part } fails, the whole request fails.
+review-why-marker = If a marker cannot be set in { $part }, the whole request fails.
+review-why-retries = Retries keep { $part } overloaded.
+review-replay-held = With { $count ->
+        [one] this change
+       *[other] these changes
+    }, a replay meets the objectives: { $changes }.
+review-replay-recovered = With { $count ->
+        [one] this change
+       *[other] these changes
+    }, a replay violates the objectives for only { $seconds } s: { $changes }.
+review-change-replicas = { $value } instances of { $part }
+review-change-balancer = a load balancer with fast health checks in front of { $part }
+review-change-fast-checks = fast health checks in { $part }
+review-change-failover = automatic failover in { $part }
+review-change-fencing = fencing in { $part }
+review-change-spared = no power cut for { $part }
+review-change-optional = on_failure set to “continue” for calls to { $part }
+review-change-timeout = a timeout of { $value } ms for calls to { $part }
+review-change-retry = one retry for calls to { $part }
+review-change-no-retries = no retries
+review-violated-guarantee = Violated guarantee
+review-found-charged-once = { $count } { $count ->
+        [one] order is
+       *[other] orders are
+    } charged more than once
+review-found-paid-shipped = { $count } { $count ->
+        [one] paid order is
+       *[other] paid orders are
+    } neither shipped nor refunded in time
+review-found-fresh-cache = { $count } { $count ->
+        [one] read returns
+       *[other] reads return
+    } a stale value that never expires
+review-found-acknowledged-kept = { $count } { $count ->
+        [one] successful request loses its write
+       *[other] successful requests lose their writes
+    }
+review-found-exactly-once-end-to-end = { $count } { $count ->
+        [one] record is a duplicate or is missing
+       *[other] records are duplicates or are missing
+    }
 
 # Assumptions
 review-assumptions = Assumptions

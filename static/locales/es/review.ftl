@@ -50,13 +50,13 @@ review-capacity-below = El diseño solo cumple sus objetivos hasta **{ $load } p
 }
 review-capacity-none = El diseño **incumple sus objetivos con la carga actual** y no los cumplió ni al bajar a { $load } peticiones por segundo.
 review-capacity-undecided = Las ejecuciones tienen **muy pocas peticiones** para mostrar que el diseño cumple sus objetivos.
-review-capacity-behind = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, pero con { $at ->
-    [highest] esa carga
-   *[other] **{ $behind }**
-} los consumidores de **{ $part }** ya se quedan atrás.
-review-capacity-background = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, pero **{ $part }** ya se satura con { $at ->
-    [highest] esa carga
-   *[other] **{ $behind }**
+review-capacity-behind = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, pero los consumidores de **{ $part }** { $at ->
+    [today] ya se quedan atrás con la carga actual
+   *[other] se quedan atrás por encima de unas **{ $sustained }**
+}.
+review-capacity-background = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, pero **{ $part }** { $at ->
+    [today] ya se satura con la carga actual
+   *[other] se satura por encima de unas **{ $sustained }**
 }, algo que los objetivos no muestran.
 review-capacity-unlimited = El diseño cumple sus objetivos hasta **al menos { $load } peticiones por segundo**. El doble de esa carga es demasiado para simularlo.
 review-capacity-unsettled = El límite real puede ser menor, porque la tasa de aciertos de { $part } a largo plazo es solo una estimación aproximada.
@@ -131,7 +131,7 @@ review-instances = Instancias
 
 review-failures = Fallos individuales
 review-failures-summary = Cada fallo se inyecta con la carga actual y se repara tras { $fault } s. La ejecución continúa hasta { $recovery } s más.
-review-failures-footnote = Los objetivos se comprueban cada segundo, y «+» significa que seguían incumplidos al terminar la ejecución. Si un componente tiene líder o primario, esa es la instancia que falla. La ralentización afecta a todas las instancias. La tabla no comprueba si se pierden escrituras, pero la reproducción de una ejecución sí. { $count ->
+review-failures-footnote = Los objetivos se comprueban cada segundo, y «+» significa que seguían incumplidos al terminar la ejecución. Si un componente tiene líder o primario, esa es la instancia que falla. La ralentización afecta a todas las instancias. En cada ejecución también se buscan garantías incumplidas, como escrituras perdidas. { $count ->
     [one] Cada fallo se ejecuta con una semilla.
    *[other] Cada fallo se ejecuta con { $count } semillas, y cuenta la peor.
 }
@@ -144,6 +144,10 @@ review-failures-held = Los objetivos se cumplen en **{ $held } de { $all } fallo
 review-failures-inconclusive = Los objetivos se cumplen en **{ $held } de { $all } fallos individuales**, y el resto no es concluyente.
 review-failures-lingering = En { $count } de los casos simulados, siguen fallando llamadas o quedan mensajes acumulados, algo que los objetivos no muestran.
 review-failures-operator = En { $count } de los casos simulados, un operador tiene que reparar { $part }.
+review-failures-guarantees = En { $count } de los casos simulados se incumple una garantía { $count ->
+        [one] ({ $example })
+       *[other] (por ejemplo, { $example })
+    }.
 review-failures-failback = En { $count } de los casos simulados, la ejecución termina demasiado pronto para probar la vuelta del tráfico a su región.
 review-failures-recovered = **{ $count } de { $all } fallos individuales** { $count ->
     [one] incumple
@@ -154,7 +158,7 @@ review-failures-stuck = **{ $count } de { $all } fallos individuales** { $count 
    *[other] incumplen
 } los objetivos, y tras **{ $stuck }** de ellos el diseño no se recupera en { $seconds } s{ $cause ->
     [retries] , porque los reintentos siguen sobrecargando { $part }.
-    [overload] , porque { $part } sigue con sobrecarga.
+    [overload] , y { $part } sigue con sobrecarga.
    *[other] .
 }
 review-killed = Una instancia terminada
@@ -172,9 +176,25 @@ review-spike = Pico breve
 review-peak = Pico de tráfico
     .description = El pico de los usuarios trae { $load } peticiones por segundo durante un máximo de { $seconds } s.
 review-held = Cumplidos
+    .guarantees = { $count } { $count ->
+        [one] garantía incumplida
+       *[other] garantías incumplidas
+    }
 review-violated = Incumplidos { $seconds } s
+    .guarantees = Incumplidos { $seconds } s; { $count } { $count ->
+        [one] garantía incumplida
+       *[other] garantías incumplidas
+    }
 review-still-violated = Incumplidos { $seconds } s+
+    .guarantees = Incumplidos { $seconds } s+; { $count } { $count ->
+        [one] garantía incumplida
+       *[other] garantías incumplidas
+    }
 review-inconclusive = No concluyente
+    .guarantees = No concluyente; { $count } { $count ->
+        [one] garantía incumplida
+       *[other] garantías incumplidas
+    }
 review-same-as-killed = Igual que terminada
 review-not-run = Sin ejecutar
 review-pending = Pendiente
@@ -208,7 +228,7 @@ review-why-round-robin-retries = Las instancias de { $part } se usan por turnos,
 review-why-region-instances = Un balanceador global solo retira regiones enteras, y { $part } no tiene balanceador propio, así que la instancia que falló sigue recibiendo su parte de las peticiones.
 review-why-steering = Los clientes solo cambian a otro nodo de { $part } tras una llamada fallida, y más tarde vuelven a probar el primero.
 review-why-timeout = Una máquina sin corriente no responde, así que las llamadas solo fallan tras su timeout de { $seconds } s.
-review-why-failover = Otra instancia de { $part } tiene que tomar el relevo, y el failover lleva tiempo.
+review-why-failover = Otra instancia de { $part } tomó el relevo antes de la reparación.
 review-why-survivors = La carga satura lo que queda de { $part }.
 review-why-saturated = Mientras la caché está caída, { $resource ->
     [connections] un pool de conexiones de { $part }
@@ -220,6 +240,48 @@ review-why-region-checks = Las comprobaciones de estado de { $part } tardan hast
 review-why-no-health-checks = { $part } no tiene comprobaciones de estado activas, así que siguen llegando peticiones a la instancia que falló.
 review-why-endpoints = Endpoints que necesitan { $part }: { $names }.
 review-why-unknown = El diagnóstico no señala a un componente concreto.
+review-why-invalidation = Si falla una invalidación en { $part }, falla toda la petición.
+review-why-marker = Si no se puede poner un marcador en { $part }, falla toda la petición.
+review-why-retries = Los reintentos mantienen la sobrecarga de { $part }.
+review-replay-held = Con { $count ->
+        [one] este cambio
+       *[other] estos cambios
+    }, la misma ejecución cumple los objetivos: { $changes }.
+review-replay-recovered = Con { $count ->
+        [one] este cambio
+       *[other] estos cambios
+    }, la misma ejecución solo incumple los objetivos durante { $seconds } s: { $changes }.
+review-change-replicas = { $value } instancias de { $part }
+review-change-balancer = un balanceador con comprobaciones de estado rápidas delante de { $part }
+review-change-fast-checks = comprobaciones de estado rápidas en { $part }
+review-change-failover = failover automático en { $part }
+review-change-fencing = fencing en { $part }
+review-change-spared = ningún corte de corriente para { $part }
+review-change-optional = on_failure con el valor «continue» en las llamadas a { $part }
+review-change-timeout = un timeout de { $value } ms en las llamadas a { $part }
+review-change-retry = un reintento en las llamadas a { $part }
+review-change-no-retries = ningún reintento
+review-violated-guarantee = Garantía incumplida
+review-found-charged-once = { $count } { $count ->
+        [one] pedido se cobra
+       *[other] pedidos se cobran
+    } más de una vez
+review-found-paid-shipped = { $count } { $count ->
+        [one] pedido pagado no se envía ni se reembolsa
+       *[other] pedidos pagados no se envían ni se reembolsan
+    } a tiempo
+review-found-fresh-cache = { $count } { $count ->
+        [one] lectura devuelve
+       *[other] lecturas devuelven
+    } un valor obsoleto que nunca caduca
+review-found-acknowledged-kept = { $count } { $count ->
+        [one] petición confirmada pierde su escritura
+       *[other] peticiones confirmadas pierden sus escrituras
+    }
+review-found-exactly-once-end-to-end = { $count } { $count ->
+        [one] registro es un duplicado o falta
+       *[other] registros son duplicados o faltan
+    }
 
 review-assumptions = Supuestos
 review-measured = Medido en las trazas

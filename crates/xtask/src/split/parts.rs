@@ -56,8 +56,8 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     // Infers a design from traces.
     ("trace_import", &["design", CATALOG], &["import"]),
     ("import_page", &["trace_import", "design_editor"], &["import-page"]),
-    // The runs of a design's review, which workers load without its screen.
-    ("review", &["design", CATALOG], &["review"]),
+    // The runs of a design's review, which workers load without its screen. Some add a load balancer to the design.
+    ("review", &["design", "load_balancing", CATALOG], &["review"]),
     ("review_page", &["review", "design_editor"], &["review-page"]),
     ("kubernetes", &["viewer", "styles"], &["kubectl"]),
     ("manifest", &["kubernetes", "workbench", CATALOG], &[]),

@@ -50,8 +50,11 @@ fn table_row(view: &View<'_>, design: &Design, row: &FailureRow, index: usize) -
     let is_part = row.description.is_empty();
     let labeled = |label_id| el("td").attr("data-label", raw_message(label_id));
     let labels: &[_] = if is_part { &FAILURE_COLUMNS } else { &["review-objectives"] };
-    let cells =
-        labels.iter().enumerate().map(|(column, id)| labeled(*id).child(result(view, row, index, column)));
+    let cells = labels.iter().zip(&row.cells).enumerate().map(|(column, (id, cell))| {
+        let guarantees =
+            cell.violated_guarantees.iter().map(|it| el("p").class("review-guarantee").child(&it.text));
+        labeled(*id).child(result(view, row, index, column)).children(guarantees)
+    });
     let worst = row.cells.iter().map(|cell| cell.outcome).max().unwrap_or(Outcome::Pending);
     let worst = if featured.needs_operator { Outcome::NotRecovered } else { worst };
     let id = ResultId::Failure { row: index, column: row.featured };
@@ -71,12 +74,13 @@ fn result(view: &View<'_>, row: &FailureRow, index: usize, column: usize) -> Opt
             return Some(el("span").class("review-pending").child(el("span").class("sr").child(&cell.text)));
         }
         (None, _) => el("span").class("review-result").child(&cell.text),
-        (Some(_), outcome) => view
+        (Some(_), _) => view
             .replay_button("review-result", ResultId::Failure { row: index, column })
-            .child(tone_icon(outcome.tone()))
+            .child(tone_icon(cell.tone()))
             .child(el(if column == row.featured { "b" } else { "span" }).child(&cell.text)),
     };
-    Some(element.attr("data-outcome", outcome_id(cell.outcome)).attr("title", &cell.why))
+    let outcome = if cell.violated_guarantees.is_empty() { cell.outcome } else { Outcome::NotRecovered };
+    Some(element.attr("data-outcome", outcome_id(outcome)).attr("title", &cell.why))
 }
 
 fn outcome_id(outcome: Outcome) -> &'static str {

@@ -24,7 +24,8 @@ fn merged_parts_give_the_same_review_and_its_links_replay() {
     let report: Value = serde_json::from_str(&whole).unwrap();
     let killed = &report["failures"]["parts"][0]["cells"][0];
     let replay = stdout(&netsplit(&["run", killed["run"]["link"].as_str().unwrap()]));
-    assert_eq!(killed["why"], "shop has only one instance.");
+    assert!(killed["why"].as_str().unwrap().starts_with("shop has only one instance."), "{killed}");
+    assert!(netsplit(&["validate", killed["reason_run"]["link"].as_str().unwrap()]).status.success());
     assert!(replay.contains("shop was the root cause: it was down."), "{replay}");
 }
 

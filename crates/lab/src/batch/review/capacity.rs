@@ -33,6 +33,8 @@ struct Search<'a> {
     /// The lowest load at which a part could not keep up with any seed although the objectives held, that part, and
     /// the headline's message.
     behind: Option<(Load, &'a str, &'static str)>,
+    /// The highest load below that at which every part kept up.
+    kept_up: Option<Load>,
     points: Vec<LoadPoint>,
     is_done: bool,
 }
@@ -49,7 +51,7 @@ impl<'a> Search<'a> {
             }
             (is_decided, steps) = (search.add(subject, load, &runs), steps + 1);
         }
-        search.is_done = is_decided;
+        search.is_done = is_decided && search.bisect_lag(subject, lookup);
         if !is_decided {
             lookup.foreseen += TYPICAL_STEPS.saturating_sub(steps) * lookup.seed_count() as usize;
         }
@@ -64,8 +66,7 @@ impl<'a> Search<'a> {
 
     fn next_load(&self, today: Load) -> Option<Load> {
         match (self.met, self.violated) {
-            (Some((low, _)), Some((high, _))) => Some(Load(low.0.midpoint(high.0)).rounded())
-                .filter(|load| low < *load && *load < high && high.0 as f64 > low.0 as f64 * PRECISION),
+            (Some((low, _)), Some((high, _))) => between(low, high),
             (Some((low, _)), None) => Some(Load(low.0 * 2).rounded()),
             (None, violated) => {
                 Some(Load(violated?.0.0 / 2).rounded()).filter(|load| load.0 * MAX_REDUCTION >= today.0)
@@ -84,15 +85,37 @@ impl<'a> Search<'a> {
             let undecided = runs.finished.iter().map(|result| result.undecided.as_slice());
             self.met = Some((load, undecided.max_by_key(|names| names.len()).unwrap_or_default()));
             self.met_runs = Some(runs.clone());
-            let queue = runs.finished.iter().map(|result| result.growing_queue()).min().flatten();
-            let saturated =
-                runs.finished.iter().map(|result| saturated_optional_part(subject, result)).min().flatten();
-            self.behind = self
-                .behind
-                .or(queue.map(|queue| (load, queue, "review-capacity-behind")))
-                .or(saturated.map(|part| (load, part, "review-capacity-background")));
+            self.note_lag(subject, load, runs);
         }
         runs.is_complete
+    }
+
+    fn note_lag(&mut self, subject: &Subject, load: Load, runs: &Runs<'a>) {
+        if self.behind.is_some_and(|(lowest, ..)| lowest < load) {
+            return;
+        }
+        let results = || runs.finished.iter();
+        let queue = results().map(|result| result.growing_queue()).min().flatten();
+        let saturated = results().map(|result| saturated_optional_part(subject, result)).min().flatten();
+        match (queue, saturated) {
+            (Some(queue), _) => self.behind = Some((load, queue, "review-capacity-behind")),
+            (None, Some(part)) => self.behind = Some((load, part, "review-capacity-background")),
+            (None, None) => self.kept_up = Some(load),
+        }
+    }
+
+    /// Finds the load above today's from which a part no longer keeps up. Returns false while runs are missing.
+    fn bisect_lag(&mut self, subject: &Subject, lookup: &mut Lookup<'a>) -> bool {
+        while let (Some(low), Some((high, ..))) = (self.kept_up, self.behind)
+            && let Some(load) = between(low, high).filter(|_| low >= subject.load)
+        {
+            let runs = lookup.all_seeds(&Case::Load(load));
+            if !runs.is_complete {
+                return false;
+            }
+            self.note_lag(subject, load, &runs);
+        }
+        true
     }
 
     fn plot(&mut self, subject: &Subject, load: Load, runs: &Runs<'_>) {
@@ -165,8 +188,8 @@ impl<'a> Search<'a> {
             (None, _) => (Tone::Warning, "review-capacity-undecided"),
             _ if is_violated_today => (Tone::Bad, "review-capacity-below"),
             (_, Some((load, behind, id))) => {
-                args.push(("behind", number(load.per_second())));
-                args.push(("at", if highest == Some(load) { "highest" } else { "lower" }.to_owned()));
+                args.push(("sustained", number(self.kept_up.unwrap_or(load).per_second())));
+                args.push(("at", if load <= subject.load { "today" } else { "higher" }.to_owned()));
                 part = subject.label(behind);
                 (if load <= subject.load { Tone::Bad } else { Tone::Warning }, id)
             }
@@ -212,6 +235,12 @@ impl<'a> Search<'a> {
         notes.extend(self.points.windows(2).any(falls).then(|| message("review-capacity-p99-falls")));
         notes
     }
+}
+
+/// Returns the next load of a bisection, or `None` if it is precise enough.
+fn between(low: Load, high: Load) -> Option<Load> {
+    Some(Load(low.0.midpoint(high.0)).rounded())
+        .filter(|load| low < *load && *load < high && high.0 as f64 > low.0 as f64 * PRECISION)
 }
 
 /// Returns a saturated part whose failures the users do not see, such as a service that is called in the background.

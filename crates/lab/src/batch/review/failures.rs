@@ -82,6 +82,8 @@ fn cell_without_run(kind: FailureKind, outcome: Outcome, id: &str, why: String) 
         text: message(id),
         why,
         run: None,
+        reason_run: None,
+        violated_guarantees: Vec::new(),
     }
 }
 
@@ -151,14 +153,35 @@ impl Table<'_, '_> {
             return cell_without_run(kind, Outcome::Skipped, "review-not-run", why);
         }
         let Self { subject, baseline, .. } = *self;
-        let finished = runs.finished.iter().map(|&result| FailureRun { subject, kind, result, baseline });
-        let worst = finished.max_by_key(|run| {
-            (run.outcome(), run.remedy().is_some(), run.aftereffect().is_some(), run.violated_seconds())
+        let finished = runs.finished.iter().map(|&result| FailureRun {
+            subject,
+            kind,
+            target: target.to_owned(),
+            result,
+            baseline,
+            reason: None,
+            needs_fencing: false,
         });
-        let Some(worst) = worst.filter(|_| runs.is_complete) else {
+        let worst = finished.max_by_key(|run| {
+            let guarantees = run.result.violated_guarantees.len();
+            (
+                run.outcome(),
+                guarantees,
+                run.remedy().is_some(),
+                run.aftereffect().is_some(),
+                run.violated_seconds(),
+            )
+        });
+        let Some(mut worst) = worst.filter(|_| runs.is_complete) else {
             return cell_without_run(kind, Outcome::Pending, "review-pending", String::new());
         };
-        self.worst_runs.push(worst);
+        worst.test_reasons(self.lookup);
+        let mut violated_guarantees = worst.result.violated_guarantees.clone();
+        for guarantee in runs.finished.iter().flat_map(|result| &result.violated_guarantees) {
+            if violated_guarantees.iter().all(|listed| listed.id != guarantee.id) {
+                violated_guarantees.push(guarantee.clone());
+            }
+        }
         let (outcome, violated_seconds) = (worst.outcome(), worst.violated_seconds());
         let shortest = runs.finished.iter().filter_map(|result| Some(result.effect?.1)).min().unwrap_or(0);
         let longest = runs.finished.iter().filter_map(|result| Some(result.effect?.1)).max().unwrap_or(0);
@@ -170,9 +193,22 @@ impl Table<'_, '_> {
             Outcome::NotRecovered => "review-still-violated",
             _ => "review-inconclusive",
         };
-        let (text, why) = (translate(id, &[("seconds", seconds)]), worst.explain(target));
+        let id = if violated_guarantees.is_empty() { id.to_owned() } else { format!("{id}.guarantees") };
+        let text = translate(&id, &[("seconds", seconds), ("count", violated_guarantees.len().to_string())]);
+        let (why, reason_run) = (worst.explain(), worst.reason.as_ref().map(|&(_, run)| run.clone()));
         let (needs_operator, run) = (worst.remedy().is_some(), Some(worst.result.run.clone()));
-        FailureCell { kind, outcome, needs_operator, violated_seconds, text, why, run }
+        self.worst_runs.push(worst);
+        FailureCell {
+            kind,
+            outcome,
+            needs_operator,
+            violated_seconds,
+            text,
+            why,
+            run,
+            reason_run,
+            violated_guarantees,
+        }
     }
 
     fn row(&self, subject: &str, label: String, description: String, cells: Vec<FailureCell>) -> FailureRow {
@@ -186,7 +222,15 @@ impl Table<'_, '_> {
             let harshness = (cell.outcome == Outcome::Held)
                 .then(|| (has_hidden_effects(cell), cell.kind != FailureKind::Slow, *index));
             let is_stuck = cell.outcome == Outcome::NotRecovered;
-            (is_stuck, cell.needs_operator, aftereffect(cell).is_some(), cell.outcome, harshness)
+            let violates_guarantee = !cell.violated_guarantees.is_empty();
+            (
+                is_stuck,
+                cell.needs_operator,
+                aftereffect(cell).is_some(),
+                cell.outcome,
+                violates_guarantee,
+                harshness,
+            )
         };
         let featured = (0..cells.len()).rev().max_by_key(rank).unwrap_or(0);
         let recovery = match (cells[featured].outcome, aftereffect(&cells[featured])) {
@@ -220,7 +264,8 @@ impl Table<'_, '_> {
         // The headline gives a reason only if it is the same for every failure to recover.
         let stuck_runs = self.worst_runs.iter().filter(|it| it.outcome() == Outcome::NotRecovered);
         let causes = stuck_runs.map(|it| {
-            it.result.cause.as_ref().and_then(|cause| Some((cause.kind.as_str(), cause.part.as_deref()?)))
+            let part = it.blamed_for("retries").or_else(|| it.blamed_for("overload"))?;
+            Some((if it.is_due_to_retries() { "retries" } else { "overload" }, part.name.as_str()))
         });
         let (cause, part) =
             causes.reduce(|common, other| common.filter(|_| common == other)).flatten().unwrap_or_default();
@@ -235,6 +280,13 @@ impl Table<'_, '_> {
             ("part", self.subject.label(part)),
         ];
         let mut text = Sentence::new(id, &args);
+        let unsafe_cells = cells.clone().filter(|cell| !cell.violated_guarantees.is_empty());
+        // A cell lists the end-to-end guarantees first.
+        let examples = unsafe_cells.clone().map(|cell| &cell.violated_guarantees[0]);
+        if let Some(example) = examples.max_by_key(|it| (!it.id.contains('.'), it.count)) {
+            let args = [("count", unsafe_cells.count().to_string()), ("example", example.text.clone())];
+            text.append("review-failures-guarantees", &args);
+        }
         self.mention_remedies(&mut text);
         let lingering = || self.worst_runs.iter().filter(|run| run.aftereffect().is_some());
         for (id, is_avoided) in [("review-failures-lingering", false), ("review-failures-failback", true)] {
@@ -248,23 +300,27 @@ impl Table<'_, '_> {
             self.subject.mention_defaults(&mut text, &results);
         }
         let tone = match tone {
-            _ if cells.clone().any(|cell| cell.needs_operator) => Tone::Bad,
+            _ if cells.clone().any(|cell| cell.needs_operator || !cell.violated_guarantees.is_empty()) => {
+                Tone::Bad
+            }
             Tone::Good if lingering().next().is_some() => Tone::Warning,
             _ => tone,
         };
         Headline { tone, text }
     }
 
-    /// Adds to the headline the parts that need an operator, and the prevention if it is the same for all of them.
+    /// Adds to the headline the parts that need an operator, and whether fencing would prevent that in every case.
     fn mention_remedies(&self, headline: &mut Sentence) {
         let runs = || self.worst_runs.iter().filter(|run| run.remedy().is_some());
-        let Some(first) = runs().next() else { return };
+        if runs().next().is_none() {
+            return;
+        }
         let is_waiting = |part: &&Part| runs().filter_map(FailureRun::remedy).any(|it| it.part == part.name);
         let labels: Vec<_> = self.subject.design.parts.iter().filter(is_waiting).map(Part::label).collect();
         let args = [("count", runs().count().to_string()), ("part", labels.join(", "))];
         headline.append("review-failures-operator", &args);
-        if let Some(id) = first.prevention().filter(|id| runs().all(|run| run.prevention() == Some(id))) {
-            headline.append(id, &[]);
+        if runs().all(|run| run.needs_fencing) {
+            headline.append("review-prevent-fencing", &[]);
         }
     }
 }

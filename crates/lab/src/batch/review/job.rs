@@ -4,9 +4,10 @@ use netsplit_scenario::{Problems, Scenario};
 use serde::{Deserialize, Serialize};
 
 use super::calls::Calls;
+use super::changes::Change;
 use super::endpoints::EndpointResult;
 use super::measure::JobRunner;
-use super::report::{FailureKind, Outcome};
+use super::report::{FailureKind, Outcome, ViolatedGuarantee};
 use super::usage::Usage;
 
 /// A non-negative number in millionths.
@@ -63,6 +64,20 @@ pub(super) enum Case {
 pub(super) struct Key {
     pub case: Case,
     pub seed: u64,
+    /// The changes with which this run tests a reason.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub changes: Vec<Change>,
+}
+
+impl Key {
+    pub fn new(case: Case, seed: u64) -> Self {
+        Self { case, seed, changes: Vec::new() }
+    }
+
+    /// Whether the run's guarantees are checked, which means replaying each database and queue.
+    pub fn checks_guarantees(&self) -> bool {
+        matches!(self.case, Case::Failure(..)) && self.changes.is_empty()
+    }
 }
 
 /// Identifies a finished run, which [`Review::scenario`](super::Review::scenario) can replay.
@@ -132,6 +147,11 @@ pub struct JobResult {
     pub(super) calls: Vec<Calls>,
     /// The parts that have a leader.
     pub(super) led_parts: Vec<String>,
+    /// Those in which another node led just before the repair.
+    #[serde(default)]
+    pub(super) failed_over: Vec<String>,
+    #[serde(default)]
+    pub(super) violated_guarantees: Vec<ViolatedGuarantee>,
     pub(super) backlog: Option<Backlog>,
     /// The entry point of a region whose traffic had not returned by the last seconds.
     pub(super) avoided_region: Option<String>,

@@ -7,16 +7,16 @@ use netsplit_scenario::design::{Category, Metric, Objective};
 use netsplit_sim::time::SECOND;
 
 use super::calls::CallMeter;
-use super::endpoints;
 use super::job::{Backlog, Case, Cause, Fixed, Job, JobResult, Key, PartRemedy, RunId};
 use super::report::Outcome;
 use super::subject::RECOVERY_SECONDS;
 use super::usage::UsageMeter;
 use super::violations::{Assessment, RECOVERED_SECONDS, Tally};
+use super::{endpoints, guarantees};
 use crate::check::grade::Grade;
 use crate::check::objectives::{label, measure, measure_all};
 use crate::i18n::text::{render_attribute, render_text, translate};
-use crate::run::design::{Incident, Run};
+use crate::run::design::{Incident, PAID_SHIPPED, Run};
 use crate::run::experiment::Experiment;
 use crate::run::experiment::options::Options;
 
@@ -31,7 +31,7 @@ const MIN_BACKLOG: f64 = 20.0;
 pub struct JobRunner {
     key: Key,
     experiment: Experiment,
-    /// The time of the next sample. The first is at the end of the warm-up.
+    /// The time of the next sample. The first is a second before the end of the warm-up, and has only the leaders.
     next_sample: u64,
     samples: Samples,
 }
@@ -48,6 +48,8 @@ struct Samples {
     queues: BTreeMap<usize, Vec<u32>>,
     /// The last sample at which a global balancer avoided a region, and that region's entry point.
     last_avoided: Option<(usize, usize)>,
+    /// Each member's leader a second before the failure, and a second before the repair.
+    leaders: [Vec<Option<String>>; 2],
 }
 
 impl Samples {
@@ -102,12 +104,12 @@ impl Samples {
 
 impl JobRunner {
     pub(super) fn new(job: &Job) -> Result<Self, Problems> {
-        let options = Options { trace_requests: false, ..Options::LIGHTWEIGHT };
+        let options = Options { watch_invariants: job.key.checks_guarantees(), ..Options::SWEEP };
         let tallies = job.scenario.objectives().into_iter().map(Tally::new).collect();
         Ok(Self {
             key: job.key.clone(),
             experiment: Experiment::open_with_options(&job.scenario, options)?,
-            next_sample: job.scenario.workload.warm_up.nanos(),
+            next_sample: job.scenario.workload.warm_up.nanos().saturating_sub(SECOND),
             samples: Samples { tallies, ..Samples::default() },
         })
     }
@@ -125,8 +127,17 @@ impl JobRunner {
         let planned = (self.experiment.duration() - run.design().warm_up) / SECOND;
         let repaired_at =
             matches!(self.key.case, Case::Failure(..)).then(|| planned.saturating_sub(RECOVERY_SECONDS));
-        self.samples.record(run, repaired_at);
         self.next_sample += SECOND;
+        let leaders =
+            || self.experiment.member_names().map(|name| self.experiment.part_leader(name)).collect();
+        if run.now() < run.design().warm_up {
+            self.samples.leaders[0] = leaders();
+            return None;
+        }
+        self.samples.record(run, repaired_at);
+        if repaired_at == Some(self.samples.seconds + 1) {
+            self.samples.leaders[1] = leaders();
+        }
         let Samples { seconds, tallies, calls, .. } = &self.samples;
         let Some(repaired_at) = repaired_at.map(|at| at as usize) else {
             let is_lost = *seconds >= MIN_SECONDS.max(planned / 4)
@@ -140,7 +151,11 @@ impl JobRunner {
         let returned_at = self.samples.last_avoided.map_or(0, |(second, _)| second + 1);
         let assessments: Vec<_> =
             tallies.iter().map(|tally| tally.assess(run, repaired_at, returned_at)).collect();
+        // A paid order counts as unshipped only long after the failure.
+        let awaits_shipments = self.key.checks_guarantees()
+            && run.design().promises().iter().any(|promise| promise.id == PAID_SHIPPED);
         let is_settled = assessments.iter().all(|assessment| assessment.is_settled)
+            && !awaits_shipments
             && !calls.calls(run).iter().any(|calls| calls.still_fail(&[]))
             && self.samples.backlog(run, repaired_at).is_none_or(|backlog| !backlog.remains);
         (is_settled || *seconds >= planned).then(|| self.result(run, repaired_at, &assessments))
@@ -172,8 +187,17 @@ impl JobRunner {
         let cause = cause(run, at_end, violation.is_some() || effect.is_some());
         let avoided =
             samples.last_avoided.filter(|(at, _)| at + RECOVERED_SECONDS >= samples.seconds as usize);
+        let leaders = experiment.member_names().zip(samples.leaders[0].iter().zip(&samples.leaders[1]));
+        let failed_over = leaders.filter(|(_, pair)| matches!(pair, (Some(old), Some(new)) if old != new));
+        let id = RunId { key: self.key.clone(), seconds: run.now().div_ceil(SECOND) };
         JobResult {
-            run: RunId { key: self.key.clone(), seconds: run.now().div_ceil(SECOND) },
+            failed_over: failed_over.map(|(name, _)| name.to_owned()).collect(),
+            violated_guarantees: if self.key.checks_guarantees() {
+                guarantees::violated(experiment, &id)
+            } else {
+                Vec::new()
+            },
+            run: id,
             violation,
             violated: violated.collect(),
             undecided: graded(Grade::Undecided).map(|verdict| label(&verdict.objective)).collect(),

@@ -23,14 +23,17 @@
 mod assumptions;
 mod calls;
 mod capacity;
+mod changes;
 mod charts;
 mod endpoints;
 mod export;
 mod failures;
+mod guarantees;
 mod job;
 mod labels;
 mod measure;
 mod mechanisms;
+mod reasons;
 mod report;
 mod results;
 mod saturation;

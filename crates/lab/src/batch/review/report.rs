@@ -62,7 +62,7 @@ pub enum Tone {
     Good,
     /// They are violated for a while, or they hold with a caveat.
     Warning,
-    /// They stay violated.
+    /// They stay violated, or a guarantee is violated.
     Bad,
 }
 
@@ -245,6 +245,32 @@ pub struct FailureCell {
     pub why: String,
     /// The run, once it has finished.
     pub run: Option<RunId>,
+    /// The run with a changed design that confirmed the reason in `why`, if that has one.
+    pub reason_run: Option<RunId>,
+    /// The guarantees that it violated with any seed, even if the objectives held.
+    pub violated_guarantees: Vec<ViolatedGuarantee>,
+}
+
+impl FailureCell {
+    /// Returns how good the result is, for the objectives and the guarantees together.
+    #[must_use]
+    pub fn tone(&self) -> Tone {
+        if self.violated_guarantees.is_empty() { self.outcome.tone() } else { Tone::Bad }
+    }
+}
+
+/// A guarantee of the design or of one of its parts that a run violated.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, serde::Deserialize)]
+#[non_exhaustive]
+pub struct ViolatedGuarantee {
+    /// Its id in a run's verdicts, such as `charged_once` or `db.durable`.
+    pub id: String,
+    /// The number of violations.
+    pub count: u64,
+    /// For example, "30 orders are charged more than once".
+    pub text: String,
+    /// The run that violated it.
+    pub run: RunId,
 }
 
 /// A failure that a review injects.

@@ -78,9 +78,17 @@ impl<'a> Lookup<'a> {
     }
 
     pub fn runs(&mut self, case: &Case, seeds: &mut dyn Iterator<Item = u64>) -> Runs<'a> {
+        self.look_up(&mut seeds.map(|seed| Key::new(case.clone(), seed)), self.is_deferring)
+    }
+
+    /// Looks up a run that tests a reason. It waits for the others, so that the table of failures fills first.
+    pub fn replay(&mut self, key: Key) -> Runs<'a> {
+        self.look_up(&mut std::iter::once(key), true)
+    }
+
+    fn look_up(&mut self, keys: &mut dyn Iterator<Item = Key>, is_deferred: bool) -> Runs<'a> {
         let mut runs = Runs { finished: Vec::new(), refusal: None, is_complete: true };
-        for seed in seeds {
-            let key = Key { case: case.clone(), seed };
+        for key in keys {
             match self.results.get(&key) {
                 Some(State::Finished(result)) => runs.finished.push(result),
                 Some(State::Refused(reason)) => {
@@ -89,7 +97,7 @@ impl<'a> Lookup<'a> {
                 }
                 state => {
                     if state.is_none() {
-                        self.missing[usize::from(self.is_deferring)].get_or_insert(key);
+                        self.missing[usize::from(is_deferred)].get_or_insert(key);
                     }
                     runs.is_complete = false;
                     self.unfinished += 1;

@@ -132,7 +132,7 @@ impl Subject {
             load,
             peak,
         };
-        Experiment::check(subject.job(Key { case: Case::Load(load), seed: 0 }).scenario())?;
+        Experiment::check(subject.job(Key::new(Case::Load(load), 0)).scenario())?;
         Ok(subject)
     }
 
@@ -284,6 +284,7 @@ impl Subject {
         if let Case::Failure(kind, target) = &key.case {
             self.inject(&mut scenario, *kind, target);
         }
+        key.changes.iter().for_each(|change| change.apply(self, &mut scenario));
         // This folds the overrides into the parts.
         scenario.set_design(&scenario.design().unwrap_or_default());
         scenario

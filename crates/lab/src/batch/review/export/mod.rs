@@ -46,10 +46,12 @@ pub(super) fn write(review: &Review, format: Format, app_url: &str) -> String {
 }
 
 fn insert_links(value: &mut Value, link_to: Linker<'_>) {
-    if let Some(field) = value.get_mut("run")
-        && let Ok(run) = serde_json::from_value::<RunId>(field.take())
-    {
-        *field = json!({"seed": run.key.seed, "link": link_to(&run)});
+    for name in ["run", "reason_run"] {
+        if let Some(field) = value.get_mut(name)
+            && let Ok(run) = serde_json::from_value::<RunId>(field.take())
+        {
+            *field = json!({"seed": run.key.seed, "link": link_to(&run)});
+        }
     }
     match value {
         Value::Array(items) => items.iter_mut().for_each(|item| insert_links(item, link_to)),

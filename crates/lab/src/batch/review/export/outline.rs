@@ -6,6 +6,9 @@ use crate::batch::review::{
 };
 use crate::i18n::text::{translate, translate_count};
 
+/// The headings of a part's cells in the table of failures.
+const PART_FAILURES: [&str; 4] = ["review-killed", "review-power-cut", "review-slow", "review-all-down"];
+
 /// A paragraph, or a cell of a table.
 pub(super) struct Inline<'a> {
     pub text: Sentence,
@@ -107,19 +110,14 @@ pub(super) fn blocks(report: &Report) -> Vec<Block<'_>> {
     }
 
     out.section("review-failures", &failures.summary);
-    let header = [
-        "review-part",
-        "review-killed",
-        "review-power-cut",
-        "review-slow",
-        "review-all-down",
-        "review-recovered",
-        "review-why-featured",
-    ];
+    let header =
+        [&["review-part"][..], &PART_FAILURES, &["review-recovered", "review-why-featured"]].concat();
     out.table(&header, failures.parts.iter().map(failure_row).collect());
     let header =
         ["review-whole-system", "review-failure", "review-objectives", "review-recovered", "review-why"];
     out.table(&header, failures.system.iter().map(failure_row).collect());
+    let rows = failures.parts.iter().chain(&failures.system).flat_map(guarantee_rows).collect();
+    out.table(&["review-part", "review-failure", "review-violated-guarantee"], rows);
     out.paragraph(&failures.footnote);
 
     out.section("review-assumptions", "");
@@ -168,11 +166,27 @@ fn failure_row(row: &FailureRow) -> Vec<Inline<'_>> {
     cells.extend((!row.description.is_empty()).then(|| plain(&row.description)));
     cells.extend(row.cells.iter().enumerate().map(|(index, cell)| Inline {
         text: Sentence::bold_if(index == row.featured && row.cells.len() > 1, &cell.text),
-        tone: cell.outcome.tone(),
+        tone: cell.tone(),
         run: cell.run.as_ref(),
     }));
     cells.extend([plain(&row.recovery), plain(&row.cells[row.featured].why)]);
     cells
+}
+
+fn guarantee_rows(row: &FailureRow) -> Vec<Vec<Inline<'_>>> {
+    let mut rows = Vec::new();
+    for (cell, heading) in row.cells.iter().zip(PART_FAILURES) {
+        let (part, failure) = if row.description.is_empty() {
+            (row.label.clone(), message(heading))
+        } else {
+            (message("review-whole-system"), row.description.clone())
+        };
+        for guarantee in &cell.violated_guarantees {
+            let finding = Inline { tone: Tone::Bad, run: Some(&guarantee.run), ..plain(&guarantee.text) };
+            rows.push(vec![plain(&part), plain(&failure), finding]);
+        }
+    }
+    rows
 }
 
 fn assumption_row(row: &Assumption) -> Vec<Inline<'_>> {

@@ -1,5 +1,6 @@
 //! Reviews of designs whose capacity and failures are known.
 
+mod guarantees;
 mod reasons;
 
 use netsplit_lab::batch::review::{Format, Job, Options, Outcome, Report, Review, RunId, Sizing, Tone};
@@ -213,9 +214,27 @@ fn a_consumer_that_falls_behind_is_reported_although_users_do_not_notice() {
     );
     let (_, report) = complete(&document, 1);
     let headline = report.headlines[0].text.to_string();
-    assert!(headline.ends_with("at 10 the consumers of jobs already fall behind."), "{headline}");
+    assert!(headline.ends_with("the consumers of jobs already fall behind at today’s load."), "{headline}");
     // Twice the load keeps 2.8 instances busy.
     assert_eq!(report.sizing.overrides.get("mailer.nodes"), Some(&json!(4)), "{:?}", report.sizing);
+}
+
+#[test]
+fn the_load_at_which_a_part_falls_behind_is_searched_for() {
+    // The mailer handles 25 requests a second, which lies between the doubled loads of 20 and 40.
+    let mut document = half_loaded();
+    document["systems"][1]["params"]["workers"] = json!(5);
+    document["systems"][1]["steps"] = json!([{"do": "publish", "to": "jobs"}]);
+    add_parts(
+        &mut document,
+        [
+            json!({"name": "jobs", "system": "rabbitmq"}),
+            json!({"name": "mailer", "system": "service", "nodes": 1, "params": {"workers": 1, "work": "40ms"},
+            "steps": [{"do": "consume", "to": "jobs"}]}),
+        ],
+    );
+    let headline = complete(&document, 1).1.headlines[0].text.to_string();
+    assert!((22..=27).any(|load| headline.contains(&format!("above about {load}"))), "{headline}");
 }
 
 #[test]

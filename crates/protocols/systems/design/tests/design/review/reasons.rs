@@ -5,7 +5,7 @@ use netsplit_lab::scenario;
 use netsplit_testkit::documents;
 use serde_json::{Value, json};
 
-use super::{add_parts, complete, half_loaded, single, two_regions};
+use super::{add_parts, complete, half_loaded, holds_when_replayed, single, two_regions};
 use crate::design::totals;
 
 fn row<'a>(report: &'a Report, subject: &str) -> &'a FailureRow {
@@ -58,8 +58,8 @@ fn an_autoscaled_service_can_have_only_one_instance() {
     let mut document = half_loaded();
     document["systems"][1]["params"]["max_instances"] = json!(2);
     let [killed, power_cut, ..] = cells(&document, "shop");
-    assert_eq!(killed.why, "shop has only one instance.");
-    assert_reason(&power_cut, 20..=45, "their timeout of 5 s");
+    assert_reason(&killed, 20..=45, "shop has only one instance.");
+    assert_reason(&power_cut, 20..=45, "3 instances of shop; a load balancer");
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn a_lost_cache_saturates_the_part_behind_it() {
 #[test]
 fn a_database_is_down_until_its_failover_or_its_repair() {
     for (failover, seconds, reason) in
-        [("by_hand", 19..=30, "no automatic failover"), ("timeout", 2..=12, "the failover takes time")]
+        [("by_hand", 19..=30, "no automatic failover"), ("timeout", 2..=12, "took over before the repair")]
     {
         let mut document = half_loaded();
         document["systems"][0]["mix"] = json!({"save": 9, "ping": 1});
@@ -105,7 +105,7 @@ fn a_lost_zone_is_blamed_on_a_part_only_if_no_region_can_replace_it() {
     let (_, report) = complete(&document, 1);
     assert_reason(&row(&report, "shop").cells[0], 5..=10, "up to 10 s to move the traffic");
     assert_reason(&row(&report, "east").cells[0], 10..=15, "up to 15 s to move the traffic");
-    assert_eq!(row(&report, "edge").cells[0].why, "global has no instance outside this zone.");
+    assert_reason(&row(&report, "edge").cells[0], 19..=45, "global has no instance outside this zone.");
 }
 
 #[test]
@@ -220,4 +220,34 @@ fn a_region_has_not_recovered_while_it_is_marked_unhealthy() {
     let longest = cells.map(|cell| cell.violated_seconds).max().unwrap();
     let headline = report.headlines[1].text.to_string();
     assert!(headline.contains(&format!("up to {longest} s")) && headline.contains("too soon"), "{headline}");
+}
+
+#[test]
+fn a_reason_is_given_only_if_a_replay_without_it_does_better() {
+    let mut document = half_loaded();
+    document["systems"][1]["params"] = json!({"rate_limit": 20, "burst": 50});
+    document["systems"][1]["steps"] = json!([
+        {"do": "look_aside", "to": "cache"}, {"do": "invalidate", "to": "cache"}, {"do": "call", "to": "pay"}]);
+    add_parts(
+        &mut document,
+        [
+            json!({"name": "cache", "system": "cache"}),
+            json!({"name": "pay", "system": "api", "params": {"work": "5ms"}}),
+        ],
+    );
+    let (review, report) = complete(&document, 1);
+    let [killed, power_cut, ..] = &row(&report, "cache").cells[..] else { panic!("{report:?}") };
+    assert_reason(power_cut, 19..=25, "their timeout of 1 s");
+    for cell in [killed, power_cut] {
+        assert_reason(cell, 19..=25, "If an invalidation in cache fails");
+        assert!(!cell.why.contains("one instance"), "{cell:?}");
+        assert!(holds_when_replayed(&review, cell.reason_run.as_ref().unwrap()));
+    }
+    assert_eq!(row(&report, "pay").cells[0].why, "pay was the root cause: it was down.");
+}
+
+#[test]
+fn health_checks_are_not_blamed_if_the_remaining_instance_is_too_small() {
+    let [killed, ..] = cells(&balanced(json!({"rate_limit": 20})), "shop");
+    assert!(killed.reason_run.is_none() && !killed.why.contains("health checks"), "{killed:?}");
 }

@@ -1,0 +1,41 @@
+//! Checks the guarantees of a design and its parts in a run with a failure.
+
+use netsplit_scenario::design::Objective;
+use netsplit_sim::declare::Aspect;
+
+use super::job::RunId;
+use super::report::ViolatedGuarantee;
+use crate::check::design::with_part_title;
+use crate::check::grade::Grade;
+use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_declared};
+use crate::i18n::labels::promise_outcome;
+use crate::i18n::text::translate_count;
+use crate::run::experiment::Experiment;
+
+pub(super) fn violated(experiment: &Experiment, run: &RunId) -> Vec<ViolatedGuarantee> {
+    let results = check_declared(experiment, DEFAULT_STEP_BUDGET).into_iter().filter(is_reported);
+    let describe = |result: CheckResult| {
+        let text = match result.id.split_once('.') {
+            Some((part, id)) => {
+                let outcome = promise_outcome(experiment.algorithm_at(part), id, false);
+                with_part_title(
+                    experiment,
+                    part,
+                    outcome.unwrap_or_else(|| result.sentence.trim_end_matches('.').to_owned()),
+                )
+            }
+            None => translate_count(&format!("review-found-{}", result.id.replace('_', "-")), result.number),
+        };
+        ViolatedGuarantee { id: result.id, count: result.number, text, run: run.clone() }
+    };
+    results.map(describe).collect()
+}
+
+fn is_reported(result: &CheckResult) -> bool {
+    match result.aspect() {
+        _ if Objective::is_id(&result.id) => false,
+        // That a part does not answer while it is down is the failure itself.
+        Some(Aspect::Liveness) => result.grade == Grade::Broken,
+        _ => result.grade.is_violation(),
+    }
+}
