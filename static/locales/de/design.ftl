@@ -2,6 +2,7 @@
 
 design-part-text = { $part }: { $text }
 design-undecided-output = Diese Prüfung erfasst nur die Records, die Clients senden, nicht die eines Stream-Prozessors. Kein Record eines Clients wurde bestätigt.
+design-undecided-silence = Nachdem bei { $time } eine Anfrage scheiterte, gelang über 10 s lang keine. Es wurden aber zu wenige gesendet, um festzustellen, ob die Komponente antworten konnte.
 judge-charged-once = Keine doppelten Abbuchungen
 judge-paid-shipped = Bezahltes wird versandt
 judge-fresh-cache = Kein dauerhaft veralteter Cache
@@ -15,6 +16,7 @@ outcome-fresh-cache = Kein Cache bleibt für immer veraltet
 outcome-acknowledged-kept = Keine erfolgreiche Anfrage geht verloren
     .not = Eine erfolgreiche Anfrage geht verloren
 design-shard-missing = Schritt { $step } ist geshardet, aber kein passender Schritt behandelt Shard { $shard } von { $shards }. Anfragen nach den Schlüsseln dieses Shards überspringen ihn.
+design-lost-unknown = Die Prüfung kann nicht feststellen, ob { $part } noch alle bestätigten Writes hat.
 design-lost-none = Keine Komponente hat den Write oder die Nachricht einer erfolgreichen Anfrage verloren.
 design-lost = { $count ->
     [one] Anfrage { $request } wurde dem Nutzer als erfolgreich gemeldet, aber { $part } hat sie bei { $time } verloren.

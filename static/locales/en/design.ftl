@@ -3,6 +3,7 @@
 # $text is the name of one of the part's guarantees, or a warning about its settings.
 design-part-text = { $part }: { $text }
 design-undecided-output = This check covers only the records that clients send, and not those that a stream processor writes. No client’s record has been acknowledged.
+design-undecided-silence = After a request failed at { $time }, none succeeded for more than 10 s, but too few were sent to tell whether the part could answer.
 judge-charged-once = No double charges
 judge-paid-shipped = Paid orders ship
 judge-fresh-cache = No permanently stale cache
@@ -16,6 +17,7 @@ outcome-fresh-cache = No cache stays stale forever
 outcome-acknowledged-kept = No successful request is lost
     .not = A successful request is lost
 design-shard-missing = Step { $step } is sharded, but no matching step handles shard { $shard } of { $shards }. Requests for the keys of that shard skip it.
+design-lost-unknown = The checker cannot tell whether { $part } still has every write that it acknowledged.
 design-lost-none = No part has lost the write or the message of a successful request.
 design-lost = { $count ->
     [one] The user was told that request { $request } had succeeded, but { $part } lost it at { $time }.

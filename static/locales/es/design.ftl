@@ -2,6 +2,7 @@
 
 design-part-text = { $part }: { $text }
 design-undecided-output = Esta comprobación solo abarca los registros que envían los clientes, no los que escribe un procesador de flujos. No se ha confirmado ningún registro de un cliente.
+design-undecided-silence = Tras fallar una petición en { $time }, ninguna tuvo éxito durante más de 10 s, pero se enviaron muy pocas para saber si el componente podía responder.
 judge-charged-once = Sin cobros duplicados
 judge-paid-shipped = Los pedidos pagados se envían
 judge-fresh-cache = Sin caché obsoleta para siempre
@@ -15,6 +16,7 @@ outcome-fresh-cache = Ninguna caché queda obsoleta para siempre
 outcome-acknowledged-kept = No se pierde ninguna petición exitosa
     .not = Se pierde una petición exitosa
 design-shard-missing = El paso { $step } usa shards, pero ningún paso equivalente atiende el shard { $shard } de { $shards }. Las peticiones de las claves de ese shard se lo saltan.
+design-lost-unknown = No se puede comprobar si { $part } conserva todas las escrituras que confirmó.
 design-lost-none = Ningún componente ha perdido la escritura ni el mensaje de una petición exitosa.
 design-lost = { $count ->
     [one] Se le dijo al usuario que la petición { $request } había tenido éxito, pero { $part } la perdió a los { $time }.

@@ -69,6 +69,20 @@ fn only_a_service_that_stops_reading_its_answers_excuses_a_stall_of_its_database
 }
 
 #[test]
+fn an_open_circuit_breaker_does_not_make_liveness_hold() {
+    for (outage, pause, grade) in
+        [("2s", "5s", Grade::Kept), ("20s", "5s", Grade::AssumptionBroken), ("2s", "1h", Grade::Undecided)]
+    {
+        let faults = json!([{"at": "1s", "for": outage, "kind": "crash", "node": "db"}]);
+        let mut document = writes_to_postgresql(json!({}), faults);
+        document["duration"] = json!("60s");
+        document["systems"][1]["steps"] =
+            json!([{"do": "write", "to": "db", "breaker": 3, "breaker_pause": pause}]);
+        assert_eq!(verdict(&run(&document), "db.live").grade(), grade, "{outage}, {pause}");
+    }
+}
+
+#[test]
 fn a_load_balancer_has_no_verdicts_of_its_own() {
     let mut document = json!({"duration": "2s", "systems": [
         {"name": "users", "system": "users", "calls": "lb"},

@@ -74,6 +74,7 @@ impl PartRun {
         // The monitor for lost writes needs samples, even if the design takes none.
         let options = Options { take_snapshots: design.options.take_snapshots, ..Options::FORWARD_ONLY };
         let mut experiment = Experiment::start(scenario.clone(), run, options);
+        experiment.is_part = true;
         experiment.set_memory_budget(PART_MEMORY_BUDGET);
         Self { experiment, feed, changed_from: None }
     }

@@ -74,6 +74,8 @@ pub use stepping::{Advance, MAX_EVENTS};
 pub struct Experiment {
     pub(crate) scenario: Scenario,
     pub(crate) options: Options,
+    /// Whether it replays a part of a design, whose callers decide when a request is sent.
+    pub(crate) is_part: bool,
     /// The simulation at the cursor.
     pub(crate) simulation: Box<dyn Simulation>,
     pub(crate) definition: Definition,
@@ -202,6 +204,7 @@ impl Experiment {
             capabilities: capabilities_of(&scenario),
             scenario,
             options,
+            is_part: false,
             simulation,
             definition,
             instances,
@@ -223,6 +226,7 @@ impl Experiment {
         Self {
             scenario: self.scenario.clone(),
             options: self.options,
+            is_part: self.is_part,
             simulation: self.simulation.fork(),
             node_names: self.node_names.clone(),
             instances: self.instances.clone(),
