@@ -11,7 +11,7 @@ use crate::metrics::bold;
 use crate::painter::{Align, Painter};
 use crate::picture::{NodePlace, Options, Picture};
 use crate::shape::{Color, Figure};
-use crate::snapshot::Snapshot;
+use crate::snapshot::{Snapshot, Status};
 
 const DIRECTIONS: u32 = 48;
 const TOOTH_HEIGHT: f64 = 7.0;
@@ -208,7 +208,8 @@ pub(super) fn draw_labels(painter: &mut Painter<'_>, cuts: &[Cut], picture: &Pic
     }
 }
 
-/// Returns "Majority, 3 of 5" and so on, if the partition divides a single group of peers.
+/// Returns "Majority, 3 of 5" and so on, if the partition divides a single group of peers. Crashed peers count
+/// only toward the total.
 fn side_label(painter: &Painter<'_>, side: &[u32]) -> Option<String> {
     let snapshot = painter.snapshot;
     let circles = || snapshot.scene.columns.iter().filter(|group| group.arrangement == Arrangement::Circle);
@@ -218,7 +219,9 @@ fn side_label(painter: &Painter<'_>, side: &[u32]) -> Option<String> {
     let mut peers: Vec<u32> = circles().flat_map(Group::all_nodes).collect();
     peers.retain(|id| snapshot.actor(*id).is_some_and(|actor| !actor.is_client && actor.identity == *id));
     // A Byzantine server counts once on each side that has a copy of it.
-    let identities: Vec<u32> = side.iter().filter_map(|id| Some(snapshot.actor(*id)?.identity)).collect();
+    let running =
+        side.iter().filter_map(|id| snapshot.actor(*id)).filter(|actor| actor.status != Status::Crashed);
+    let identities: Vec<u32> = running.map(|actor| actor.identity).collect();
     let count = peers.iter().filter(|peer| identities.contains(peer)).count();
     let id = match first.quorum {
         Some(quorum) if count >= quorum as usize => "scene-side-quorum",
@@ -227,6 +230,7 @@ fn side_label(painter: &Painter<'_>, side: &[u32]) -> Option<String> {
         None if count * 2 < peers.len() => "scene-side-minority",
         None => "scene-side-half",
     };
-    (is_one_group && count > 0 && count < peers.len())
+    let divides_peers = count < peers.len() && peers.iter().any(|peer| !side.contains(peer));
+    (is_one_group && count > 0 && divides_peers)
         .then(|| painter.translate(&text!(id, count = count, all = peers.len())))
 }
