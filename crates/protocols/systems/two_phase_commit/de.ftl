@@ -14,8 +14,9 @@ two-phase-commit-series-prepared = Vorbereitete Transaktionen
 two-phase-commit-series-in-doubt = Im Ungewissen
 two-phase-commit-series-waiting = Warten auf eine Sperre
 two-phase-commit-promise-linearizable = Überweisungen sind atomar, daher sieht jeder Lesezugriff dieselbe Summe.
-two-phase-commit-promise-durable = Eine bestätigte Überweisung übersteht Abstürze.
-two-phase-commit-promise-live = Anfragen werden beantwortet, solange der Koordinator und alle Teilnehmer laufen.
+two-phase-commit-promise-durable = Ein Teilnehmer vergisst durch einen Absturz nie eine committete Überweisung.
+two-phase-commit-outcome-durable = Kein Teilnehmer vergisst eine committete Überweisung
+    .not = Ein Teilnehmer vergisst eine committete Überweisung
 two-phase-commit-promise-nonblocking = Stürzt der Koordinator zwischen Prepare und Commit ab, müssen die Teilnehmer unter Umständen auf seine Rückkehr warten.
 members-two-phase-commit = Die Konten werden zu Beginn auf die Server verteilt, daher können später keine Server beitreten.
 
@@ -36,6 +37,7 @@ two-phase-alone = bricht { $txn } nach einem Timeout eigenmächtig ab, obwohl er
 invariant-one-outcome = Atomarität
 invariant-commit-kept = dauerhafte Commits
 breach-one-outcome = { $node } soll { $txn } committen und hat es schon abgebrochen
+breach-commit-forgotten = { $node } hat { $txn } committet, hat aber keinen Eintrag mehr dazu
 breach-commit-kept = { $node } soll { $txn } committen, hat aber keinen Eintrag dazu
 
 kind-acknowledge = Bestätigung
@@ -86,7 +88,11 @@ scene-two-phase-aborted = abgebrochen
 scene-two-phase-unlogged = vorher abgestürzt
 scene-two-phase-not-involved = nicht beteiligt
 scene-two-phase-contradicts = widerspricht dem Commit
-scene-two-phase-locked = Konto gesperrt
+scene-two-phase-locked =
+    { $count ->
+        [one] { $count } Konto gesperrt
+       *[other] { $count } Konten gesperrt
+    }
 scene-two-phase-locked-for = seit { $time } gesperrt
 scene-two-phase-legend-undecided = Noch nicht entschieden
 scene-two-phase-legend-in-doubt = Ja gestimmt, Entscheidung fehlt

@@ -14,8 +14,9 @@ two-phase-commit-series-prepared = Prepared transactions
 two-phase-commit-series-in-doubt = In doubt
 two-phase-commit-series-waiting = Waiting for a lock
 two-phase-commit-promise-linearizable = Transfers are atomic, so every read sees the same total.
-two-phase-commit-promise-durable = An acknowledged transfer survives crashes.
-two-phase-commit-promise-live = Requests are answered while the coordinator and all participants are up.
+two-phase-commit-promise-durable = A crash never makes a participant forget a committed transfer.
+two-phase-commit-outcome-durable = No participant forgets a committed transfer
+    .not = A participant forgets a committed transfer
 two-phase-commit-promise-nonblocking = If the coordinator crashes between prepare and commit, the participants may have to wait until it returns.
 members-two-phase-commit = The accounts are assigned to servers at the start, so servers cannot join later.
 
@@ -36,6 +37,7 @@ two-phase-alone = times out and aborts { $txn } on its own, although it voted ye
 invariant-one-outcome = atomicity
 invariant-commit-kept = durable commits
 breach-one-outcome = { $node } is told to commit { $txn }, which it has aborted
+breach-commit-forgotten = { $node } committed { $txn }, but no longer has any record of it
 breach-commit-kept = { $node } is told to commit { $txn }, but has no record of it
 
 phrase-no-open-commit = no open commit
@@ -81,7 +83,11 @@ scene-two-phase-aborted = aborted
 scene-two-phase-unlogged = crashed before deciding
 scene-two-phase-not-involved = not involved
 scene-two-phase-contradicts = contradicts the commit
-scene-two-phase-locked = account locked
+scene-two-phase-locked =
+    { $count ->
+        [one] { $count } account locked
+       *[other] { $count } accounts locked
+    }
 scene-two-phase-locked-for = locked for { $time } so far
 scene-two-phase-legend-undecided = Not decided yet
 scene-two-phase-legend-in-doubt = Voted yes, decision overdue

@@ -14,8 +14,9 @@ two-phase-commit-series-prepared = Transacciones preparadas
 two-phase-commit-series-in-doubt = En duda
 two-phase-commit-series-waiting = Esperan un lock
 two-phase-commit-promise-linearizable = Las transferencias son atómicas, así que todas las lecturas ven el mismo total.
-two-phase-commit-promise-durable = Una transferencia confirmada sobrevive a las caídas.
-two-phase-commit-promise-live = Las peticiones reciben respuesta mientras están activos el coordinador y todos los participantes.
+two-phase-commit-promise-durable = Una caída nunca hace que un participante olvide una transferencia confirmada.
+two-phase-commit-outcome-durable = Ningún participante olvida una transferencia confirmada
+    .not = Un participante olvida una transferencia confirmada
 two-phase-commit-promise-nonblocking = Si el coordinador cae entre el prepare y el commit, los participantes pueden tener que esperar a que vuelva.
 members-two-phase-commit = Las cuentas se asignan a los servidores al principio, así que no pueden unirse servidores después.
 
@@ -36,6 +37,7 @@ two-phase-alone = aborta { $txn } por su cuenta tras un timeout, aunque votó s�
 invariant-one-outcome = atomicidad
 invariant-commit-kept = commits duraderos
 breach-one-outcome = a { $node } le dicen que haga commit de { $txn }, que ya ha abortado
+breach-commit-forgotten = { $node } confirmó { $txn }, pero ya no tiene ningún registro de ella
 breach-commit-kept = { $node } debe confirmar { $txn }, pero no tiene ningún registro de ella
 
 kind-acknowledge = Confirmación
@@ -86,7 +88,11 @@ scene-two-phase-aborted = abortada
 scene-two-phase-unlogged = cayó antes de decidir
 scene-two-phase-not-involved = no participa
 scene-two-phase-contradicts = contradice el commit
-scene-two-phase-locked = cuenta bloqueada
+scene-two-phase-locked =
+    { $count ->
+        [one] { $count } cuenta bloqueada
+       *[other] { $count } cuentas bloqueadas
+    }
 scene-two-phase-locked-for = bloqueada desde hace { $time }
 scene-two-phase-legend-undecided = Aún sin decidir
 scene-two-phase-legend-in-doubt = Votó sí, falta la decisión

@@ -157,6 +157,15 @@ impl Participant {
         numbered.chain(named).map(|account| (account, self.books.balance(account))).collect()
     }
 
+    /// The accounts that its prepared transactions have locked. A read of all balances locks every account.
+    pub(super) fn locked_accounts(&self) -> Set<u64> {
+        let accounts = self.books.prepared.values().flat_map(|prepared| match prepared.task {
+            Task::Transfer { from, to, .. } => vec![from, to],
+            Task::Balances => self.balances().into_iter().map(|(account, _)| account).collect(),
+        });
+        accounts.filter(|account| self.owns(*account)).map(|account| (account, ())).collect()
+    }
+
     fn commit(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         if self.books.prepared.contains_key(&txn) {
             self.record_outcome(txn, true, ctx);
@@ -320,13 +329,10 @@ impl Role<Server> for Participant {
         }
         view.items.push(Item::Fact("two-phase-waiting", txn_names(self.waiting.keys().copied())));
         if detail == Detail::Full {
-            let is_locked = |account: &u64| {
-                let mut records = self.books.prepared.values();
-                records.any(|record| record.after.iter().any(|(changed, _)| changed == account))
-            };
+            let locked = self.locked_accounts();
             let rows = self.balances().into_iter();
             let rows = rows.map(|(account, balance)| {
-                (names::format_key(account), balance.to_string(), is_locked(&account).into())
+                (names::format_key(account), balance.to_string(), locked.contains(&account).into())
             });
             view.items.push(Item::Table("two-phase-accounts", rows.collect()));
         }

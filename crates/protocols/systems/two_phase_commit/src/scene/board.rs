@@ -81,7 +81,10 @@ fn participant_row(
     participant: &Participant,
     transaction: &Transaction,
 ) -> Row {
-    let progress = transaction.progress(participant);
+    let progress = match transaction.progress(participant) {
+        Progress::Prepared if !snapshot.context.is_up(node) => Progress::InDoubt,
+        progress => progress,
+    };
     let own_id = format!("outcome-{}", snapshot.context.name(node));
     let is_violated = transaction.is_violated_by(participant);
     let outcome = match progress {
@@ -94,14 +97,15 @@ fn participant_row(
             Some(tinted(text!("scene-two-phase-aborted"), Tone::Normal).id("outcomes"))
         }
     };
-    let is_locked = matches!(progress, Progress::Prepared | Progress::InDoubt);
+    let locked = participant.locked_accounts().len();
+    let is_locked = locked > 0 && matches!(progress, Progress::Prepared | Progress::InDoubt);
     let note = match participant.recent.0.prepared {
         _ if is_violated => Note::new(text!("scene-two-phase-contradicts"), Tone::Bad),
         Some((id, since)) if id == transaction.id && progress == Progress::InDoubt => {
             let time = duration(snapshot.context.status(node).elapsed.saturating_sub(since));
             Note::new(text!("scene-two-phase-locked-for", time = time), Tone::Warning)
         }
-        _ if is_locked => Note::new(text!("scene-two-phase-locked"), Tone::Waiting),
+        _ if is_locked => Note::new(text!("scene-two-phase-locked", count = locked), Tone::Waiting),
         _ => Note::default(),
     };
     let cells = [vote(participant, transaction, progress), outcome, balance(participant, transaction.task)];

@@ -44,6 +44,14 @@ struct Snapshot<'a> {
     context: &'a SceneContext<'a>,
 }
 
+impl Snapshot<'_> {
+    /// Returns the oldest transaction that a participant is in doubt about. If it has crashed, that is any prepared one.
+    fn oldest_in_doubt(&self, node: u32, participant: &Participant) -> Option<Txn> {
+        let prepared = participant.books.prepared.keys().next().filter(|_| !self.context.is_up(node));
+        participant.doubt.keys().next().or(prepared).copied()
+    }
+}
+
 /// Builds the scene.
 pub(super) fn build(
     servers: &[(usize, &Server)],
@@ -136,9 +144,9 @@ fn client_state(client: &Client) -> Option<Note> {
 
 fn counters(snapshot: &Snapshot<'_>) -> Vec<Counter> {
     let participants = || snapshot.participants.iter().map(|(_, participant)| *participant);
-    let in_doubt = participants().filter(|participant| !participant.doubt.is_empty()).count();
-    let prepared = participants().flat_map(|participant| participant.books.prepared.values());
-    let locked = prepared.map(|prepared| prepared.after.len() as u64).sum();
+    let in_doubt =
+        snapshot.participants.iter().filter_map(|(node, it)| snapshot.oldest_in_doubt(*node, it)).count();
+    let locked = participants().map(|participant| participant.locked_accounts().len() as u64).sum();
     let accounts = participants().next().map_or(0, |participant| participant.accounts);
     let initial = accounts * INITIAL_BALANCE;
     let total = initial.saturating_add_signed(participants().map(|it| net_change(snapshot, it)).sum());

@@ -49,8 +49,8 @@ impl Transaction {
                 participant.torn == Some((id, true)) || coordinator.ledger.committed.contains_key(&id);
             was_committed.then_some((id, task))
         });
-        let blocked = participants.clone().filter_map(|participant| {
-            let id = *participant.doubt.keys().next()?;
+        let blocked = snapshot.participants.iter().filter_map(|(node, participant)| {
+            let id = snapshot.oldest_in_doubt(*node, participant)?;
             Some((id, participant.books.prepared.get(&id)?.task))
         });
         let open = coordinator.active.values().map(|open| (open.txn, open.task));
