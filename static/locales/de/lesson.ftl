@@ -59,7 +59,6 @@ lesson-heal = Beheben
 lesson-later = Das ist in diesem Schritt nicht erlaubt.
 lesson-select-node = Wähle einen Knoten im Bild. In diesem Schritt erlaubt: { $faults }.
 lesson-select-part = Wähle eine Komponente auf der Karte. In diesem Schritt erlaubt: { $faults }.
-lesson-select-link = Wähle eine Verbindung oder einen Knoten auf der Karte. In diesem Schritt erlaubt: { $faults }.
 lesson-select-client = Wähle einen Client auf der Karte. In diesem Schritt erlaubt: { $faults }.
 lesson-select-message = Halte an und wähle eine Nachricht auf der Karte. In diesem Schritt erlaubt: { $faults }.
 lesson-select-target = Wähle das Ziel der Störung auf der Karte. In diesem Schritt erlaubt: { $faults }.

@@ -59,7 +59,6 @@ lesson-heal = Heal
 lesson-later = This step does not allow that.
 lesson-select-node = Select a node in the picture. This step allows: { $faults }.
 lesson-select-part = Select a part on the map. This step allows: { $faults }.
-lesson-select-link = Select a link or a node on the map. This step allows: { $faults }.
 lesson-select-client = Select a client on the map. This step allows: { $faults }.
 lesson-select-message = Pause, and select a message on the map. This step allows: { $faults }.
 lesson-select-target = Select the fault's target on the map. This step allows: { $faults }.

@@ -59,7 +59,6 @@ lesson-heal = Reparar
 lesson-later = Este paso no lo permite.
 lesson-select-node = Selecciona un nodo en la imagen. Este paso permite: { $faults }.
 lesson-select-part = Selecciona un componente en el mapa. Este paso permite: { $faults }.
-lesson-select-link = Selecciona un enlace o un nodo en el mapa. Este paso permite: { $faults }.
 lesson-select-client = Selecciona un cliente en el mapa. Este paso permite: { $faults }.
 lesson-select-message = Pausa y selecciona un mensaje en el mapa. Este paso permite: { $faults }.
 lesson-select-target = Selecciona el objetivo del fallo en el mapa. Este paso permite: { $faults }.

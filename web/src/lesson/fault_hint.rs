@@ -44,17 +44,11 @@ pub fn fault_hint(run: &Run, ui: &Ui, active: &ActiveLesson) -> Option<El> {
         let own_id = match target {
             TargetKind::None => "lesson-select-client",
             TargetKind::Message => "lesson-select-message",
-            TargetKind::Link => "lesson-select-link",
+            // An idle link is not drawn, but a node's menu also offers the faults of its links.
             _ if !run.screen_layout.node_groups.is_empty() => "lesson-select-part",
             _ => "lesson-select-node",
         };
-        message_id = match (message_id, own_id) {
-            _ if labels.is_empty() || message_id == own_id => own_id,
-            ("lesson-select-node", "lesson-select-link") | ("lesson-select-link", "lesson-select-node") => {
-                "lesson-select-link"
-            }
-            _ => "lesson-select-target",
-        };
+        message_id = if labels.is_empty() || message_id == own_id { own_id } else { "lesson-select-target" };
         labels.push(label);
     }
     if labels.len() > MAX_LISTED {
