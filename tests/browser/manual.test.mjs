@@ -51,6 +51,13 @@ slowTest("without JavaScript, the sidebar leads to a system's guarantees and set
   await page.getByRole('row', { name: /replica\.lag\.time\.max\.ms/ }).first().waitFor();
 });
 
+slowTest('"Open in netsplit" names the system before the page has handled any input', async () => {
+  const { page } = await open('systems/kafka/');
+  const link = cluster(page).getByRole('link', { name: 'Open in netsplit' });
+  await page.goto(await link.evaluate(({ href }) => href));
+  await page.locator('.tool-row [data-setting=acks]').waitFor();
+});
+
 test('the live cluster takes a setting and a crash, and follows the theme', async () => {
   const { page, errors } = await open('systems/kafka/', { colorScheme: 'light' });
   await cluster(page).locator('[data-setting=acks]').click();

@@ -4,6 +4,7 @@ use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::{Duration, Fault, Target};
 use yew::prelude::*;
 
+use crate::browser;
 use crate::lesson::entry::position_label;
 use crate::lesson::store;
 use crate::loading::parts::once_loaded;
@@ -16,6 +17,17 @@ use crate::setup::chips::setting_chips;
 use crate::shell::model::{Drawer, ShellMsg, Ui};
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
+
+/// Returns a link to the run that the embed's URL names, without its display options. A busy page follows this link,
+/// because it handles the request for a newer one only after the click.
+fn initial_link() -> String {
+    let suffix = browser::url_suffix();
+    let mut parameters = suffix.trim_start_matches('?').rsplit(['&', '#']);
+    let names_run = |it: &&str| {
+        ["s=", "scenario=", "src=", "workload=", "exercise="].iter().any(|name| it.starts_with(name))
+    };
+    ["./#", parameters.find(names_run).unwrap_or_default()].concat()
+}
 
 /// Builds the header with the title, the drawer buttons and the link to the full app.
 pub fn embed_header(run: &Run, ui: &Ui, actions: Option<El>, dispatch: &Callback<Msg>) -> El {
@@ -44,7 +56,7 @@ pub fn embed_header(run: &Run, ui: &Ui, actions: Option<El>, dispatch: &Callback
     };
     let external_link = el("a")
         .class("btn sm away")
-        .attr("href", "./")
+        .attr("href", initial_link())
         .attr("target", "_blank")
         .attr("rel", "noopener")
         .emit_on_click(dispatch, ShellMsg::RefreshExternalLink)
