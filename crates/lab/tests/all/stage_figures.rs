@@ -1,0 +1,156 @@
+//! The figures in one picture agree with each other, and a crash does not make them look better.
+
+use netsplit_lab::Experiment;
+use netsplit_lab::i18n::numbers::format_time;
+use netsplit_lab::scenario::to_value;
+use netsplit_lab::stage::{Options, Picture, Snapshot, describe_board};
+use netsplit_sim::scene::{self, Board, Fill, Tone};
+use netsplit_sim::time::MILLISECOND;
+use netsplit_testkit::stories::story;
+use netsplit_testkit::{documents, sample};
+use serde_json::{Value, json};
+
+fn snapshot_at(experiment: &mut Experiment, millis: u64, board: &str) -> Snapshot {
+    documents::advance(experiment, millis * MILLISECOND);
+    experiment.stage_snapshot(&experiment.frame(), Some(board), &[])
+}
+
+/// Returns the value of a counter, with its unit.
+#[track_caller]
+fn counter(snapshot: &Snapshot, label: &str) -> String {
+    let counter = snapshot.scene.counters.iter().find(|it| snapshot.text(&it.label) == label).expect(label);
+    format!("{} {}", snapshot.text(&counter.value), snapshot.text(&counter.unit)).trim_end().to_owned()
+}
+
+/// Returns the pictures just before and just after all servers crash.
+fn around_crash(mut document: Value, millis: u64, board: &str) -> [Snapshot; 2] {
+    let nodes = documents::open(&document).frame().nodes;
+    let servers: Vec<_> =
+        nodes.iter().filter(|it| !it.client && it.is_present()).map(|it| &it.name).collect();
+    let mut faults = document["faults"].as_array().cloned().unwrap_or_default();
+    faults.push(json!({"at": format!("{}ns", millis * MILLISECOND + 1), "kind": "crash", "nodes": servers}));
+    document["faults"] = faults.into();
+    let mut experiment = documents::open(&document);
+    [millis, millis + 1].map(|millis| snapshot_at(&mut experiment, millis, board))
+}
+
+fn single_leader(faults: &Value) -> Experiment {
+    documents::open(&json!({
+        "duration": "12s", "system": {"algorithm": "single_leader", "nodes": 3},
+        "workload": {"clients": 3, "think": "100ms", "read_share": 0}, "faults": faults,
+    }))
+}
+
+#[test]
+fn the_writes_of_a_crashed_leader_are_at_risk_until_they_are_lost_or_copied() {
+    for (downtime, is_lost) in [("10s", true), ("500ms", false)] {
+        let cut = |link| json!({"at": "800ms", "for": "600ms", "kind": "cut", "link": link});
+        let crash = json!({"at": "1200ms", "for": downtime, "kind": "crash", "node": "n1", "host": true});
+        let mut experiment = single_leader(&json!([cut("n1<>n2"), cut("n1<>n3"), crash]));
+        let [before, down, later] = [1199, 1500, 7000].map(|at| snapshot_at(&mut experiment, at, "logs"));
+        let at_risk = counter(&before, "Writes at risk");
+        assert_ne!(at_risk, "0");
+        assert_eq!(counter(&down, "Writes at risk"), at_risk);
+        assert_eq!(counter(&later, "Writes at risk"), "0");
+        assert_eq!(counter(&later, "Writes lost"), if is_lost { &at_risk } else { "0" });
+    }
+}
+
+#[test]
+fn the_board_and_the_counters_have_one_number_of_lost_writes() {
+    let groups = json!([["n1", "c1", "c2"], ["n2", "n3", "c3"]]);
+    let mut experiment = single_leader(&json!([
+        {"at": "1s", "for": "6s", "kind": "partition", "groups": groups},
+        {"at": "3s", "kind": "one_way", "link": "n1>c1"},
+    ]));
+    let [split, healed] = [6900, 11_000].map(|at| snapshot_at(&mut experiment, at, "logs"));
+    assert_eq!(counter(&split, "Writes at risk"), counter(&split, "Writes being lost"));
+    let board = describe_board(&healed).join("\n");
+    assert!(board.contains(&format!("{} lost, and", counter(&healed, "Writes lost"))), "{board}");
+}
+
+#[test]
+fn a_crashed_node_does_not_make_a_majority() {
+    let mut experiment = single_leader(&json!([
+        {"at": "100ms", "kind": "crash", "node": "n1"},
+        {"at": "200ms", "kind": "partition", "groups": [["n2"]]},
+    ]));
+    let snapshot = snapshot_at(&mut experiment, 300, "logs");
+    let map = format!("{:?}", Picture::new(&snapshot, &Options::new(1200.0, 800.0)).map);
+    assert!(map.contains("Minority, 1 of 3") && !map.contains("Majority"));
+}
+
+#[test]
+fn a_crash_does_not_move_the_commit_point_back() {
+    for algorithm in ["raft", "rabbitmq", "mongodb", "zookeeper", "chain"] {
+        let document =
+            json!({"duration": "5s", "system": {"algorithm": algorithm}, "workload": {"think": "100ms"}});
+        let [before, after] =
+            around_crash(document, 3000, "logs").map(|snapshot| match snapshot.scene.board {
+                Some(Board::Logs(board)) => board.markers,
+                _ => panic!("{algorithm} has no logs"),
+            });
+        assert!(!before.is_empty(), "{algorithm}");
+        assert_eq!(before, after, "{algorithm}");
+    }
+}
+
+#[test]
+fn a_crash_does_not_reset_a_count_of_past_problems() {
+    for (id, label) in sample([
+        ("late-client-check", "Late writes accepted"),
+        ("late-client-fencing", "Old tokens rejected"),
+        ("cassandra-fast-clock", "Writes discarded"),
+        ("cassandra-dead-rise", "Zombie copies"),
+        ("kubernetes-singleton", "Stale writes"),
+        ("duel-with-pause", "Ballots rejected"),
+        ("ping-before-sent", "Received before sent"),
+    ]) {
+        let story = story(id);
+        let pictures = around_crash(to_value(&story), story.duration.0 / MILLISECOND - 2, "versions");
+        let [before, after] = pictures.map(|snapshot| counter(&snapshot, label));
+        assert!(before != "0" && before == after, "{id}: {before}, then {after}");
+    }
+}
+
+#[test]
+fn crashed_replicas_do_not_count_as_up_to_date() {
+    for id in ["cassandra-insert-read", "dynamo-hint", "quorum-overlap", "replica-catches-up"] {
+        let [_, after] = around_crash(to_value(&story(id)), 1500, "versions");
+        assert_eq!(counter(&after, "Replicas up to date"), "0 of 3, 3 down", "{id}");
+        assert_eq!(after.scene.counters[0].tone, Tone::Warning, "{id}");
+    }
+}
+
+#[test]
+fn a_blocked_read_locks_every_account_even_on_a_crashed_participant() {
+    let document = json!({
+        "duration": "3s", "system": {"algorithm": "two_phase_commit", "nodes": 3},
+        "network": {"latency": "50ms"},
+        "workload": {"clients": 1, "keys": 4, "read_share": 1, "think": "1ms"},
+        "faults": [{"at": "0s", "kind": "latency", "link": "n2>n1", "add": "5s"}],
+    });
+    let [before, after] = around_crash(document, 200, "views");
+    assert_eq!([&before, &after].map(|it| counter(it, "Accounts locked")), ["4", "4"]);
+    assert_eq!(counter(&after, "Participants in doubt"), "2");
+    assert!(describe_board(&after).join("\n").contains("2 accounts locked"));
+}
+
+#[test]
+fn the_keys_on_the_cache_board_are_typical_of_the_traffic() {
+    let mut experiment = documents::open_scenario(&story("fifth-cache-server"));
+    for millis in [9000, 13_000] {
+        let snapshot = snapshot_at(&mut experiment, millis, "key_space");
+        let Some(Board::KeySpace(board)) = &snapshot.scene.board else { panic!("no keys") };
+        let keys = &board.rows.last().expect("a row").spans;
+        let cached = 100 * keys.iter().filter(|key| key.fill != Fill::Lost).count() / keys.len();
+        let hit_rate = counter(&snapshot, "Hit rate").split('%').next().and_then(|it| it.parse().ok());
+        assert!(cached.abs_diff(hit_rate.expect("a percentage")) <= 10, "{cached} and {hit_rate:?}");
+    }
+}
+
+#[test]
+fn a_picture_and_a_sentence_give_an_instant_the_same_time() {
+    let instant = 2_799_900_000;
+    assert_eq!(scene::time(instant).replace(scene::DECIMAL_MARK, "."), format_time(instant));
+}
