@@ -102,6 +102,9 @@ pub(super) fn grade(tester: &Tester, submission: &Unpacked, main: Option<&str>) 
     candidates.sort_by_cached_key(|candidate| {
         let Candidate { passed_count, status, path, code_bytes, is_starter, .. } = candidate;
         (
+            *status != Status::Passed,
+            // A file that this computer could not test might have beaten the rest.
+            *status != Status::NotGraded,
             Reverse(*passed_count),
             *status == Status::Unreadable,
             is_plain_text(path),

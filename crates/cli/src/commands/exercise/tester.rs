@@ -24,6 +24,8 @@ pub(super) enum Status {
     CouldNotRun,
     /// There is no program.
     Unreadable,
+    /// This computer could not test the program.
+    NotGraded,
 }
 
 impl Status {
@@ -33,6 +35,7 @@ impl Status {
             Self::Failed => "failed",
             Self::CouldNotRun => "could_not_run",
             Self::Unreadable => "unreadable",
+            Self::NotGraded => "not_graded",
         }
     }
 }
@@ -61,7 +64,7 @@ impl Outcome {
     }
 }
 
-/// The reason why no run of a file took place.
+/// The reason why a file has no results.
 pub(super) struct Rejection {
     pub status: Status,
     pub reason: String,
@@ -110,7 +113,11 @@ impl Tester {
         let spawn = || {
             self.with_progress(shows_progress, |progress| self.spawn(processes, file, progress)).map_err(
                 |failure| Rejection {
-                    status: Status::CouldNotRun,
+                    status: if matches!(failure, Failure::Host(_)) {
+                        Status::NotGraded
+                    } else {
+                        Status::CouldNotRun
+                    },
                     reason: failure.into_message().unwrap_or_default(),
                 },
             )
@@ -127,6 +134,7 @@ impl Tester {
             Ok(outcome) => {
                 outcome.goals.into_iter().find_map(|goal| Some(goal.failure?.text)).unwrap_or_default()
             }
+            Err(rejection) if rejection.status == Status::NotGraded => return Err(rejection),
             Err(rejection) => rejection.reason,
         };
         Ok(Outcome {
@@ -155,6 +163,9 @@ impl Tester {
             let evaluate_run = |run: &Run| Some(progress.track_seed(|_| evaluate(&run.scenario(&code))));
             self.exercise.runs.par_iter().map(evaluate_run).collect()
         });
+        if let Some(failure) = results.iter().flatten().find_map(RunResult::host_failure) {
+            return Err(Rejection { status: Status::NotGraded, reason: failure.text.clone() });
+        }
         Ok(self.outcome(&results, Replay::Code(code)))
     }
 
@@ -163,9 +174,10 @@ impl Tester {
         let (mut results, mut files, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
         for (index, run) in self.exercise.runs.iter().enumerate() {
             let run_folder = folder.path().join(index.to_string());
-            let (result, recording, run_warnings) =
+            let (result, recording, mut run_warnings) =
                 progress.track_seed(|_| processes.evaluate(&executable, run, &run_folder))?;
             files.push(recording);
+            run_warnings.retain(|warning| !warnings.contains(warning));
             warnings.extend(run_warnings);
             if index == 0 && result.could_not_run() {
                 // The other runs would each wait for the same timeout.

@@ -6,7 +6,7 @@ use std::path::Path;
 use netsplit_lab::Experiment;
 use netsplit_lab::check::code::{CodeResults, Quantiles, Validity};
 use netsplit_lab::i18n::numbers::{format_duration, format_time};
-use netsplit_lab::present::code::CodeCrash;
+use netsplit_lab::present::code::{CodeCrash, CrashKind};
 use netsplit_lab::run::code::recording;
 use serde::Serialize;
 
@@ -65,6 +65,9 @@ impl Report {
                 "this scenario runs one of netsplit's own systems. Use `netsplit run` instead.",
             )
         })?;
+        if let Some(crash) = experiment.crashes().into_iter().find(|crash| crash.kind == CrashKind::Host) {
+            return Err(Failure::Host(crash.message));
+        }
         let scenario = experiment.document();
         let node_errors: Vec<NodeError> = experiment.crashes().into_iter().map(NodeError::from).collect();
         let warnings = [

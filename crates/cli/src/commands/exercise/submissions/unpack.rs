@@ -3,7 +3,7 @@
 //! Only regular files and folders are created, so no path can lead out of that folder through a link.
 
 use std::fs::{self, File};
-use std::io::{self, ErrorKind};
+use std::io;
 use std::path::{Path, PathBuf};
 
 use tempfile::TempDir;
@@ -12,6 +12,7 @@ use super::entries::Entry;
 use super::names::{is_auxiliary, original_name};
 use crate::commands::maelstrom::languages;
 use crate::commands::maelstrom::program::has_extension;
+use crate::failure::is_out_of_resources;
 use crate::{Failure, interrupt};
 
 /// The limits for one submission, including everything in its archives.
@@ -33,7 +34,7 @@ pub(crate) fn scratch_folder() -> Result<TempDir, Failure> {
 }
 
 fn scratch_failure(error: io::Error) -> Failure {
-    Failure::with_context("cannot write to the temporary folder", error)
+    Failure::Host(format!("cannot write to the temporary folder: {error}"))
 }
 
 /// A temporary copy of a submission, in which each archive has become a folder of the same name.
@@ -68,7 +69,7 @@ impl Unpacked {
         message.replace(&*self.root.join("").to_string_lossy(), "")
     }
 
-    /// Fails only if the disk is full, which must not lower a student's grade.
+    /// Fails only if this computer runs out of a resource, which must not lower a student's grade.
     fn add_all(&mut self, entries: &[Entry], parent: &[String], archive_depth: usize) -> io::Result<()> {
         let mut files: Vec<&Entry> = entries.iter().filter(|entry| !entry.is_folder()).collect();
         // Source code comes first, so that dependencies, logs and videos cannot crowd it out.
@@ -83,9 +84,7 @@ impl Unpacked {
             }
             let path = [parent, &file.path].concat();
             match self.add(file, &path, archive_depth) {
-                Err(error) if matches!(error.kind(), ErrorKind::StorageFull | ErrorKind::QuotaExceeded) => {
-                    return Err(error);
-                }
+                Err(error) if is_out_of_resources(&error) => return Err(error),
                 Err(error) if is_own(&path) => self.problems.push(format!("{}: {error}", path.join("/"))),
                 _ => {}
             }
