@@ -33,6 +33,8 @@ const CHECK_INTERVAL: Duration = Duration::from_millis(20);
 const MAX_STEP: Duration = Duration::from_millis(100);
 /// The delay in handling output above which the report warns about its latencies.
 const MAX_LAG: Duration = Duration::from_millis(500);
+const FSYNC_WARNING: &str = "A missing fsync was not tested. A simulated power failure kills a real process, but does \
+    not erase the writes that it has not synced.";
 
 /// Runs executables, one run at a time.
 pub(crate) struct Runner {
@@ -186,7 +188,7 @@ impl Session<'_> {
     fn start(&mut self, node: usize) -> Result<(), Failure> {
         self.kill(node);
         let name = self.run.node_name(node);
-        let file_error = |error| Failure::with_context(self.folder.display(), error);
+        let file_error = |error| Failure::from_io(self.folder.display(), &error);
         let data_folder =
             std::path::absolute(self.folder.join("node-data").join(name)).map_err(file_error)?;
         let log_folder = self.folder.join("node-logs");
@@ -214,6 +216,9 @@ impl Session<'_> {
 
     fn finish(mut self) -> Result<Recorded, Failure> {
         (0..self.processes.len()).for_each(|node| self.kill(node));
+        if self.run.has_power_failure() {
+            self.warnings.push(FSYNC_WARNING.to_owned());
+        }
         if self.max_lag > MAX_LAG && !self.run.has_failed() {
             self.warnings.push(format!(
                 "This machine could not keep up with the nodes, which delayed messages by up to {} ms. Try a lower --rate.",
