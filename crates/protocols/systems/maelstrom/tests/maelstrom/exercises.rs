@@ -1,11 +1,14 @@
 //! The built-in exercises accept correct code, and reject wrong code for the right reason.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use netsplit_lab::Experiment;
 use netsplit_lab::run::code::{TestPlan, Workload};
-use netsplit_lab::teach::exercise::{Evaluation, Exercise, GoalStatus, Library, Run, evaluate};
+use netsplit_lab::teach::exercise::{Evaluation, Exercise, Goal, GoalStatus, Library, Run, evaluate};
 use netsplit_scenario::{Code, Duration};
 use netsplit_system_maelstrom::Service;
-use serde_json::Value;
+use netsplit_testkit::sample;
+use serde_json::{Value, from_value};
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 
@@ -21,14 +24,47 @@ fn exercise(id: &str) -> Exercise {
     library().exercise(id).expect("a built-in exercise").clone()
 }
 
-fn read(folder: &str, id: &str) -> String {
-    std::fs::read_to_string(format!("{ROOT}/crates/lab/tests/exercises/{folder}/{id}.js")).unwrap()
+fn read(file: &str) -> String {
+    std::fs::read_to_string(format!("{ROOT}/crates/lab/tests/exercises/{file}")).expect(file)
 }
 
-fn solution_with(id: &str, old: &str, new: &str) -> String {
-    let solution = read("solutions", id);
-    assert!(solution.contains(old), "the solution of {id} no longer contains {old}");
-    solution.replace(old, new)
+fn solution(id: &str) -> String {
+    read(&format!("solutions/{id}.js"))
+}
+
+/// An entry of `variants/ID.json`: a solution with one mistake, or a correct one in another style.
+struct Variant {
+    name: String,
+    /// The entry's `file`, by default the reference solution, with each pair in `replace` applied.
+    source: String,
+    /// The numbers of the hints that warn about the mistake, counted from 1.
+    hints: Vec<usize>,
+    /// A failure's id or "passed" for each goal to run. If this is empty, every goal must pass.
+    goals: BTreeMap<String, String>,
+}
+
+impl Variant {
+    fn all_of(id: &str) -> Vec<Self> {
+        let entries: Vec<Value> = serde_json::from_str(&read(&format!("variants/{id}.json"))).unwrap();
+        entries.iter().map(|entry| Self::new(id, entry)).collect()
+    }
+
+    fn new(id: &str, entry: &Value) -> Self {
+        let name = format!("{id}, {}", entry["name"]);
+        let mut source = entry["file"].as_str().map_or_else(|| solution(id), read);
+        let patches: Option<Vec<(String, String)>> = from_value(entry["replace"].clone()).unwrap();
+        for (old, new) in patches.unwrap_or_default() {
+            assert!(source.contains(&old), "{name}: the code no longer contains {old}");
+            source = source.replace(&old, &new);
+        }
+        let hints: Option<_> = from_value(entry["hints"].clone()).unwrap();
+        let goals: Option<_> = from_value(entry["goals"].clone()).unwrap();
+        Self { name, source, hints: hints.unwrap_or_default(), goals: goals.unwrap_or_default() }
+    }
+
+    fn fails(&self, goal: &Goal) -> bool {
+        self.goals.get(&goal.id).is_some_and(|expected| expected != "passed")
+    }
 }
 
 /// Runs as much as it takes to decide one goal. `expected` is a failure's id, or "passed".
@@ -59,93 +95,74 @@ fn assert_every_goal(exercise: &Exercise, source: &str, expected: GoalStatus) {
     }
 }
 
-/// Checks that the solution passes, and that the starter and the mistake fail with the given `(goal, failure)`.
+/// Checks that the solution passes, that the starter fails `goal` with `failure`, and that the variants get their results.
 #[track_caller]
-fn check(id: &str, starter: (&str, &str), mistake: (&str, &str)) {
-    assert_every_goal(&exercise(id), &read("solutions", id), GoalStatus::Passed);
-    assert_goal(id, &exercise(id).starter, starter.0, starter.1);
-    assert_goal(id, &read("mistakes", id), mistake.0, mistake.1);
+fn check(id: &str, goal: &str, failure: &str) {
+    let exercise = exercise(id);
+    assert_every_goal(&exercise, &solution(id), GoalStatus::Passed);
+    assert_goal(id, &exercise.starter, goal, failure);
+    for variant in sample(Variant::all_of(id)) {
+        println!("Checking {}", variant.name);
+        if variant.goals.is_empty() {
+            assert_every_goal(&exercise, &variant.source, GoalStatus::Passed);
+        }
+        for (goal, expected) in &variant.goals {
+            assert_goal(id, &variant.source, goal, expected);
+        }
+    }
+}
+
+#[test]
+fn every_hint_and_goal_has_a_mistake() {
+    for Exercise { id, hints, goals, .. } in library().exercises {
+        let mut mistakes = Variant::all_of(&id);
+        mistakes.retain(|variant| goals.iter().any(|goal| variant.fails(goal)));
+        for goal in &goals {
+            assert!(mistakes.iter().any(|mistake| mistake.fails(goal)), "{id}: no mistake fails {}", goal.id);
+        }
+        let covered: BTreeSet<usize> = mistakes.into_iter().flat_map(|mistake| mistake.hints).collect();
+        assert_eq!(covered, BTreeSet::from_iter(1..=hints.len()), "{id}: the hints that have a mistake");
+    }
 }
 
 #[test]
 fn echo() {
-    check("echo", ("echoes", "wrong_echo"), ("echoes", "wrong_echo"));
+    check("echo", "echoes", "wrong_echo");
 }
 
 #[test]
 fn unique_ids() {
-    check("unique-ids", ("unique", "duplicate_id"), ("power", "duplicate_id"));
-    assert_goal("unique-ids", &read("mistakes", "unique-ids"), "restart", "passed");
-    assert_goal("unique-ids", &solution_with("unique-ids", "-${incarnation}", ""), "restart", "duplicate_id");
+    check("unique-ids", "unique", "duplicate_id");
 }
 
 #[test]
 fn broadcast() {
-    check("broadcast", ("spreads", "lost_value"), ("partition", "lost_value"));
-    assert_goal("broadcast", &read("mistakes", "broadcast"), "spreads", "passed");
-    assert_goal("broadcast", &read("mistakes", "broadcast"), "loss", "lost_value");
+    check("broadcast", "spreads", "lost_value");
 }
 
 #[test]
 fn efficient_broadcast() {
-    let id = "efficient-broadcast";
-    check(id, ("median-latency", "missed_mark"), ("messages", "missed_mark"));
-    assert_goal(
-        id,
-        &solution_with(id, "() => deliver(neighbor, value)", "() => {}"),
-        "partition",
-        "lost_value",
-    );
+    check("efficient-broadcast", "median-latency", "missed_mark");
 }
 
 #[test]
 fn counter() {
-    check("counter", ("partition", "wrong_count"), ("loss", "wrong_count"));
-    assert_goal("counter", &solution_with("counter", "await node.disk.sync();", ""), "power", "wrong_count");
+    check("counter", "partition", "wrong_count");
 }
 
 #[test]
 fn log() {
-    check("log", ("concurrent", "duplicate_offset"), ("concurrent", "duplicate_offset"));
-    assert_goal("log", &read("mistakes", "log"), "single", "passed");
-    assert_goal("log", &solution_with("log", "[...log.entries()]", "[]"), "single", "lost_record");
+    check("log", "concurrent", "duplicate_offset");
 }
 
 #[test]
 fn transactions() {
-    let id = "transactions";
-    check(id, ("serializable", "anomaly"), ("serializable", "anomaly"));
-    assert_goal(id, &read("mistakes", id), "single", "passed");
-    let aborts = solution_with(id, "await node.sleep(Math.random() * 50)", "throw new RpcError(30)");
-    assert_goal(id, &aborts, "serializable", "passed");
-    assert_goal(id, &aborts, "commits", "missed_mark");
-    assert_goal(
-        id,
-        &solution_with(id, "await readDatabase()", "isReadOnly ? {} : await readDatabase()"),
-        "single",
-        "anomaly",
-    );
+    check("transactions", "serializable", "anomaly");
 }
 
 #[test]
 fn raft() {
-    check("raft", ("failover", "no_success"), ("partition", "not_linearizable"));
-    assert_goal("raft", &read("mistakes", "raft"), "linearizable", "passed");
-}
-
-#[test]
-fn raft_catches_the_usual_bugs() {
-    let local_read =
-        r#"return type === "read" ? node.reply(message, apply(message.body)) : propose(message)"#;
-    let bugs = [
-        ("return propose(message)", local_read, "partition"),
-        ("isMajority(copies) && ", "", "partition"),
-        ("node.disk.sync()", "Promise.resolve()", "power"),
-    ];
-    let count = if is_soak() { bugs.len() } else { 1 };
-    for (old, new, goal) in &bugs[..count] {
-        assert_goal("raft", &solution_with("raft", old, new), goal, "not_linearizable");
-    }
+    check("raft", "failover", "no_success");
 }
 
 #[test]
@@ -180,7 +197,7 @@ fn a_run_has_a_budget_of_events_and_computation() {
         ("setInterval(() => {}, 1);", "too_many_events"),
         ("setInterval(() => { for (let i = 0; i < 1e4; i++); }, 5);", "too_slow"),
     ] {
-        let mut scenario = echo.runs[0].scenario(&Code::single(&(read("solutions", "echo") + timer)));
+        let mut scenario = echo.runs[0].scenario(&Code::single(&(solution("echo") + timer)));
         scenario.system.nodes = Some(1);
         scenario.duration = Duration::from_millis(500);
         scenario.workload.stop = Some(scenario.duration);
@@ -190,7 +207,7 @@ fn a_run_has_a_budget_of_events_and_computation() {
 
 #[test]
 fn a_result_does_not_depend_on_slices_and_survives_serialization() {
-    for source in [&read("solutions", "counter"), "node.on('add', () => missing());"] {
+    for source in [&solution("counter"), "node.on('add', () => missing());"] {
         let scenario = exercise("counter").runs[0].scenario(&Code::single(source));
         let mut evaluation = Evaluation::new(&scenario);
         let sliced = std::iter::repeat_with(|| evaluation.step(7)).flatten().next().unwrap();
