@@ -9,6 +9,7 @@
 
 mod inspect;
 mod label;
+mod reachability;
 mod routing;
 mod selection;
 mod slot_map;
@@ -120,6 +121,8 @@ struct OptionalState {
     lock: Option<u64>,
     /// The number of times that the client has moved its reads to another follower.
     read_failovers: u32,
+    /// The time until which reads avoid each silent server, by node number.
+    silent_until: Map<u32, Nanos>,
 }
 
 /// A client that runs its share of the workload.
@@ -189,6 +192,12 @@ impl Client {
             unknown_count: 0,
             latest_result: None,
         }
+    }
+
+    /// Returns the configuration that all clients share.
+    #[must_use]
+    pub fn config(&self) -> &ClientConfig {
+        &self.config
     }
 
     /// Returns the numbers of `(successful, unsuccessful)` operations since the client started. An unknown
@@ -423,6 +432,7 @@ impl Client {
 
     /// Sends the current attempt to its target.
     fn send(&mut self, number: u64, ctx: &mut ClientCtx<'_>) {
+        let session = self.unreachable_servers(ctx).unwrap_or(self.session);
         let Some(pending) = self.pending.get_mut(number) else { return };
         pending.phase = Phase::AwaitingReply;
         if self.config.waits_for_ready && ctx.is_refused_by(pending.target) {
@@ -438,10 +448,10 @@ impl Client {
             operation: pending.operation,
             attempt: pending.attempt,
             work: pending.query_time.unwrap_or_else(|| generator::work_draw(number, pending.attempt, ctx)),
-            // This field carries the timestamp, the marker or the session token; see `Request::session`.
+            // The meaning of this field depends on the system; see `Request::session`.
             session: match pending.timestamp {
                 0 if pending.asking => ASKING,
-                0 => self.session,
+                0 => session,
                 timestamp => timestamp,
             },
             patience: if sends_timeout { timeout } else { 0 },
@@ -478,6 +488,7 @@ impl Client {
 
     fn handle_reply(&mut self, from: NodeId, reply: Reply, ctx: &mut ClientCtx<'_>) {
         self.session = self.session.max(reply.session);
+        self.mark_responsive(from);
         let number = reply.number;
         let Some(pending) = self.pending.get(number) else { return };
         let any_node_may_reply = self.config.relayed;
@@ -532,6 +543,9 @@ impl Client {
         pending.maybe_executed |= execution == Execution::Unknown;
         let (key, target) = (pending.operation.key, pending.target);
         let is_update = pending.operation.function.may_write();
+        if cause == Cause::Timeout && !is_update {
+            self.mark_silent(target, ctx.elapsed());
+        }
 
         // If the server is unresponsive or knows no leader, try the other servers before returning to it.
         if execution == Execution::Unknown || cause == Cause::Unavailable {

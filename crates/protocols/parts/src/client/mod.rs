@@ -51,7 +51,8 @@ pub struct Request {
     /// If the servers have [cores](netsplit_sim::composite::set_cores), it is the query time (ns) instead.
     pub work: u64,
     /// The highest [`Reply::session`] that the client has received, or 0. It may instead be [`ASKING`], or,
-    /// with [`ClientConfig::timestamps`], the operation's timestamp (µs).
+    /// with [`ClientConfig::timestamps`], the operation's timestamp (µs). With
+    /// [`NearestServers::with_fallback`], it holds the servers that the client cannot reach.
     pub session: u64,
     /// The client's timeout, or 0 unless [`ClientConfig::tells_patience`] is set.
     pub patience: Nanos,

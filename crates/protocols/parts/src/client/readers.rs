@@ -32,6 +32,8 @@ pub struct NearestServers {
     include_writer: bool,
     /// How much longer than the shortest round trip an eligible server's may be.
     latency_window: Nanos,
+    /// See [`Self::with_fallback`].
+    pub(super) falls_back: bool,
 }
 
 impl NearestServers {
@@ -62,24 +64,34 @@ impl NearestServers {
             round_trips: (0..setup.workload.clients).map(round_trips_of).collect(),
             include_writer,
             latency_window,
+            falls_back: false,
         }
     }
 
-    /// Chooses the server for one attempt of a read, skipping `avoid`. Falls back to `writer` if no server is
-    /// eligible.
+    /// Turns `include_writer` into a preference for or against the server that takes writes. The client skips the
+    /// servers that it cannot reach, and [reports them](super::Request::reports_unreachable) in each read, so that the
+    /// receiver can tell whether a preferred server is left.
+    #[must_use]
+    pub fn with_fallback(self) -> Self {
+        Self { falls_back: true, ..self }
+    }
+
+    /// Chooses the server for one attempt of a read. Falls back to `writer` if no server is eligible.
     pub(super) fn choose(
         &self,
         client_index: u32,
         writer: NodeId,
-        avoid: Option<NodeId>,
+        is_skipped: &dyn Fn(NodeId) -> bool,
         number: u64,
         attempt: u32,
         ctx: &ClientCtx<'_>,
     ) -> NodeId {
+        if self.falls_back && self.include_writer && !is_skipped(writer) {
+            return writer;
+        }
         let servers = self.round_trips.get(client_index as usize).map_or(&[][..], Vec::as_slice);
-        let allowed = servers
-            .iter()
-            .filter(|(node, _)| Some(*node) != avoid && (self.include_writer || *node != writer));
+        let allowed =
+            servers.iter().filter(|(node, _)| !is_skipped(*node) && (self.include_writer || *node != writer));
         let shortest = allowed.clone().map(|(_, round_trip)| *round_trip).min().unwrap_or(0);
         let mut eligible =
             allowed.filter(|(_, round_trip)| *round_trip <= shortest.saturating_add(self.latency_window));

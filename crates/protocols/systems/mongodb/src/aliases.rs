@@ -12,7 +12,13 @@ pub(super) const ALIASES: &[Alias] = &[
     alias("j", "journaled"),
     alias("wtimeout", "wtimeout").unit("ms"),
     alias("wtimeoutMS", "wtimeout").unit("ms"),
-    alias("readPreference", "read_preference"),
+    alias("readPreference", "read_preference").values(&[
+        ("primary", Value::Choice("primary")),
+        ("primaryPreferred", Value::Choice("primary_preferred")),
+        ("secondary", Value::Choice("secondary")),
+        ("secondaryPreferred", Value::Choice("secondary_preferred")),
+        ("nearest", Value::Choice("nearest")),
+    ]),
     alias("catchUpTimeoutMillis", "catch_up").values(&[("-1", Value::Bool(true)), ("0", Value::Bool(false))]),
     alias("arbiterOnly", "member")
         .values(&[("true", Value::Choice("arbiter")), ("false", Value::Choice("voter"))]),

@@ -3,7 +3,7 @@
 
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::node::NodeId;
-use netsplit_sim::time::Nanos;
+use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 use super::disk::Write;
@@ -11,6 +11,13 @@ use super::message::{Mongo, State, VoteRequest, VoteResponse};
 use super::oplog::{Noop, Op, OpTime};
 use super::params::Broken;
 use super::server::{Effect, Server, ServerCtx, Timer};
+
+/// How long a member waits before it replaces a primary that is still catching up (`catchUpTakeoverDelayMillis`).
+const CATCH_UP_TAKEOVER_DELAY: Nanos = 30 * SECOND;
+/// How long a primary that steps down waits for a successor to catch up (`secondaryCatchUpPeriodSecs`).
+const STEP_DOWN_WAIT: Nanos = 10 * SECOND;
+/// How long it then stays out of elections (`stepDownSecs`).
+const STEP_DOWN_FREEZE: Nanos = 60 * SECOND;
 
 const ELECTION: Purpose = Purpose::named("mongodb.election");
 
@@ -352,8 +359,7 @@ impl Server {
             self.config.catch_up && is_primary_behind && self.oplog.last().term < self.term;
         let rank = self.set.rank(own_config.priority);
         let delay = if can_take_over_catch_up && !(has_higher_priority && rank == 0) {
-            // catchUpTakeoverDelayMillis: three election timeouts, by default.
-            3 * self.config.election
+            CATCH_UP_TAKEOVER_DELAY
         } else if has_higher_priority && own_config.electable() {
             self.config.election * (rank + 1) + self.election_offset(ctx)
         } else {
@@ -395,8 +401,7 @@ impl Server {
         let was_writable = self.writable;
         if was_writable {
             self.writable = false;
-            // secondaryCatchUpPeriodSecs is as long as the election timeout, by default.
-            self.step_down_deadline.set(ctx.elapsed() + self.config.election, Timer::Leave, ctx);
+            self.step_down_deadline.set(ctx.elapsed() + STEP_DOWN_WAIT, Timer::Leave, ctx);
             ctx.note(|| Text::new("mongodb-leaving"));
         }
         was_writable
@@ -431,8 +436,7 @@ impl Server {
         }
         if let Some((_, successor)) = successor.filter(|_| caught_up >= self.set.write_majority()) {
             ctx.notable(|| Text::new("mongodb-hands-over").with("next", successor));
-            // stepDownSecs is six election timeouts, by default.
-            self.frozen_until = ctx.elapsed() + 6 * self.config.election;
+            self.frozen_until = ctx.elapsed() + STEP_DOWN_FREEZE;
             self.step_down(ctx);
             Self::send(successor, Mongo::StepUp, ctx);
         }

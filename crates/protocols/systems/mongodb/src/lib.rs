@@ -78,6 +78,8 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup};
 
+use params::Preferred;
+
 /// The algorithms that this crate exports to the registry.
 pub static RECORDS: &[&Algorithm] = &[&MONGODB, &SHARDED];
 
@@ -98,7 +100,7 @@ const INITIATE: ActionKind = ActionKind { id: "initiate", label: "", on_node: tr
 /// A replica set.
 pub static MONGODB: Algorithm = Algorithm {
     id: "mongodb",
-    semantics: 3,
+    semantics: 4,
     also: &[LEADER_ELECTION],
     nodes: netsplit_parts::ranges::MONGODB_NODES,
     params: Config::TABLE,
@@ -152,7 +154,9 @@ fn members(setup: &Setup) -> Vec<(NodeMeta, Server)> {
         (meta.workers, meta.sync) = (1, config.sync.clone());
         // A connection times out together with its heartbeat.
         meta.patience = vec![(0, config.silence)];
-        (meta, Server::new(node, Arc::new(config), Arc::clone(&set)))
+        let mut server = Server::new(node, Arc::new(config), Arc::clone(&set));
+        server.preferred = Preferred::of(&setup.settings);
+        (meta, server)
     };
     (0..setup.nodes).map(NodeId).map(member).collect()
 }
@@ -167,16 +171,14 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let mut clients = ClientConfig::new(setup.workload.clone(), targets.clone(), Route::Leader)
         .with_objects(MONGODB.operations);
     clients.selection_timeout = SELECTION_TIMEOUT;
-    if config.read_preference != Preference::Primary {
+    let preferred = Preferred::of(&setup.settings);
+    if config.read_preference != Preference::Primary || preferred.is_some() {
         clients.first_target = replica_set(setup).initial_primary();
-        let includes_primary = config.read_preference == Preference::Nearest;
-        clients.readers = Some(Readers::Near(NearestServers::new(
-            setup,
-            setup.nodes,
-            &targets,
-            includes_primary,
-            LOCAL_THRESHOLD,
-        )));
+        let includes_primary =
+            config.read_preference == Preference::Nearest || preferred == Some(Preferred::Primary);
+        let nearest = NearestServers::new(setup, setup.nodes, &targets, includes_primary, LOCAL_THRESHOLD);
+        clients.readers =
+            Some(Readers::Near(if preferred.is_some() { nearest.with_fallback() } else { nearest }));
     }
     hosted_cluster(setup, servers, clients, 1)
 }

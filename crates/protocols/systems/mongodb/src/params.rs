@@ -5,7 +5,7 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
-use netsplit_parts::declare::{count, duration, switch};
+use netsplit_parts::declare::{Parameter, Setting, choice, count, duration, switch};
 use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
 use netsplit_parts::record::{Preset, PresetValue};
 use netsplit_parts::{choices, parameters};
@@ -20,7 +20,8 @@ parameters! {
         /// `wtimeout` (ns); 0 for none.
         wtimeout: Nanos = duration(0, 0, 3600 * SECOND).in_group("concerns"),
         read_concern: ReadConcern = ReadConcern::OPTION.in_group("concerns"),
-        read_preference: Preference = Preference::OPTION.in_group("concerns"),
+        /// The read preference. The two that fall back need no secondary, and appear here as `Primary`.
+        read_preference: Preference = READ_PREFERENCE.in_group("concerns"),
         /// settings.electionTimeoutMillis (ns).
         election: Nanos = duration(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).in_group("elections"),
         /// settings.heartbeatIntervalMillis (ns).
@@ -95,6 +96,32 @@ choices! {
         Nearest = "nearest",
     }
 }
+
+choices! {
+    /// The read preferences that fall back to the other kind of member (the drivers' "Server Selection" specification).
+    pub(crate) enum Preferred {
+        /// The primary, or else a secondary.
+        Primary = "primary_preferred",
+        /// A secondary, or else the primary.
+        Secondary = "secondary_preferred",
+    }
+}
+
+impl Preferred {
+    /// Returns `None` if the read preference does not fall back.
+    pub(crate) fn of(settings: &Settings) -> Option<Self> {
+        settings.get("read_preference").and_then(Self::read)
+    }
+}
+
+/// The options of both [`Preference`] and [`Preferred`].
+const READ_PREFERENCE: Parameter<Preference> = choice(&[
+    ("primary", ""),
+    ("secondary", ""),
+    ("nearest", ""),
+    ("primary_preferred", ""),
+    ("secondary_preferred", ""),
+]);
 
 choices! {
     /// A member's type, which is set per member.

@@ -1,13 +1,16 @@
 //! Client requests: writes with their write concern, and reads with their read concern.
 
 use netsplit_sim::history::{Cause, Function};
-use netsplit_sim::time::Nanos;
+use netsplit_sim::time::{Nanos, SECOND};
 
 use super::message::State;
 use super::oplog::{Noop, Op, OpTime};
-use super::params::{Broken, Preference, ReadConcern};
+use super::params::{Broken, Preference, Preferred, ReadConcern};
 use super::server::{Server, ServerCtx, Timer};
 use netsplit_parts::client::{ASKING, Answer, ClientMessage, Reply, Request};
+
+/// `periodicNoopIntervalSecs`.
+const NOOP_INTERVAL: Nanos = 10 * SECOND;
 
 /// A reply that is waiting for replication.
 #[derive(Clone, Copy, Debug)]
@@ -43,12 +46,31 @@ impl Server {
         {
             return self.writable;
         }
+        // A direct connection bypasses server selection.
+        if request.session == ASKING {
+            return self.state.readable();
+        }
+        if let Some(preferred) = self.preferred {
+            return self.state.readable() && !self.knows_better_member(preferred, request);
+        }
         match self.config.read_preference {
-            // A direct connection bypasses server selection.
-            _ if request.session == ASKING => self.state.readable(),
             Preference::Primary => self.state == State::Primary,
             Preference::Secondary => self.state == State::Secondary,
             Preference::Nearest => self.state.readable(),
+        }
+    }
+
+    /// Whether this member is not of the preferred kind, and knows one that is and that the client can reach.
+    fn knows_better_member(&self, preferred: Preferred, request: &Request) -> bool {
+        let mut reachable =
+            self.peers.iter().filter(|peer| peer.up && !request.reports_unreachable(peer.node));
+        match preferred {
+            Preferred::Primary => {
+                self.state != State::Primary && reachable.any(|peer| Some(peer.node) == self.primary)
+            }
+            Preferred::Secondary => {
+                self.state != State::Secondary && reachable.any(|peer| peer.state == State::Secondary)
+            }
         }
     }
 
@@ -197,8 +219,9 @@ impl Server {
 
     /// Tells the driver that this member does not match the read preference, so that it selects another.
     fn decline_read(&self, request: &Request, ctx: &mut ServerCtx<'_>) {
-        match self.config.read_preference {
-            Preference::Primary => self.redirect_to_primary(request, ctx),
+        match (self.preferred, self.config.read_preference) {
+            (None, Preference::Primary) => self.redirect_to_primary(request, ctx),
+            (Some(Preferred::Primary), _) if self.state.readable() => self.redirect_to_primary(request, ctx),
             _ if self.state == State::Primary => reply(request, Answer::Redirect(Some(self.id)), ctx),
             _ => reply(request, Answer::Refused(Cause::Unavailable), ctx),
         }
@@ -216,10 +239,10 @@ impl Server {
         }
     }
 
-    /// Schedules the no-op that an idle primary writes (`periodicNoopIntervalSecs`).
+    /// Schedules the no-op that an idle primary writes.
     pub(super) fn schedule_noop(&mut self, ctx: &mut ServerCtx<'_>) {
         self.noop_at = self.oplog.last().at;
-        self.noop.set(ctx.elapsed() + self.config.election, Timer::Noop, ctx);
+        self.noop.set(ctx.elapsed() + NOOP_INTERVAL, Timer::Noop, ctx);
     }
 
     pub(super) fn noop_timer(&mut self, ctx: &mut ServerCtx<'_>) {

@@ -16,7 +16,7 @@ use super::fetch::{Fetcher, Step};
 use super::heartbeat::Peer;
 use super::message::{Mongo, State};
 use super::oplog::{Entry, Noop, Op, OpTime, Oplog};
-use super::params::Config;
+use super::params::{Config, Preferred};
 use super::report::Reporter;
 use super::scene::Rollback;
 use super::serve::Waiter;
@@ -93,6 +93,8 @@ pub struct RolledBackWrite {
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) config: Arc<Config>,
+    /// The clients' read preference, if it is one that falls back.
+    pub(super) preferred: Option<Preferred>,
     pub(super) set: Arc<ReplicaSet>,
     pub(super) id: NodeId,
     /// The member's state.
@@ -165,6 +167,8 @@ pub struct Server {
     pub(super) fetcher: Fetcher,
     pub(super) reporter: Reporter,
     pub(super) last_rollback: DisplayOnly<Option<Rollback>>,
+    /// The latest commit point of an earlier incarnation.
+    pub(super) commit_before_crash: DisplayOnly<OpTime>,
 }
 
 impl Server {
@@ -175,6 +179,7 @@ impl Server {
         Self {
             peers: others.map(|member| Peer::new(member.node)).collect(),
             config,
+            preferred: None,
             set,
             id,
             state: State::Unknown,
@@ -222,6 +227,7 @@ impl Server {
             fetcher: Fetcher::default(),
             reporter: Reporter::default(),
             last_rollback: DisplayOnly(None),
+            commit_before_crash: DisplayOnly::default(),
         }
     }
 
@@ -400,6 +406,10 @@ impl Node for Server {
             self.schedule_source_choice(ctx);
         }
         self.finish_event(ctx);
+    }
+
+    fn keep_display_state(&mut self, crashed: Self) {
+        self.commit_before_crash.0 = crashed.committed.max(crashed.commit_before_crash.0);
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {

@@ -46,7 +46,9 @@ impl Client {
         match read_preference {
             Some(Readers::Others) => self.choose_follower(number, attempt, ctx),
             Some(Readers::Near(nearest)) => {
-                nearest.choose(self.index, self.server, avoid, number, attempt, ctx)
+                let is_skipped =
+                    |node| Some(node) == avoid || nearest.falls_back && self.is_unreachable(node, ctx);
+                nearest.choose(self.index, self.server, &is_skipped, number, attempt, ctx)
             }
             None => {
                 let slot_owner = self.optional_state.as_ref().and_then(|state| {

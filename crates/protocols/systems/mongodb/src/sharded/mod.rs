@@ -73,7 +73,7 @@ use netsplit_parts::{build_on_demand, choices, parameters, roles};
 /// The sharded cluster.
 pub static SHARDED: Algorithm = Algorithm {
     id: "mongodb_sharded",
-    semantics: 3,
+    semantics: 4,
     pattern: SHARDING,
     nodes: (1, 15, 6),
     params: Config::TABLE,
@@ -95,6 +95,8 @@ pub static SHARDED: Algorithm = Algorithm {
     invariants: &[
         Invariant::implied_by("linearizable", "one_owner"),
         Invariant::implied_by("durable", "moved_whole"),
+        // A write that a migration leaves behind is still in the donor's oplog, so only the invariant notices the loss.
+        Invariant::equivalent_to("durable", "moved_whole"),
     ],
     warnings,
     build: build_on_demand!(|setup| Box::new(cluster(setup))),

@@ -195,3 +195,58 @@ fn conflicting_settings_get_a_warning_and_still_run() {
             .is_empty()
     );
 }
+
+/// One client that only reads, with a round trip of 20 ms to every member.
+fn reads_with(preference: &str, faults: &Value) -> Value {
+    let mut document = replica_set(3, &json!({"readPreference": preference}), faults);
+    document["workload"] = json!({"clients": 1, "read_share": 1, "think": "100ms"});
+    document["network"] = json!({"latency": "10ms"});
+    document
+}
+
+#[test]
+fn reads_fall_back_while_no_preferred_member_is_available() {
+    for (preference, nodes) in
+        [("primaryPreferred", json!(["n1"])), ("secondaryPreferred", json!(["n2", "n3"]))]
+    {
+        // A client needs one timeout to notice each silent member.
+        for (kind, from) in [("crash", 1), ("pause", 4), ("partition", 4)] {
+            let document = reads_with(preference, &json!([{"at": "1s", "kind": kind, "nodes": nodes}]));
+            let counts =
+                results::successes_and_failures(&documents::run_until(&document, 9 * SECOND), from..9);
+            assert!(matches!(counts, (35.., 0)), "{preference}, {kind}: {counts:?}");
+        }
+    }
+}
+
+#[test]
+fn reads_return_to_the_preferred_members() {
+    for (preference, nodes, uses_primary) in
+        [("primaryPreferred", json!(["n1"]), true), ("secondaryPreferred", json!(["n2", "n3"]), false)]
+    {
+        // The delay shows which reads went to the primary.
+        let faults = json!([
+            {"at": "0s", "kind": "latency", "link": "c1>n1", "add": "200ms"},
+            {"at": "3s", "for": "3s", "kind": "pause", "nodes": nodes}]);
+        let experiment = documents::run_until(&reads_with(preference, &faults), 10 * SECOND);
+        for period in [SECOND..2 * SECOND, 8 * SECOND..10 * SECOND] {
+            let reads = results::completed(&experiment, period);
+            assert!(!reads.is_empty());
+            assert!(
+                reads.iter().all(|read| (read.ended - read.began > SECOND / 5) == uses_primary),
+                "{preference}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_primary_steps_down_for_a_minute_whatever_the_election_timeout() {
+    let mut document = replica_set(3, &json!({"election": "1s", "heartbeat": "200ms"}), &json!([]));
+    document["duration"] = json!("70s");
+    document["system"]["overrides"] = json!({"n1": {"priority": 2}});
+    document["workload"] = json!({"start": "70s"});
+    document["actions"] = json!([{"at": "2s", "kind": "step_down"}]);
+    let term_at = |seconds| results::counter(&documents::run_until(&document, seconds * SECOND), "term");
+    assert_eq!((term_at(60), term_at(70)), (2, 3));
+}
