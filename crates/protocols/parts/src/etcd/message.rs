@@ -28,7 +28,7 @@ pub enum Talk {
     Progress(u32),
     /// Events for a watch: (watch id, exclusive start revision, inclusive end revision, events).
     Events(u32, u64, u64, Arc<[Event]>),
-    /// Cancels a watch because of compaction: (watch id, compact revision).
+    /// Cancels a watch: (watch id, compact revision, or 0 if the reason is not compaction).
     Compacted(u32, u64),
 }
 

@@ -25,6 +25,10 @@ use super::store::Event;
 use super::turns::Input;
 use crate::client::{Answer, Request};
 
+/// The election timeouts without a leader after which a member cancels the streams that require one (`maxNoLeaderCnt`
+/// in `server/etcdserver/api/v3rpc/interceptor.go`).
+const LEADERLESS_TIMEOUTS: u64 = 3;
+
 /// A request that is waiting for the leader to confirm its leadership.
 #[derive(Clone, Copy, Debug)]
 pub enum Confirmation {
@@ -218,6 +222,7 @@ impl Server {
         ctx: &mut EtcdCtx<'_>,
     ) {
         self.watchers.retain(|watcher| watcher.client != client);
+        self.watch_stalled_since.remove(&client.0);
         let now = self.store.revision;
         let forgets = self.config.broken == Broken::WatchForgets;
         let next = if start == 0 || forgets { now + 1 } else { start };
@@ -226,11 +231,19 @@ impl Server {
         self.send_events(self.watchers.len() - 1, true, ctx);
     }
 
-    /// Sends a progress notification, unless this member knows no leader.
+    /// Sends a progress notification. If this member knows no leader or has lost the watch, it sends nothing, and
+    /// eventually cancels the watch.
     pub(super) fn progress(&mut self, client: NodeId, watch_id: u32, ctx: &mut EtcdCtx<'_>) {
         let is_target = |watcher: &Watcher| watcher.client == client && watcher.watch_id == watch_id;
         if let (Some(index), Some(_)) = (self.watchers.iter().position(is_target), self.replica.leader) {
-            self.send_events(index, true, ctx);
+            self.watch_stalled_since.remove(&client.0);
+            return self.send_events(index, true, ctx);
+        }
+        let now = ctx.elapsed();
+        let since = *self.watch_stalled_since.get_or_insert_with(client.0, || now);
+        if now - since >= LEADERLESS_TIMEOUTS * self.config.election {
+            self.watchers.retain(|watcher| !is_target(watcher));
+            say(client, Etcd::Talk(Talk::Compacted(watch_id, 0)), ctx);
         }
     }
 

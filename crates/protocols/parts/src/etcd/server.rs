@@ -111,6 +111,8 @@ pub struct Server {
     /// Recent reads and writes, for display.
     pub accesses: RecentAccesses,
     pub(super) watchers: Vec<Watcher>,
+    /// The time since which each client's progress requests have gone unanswered, by node number.
+    pub(super) watch_stalled_since: Map<u32, Nanos>,
     /// The revision up to which watchers have been notified.
     pub(super) notified: u64,
     /// The expiry times of the leases.
@@ -157,6 +159,7 @@ impl Server {
             reads: Reads::default(),
             accesses: RecentAccesses::default(),
             watchers: Vec::new(),
+            watch_stalled_since: Map::new(),
             notified: 0,
             lessor: Lessor::default(),
             events: 0,

@@ -8,4 +8,8 @@ pub(super) const ALIASES: &[Alias] = &[
     alias("pre-vote", "pre_vote"),
     alias("snapshot-count", "snapshot_count").nonzero(),
     alias("auto-compaction-retention", "retention").unit("h"),
+    alias("DialKeepAliveTime", "keepalive"),
+    alias("DialKeepAliveTimeout", "keepalive_timeout"),
+    alias("keepalive-time", "keepalive"),
+    alias("keepalive-timeout", "keepalive_timeout"),
 ];

@@ -1,6 +1,6 @@
 //! Declares this system's capabilities for shared code.
 
-use netsplit_parts::capabilities::ignored::Condition::{Both, Off};
+use netsplit_parts::capabilities::ignored::Condition::{AllOff, Both, Off};
 use netsplit_parts::capabilities::ignored::{NO_READS, Rule};
 use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 
@@ -20,5 +20,9 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
 
 /// Each rule lists parameters and the condition under which they have no effect. One string can hold
 /// several parameter ids, or several values, separated by spaces.
-const IGNORED_PARAMS: &[Rule] =
-    &[("reads", Both(&NO_READS, &Off("contenders"))), ("ttl hold", Off("contenders"))];
+const IGNORED_PARAMS: &[Rule] = &[
+    ("reads", Both(&NO_READS, &Off("contenders"))),
+    ("ttl hold", Off("contenders")),
+    ("keepalive", AllOff("watchers contenders")),
+    ("keepalive_timeout", Off("keepalive")),
+];

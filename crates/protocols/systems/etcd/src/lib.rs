@@ -10,6 +10,7 @@
 
 mod aliases;
 mod capabilities;
+mod keepalive;
 mod member;
 mod promises;
 mod scene;
@@ -20,7 +21,7 @@ mod watch;
 use std::sync::Arc;
 
 use netsplit_sim::Cluster;
-use netsplit_sim::declare::{ActionKind, NodeRole, Value};
+use netsplit_sim::declare::{ActionKind, NodeRole, Param, Value};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::SECOND;
 
@@ -34,13 +35,15 @@ pub use watch::Watch;
 
 use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
-use netsplit_parts::declare::concat_kinds;
+use netsplit_parts::declare::{concat, concat_kinds};
 use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::raft::Members;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start};
+
+use keepalive::Keepalive;
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&ETCD];
@@ -55,9 +58,12 @@ pub static ETCD: Algorithm = Algorithm {
     id: "etcd",
     pattern: LEADER_ELECTION,
     also: &[REPLICATION],
-    semantics: 6,
+    semantics: 7,
     nodes: netsplit_parts::ranges::ETCD_NODES,
-    params: Config::TABLE,
+    params: &concat::<Param, { Config::TABLE.len() + Keepalive::TABLE.len() }>(&[
+        Config::TABLE,
+        Keepalive::TABLE,
+    ]),
     aliases: aliases::ALIASES,
     leader: netsplit_parts::record::Leader::Marked("server"),
     roles: &[
@@ -101,12 +107,17 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         nodes.push((meta, Member::Server(Box::new(server))));
     }
     let shared = Config::of(&setup.settings);
-    let config = Arc::new(session::Config { servers: servers.clone(), ttl: shared.ttl, hold: shared.hold });
+    let max_silence = Keepalive::of(&setup.settings).max_silence();
+    let config = Arc::new(session::Config {
+        servers: servers.clone(),
+        ttl: shared.ttl,
+        hold: shared.hold,
+        max_silence,
+    });
     for (role, prefix, count) in [(1, "w", shared.watchers), (2, "p", shared.contenders)] {
         for index in 0..count as usize {
             let mut meta = setup.meta(format!("{prefix}{}", index + 1), role);
-            // The client closes a connection that has been silent for this long.
-            meta.patience = vec![(0, session::REPLY_TIMEOUT)];
+            meta.patience = Vec::from_iter(max_silence.map(|silence| (0, silence)));
             let session = Session::new(index, role == 2, Arc::clone(&config));
             nodes.push((meta, Member::Session(Box::new(session))));
         }

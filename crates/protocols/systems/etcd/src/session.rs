@@ -12,7 +12,7 @@
 //!
 //! Like the library with `WithRequireLeader`, a client leaves a member that knows no leader. It resumes its
 //! watch on the next member, after the last revision it saw. If that has been compacted, it restarts from the
-//! compact revision.
+//! compact revision. A watch leaves a silent member only if the client has a [keepalive](crate::keepalive).
 
 use std::sync::Arc;
 
@@ -29,8 +29,8 @@ use netsplit_parts::etcd::{
 
 /// The interval between progress requests.
 const PROGRESS_INTERVAL: Nanos = SECOND;
-/// After this long without a reply, the client tries another member.
-pub(super) const REPLY_TIMEOUT: Nanos = 3 * SECOND;
+/// The application's deadline for a lease or lock request, after which it tries another member.
+const REPLY_TIMEOUT: Nanos = 3 * SECOND;
 /// The delay before connecting to another member.
 const RECONNECT_DELAY: Nanos = 200 * MILLISECOND;
 /// How often the client checks whether a keep-alive is due (`retryConnWait`).
@@ -45,6 +45,8 @@ pub struct Config {
     pub ttl: Nanos,
     /// How long to hold the lock (ns), or 0 to hold it until the lease is lost.
     pub hold: Nanos,
+    /// The silence after which the keepalive closes a connection (ns), if there is one.
+    pub(crate) max_silence: Option<Nanos>,
 }
 
 /// A client's state in the lock protocol.
@@ -304,7 +306,8 @@ impl Session {
             Timer::Ping => {
                 let unanswered =
                     self.pending_request.is_some_and(|request| now - request.sent_at >= REPLY_TIMEOUT);
-                if unanswered || now.saturating_sub(self.last_heard) >= REPLY_TIMEOUT {
+                let silence = now.saturating_sub(self.last_heard);
+                if unanswered || self.config.max_silence.is_some_and(|limit| silence >= limit) {
                     self.switch_server(ctx);
                 } else {
                     self.send(Talk::Progress(self.watch_id), ctx);
@@ -355,6 +358,8 @@ impl Session {
                 self.last_heard = ctx.elapsed();
                 self.handle_events(after, until, events, ctx);
             }
+            // The member has canceled the watch because it cannot serve it.
+            Talk::Compacted(watch_id, 0) if watch_id == self.watch_id => self.switch_server(ctx),
             Talk::Compacted(watch_id, revision) if watch_id == self.watch_id => {
                 self.last_heard = ctx.elapsed();
                 self.compacted += 1;

@@ -1,11 +1,13 @@
 //! etcd: request timeouts, restarts, clients and disks.
 
+use std::ops::Range;
+
 use netsplit_checker::Outcome;
 use netsplit_lab::Experiment;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_testkit::results::Completed;
 use netsplit_testkit::{Figure, documents, results};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::etcd::figures::{FAULT, FIGURES, RESTART, leader, run_seed_until, seconds_to_next_write};
 
@@ -105,4 +107,43 @@ fn a_restart_after_a_compaction_loses_no_write() {
             {"at": "1680ms", "client": "c1", "f": "write", "key": "k9", "value": 2, "node": "n2"}],
         "faults": [{"at": "5600ms", "for": "100ms", "kind": "crash", "node": "leader"}]}));
     assert!(!results::verdict(&experiment, "durable").is_violated());
+}
+
+/// The events that the watcher on n1 receives in a period, after these faults.
+fn watch_events(params: &Value, faults: &Value, seconds: Range<u64>) -> u64 {
+    let document =
+        json!({"duration": "30s", "system": {"algorithm": "etcd", "params": params}, "faults": faults});
+    let mut experiment = documents::run_until(
+        &documents::with_params(document, &json!({"contenders": 0})),
+        seconds.start * SECOND,
+    );
+    let before = results::counter(&experiment, "watch_events");
+    documents::advance(&mut experiment, seconds.end * SECOND);
+    results::counter(&experiment, "watch_events") - before
+}
+
+#[test]
+fn a_watch_leaves_a_silent_member_only_with_a_keepalive() {
+    // gRPC raises the time to 10 s.
+    let keepalive = json!({"DialKeepAliveTime": "2s", "DialKeepAliveTimeout": "3s"});
+    for faults in [
+        json!([{"at": "4s", "kind": "pause", "node": "n1"}]),
+        json!([{"at": "4s", "kind": "partition", "node": "n1"}]),
+        json!([{"at": "4s", "kind": "crash", "node": "n1", "host": true}]),
+    ] {
+        assert_eq!(watch_events(&json!({}), &faults, 5..30), 0, "{faults}");
+        assert_eq!(watch_events(&keepalive, &faults, 5..16), 0, "{faults}");
+        assert!(watch_events(&keepalive, &faults, 16..19) > 50, "{faults}");
+    }
+}
+
+#[test]
+fn a_watch_needs_no_keepalive_to_leave_a_member_that_can_tell_it() {
+    for faults in [
+        json!([{"at": "4s", "kind": "crash", "node": "n1"}]),
+        json!([{"at": "4s", "for": "2s", "kind": "crash", "node": "n1", "host": true}]),
+        json!([{"at": "4s", "kind": "cut", "link": "n1<>n2"}, {"at": "4s", "kind": "cut", "link": "n1<>n3"}]),
+    ] {
+        assert!(watch_events(&json!({}), &faults, 5..14) > 20, "{faults}");
+    }
 }
