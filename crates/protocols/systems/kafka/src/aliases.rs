@@ -23,5 +23,10 @@ pub(super) const ALIASES: &[Alias] = &[
     alias("transaction.max.timeout.ms", "transaction_max").unit("ms"),
     alias("transaction.state.log.min.isr", "transaction_min_insync"),
     alias("broker.session.timeout.ms", "session").unit("ms"),
+    alias("broker.heartbeat.interval.ms", "broker_heartbeat").unit("ms"),
+    alias("heartbeat.interval.ms", "member_heartbeat").unit("ms"),
+    alias("group.consumer.heartbeat.interval.ms", "group_heartbeat").unit("ms"),
+    alias("offsets.topic.replication.factor", "offsets_replication"),
+    alias("transaction.state.log.replication.factor", "transaction_replication"),
     alias("replica.lag.time.max.ms", "lag").unit("ms"),
 ];

@@ -187,7 +187,7 @@ impl Broker {
             Some(epoch) => ctx.send(self.controller, envelope(Kafka::Beat(epoch, self.image.next))),
             None => self.register(ctx),
         }
-        self.schedule_heartbeat(self.plan.config.heartbeat(), ctx);
+        self.schedule_heartbeat(self.plan.heartbeats.broker_heartbeat, ctx);
     }
 
     fn schedule_heartbeat(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Member>) {

@@ -42,8 +42,11 @@ const IGNORED_PARAMS: &[Rule] = &[
     ("idempotence", Is("acks", "0 1")),
     ("commits offset_reset max_poll sharing join poll_interval member_session", NO_CONSUMER),
     ("join poll_interval member_session", Is("sharing", "assigned")),
+    ("member_heartbeat group_heartbeat", NO_CONSUMER),
+    ("member_heartbeat", Is("sharing", "assigned consumer")),
+    ("group_heartbeat", Is("sharing", "assigned eager cooperative")),
     (
-        "isolation transaction transaction_min_insync",
+        "isolation transaction transaction_min_insync transaction_replication",
         Both(
             &Because("design-ignored-no-transactions", Fact::NoneIs("commits", "transaction")),
             &Because("", Fact::NoWriterWith("sink", "transactional")),

@@ -218,9 +218,7 @@ impl Consumer {
     pub(super) fn heartbeat(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, config) = (ctx.elapsed(), &self.plan.config);
         let uses_consumer_protocol = config.sharing == Sharing::Server;
-        // heartbeat.interval.ms, or group.consumer.heartbeat.interval.ms.
-        let interval = if uses_consumer_protocol { 5 * SECOND } else { config.member_session / 15 };
-        ctx.set_timer(interval, Timer::Seat);
+        ctx.set_timer(self.plan.heartbeats.of_members(config.sharing), Timer::Seat);
         let max_poll_interval = config.poll_interval;
         let Some(membership) = &mut self.seat else { return };
         if self.phase != Phase::Idle

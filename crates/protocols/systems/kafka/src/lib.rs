@@ -122,7 +122,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
 /// Kafka's parameters, roles, messages and promises.
 pub static KAFKA: Algorithm = Algorithm {
     id: "kafka",
-    semantics: 6,
+    semantics: 7,
     also: &[SHARDING, LEADER_ELECTION],
     nodes: netsplit_parts::ranges::KAFKA_NODES,
     params: params::PARAMS,
@@ -180,6 +180,7 @@ pub struct Plan {
     /// The consumer groups, of which there is at least one.
     groups: Vec<ConsumerGroup>,
     limits: params::Limits,
+    heartbeats: params::Heartbeats,
     group_start: offset_reset::GroupStart,
 }
 
@@ -366,12 +367,13 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);
     let (brokers, first_consumer_id) = (setup.nodes, setup.nodes + config.controllers);
     let mut image = Image::new(brokers, config.partitions, config.replication);
-    // offsets.topic.replication.factor
-    image.partitions.extend(Image::new(brokers, 1, 3).partitions);
+    let internal = params::InternalTopics::of(&setup.settings);
+    image.partitions.extend(Image::new(brokers, 1, internal.offsets_replication).partitions);
     let connectors = Connectors::of(&setup.settings);
     if config.results() || connectors.sinks > 0 {
-        // transaction.state.log.replication.factor
-        image.partitions.extend(Image::new(brokers, 2, 3).partitions.into_iter().skip(1));
+        image
+            .partitions
+            .extend(Image::new(brokers, 2, internal.transaction_replication).partitions.into_iter().skip(1));
     }
     let mut groups = ConsumerGroup::all_of(&setup.settings);
     if groups.is_empty() {
@@ -399,6 +401,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         connectors,
         groups,
         limits,
+        heartbeats: params::Heartbeats::of(&setup.settings),
     });
     let meta = |prefix: &str, index: u32, role: u8, sync: &Distribution| {
         let meta = setup.meta(format!("{prefix}{}", index + 1), role);

@@ -125,20 +125,59 @@ parameters! {
     }
 }
 
-/// All parameters.
-pub(crate) const PARAMS: &[Param] = &concat::<
-    Param,
-    { Config::TABLE.len() + StartConfig::TABLE.len() + Limits::TABLE.len() },
->(&[Config::TABLE, Limits::TABLE, StartConfig::TABLE]);
+parameters! {
+    /// The heartbeat intervals, which Kafka does not derive from the session timeouts.
+    pub(crate) struct Heartbeats {
+        broker_heartbeat: Nanos = duration(2 * SECOND, 10 * MILLISECOND, 600 * SECOND).in_group("cluster"),
+        member_heartbeat: Nanos = duration(3 * SECOND, 10 * MILLISECOND, 600 * SECOND).in_group("consumers"),
+        /// Replaces `member_heartbeat` in the consumer protocol, in which the coordinator sets the interval.
+        group_heartbeat: Nanos = duration(5 * SECOND, 10 * MILLISECOND, 600 * SECOND).in_group("consumers"),
+    }
+}
 
-impl Config {
-    /// broker.heartbeat.interval.ms. It is 2 s for the default session of 9 s, and scales with the session
-    /// timeout.
-    #[must_use]
-    pub fn heartbeat(&self) -> Nanos {
-        self.session * 2 / 9
+impl Heartbeats {
+    /// The interval between the heartbeats of a group's members.
+    pub(crate) fn of_members(&self, sharing: Sharing) -> Nanos {
+        if sharing == Sharing::Server { self.group_heartbeat } else { self.member_heartbeat }
     }
 
+    /// Intervals that are too long for their session timeouts. A broker logs an error (KAFKA-19432), and a group's
+    /// settings are refused (`Heartbeat` in the Java client, KAFKA-17618).
+    fn warnings(&self, config: &Config) -> impl Iterator<Item = Text> + use<> {
+        let warning = |id, interval, session| {
+            Text::new(id).with("interval", Arg::Time(interval)).with("session", Arg::Time(session))
+        };
+        let broker = (2 * self.broker_heartbeat > config.session)
+            .then(|| warning("kafka-warning-broker-heartbeat", self.broker_heartbeat, config.session));
+        let interval = self.of_members(config.sharing);
+        let member = (config.sharing != Sharing::Assigned && interval >= config.member_session)
+            .then(|| warning("kafka-warning-member-heartbeat", interval, config.member_session));
+        broker.into_iter().chain(member)
+    }
+}
+
+parameters! {
+    /// The replication factors of the internal topics.
+    pub(crate) struct InternalTopics {
+        offsets_replication: u32 = count(3, 1, 9).in_group("consumers"),
+        transaction_replication: u32 = count(3, 1, 9).in_group("results"),
+    }
+}
+
+/// All parameters.
+pub(crate) const PARAMS: &[Param] =
+    &concat::<
+        Param,
+        {
+            Config::TABLE.len()
+                + StartConfig::TABLE.len()
+                + Limits::TABLE.len()
+                + Heartbeats::TABLE.len()
+                + InternalTopics::TABLE.len()
+        },
+    >(&[Config::TABLE, Limits::TABLE, Heartbeats::TABLE, InternalTopics::TABLE, StartConfig::TABLE]);
+
+impl Config {
     /// Whether leaders check sequence numbers, which requires acks=all.
     #[must_use]
     pub fn idempotent(&self) -> bool {
@@ -166,7 +205,8 @@ pub fn warnings(setup: &Setup) -> Vec<Text> {
         Text::new("kafka-warning-min-insync").with("minimum", config.min_insync).with("replicas", replicas)
     };
     let refused = Limits::of(&setup.settings).refusal("kafka-warning-transaction-max", &config);
-    (config.min_insync > replicas).then(too_few).into_iter().chain(refused).collect()
+    let heartbeats = Heartbeats::of(&setup.settings).warnings(&config);
+    (config.min_insync > replicas).then(too_few).into_iter().chain(refused).chain(heartbeats).collect()
 }
 
 impl Limits {

@@ -94,7 +94,7 @@ fn every_group_receives_every_message_once() {
 #[test]
 fn a_crashed_group_holds_up_no_other_and_resumes_from_its_own_offsets() {
     for (crashed, healthy) in [("billing", "email"), ("email", "billing")] {
-        let params = json!({"sharing": "eager", "commits": "after", "member_session": "6s"});
+        let params = json!({"sharing": "eager", "commits": "after", "member_session": "6s", "member_heartbeat": "400ms"});
         let mut experiment = open(&fan_out(params, "22s", outage(crashed, "6s", "8s")));
         advance(&mut experiment, 13 * SECOND);
         assert_receives_all(&experiment, healthy, 4 * SECOND, 12 * SECOND);
@@ -114,7 +114,8 @@ fn a_crashed_group_holds_up_no_other_and_resumes_from_its_own_offsets() {
 fn a_new_coordinator_loads_the_offsets_and_members_of_each_group() {
     let mut faults = outage("email", "5s", "9s");
     faults.as_array_mut().expect("a list").push(json!({"at": "8s", "kind": "crash", "node": "events.b1"}));
-    let params = json!({"sharing": "eager", "commits": "after", "session": "2s", "member_session": "6s"});
+    let params = json!({"sharing": "eager", "commits": "after", "session": "2s", "broker_heartbeat": "450ms",
+        "member_session": "6s", "member_heartbeat": "400ms"});
     let mut experiment = run(&fan_out(params, "25s", faults));
     for service in ["billing", "email"] {
         assert_receives_all(&experiment, service, 5 * SECOND, 8 * SECOND);

@@ -188,7 +188,7 @@ fn a_follower_that_restarts_behind_a_cut_link_stays_in_sync() {
 fn followers_and_consumers_catch_up_after_random_faults() {
     let params = json!({
         "sharing": "consumer", "commits": "transaction", "consumers": 3, "partitions": 4, "member_session": "6s",
-        "session": "3s", "lag": "4s", "transaction": "10s",
+        "session": "3s", "broker_heartbeat": "666666666ns", "lag": "4s", "transaction": "10s",
     });
     let faults = json!([{
         "at": "4s", "for": "30s", "kind": "chaos", "kinds": ["crash", "pause", "cut", "disk_full", "disk_stalled"],
@@ -344,5 +344,44 @@ fn the_picture_and_the_metric_count_a_crashed_broker_until_it_leaves_the_isr() {
         let counters = experiment.stage_snapshot(&experiment.frame(), None, &[]).scene.counters;
         assert_eq!(counters[1].value, netsplit_sim::scene::count(size), "at {second} s");
         assert_eq!(results::counter(&experiment, "smallest_isr"), size, "at {second} s");
+    }
+}
+
+#[test]
+fn a_short_session_timeout_needs_a_short_heartbeat_interval() {
+    for (sharing, timeout, interval, note) in [
+        ("assigned", "broker.session.timeout.ms", "broker.heartbeat.interval.ms", "unfences"),
+        ("eager", "session.timeout.ms", "heartbeat.interval.ms", "session has timed out"),
+        ("consumer", "session.timeout.ms", "group.consumer.heartbeat.interval.ms", "session has timed out"),
+    ] {
+        let expires_and_warns = |params: Value| {
+            let experiment = documents::run(
+                &json!({"duration": "12s", "system": {"algorithm": "kafka", "params": params}}),
+            );
+            (!notes(&experiment, note).is_empty(), !experiment.diagnostics().setting_warnings().is_empty())
+        };
+        assert_eq!(expires_and_warns(json!({"sharing": sharing, timeout: 1000})), (true, true), "{interval}");
+        assert_eq!(
+            expires_and_warns(json!({"sharing": sharing, timeout: 1000, interval: 300})),
+            (false, false),
+            "{interval}"
+        );
+    }
+}
+
+#[test]
+fn consumers_stop_with_the_only_replica_of_an_internal_topic() {
+    for (setting, commits, broker) in [
+        ("offsets.topic.replication.factor", "after", "b1"),
+        ("transaction.state.log.replication.factor", "transaction", "b2"),
+    ] {
+        let processed = |replicas: u32| {
+            let document = json!({"duration": "30s",
+                "system": {"algorithm": "kafka", "params": {setting: replicas, "commits": commits}},
+                "faults": [{"at": "3s", "kind": "crash", "node": broker}]});
+            growth(&document, "processed", 20..30)
+        };
+        assert_eq!(processed(1), 0, "{setting}");
+        assert!(processed(3) > 50, "{setting}");
     }
 }

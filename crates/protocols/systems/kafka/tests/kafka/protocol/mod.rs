@@ -194,6 +194,7 @@ fn groups_stay_consistent_under_random_faults() {
             ("partitions", Value::Int(6)),
             ("consumers", Value::Int(4)),
             ("member_session", Value::Duration(2 * SECOND)),
+            ("member_heartbeat", Value::Duration(2 * SECOND / 15)),
             ("commits", Value::Choice("after")),
         ];
         let mut setup =
@@ -217,7 +218,11 @@ fn groups_stay_consistent_under_random_faults() {
 
 /// Runs random faults, and returns the number of acknowledged records and the violated invariants.
 fn run_random_faults(seed: u64, params: &[(&str, Value)]) -> (usize, Vec<&'static str>) {
-    let short_timeouts = [("lag", Value::Duration(2 * SECOND)), ("session", Value::Duration(2 * SECOND))];
+    let short_timeouts = [
+        ("lag", Value::Duration(2 * SECOND)),
+        ("session", Value::Duration(2 * SECOND)),
+        ("broker_heartbeat", Value::Duration(4 * SECOND / 9)),
+    ];
     let params: Vec<(&str, Value)> = short_timeouts.into_iter().chain(params.iter().cloned()).collect();
     let mut setup = baseline().nodes(3 + (seed % 3) as u32).params(&params).workload(steady(60.0)).build();
     setup.seed = seed;

@@ -30,6 +30,7 @@ fn count_lost(seed: u64, params: &[(&'static str, Value)]) -> (usize, usize) {
         ("consumers", Value::Int(0)),
         ("min_insync", Value::Int(2)),
         ("session", Value::Duration(2 * SECOND)),
+        ("broker_heartbeat", Value::Duration(4 * SECOND / 9)),
         ("lag", Value::Duration(2 * SECOND)),
         ("write_back", Value::Duration(100 * MILLISECOND)),
     ];

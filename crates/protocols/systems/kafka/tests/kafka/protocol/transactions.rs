@@ -11,6 +11,7 @@ fn pipeline(params: &[(&'static str, Value)]) -> Setup {
         ("consumers", Value::Int(3)),
         ("sharing", Value::Choice("eager")),
         ("member_session", Value::Duration(2 * SECOND)),
+        ("member_heartbeat", Value::Duration(2 * SECOND / 15)),
         ("processing", Value::Duration(4 * MILLISECOND)),
         ("write_back", Value::Duration(100 * MILLISECOND)),
         ("transaction", Value::Duration(5 * SECOND)),
