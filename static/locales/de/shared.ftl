@@ -119,7 +119,7 @@ language-missing = Diese Sprache konnte nicht geladen werden. Prüfe deine Verbi
 gallery-find = Suche: Split Brain, Retries, CAP
 search-empty = aber als am an auf aus bedeutet bei beim beispiel erklare funktioniert unterschied vs zwischen bin da damit dann das dass dem den denn der des die dies diese doch ein eine einem einen einer eines er es etwas fur geht gibt hat ich ihr im in ist kann kommt man mir mit nach noch nur ob oder passiert sein sich sie sind so soll und uber um von vom vor war warum was wenn wer werden weshalb wie wieso wird wo wozu zu zum zur
 gallery-pattern = Muster
-gallery-all = Alle
+gallery-all = Alle Szenarien
 gallery-topic = Thema
 gallery-any-topic = Alle Themen
 gallery-system = System
@@ -331,6 +331,10 @@ judged-live-misconfigured = Ab { $time } war mehr als 10 s lang keine Anfrage er
     [one] {""}
    *[other] {" "}Das geschah { $count }-mal.
  } Die Einstellungen widersprechen einander.
+judged-live-unpromised = Ab { $time } war mehr als 10 s lang keine Anfrage erfolgreich.{ $count ->
+    [one] {""}
+   *[other] {" "}Das geschah { $count }-mal.
+ }
 judged-live-excused = Ab { $time } war mehr als 10 s lang keine Anfrage erfolgreich, während einer Störung oder der Erholung davon.{ $count ->
     [one] {""}
    *[other] {" "}Das geschah { $count }-mal.
@@ -343,6 +347,7 @@ judged-live-unsuitable = Ab { $time } war mehr als 10 s lang keine Anfrage erfol
     [one] {""}
    *[other] {" "}Das geschah { $count }-mal.
  } Das Netzwerk, die Platten oder die Backends sind für diese Garantie zu langsam oder zu unzuverlässig.
+judged-live-client = Aus Sicht von { $client }: { $finding }
 judged-eventual-none = Alle { $replicas } laufenden Replikate haben dieselben Daten.
 judged-eventual = Die { $replicas } Replikate unterscheiden sich in { $count ->
     [one] { $count } Schlüssel
@@ -770,7 +775,7 @@ condition-load-carried = die Last liegt unter der Kapazität der Server
 condition-backends-work = alle Backends laufen mit normaler Geschwindigkeit
 condition-balancer-up = ein Load Balancer läuft
 condition-others-carry = die übrigen Backends können die Last bewältigen
-condition-checks-see = Health Checks können den Ausfall erkennen
+condition-checks-see = Health Checks können den Ausfall erkennen und dürfen das Backend ausschließen
 condition-another-answers = ein anderes Backend kann antworten
 condition-repeatable = die Anfrage ist idempotent
 condition-retry-left = die Retries sind nicht aufgebraucht

@@ -126,7 +126,7 @@ gallery-find = Search: split brain, retries, CAP
 # Words that a search ignores, in lowercase and separated by spaces.
 search-empty = a about an and are as at be between by can could did difference do does example explain explained for from get gets happen happens how i if in is it its me mean means my of on or please s should show that the there this to versus vs what when where which while why will with
 gallery-pattern = Pattern
-gallery-all = All
+gallery-all = All scenarios
 gallery-topic = Topic
 gallery-any-topic = All topics
 gallery-system = System
@@ -339,6 +339,10 @@ judged-live-misconfigured = No request succeeded for more than 10 s, starting at
     [one] {""}
    *[other] {" "}This happened { $count } times.
  } The settings conflict with each other.
+judged-live-unpromised = No request succeeded for more than 10 s, starting at { $time }.{ $count ->
+    [one] {""}
+   *[other] {" "}This happened { $count } times.
+ }
 judged-live-excused = No request succeeded for more than 10 s, starting at { $time }, during a fault or the recovery from it.{ $count ->
     [one] {""}
    *[other] {" "}This happened { $count } times.
@@ -351,6 +355,7 @@ judged-live-unsuitable = No request succeeded for more than 10 s, starting at { 
     [one] {""}
    *[other] {" "}This happened { $count } times.
  } The network, the disks or the backends are too slow or unreliable for this guarantee.
+judged-live-client = As seen by { $client }: { $finding }
 judged-eventual-none = All { $replicas } running replicas have the same data.
 judged-eventual = The { $replicas } replicas differ on { $count ->
     [one] { $count } key
@@ -785,7 +790,7 @@ condition-load-carried = the load is below the servers' capacity
 condition-backends-work = all backends are up and run at normal speed
 condition-balancer-up = a load balancer is up
 condition-others-carry = the remaining backends can handle the load
-condition-checks-see = health checks can detect the failure
+condition-checks-see = health checks can detect the failure and may remove the backend
 condition-another-answers = another backend can answer
 condition-repeatable = the request is idempotent
 condition-retry-left = retries are not exhausted

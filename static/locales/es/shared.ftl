@@ -119,7 +119,7 @@ language-missing = No se pudo cargar ese idioma. Comprueba tu conexión e intén
 gallery-find = Busca: split brain, reintentos, CAP
 search-empty = a al algo ante como diferencia ejemplo entre explica funciona significa vs con cual cuando de del desde donde e el ella en es esa ese eso esta este esto hace hay la las le lo los mas me mi muestra no o para pasa pero por porque puede que quien se ser si sin sobre son su sucede sus te tiene tu u un una uno unos y
 gallery-pattern = Patrón
-gallery-all = Todos
+gallery-all = Todos los escenarios
 gallery-topic = Tema
 gallery-any-topic = Todos los temas
 gallery-system = Sistema
@@ -331,6 +331,10 @@ judged-live-misconfigured = Ninguna petición tuvo éxito durante más de 10 s a
     [one] {""}
    *[other] {" "}Ocurrió { $count } veces.
  } Los ajustes son incompatibles entre sí.
+judged-live-unpromised = Ninguna petición tuvo éxito durante más de 10 s a partir de los { $time }.{ $count ->
+    [one] {""}
+   *[other] {" "}Ocurrió { $count } veces.
+ }
 judged-live-excused = Ninguna petición tuvo éxito durante más de 10 s a partir de los { $time }, mientras duraba un fallo o la recuperación posterior.{ $count ->
     [one] {""}
    *[other] {" "}Ocurrió { $count } veces.
@@ -343,6 +347,7 @@ judged-live-unsuitable = Ninguna petición tuvo éxito durante más de 10 s a pa
     [one] {""}
    *[other] {" "}Ocurrió { $count } veces.
  } La red, los discos o los backends son demasiado lentos o poco fiables para esta garantía.
+judged-live-client = Desde el punto de vista de { $client }: { $finding }
 judged-eventual-none = Las { $replicas } réplicas activas tienen los mismos datos.
 judged-eventual = Las { $replicas } réplicas difieren en { $count ->
     [one] { $count } clave
@@ -775,7 +780,7 @@ condition-load-carried = la carga es inferior a la capacidad de los servidores
 condition-backends-work = todos los backends están activos y van a velocidad normal
 condition-balancer-up = hay un balanceador de carga activo
 condition-others-carry = los backends restantes pueden soportar la carga
-condition-checks-see = los health checks pueden detectar el fallo
+condition-checks-see = los health checks pueden detectar el fallo y retirar el backend
 condition-another-answers = otro backend puede responder
 condition-repeatable = la petición es idempotente
 condition-retry-left = no se han agotado los reintentos

@@ -208,6 +208,9 @@ pub(crate) fn describe_unmet_assumption(experiment: &Experiment, result: &CheckR
     if result.grade != Grade::AssumptionBroken || result.aspect() == Some(Aspect::Liveness) {
         return None;
     }
+    if watched::explains_itself(experiment, &result.id) {
+        return None;
+    }
     let broken = Condition::ALL.iter().filter_map(|condition| {
         let name = Some(condition_name(*condition)).filter(|name| result.assuming.contains(name))?;
         Some((

@@ -54,7 +54,7 @@ impl InvariantViolation {
             invariant: record.violation.invariant,
             nodes: record.violation.nodes.iter().map(|node| experiment.node_name(node.0)).collect(),
             sentence: text::render_text(&record.violation.text, |node| experiment.node_name(node)),
-            grade: terms.grade_at(occurred_at(experiment, record)),
+            grade: terms.grade(experiment, record),
             assuming: terms.conditions,
         }
     }
@@ -93,8 +93,10 @@ impl InvariantTerms {
         Self { invariant, promised, broken_since: broken_since(experiment, &conditions), conditions }
     }
 
-    fn grade_at(&self, time: u64) -> Grade {
-        grade_violation(self.promised, self.broken_since, time)
+    fn grade(&self, experiment: &Experiment, record: &ViolationRecord) -> Grade {
+        let time = occurred_at(experiment, record);
+        let broken_since = if record.violation.is_excused() { Some(time) } else { self.broken_since };
+        grade_violation(self.promised, broken_since, time)
     }
 }
 
@@ -135,7 +137,7 @@ pub(crate) fn violation_grades(experiment: &Experiment) -> Vec<Grade> {
             cache.push(InvariantTerms::new(experiment, invariant));
             cache.len() - 1
         });
-        cache[index].grade_at(occurred_at(experiment, record))
+        cache[index].grade(experiment, record)
     };
     experiment.recorder.invariant_violations.iter().map(grade).collect()
 }

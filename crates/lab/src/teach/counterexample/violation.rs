@@ -192,6 +192,9 @@ fn unmet_assumptions(experiment: &Experiment, result: &CheckResult, time: u64) -
     if let Some((_, name)) = byzantine::unmet_by(experiment, time).or(watched::unmet_by(experiment, time)) {
         return vec![phrase("quoted", &[("text", name)])];
     }
+    if watched::explains_itself(experiment, &result.id) {
+        return Vec::new();
+    }
     let is_liveness = result.aspect() == Some(Aspect::Liveness);
     let is_unmet = |condition: Condition| match is_liveness {
         true => is_excused_by(experiment, condition, time),

@@ -16,7 +16,7 @@ pub use super::params::{HOUR, SHARED, with};
 use super::{cluster, cluster_with};
 use netsplit_parts::build_on_demand;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, LOAD_BALANCING, Setup, Start, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, LOAD_BALANCING, Setup, Start, Uses};
 
 /// Role of balancers.
 pub(super) const BALANCER: u8 = 0;
@@ -28,6 +28,9 @@ pub(super) const CLIENT: u8 = 2;
 pub(super) const ROUTER: u8 = 3;
 /// Role of the database.
 pub(super) const DATABASE: u8 = 4;
+
+/// The id of the promise that a failing backend is taken out of rotation, and of its invariant.
+pub(super) const SURVIVES_BACKEND_FAILURE: &str = "survives_backend_failure";
 
 /// Builds a run with this rule.
 #[must_use]
@@ -71,6 +74,7 @@ pub const BASE: Algorithm = Algorithm {
     // The load is 80% of the default backends' capacity, so queues visibly grow and shrink.
     start: Start { rate: 160.0, params: &[SERVICE] },
     promises,
+    invariants: &[Invariant::implied_by(SURVIVES_BACKEND_FAILURE, SURVIVES_BACKEND_FAILURE)],
     warnings,
     build: build_on_demand!(|setup| build(setup, super::super::round_robin::make)),
     ..Algorithm::DEFAULTS
@@ -121,9 +125,15 @@ fn can_eject_all(settings: &BalancerSettings) -> bool {
     settings.panic_threshold == 0 && (by_outliers || by_failures)
 }
 
+/// Whether health checks are meant to take a failing backend out of rotation, and leave the others in.
+pub(super) fn promises_ejection(settings: &BalancerSettings) -> bool {
+    let has_checks = settings.max_fails > 0 || settings.outlier_errors > 0 || settings.check_interval > 0;
+    has_checks && !can_eject_all(settings)
+}
+
 fn promises(settings: &Settings) -> Vec<Promise> {
     let balancing = BalancerSettings::of(settings);
-    let checks = balancing.max_fails > 0 || balancing.outlier_errors > 0 || balancing.check_interval > 0;
+    let ejects = promises_ejection(&balancing);
     let retries = balancing.retries > 0;
     let ejects_all = can_eject_all(&balancing);
     vec![
@@ -135,11 +145,11 @@ fn promises(settings: &Settings) -> Vec<Promise> {
             sentence: if ejects_all { "ejects-all" } else { "" },
         },
         Promise {
-            id: "survives_backend_failure",
+            id: SURVIVES_BACKEND_FAILURE,
             aspect: Aspect::Liveness,
-            promised: checks && !ejects_all,
+            promised: ejects,
             assuming: &[Condition::OthersCarry, Condition::ChecksSee],
-            sentence: match checks {
+            sentence: match ejects {
                 _ if ejects_all => "survives-ejects-all",
                 true => "survives-with-checks",
                 false => "survives-without-checks",

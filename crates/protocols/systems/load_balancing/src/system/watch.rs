@@ -20,6 +20,7 @@ pub struct Watch {
     events: u64,
     reported_left_out: bool,
     reported_open_count: bool,
+    reported_missed_ejection: bool,
 }
 
 impl Watch {
@@ -38,6 +39,14 @@ impl Watch {
         self.reported_left_out = true;
         let text = Text::new("breach-lb-left-out").with("node", node_id).with("backend", backend);
         Some(Violation::new("left_out_unused", &[node_id.index(), backend.index()], text))
+    }
+
+    /// `survives_backend_failure`: a backend that keeps failing leaves the rotation.
+    fn check_ejections(&mut self, node_id: NodeId, balancer: &Balancer) -> Option<Violation> {
+        if self.reported_missed_ejection {
+            return None;
+        }
+        balancer.missed_ejection(node_id).inspect(|_| self.reported_missed_ejection = true)
     }
 
     /// `open_counted`: a balancer's active request count for a backend equals its attempts in flight there.
@@ -61,6 +70,8 @@ impl Watch {
 impl<N: AsServer<Tier>> watch::Watch<N> for Watch {
     fn after(&mut self, nodes: &[N], node_id: NodeId, _: &[bool]) -> Option<Violation> {
         let balancer = nodes.get(node_id.index())?.server()?.balancer()?;
-        self.check_rotation(node_id, balancer).or_else(|| self.check_open_counts(node_id, balancer))
+        self.check_rotation(node_id, balancer)
+            .or_else(|| self.check_open_counts(node_id, balancer))
+            .or_else(|| self.check_ejections(node_id, balancer))
     }
 }

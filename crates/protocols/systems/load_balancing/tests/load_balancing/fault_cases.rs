@@ -127,3 +127,39 @@ fn queries_lost_in_a_power_failure_do_not_block_workers() {
     let late = results::completed(&documents::run(&document), 10 * SECOND..u64::MAX);
     assert!(late.len() > 30 && late.iter().all(Completed::is_ok));
 }
+
+#[test]
+fn the_guarantee_of_ejection_holds_only_if_the_failing_backend_leaves_the_rotation() {
+    let (held, excused) = ("kept", "assumption_broken");
+    for (preset, params, failure, grade, reason) in [
+        ("envoy", json!({}), "errors", excused, "10% of a pool of 3"),
+        ("envoy", json!({}), "crash", excused, "10% of a pool of 3"),
+        ("envoy", json!({"outlier_max_percent": 50}), "errors", held, ""),
+        ("envoy", json!({"outlier_max_percent": 50, "panic_threshold": 90}), "errors", excused, "panic mode"),
+        (
+            "envoy",
+            json!({"outlier_max_percent": 50, "broken": "left_out_chosen"}),
+            "errors",
+            "broken",
+            "keeps b2",
+        ),
+        ("haproxy", json!({}), "errors", excused, "keeps b2"),
+        ("haproxy", json!({}), "pause", excused, "keeps b2"),
+        ("haproxy", json!({}), "crash", held, ""),
+        ("haproxy", json!({"check_kind": "deep"}), "pause", held, ""),
+        ("nginx", json!({}), "errors", excused, "keeps b2"),
+        ("nginx", json!({}), "crash", held, ""),
+    ] {
+        let mut document = json!({"duration": "25s", "workload": {"mode": "open", "rate": 15},
+            "system": {"algorithm": "round_robin", "preset": preset, "nodes": 3, "params": params}});
+        document["system"]["params"]["service"] = json!("10ms");
+        match failure {
+            "errors" => document["system"]["overrides"] = json!({"b2": {"error_from": "2s"}}),
+            kind => document["faults"] = json!([{"at": "2s", "kind": kind, "node": "b2"}]),
+        }
+        let experiment = documents::run(&document);
+        assert_eq!(results::verdict(&experiment, "survives_backend_failure").verdict, grade, "{document}");
+        let sentence = experiment.checks().invariant_violations().pop().map(|violation| violation.sentence);
+        assert!(sentence.unwrap_or_default().contains(reason), "{document}");
+    }
+}

@@ -11,6 +11,7 @@ use super::super::message::{Hop, THROTTLED, Work};
 use super::super::params::{Abandoned, Hedge, PlantedBug, RetryOn};
 use super::super::tier::{Tier, TierTimer};
 use super::call::{ATTEMPT_BITS, Attempt, AttemptOutcome, MAX_TRIED_BACKENDS, Phase};
+use super::streaks::Streak;
 use super::timeouts::arm;
 use super::{Balancer, BalancerTimer};
 use netsplit_parts::client::{Answer, Request};
@@ -117,6 +118,7 @@ impl Balancer {
         if let Some(attempt) = attempt.take() {
             self.ledger.tries_given_up += 1;
             self.peers.attempt_ended(attempt.backend, &self.config);
+            self.peers.streaks[attempt.backend as usize].withdraw();
             let number = ticket >> ATTEMPT_BITS;
             let is_last_attempt =
                 self.calls.get(number).is_some_and(|call| call.in_flight().next().is_none());
@@ -160,6 +162,9 @@ impl Balancer {
         }
         if is_success {
             self.ledger.tries_answered += 1;
+            if let Some(loser) = self.calls.get(number).and_then(|call| call.in_flight().next()) {
+                self.peers.streaks[loser.backend as usize].withdraw();
+            }
             self.finish_call(number, Some(Answer::Ok(None)), ctx);
             return;
         }
@@ -198,6 +203,7 @@ impl Balancer {
         let is_success = matches!(outcome, AttemptOutcome::Answered(Answer::Ok(_)));
         let fails = !matches!(outcome, AttemptOutcome::Answered(_)) || (!is_success && will_retry);
         if is_success {
+            self.peers.streaks[attempt.backend as usize] = Streak::default();
             self.rule.answered(attempt.backend, now.saturating_sub(attempt.began), now);
         }
         if fails {

@@ -13,6 +13,7 @@ mod passive;
 mod peers;
 mod probe;
 mod status;
+mod streaks;
 mod timeouts;
 pub(super) mod view;
 
@@ -302,13 +303,18 @@ impl Balancer {
         self.serve_waiting(ctx);
     }
 
-    /// Ejects a backend if the maximum ejection percentage allows it.
-    fn eject(&mut self, backend: u32, now: Nanos) -> bool {
+    /// Whether the maximum ejection percentage allows another ejection.
+    fn may_eject(&self) -> bool {
         let members = self.peers.members();
         let (ejected, total) = members.fold((0, 0), |(ejected, total), (_, peer)| {
             (ejected + usize::from(peer.outlier.is_out()), total + 1)
         });
-        let is_allowed = outlier::may_eject(ejected, total, self.config.settings.outlier_max_percent);
+        outlier::may_eject(ejected, total, self.config.settings.outlier_max_percent)
+    }
+
+    /// Ejects a backend if that is allowed.
+    fn eject(&mut self, backend: u32, now: Nanos) -> bool {
+        let is_allowed = self.may_eject();
         if is_allowed {
             self.peers.all[backend as usize].outlier.eject(now);
             self.peers.invalidate();

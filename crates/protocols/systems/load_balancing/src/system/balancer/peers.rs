@@ -10,6 +10,7 @@ use super::BalancerConfig;
 use super::outlier::Outlier;
 use super::passive::Passive;
 use super::probe::ActiveCheck;
+use super::streaks::Streak;
 
 /// A balancer's state for one backend.
 #[derive(Clone, Copy, Debug)]
@@ -80,6 +81,10 @@ pub(super) struct Peers {
     recomputed_at: Nanos,
     /// The rate of attempts sent to each backend.
     pub recent_attempts: DisplayOnly<Vec<Rate>>,
+    /// Each backend's attempts without a success.
+    pub streaks: Vec<Streak>,
+    /// A backend whose streak has outlasted the time that health checks need.
+    pub failing_in_rotation: Option<u32>,
 }
 
 impl Peers {
@@ -113,6 +118,8 @@ impl Peers {
             rotation_version: 0,
             recomputed_at: 0,
             recent_attempts: DisplayOnly(vec![Rate::default(); config.weights.len()]),
+            streaks: vec![Streak::default(); config.weights.len()],
+            failing_in_rotation: None,
         }
     }
 
@@ -165,6 +172,9 @@ impl Peers {
         if usable != self.usable {
             self.in_use.fill(false);
             usable.iter().for_each(|index| self.in_use[*index as usize] = true);
+            for index in self.usable.iter().filter(|index| !self.in_use[**index as usize]) {
+                self.streaks[*index as usize] = Streak::default();
+            }
             let weights = || usable.iter().map(|index| self.all[*index as usize].weight);
             self.weight = weights().map(u64::from).sum();
             self.even = weights().min() == weights().max();
@@ -195,6 +205,9 @@ impl Peers {
         peer.open += 1;
         peer.tries += 1;
         self.recent_attempts.0[index].record(now);
+        if self.in_use[index] && self.streaks[index].extend(peer.open, now, config) {
+            self.failing_in_rotation = Some(backend);
+        }
         self.load[index] += 1;
         self.open += u64::from(self.in_use[index]);
         self.is_ready_stale |= config.settings.maxconn > 0 && peer.open >= config.settings.maxconn;
