@@ -355,6 +355,9 @@ impl Server {
         after_write: AfterWrite,
         ctx: &mut Ctx<'_, Self>,
     ) {
+        if cell.deleted {
+            self.committed_delete = Some((key, cell));
+        }
         let position = ring_position(key);
         let pending = self.ring.pending(position);
         let replicas: Vec<NodeId> = self.ring.now.replicas(position).chain(pending.iter().copied()).collect();

@@ -176,6 +176,8 @@ pub struct Server {
     pub(super) started: Option<(u64, u64)>,
     /// The operation that the latest event completed.
     pub(super) completed: Option<CompletedOperation>,
+    /// The key and the tombstone of a delete that a transaction committed in the latest event.
+    pub(super) committed_delete: Option<(u64, Cell)>,
     pub(super) recent: DisplayOnly<Recent>,
 }
 
@@ -217,6 +219,7 @@ impl Server {
             shadowed_writes: 0,
             started: None,
             completed: None,
+            committed_delete: None,
             recent: DisplayOnly::default(),
         }
     }
@@ -308,6 +311,7 @@ impl Server {
 
     fn begin_event(&mut self, ctx: &mut Ctx<'_, Self>) {
         (self.started, self.completed, self.has_replayed_hints) = (None, None, false);
+        self.committed_delete = None;
         self.gc_before = ctx.clock().saturating_sub(self.config.effective_gc_grace()) / 1_000;
         self.disk.retry(ctx);
         self.check_disk(ctx);
@@ -332,6 +336,10 @@ impl Node for Server {
         ctx.set_timer(draw_phase(self.config.commitlog_sync_period(), 1, ctx), Timer::CommitLog);
         ctx.set_timer(draw_phase(self.config.hint_dispatch_interval(), 2, ctx), Timer::Hints);
         ctx.set_timer(draw_phase(self.config.compaction_interval(), 3, ctx), Timer::Compaction);
+    }
+
+    fn keep_display_state(&mut self, crashed: Self) {
+        self.recent = crashed.recent;
     }
 
     fn recall(&mut self, disk: &Store) -> bool {

@@ -1,5 +1,7 @@
 //! Checks Cassandra's invariants with a global view of all nodes.
 
+use std::collections::VecDeque;
+
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
@@ -26,6 +28,8 @@ pub struct Watch {
     tombstones: Map<u64, Cell>,
     /// Whether each invariant has been reported: those in [`READ_INVARIANTS`], [`HINTS_GO`] and [`TRANSACTIONS_RISE`].
     reported: [bool; 4],
+    /// The violations of the latest event that have not been returned yet.
+    pending: VecDeque<Violation>,
 }
 
 /// The invariant and the violation message for each element of [`NewestCells`].
@@ -34,6 +38,13 @@ const READ_INVARIANTS: [(&str, &str); 2] =
 
 const HINTS_GO: usize = 2;
 const TRANSACTIONS_RISE: usize = 3;
+
+impl Watch {
+    fn record_tombstone(&mut self, key: u64, tombstone: Cell) {
+        let newest = self.tombstones.get_or_insert_with(key, Cell::default);
+        *newest = tombstone.max(*newest);
+    }
+}
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     /// Checks four invariants. "Older" means a lower timestamp, regardless of real time.
@@ -64,14 +75,17 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
             if let Some(RequestState::Write(write)) = server.open.get(&id).map(|in_flight| &in_flight.work)
                 && write.cell.deleted
             {
-                let tombstone = self.tombstones.get_or_insert_with(key, Cell::default);
-                *tombstone = write.cell.max(*tombstone);
+                self.record_tombstone(key, write.cell);
             }
             if self.newest_at_start.len() > 1_024 {
                 // Drop the snapshots of operations that never completed.
                 self.newest_at_start
                     .retain(|(node, id), _| *node != node_id.0 || server.open.contains_key(id));
             }
+        }
+        // A transaction's tombstone gets its timestamp from the ballot that succeeds, so it is not known at the start.
+        if let Some((key, tombstone)) = server.committed_delete {
+            self.record_tombstone(key, tombstone);
         }
         let completed = server.completed?;
         let before = self.newest_at_start.remove(&(node_id.0, completed.id))?;
@@ -104,13 +118,17 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
             self.reported[index] = true;
             let read_value = completed.cell.map_or_else(|| "nothing".to_owned(), |cell| format_cell(&cell));
             let text = Text::new(id).with("node", node_id).with("key", names::format_key(completed.key));
-            return Some(Violation::new(
+            self.pending.push_back(Violation::new(
                 invariant,
                 &[node_id.index()],
                 text.with("seen", read_value).with("known", format_cell(&newest)),
             ));
         }
-        None
+        self.pending.pop_front()
+    }
+
+    fn next_violation(&mut self) -> Option<Violation> {
+        self.pending.pop_front()
     }
 
     fn heap(&self) -> usize {

@@ -250,7 +250,7 @@ fn a_read_that_times_out_names_the_silent_replica() {
         for until in [12, 16] {
             documents::advance(&mut experiment, until * SECOND);
             let actors = experiment.stage_snapshot(&experiment.frame(), None, &[]).actors;
-            assert!(actors.iter().any(|actor| actor.state.text == "no reply from n6"), "{sentence}");
+            assert!(actors.iter().any(|actor| actor.state.text.ends_with(" timed out on n6")), "{sentence}");
         }
         assert_eq!(nodes_that_logged(&experiment, sentence), ["n4"]);
     }
@@ -272,4 +272,19 @@ fn a_row_may_vanish_after_a_delete_that_was_never_acknowledged() {
             {"at": "800ms", "for": "200ms", "kind": "crash", "node": "n3"},
             {"at": "500ms", "for": "200ms", "kind": "latency", "link": "n1<>n2", "add": "9900ms"}]}));
     assert!(!results::verdict(&experiment, "overlap").is_violated(), "{}", last_answer(&experiment));
+}
+
+#[test]
+fn a_row_may_vanish_after_an_unacknowledged_delete_in_a_transaction() {
+    // The coordinator crashes after it has sent the commit, and the tombstone is purged before the read.
+    let experiment = documents::run(&json!({"duration": "20s", "network": {"latency": "10ms"},
+        "system": {"algorithm": "cassandra", "nodes": 3, "params": {"days": 86400, "lwt": true, "write": "quorum"}},
+        "workload": {"clients": 2, "start": "20s"},
+        "operations": [
+            {"at": "100ms", "client": "c1", "f": "write", "key": "x", "value": 1, "node": "n1"},
+            {"at": "1s", "client": "c1", "f": "delete", "key": "x", "node": "n1"},
+            {"at": "18s", "client": "c2", "f": "read", "key": "x", "node": "n2"}],
+        "faults": [{"at": "1085ms", "kind": "crash", "node": "n1"}]}));
+    assert_ne!(last_answer(&experiment), "c2 read x = 1");
+    assert_eq!(results::verdict(&experiment, "overlap").verdict, "kept");
 }
