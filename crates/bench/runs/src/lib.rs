@@ -5,13 +5,16 @@ use std::hint::black_box;
 use netsplit_lab::batch::sweep;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{self, Duration, Mode, Scenario};
-use netsplit_lab::{Experiment, gallery};
+use netsplit_lab::{Experiment, default_scenario, gallery};
 use netsplit_protocols::registry::{self, ALL_PATTERNS};
 
 /// The system that the others are compared with. It also stands for all other load-balancing algorithms.
 pub const BASELINE: &str = "round_robin";
 
 const REQUESTS_PER_SECOND: f64 = 100.0;
+
+/// The system that runs with the workbench's settings, because by default each of its messages has the whole text.
+const TEXT_CRDT: &str = "crdt_text";
 
 /// The stories that stand for designs. They cover a load balancer, caches, databases, Kafka, Kubernetes and Flink.
 const DESIGNS: [&str; 4] = ["web-shop", "memcache-gutter", "orders-rollout", "clicks-billed-twice"];
@@ -81,6 +84,9 @@ impl System {
     /// Does the work of `netsplit run`.
     fn run_algorithm(self, pattern: &str, duration: Duration) -> u64 {
         let mut scenario = Scenario::new(pattern, self.name);
+        if self.name == TEXT_CRDT {
+            scenario.system = default_scenario(pattern, self.name).system;
+        }
         scenario.duration = duration;
         scenario.workload.mode = Mode::Open;
         scenario.workload.rate = REQUESTS_PER_SECOND;

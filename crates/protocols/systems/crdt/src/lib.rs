@@ -42,7 +42,7 @@ mod laws;
 mod tests;
 
 use netsplit_sim::Cluster;
-use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
+use netsplit_sim::declare::{self, Aspect, Condition, Promise, Settings};
 use netsplit_sim::history::Function;
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
@@ -113,7 +113,8 @@ pub static TEXT: Algorithm = Algorithm {
         ReplicatedType::Text,
         &[(Function::Insert, 3), (Function::Erase, 1), (Function::Poll, 1)],
     )],
-    start: Start { rate: 12.0, params: &[] },
+    // Like a real editor, a new scenario sends only the edits that a peer lacks.
+    start: Start { rate: 12.0, params: &[("by", declare::Value::Choice("operations"))] },
     ..REPLICAS
 };
 

@@ -183,9 +183,7 @@ impl State {
     #[must_use]
     pub fn agrees_with(&self, other: &Self, key: u64, kind: Kind) -> bool {
         match (self.objects.get(&key), other.objects.get(&key)) {
-            (Some(Object::Text(ours)), Some(Object::Text(theirs))) => {
-                ours.characters().eq(theirs.characters())
-            }
+            (Some(Object::Text(ours)), Some(Object::Text(theirs))) => ours.reads_like(theirs),
             _ => self.value(key, kind) == other.value(key, kind),
         }
     }

@@ -4,7 +4,9 @@
 //! reference remains valid. Among inserts at the same position, the higher dot comes first, followed by
 //! everything that was inserted after it.
 
-use netsplit_sim::small;
+use std::hash::{Hash, Hasher};
+
+use netsplit_sim::{digest, small};
 
 use super::clock::Dot;
 use super::settings::PlantedBug;
@@ -23,20 +25,55 @@ pub struct Letter {
 }
 
 /// The characters in document order, including tombstones. In a delta, the order has no meaning.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Text(Vec<Letter>);
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Text {
+    letters: Vec<Letter>,
+    /// The XOR of every character's [link](Self::link). It identifies the text, and an edit updates it in constant time.
+    fingerprint: u64,
+}
+
+impl Hash for Text {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.letters.hash(state);
+    }
+}
 
 impl Text {
     /// Creates a delta with one character.
     #[must_use]
     pub fn part(letter: Letter) -> Self {
-        Self(vec![letter])
+        let mut text = Self::default();
+        text.insert_at(0, letter);
+        text
+    }
+
+    /// Whether both texts have the same visible characters.
+    pub(crate) fn reads_like(&self, other: &Self) -> bool {
+        self.fingerprint == other.fingerprint || self.characters().eq(other.characters())
+    }
+
+    /// A hash of the character at `index` and the dot of its left neighbor, or 0 beyond the end.
+    fn link(&self, index: usize) -> u64 {
+        let left = || self.letters[..index].last().map(|letter| letter.dot);
+        self.letters.get(index).map_or(0, |letter| digest::hashed(&(left(), letter)))
+    }
+
+    fn insert_at(&mut self, index: usize, letter: Letter) {
+        self.fingerprint ^= self.link(index);
+        self.letters.insert(index, letter);
+        self.fingerprint ^= self.link(index) ^ self.link(index + 1);
+    }
+
+    fn erase_at(&mut self, index: usize) {
+        self.fingerprint ^= self.link(index);
+        self.letters[index].gone = true;
+        self.fingerprint ^= self.link(index);
     }
 
     /// All characters, including tombstones.
     #[must_use]
     pub fn letters(&self) -> &[Letter] {
-        &self.0
+        &self.letters
     }
 
     /// The visible text.
@@ -47,41 +84,43 @@ impl Text {
 
     /// The visible characters.
     pub fn characters(&self) -> impl Iterator<Item = char> {
-        self.0.iter().filter(|letter| !letter.gone).map(|letter| letter.letter)
+        self.letters.iter().filter(|letter| !letter.gone).map(|letter| letter.letter)
     }
 
     /// The visible character at index `position`.
     #[must_use]
     pub fn at(&self, position: usize) -> Option<&Letter> {
-        self.0.iter().filter(|letter| !letter.gone).nth(position)
+        self.letters.iter().filter(|letter| !letter.gone).nth(position)
     }
 
     /// The visible character just before the cursor position `position`.
     #[must_use]
     pub fn before(&self, position: usize) -> Option<Dot> {
-        let visible = self.0.iter().filter(|letter| !letter.gone);
+        let visible = self.letters.iter().filter(|letter| !letter.gone);
         visible.take(position).last().map(|letter| letter.dot)
     }
 
     fn find(&self, dot: Dot) -> Option<usize> {
-        self.0.iter().position(|letter| letter.dot == dot)
+        self.letters.iter().position(|letter| letter.dot == dot)
     }
 
     /// Inserts a character after its predecessor, skipping any characters with higher dots.
     pub fn put(&mut self, letter: Letter, bug: PlantedBug) {
         let predecessor = letter.behind.map(|dot| self.find(dot));
         // A delta may not contain the predecessor.
-        let mut index = predecessor.map_or(0, |found| found.map_or(self.0.len(), |index| index + 1));
-        while bug != PlantedBug::NoOrder && self.0.get(index).is_some_and(|other| other.dot > letter.dot) {
+        let mut index = predecessor.map_or(0, |found| found.map_or(self.letters.len(), |index| index + 1));
+        while bug != PlantedBug::NoOrder
+            && self.letters.get(index).is_some_and(|other| other.dot > letter.dot)
+        {
             index += 1;
         }
-        self.0.insert(index, letter);
+        self.insert_at(index, letter);
     }
 
     /// Turns a character into a tombstone.
     pub fn erase(&mut self, dot: Dot) {
         if let Some(index) = self.find(dot) {
-            self.0[index].gone = true;
+            self.erase_at(index);
         }
     }
 
@@ -91,13 +130,15 @@ impl Text {
         let (mut missing, mut erased) = (Vec::new(), false);
         // The two texts are mostly in the same order, so search from the last match.
         let mut next = 0;
-        for letter in &other.0 {
+        for letter in &other.letters {
             let is_same = |ours: &Letter| ours.dot == letter.dot;
-            let ahead = self.0[next..].iter().position(is_same).map(|index| index + next);
-            match ahead.or_else(|| self.0[..next].iter().position(is_same)) {
+            let ahead = self.letters[next..].iter().position(is_same).map(|index| index + next);
+            match ahead.or_else(|| self.letters[..next].iter().position(is_same)) {
                 Some(index) => {
-                    erased |= letter.gone && !self.0[index].gone;
-                    self.0[index].gone |= letter.gone;
+                    if letter.gone && !self.letters[index].gone {
+                        self.erase_at(index);
+                        erased = true;
+                    }
                     next = index + 1;
                 }
                 None => missing.push(*letter),

@@ -12,7 +12,7 @@ use netsplit_sim::trace::Kind as Event;
 use netsplit_sim::{Cluster, Simulation};
 use netsplit_system_crdt::*;
 use netsplit_testkit::faults::RandomFaults;
-use netsplit_testkit::{SetupBuilder, engine, seeds};
+use netsplit_testkit::{SetupBuilder, engine, results, seeds, stories};
 
 const LATENCY: Nanos = 7 * MILLISECOND;
 const SYNC: Nanos = 2 * MILLISECOND;
@@ -245,4 +245,11 @@ fn naive_types_meet_exactly_their_declared_guarantees() {
             }
         }
     }
+}
+
+#[test]
+fn the_traffic_of_a_new_text_grows_in_proportion_to_its_edits() {
+    let scenario = netsplit_lab::default_scenario("eventual_consistency", "crdt_text");
+    let sent = |seconds| results::metric(&stories::run_until(&scenario, seconds), "sent");
+    assert!(sent(60) < 4.0 * sent(20));
 }
