@@ -66,3 +66,35 @@ fn settings_are_converted_from_their_products_units_and_values() {
         );
     }
 }
+
+#[test]
+fn a_suggestion_never_has_another_meaning() {
+    let problem = |system: &str, params: &Value| {
+        let document = json!({"system": {"algorithm": system, "params": params}});
+        validate(document, declarations::catalog()).unwrap_err().to_string()
+    };
+    for (system, setting) in [
+        ("kafka", "offsets.topic.num.partitions"),
+        ("kafka", "group.min.session.timeout.ms"),
+        ("kafka", "max.insync.replicas"),
+        ("zookeeper", "maxSessionTimeout"),
+        ("hdfs", "dfs.replication.max"),
+        ("cassandra", "read_repair_chance"),
+        ("round_robin", "consecutive_4xx"),
+        ("etcd", "async"),
+    ] {
+        let problem = problem(system, &json!({setting: 1}));
+        assert!(problem.contains("not modeled"), "{problem}");
+    }
+    for (system, params, suggestion) in [
+        ("mongodb", json!({"read_concern": "local_snapshot"}), None),
+        ("mongodb", json!({"read_preference": "primaryPreferred"}), Some("primary_preferred")),
+        ("kafka", json!({"min_insync_replicas": 2}), Some("min.insync.replicas")),
+        ("kafka", json!({"partitoins": 2}), Some("partitions")),
+        ("etcd", json!({"heartbeatMs": 2}), Some("heartbeat")),
+    ] {
+        let problem = problem(system, &params);
+        let suggested = problem.split_once("did you mean").and_then(|(_, rest)| rest.split('"').nth(1));
+        assert_eq!(suggested, suggestion, "{problem}");
+    }
+}

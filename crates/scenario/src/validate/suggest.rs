@@ -1,4 +1,7 @@
 //! "Did you mean" suggestions for misspelled names.
+//!
+//! A product has many settings and values whose names differ by one word, such as `primary` and `primaryPreferred`.
+//! Following a wrong suggestion would give a valid document with another meaning, so these only get their spelling corrected.
 
 use super::format::{excerpt, format_list};
 use super::{NOUN_ARG, Problem, ProblemMessage};
@@ -11,7 +14,8 @@ const MIN_PREFIX_BYTES: usize = 4;
 const SYNONYMS: &str = "nodes replicas instances servers count
 workers threads concurrency
 rate rps qps throughput
-retries attempts tries
+retries attempts tries max_retries
+breaker circuit_breaker
 work service latency
 timeout deadline
 ttl expiry expiration
@@ -25,11 +29,24 @@ at time when
 crash kill
 cache memcached";
 
+/// The units that may follow the name of a duration.
+const UNIT_SUFFIXES: [&str; 4] = ["ms", "millis", "secs", "seconds"];
+/// The message id of the noun for a setting.
+const PARAMETER: &str = "problem-a-parameter";
+
 /// Returns the problem that `name` is not among the `known` names, with a suggestion if one is similar.
 /// `noun_id` is the message id of the kind of name.
 pub(crate) fn unknown_name(code: &str, path: &str, noun_id: &str, name: &str, known: &[&str]) -> Problem {
+    let suggestion = match noun_id {
+        // Only the first word of a group of synonyms means the same in every system.
+        PARAMETER | "problem-a-choice" => synonym(name, known, 1).or_else(|| respelled(name, known)),
+        // A field may be abbreviated, but `connect_timeout` is not `timeout`.
+        "problem-a-field" => synonym(name, known, usize::MAX)
+            .or_else(|| respelled(name, known))
+            .or_else(|| nearest(name, known).filter(|_| words(name).len() == 1)),
+        _ => synonym(name, known, usize::MAX).or_else(|| nearest(name, known)),
+    };
     // A number that is out of range is not a typo.
-    let suggestion = synonym(name, known).or_else(|| nearest(name, known));
     let suggestion = suggestion.filter(|_| !name.bytes().all(|byte| byte.is_ascii_digit()));
     let name = excerpt(name);
     let message = match &suggestion {
@@ -37,16 +54,42 @@ pub(crate) fn unknown_name(code: &str, path: &str, noun_id: &str, name: &str, kn
             "problem-unknown-near",
             &[(NOUN_ARG, noun_id), ("name", &name), ("near", suggestion)],
         ),
+        None if noun_id == PARAMETER => ProblemMessage::new("problem-not-modeled", &[("name", &name)]),
         None => ProblemMessage::new("problem-unknown", &[(NOUN_ARG, noun_id), ("name", &name)]),
     };
     Problem::new(code, path, message, format_list(known))
 }
 
-/// Returns an entry of `known` that is another word for `name`.
-fn synonym(name: &str, known: &[&str]) -> Option<String> {
+/// Returns an entry of `known` that is another word for `name`, among the first `limit` words of its group.
+fn synonym(name: &str, known: &[&str], limit: usize) -> Option<String> {
     let groups =
         SYNONYMS.lines().filter(|group| group.split(' ').any(|word| word.eq_ignore_ascii_case(name)));
-    groups.flat_map(|group| group.split(' ')).find(|word| known.contains(word)).map(str::to_owned)
+    groups.flat_map(|group| group.split(' ').take(limit)).find(|word| known.contains(word)).map(str::to_owned)
+}
+
+/// Returns an entry of `known` that differs from `name` only in case, punctuation, plurals or a unit, or else by one typo.
+fn respelled(name: &str, known: &[&str]) -> Option<String> {
+    if name.len() > MAX_NAME_BYTES {
+        return None;
+    }
+    let letters = |name: &str| name.replace(|c: char| c.is_ascii_punctuation(), "").to_ascii_lowercase();
+    let (own_letters, own_words) = (letters(name), words(name));
+    let is_same = |candidate: &&&str| {
+        let suffix = own_letters.strip_prefix(&letters(candidate));
+        suffix.is_some_and(|suffix| suffix.is_empty() || UNIT_SUFFIXES.contains(&suffix))
+            || words(candidate) == own_words
+    };
+    let same = known.iter().find(is_same);
+    let found = same.or_else(|| known.iter().find(|candidate| is_typo(&own_letters, &letters(candidate))));
+    found.map(|candidate| (*candidate).to_owned())
+}
+
+/// Whether two names differ by one edit that is unlikely to be deliberate. A prefix (`async`), another number (`4xx`) or
+/// a change to a very short name (`rw`) makes a different word.
+fn is_typo(a: &str, b: &str) -> bool {
+    let has_same_digits = a.bytes().filter(u8::is_ascii_digit).eq(b.bytes().filter(u8::is_ascii_digit));
+    let adds_prefix = a.ends_with(b) || b.ends_with(a);
+    a.len().min(b.len()) > 2 && has_same_digits && !adds_prefix && edit_distance(a, b) == 1
 }
 
 /// Returns the entry of `known` that `name` was most likely meant to be. In order of preference, that is one with
