@@ -22,9 +22,9 @@ series-watch-events = Watch-Ereignisse
 lane-holders = Sperre
 
 promise-linearizable = Jeder Lesezugriff sieht alle Schreibzugriffe, die vor seinem Beginn bestätigt wurden.
-promise-durable = Jeder bestätigte Schreibzugriff liegt bei einer Mehrheit der Server auf der Platte.
-promise-live = Der Cluster wählt schließlich einen Leader und beantwortet Anfragen.
-promise-live-synchronous = Stürzt der Koordinator ab, übernimmt bald ein anderer Knoten.
+promise-durable = Ein bestätigter Schreibzugriff geht nie verloren.
+promise-live = Der Cluster fällt nie länger als 10 s für alle Anfragen aus.
+promise-live-synchronous = Auch wenn der Koordinator abstürzt, fällt der Cluster nie länger als 10 s für alle Anfragen aus.
 warning-election-heartbeat = Das Heartbeat-Intervall ({ $other }) liegt nicht unter dem minimalen Election-Timeout ({ $min }). Follower beginnen deshalb Wahlen gegen einen gesunden Leader.
 warning-election-range = Der maximale Election-Timeout ({ $other }) liegt unter dem minimalen ({ $min }). Jeder Server wartet deshalb genau das Minimum ab.
 

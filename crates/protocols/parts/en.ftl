@@ -22,9 +22,9 @@ series-watch-events = Watch events
 lane-holders = Lock
 
 promise-linearizable = Every read sees every write that was acknowledged before it began.
-promise-durable = Every acknowledged write is on disk on a majority of the servers.
-promise-live = The cluster eventually elects a leader and answers requests.
-promise-live-synchronous = If the coordinator crashes, another node soon takes over.
+promise-durable = An acknowledged write is never lost.
+promise-live = The cluster never stops serving requests altogether for more than 10 s.
+promise-live-synchronous = Even if the coordinator crashes, the cluster never stops serving requests altogether for more than 10 s.
 warning-election-heartbeat = The heartbeat interval ({ $other }) is not shorter than the minimum election timeout ({ $min }), so followers start elections even when the leader is healthy.
 warning-election-range = The maximum election timeout ({ $other }) is below the minimum ({ $min }), so every server waits exactly the minimum.
 

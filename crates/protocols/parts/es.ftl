@@ -22,9 +22,9 @@ series-watch-events = Eventos de watch
 lane-holders = Lock
 
 promise-linearizable = Toda lectura ve todas las escrituras confirmadas antes de que empezara.
-promise-durable = Toda escritura confirmada está en disco en una mayoría de los servidores.
-promise-live = El clúster acaba eligiendo un líder y respondiendo a las peticiones.
-promise-live-synchronous = Si el coordinador se cae, otro nodo lo releva pronto.
+promise-durable = Una escritura confirmada nunca se pierde.
+promise-live = El clúster nunca deja de atender peticiones por completo durante más de 10 s.
+promise-live-synchronous = Aunque el coordinador se caiga, el clúster nunca deja de atender peticiones por completo durante más de 10 s.
 warning-election-heartbeat = El intervalo de heartbeats ({ $other }) no es menor que el timeout mínimo de elección ({ $min }), así que los seguidores inician elecciones contra un líder sano.
 warning-election-range = El timeout máximo de elección ({ $other }) es menor que el mínimo ({ $min }), así que cada servidor espera exactamente el mínimo.
 

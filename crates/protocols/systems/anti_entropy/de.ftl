@@ -14,7 +14,7 @@ anti-entropy-lww-series-discarded = Bei Ankunft verworfene Writes
 anti-entropy-lww-lane-agreement = Einigkeit
 anti-entropy-lww-promise-eventual = Alle Knoten konvergieren irgendwann.
 anti-entropy-lww-promise-linearizable = Gelesene Werte können veraltet sein, und ein bestätigter Schreibzugriff kann gegen einen mit höherem Zeitstempel verlieren.
-anti-entropy-lww-promise-available = Ein Knoten antwortet seinen Clients auch dann, wenn er von den anderen getrennt ist.
+anti-entropy-lww-promise-available = Auch wenn die Replikate voneinander getrennt sind, wartet kein Client länger als 10 s auf eine erfolgreiche Antwort.
 
 role-replica = Replikat
 lww-discards = bestätigt den Schreibzugriff von { $client } auf Schlüssel { $key }, verwirft ihn aber, weil seine Uhr { $clock } zeigt und der gespeicherte Zeitstempel { $kept } ist

@@ -14,7 +14,7 @@ anti-entropy-lww-series-discarded = Writes discarded on arrival
 anti-entropy-lww-lane-agreement = Agreement
 anti-entropy-lww-promise-eventual = All nodes eventually converge.
 anti-entropy-lww-promise-linearizable = Reads may be stale, and an acknowledged write may be discarded in favor of one with a higher timestamp.
-anti-entropy-lww-promise-available = A node answers its clients even when it is partitioned from the others.
+anti-entropy-lww-promise-available = Even if the replicas are partitioned from each other, no client goes unserved for more than 10 s.
 
 role-replica = Replica
 lww-discards = acknowledges but discards { $client }'s write to key { $key }, because its clock reads { $clock } and the stored timestamp is { $kept }

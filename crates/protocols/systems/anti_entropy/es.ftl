@@ -14,7 +14,7 @@ anti-entropy-lww-series-discarded = Escrituras descartadas al llegar
 anti-entropy-lww-lane-agreement = Acuerdo
 anti-entropy-lww-promise-eventual = Todos los nodos acaban convergiendo.
 anti-entropy-lww-promise-linearizable = Las lecturas pueden estar obsoletas y una escritura confirmada puede perder frente a otra con marca de tiempo mayor.
-anti-entropy-lww-promise-available = Un nodo responde a sus clientes aunque esté aislado de los demás.
+anti-entropy-lww-promise-available = Aunque las réplicas estén aisladas entre sí, ningún cliente pasa más de 10 s sin ser atendido.
 
 role-replica = Réplica
 lww-discards = confirma pero descarta la escritura de { $client } en la clave { $key }, porque su reloj marca { $clock } y la marca guardada es { $kept }

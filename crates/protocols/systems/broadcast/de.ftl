@@ -34,9 +34,9 @@ kind-submit = Einreichen
 kind-timestamp = Zeitstempel
 
 broadcast-promise-delivery-integrity = Ein Knoten stellt eine Nachricht höchstens einmal zu, und nur, wenn sie gesendet wurde.
-broadcast-promise-delivery-validity = Läuft der Sender weiter, stellt jeder laufende Knoten seine Nachricht irgendwann zu.
+broadcast-promise-delivery-validity = Läuft der Sender weiter, stellt jeder laufende Knoten seine Nachricht irgendwann zu, sofern Pausen und Netzwerkstörungen enden.
 broadcast-promise-no-delivery-validity = Ein abgestürzter Knoten kann die anderen am Zustellen hindern.
-broadcast-promise-delivery-agreement = Stellt ein laufender Knoten eine Nachricht zu, tun es irgendwann alle laufenden Knoten.
+broadcast-promise-delivery-agreement = Stellt ein laufender Knoten eine Nachricht zu, tun es irgendwann alle laufenden Knoten, sofern Pausen und Netzwerkstörungen enden.
 broadcast-promise-no-delivery-agreement = Nach einem Absturz stellen womöglich nur manche Knoten eine Nachricht zu.
 broadcast-promise-fifo-delivery = Die Nachrichten jedes Senders werden in der Reihenfolge zugestellt, in der er sie gesendet hat.
 broadcast-promise-no-fifo-delivery = Eine Nachricht kann vor einer früheren desselben Senders zugestellt werden.

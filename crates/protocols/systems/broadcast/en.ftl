@@ -30,9 +30,9 @@ members-broadcast = The group has a fixed membership, so no node can join later.
 role-member = Member
 
 broadcast-promise-delivery-integrity = A node delivers a message at most once, and only if it was broadcast.
-broadcast-promise-delivery-validity = If the sender stays up, every running node eventually delivers its message.
+broadcast-promise-delivery-validity = If the sender stays up, every running node eventually delivers its message, provided that pauses and network faults end.
 broadcast-promise-no-delivery-validity = One crashed node can keep the others from delivering messages.
-broadcast-promise-delivery-agreement = If one running node delivers a message, all running nodes eventually do.
+broadcast-promise-delivery-agreement = If one running node delivers a message, all running nodes eventually do, provided that pauses and network faults end.
 broadcast-promise-no-delivery-agreement = After a crash, some nodes may deliver a message that others do not.
 broadcast-promise-fifo-delivery = Each sender's messages are delivered in the order in which it broadcast them.
 broadcast-promise-no-fifo-delivery = A message can be delivered before an earlier one from the same sender.

@@ -34,9 +34,9 @@ kind-submit = Envío al líder
 kind-timestamp = Marca de tiempo
 
 broadcast-promise-delivery-integrity = Un nodo entrega un mensaje como mucho una vez, y solo si se difundió.
-broadcast-promise-delivery-validity = Si el emisor sigue activo, todos los nodos activos acaban entregando su mensaje.
+broadcast-promise-delivery-validity = Si el emisor sigue activo, todos los nodos activos acaban entregando su mensaje, siempre que terminen las pausas y los fallos de red.
 broadcast-promise-no-delivery-validity = Un solo nodo caído puede impedir que los demás entreguen mensajes.
-broadcast-promise-delivery-agreement = Si un nodo activo entrega un mensaje, todos los nodos activos acaban entregándolo.
+broadcast-promise-delivery-agreement = Si un nodo activo entrega un mensaje, todos los nodos activos acaban entregándolo, siempre que terminen las pausas y los fallos de red.
 broadcast-promise-no-delivery-agreement = Tras una caída, puede que solo algunos nodos entreguen un mensaje.
 broadcast-promise-fifo-delivery = Los mensajes de cada emisor se entregan en el orden en que los difundió.
 broadcast-promise-no-fifo-delivery = Un mensaje puede entregarse antes que otro anterior del mismo emisor.

@@ -87,10 +87,8 @@ cassandra-action-restart-node = Cassandra neu starten
 cassandra-promise-transactions = Jede Lightweight Transaction sieht alle zuvor abgeschlossenen, auch bei abweichenden Uhren.
 cassandra-promise-linearizable = Der höchste Zeitstempel gewinnt. Stammt er von einer nachgehenden Uhr, kann ein Write bestätigt, aber nie gelesen werden.
 cassandra-promise-overlap = Ein Read sieht jeden zuvor bestätigten Write oder einen mit höherem Zeitstempel. Für Löschungen gilt das, bis der Tombstone entfernt wird.
-cassandra-promise-no-way-back = Reads sind monoton: Kein Read liefert eine ältere Version als ein früherer.
-cassandra-promise-eventual = Die Replikate einer Zeile konvergieren durch Hinted Handoff, Read Repair und Anti-Entropy-Repair.
-cassandra-promise-durable = Ein bestätigter Write liegt auf einer Mehrheit seiner Replikate.
-cassandra-promise-live = Anfragen werden beantwortet, solange genug Replikate der Zeile laufen.
+cassandra-promise-no-way-back = Reads sind monoton: Kein Read liefert eine ältere Version als ein früherer. Für Löschungen gilt das, bis der Tombstone abläuft.
+cassandra-promise-eventual = Die laufenden Replikate einer Zeile konvergieren schließlich.
 
 role-cassandra = Knoten
 cassandra-rows = Zeilen
@@ -238,7 +236,7 @@ scene-cassandra-hints-for =
 scene-cassandra-no-row = keine Zeile { $key }
 scene-cassandra-tombstone = Tombstone
 scene-cassandra-unavailable = { $key } nicht verfügbar
-scene-cassandra-no-response = { $node } antwortet nicht
+scene-cassandra-no-response = { $coordinator } erreicht { $node } nicht
 scene-cassandra-not-applied = abgelehnt: { $key } = { $value }
 scene-cassandra-read-deleted = las gelöschtes { $key } = { $value }
 scene-cassandra-read-old = liest noch { $key } = { $value }

@@ -87,10 +87,8 @@ cassandra-action-restart-node = Restart Cassandra
 cassandra-promise-transactions = Each lightweight transaction sees all transactions that completed before it, regardless of clock skew.
 cassandra-promise-linearizable = The highest timestamp wins. If the clock that stamps a write is behind, the write can be acknowledged but never read.
 cassandra-promise-overlap = A read returns the latest acknowledged write, or one with a higher timestamp. For a delete, this holds only until the tombstone is purged.
-cassandra-promise-no-way-back = Reads are monotonic: a read never returns an older version than an earlier read.
-cassandra-promise-eventual = The replicas of a row converge through hinted handoff, read repair and anti-entropy repair.
-cassandra-promise-durable = An acknowledged write is on a majority of its replicas.
-cassandra-promise-live = Requests succeed as long as enough replicas of the row are up.
+cassandra-promise-no-way-back = Reads are monotonic: a read never returns an older version than an earlier read. For a delete, this holds only until the tombstone expires.
+cassandra-promise-eventual = The running replicas of a row eventually converge.
 
 role-cassandra = Node
 cassandra-rows = rows
@@ -222,7 +220,7 @@ scene-cassandra-hints-for =
 scene-cassandra-no-row = no row { $key }
 scene-cassandra-tombstone = tombstone
 scene-cassandra-unavailable = { $key } unavailable
-scene-cassandra-no-response = no reply from { $node }
+scene-cassandra-no-response = { $coordinator } timed out on { $node }
 scene-cassandra-not-applied = refused: { $key } = { $value }
 scene-cassandra-read-deleted = read deleted { $key } = { $value }
 scene-cassandra-read-old = still reads { $key } = { $value }

@@ -87,10 +87,8 @@ cassandra-action-restart-node = Reiniciar Cassandra
 cassandra-promise-transactions = Cada transacción ligera ve todas las que terminaron antes, aunque los relojes estén desfasados.
 cassandra-promise-linearizable = Gana la última marca de tiempo. Una escritura se puede confirmar y no verse nunca si el reloj que la marcó va atrasado.
 cassandra-promise-overlap = Una lectura ve cada escritura confirmada antes, o una con una marca de tiempo posterior; los borrados, mientras se guarden los tombstones.
-cassandra-promise-no-way-back = Las lecturas son monótonas: ninguna devuelve una versión más antigua que una lectura anterior.
-cassandra-promise-eventual = Las réplicas de una fila convergen mediante hinted handoff, read repair y reparación por antientropía.
-cassandra-promise-durable = Una escritura confirmada está en la mayoría de sus réplicas.
-cassandra-promise-live = Las peticiones reciben respuesta mientras hay suficientes réplicas activas de su fila.
+cassandra-promise-no-way-back = Las lecturas son monótonas: ninguna devuelve una versión más antigua que una lectura anterior. Para un borrado, solo se cumple hasta que caduca el tombstone.
+cassandra-promise-eventual = Las réplicas activas de una fila acaban convergiendo.
 
 role-cassandra = Nodo
 cassandra-rows = filas
@@ -238,7 +236,7 @@ scene-cassandra-hints-for =
 scene-cassandra-no-row = sin fila { $key }
 scene-cassandra-tombstone = tombstone
 scene-cassandra-unavailable = { $key } no disponible
-scene-cassandra-no-response = { $node } no responde
+scene-cassandra-no-response = { $node } no responde a { $coordinator }
 scene-cassandra-not-applied = rechazo: { $key } = { $value }
 scene-cassandra-read-deleted = leyó { $key } = { $value } (borrado)
 scene-cassandra-read-old = aún lee { $key } = { $value }

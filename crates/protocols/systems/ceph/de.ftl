@@ -59,9 +59,7 @@ ceph-action-mark-out = Als out markieren
 ceph-action-mark-in = Als in markieren
 ceph-action-rebuild-store = Monitor-Store neu aufbauen
 ceph-promise-linearizable = Jeder Lesezugriff liefert den neuesten Wert.
-ceph-promise-all-copies = Wenn ein Schreibzugriff bestätigt wird, hat ihn jedes OSD im Acting Set.
-ceph-promise-durable = Ein bestätigter Schreibzugriff bleibt erhalten, solange eine seiner Platten überlebt.
-ceph-promise-live = Anfragen werden beantwortet, solange die Monitore und mindestens min_size Replikate laufen.
+ceph-promise-all-copies = Wenn ein Schreibzugriff bestätigt wird, hat ihn jedes OSD im Acting Set, das nicht gerade ausgefallen ist.
 members-ceph = Die Menge der OSDs ist fest, aber ein OSD lässt sich als out und wieder als in markieren.
 
 role-osd = OSD

@@ -59,9 +59,7 @@ ceph-action-mark-out = Mark out
 ceph-action-mark-in = Mark in
 ceph-action-rebuild-store = Rebuild the monitor store
 ceph-promise-linearizable = Every read returns the latest write.
-ceph-promise-all-copies = When a write is acknowledged, every OSD in the acting set has it.
-ceph-promise-durable = An acknowledged write survives as long as at least one disk that stores it does.
-ceph-promise-live = Requests are answered while the monitors and at least min_size replicas are up.
+ceph-promise-all-copies = When a write is acknowledged, every OSD in the acting set has it, unless that OSD has just failed.
 members-ceph = The set of OSDs is fixed, but you can mark an OSD out and back in.
 
 role-osd = OSD

@@ -59,9 +59,7 @@ ceph-action-mark-out = Marcar como out
 ceph-action-mark-in = Marcar como in
 ceph-action-rebuild-store = Reconstruir el almacén de los monitores
 ceph-promise-linearizable = Toda lectura devuelve la última escritura.
-ceph-promise-all-copies = Cuando se confirma una escritura, la tienen todos los OSD del acting set.
-ceph-promise-durable = Una escritura confirmada se conserva mientras sobreviva uno de sus discos.
-ceph-promise-live = Las peticiones reciben respuesta mientras funcionen los monitores y al menos min_size réplicas.
+ceph-promise-all-copies = Cuando se confirma una escritura, la tienen todos los OSD del acting set, salvo los que acaban de fallar.
 members-ceph = El conjunto de OSD es fijo, pero puedes marcar uno como out y de nuevo como in.
 
 role-osd = OSD

@@ -19,8 +19,6 @@ chain-series-pending = Schreibvorgänge ohne Commit
 chain-series-asked = Versionsabfragen
 chain-lane-heads = Head
 chain-lane-tails = Tail
-chain-promise-durable = Ein bestätigter Schreibvorgang liegt auf der Platte jedes Servers der Kette und bleibt erhalten, solange einer davon übrig ist.
-chain-promise-live = Anfragen werden beantwortet, solange der Master und ein Server der Kette laufen.
 
 role-head = Head
 role-middle = Mitte

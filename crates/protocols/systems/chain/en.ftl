@@ -19,8 +19,6 @@ chain-series-pending = Uncommitted writes
 chain-series-asked = Version queries
 chain-lane-heads = Head
 chain-lane-tails = Tail
-chain-promise-durable = An acknowledged write is on the disk of every server in the chain, so it is safe as long as one of those disks survives.
-chain-promise-live = Requests are answered as long as the master and at least one server in the chain are up.
 
 role-head = Head
 role-middle = Middle

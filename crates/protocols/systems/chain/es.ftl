@@ -19,8 +19,6 @@ chain-series-pending = Escrituras sin commit
 chain-series-asked = Consultas de versión
 chain-lane-heads = Cabeza
 chain-lane-tails = Cola
-chain-promise-durable = Una escritura confirmada está en el disco de todos los servidores de la cadena, así que sobrevive mientras quede uno.
-chain-promise-live = Las peticiones reciben respuesta mientras estén activos el master y un servidor de la cadena.
 
 role-head = Cabeza
 role-middle = Intermedio

@@ -37,7 +37,7 @@ chord-series-failed-lookups = Gescheiterte Lookups
 chord-series-lookup-timeouts = Timeouts bei Lookups
 
 chord-promise-one-ring = Die laufenden Nachfolger führen von jedem Knoten in denselben Ring, und dieser ist nach IDs geordnet.
-chord-promise-stabilizes = Sobald keine Knoten mehr beitreten oder ausfallen, werden alle Nachfolgerlisten und Vorgänger korrekt.
+chord-promise-stabilizes = Sobald keine Knoten mehr beitreten oder ausfallen, werden alle Nachfolgerlisten und Vorgänger korrekt, sofern jeder Knoten die Stabilisierung weiter ausführt.
 chord-promise-correct-lookups = Bis sich der Ring stabilisiert hat, kann ein Lookup einen gerade beigetretenen Knoten übersehen.
 chord-assumption = Abstürze lassen jedem Knoten einen laufenden Nachfolger, und mindestens r + 1 Knoten werden von keiner Nachfolgerliste übersprungen
 judge-one-ring = Ein geordneter Ring

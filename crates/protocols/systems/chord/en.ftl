@@ -37,7 +37,7 @@ chord-series-failed-lookups = Failed lookups
 chord-series-lookup-timeouts = Timeouts during lookups
 
 chord-promise-one-ring = Following live successors leads from every node into the same ring, which is in identifier order.
-chord-promise-stabilizes = Once nodes stop joining and failing, every successor list and predecessor becomes correct.
+chord-promise-stabilizes = Once nodes stop joining and failing, every successor list and predecessor becomes correct, provided that every node keeps running stabilization.
 chord-promise-correct-lookups = Until the ring has stabilized, a lookup can miss a node that has just joined.
 chord-assumption = crashes leave each node a live successor, and at least r + 1 nodes are skipped by no successor list
 judge-one-ring = One ordered ring

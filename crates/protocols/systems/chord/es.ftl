@@ -37,7 +37,7 @@ chord-series-failed-lookups = Búsquedas fallidas
 chord-series-lookup-timeouts = Timeouts en las búsquedas
 
 chord-promise-one-ring = Los sucesores activos llevan desde cualquier nodo al mismo anillo, que está ordenado por identificador.
-chord-promise-stabilizes = Cuando los nodos dejan de unirse y de fallar, todas las listas de sucesores y los predecesores acaban siendo correctos.
+chord-promise-stabilizes = Cuando los nodos dejan de unirse y de fallar, todas las listas de sucesores y los predecesores acaban siendo correctos, siempre que cada nodo siga ejecutando la estabilización.
 chord-promise-correct-lookups = Hasta que el anillo se estabiliza, una búsqueda puede pasar por alto un nodo recién llegado.
 chord-assumption = las caídas dejan a cada nodo un sucesor activo, y hay al menos r + 1 nodos que ninguna lista de sucesores se salta
 judge-one-ring = Un único anillo ordenado

@@ -25,9 +25,6 @@ consistent-hashing-lane-members = Mitglieder
 consistent-hashing-action-add-node = Knoten aufnehmen
 consistent-hashing-action-decommission = Austreten
     .short = Austreten
-consistent-hashing-promise-durable = Beim Rebalancing geht kein bestätigter Write verloren.
-consistent-hashing-promise-linearizable = Zu jedem Zeitpunkt bedient höchstens ein Knoten einen Schlüssel.
-consistent-hashing-promise-live = Anfragen zu einem Schlüssel werden beantwortet, solange der Knoten mit seiner einzigen Kopie erreichbar ist.
 
 role-shard = Shard
 ring-joins = tritt dem Ring bei und beginnt, seine Schlüssel zu kopieren

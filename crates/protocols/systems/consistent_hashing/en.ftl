@@ -25,9 +25,6 @@ consistent-hashing-lane-members = Members
 consistent-hashing-action-add-node = Add a node
 consistent-hashing-action-decommission = Leave the ring
     .short = Leave
-consistent-hashing-promise-durable = Rebalancing never loses an acknowledged write.
-consistent-hashing-promise-linearizable = At most one node serves a key at any time.
-consistent-hashing-promise-live = Requests for a key are answered as long as the node with its only copy is reachable.
 
 role-shard = Shard
 ring-joins = joins the ring and starts to copy its keys

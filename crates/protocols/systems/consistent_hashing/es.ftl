@@ -25,9 +25,6 @@ consistent-hashing-lane-members = Miembros
 consistent-hashing-action-add-node = Añadir un nodo
 consistent-hashing-action-decommission = Salir del anillo
     .short = Salir
-consistent-hashing-promise-durable = El rebalanceo nunca pierde una escritura confirmada.
-consistent-hashing-promise-linearizable = En cada momento, como máximo un nodo sirve cada clave.
-consistent-hashing-promise-live = Las peticiones de una clave se responden mientras el nodo con su única copia esté accesible.
 
 role-shard = Shard
 ring-joins = entra en el anillo y empieza a copiar sus claves

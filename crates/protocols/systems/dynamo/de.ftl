@@ -65,13 +65,13 @@ dynamo-action-decommission = Austreten
     .short = Austreten
 dynamo-action-join = Dem Ring beitreten
 dynamo-promise-linearizable = Beim Lesen kann fehlen, was vorher geschrieben wurde, und ein gelöschter Artikel kann zurückkommen.
-dynamo-promise-items = Ein hinzugefügter Artikel bleibt im Warenkorb, bis ein Client ihn löscht.
+dynamo-promise-items = Eine neuere Version eines Warenkorbs behält jeden Artikel, den kein Client gelöscht hat.
 dynamo-promise-items-clocks = Mit einfachen Vektoruhren kann bei zwei nebenläufigen Puts über denselben Knoten ein Artikel verloren gehen.
 dynamo-promise-items-last-write = Mit Last Write Wins kann durch nebenläufige Puts oder abweichende Uhren ein Artikel verloren gehen.
 dynamo-promise-overlap = Wenn R + W > N gilt und kein Ersatzknoten beteiligt ist, sieht ein Get jedes bestätigte Put.
 dynamo-promise-eventual = Alle Replikate eines Warenkorbs konvergieren.
-dynamo-promise-durable = Ein bestätigter Write ist auf W Knoten gespeichert.
-dynamo-promise-available = Reads und Writes gelingen, solange genug Knoten erreichbar sind, auch wenn es nicht die üblichen Replikate des Warenkorbs sind.
+dynamo-promise-durable = Sobald alle Knoten wieder laufen, liegt jeder bestätigte Write oder eine neuere Version auf mindestens einem von ihnen.
+dynamo-promise-available = Kein Client wartet länger als 10 s auf eine erfolgreiche Antwort.
 
 role-dynamo = Knoten
 dynamo-carts = Warenkörbe

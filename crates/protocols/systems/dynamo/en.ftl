@@ -65,13 +65,13 @@ dynamo-action-decommission = Leave the ring
     .short = Leave
 dynamo-action-join = Join the ring
 dynamo-promise-linearizable = A read may miss an earlier write, and a deleted item may come back.
-dynamo-promise-items = An item that was added stays in the cart until a client deletes it.
+dynamo-promise-items = A newer version of a cart keeps every item that no client has deleted.
 dynamo-promise-items-clocks = With plain vector clocks, two concurrent puts through the same node can lose an item.
 dynamo-promise-items-last-write = With last write wins, concurrent puts or clock skew can lose an item.
 dynamo-promise-overlap = If R + W > N and no fallback node is involved, a get sees every acknowledged put.
 dynamo-promise-eventual = All replicas of a cart converge.
-dynamo-promise-durable = An acknowledged write is stored on W nodes.
-dynamo-promise-available = Reads and writes succeed as long as enough nodes are reachable, even if they are not the cart's usual replicas.
+dynamo-promise-durable = Once all nodes are back up, each acknowledged write or a newer version is on at least one of them.
+dynamo-promise-available = No client goes unserved for more than 10 s.
 
 role-dynamo = Node
 dynamo-carts = carts

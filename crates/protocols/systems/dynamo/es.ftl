@@ -65,13 +65,13 @@ dynamo-action-decommission = Salir del anillo
     .short = Salir
 dynamo-action-join = Entrar en el anillo
 dynamo-promise-linearizable = Una lectura puede no ver una escritura anterior, y un artículo borrado puede reaparecer.
-dynamo-promise-items = Un artículo añadido sigue en el carrito hasta que un cliente lo borra.
+dynamo-promise-items = Una versión más nueva de un carrito conserva todos los artículos que ningún cliente ha borrado.
 dynamo-promise-items-clocks = Con relojes vectoriales simples, dos puts concurrentes en el mismo nodo pueden perder un artículo.
 dynamo-promise-items-last-write = Con last write wins, los puts concurrentes o el desfase de relojes pueden perder un artículo.
 dynamo-promise-overlap = Si R + W > N y no interviene ningún nodo sustituto, un get ve todos los puts confirmados.
 dynamo-promise-eventual = Todas las réplicas de un carrito convergen.
-dynamo-promise-durable = Una escritura confirmada está almacenada en W nodos.
-dynamo-promise-available = Las lecturas y escrituras reciben respuesta mientras hay suficientes nodos, sean cuales sean.
+dynamo-promise-durable = Cuando todos los nodos vuelven a estar activos, cada escritura confirmada, o una versión más nueva, está en al menos uno de ellos.
+dynamo-promise-available = Ningún cliente pasa más de 10 s sin ser atendido.
 
 role-dynamo = Nodo
 dynamo-carts = carritos

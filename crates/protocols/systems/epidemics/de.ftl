@@ -64,7 +64,7 @@ epidemics-promise-eventual-never = Ein Gerücht kann aussterben, bevor es alle S
 epidemics-promise-deletes = Ein gelöschter Eintrag kehrt nicht zurück, wenn jeder Standort vor Ablauf der Death Certificates von der Löschung erfährt.
 epidemics-promise-deletes-never = Ohne Death Certificates bringt ein Standort, der eine Löschung verpasst hat, den Eintrag zurück.
 epidemics-promise-linearizable = Gelesene Werte können veraltet sein, und ein bestätigter Schreibzugriff kann gegen einen mit höherem Zeitstempel verlieren.
-epidemics-promise-available = Ein Standort antwortet seinen Clients auch dann, wenn er von den anderen getrennt ist.
+epidemics-promise-available = Auch wenn die Replikate voneinander getrennt sind, wartet kein Client länger als 10 s auf eine erfolgreiche Antwort.
 
 group-rumors = Gerüchte
 group-others = Direct Mail und Anti-Entropy

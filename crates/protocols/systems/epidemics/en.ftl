@@ -64,7 +64,7 @@ epidemics-promise-eventual-never = A rumor may die out before it reaches every s
 epidemics-promise-deletes = A deleted item does not reappear, if every site learns of the deletion before the death certificates expire.
 epidemics-promise-deletes-never = Without death certificates, a site that missed a deletion resurrects the item.
 epidemics-promise-linearizable = Reads may be stale, and an acknowledged write may be overwritten by one with a higher timestamp.
-epidemics-promise-available = A site answers its clients even when it is partitioned from the others.
+epidemics-promise-available = Even if the replicas are partitioned from each other, no client goes unserved for more than 10 s.
 
 group-rumors = Rumors
 group-others = Direct mail and anti-entropy

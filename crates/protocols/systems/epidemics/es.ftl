@@ -64,7 +64,7 @@ epidemics-promise-eventual-never = Un rumor puede extinguirse antes de llegar a 
 epidemics-promise-deletes = Un elemento borrado no reaparece si todos los sitios conocen el borrado antes de que caduquen los certificados.
 epidemics-promise-deletes-never = Sin certificados de defunción, un sitio que no vio un borrado resucita el elemento.
 epidemics-promise-linearizable = Las lecturas pueden estar obsoletas y una escritura confirmada puede perder frente a otra con marca de tiempo mayor.
-epidemics-promise-available = Un sitio responde a sus clientes aunque esté aislado de los demás.
+epidemics-promise-available = Aunque las réplicas estén aisladas entre sí, ningún cliente pasa más de 10 s sin ser atendido.
 
 group-rumors = Rumores
 group-others = Correo directo y antientropía

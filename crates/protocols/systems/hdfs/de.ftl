@@ -29,9 +29,7 @@ hdfs-action-failover = Failover zu diesem NameNode
 hdfs-action-start-namenode = Diesen NameNode neu starten
 hdfs-action-leave-safe-mode = Safe Mode verlassen
 hdfs-promise-linearizable = Jeder Lesezugriff liefert die neueste Version der Datei.
-hdfs-promise-pipeline = Wenn ein Schreibzugriff bestätigt wird, hat jeder DataNode seiner Pipeline den Block.
-hdfs-promise-durable = Ein bestätigter Schreibzugriff liegt auf den Platten aller DataNodes seiner Pipeline.
-hdfs-promise-live = Anfragen werden beantwortet, solange ein NameNode aktiv ist und DataNodes laufen.
+hdfs-promise-pipeline = Wenn ein Schreibzugriff bestätigt wird, hat jeder DataNode seiner Pipeline den Block, sofern er nicht gerade ausgefallen ist.
 members-hdfs = Die Menge der DataNodes ist fest. Nach einem Neustart sendet ein DataNode einen Block-Report.
 
 role-datanode = DataNode

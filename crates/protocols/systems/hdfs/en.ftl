@@ -29,9 +29,7 @@ hdfs-action-failover = Fail over to this NameNode
 hdfs-action-start-namenode = Restart this NameNode
 hdfs-action-leave-safe-mode = Leave safe mode
 hdfs-promise-linearizable = Every read returns the latest version of the file.
-hdfs-promise-pipeline = When a write is acknowledged, every DataNode in its pipeline has the block.
-hdfs-promise-durable = An acknowledged write is on disk on every DataNode in its pipeline.
-hdfs-promise-live = Requests are answered while a NameNode is active and DataNodes are up.
+hdfs-promise-pipeline = When a write is acknowledged, every DataNode in its pipeline has the block, unless that DataNode has just failed.
 members-hdfs = The set of DataNodes is fixed. A DataNode that restarts sends a block report.
 
 role-datanode = DataNode

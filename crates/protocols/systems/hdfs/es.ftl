@@ -29,9 +29,7 @@ hdfs-action-failover = Hacer failover a este NameNode
 hdfs-action-start-namenode = Reiniciar este NameNode
 hdfs-action-leave-safe-mode = Salir del modo seguro
 hdfs-promise-linearizable = Toda lectura devuelve la última versión del archivo.
-hdfs-promise-pipeline = Cuando se confirma una escritura, todos los DataNodes de su pipeline tienen el bloque.
-hdfs-promise-durable = Una escritura confirmada está en los discos de todos los DataNodes de su pipeline.
-hdfs-promise-live = Las peticiones reciben respuesta mientras hay un NameNode activo y DataNodes en marcha.
+hdfs-promise-pipeline = Cuando se confirma una escritura, todos los DataNodes de su pipeline tienen el bloque, salvo los que acaban de fallar.
 members-hdfs = El conjunto de DataNodes es fijo. Un DataNode que se reinicia envía un informe de bloques.
 
 role-datanode = DataNode
