@@ -1,5 +1,6 @@
 //! Checks strong eventual consistency against a global record of all updates.
 
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 use netsplit_sim::node::NodeId;
@@ -37,6 +38,8 @@ pub struct Watch {
     /// The last update that each site acknowledged to a client.
     acknowledged: Vector,
     reported: [bool; INVARIANTS.len()],
+    /// The violations of the latest event that have not been returned yet.
+    pending: VecDeque<Violation>,
 }
 
 impl Watch {
@@ -64,9 +67,9 @@ impl Watch {
         })
     }
 
-    fn report(&mut self, invariant: usize, nodes: &[usize], text: Text) -> Option<Violation> {
+    fn report(&mut self, invariant: usize, nodes: &[usize], text: Text) {
         self.reported[invariant] = true;
-        Some(Violation::new(INVARIANTS[invariant], nodes, text))
+        self.pending.push_back(Violation::new(INVARIANTS[invariant], nodes, text));
     }
 
     /// Counts the acknowledged updates to the key just read that this replica has not seen.
@@ -97,6 +100,10 @@ fn find_divergent_peer<N: AsServer<Replica>>(
 }
 
 impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
+    fn next_violation(&mut self) -> Option<Violation> {
+        self.pending.pop_front()
+    }
+
     fn heap(&self) -> usize {
         self.updates.values().map(|updates| 40 + 8 * updates.len()).sum()
     }
@@ -122,7 +129,7 @@ impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
             && let Some((key, expected)) = self.find_spec_violation(replica)
         {
             let text = text("breach-crdt-odd", key).with("expected", expected.words());
-            return self.report(MATCHES_SPECIFICATION, &[own_index], text);
+            self.report(MATCHES_SPECIFICATION, &[own_index], text);
         }
         let has_changed = happened.news || !happened.changed.is_empty();
         if !self.reported[CONVERGES]
@@ -131,7 +138,7 @@ impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
         {
             let text =
                 text("breach-crdt-apart", key).with("peer", NodeId(peer as u32)).with("other", other_value);
-            return self.report(CONVERGES, &[own_index, peer], text);
+            self.report(CONVERGES, &[own_index, peer], text);
         }
         let is_negative = |key: &&u64| matches!(replica.value(**key), Value::Number(sum) if sum < 0);
         let negative_key = happened
@@ -140,14 +147,14 @@ impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
             .filter(|_| replica.checks && !self.reported[NOT_BELOW_ZERO])
             .find(is_negative);
         if let Some(key) = negative_key.copied() {
-            return self.report(NOT_BELOW_ZERO, &[own_index], text("breach-crdt-below-zero", key));
+            self.report(NOT_BELOW_ZERO, &[own_index], text("breach-crdt-below-zero", key));
         }
-        let key = happened.read.filter(|_| !self.reported[READS_SEE_ACKNOWLEDGED])?;
-        let missed = Some(self.missed(replica)).filter(|missed| *missed > 0)?;
-        self.report(
-            READS_SEE_ACKNOWLEDGED,
-            &[own_index],
-            text("breach-crdt-missed", key).with("count", missed as u64),
-        )
+        if let Some(key) = happened.read.filter(|_| !self.reported[READS_SEE_ACKNOWLEDGED])
+            && let missed @ 1.. = self.missed(replica)
+        {
+            let text = text("breach-crdt-missed", key).with("count", missed as u64);
+            self.report(READS_SEE_ACKNOWLEDGED, &[own_index], text);
+        }
+        self.pending.pop_front()
     }
 }

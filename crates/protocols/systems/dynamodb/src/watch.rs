@@ -1,5 +1,7 @@
 //! Invariants, checked with a global view of all nodes.
 
+use std::collections::VecDeque;
+
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::view::Text;
@@ -32,6 +34,8 @@ struct PartitionWatch {
 pub struct Watch {
     partitions: Map<u32, PartitionWatch>,
     reported: Set<&'static str>,
+    /// The violations of the latest event that have not been returned yet.
+    pending: VecDeque<Violation>,
 }
 
 impl PartitionWatch {
@@ -102,7 +106,7 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         let storage = |index: usize| nodes[index].server().filter(|_| up[index]).and_then(Member::storage);
         let server = storage(node_id.index())?;
-        let mut found = None;
+        let mut is_first = |violation: &Violation| self.reported.add(violation.invariant);
         for replica in &server.replicas {
             let (region, group) = (server.region, replica.group);
             let partition = self
@@ -113,22 +117,28 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
                 let server = storage(index).filter(|server| server.region == region)?;
                 server.replica(group).filter(|it| it.standing != MemberStatus::Copies).map(|it| &it.core)
             };
-            found = found.or(partition.log.check(nodes.len(), core, node_id));
+            self.pending.extend(partition.log.check(nodes.len(), core, node_id).filter(&mut is_first));
             if replica.reign.is_some() && replica.table.dropped > partition.dropped {
                 partition.dropped = replica.table.dropped;
                 let text = Text::new("dynamodb-breach-dropped").with("node", node_id);
                 let text = text.with("partition", server.plan.name(group));
-                return Some(Violation::new("no_write_dropped", &[node_id.index()], text));
+                self.pending.push_back(Violation::new("no_write_dropped", &[node_id.index()], text));
             }
         }
         for sent_reply in &server.deeds {
             let (SentReply::Acknowledged { group, .. }
             | SentReply::StrongRead { group, .. }
             | SentReply::Read { group, .. }) = sent_reply;
-            let partition = self.partitions.get_mut(&server.plan.global(server.region, *group))?;
-            found = found.or(partition.check_reply(node_id, *sent_reply, server));
+            if let Some(partition) = self.partitions.get_mut(&server.plan.global(server.region, *group)) {
+                self.pending
+                    .extend(partition.check_reply(node_id, *sent_reply, server).filter(&mut is_first));
+            }
         }
-        found.filter(|breach| self.reported.add(breach.invariant))
+        self.pending.pop_front()
+    }
+
+    fn next_violation(&mut self) -> Option<Violation> {
+        self.pending.pop_front()
     }
 
     fn heap(&self) -> usize {

@@ -1,5 +1,6 @@
 //! Kafka's invariants, checked by an observer that sees every node.
 
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 use netsplit_sim::node::NodeId;
@@ -28,6 +29,8 @@ pub struct Watch {
     checked_results: Map<u32, CheckedResults>,
     /// Whether each [`Check`] has reported a violation.
     reported: [bool; 9],
+    /// The violations of the latest event that have not been returned yet.
+    pending: VecDeque<Violation>,
 }
 
 /// The part of a result partition that `exactly_once` has checked.
@@ -253,9 +256,10 @@ impl Watch {
         ))
     }
 
-    /// Reports only the first violation of each invariant.
-    fn report_once(&mut self, check: Check, violation: Option<Violation>) -> Option<Violation> {
-        violation.filter(|_| !std::mem::replace(&mut self.reported[check as usize], true))
+    /// Queues a violation if it is the first of its invariant.
+    fn report_once(&mut self, check: Check, violation: Option<Violation>) {
+        self.pending
+            .extend(violation.filter(|_| !std::mem::replace(&mut self.reported[check as usize], true)));
     }
 }
 
@@ -267,7 +271,8 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
             *read = (*read).max((*until, *epoch));
         }
         if member.consumer().is_some() {
-            return self.report_once(Check::OneReader, Self::one_reader(nodes, node_id, up));
+            self.report_once(Check::OneReader, Self::one_reader(nodes, node_id, up));
+            return self.pending.pop_front();
         }
         let broker = |node: u32| nodes[node as usize].server().and_then(Member::broker);
         if let Some(reader) = member.reader() {
@@ -280,16 +285,14 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
                 leader.replicas.get(&partition).map(|replica| &replica.log)
             };
             let [read_committed, all_at_once] = Self::check_reader(node_id, reader, log);
-            return self
-                .report_once(Check::ReadCommitted, read_committed)
-                .or_else(|| self.report_once(Check::AllAtOnce, all_at_once));
+            self.report_once(Check::ReadCommitted, read_committed);
+            self.report_once(Check::AllAtOnce, all_at_once);
+            return self.pending.pop_front();
         }
         let updated_broker = member.broker()?;
-        if let Some(violation) = self.report_once(Check::OffsetsRise, Self::offsets_rise(updated_broker)) {
-            return Some(violation);
-        }
+        self.report_once(Check::OffsetsRise, Self::offsets_rise(updated_broker));
         if updated_broker.touched.is_empty() {
-            return None;
+            return self.pending.pop_front();
         }
         let image = newest_image(nodes.iter().filter_map(AsServer::server))?;
         for partition in &updated_broker.touched {
@@ -314,22 +317,17 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
                 (once, exactly_once) =
                     (self.once(&leader), self.exactly_once(&leader, &updated_broker.plan, source));
             }
-            let violations = [
-                (Check::OneLeader, one_leader),
-                (Check::InSync, in_sync),
-                (Check::ReadsStay, reads_stay),
-                (Check::Once, once),
-                (Check::ExactlyOnce, exactly_once),
-            ];
-            if let Some(violation) = violations
-                .into_iter()
-                .filter_map(|(check, violation)| self.report_once(check, violation))
-                .next()
-            {
-                return Some(violation);
-            }
+            self.report_once(Check::OneLeader, one_leader);
+            self.report_once(Check::InSync, in_sync);
+            self.report_once(Check::ReadsStay, reads_stay);
+            self.report_once(Check::Once, once);
+            self.report_once(Check::ExactlyOnce, exactly_once);
         }
-        None
+        self.pending.pop_front()
+    }
+
+    fn next_violation(&mut self) -> Option<Violation> {
+        self.pending.pop_front()
     }
 
     fn heap(&self) -> usize {
