@@ -3,6 +3,7 @@
 //! A finite run cannot refute "eventually". This module looks for *stalls* instead: periods in which at least
 //! one request is pending and none succeeds. A stall is a violation if it goes on for [`MIN_RECOVERY_TIME`] without
 //! an [excuse](super::excuses), and outlasts the time that the system has to recover from the last one.
+//! [`AVAILABLE`] is also violated by a stall of one client, even if the others are served.
 //!
 //! The *cursor* is the run's current position.
 
@@ -22,42 +23,83 @@ use crate::run::experiment::options::Options;
 use crate::run::recording::stalls::{MAX_RETRY_GAP, StallTracker};
 use crate::run::timeline::recovery::{MIN_RECOVERY_TIME, recovery_time};
 
+/// The id of the promise that every client is served, as in the CAP theorem.
+pub(crate) const AVAILABLE: &str = "available";
+
 /// A period in which clients waited and no request succeeded.
 #[derive(Clone, Copy)]
 pub(crate) struct Stall {
     pub period: Period,
     /// The history index of the first request that began during the stall.
     first_invoke: Option<usize>,
+    /// The node whose requests stalled, or `None` if those of all clients did.
+    client: Option<u32>,
 }
 
 /// Returns all stalls up to the cursor, however short, and the number of successful requests.
 pub(crate) fn find_stalls(experiment: &Experiment) -> (Vec<Stall>, usize) {
+    find_stalls_by(experiment, &|_| None)
+}
+
+/// Like [`find_stalls`], but separately for each client. `client_of` maps a process of the history to its client.
+fn find_stalls_by(experiment: &Experiment, client_of: &dyn Fn(u64) -> Option<u32>) -> (Vec<Stall>, usize) {
     let history = experiment.instance().history();
     let mut stalls = Vec::new();
-    let mut tracker = StallTracker::default();
-    let mut first_invoke = None;
+    // Each client's tracker and the first invocation of its current stall, indexed by node.
+    let mut clients: Vec<(Option<u32>, StallTracker, Option<usize>)> = Vec::new();
     let mut success_count = 0;
-    let stall = |(from, to), first_invoke| Stall { period: Period { from, to }, first_invoke };
+    let stall =
+        |(from, to), first_invoke, client| Stall { period: Period { from, to }, first_invoke, client };
     for (index, record) in history.prefix(experiment.events()).iter().enumerate() {
         if !history.is_workload(record) {
             continue;
         }
+        let client = client_of(record.process);
+        let slot = client.unwrap_or(0) as usize;
+        clients.resize(clients.len().max(slot + 1), Default::default());
+        let (owner, tracker, first_invoke) = &mut clients[slot];
+        *owner = client;
         match &record.what {
             Event::Invoke(_) => {
-                stalls.extend(tracker.begin(record.time).map(|times| stall(times, first_invoke.take())));
+                stalls.extend(
+                    tracker.begin(record.time).map(|times| stall(times, first_invoke.take(), client)),
+                );
                 first_invoke.get_or_insert(index);
             }
             Event::Complete { outcome, .. } => {
                 let succeeded = matches!(outcome, Outcome::Ok(_));
                 success_count += usize::from(succeeded);
                 stalls.extend(
-                    tracker.end(record.time, succeeded).map(|times| stall(times, first_invoke.take())),
+                    tracker
+                        .end(record.time, succeeded)
+                        .map(|times| stall(times, first_invoke.take(), client)),
                 );
             }
         }
     }
-    stalls.extend(tracker.current(experiment.now()).map(|times| stall(times, first_invoke)));
+    for (client, tracker, first_invoke) in clients {
+        stalls.extend(tracker.current(experiment.now()).map(|times| stall(times, first_invoke, client)));
+    }
     (stalls, success_count)
+}
+
+/// Returns the long periods from a failed request to the next success, however few requests were sent in between.
+/// A circuit breaker or a backoff turns an outage into such a period, which has only short stalls.
+fn find_silences(experiment: &Experiment) -> Vec<Stall> {
+    let history = experiment.instance().history();
+    let (mut periods, mut failed_at) = (Vec::new(), None);
+    for record in history.prefix(experiment.events()).iter().filter(|record| history.is_workload(record)) {
+        match &record.what {
+            Event::Complete { outcome: Outcome::Ok(_), .. } => {
+                periods.extend(failed_at.take().map(|from| Period { from, to: record.time }));
+            }
+            Event::Complete { .. } => failed_at = failed_at.or(Some(record.time)),
+            Event::Invoke(_) => {}
+        }
+    }
+    periods.extend(failed_at.map(|from| Period { from, to: experiment.now() }));
+    periods.retain(|period| period.length() > MIN_RECOVERY_TIME);
+    periods.into_iter().map(|period| Stall { period, first_invoke: None, client: None }).collect()
 }
 
 /// The stalls of a system whose requests carry no data, and so are not in the history. They are found in the charts'
@@ -76,7 +118,7 @@ fn find_stalls_in_buckets(experiment: &Experiment) -> Vec<Stall> {
         if bucket.ok == 0 && bucket.failed + bucket.timed_out > 0 {
             let (from, to) =
                 current.map_or((start + width, start + width), |stall| (stall.period.from, start));
-            current = Some(Stall { period: Period { from, to }, first_invoke: None });
+            current = Some(Stall { period: Period { from, to }, first_invoke: None, client: None });
         }
     }
     stalls.extend(current);
@@ -159,14 +201,25 @@ pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> O
     if uses_buckets {
         stalls = find_stalls_in_buckets(experiment);
     }
-    let long_stalls: Vec<Stall> =
-        stalls.iter().filter(|stall| stall.period.length() > MIN_RECOVERY_TIME).copied().collect();
+    let is_long = |stall: &Stall| stall.period.length() > MIN_RECOVERY_TIME;
+    let mut long_stalls: Vec<Stall> = stalls.iter().copied().filter(is_long).collect();
+    let mut failure = Failure::Stall;
+    if long_stalls.is_empty() && promise.id == AVAILABLE {
+        let client_of = |process| experiment.recorder.process_owners.get(process as usize).copied();
+        long_stalls = find_stalls_by(experiment, &client_of).0;
+        long_stalls.retain(is_long);
+        failure = Failure::SomeRequests;
+    }
     if !experiment.options.take_samples && !long_stalls.is_empty() {
-        let mut of_faults = fault_excuses(experiment, promise.assuming, Failure::Stall);
+        let mut of_faults = fault_excuses(experiment, promise.assuming, failure);
         small::sort_by_key(&mut of_faults, |excuse| excuse.period.from);
         if long_stalls.iter().any(|stall| is_violation(stall.period, &of_faults)) {
             return liveness_evidence(&replay_with_samples(experiment), promise);
         }
+    }
+    let has_only_silences = long_stalls.is_empty() && experiment.is_part;
+    if has_only_silences {
+        long_stalls = find_silences(experiment);
     }
     if long_stalls.is_empty() && uses_buckets {
         return evidence_without_history(experiment);
@@ -176,9 +229,14 @@ pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> O
         return (success_count > 0).then(|| Evidence { sentence, ..Evidence::default() });
     }
 
-    let excuses = excuses(experiment, promise.assuming, Failure::Stall);
+    let excuses = excuses(experiment, promise.assuming, failure);
     let (mut unexcused, mut overloaded, mut server) = (Vec::new(), Vec::new(), None);
     for stall in long_stalls.iter().filter(|stall| is_violation(stall.period, &excuses)) {
+        if has_only_silences {
+            // The part might have answered if it had been asked.
+            let sentence = translate("design-undecided-silence", &[("time", format_time(stall.period.from))]);
+            return Some(Evidence { undecided: true, sentence, ..Evidence::default() });
+        }
         let culprit = overloaded_server(experiment, promise, stall.period, &excuses);
         server = server.or(culprit);
         if culprit.is_some() { &mut overloaded } else { &mut unexcused }.push(*stall);
@@ -191,7 +249,7 @@ pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> O
         })
     };
     let is_overloaded = unexcused.is_empty() && !overloaded.is_empty();
-    let (reported, message_id) = if is_overloaded {
+    let (mut reported, message_id) = if is_overloaded {
         (overloaded, "judged-live-overloaded")
     } else if unexcused.is_empty() {
         (long_stalls, "judged-live-excused")
@@ -200,24 +258,35 @@ pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> O
         (unexcused, "judged-live-misconfigured")
     } else if is_too_slow_or_lossy(experiment, promise) || is_due_to_backend() {
         (unexcused, "judged-live-unsuitable")
+    } else if !promise.promised {
+        // Without assumptions there are no excuses, although a fault may well be the cause.
+        (unexcused, "judged-live-unpromised")
     } else {
         (unexcused, "judged-live")
     };
 
-    let first = reported.first()?;
+    let first = *reported.iter().min_by_key(|stall| stall.period.from)?;
+    reported.retain(|stall| stall.client == first.client);
     let count = reported.len() as u64;
     let args = [
         ("count", count.to_string()),
         ("time", format_time(first.period.from)),
         ("node", server.map_or_else(String::new, |server| experiment.node_name(server.0))),
     ];
+    let mut sentence = translate(message_id, &args);
+    if let Some(client) = first.client {
+        sentence = translate(
+            "judged-live-client",
+            &[("client", experiment.node_name(client)), ("finding", sentence)],
+        );
+    }
     let records = experiment.instance().history().records();
     let invocation = first.first_invoke.map(|invoke| (records[invoke].event, records[invoke].time));
     Some(Evidence {
         count,
         excused: message_id != "judged-live",
         overloaded: is_overloaded,
-        sentence: translate(message_id, &args),
+        sentence,
         first: invocation.or(Some((0, first.period.from))),
         operations: reported.iter().filter_map(|stall| stall.first_invoke).collect(),
         ..Evidence::default()

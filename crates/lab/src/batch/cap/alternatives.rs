@@ -14,6 +14,7 @@ use netsplit_sim::declare::{Aspect, Kind, Promise};
 use crate::catalog::declarations::capabilities_of;
 use crate::catalog::params::resolve_settings;
 use crate::check::consistency::LINEARIZABLE;
+use crate::check::liveness::AVAILABLE;
 use crate::i18n::labels;
 use crate::run::branches::compared_scenario;
 use crate::run::experiment::Experiment;
@@ -61,7 +62,7 @@ impl Guarantees {
                 consistency: promised(Aspect::Consistency).filter_map(rank).max(),
                 durable: promised(Aspect::Durability).next().is_some(),
             },
-            available: promised(Aspect::Liveness).any(|promise| promise.id == "available"),
+            available: promised(Aspect::Liveness).any(|promise| promise.id == AVAILABLE),
         })
     }
 }
