@@ -7,7 +7,7 @@ use crate::check::grade::Grade;
 use crate::check::promises::{DEFAULT_STEP_BUDGET, check_one};
 use crate::run::design::LostRequest;
 use crate::run::experiment::Experiment;
-use crate::run::monitors::survivors::written_version;
+use crate::run::monitors::survivors::{acknowledged_write, written_version};
 
 impl Experiment {
     /// The successful requests whose writes or messages a part has lost, ordered by the time of the loss. It covers
@@ -41,6 +41,15 @@ pub(crate) fn lost_requests(design: &Experiment, effort: Effort) -> Vec<LostRequ
     let mut seen = Set::new();
     lost.retain(|lost| seen.add(lost.request));
     lost
+}
+
+/// Whether a fault may have destroyed acknowledged writes that the part's own durability check cannot identify.
+pub(super) fn may_have_lost_writes(part: &Experiment) -> bool {
+    let records = part.instance().history().prefix(part.events());
+    part.effective_faults().iter().any(|(_, span)| span.fault.at <= part.now())
+        && records.iter().any(|record| acknowledged_write(records, record).is_some())
+        && check_one(part, "durable", DEFAULT_STEP_BUDGET)
+            .is_some_and(|result| result.grade == Grade::Undecided)
 }
 
 /// The acknowledged values that a part has lost up to its cursor, each with the time of its detection (ns).

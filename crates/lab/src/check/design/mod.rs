@@ -9,7 +9,7 @@ pub mod objectives;
 
 use netsplit_protocols::systems::design::spec::Step;
 
-use self::lost::{Effort, lost_requests};
+use self::lost::{Effort, lost_requests, may_have_lost_writes};
 use crate::check::invariants::evidence_for_promise;
 use crate::check::liveness::{describe_waits, find_stalls};
 use crate::check::promises::{CheckRequest, CheckResult, Evidence, run_checks};
@@ -96,6 +96,12 @@ fn lost_request_evidence(design: &Experiment) -> Evidence {
     }
     let lost = lost_requests(design, Effort::Thorough);
     let Some(first) = lost.first() else {
+        for name in design.graded_members() {
+            if design.part(name).is_some_and(|part| may_have_lost_writes(&part)) {
+                let sentence = translate("design-lost-unknown", &[("part", name.to_owned())]);
+                return Evidence { undecided: true, sentence, ..Evidence::default() };
+            }
+        }
         return Evidence { sentence: translate("design-lost-none", &[]), ..Evidence::default() };
     };
     let args = [
