@@ -477,7 +477,7 @@ impl<'a> ModelChecker<'a> {
         })
     }
 
-    fn has_topic(&self) -> bool {
+    pub(super) fn has_topic(&self) -> bool {
         let objects = self.experiment.instance().algorithm().operations;
         objects.iter().any(|object| object.model == operations::Model::Topic)
     }

@@ -183,6 +183,15 @@ pub(super) fn check_system(experiment: &Experiment, request: CheckRequest<'_>) -
     withdraw_late_excuses(experiment, &mut results, &check);
 
     for invariant in invariant_results(experiment) {
+        // A promise is not kept if one of its own invariants is violated, even if the clients' history does not show it.
+        let ties = experiment.instance().algorithm().invariants.iter();
+        for tie in ties.filter(|tie| tie.whole && tie.id == invariant.id) {
+            if let Some(kept) = results.iter_mut().find(|it| it.id == tie.promise && it.grade == Grade::Kept)
+            {
+                (kept.grade, kept.number, kept.first) = (invariant.grade, invariant.number, invariant.first);
+                kept.sentence.clone_from(&invariant.sentence);
+            }
+        }
         // An invariant can have the id of a promise or a model. They share one result, which is the worse of the two.
         match results.iter_mut().find(|result| result.id == invariant.id) {
             None => results.push(invariant),
@@ -255,6 +264,11 @@ fn promise_evidence(
         Aspect::Liveness => liveness_evidence(experiment, promise),
         // The promise that a write is never lost once a client has read it.
         _ if promise.id == "read_lasts" => model_checker.check_reads_survive().or_else(from_invariant),
+        // The same promise, where an invariant covers only the reads that a server knew to be at risk.
+        _ if promise.id == "reads_stay" && !model_checker.has_topic() => match from_invariant() {
+            Some(violated) if violated.count > 0 => Some(violated),
+            watched => model_checker.check_reads_survive().or(watched),
+        },
         _ if promise.id == "linearizable_writes" => {
             Some(model_checker.check_linearizable_writes(step_budget))
         }
@@ -414,7 +428,8 @@ pub(super) fn grade_evidence(
 
 /// A time (ns) by which the first violation had happened. Only an assumption that was broken by then can excuse it.
 fn violation_time(experiment: &Experiment, aspect: Aspect, evidence: &Evidence) -> u64 {
-    let time = if aspect == Aspect::Durability && !evidence.operations.is_empty() {
+    let is_loss = aspect == Aspect::Durability || evidence.lost_at.is_some();
+    let time = if is_loss && !evidence.operations.is_empty() {
         // The evidence says when these operations were made, but what matters is when their values disappeared.
         let mut records = experiment.recorder.invariant_violations.iter();
         let report = records.find(|record| record.violation.invariant == ACKED_WRITES_SURVIVE);

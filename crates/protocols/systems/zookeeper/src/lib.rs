@@ -54,7 +54,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, LEADER_ELECTION, REPLICATION, Setup, Start};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start};
 
 /// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&ZOOKEEPER];
@@ -89,6 +89,7 @@ pub static ZOOKEEPER: Algorithm = Algorithm {
     // Clients wait for the first election.
     start: Start { rate: 0.0, params: &[("workload.start", Value::Duration(SECOND))] },
     promises: params::promises,
+    invariants: &[Invariant::equivalent_to("sequential", "session_order")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
