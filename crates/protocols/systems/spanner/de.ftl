@@ -39,8 +39,8 @@ spanner-series-uncertainty = Unsicherheit der Uhr
 spanner-series-unsafe-for = Größter Rückstand der Safe Time
     .unit = s
 spanner-promise-strict-serializable = Transaktionen wirken, als liefen sie nacheinander, jede zu einem Zeitpunkt zwischen Anfrage und Antwort.
-spanner-promise-durable = Eine committete Transaktion steht in den Logs einer Mehrheit und ändert sich nie.
-spanner-promise-live = Anfragen werden beantwortet. Eine Gruppe, die ihren Leader verliert, kann aber bis zum Ablauf der Lease ausfallen.
+spanner-promise-durable = Ein committeter Eintrag im Log einer Gruppe geht nie verloren und wird nie ersetzt.
+spanner-promise-live = Sofern keine Gruppe auf den Ablauf der Lease eines ausgefallenen Leaders wartet, fällt der Cluster nie länger als 10 s für alle Anfragen aus.
 spanner-promise-available = Ein Server, der von den anderen abgeschnitten ist, kann unter Umständen nicht antworten.
 members-spanner = Jeder Server hat von Anfang an ein Replikat jeder Gruppe, daher können später keine Server beitreten.
 
@@ -69,9 +69,11 @@ spanner-waits = hält { $txn } unsichtbar, bis ihr Commit-Zeitstempel { $time } 
 spanner-again = wiederholt { $txn }, weil Gruppe { $group } sie abgebrochen hat
 invariant-timestamps-rise = monotone Zeitstempel
 invariant-snapshot-final = unveränderliche Snapshots
+invariant-log-survives = dauerhaftes Log
 invariant-same-outcome = atomarer Commit
 breach-timestamps-rise = Gruppe { $group } gibt { $txn } den Zeitstempel { $time }, obwohl sie schon { $last } vergeben hat
 breach-snapshot-final = Gruppe { $group } committet { $txn } mit Zeitstempel { $time }, obwohl zu diesem oder einem späteren Zeitstempel schon gelesen wurde
+breach-log-survives = alle Replikate der Gruppe { $group } haben einen committeten Logeintrag verloren
 breach-same-outcome = Gruppe { $group } und eine andere Gruppe sind uneins, ob { $txn } committet wurde
 
 kind-aborted = Abgebrochen

@@ -39,8 +39,8 @@ spanner-series-uncertainty = Clock uncertainty
 spanner-series-unsafe-for = Largest safe time lag
     .unit = s
 spanner-promise-strict-serializable = Transactions appear to run one at a time, each at some instant between its request and its reply.
-spanner-promise-durable = A committed transaction is in the logs of a majority of the replicas and never changes.
-spanner-promise-live = Requests are answered, although a group that loses its leader may be unavailable until the lease expires.
+spanner-promise-durable = A committed entry in a group's log is never lost or replaced.
+spanner-promise-live = Unless a group is waiting for a failed leader's lease to expire, the cluster never stops serving requests altogether for more than 10 s.
 spanner-promise-available = A server that is cut off from the others may be unable to answer.
 members-spanner = Every server has a replica of each group from the start, so servers cannot join later.
 
@@ -69,9 +69,11 @@ spanner-waits = keeps { $txn } invisible until its commit timestamp { $time } ha
 spanner-again = retries { $txn } because group { $group } aborted it
 invariant-timestamps-rise = monotonic timestamps
 invariant-snapshot-final = immutable snapshots
+invariant-log-survives = durable log
 invariant-same-outcome = atomic commit
 breach-timestamps-rise = group { $group } assigns { $txn } the timestamp { $time }, although it has already assigned { $last }
 breach-snapshot-final = group { $group } commits { $txn } at { $time }, although it has already served a read at or after that timestamp
+breach-log-survives = every replica of group { $group } has lost a committed log entry
 breach-same-outcome = group { $group } and another group disagree on whether { $txn } committed
 
 phrase-waits-for-lock = { $transaction } waits for { $key }

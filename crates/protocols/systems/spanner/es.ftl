@@ -39,8 +39,8 @@ spanner-series-uncertainty = Incertidumbre del reloj
 spanner-series-unsafe-for = Mayor retraso del safe time
     .unit = s
 spanner-promise-strict-serializable = Las transacciones parecen ejecutarse de una en una, cada una en un instante entre su petición y su respuesta.
-spanner-promise-durable = Una transacción confirmada está en los logs de una mayoría y nunca cambia.
-spanner-promise-live = Las peticiones reciben respuesta, aunque un grupo que pierde a su líder puede no estar disponible hasta que caduque el lease.
+spanner-promise-durable = Una entrada confirmada del log de un grupo nunca se pierde ni se sustituye.
+spanner-promise-live = Salvo que un grupo espere a que caduque el lease de un líder caído, el clúster nunca deja de atender peticiones por completo durante más de 10 s.
 spanner-promise-available = Un servidor aislado de los demás puede ser incapaz de responder.
 members-spanner = Cada servidor tiene una réplica de cada grupo desde el principio, así que no pueden unirse servidores después.
 
@@ -69,9 +69,11 @@ spanner-waits = mantiene { $txn } invisible hasta que su timestamp de commit { $
 spanner-again = reintenta { $txn } porque el grupo { $group } la ha abortado
 invariant-timestamps-rise = timestamps monótonos
 invariant-snapshot-final = snapshots inmutables
+invariant-log-survives = log duradero
 invariant-same-outcome = commit atómico
 breach-timestamps-rise = el grupo { $group } asigna a { $txn } el timestamp { $time }, aunque ya había asignado { $last }
 breach-snapshot-final = el grupo { $group } confirma { $txn } en { $time }, aunque ya sirvió una lectura en ese timestamp o después
+breach-log-survives = todas las réplicas del grupo { $group } han perdido una entrada confirmada del log
 breach-same-outcome = el grupo { $group } y otro grupo discrepan sobre si { $txn } se confirmó
 
 kind-aborted = Abortado

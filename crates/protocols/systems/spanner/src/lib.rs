@@ -89,6 +89,7 @@ pub static SPANNER: Algorithm = Algorithm {
         Invariant::implied_by("strict_serializable", "snapshot_final"),
         Invariant::implied_by("durable", "same_outcome"),
         Invariant::equivalent_to("durable", "paxos_agreement"),
+        Invariant::equivalent_to("durable", "log_survives"),
     ],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS

@@ -1,7 +1,7 @@
 //! Invariants over the groups' logs. They hold as long as clocks stay within their uncertainty.
 
 use netsplit_sim::node::NodeId;
-use netsplit_sim::small::Set;
+use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 use netsplit_sim::watch;
@@ -27,6 +27,17 @@ struct GroupWatch {
     last_timestamp: Nanos,
     /// The highest timestamp at which a read has been served (ns).
     read_at: Nanos,
+    /// The last slot that each replica had filled at its latest event.
+    last_slots: Map<NodeId, u64>,
+}
+
+impl GroupWatch {
+    /// Records how far a replica's log reaches. Returns whether any replica still has the last decided slot.
+    fn log_survives(&mut self, node: NodeId, replica: &paxos::Replica) -> bool {
+        let last_accepted = replica.accepted.iter().next_back().map_or(0, |(slot, _)| *slot);
+        self.last_slots.insert(node, last_accepted.max(replica.decided()));
+        self.last_slots.values().any(|slot| *slot >= self.log.decided.len() as u64)
+    }
 }
 
 /// How one attempt at a transaction ended in a group.
@@ -71,6 +82,7 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     /// - `timestamps_rise`: a group's prepare and commit timestamps increase, even across leaders.
     /// - `snapshot_final`: no write commits at or before a timestamp at which the group has served a read.
     /// - `same_outcome`: no transaction commits in one group and aborts in another.
+    /// - `log_survives`: a decided slot stays on at least one replica.
     fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         let spanserver = |node: usize| nodes[node].server().filter(|_| up[node]).and_then(Member::spanserver);
         let server: &Server = spanserver(node_id.index())?;
@@ -81,6 +93,12 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
             let core = |node: usize| spanserver(node)?.replicas.get(index).map(|replica| &replica.core);
             let group = &mut self.groups[index];
             found = found.or(group.log.check(nodes.len(), core, node_id));
+            if !group.log_survives(node_id, &server.replicas[index].core)
+                && !self.reported.contains(&"log_survives")
+            {
+                let text = Text::new("breach-log-survives").with("group", name());
+                found = found.or(Some(Violation::new("log_survives", &[node_id.index()], text)));
+            }
             let mut new_values: Vec<paxos::Value> = group.log.decided[group.slot..].to_vec();
             new_values.retain(|value| group.stale.admits(value));
             group.slot = group.log.decided.len();
