@@ -51,8 +51,8 @@ membership-series-suspected = Lebende unter Verdacht
 membership-series-not-noticed = Unerkannte Ausfälle
 membership-series-messages = Gesendete Nachrichten pro Mitglied
 membership-lane-opinions = Sichten
-membership-promise-complete = Jedes laufende Mitglied erkennt einen Absturz schließlich.
-membership-promise-accurate = Niemand hält ein lebendes Mitglied auf Dauer für tot.
+membership-promise-complete = Ist die maximale Erkennungszeit ohne Absturz, Neustart oder Pause verstrichen, hält niemand ein abgestürztes Mitglied für lebendig.
+membership-promise-accurate = Ist die maximale Erkennungszeit ohne Absturz, Neustart oder Pause verstrichen, hält niemand ein lebendes Mitglied für tot.
 
 group-swim = Pings (SWIM)
 group-heartbeats = Heartbeats

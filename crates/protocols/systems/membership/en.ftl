@@ -51,8 +51,8 @@ membership-series-suspected = Live members under suspicion
 membership-series-not-noticed = Undetected failures
 membership-series-messages = Messages sent per member
 membership-lane-opinions = Views
-membership-promise-complete = Every running member eventually detects a crash.
-membership-promise-accurate = No live member stays marked as dead.
+membership-promise-complete = Once the maximum detection time has passed without a crash, restart or pause, no member considers a crashed member alive.
+membership-promise-accurate = Once the maximum detection time has passed without a crash, restart or pause, no member considers a live member dead.
 
 group-swim = Pings (SWIM)
 group-heartbeats = Heartbeats

@@ -51,8 +51,8 @@ membership-series-suspected = Vivos bajo sospecha
 membership-series-not-noticed = Fallos sin detectar
 membership-series-messages = Mensajes enviados por miembro
 membership-lane-opinions = Vistas
-membership-promise-complete = Todos los miembros acaban sabiendo de una caída.
-membership-promise-accurate = Nadie sigue dando por muerto a un miembro vivo.
+membership-promise-complete = Pasado el tiempo máximo de detección sin caídas, reinicios ni pausas, nadie da por vivo a un miembro caído.
+membership-promise-accurate = Pasado el tiempo máximo de detección sin caídas, reinicios ni pausas, nadie da por muerto a un miembro vivo.
 
 group-swim = Pings (SWIM)
 group-heartbeats = Heartbeats

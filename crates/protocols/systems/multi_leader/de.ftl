@@ -33,7 +33,7 @@ multi-leader-promise-eventual-clocks = Alle Standorte konvergieren irgendwann, w
 multi-leader-promise-linearizable = Gelesene Werte können veraltet sein, und zwei Standorte können widersprüchliche Schreibzugriffe annehmen.
 multi-leader-promise-concurrent-kept = Ein bestätigter Schreibzugriff wird nur von einem kausal späteren überschrieben.
 multi-leader-promise-concurrent-dropped = Nehmen zwei Standorte nebenläufige Schreibzugriffe auf einen Schlüssel an, wird einer verworfen.
-multi-leader-promise-available = Ein Standort antwortet seinen Clients auch dann, wenn er von den anderen getrennt ist.
+multi-leader-promise-available = Auch wenn die Standorte voneinander getrennt sind, wartet kein Client länger als 10 s auf eine erfolgreiche Antwort.
 
 role-site = Standort
 ml-drops = verwirft den bestätigten Schreibzugriff von { $client } auf Schlüssel { $key }, weil ein nebenläufiger von { $site } gewinnt
@@ -43,6 +43,7 @@ ml-dropped = lokal verworfen
 ml-links = Position pro Quelle
 invariant-replaced-stays-away = kausale Ordnung der Versionen
 invariant-taken-once = Änderungen nur einmal angewendet
+breach-lossy-merge = { $node } ersetzt einen Schreibzugriff durch einen anderen, der ihn nicht kannte, statt ihn zu behalten
 breach-replaced-stays-away = { $node } überschreibt eine Version mit einer kausal älteren
 breach-taken-once = { $node } wendet dieselbe Änderung zweimal an
 members-multi-leader = Die Standorte stehen von Anfang an fest, daher kann später keiner beitreten.

@@ -33,7 +33,7 @@ multi-leader-promise-eventual-clocks = All sites eventually converge, if their c
 multi-leader-promise-linearizable = Reads may be stale, and two sites may accept conflicting writes.
 multi-leader-promise-concurrent-kept = An acknowledged write is overwritten only by a causally later write.
 multi-leader-promise-concurrent-dropped = If two sites accept concurrent writes to a key, one of them is dropped.
-multi-leader-promise-available = A site answers its clients even when it is partitioned from the others.
+multi-leader-promise-available = Even if the sites are partitioned from each other, no client goes unserved for more than 10 s.
 
 role-site = Site
 ml-drops = drops { $client }'s acknowledged write to key { $key } because it loses to a concurrent write from { $site }
@@ -43,6 +43,7 @@ ml-dropped = local writes dropped
 ml-links = position by source
 invariant-replaced-stays-away = causal order of versions
 invariant-taken-once = changes applied once
+breach-lossy-merge = { $node } replaces a write with one that had not seen it, instead of keeping it
 breach-replaced-stays-away = { $node } overwrites a version with a causally older one
 breach-taken-once = { $node } applies the same change twice
 members-multi-leader = The set of sites is fixed from the start, so none can join later.

@@ -33,7 +33,7 @@ multi-leader-promise-eventual-clocks = Todos los sitios acaban convergiendo si s
 multi-leader-promise-linearizable = Las lecturas pueden estar obsoletas y dos sitios pueden aceptar escrituras en conflicto.
 multi-leader-promise-concurrent-kept = Una escritura confirmada solo se sobrescribe con otra causalmente posterior.
 multi-leader-promise-concurrent-dropped = Si dos sitios aceptan escrituras concurrentes en una clave, una se descarta.
-multi-leader-promise-available = Un sitio responde a sus clientes aunque esté aislado de los demás.
+multi-leader-promise-available = Aunque los sitios estén aislados entre sí, ningún cliente pasa más de 10 s sin ser atendido.
 
 role-site = Sitio
 ml-drops = descarta la escritura confirmada de { $client } en la clave { $key } porque gana una escritura concurrente de { $site }
@@ -43,6 +43,7 @@ ml-dropped = escrituras descartadas
 ml-links = posición por origen
 invariant-replaced-stays-away = orden causal de las versiones
 invariant-taken-once = cambios aplicados una vez
+breach-lossy-merge = { $node } sustituye una escritura por otra que no la había visto, en vez de conservarla
 breach-replaced-stays-away = { $node } sobrescribe una versión con otra causalmente anterior
 breach-taken-once = { $node } aplica el mismo cambio dos veces
 members-multi-leader = El conjunto de sitios es fijo desde el inicio, así que ninguno puede unirse después.

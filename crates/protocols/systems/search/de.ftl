@@ -46,7 +46,6 @@ search-lane-probation = Probation
 search-promise-exact = Ein Ergebnis enthält die besten Treffer der Shards, die es als erfolgreich meldet.
 search-promise-complete = Ein Ergebnis enthält die besten Treffer aller Shards.
 search-promise-complete-unless = Einem Ergebnis können Treffer langsamer oder ausgefallener Shards fehlen. Es meldet, wie viele Shards geantwortet haben.
-search-promise-live = Suchen werden beantwortet, solange jeder Shard ein erreichbares Leaf hat.
 members-search = Der Index wird zu Beginn in Shards aufgeteilt, daher können später keine Leaves beitreten.
 
 chart-leaf-questions = Leaf-Anfragen
@@ -77,6 +76,7 @@ search-breach-odd = liefert für { $query } Dokumente, die nicht die besten Tref
 search-breach-lacks = { search-breach-lacks.headline }: { search-breach-lacks.detail }
     .headline = beantwortet eine Suche nach { $query } ohne { $count } der besten Treffer
     .detail = Shard { $shards } fehlt
+search-breach-omits = beantwortet eine Suche nach { $query } ohne { $count } der besten Treffer
 invariant-best-hits = beste Treffer der gemeldeten Shards
 invariant-all-hits = beste Treffer aller Shards
 

@@ -46,7 +46,6 @@ search-lane-probation = Probation
 search-promise-exact = A result contains the top hits from every shard that it reports as successful.
 search-promise-complete = A result contains the top hits of all shards.
 search-promise-complete-unless = A result may omit hits from shards that were slow or down. It reports how many shards responded.
-search-promise-live = Searches are answered as long as every shard has a reachable leaf.
 members-search = The index is sharded at the start, so leaves cannot join later.
 
 chart-leaf-questions = Leaf queries
@@ -77,6 +76,7 @@ search-breach-odd = returns documents for { $query } that are not the top hits o
 search-breach-lacks = { search-breach-lacks.headline }: { search-breach-lacks.detail }
     .headline = answers a search for { $query } without { $count } of the best hits
     .detail = shard { $shards } is missing
+search-breach-omits = answers a search for { $query } without { $count } of the best hits
 invariant-best-hits = top hits of the reported shards
 invariant-all-hits = top hits of all shards
 

@@ -46,7 +46,6 @@ search-lane-probation = A prueba
 search-promise-exact = Un resultado contiene los mejores documentos de los shards que declara como respondidos.
 search-promise-complete = Un resultado contiene los mejores documentos de todos los shards.
 search-promise-complete-unless = Un resultado puede omitir documentos de shards lentos o caídos. Indica cuántos shards respondieron.
-search-promise-live = Las búsquedas se responden mientras cada shard tenga una hoja accesible.
 members-search = El índice se divide en shards al inicio, así que no pueden unirse hojas después.
 
 chart-leaf-questions = Consultas a las hojas
@@ -77,6 +76,7 @@ search-breach-odd = devuelve para { $query } documentos que no son los mejores d
 search-breach-lacks = { search-breach-lacks.headline }: { search-breach-lacks.detail }
     .headline = responde a una búsqueda de { $query } sin { $count } de los mejores resultados
     .detail = falta el shard { $shards }
+search-breach-omits = responde a una búsqueda de { $query } sin { $count } de los mejores resultados
 invariant-best-hits = mejores resultados de los shards declarados
 invariant-all-hits = mejores resultados de todos los shards
 

@@ -15,6 +15,8 @@ use netsplit_parts::stability::StabilityTracker;
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     stability: StabilityTracker,
+    /// The kinds of wrong opinion that have been reported since the last crash or restart.
+    reported: Vec<State>,
 }
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
@@ -26,16 +28,15 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
         let me = node_id.index();
         let member = nodes.get(me).filter(|_| up[me]).and_then(AsServer::server)?;
         if !self.stability.check_stable(nodes.len(), up, (me, member.now), member.max_detection_time()) {
+            self.reported.clear();
             return None;
         }
         let is_wrong = |(peer, state): &(usize, State)| {
             *peer != me && if up[*peer] { *state == State::Dead } else { *state == State::Alive }
         };
         let states = member.opinions().iter().map(|opinion| opinion.state).enumerate();
-        let (other, state) = states.into_iter().find(is_wrong)?;
-        if !self.stability.should_report() {
-            return None;
-        }
+        let (other, state) = states.filter(is_wrong).find(|(_, state)| !self.reported.contains(state))?;
+        self.reported.push(state);
         let (invariant, text_id) = match state {
             State::Dead => ("living_are_known", "breach-membership-living"),
             _ => ("dead_are_known", "breach-membership-dead"),

@@ -11,7 +11,7 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::channel::Channels;
 use super::state::{Change, MAX_SITES, SiteState, Write};
-use super::{Config, PlantedBug, Topology, view};
+use super::{Config, Conflicts, PlantedBug, Topology, view};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
@@ -80,6 +80,8 @@ pub struct Site {
     pub undone: u64,
     /// The number of changes applied a second time.
     pub twice: u64,
+    /// The number of merges that removed a version which the incoming change had not seen.
+    pub(super) lossy_merges: u64,
     /// The loser and the winner of the latest conflict that dropped a write.
     pub(super) last_conflict: DisplayOnly<Option<(Change, Change)>>,
 }
@@ -98,6 +100,7 @@ impl Site {
             dropped: 0,
             undone: 0,
             twice: 0,
+            lossy_merges: 0,
             last_conflict: DisplayOnly::default(),
         }
     }
@@ -111,8 +114,17 @@ impl Site {
         }
     }
 
+    /// Counts the stored versions that merging `write` must keep, because it has not seen them.
+    fn unseen_versions(&self, write: &Write) -> Option<usize> {
+        let change = write.change.filter(|_| write.rule == Conflicts::Merge && !write.own)?;
+        let versions = self.state.items.get(&change.key)?;
+        Some(versions.iter().filter(|version| **version != change && !change.covers(version)).count())
+    }
+
     fn store(&mut self, write: Write, ctx: &mut Ctx<'_, Self>) {
+        let unseen_before = self.unseen_versions(&write);
         let effect = self.state.apply_write(&write);
+        self.lossy_merges += u64::from(self.unseen_versions(&write) < unseen_before);
         self.disk.write(write, ctx);
         self.undone += u64::from(effect.undone);
         let Some(change) = write.change else { return };

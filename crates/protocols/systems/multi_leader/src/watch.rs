@@ -8,10 +8,11 @@ use netsplit_sim::watch::Violation;
 use super::site::Site;
 use netsplit_parts::host::AsServer;
 
-/// Tracks each site's counts of dropped writes, reverted versions and duplicate changes.
+/// Tracks each site's counts of dropped writes, reverted versions, duplicate changes and lossy merges.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    last_counts: Vec<[u64; 3]>,
+    last_counts: Vec<[u64; 4]>,
+    unreported: Vec<Violation>,
 }
 
 impl<N: AsServer<Site>> watch::Watch<N> for Watch {
@@ -20,15 +21,25 @@ impl<N: AsServer<Site>> watch::Watch<N> for Watch {
     /// - `taken_once`: no site applies the same change twice.
     fn after(&mut self, nodes: &[N], node_id: NodeId, _: &[bool]) -> Option<Violation> {
         let site = nodes.get(node_id.index())?.server()?;
-        self.last_counts.resize(nodes.len(), [0; 3]);
-        let counts = [site.dropped, site.undone, site.twice];
-        let before = std::mem::replace(&mut self.last_counts[node_id.index()], counts);
-        let violation =
-            |id, text| Some(Violation::new(id, &[node_id.index()], Text::new(text).with("node", node_id)));
-        match counts.iter().zip(before).position(|(count, previous)| *count > previous)? {
-            0 => violation("no_write_dropped", "breach-no-write-dropped"),
-            1 => violation("replaced_stays_away", "breach-replaced-stays-away"),
-            _ => violation("taken_once", "breach-taken-once"),
+        self.last_counts.resize(nodes.len(), [0; 4]);
+        let counts = [
+            (site.dropped, "no_write_dropped", "breach-no-write-dropped"),
+            (site.undone, "replaced_stays_away", "breach-replaced-stays-away"),
+            (site.twice, "taken_once", "breach-taken-once"),
+            (site.lossy_merges, "no_write_dropped", "breach-lossy-merge"),
+        ];
+        for ((count, invariant, text_id), last) in
+            counts.into_iter().zip(&mut self.last_counts[node_id.index()])
+        {
+            if count > std::mem::replace(last, count) {
+                let text = Text::new(text_id).with("node", node_id);
+                self.unreported.insert(0, Violation::new(invariant, &[node_id.index()], text));
+            }
         }
+        self.unreported.pop()
+    }
+
+    fn next_violation(&mut self) -> Option<Violation> {
+        self.unreported.pop()
     }
 }

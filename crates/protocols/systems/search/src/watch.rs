@@ -17,10 +17,12 @@ use netsplit_parts::names;
 pub struct Watch {
     /// The cached top hits across all shards, by query.
     best: Map<u64, Vec<Hit>>,
+    /// The violations of the latest event, last one first.
+    unreported: Vec<Violation>,
 }
 
 impl Watch {
-    fn check(&mut self, root: &Root, result: &SearchResult) -> Option<Violation> {
+    fn check(&mut self, root: &Root, result: &SearchResult) {
         let expected = self.best.get_or_insert_with(result.query, || root.plan.best(result.query, |_| true));
         let text = |id| Text::new(id).with("query", names::format_key(result.query));
         let is_correct = match result.missing.is_empty() {
@@ -28,15 +30,15 @@ impl Watch {
             false => result.hits == root.plan.best(result.query, |shard| !result.missing.contains(&shard)),
         };
         if !is_correct {
-            return Some(Violation::new("best_hits", &[0], text("search-breach-odd")));
+            self.unreported.insert(0, Violation::new("best_hits", &[0], text("search-breach-odd")));
         }
         let missing_hits = expected.iter().filter(|hit| !result.hits.contains(hit)).count() as u64;
-        let text = || {
-            text("search-breach-lacks")
+        if missing_hits > 0 {
+            let text = text(if is_correct { "search-breach-lacks" } else { "search-breach-omits" })
                 .with("count", missing_hits)
-                .with("shards", view::names(&result.missing))
-        };
-        (missing_hits > 0).then(|| Violation::new("all_hits", &[0], text()))
+                .with("shards", view::names(&result.missing));
+            self.unreported.insert(0, Violation::new("all_hits", &[0], text));
+        }
     }
 }
 
@@ -49,6 +51,11 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     /// - `all_hits`: a result has all the top hits of the whole index.
     fn after(&mut self, nodes: &[N], node_id: NodeId, _: &[bool]) -> Option<Violation> {
         let root = nodes.get(node_id.index())?.server()?.root()?;
-        root.results.iter().find_map(|result| self.check(root, result))
+        root.results.iter().for_each(|result| self.check(root, result));
+        self.unreported.pop()
+    }
+
+    fn next_violation(&mut self) -> Option<Violation> {
+        self.unreported.pop()
     }
 }
