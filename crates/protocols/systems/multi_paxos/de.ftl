@@ -16,7 +16,6 @@ multi-paxos-series-round = Höchste Runde
 multi-paxos-series-decided = Entschiedene Slots
 multi-paxos-series-order-lost = Verletzungen der Primary Order
 multi-paxos-promise-primary-order = Ein Befehl eines Leaders wird nur entschieden, wenn auch alle seine früheren Befehle entschieden werden.
-multi-paxos-promise-live = Irgendwann wird ein Leader gewählt, und Anfragen werden beantwortet.
 members-multi-paxos = Multi-Paxos kann seine Mitglieder über das Log ändern, aber in diesem Modell stehen sie fest.
 
 phrase-node-round = { $node }, Runde { $round }

@@ -16,7 +16,6 @@ multi-paxos-series-round = Highest round
 multi-paxos-series-decided = Decided slots
 multi-paxos-series-order-lost = Primary order violations
 multi-paxos-promise-primary-order = A leader's command is decided only if all of that leader's earlier commands are decided too.
-multi-paxos-promise-live = A leader is eventually elected, and requests are answered.
 members-multi-paxos = Multi-Paxos can change its membership through the log, but this model keeps it fixed.
 
 phrase-node-round = { $node }, round { $round }

@@ -16,7 +16,6 @@ multi-paxos-series-round = Ronda más alta
 multi-paxos-series-decided = Posiciones decididas
 multi-paxos-series-order-lost = Violaciones del orden primario
 multi-paxos-promise-primary-order = Un comando de un líder solo se decide si también se deciden todos sus comandos anteriores.
-multi-paxos-promise-live = Se acaba eligiendo un líder y las peticiones reciben respuesta.
 members-multi-paxos = Multi-Paxos puede cambiar sus miembros mediante el log, pero en este modelo son fijos.
 
 phrase-node-round = { $node }, ronda { $round }

@@ -21,7 +21,7 @@ ping-series-apart = Größter Offset
 ping-series-error = Fehlerschranke
     .unit = ms
 ping-series-impossible = Laut Logs vor dem Senden empfangen
-ping-promise-offset-within-bound = Der wahre Offset liegt innerhalb der Fehlerschranke der Schätzung, egal wie asymmetrisch die Latenzen sind.
+ping-promise-offset-within-bound = Zwischen Rechnern ohne Neustart liegt der wahre Offset innerhalb der Fehlerschranke jeder neuen NTP-Schätzung, egal wie asymmetrisch die Latenzen sind.
 ping-promise-logs-in-order = Nach den Zeitstempeln zweier Logs kann eine Wirkung vor ihrer Ursache liegen.
 
 role-machine = Rechner

@@ -21,7 +21,7 @@ ping-series-apart = Largest offset
 ping-series-error = Error bound
     .unit = ms
 ping-series-impossible = Logged as received before sent
-ping-promise-offset-within-bound = The true offset lies within the estimate's error bound, no matter how asymmetric the delays are.
+ping-promise-offset-within-bound = Between machines that have not restarted, the true offset lies within the error bound of each new NTP estimate, however asymmetric the delays are.
 ping-promise-logs-in-order = Timestamps from two machines' logs may show an effect before its cause.
 
 role-machine = Machine

@@ -21,7 +21,7 @@ ping-series-apart = Mayor desfase
 ping-series-error = Cota de error
     .unit = ms
 ping-series-impossible = Recibidos antes de enviarse, según los logs
-ping-promise-offset-within-bound = El desfase real está dentro de la cota de error de la estimación, por asimétricas que sean las latencias.
+ping-promise-offset-within-bound = Entre máquinas que no se han reiniciado, el desfase real está dentro de la cota de error de cada nueva estimación de NTP, por asimétricas que sean las latencias.
 ping-promise-logs-in-order = Los timestamps de los logs de dos máquinas pueden mostrar un efecto antes que su causa.
 
 role-machine = Máquina

@@ -40,8 +40,6 @@ quorum-registers-series-behind = Veraltete Replikate
 quorum-registers-series-hints = Gespeicherte Hints
 quorum-registers-promise-linearizable = Jeder Read liefert den neuesten Write, und kein späterer Read liefert einen älteren.
 quorum-registers-promise-fresh-reads = Jeder Read sieht alle Writes, die vor seinem Beginn bestätigt wurden.
-quorum-registers-promise-durable = Ein bestätigter Write liegt bei einer Mehrheit der Replikate auf der Platte.
-quorum-registers-promise-live = Anfragen gelingen, solange genug Replikate laufen und erreichbar sind.
 members-quorum-registers = Die Mitglieder stehen von Anfang an fest, daher kann später kein Server beitreten.
 
 role-copy = Replikat

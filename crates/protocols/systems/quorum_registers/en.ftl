@@ -40,8 +40,6 @@ quorum-registers-series-behind = Stale replicas
 quorum-registers-series-hints = Stored hints
 quorum-registers-promise-linearizable = Every read returns the latest write. Once a read has returned a value, no later read returns an older one.
 quorum-registers-promise-fresh-reads = Every read sees every write that was acknowledged before it began.
-quorum-registers-promise-durable = An acknowledged write is on disk at a majority of the replicas.
-quorum-registers-promise-live = Requests succeed as long as enough replicas are up and reachable.
 members-quorum-registers = Membership is fixed at the start, so no server can join later.
 
 role-copy = Replica

@@ -40,8 +40,6 @@ quorum-registers-series-behind = Réplicas obsoletas
 quorum-registers-series-hints = Hints guardados
 quorum-registers-promise-linearizable = Toda lectura devuelve la última escritura, y ninguna lectura posterior devuelve una más antigua.
 quorum-registers-promise-fresh-reads = Toda lectura ve todas las escrituras confirmadas antes de que empezara.
-quorum-registers-promise-durable = Una escritura confirmada está en disco en la mayoría de las réplicas.
-quorum-registers-promise-live = Las peticiones tienen éxito mientras haya suficientes réplicas activas y accesibles.
 members-quorum-registers = Los miembros se fijan al inicio, así que ningún servidor puede unirse después.
 
 role-copy = Réplica

@@ -96,13 +96,13 @@ chart-messages = Nachrichten
 rabbitmq-lane-leaders = Leader der Queue
 rabbitmq-action-restart-broker = Broker neu starten
 rabbitmq-action-add-capacity = Speicher oder Platte erweitern
-rabbitmq-promise-durable = Eine bestätigte Nachricht liegt bei einer Mehrheit der Broker auf der Platte.
+rabbitmq-promise-durable = Eine bestätigte Nachricht übersteht Abstürze von Brokern und Failover.
 rabbitmq-promise-durable-classic = Eine bestätigte persistente Nachricht übersteht einen Absturz des Broker-Prozesses.
 rabbitmq-promise-handled = Keine Nachricht wird verworfen: Jede bleibt in der Queue, bis sie verarbeitet oder zum Dead Letter wird.
 rabbitmq-promise-delivered-once = Eine Nachricht kann mehrfach zugestellt werden.
 rabbitmq-promise-in-order = Nachrichten mit demselben Schlüssel können in falscher Reihenfolge zugestellt werden.
-rabbitmq-promise-live = Nachrichten werden bestätigt, solange eine Mehrheit der Broker läuft.
-rabbitmq-promise-live-classic = Nachrichten werden bestätigt, solange der Broker der Queue läuft und erreichbar ist.
+rabbitmq-promise-live = Solange eine Mehrheit der Broker läuft, bleiben die Bestätigungen nie länger als 10 s ganz aus.
+rabbitmq-promise-live-classic = Solange der Broker der Queue läuft und erreichbar ist, bleiben die Bestätigungen nie länger als 10 s ganz aus.
 members-rabbitmq = Die Replikate einer Queue bleiben auf den Brokern, auf denen sie angelegt wurden.
 
 role-rabbitmq-consumer = Consumer

@@ -96,13 +96,13 @@ chart-messages = Messages
 rabbitmq-lane-leaders = Queue leader
 rabbitmq-action-restart-broker = Restart the broker
 rabbitmq-action-add-capacity = Add memory or disk
-rabbitmq-promise-durable = A confirmed message is on disk on a majority of the brokers.
+rabbitmq-promise-durable = A confirmed message survives broker crashes and failovers.
 rabbitmq-promise-durable-classic = A confirmed persistent message survives a crash of the broker process.
 rabbitmq-promise-handled = No message is dropped: each stays in the queue until it is processed or dead-lettered.
 rabbitmq-promise-delivered-once = A message may be delivered more than once.
 rabbitmq-promise-in-order = Messages with the same key may be delivered out of order.
-rabbitmq-promise-live = Messages are confirmed as long as a majority of the brokers is up.
-rabbitmq-promise-live-classic = Messages are confirmed as long as the queue's broker is up and can be reached.
+rabbitmq-promise-live = While a majority of the brokers is up, publisher confirms never stop altogether for more than 10 s.
+rabbitmq-promise-live-classic = While the queue's broker is up and reachable, publisher confirms never stop altogether for more than 10 s.
 members-rabbitmq = A queue's replicas stay on the brokers where they were created.
 
 role-rabbitmq-consumer = Consumer

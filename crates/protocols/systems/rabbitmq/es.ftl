@@ -96,13 +96,13 @@ chart-messages = Mensajes
 rabbitmq-lane-leaders = Líder de la cola
 rabbitmq-action-restart-broker = Reiniciar el broker
 rabbitmq-action-add-capacity = Añadir memoria o disco
-rabbitmq-promise-durable = Un mensaje confirmado está en disco en una mayoría de los brokers.
+rabbitmq-promise-durable = Un mensaje confirmado sobrevive a las caídas de brokers y a los failovers.
 rabbitmq-promise-durable-classic = Un mensaje persistente confirmado sobrevive a una caída del proceso del broker.
 rabbitmq-promise-handled = Ningún mensaje se descarta: cada uno sigue en la cola hasta que se procesa o pasa a dead letter.
 rabbitmq-promise-delivered-once = Un mensaje puede entregarse más de una vez.
 rabbitmq-promise-in-order = Los mensajes con la misma clave pueden entregarse desordenados.
-rabbitmq-promise-live = Los mensajes se confirman mientras haya una mayoría de brokers activos.
-rabbitmq-promise-live-classic = Los mensajes se confirman mientras el broker de la cola esté activo y se pueda alcanzar.
+rabbitmq-promise-live = Mientras haya una mayoría de brokers activos, las confirmaciones nunca cesan por completo durante más de 10 s.
+rabbitmq-promise-live-classic = Mientras el broker de la cola esté activo y accesible, las confirmaciones nunca cesan por completo durante más de 10 s.
 members-rabbitmq = Las réplicas de una cola permanecen en los brokers donde se crearon.
 
 role-rabbitmq-consumer = Consumidor

@@ -39,9 +39,9 @@ redis-cluster-action-force-failover = Failover erzwingen
 redis-cluster-action-fix-slots = Offene Slots reparieren
 redis-cluster-promise-linearizable = Einem neuen Master können Schreibzugriffe fehlen, die der alte bestätigt hat. Lesezugriffe können daher veraltete Werte liefern.
 redis-cluster-promise-one-owner = Ein Slot hat pro Config-Epoche höchstens einen Besitzer.
-redis-cluster-promise-one-place = Während ein Slot migriert wird, liegt jeder seiner Schlüssel auf nur einem Master.
+redis-cluster-promise-one-place = Während ein Slot migriert wird, nimmt das Ziel keinen Schreibzugriff auf einen Schlüssel an, der die Quelle noch nicht verlassen hat.
 redis-cluster-promise-durable = Ein Schreibzugriff wird vor der Replikation bestätigt und kann daher bei einem Failover verloren gehen.
-redis-cluster-promise-live = Ein Schlüssel ist verfügbar, solange sein Master oder eines seiner Replikate die Mehrheit der Master erreicht.
+redis-cluster-promise-live = Auch wenn einzelne Slots nicht verfügbar sind, fällt der Cluster nie länger als 10 s für alle Anfragen aus.
 
 role-redis-master = Master
 role-redis-replica = Replikat

@@ -39,9 +39,9 @@ redis-cluster-action-force-failover = Force a failover
 redis-cluster-action-fix-slots = Fix open slots
 redis-cluster-promise-linearizable = A new master may lack writes that the old one acknowledged, so reads can be stale.
 redis-cluster-promise-one-owner = A slot has at most one owner in each config epoch.
-redis-cluster-promise-one-place = While a slot is migrating, each of its keys is on only one master.
+redis-cluster-promise-one-place = While a slot is migrating, the target accepts no write to a key that has yet to leave the source.
 redis-cluster-promise-durable = A write is acknowledged before it is replicated, so a failover can lose it.
-redis-cluster-promise-live = A key is available as long as its master or one of that master's replicas can reach a majority of the masters.
+redis-cluster-promise-live = Although some slots may be unavailable, the cluster never stops serving requests altogether for more than 10 s.
 
 role-redis-master = Master
 role-redis-replica = Replica

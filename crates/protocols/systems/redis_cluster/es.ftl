@@ -39,9 +39,9 @@ redis-cluster-action-force-failover = Forzar un failover
 redis-cluster-action-fix-slots = Reparar slots abiertos
 redis-cluster-promise-linearizable = A un master nuevo pueden faltarle escrituras que el anterior confirmó, así que las lecturas pueden ser obsoletas.
 redis-cluster-promise-one-owner = Un slot tiene como máximo un dueño en cada época de configuración.
-redis-cluster-promise-one-place = Mientras se migra un slot, cada una de sus claves está en un solo master.
+redis-cluster-promise-one-place = Mientras se migra un slot, el destino no acepta escrituras en una clave que aún no ha salido del origen.
 redis-cluster-promise-durable = Una escritura se confirma antes de replicarse, así que puede perderse en un failover.
-redis-cluster-promise-live = Una clave está disponible mientras su master o una de sus réplicas alcance a la mayoría de los masters.
+redis-cluster-promise-live = Aunque algunos slots pueden no estar disponibles, el clúster nunca deja de atender peticiones por completo durante más de 10 s.
 
 role-redis-master = Master
 role-redis-replica = Réplica

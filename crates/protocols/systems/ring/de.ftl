@@ -15,7 +15,7 @@ ring-param-broken =
     .help = Baut einen Fehler ein: Knoten leiten jede ID weiter, sodass jeder gewinnt, der eine Wahl startet.
     .passes_all = Leitet niedrigere IDs weiter
 ring-series-election-messages = Wahlnachrichten
-ring-promise-one-coordinator = Sobald Abstürze und Neustarts aufhören, folgen alle dem laufenden Knoten mit der höchsten ID.
+ring-promise-one-coordinator = Sobald eine Wahl genug Zeit ohne Absturz, Neustart oder Pause hatte, folgen alle dem laufenden Knoten mit der höchsten ID.
 
 ring-elects = startet eine Wahl und schickt seine ID { $number } um den Ring
 ring-swallows = verwirft ID { $other }, weil die eigene ID { $number } höher ist

@@ -15,7 +15,7 @@ ring-param-broken =
     .help = Plants a bug: nodes forward every ID, so every node that starts an election wins it.
     .passes_all = Forwards lower IDs
 ring-series-election-messages = Election messages
-ring-promise-one-coordinator = Once crashes and restarts stop, all nodes follow the running node with the highest ID.
+ring-promise-one-coordinator = Once an election has had time to finish without a crash, restart or pause, all nodes follow the running node with the highest ID.
 
 ring-elects = starts an election by sending its ID { $number } around the ring
 ring-swallows = discards ID { $other } because its own ID { $number } is higher

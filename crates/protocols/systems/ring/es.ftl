@@ -15,7 +15,7 @@ ring-param-broken =
     .help = Introduce un error: los nodos reenvían todos los ID, así que gana todo nodo que inicia una elección.
     .passes_all = Reenvía los ID menores
 ring-series-election-messages = Mensajes de elección
-ring-promise-one-coordinator = Cuando cesan las caídas y los reinicios, todos siguen al nodo activo con el ID más alto.
+ring-promise-one-coordinator = Cuando una elección ha tenido tiempo de terminar sin caídas, reinicios ni pausas, todos siguen al nodo activo con el ID más alto.
 
 ring-elects = inicia una elección enviando su ID { $number } por el anillo
 ring-swallows = descarta el ID { $other } porque su propio ID { $number } es mayor
