@@ -140,3 +140,21 @@ impl<N: AsServer<Member>> Watch<N> for Invariants {
         self.started.len() * size_of::<(Key, u64, NodeId)>()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::objects::Object;
+    use crate::spec::{self, Deployment, PodTemplate};
+
+    #[test]
+    fn a_workload_without_its_pods_has_not_converged() {
+        let manifest = spec::Object::Deployment(Deployment::new("web", PodTemplate::new(Vec::new(), "web")));
+        let objects = Objects::default();
+        let Object::Workload(deployment) = objects.merged(&(manifest, Default::default())) else {
+            unreachable!()
+        };
+        assert_eq!(deployment.replicas, 1);
+        assert!(!has_converged(&deployment, &objects));
+    }
+}
