@@ -79,8 +79,9 @@ fn ring(library: &Library) -> Vec<RingArc> {
 }
 
 impl Overview for Member {
-    fn scene(nodes: &[(usize, &Self)], _: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
-        crate::scene::build(nodes, context).unwrap_or_default()
+    fn scene(nodes: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::build(nodes, clients.first().map(|(_, client)| client.config()), context)
+            .unwrap_or_default()
     }
 
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {

@@ -1,53 +1,97 @@
-//! The board that shows, for the first few keys, which server they hash to and whether it has them.
+//! The board that shows, for a sample of the keys, which server they hash to and whether it has them.
 //!
 //! It shows single keys because most placement schemes have no contiguous ranges.
 
+use netsplit_parts::client::ClientConfig;
 use netsplit_parts::names::format_key;
 use netsplit_parts::placement::{Placement, Strategy};
 use netsplit_sim::scene::{
     Board, Chip, Fill, Header, Marker, Scene, SceneContext, Span, Tone, Track, Tracks, count,
 };
-use netsplit_sim::text;
+use netsplit_sim::{draw, small, text};
 
 use crate::{Library, Member, Plan, hash};
 
 const VISIBLE_KEYS: u64 = 16;
+/// The number of imagined reads from which the share of hits is estimated. A hot key gets its permille of them.
+const TRIAL_READS: u64 = 1000;
 /// The number of different server lists that get a row, when clients disagree.
 const VISIBLE_LISTS: usize = 3;
 /// The length of one key on the axis. It is even, so that a marker can point at the key's middle.
 const KEY_WIDTH: u64 = 2;
 
-fn cell(key: u64) -> Span {
-    Span::bar(key * KEY_WIDTH, (key + 1) * KEY_WIDTH)
+fn cell(column: u64) -> Span {
+    Span::bar(column * KEY_WIDTH, (column + 1) * KEY_WIDTH)
 }
 
-fn middle(key: u64) -> u64 {
-    key * KEY_WIDTH + KEY_WIDTH / 2
+fn middle(column: u64) -> u64 {
+    column * KEY_WIDTH + KEY_WIDTH / 2
 }
 
 fn first_server(placement: &Placement, key: u64) -> Option<u32> {
     placement.servers(hash(key), 1).first().copied()
 }
 
+/// Chooses the keys to show, so that about as many of them are cached as of the keys that clients read. It prefers a hot
+/// key and then the lowest keys, so the choice rarely changes.
+fn typical_keys(
+    plan: &Plan,
+    clients: Option<&ClientConfig>,
+    is_cached: &dyn Fn(u64) -> bool,
+    context: &SceneContext<'_>,
+) -> Vec<u64> {
+    let mut keys: Vec<u64> = (0..plan.keys.min(VISIBLE_KEYS)).collect();
+    let Some(clients) = clients else { return keys };
+    let traffic = &context.core.traffic;
+    let hot_key = |read: u64| (read < u64::from(traffic.hot_permille)).then_some(traffic.hot_key);
+    let key_of = |read| hot_key(read).unwrap_or_else(|| clients.sample_key(draw::join(0, read)));
+    let reads: Vec<u64> = (0..TRIAL_READS).map(key_of).collect();
+    let hits = reads.iter().filter(|key| is_cached(**key)).count() as u64;
+    keys.extend(reads);
+    small::sort_by_key(&mut keys, |key| if hot_key(0) == Some(*key) { 0 } else { key.saturating_add(1) });
+    keys.dedup();
+
+    let [mut hits_left, mut misses_left] =
+        [hits, TRIAL_READS - hits].map(|reads| (reads * VISIBLE_KEYS).div_ceil(TRIAL_READS));
+    let (mut chosen, spare): (Vec<u64>, Vec<u64>) = keys.into_iter().partition(|key| {
+        let left = if is_cached(*key) { &mut hits_left } else { &mut misses_left };
+        let has_room = *left > 0;
+        *left -= u64::from(has_room);
+        has_room
+    });
+    chosen.extend(spare);
+    chosen.truncate(VISIBLE_KEYS as usize);
+    small::sort(&mut chosen);
+    chosen
+}
+
 pub(super) fn add_board(
     scene: &mut Scene,
     nodes: &[(usize, &Member)],
     plan: &Plan,
+    clients: Option<&ClientConfig>,
     context: &SceneContext<'_>,
 ) {
-    let keys = plan.keys.min(VISIBLE_KEYS);
-    let mut tracks = Tracks::new(text!("scene-cache-board"), 0, keys * KEY_WIDTH).subtitle(text!(
+    let lists = distinct_lists(nodes);
+    let placement = lists.first().map_or(&plan.placing, |(_, library)| &library.placing);
+    let is_cached = |key: u64| {
+        let server = first_server(placement, key).filter(|server| context.is_up(*server));
+        let mut caches = nodes.iter().filter_map(|(_, node)| node.cache());
+        caches.any(|cache| Some(cache.me.0) == server && cache.items.contains_key(&key))
+    };
+    let keys = typical_keys(plan, clients, &is_cached, context);
+    let columns = keys.len() as u64;
+    let mut tracks = Tracks::new(text!("scene-cache-board"), 0, columns * KEY_WIDTH).subtitle(text!(
         "scene-cache-scheme",
         scheme = scheme(plan),
-        visible = keys,
+        visible = columns,
         total = count(plan.keys)
     ));
-    tracks.ticks = (0..keys).map(|key| (middle(key), format_key(key))).collect();
-    let lists = distinct_lists(nodes);
+    tracks.ticks = (0..).zip(&keys).map(|(column, key)| (middle(column), format_key(*key))).collect();
     let initial: Vec<u32> = plan.initial_caches().collect();
     if lists.iter().all(|(_, library)| library.active_servers() != initial) {
         let header = Header::new(text!("scene-cache-before", count = initial.len()));
-        tracks.rows.push(placement_row(header, &plan.placing, plan, context));
+        tracks.rows.push(placement_row(header, &keys, &plan.placing, plan, context));
     }
     for (client, library) in &lists {
         let servers = library.active_servers().len();
@@ -55,16 +99,15 @@ pub(super) fn add_board(
             1 => text!("scene-cache-now", count = servers),
             _ => text!("scene-cache-list-of", client = context.name(*client), count = servers),
         };
-        tracks.rows.push(placement_row(Header::new(label), &library.placing, plan, context));
+        tracks.rows.push(placement_row(Header::new(label), &keys, &library.placing, plan, context));
     }
-    let placement = lists.first().map_or(&plan.placing, |(_, library)| &library.placing);
-    tracks.rows.push(lookup_row(nodes, placement, plan, context));
+    tracks.rows.push(lookup_row(&keys, &is_cached, placement, plan));
     let traffic = &context.core.traffic;
-    if traffic.hot_permille > 0 && traffic.hot_key < keys {
+    if traffic.hot_permille > 0
+        && let Ok(column) = keys.binary_search(&traffic.hot_key)
+    {
         let label = text!("scene-cache-hot-key", percent = traffic.hot_permille / 10);
-        tracks
-            .markers
-            .push(Marker::pointer(middle(traffic.hot_key), label).id("hot-key").tone(Tone::Warning));
+        tracks.markers.push(Marker::pointer(middle(column as u64), label).id("hot-key").tone(Tone::Warning));
     }
     scene.board = Some(Board::KeySpace(tracks));
     scene.legend = vec![
@@ -95,11 +138,17 @@ fn distinct_lists<'a>(nodes: &[(usize, &'a Member)]) -> Vec<(u32, &'a Library)> 
     lists
 }
 
-fn placement_row(header: Header, placement: &Placement, plan: &Plan, context: &SceneContext<'_>) -> Track {
+fn placement_row(
+    header: Header,
+    keys: &[u64],
+    placement: &Placement,
+    plan: &Plan,
+    context: &SceneContext<'_>,
+) -> Track {
     let mut row = Track::new(header);
-    for key in 0..plan.keys.min(VISIBLE_KEYS) {
+    for (column, &key) in (0..).zip(keys) {
         let Some(server) = first_server(placement, key) else { continue };
-        let span = cell(key).label(context.name(server)).hue(server);
+        let span = cell(column).label(context.name(server)).hue(server);
         let has_moved = first_server(&plan.placing, key) != Some(server);
         // `Track::push` would merge neighboring keys on the same server.
         row.spans.push(if has_moved { span.id("moved") } else { span.fill(Fill::Tinted) });
@@ -108,23 +157,15 @@ fn placement_row(header: Header, placement: &Placement, plan: &Plan, context: &S
 }
 
 /// Shows whether a read of each key would be a hit or a miss.
-fn lookup_row(
-    nodes: &[(usize, &Member)],
-    placement: &Placement,
-    plan: &Plan,
-    context: &SceneContext<'_>,
-) -> Track {
+fn lookup_row(keys: &[u64], is_cached: &dyn Fn(u64) -> bool, placement: &Placement, plan: &Plan) -> Track {
     let mut row = Track::new(Header::new(text!("scene-cache-lookup")).id("lookup"));
-    for key in 0..plan.keys.min(VISIBLE_KEYS) {
-        let server = first_server(placement, key).filter(|server| context.is_up(*server));
-        let cache =
-            nodes.iter().filter_map(|(_, node)| node.cache()).find(|cache| Some(cache.me.0) == server);
-        row.spans.push(match cache.is_some_and(|cache| cache.items.contains_key(&key)) {
-            true if server != first_server(&plan.placing, key) => {
-                cell(key).label(text!("scene-cache-refilled")).fill(Fill::Tinted)
+    for (column, &key) in (0..).zip(keys) {
+        row.spans.push(match is_cached(key) {
+            true if first_server(placement, key) != first_server(&plan.placing, key) => {
+                cell(column).label(text!("scene-cache-refilled")).fill(Fill::Tinted)
             }
-            true => cell(key).label(text!("scene-cache-hit")).fill(Fill::Tinted),
-            false => cell(key).label(text!("scene-cache-miss")).fill(Fill::Lost).id("misses"),
+            true => cell(column).label(text!("scene-cache-hit")).fill(Fill::Tinted),
+            false => cell(column).label(text!("scene-cache-miss")).fill(Fill::Lost).id("misses"),
         });
     }
     row

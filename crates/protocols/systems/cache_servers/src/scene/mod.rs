@@ -10,6 +10,7 @@
 
 mod key_sample;
 
+use netsplit_parts::client::ClientConfig;
 use netsplit_sim::scene::{Counter, Group, NodeLabel, Note, Scene, SceneContext, Tone, count};
 use netsplit_sim::text;
 
@@ -22,7 +23,11 @@ const HOT_FACTOR: u64 = 3;
 /// With fewer reads per second, the servers' shares are mostly noise.
 const MIN_READS_FOR_SHARES: u64 = 50;
 
-pub(crate) fn build(nodes: &[(usize, &Member)], context: &SceneContext<'_>) -> Option<Scene> {
+pub(crate) fn build(
+    nodes: &[(usize, &Member)],
+    clients: Option<&ClientConfig>,
+    context: &SceneContext<'_>,
+) -> Option<Scene> {
     let database = nodes.iter().find_map(|(_, node)| node.database())?;
     let plan = &database.plan;
     let mut caches: Vec<&Cache> = nodes.iter().filter_map(|(_, node)| node.cache()).collect();
@@ -43,11 +48,12 @@ pub(crate) fn build(nodes: &[(usize, &Member)], context: &SceneContext<'_>) -> O
     }
     let label = NodeLabel::new(plan.database.0, text!("scene-cache-database")).card(true);
     scene.labels.push(label.state(database_state(database, context)));
-    key_sample::add_board(&mut scene, nodes, plan, context);
+    key_sample::add_board(&mut scene, nodes, plan, clients, context);
 
     let hits: u64 =
         caches.iter().map(|cache| cache.hit_rate.0.per_second(context.status(cache.me.0).elapsed)).sum();
-    scene.counters.push(Counter::new(text!("scene-cache-hit-rate"), percent(hits, total_reads)));
+    let hit_rate = Counter::new(text!("scene-cache-hit-rate"), percent(hits, total_reads));
+    scene.counters.push(hit_rate.unit(text!("scene-cache-last-second")));
     let busiest = caches.iter().max_by_key(|cache| reads(cache, context));
     scene.counters.push(match busiest.filter(|_| context.core.traffic.hot_permille > 0) {
         Some(cache) => {
