@@ -80,9 +80,9 @@ fn stored_value(node: u32, server: &Server, row: &FocusRow) -> Note {
     }
 }
 
-/// Returns the replica that has held up a client's operation, if its coordinator still knows.
-fn silent_replica(cluster: &Cluster<'_>, client: NodeId, number: u64) -> Option<NodeId> {
-    cluster.members().find_map(|(_, server)| {
+/// Returns the coordinator of a client's operation and the replica that has held it up, if the coordinator still knows.
+fn silent_replica(cluster: &Cluster<'_>, client: NodeId, number: u64) -> Option<[u32; 2]> {
+    cluster.members().find_map(|(coordinator, server)| {
         let remembered =
             server.recent.0.held_up.filter(|held_up| (held_up.client, held_up.number) == (client, number));
         let is_match = |in_flight: &&PendingRequest| {
@@ -91,6 +91,7 @@ fn silent_replica(cluster: &Cluster<'_>, client: NodeId, number: u64) -> Option<
         remembered
             .map(|held_up| held_up.replica)
             .or_else(|| server.open.values().find(is_match)?.awaited_replica())
+            .map(|replica| [coordinator, replica.0])
     })
 }
 
@@ -105,8 +106,12 @@ fn bad_outcome(cluster: &Cluster<'_>, row: Option<&FocusRow>, index: usize, clie
         return Some(Note::new(text!("scene-cassandra-unavailable", key = key), Tone::Bad));
     }
     if let Outcome::Fail(Cause::Timeout) | Outcome::Unknown(Cause::Timeout) = outcome {
-        let node = cluster.context.name(silent_replica(cluster, NodeId(index as u32), operation.number)?.0);
-        return Some(Note::new(text!("scene-cassandra-no-response", node = node), Tone::Bad));
+        let nodes = silent_replica(cluster, NodeId(index as u32), operation.number)?;
+        let [coordinator, node] = nodes.map(|node| cluster.context.name(node));
+        return Some(Note::new(
+            text!("scene-cassandra-no-response", coordinator = coordinator, node = node),
+            Tone::Bad,
+        ));
     }
     let row = row.filter(|row| row.key == operation.key)?;
     let (newest, Outcome::Ok(Some(result))) = (row.newest?, outcome) else { return None };
