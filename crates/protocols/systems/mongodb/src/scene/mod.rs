@@ -120,9 +120,11 @@ fn dirty_read(members: &Members<'_>, client: &Client) -> Option<Note> {
     })
 }
 
-/// The latest majority commit point that any member knows.
+/// The latest majority commit point that any member knows, or knew before it crashed.
 fn commit_point(members: &Members<'_>) -> OpTime {
-    members.servers.iter().map(|server| server.committed).max().unwrap_or_default()
+    let forgotten = members.servers.iter().map(|server| server.commit_before_crash.0);
+    let surviving = forgotten.filter(|point| members.newest.oplog.optime_at(point.at) == Some(*point));
+    members.servers.iter().map(|server| server.committed).chain(surviving).max().unwrap_or_default()
 }
 
 /// The positions of a member's entries that are not majority-committed, counted from 0.
