@@ -50,7 +50,7 @@ slowTest('mistakes stand apart, systems and patterns narrow the list', async () 
   assert.ok((await ids(page)).includes('hot-key'));
   await group.getByRole('button', { name: /^Planted bugs/ }).click();
   assert.ok((await ids(page)).every((id) => id.startsWith('broken-')));
-  await group.getByRole('button', { name: /^All/ }).click();
+  await group.getByRole('button', { name: /^All scenarios/ }).click();
   await page.getByRole('combobox', { name: 'System' }).selectOption('zookeeper');
   const found = await ids(page);
   const first = found.findIndex((id) => id.startsWith('broken-'));
