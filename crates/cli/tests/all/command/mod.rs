@@ -412,7 +412,9 @@ fn a_run_is_exported_in_every_format() {
     assert!(export("shiviz", &[]).lines().nth(5).is_some_and(|line| line.contains(" {\"")));
     assert!(export("csv", &[]).starts_with("from_s,"));
     assert!(export("prometheus", &[]).contains("# TYPE netsplit_operations_total counter"));
-    assert!(export("svg", &["--until", "500ms"]).trim_end().ends_with("</svg>"));
+    let diagram = export("svg", &["--until", "500ms"]);
+    assert!(diagram.trim_end().ends_with("</svg>"));
+    assert_ne!(diagram, export("svg", &["--from", "400ms", "--until", "500ms"]));
     let (early, thumbnail) = (export("stage", &["--until", "0s"]), export("stage", &[]));
     assert!(thumbnail.trim_end().ends_with("</svg>") && thumbnail != early);
     assert_eq!(netsplit(&["export", &path, "--format", "docx"]).status.code(), Some(2));

@@ -161,3 +161,15 @@ fn a_write_succeeds_although_hundreds_of_later_ones_overtake_it() {
     let users = super::totals(&documents::run(&shop("2s", 1000, "write", exponential("80ms"), db)), "users");
     assert!(users.succeeded > 1500 && users.failed == 0, "{users:?}");
 }
+
+#[test]
+fn a_crash_frees_the_cores_that_were_busy() {
+    // The first two queries take a second, so both cores are busy at the time of the crash.
+    let db = json!({"system": "postgresql", "nodes": 1, "params": {"cores": 2}});
+    let mut document = shop("4s", 20, "read", json!("1ms"), db);
+    document["faults"] = json!([
+        {"at": "0s", "for": "1s", "kind": "slow", "node": "db.n1", "factor": 1000},
+        {"at": "900ms", "for": "200ms", "kind": "crash", "node": "db.n1"},
+    ]);
+    assert!(latencies(&documents::run(&document), 2 * SECOND).len() > 20);
+}
