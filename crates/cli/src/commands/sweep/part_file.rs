@@ -22,7 +22,7 @@ use crate::{Failure, input};
 const FORMAT_VERSION: u32 = 1;
 /// The version of the rules that turn a run into metrics and verdicts. Raise it when they give another result for the
 /// same trace, and list the affected metrics in [`REDEFINED_METRICS`].
-pub(crate) const ANALYSIS_VERSION: u32 = 5;
+pub(crate) const ANALYSIS_VERSION: u32 = 6;
 /// The metrics and groups of metrics whose definition has changed, each with the analysis version that changed it.
 const REDEFINED_METRICS: [(&str, u32); 6] = [
     ("latency_ms", 1),
