@@ -96,14 +96,17 @@ for (const [id, change, until] of LONG) {
       const wasm = await page.evaluate(() => globalThis.wasmMemory.buffer.byteLength - globalThis.initialBytes);
       const at = await time(page);
       samples.push({ at, wasm, heap: usedSize });
-      if (at >= until || samples.length > 120) break;
-      await page.waitForTimeout(500);
+      if (at >= until || samples.length > 300) break;
+      await page.waitForTimeout(200);
     }
     const last = samples.at(-1);
     assert.ok(last.at >= until, `it came to ${last.at / 1e9} s only`);
-    const half = samples.find((sample) => sample.at >= last.at / 2);
-    const minutes = (last.at - half.at) / 60e9;
-    const slope = (what) => (last[what] - half[what]) / minutes / 2 ** 20;
+    // The memory grows in steps of several MiB, so a line through only two samples would depend on when they were taken.
+    const late = samples.filter((sample) => sample.at >= last.at / 2);
+    const mean = (valueOf) => late.reduce((sum, sample) => sum + valueOf(sample), 0) / late.length;
+    const middle = mean((sample) => sample.at);
+    const minutes = (sample) => (sample.at - middle) / 60e9;
+    const slope = (what) => mean((sample) => minutes(sample) * sample[what]) / mean((sample) => minutes(sample) ** 2) / 2 ** 20;
     t.diagnostic(`${(last.at / 60e9).toFixed(1)} min: WebAssembly ${(last.wasm / 2 ** 20).toFixed(1)} MiB, ${slope('wasm').toFixed(2)} MiB more a minute; `
       + `JavaScript ${(last.heap / 2 ** 20).toFixed(1)} MiB, ${slope('heap').toFixed(2)} MiB more a minute`);
     // The limit is the budget for snapshots, trace and series, plus allowances for other allocations and for the status
