@@ -80,6 +80,13 @@ test('in workers: progress, figures as on the command line, a bar opens its run'
   // The results are still there.
   await page.keyboard.press('n');
   await told(page).getByText('Finished all 50 runs').waitFor();
+  // Another setting discards them, but keeps the number of seeds.
+  await page.keyboard.press('Escape');
+  await openSettings(page, 'Planted bugs');
+  await page.locator('.drawer').getByLabel('Planted bug', { exact: true }).first().selectOption({ index: 1 });
+  await runMenu(page, 'Run with many seeds');
+  await page.getByRole('button', { name: 'Run sweep' }).waitFor();
+  assert.equal(await page.getByRole('combobox', { name: 'Number of seeds' }).inputValue(), '50');
   errors.none();
 });
 
