@@ -51,7 +51,7 @@ fn a_message_that_its_service_cannot_process_is_dead_lettered_at_the_delivery_li
         {"name": "mail", "system": "api", "params": {"effect": "none", "work": "1ms", "decline_share": 0.1}},
     ]);
     let last_order = json!([{"at": "4s", "kind": "crash", "node": "api"}]);
-    let mut experiment = run(&design("6s", systems, last_order));
+    let experiment = run(&design("6s", systems, last_order));
     experiment.advance_part("jobs", u64::MAX);
     let queue = experiment.part("jobs").expect("a member");
     assert_no_broken_promise(&queue);
