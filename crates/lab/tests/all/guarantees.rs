@@ -95,7 +95,7 @@ fn the_stall_of_one_client_is_named_and_excused_by_its_servers_crash() {
     let run = documents::run(&json!({
         "version": 1, "duration": "40s",
         "system": {"pattern": "eventual_consistency", "algorithm": "anti_entropy_lww", "nodes": 3},
-        "workload": {"clients": 3, "mode": "open", "rate": 30, "timeout": "1s", "sticky": true},
+        "workload": {"clients": 3, "mode": "open", "rate": 30, "timeout": "1s"},
         "faults": [{"at": "1s", "kind": "crash", "node": "n1"}],
     }));
     let verdict = results::verdict(&run, "available");
