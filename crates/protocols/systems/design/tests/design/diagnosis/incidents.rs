@@ -209,12 +209,12 @@ fn a_long_backlog_belongs_to_its_outage_unless_the_traffic_has_risen() {
     let mut systems = with_database("read", json!({}));
     systems[1]["params"] = json!({"workers": 1, "work": "28ms", "queue_limit": 0});
     let pause = json!({"at": "2s", "for": "6s", "kind": "pause", "node": "db"});
-    let drained = report(&design("40s", systems.clone(), json!([pause])));
+    let drained = report(&design("30s", systems.clone(), json!([pause])));
     assert_blames(&drained, "db", "That led to an overload of shop");
     assert!(matches!(&drained.incidents[..], [it] if it.to_ns > 20 * SECOND), "{:?}", drained.incidents);
 
     let spike = json!({"at": "8s", "for": "20s", "kind": "traffic_spike", "factor": 2});
-    assert_blames(&report(&design("40s", systems, json!([pause, spike]))), "shop", "was the bottleneck");
+    assert_blames(&report(&design("30s", systems, json!([pause, spike]))), "shop", "was the bottleneck");
 }
 
 #[test]
