@@ -19,7 +19,7 @@ const CACHE_STEMS: &Stems = &[
     (Action::Invalidate, "del unlink flush"),
     (Action::Fill, "set add put push incr decr replace expire cas pop rem trim append prepend insert"),
     (Action::Fill, "store move rename touch persist"),
-    (Action::Lookup, "exists range member scan ttl len card score count rank keys vals index read ping"),
+    (Action::Lookup, "exists range member scan ttl len card score count rank keys hvals index read ping"),
 ];
 /// The words that come before the verb of a batch, as in `BATCH INSERT` and `PIPELINE SET`.
 const BATCH_WORDS: [&str; 5] = ["batch", "pipeline", "multi", "begin", "unlogged"];

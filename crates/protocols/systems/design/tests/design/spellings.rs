@@ -25,7 +25,7 @@ fn a_value_with_a_unit_equals_the_plain_value() {
         (part("users", "rate: @"), "600/min", "10"),
         (part("users", "") + "\ncompare: {params: {a.rate: @}}", "1800 / hour", "0.5"),
         ("system: {algorithm: kubernetes, params: {cpu_request: @}}".into(), "250m", "250"),
-        ("system: {algorithm: kubernetes, params: {maxSurge: @}}".into(), "50%", "50"),
+        ("system: {algorithm: kubernetes, params: {max_surge: @}}".into(), "50%", "50"),
         ("system: raft\nnetwork: {loss: @}".into(), "0.7%", "0.007"),
         ("system: raft\nfaults: [{at: 1s, kind: chaos, kinds: [crash], rate: @}]".into(), "6/min", "0.1"),
     ] {
