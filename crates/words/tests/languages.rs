@@ -122,6 +122,9 @@ fn the_glossary_has_each_term_in_each_language() {
 
 /// Messages whose count is never one, so that they need no singular form.
 const ALWAYS_PLURAL: &[&str] = &[
+    "breach-lb-failing",
+    "breach-lb-failing-limit",
+    "breach-lb-failing-panic",
     "breach-lease-holders",
     "breach-spark-files",
     "breach-spark-result-extra-file",
