@@ -368,10 +368,13 @@ impl Core {
     pub(crate) fn reset_old_segments(&mut self, node: NodeId) {
         for slot in 0..self.slots.len() {
             let event = self.slots[slot];
-            let is_segment = event.kind == EventKind::Message && event.on_stream && event.node == node.0;
-            let has_dedicated_connection = event.aux != 0;
+            if event.kind != EventKind::Message || !event.on_stream || event.node != node.0 {
+                continue;
+            }
             let sender = NodeId(event.peer);
-            if is_segment && !has_dedicated_connection && event.epoch == self.stream_mut(sender, node).epoch {
+            let stream = self.stream_mut(sender, node);
+            let has_dedicated_connection = event.aux != 0 || stream.per_request;
+            if event.epoch == stream.epoch && !has_dedicated_connection {
                 self.break_stream(sender, node, self.now);
             }
         }
