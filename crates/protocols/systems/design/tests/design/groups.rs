@@ -137,7 +137,9 @@ fn the_diagnosis_names_only_the_slow_group() {
 
 #[test]
 fn only_the_group_without_committed_offsets_skips_messages() {
-    let experiment = run(&fan_out(json!({}), "10s", outage("email", "2s", "4s")));
+    let with_params = |params| run(&fan_out(params, "10s", outage("email", "2s", "4s")));
+    assert_eq!(run_of(&with_params(json!({}))).stats(TOPIC).skipped_messages, 0);
+    let experiment = with_params(json!({"offset_reset": "latest"}));
     let skipped = run_of(&experiment).stats(TOPIC).skipped_messages;
     assert!((55..105).contains(&skipped), "{skipped} in 4 s");
     let summary = format!("{:?}", run_of(&experiment).diagnosis().summary);

@@ -150,7 +150,8 @@ fn an_optional_call_that_outlasts_the_users_timeout_is_blamed() {
 #[test]
 fn messages_that_a_consumer_skips_are_reported_and_are_no_backlog() {
     let with_commits = |commits: &str| {
-        let systems = with_queue(20, "kafka", json!({"commits": commits}), json!({}));
+        let systems =
+            with_queue(20, "kafka", json!({"commits": commits, "offset_reset": "latest"}), json!({}));
         report(&design("12s", systems, json!([{"at": "4s", "for": "2s", "kind": "crash", "node": "mailer"}])))
     };
     let report = with_commits("auto");
