@@ -120,6 +120,7 @@ pub static RABBITMQ: Algorithm = Algorithm {
     warnings: params::warnings,
     invariants: &[
         Invariant::equivalent_to("handled", "handled"),
+        Invariant::equivalent_to("handled", "letters_kept"),
         Invariant::equivalent_to("delivered_once", "delivered_once"),
         Invariant::equivalent_to("in_order", "in_order"),
     ],
