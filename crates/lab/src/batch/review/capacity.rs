@@ -244,9 +244,11 @@ fn between(low: Load, high: Load) -> Option<Load> {
 }
 
 /// Returns a saturated part whose failures the users do not see, such as a service that is called in the background.
+/// A consumer is judged by its backlog instead, because it can keep up at full load.
 fn saturated_optional_part<'a>(subject: &Subject, result: &'a JobResult) -> Option<&'a str> {
     let saturated = result.usages.iter().filter(|usage| usage.busiest_node.get() >= MEASURABLE.end);
-    saturated.map(|usage| usage.part.as_str()).find(|part| !subject.is_required(part))
+    let is_consumer = |name: &str| subject.design.part(name).is_some_and(|part| part.input().is_some());
+    saturated.map(|usage| usage.part.as_str()).find(|part| !subject.is_required(part) && !is_consumer(part))
 }
 
 pub(super) fn find<'a>(

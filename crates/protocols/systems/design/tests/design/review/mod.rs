@@ -234,7 +234,10 @@ fn the_load_at_which_a_part_falls_behind_is_searched_for() {
         ],
     );
     let headline = complete(&document, 1).1.headlines[0].text.to_string();
-    assert!((22..=27).any(|load| headline.contains(&format!("above about {load}"))), "{headline}");
+    assert!(
+        (22..=27).any(|load| headline.contains(&format!("fall behind above about {load}."))),
+        "{headline}"
+    );
 }
 
 #[test]
