@@ -186,8 +186,8 @@ pub(super) fn check_system(experiment: &Experiment, request: CheckRequest<'_>) -
         // A promise is not kept if one of its own invariants is violated, even if the clients' history does not show it.
         let ties = experiment.instance().algorithm().invariants.iter();
         for tie in ties.filter(|tie| tie.whole && tie.id == invariant.id) {
-            if let Some(kept) = results.iter_mut().find(|it| it.id == tie.promise && it.grade == Grade::Kept)
-            {
+            let promise = results.iter_mut().find(|it| it.id == tie.promise);
+            if let Some(kept) = promise.filter(|it| matches!(it.grade, Grade::Kept | Grade::Undecided)) {
                 (kept.grade, kept.number, kept.first) = (invariant.grade, invariant.number, invariant.first);
                 kept.sentence.clone_from(&invariant.sentence);
             }
