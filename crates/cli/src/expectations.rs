@@ -20,12 +20,17 @@ impl UnmetExpectations {
                 self.has_violation = true;
                 "violated"
             }
-            Grade::AssumptionBroken | Grade::Undecided => output::grade_label(grade.id()),
+            // The system behaved as it promises to.
+            Grade::AssumptionBroken => {
+                let warning = format!("warning: {}: {details}", output::grade_label(grade.id()));
+                return output::print_error_line(&output::printable(&warning));
+            }
+            Grade::Undecided => output::grade_label(grade.id()),
         };
         self.messages.push(format!("{label}: {details}"));
     }
 
-    /// Succeeds only if every guarantee held.
+    /// Fails if a guarantee is violated or undecided.
     pub(crate) fn into_result(self) -> Result<(), Failure> {
         if self.messages.is_empty() {
             return Ok(());

@@ -11,22 +11,22 @@ fn idle() -> Value {
 }
 
 #[test]
-fn an_undecided_or_excused_expectation_exits_with_3() {
+fn an_undecided_expectation_exits_with_3_and_an_excused_one_warns() {
     let few_requests = json!({"duration": "1s", "expect": ["p99 < 1s"], "systems": [
         {"name": "users", "system": "users", "params": {"rate": 5}, "calls": "shop"},
         {"name": "shop", "system": "service"}]});
     let lost_disks = json!({"duration": "3s", "system": {"algorithm": "raft", "nodes": 3}, "expect": ["durable"],
         "faults": [{"at": "1500ms", "kind": "disk_lost", "all": true}]});
-    for (document, message) in [
-        (few_requests, "undecided: p99 < 1s"),
-        (idle(), "undecided: linearizable"),
-        (lost_disks, "assumption not met: durable"),
+    for (document, code, message) in [
+        (few_requests, 3, "undecided: p99 < 1s"),
+        (idle(), 3, "undecided: linearizable"),
+        (lost_disks, 0, "warning: assumption not met: durable"),
     ] {
         let (path, part) = (temp_file("unmet.json", &document.to_string()), temp_file("unmet.jsonl", ""));
         assert!(netsplit(&["sweep", &path, "--seeds=1..2", "--out", &part]).status.success());
         for arguments in [&["run", &path][..], &["sweep", &path, "--seeds=1..2"], &["merge", &part]] {
             let output = netsplit(arguments);
-            assert!(output.status.code() == Some(3) && stderr(&output).contains(message), "{output:?}");
+            assert!(output.status.code() == Some(code) && stderr(&output).contains(message), "{output:?}");
         }
     }
 }
