@@ -20,6 +20,8 @@ const PRECISION: f64 = 1.05;
 const MAX_REDUCTION: u64 = 50;
 /// Runs above this multiple of today's load are slow, so they wait for the rest of the review.
 const SLOW_MULTIPLE: u64 = 4;
+/// A short run can miss the backlog of consumers that handle at least this share of its load.
+const UNNOTICED_SHARE: f64 = 0.75;
 const TYPICAL_STEPS: usize = 5;
 
 #[derive(Default)]
@@ -35,6 +37,8 @@ struct Search<'a> {
     behind: Option<(Load, &'a str, &'static str)>,
     /// The highest load below that at which every part kept up.
     kept_up: Option<Load>,
+    /// The load that the consumers handled while they were behind.
+    consumed: Option<Load>,
     points: Vec<LoadPoint>,
     is_done: bool,
 }
@@ -97,6 +101,11 @@ impl<'a> Search<'a> {
         let results = || runs.finished.iter();
         let queue = results().map(|result| result.growing_queue()).min().flatten();
         let saturated = results().map(|result| saturated_optional_part(subject, result)).min().flatten();
+        if queue.is_some() {
+            let consumed =
+                runs.spread(&|it| Some(it.goodput.get() * it.backlog.as_ref()?.consumed_share.get()));
+            self.consumed = consumed.map(|spread| Load::new(spread.median).rounded());
+        }
         match (queue, saturated) {
             (Some(queue), _) => self.behind = Some((load, queue, "review-capacity-behind")),
             (None, Some(part)) => self.behind = Some((load, part, "review-capacity-background")),
@@ -188,7 +197,10 @@ impl<'a> Search<'a> {
             (None, _) => (Tone::Warning, "review-capacity-undecided"),
             _ if is_violated_today => (Tone::Bad, "review-capacity-below"),
             (_, Some((load, behind, id))) => {
-                args.push(("sustained", number(self.kept_up.unwrap_or(load).per_second())));
+                let kept_up = self.kept_up.unwrap_or(load).per_second();
+                let consumed = self.consumed.map(Load::per_second);
+                let sustained = consumed.filter(|it| (UNNOTICED_SHARE * kept_up..kept_up).contains(it));
+                args.push(("sustained", number(sustained.unwrap_or(kept_up))));
                 args.push(("at", if load <= subject.load { "today" } else { "higher" }.to_owned()));
                 part = subject.label(behind);
                 (if load <= subject.load { Tone::Bad } else { Tone::Warning }, id)

@@ -182,6 +182,9 @@ pub(super) struct Backlog {
     /// Whether they were still there at the end, and whether their number was still rising.
     pub remains: bool,
     pub is_growing: bool,
+    /// The messages that were consumed, as a share of those that were published.
+    #[serde(default)]
+    pub consumed_share: Fixed,
 }
 
 /// The [`Remedy`](crate::check::remedy::Remedy) that a part was waiting for when the run ended.

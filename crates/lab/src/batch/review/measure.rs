@@ -91,9 +91,11 @@ impl Samples {
             // Comparing the low points ignores a backlog that rises and falls.
             let recent = lengths.get(since..)?;
             let lows = recent.chunks(recent.len().div_ceil(3).max(1)).map(|third| third.iter().min());
+            let published = run.stats(*part).totals.calls.max(1) as f64;
             (peak > usual).then(|| Backlog {
                 queue: run.design().parts[*part].name.clone(),
                 peak,
+                consumed_share: Fixed::new(1.0 - f64::from(last.saturating_sub(lengths[0])) / published),
                 remains: last > usual,
                 is_growing: last > usual && lows.is_sorted_by(|earlier, later| earlier < later),
             })
