@@ -196,7 +196,7 @@ test('the status line names a violation, its grade and the faults, and its menu 
   assert.equal((await verdict.boundingBox()).height, 40);
   await verdict.getByRole('button', { name: 'An acknowledged write was lost' }).click();
   const menu = page.getByRole('dialog', { name: 'Guarantees' });
-  await menu.getByRole('menuitem', { name: /^The cluster eventually elects a leader.*Holds$/ }).waitFor();
+  await menu.getByRole('menuitem', { name: /^The cluster never stops serving requests.*Holds$/ }).waitFor();
   await audit(page);
   await menu.getByRole('menuitem', { name: /^Every read sees every write.*Show why$/ }).click();
   await showEvidence(page);
