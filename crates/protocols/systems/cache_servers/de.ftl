@@ -111,5 +111,5 @@ scene-cache-scheme =
         [jump] Jump-Hashing
     }, { $visible } von { $total } Schlüsseln
 scene-cache-overloaded = { $queries } warten
-scene-cache-refilled = neu geladen
+scene-cache-refilled = neu
 scene-cache-new = neu dabei, { $rate } Lesezugriffe/s

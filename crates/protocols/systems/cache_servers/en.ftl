@@ -110,5 +110,5 @@ scene-cache-scheme =
         [jump] jump hashing
     }, { $visible } of { $total } keys
 scene-cache-overloaded = { $queries } queued
-scene-cache-refilled = refilled
+scene-cache-refilled = new
 scene-cache-new = newly added, { $rate } reads/s

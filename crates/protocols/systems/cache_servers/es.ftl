@@ -114,5 +114,5 @@ scene-cache-scheme =
         [jump] hashing jump
     }, { $visible } de { $total } claves
 scene-cache-overloaded = { $queries } en cola
-scene-cache-refilled = recargada
+scene-cache-refilled = nueva
 scene-cache-new = recién añadido, { $rate } lecturas/s
