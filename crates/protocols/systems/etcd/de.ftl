@@ -148,6 +148,7 @@ scene-etcd-leases = Wer den Lock hält
 scene-etcd-leader = Letzte Verlängerung
 scene-etcd-now = jetzt
 scene-etcd-tenure = hält den Lock (Revision { $revision })
+scene-etcd-past-tenure = hielt den Lock (Revision { $revision })
 scene-etcd-unaware = glaubt, den Lock zu halten
 scene-etcd-gave-up = Lease abgelaufen
 scene-etcd-lease = Lease von { $node }

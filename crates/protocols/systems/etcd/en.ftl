@@ -140,6 +140,7 @@ scene-etcd-leases = Who holds the lock
 scene-etcd-leader = Latest renewal
 scene-etcd-now = now
 scene-etcd-tenure = holds the lock (revision { $revision })
+scene-etcd-past-tenure = held the lock (revision { $revision })
 scene-etcd-unaware = thinks it holds the lock
 scene-etcd-gave-up = lease expired
 scene-etcd-lease = { $node }’s lease

@@ -148,6 +148,7 @@ scene-etcd-leases = Quién tiene el lock
 scene-etcd-leader = Última renovación
 scene-etcd-now = ahora
 scene-etcd-tenure = tiene el lock (revisión { $revision })
+scene-etcd-past-tenure = tuvo el lock (revisión { $revision })
 scene-etcd-unaware = cree tener el lock
 scene-etcd-gave-up = lease caducado
 scene-etcd-lease = lease de { $node }

@@ -160,6 +160,7 @@ scene-zk-leader-silent = ohne Leader
 scene-zk-follower = Follower
 scene-zk-expired-holder = glaubt das Lock zu halten
 scene-zk-holds = hält das Lock
+scene-zk-held = hielt das Lock
 scene-zk-expired = Session abgelaufen
 scene-zk-connecting = verbindet sich
 scene-zk-releasing = gibt das Lock frei

@@ -154,6 +154,7 @@ scene-zk-leader-silent = lost its leader
 scene-zk-follower = follower
 scene-zk-expired-holder = thinks it holds the lock
 scene-zk-holds = holds the lock
+scene-zk-held = held the lock
 scene-zk-expired = session expired
 scene-zk-connecting = connecting
 scene-zk-releasing = releasing the lock

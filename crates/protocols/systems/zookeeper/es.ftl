@@ -160,6 +160,7 @@ scene-zk-leader-silent = no oye al líder
 scene-zk-follower = seguidor
 scene-zk-expired-holder = cree tener el lock
 scene-zk-holds = tiene el lock
+scene-zk-held = tuvo el lock
 scene-zk-expired = sesión expirada
 scene-zk-connecting = conectando
 scene-zk-releasing = libera el lock

@@ -59,7 +59,12 @@ fn contender_row(node: u32, session: &Session, hue: u32, context: &SceneContext<
     let (end, deadline) = tenure.end.unwrap_or((context.status(node).elapsed, session.deadline));
     let (end, deadline) = (time(end), time(deadline));
     let held = Span::bar(time(tenure.start), end.min(deadline)).id(format!("lock-{}", context.name(node)));
-    track.push(held.hue(hue).label(text!("scene-etcd-tenure", revision = tenure.revision)));
+    let label = if session.holds && now < deadline {
+        text!("scene-etcd-tenure", revision = tenure.revision)
+    } else {
+        text!("scene-etcd-past-tenure", revision = tenure.revision)
+    };
+    track.push(held.hue(hue).label(label));
     let expired = Span::bar(deadline, end).id("expired").fill(Fill::Hatched).tone(Tone::Bad);
     track.push(expired.label(text!("scene-etcd-unaware")));
     if session.holds {

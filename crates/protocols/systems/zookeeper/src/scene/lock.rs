@@ -67,7 +67,9 @@ fn row(ensemble: &Ensemble<'_>, node: u32, contender: &Contender, expiry: Option
         let to = tenure.to.map_or(ensemble.context.now(), |to| ensemble.true_time(node, to));
         let valid_until =
             expiry.filter(|(session, _)| *session == tenure.session).map_or(to, |(_, at)| at.min(to));
-        track.push(Span::bar(from, valid_until).hue(LOCK_HUE).label(text!("scene-zk-holds")));
+        let is_over = valid_until < ensemble.context.now();
+        let label = if is_over { text!("scene-zk-held") } else { text!("scene-zk-holds") };
+        track.push(Span::bar(from, valid_until).hue(LOCK_HUE).label(label));
         let overstay = Span::bar(valid_until, to).id("expired-holder").fill(Fill::Hatched).tone(Tone::Bad);
         track.push(overstay.label(text!("scene-zk-expired-holder")));
     }
