@@ -196,10 +196,23 @@ test('the status line names a violation, its grade and the faults, and its menu 
   assert.equal((await verdict.boundingBox()).height, 40);
   await verdict.getByRole('button', { name: 'An acknowledged write was lost' }).click();
   const menu = page.getByRole('dialog', { name: 'Guarantees' });
-  await menu.getByRole('menuitem', { name: /^The cluster never stops serving requests.*Holds$/ }).waitFor();
+  await menu.getByRole('menuitem', { name: /^No total outage lasts.*Holds$/ }).waitFor();
   await audit(page);
   await menu.getByRole('menuitem', { name: /^Every read sees every write.*Show why$/ }).click();
   await showEvidence(page);
   await page.getByRole('region', { name: 'Why is this a violation?' }).waitFor();
   errors.none();
+});
+
+slowTest('an unmet assumption names its cause, and a failing backend is an active fault', async () => {
+  for (const [id, ...texts] of [
+    ['etcd-no-quorum', 'Assumption not met: nodes crashed'],
+    ['shallow-check', 'Assumption not met: health checks could not remove the backend', 'b3 is failing'],
+  ]) {
+    const { page, errors } = await site.open(`?scenario=${id}&autoplay=0`);
+    await page.getByRole('slider', { name: 'Timeline' }).press('End');
+    for (const text of texts) await page.getByRole('region', { name: 'Verdict' }).getByText(text).waitFor({ state: 'attached' });
+    errors.none();
+    await page.close();
+  }
 });

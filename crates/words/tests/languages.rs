@@ -125,6 +125,7 @@ const ALWAYS_PLURAL: &[&str] = &[
     "breach-lb-failing",
     "breach-lb-failing-limit",
     "breach-lb-failing-panic",
+    "breach-lb-failing-undetected",
     "breach-lease-holders",
     "breach-spark-files",
     "breach-spark-result-extra-file",

@@ -29,13 +29,19 @@ summary-unpromised = Bei diesen Einstellungen nicht garantiert
 summary-excused = { $cause ->
     [byzantine] Annahme nicht erfüllt: Zu viele byzantinische Server
     [disk] Annahme nicht erfüllt: Eine Platte fiel aus
+    [disks] Annahme nicht erfüllt: Platten fielen aus
     [crash] Annahme nicht erfüllt: Ein Knoten stürzte ab
+    [crashes] Annahme nicht erfüllt: Knoten stürzten ab
     [power] Annahme nicht erfüllt: Der Strom fiel aus
+    [power-cuts] Annahme nicht erfüllt: Maschinen waren ohne Strom
     [pause] Annahme nicht erfüllt: Ein Prozess war pausiert
+    [pauses] Annahme nicht erfüllt: Prozesse waren pausiert
     [partition] Annahme nicht erfüllt: Das Netz war partitioniert
     [loss] Annahme nicht erfüllt: Nachrichten gingen verloren
     [delay] Annahme nicht erfüllt: Nachrichten waren verzögert
     [clock] Annahme nicht erfüllt: Eine Uhr ging falsch
+    [clocks] Annahme nicht erfüllt: Uhren gingen falsch
+    [checks] Annahme nicht erfüllt: Health Checks konnten das Backend nicht ausschließen
    *[other] Annahme nicht erfüllt
 }
 summary-assumes = Annahmen: { $what }.

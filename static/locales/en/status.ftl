@@ -33,13 +33,19 @@ summary-unpromised = Not guaranteed with these settings
 summary-excused = { $cause ->
     [byzantine] Assumption not met: too many Byzantine servers
     [disk] Assumption not met: a disk failed
+    [disks] Assumption not met: disks failed
     [crash] Assumption not met: a node crashed
+    [crashes] Assumption not met: nodes crashed
     [power] Assumption not met: a machine lost power
+    [power-cuts] Assumption not met: machines lost power
     [pause] Assumption not met: a process was paused
+    [pauses] Assumption not met: processes were paused
     [partition] Assumption not met: the network was partitioned
     [loss] Assumption not met: messages were lost
     [delay] Assumption not met: messages were delayed
     [clock] Assumption not met: a clock was wrong
+    [clocks] Assumption not met: clocks were wrong
+    [checks] Assumption not met: health checks could not remove the backend
    *[other] Assumption not met
 }
 summary-assumes = Assumptions: { $what }.

@@ -29,13 +29,19 @@ summary-unpromised = No se garantiza con estos ajustes
 summary-excused = { $cause ->
     [byzantine] Supuesto no cumplido: demasiados servidores bizantinos
     [disk] Supuesto no cumplido: falló un disco
+    [disks] Supuesto no cumplido: fallaron discos
     [crash] Supuesto no cumplido: se cayó un nodo
+    [crashes] Supuesto no cumplido: se cayeron nodos
     [power] Supuesto no cumplido: hubo un corte de corriente
+    [power-cuts] Supuesto no cumplido: hubo cortes de corriente
     [pause] Supuesto no cumplido: se pausó un proceso
+    [pauses] Supuesto no cumplido: se pausaron procesos
     [partition] Supuesto no cumplido: la red se particionó
     [loss] Supuesto no cumplido: se perdieron mensajes
     [delay] Supuesto no cumplido: se retrasaron mensajes
     [clock] Supuesto no cumplido: un reloj iba mal
+    [clocks] Supuesto no cumplido: había relojes que iban mal
+    [checks] Supuesto no cumplido: los health checks no pudieron retirar el backend
    *[other] Supuesto no cumplido
 }
 summary-assumes = Supuestos: { $what }.

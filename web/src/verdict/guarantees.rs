@@ -359,8 +359,11 @@ impl<'a> Marks<'a> {
                 let breaks_one = conditions.iter().any(|it| it.broken_by().contains(&fault.kind.as_str()));
                 breaks_one && !fault.no_effect && fault.from <= to && fault.to >= from
             });
-            guarantee.cause =
-                checks.unmet_byzantine_assumption(to).map_or_else(|| common_cause(&faults), |_| "byzantine");
+            guarantee.cause = match checks.unmet_byzantine_assumption(to) {
+                Some(_) => "byzantine",
+                None if mark.is_some() && conditions.iter().any(|it| it.id() == "checks-see") => "checks",
+                None => common_cause(self.experiment, &faults),
+            };
             if !result.assuming.is_empty() {
                 guarantee.remark = translate("summary-assumes", &[("what", result.assuming.join("; "))]);
             }
@@ -369,16 +372,19 @@ impl<'a> Marks<'a> {
 }
 
 /// Returns the variant of `summary-excused` that describes all of these faults, or an empty string.
-fn common_cause(faults: &[FaultBlock]) -> &'static str {
+fn common_cause(experiment: &Experiment, faults: &[FaultBlock]) -> &'static str {
+    let is_only_target = |name: &str| faults.iter().all(|it| it.label == format!("{} {name}", it.name()));
+    let hit_one_node = experiment.instance().nodes().any(|node| is_only_target(&experiment.node_name(node)));
+    let by_number = |singular, plural| if hit_one_node { singular } else { plural };
     let mut causes = faults.iter().map(|fault| match fault.kind.as_str() {
-        "disk_lost" | "disk_stalled" => "disk",
-        "crash" if fault.name() == translate("fault-crash-host", &[]) => "power",
-        "crash" | "unsynced_lost" => "crash",
-        "pause" => "pause",
+        "disk_lost" | "disk_stalled" => by_number("disk", "disks"),
+        "crash" if fault.name() == translate("fault-crash-host", &[]) => by_number("power", "power-cuts"),
+        "crash" | "unsynced_lost" => by_number("crash", "crashes"),
+        "pause" => by_number("pause", "pauses"),
         "partition" => "partition",
         "cut" | "one_way" | "flap" | "loss" | "drop_message" => "loss",
         "latency" | "delay_message" => "delay",
-        "clock_offset" | "clock_drift" | "clock_jump" => "clock",
+        "clock_offset" | "clock_drift" | "clock_jump" => by_number("clock", "clocks"),
         _ => "",
     });
     let first = causes.next().unwrap_or_default();

@@ -7,7 +7,7 @@ use netsplit_lab::stage::{Options, Picture, Snapshot, describe_board};
 use netsplit_sim::scene::{self, Board, Fill, Tone};
 use netsplit_sim::time::MILLISECOND;
 use netsplit_testkit::stories::story;
-use netsplit_testkit::{documents, sample};
+use netsplit_testkit::{documents, results, sample};
 use serde_json::{Value, json};
 
 fn snapshot_at(experiment: &mut Experiment, millis: u64, board: &str) -> Snapshot {
@@ -113,6 +113,55 @@ fn a_crash_does_not_reset_a_count_of_past_problems() {
     }
 }
 
+/// Runs a story until 2 ms before its end, just before all of its nodes crash.
+fn before_final_crash(id: &str) -> (Experiment, u64) {
+    let story = story(id);
+    let (mut document, millis) = (to_value(&story), story.duration.0 / MILLISECOND - 2);
+    let nodes = documents::open(&document).frame().nodes;
+    let names: Vec<_> = nodes.iter().filter(|it| it.is_present()).map(|it| &it.name).collect();
+    let mut faults = document["faults"].as_array().cloned().unwrap_or_default();
+    faults.push(json!({"at": format!("{}ns", millis * MILLISECOND + 1), "kind": "crash", "nodes": names}));
+    document["faults"] = faults.into();
+    let mut experiment = documents::open(&document);
+    documents::advance(&mut experiment, millis * MILLISECOND);
+    (experiment, millis)
+}
+
+#[test]
+fn a_total_and_its_metric_survive_a_crash_of_every_node() {
+    for (id, board, label, metric) in sample([
+        ("flink-late-event", "clocks", "Dropped as late", Some("late_records")),
+        ("hdfs-fenced", "logs", "Edits committed", None),
+        ("hdfs-fenced", "logs", "Edits rejected", None),
+        ("etcd-put-and-watch", "logs", "Revision", Some("revision")),
+        ("kafka-no-disk", "logs", "Acked to producers", Some("acknowledged")),
+        ("broken-docker-backoff", "clocks", "Restarts of web", None),
+        ("kubernetes-liveness", "placement", "Container restarts", Some("container_restarts")),
+        ("fast-clock", "versions", "Recent writes lost", None),
+        ("room-booked-twice", "versions", "Writes lost", Some("dropped")),
+        ("craq-reads", "versions", "Version queries", Some("asked")),
+        ("late-client-check", "versions", "Late writes accepted", Some("stale")),
+        ("late-client-fencing", "versions", "Old tokens rejected", Some("fenced")),
+        ("cassandra-fast-clock", "versions", "Writes discarded", Some("shadowed")),
+        ("duel-with-pause", "versions", "Ballots rejected", Some("preempted")),
+        ("ping-before-sent", "versions", "Received before sent", Some("impossible")),
+    ]) {
+        let (mut experiment, millis) = before_final_crash(id);
+        let [before, after] =
+            [millis, millis + 1].map(|at| counter(&snapshot_at(&mut experiment, at, board), label));
+        assert!(before != "0" && before == after, "{id}: {before}, then {after}");
+        if let Some(metric) = metric {
+            assert_eq!(results::counter(&experiment, metric).to_string(), after.replace(',', ""), "{id}");
+        }
+    }
+}
+
+#[test]
+fn blocks_are_missing_even_if_no_namenode_is_left_to_know() {
+    let (mut experiment, millis) = before_final_crash("hdfs-rack");
+    assert_ne!(counter(&snapshot_at(&mut experiment, millis + 1, "placement"), "Missing blocks"), "0");
+}
+
 #[test]
 fn crashed_replicas_do_not_count_as_up_to_date() {
     for id in ["cassandra-insert-read", "dynamo-hint", "quorum-overlap", "replica-catches-up"] {
@@ -147,6 +196,26 @@ fn the_keys_on_the_cache_board_are_typical_of_the_traffic() {
         let hit_rate = counter(&snapshot, "Hit rate").split('%').next().and_then(|it| it.parse().ok());
         assert!(cached.abs_diff(hit_rate.expect("a percentage")) <= 10, "{cached} and {hit_rate:?}");
     }
+}
+
+#[test]
+fn a_lock_that_nobody_holds_is_described_in_the_past_tense() {
+    let snapshot = snapshot_at(&mut documents::open_scenario(&story("etcd-no-quorum")), 22_000, "clocks");
+    assert_eq!(counter(&snapshot, "Lock holders"), "0");
+    let board = describe_board(&snapshot).join("\n");
+    assert!(board.contains("held the lock (") && !board.contains("holds the lock ("), "{board}");
+}
+
+#[test]
+fn a_failing_backend_is_a_fault_even_before_its_first_error() {
+    let mut experiment = documents::open(&json!({
+        "duration": "2s", "workload": {"start": "2s"},
+        "system": {"algorithm": "round_robin", "overrides": {"b2": {"error_from": "500ms"}}},
+    }));
+    let snapshot = snapshot_at(&mut experiment, 1500, "queues");
+    assert!(snapshot.actors.iter().any(|actor| actor.state.text == "returns only errors"));
+    let bands = experiment.time_series().bands();
+    assert!(bands.iter().any(|it| it.lane == "process_faults" && it.label == "b2 is failing"), "{bands:?}");
 }
 
 #[test]

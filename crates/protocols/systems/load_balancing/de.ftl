@@ -214,9 +214,10 @@ load-balancing-preset-haproxy = HAProxy 3.2
     .summary = Prüft jedes Backend alle 2 s. Nur Verbindungsfehler werden wiederholt, am selben Backend.
 load-balancing-preset-envoy = Envoy 1.39
     .summary = Fünf Fehler in Folge schließen ein Backend aus, bis zu 10 % des Clusters. Es gibt keine Retries, und das Timeout beträgt 15 s.
-load-balancing-promise-answers = Der Dienst fällt nie länger als 10 s ganz aus, auch wenn einzelne Anfragen fehlschlagen können.
+load-balancing-promise-answers = Einzelne Anfragen können fehlschlagen, aber kein Totalausfall dauert länger als 10 s.
 load-balancing-promise-ejects-all = Eine Serie von Fehlern kann alle Backends aus der Rotation nehmen. Dann schlagen Anfragen fehl, bis eines zurückkehrt.
 load-balancing-promise-survives-ejects-all = Wird ein defektes Backend aus der Rotation genommen, kann das die anderen überlasten, bis keines mehr übrig ist.
+load-balancing-promise-survives-small-pool = Ein defektes Backend bleibt in der Rotation, weil schon ein einziger Ausschluss max_ejection_percent überschreiten würde.
 load-balancing-promise-survives-with-checks = Ein defektes Backend wird nach wenigen Fehlschlägen aus der Rotation genommen.
 load-balancing-promise-survives-without-checks = Ohne Health Checks erhält ein ausgefallenes Backend weiter seinen Anteil der Anfragen.
 load-balancing-promise-tried-again = Eine Anfrage, die an einem Backend fehlschlägt, wird wiederholt.
@@ -310,6 +311,7 @@ lb-drains = { $node } beginnt mit dem Draining
 lb-draining = läuft aus
 lb-fails-fast = { $node } liefert ab jetzt Fehler
 lb-answers-errors = liefert Fehler
+phrase-lb-failing = { $node } liefert Fehler
 lb-queue-full = { $node } lehnt eine Anfrage ab, weil seine Warteschlange ({ $limit }) voll ist
 lb-front-changed = { $node } verteilt jetzt auf { $live } Balancer, wodurch { $moved } von { $all } Clients umziehen
 lb-warning-fan-out = Jede Anfrage hat { $parts } Teilanfragen, aber der Circuit Breaker steht auf { $limit }. Daher schlägt jede Anfrage fehl.
@@ -340,6 +342,7 @@ invariant-survives-backend-failure = Entfernen ausgefallener Backends
 breach-lb-failing = { $node } lässt { $backend } nach { $count } erfolglosen Anfragen in Folge in der Rotation
 breach-lb-failing-limit = { $node } lässt { $backend } nach { $count } erfolglosen Anfragen in Folge in der Rotation. Ein Ausschluss würde max_ejection_percent überschreiten, also { $percent } % bei einer Poolgröße von { $total }
 breach-lb-failing-panic = { $node } lässt { $backend } nach { $count } erfolglosen Anfragen in Folge in der Rotation. Weniger als { $percent } % der Backends sind gesund, daher ignoriert der Panikmodus die Health Checks
+breach-lb-failing-undetected = { $node } lässt { $backend } nach { $count } erfolglosen Anfragen in Folge in der Rotation. Kein Health Check hat das Backend als ausgefallen markiert
 breach-lb-left-out = { $node } wählt weiter { $backend }, obwohl ein Health Check es ausgeschlossen hat
 breach-lb-open = { $node } zählt { $counted ->
         [one] { $counted } aktive Anfrage
@@ -366,7 +369,10 @@ scene-lb-ejected = ausgeschlossen
 scene-lb-ejected-by = bei { $count } von { $total } gesperrt
 scene-lb-unanswered = { $count } ohne Antwort
 scene-lb-still-in-rotation = noch in Rotation
-scene-lb-failing = nur Fehler, { $count } pro Sekunde
+scene-lb-failing = { $count ->
+    [0] liefert nur Fehler
+   *[other] nur Fehler, { $count } pro Sekunde
+}
 scene-lb-overloaded = überlastet, { $abandoned } von { $total } aufgegeben
 scene-lb-no-database = keine Datenbank
 scene-lb-out-of-service = nicht in Betrieb

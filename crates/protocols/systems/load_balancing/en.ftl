@@ -214,9 +214,10 @@ load-balancing-preset-haproxy = HAProxy 3.2
     .summary = Checks each backend every 2 s. Only failed connections are retried, and the retry goes to the same backend.
 load-balancing-preset-envoy = Envoy 1.39
     .summary = Ejects a backend after five consecutive errors, but never ejects more than 10% of the cluster. There are no retries, and requests time out after 15 s.
-load-balancing-promise-answers = The service never stops answering altogether for more than 10 s, although individual requests may fail.
+load-balancing-promise-answers = Individual requests may fail, but no total outage lasts more than 10 s.
 load-balancing-promise-ejects-all = A burst of errors can take every backend out of rotation, and requests fail until one returns.
 load-balancing-promise-survives-ejects-all = Taking a failing backend out of rotation can overload the others, until none is left.
+load-balancing-promise-survives-small-pool = A failing backend stays in rotation, because ejecting even one would exceed max_ejection_percent.
 load-balancing-promise-survives-with-checks = A failing backend is taken out of rotation after a few failures.
 load-balancing-promise-survives-without-checks = Without health checks, a failed backend keeps receiving its share of requests.
 load-balancing-promise-tried-again = A request that fails at a backend is retried.
@@ -310,6 +311,7 @@ lb-drains = { $node } starts draining
 lb-draining = draining
 lb-fails-fast = { $node } starts returning errors
 lb-answers-errors = returning errors
+phrase-lb-failing = { $node } is failing
 lb-queue-full = { $node } rejects a request because its queue is full (limit: { $limit })
 lb-front-changed = { $node } now routes to { $live ->
         [one] { $live } balancer
@@ -343,6 +345,7 @@ invariant-survives-backend-failure = removal of failing backends
 breach-lb-failing = { $node } keeps { $backend } in rotation after { $count } requests in a row without a success
 breach-lb-failing-limit = { $node } keeps { $backend } in rotation after { $count } requests in a row without a success. Ejecting it would exceed max_ejection_percent, which is { $percent }% of a pool of { $total }
 breach-lb-failing-panic = { $node } keeps { $backend } in rotation after { $count } requests in a row without a success. Fewer than { $percent }% of the backends are healthy, so panic mode ignores the health checks
+breach-lb-failing-undetected = { $node } keeps { $backend } in rotation after { $count } requests in a row without a success. No health check has marked the backend as down
 breach-lb-left-out = { $node } keeps picking { $backend } although a health check has excluded it
 breach-lb-open = { $node } counts { $counted ->
         [one] { $counted } active request
@@ -363,7 +366,10 @@ scene-lb-ejected = ejected
 scene-lb-ejected-by = ejected by { $count } of { $total }
 scene-lb-unanswered = { $count } unanswered
 scene-lb-still-in-rotation = still in rotation
-scene-lb-failing = only errors, { $count } per second
+scene-lb-failing = { $count ->
+    [0] returns only errors
+   *[other] only errors, { $count } per second
+}
 scene-lb-overloaded = overloaded, { $abandoned } of { $total } abandoned
 scene-lb-no-database = no database
 scene-lb-out-of-service = not in service

@@ -214,9 +214,10 @@ load-balancing-preset-haproxy = HAProxy 3.2
     .summary = Comprueba cada backend cada 2 s. Solo reintenta las conexiones fallidas, en el mismo backend.
 load-balancing-preset-envoy = Envoy 1.39
     .summary = Cinco errores seguidos expulsan un backend, hasta un 10 % del clúster. No hay reintentos y el timeout es de 15 s.
-load-balancing-promise-answers = El servicio nunca deja de responder por completo durante más de 10 s, aunque algunas peticiones pueden fallar.
+load-balancing-promise-answers = Algunas peticiones pueden fallar, pero ninguna interrupción total dura más de 10 s.
 load-balancing-promise-ejects-all = Una ráfaga de errores puede sacar todos los backends de la rotación, y las peticiones fallan hasta que vuelve alguno.
 load-balancing-promise-survives-ejects-all = Sacar de la rotación un backend defectuoso puede sobrecargar a los demás, hasta que no quede ninguno.
+load-balancing-promise-survives-small-pool = Un backend defectuoso sigue en la rotación, porque expulsar uno solo ya superaría max_ejection_percent.
 load-balancing-promise-survives-with-checks = Un backend defectuoso sale de la rotación tras unos pocos fallos.
 load-balancing-promise-survives-without-checks = Sin health checks, un backend caído sigue recibiendo su parte de las peticiones.
 load-balancing-promise-tried-again = Una petición que falla en un backend se reintenta.
@@ -310,6 +311,7 @@ lb-drains = { $node } empieza el drenaje
 lb-draining = vaciándose
 lb-fails-fast = { $node } empieza a devolver errores
 lb-answers-errors = devuelve errores
+phrase-lb-failing = { $node } devuelve errores
 lb-queue-full = { $node } rechaza una petición porque su cola de { $limit } está llena
 lb-front-changed = { $node } reparte ahora entre { $live ->
         [one] { $live } balanceador
@@ -343,6 +345,7 @@ invariant-survives-backend-failure = retirada de backends defectuosos
 breach-lb-failing = { $node } mantiene a { $backend } en la rotación tras { $count } peticiones seguidas sin éxito
 breach-lb-failing-limit = { $node } mantiene a { $backend } en la rotación tras { $count } peticiones seguidas sin éxito. Expulsarlo superaría max_ejection_percent, que es el { $percent } % de un grupo de { $total }
 breach-lb-failing-panic = { $node } mantiene a { $backend } en la rotación tras { $count } peticiones seguidas sin éxito. Menos del { $percent } % de los backends está sano, así que el modo pánico ignora los health checks
+breach-lb-failing-undetected = { $node } mantiene a { $backend } en la rotación tras { $count } peticiones seguidas sin éxito. Ningún health check ha marcado el backend como caído
 breach-lb-left-out = { $node } sigue eligiendo { $backend } aunque un health check lo ha excluido
 breach-lb-open = { $node } cuenta { $counted ->
         [one] { $counted } petición activa
@@ -369,7 +372,10 @@ scene-lb-ejected = expulsado
 scene-lb-ejected-by = expulsado por { $count } de { $total }
 scene-lb-unanswered = { $count } sin respuesta
 scene-lb-still-in-rotation = aún en rotación
-scene-lb-failing = solo errores, { $count } por segundo
+scene-lb-failing = { $count ->
+    [0] solo devuelve errores
+   *[other] solo errores, { $count } por segundo
+}
 scene-lb-overloaded = saturado, { $abandoned } de { $total } abandonadas
 scene-lb-no-database = sin base de datos
 scene-lb-out-of-service = fuera de servicio

@@ -21,7 +21,8 @@ pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
         "lb-errors lb-failed lb-flows-moved lb-forwarded lb-given-up lb-late lb-open lb-requests \
          lb-retries lb-retries-forbidden lb-second-copies lb-served lb-shed lb-stopped lb-tries \
          lb-turned-away lb-waiting lb-waits-for-database",
-    );
+    )
+    .with_values("phrase-lb-failing");
 
 /// The parameters that describe the backends and their database. In a design, a service takes their place.
 const BACKEND_PARAMS: &[&str] = &[

@@ -1,7 +1,7 @@
 //! A server of this pattern is a balancer, a backend, a router or the database.
 
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::view::ClusterView;
+use netsplit_sim::view::{ClusterView, localized};
 
 use super::backend::{Backend, BackendTimer};
 use super::balancer::{Balancer, BalancerTimer, view};
@@ -12,6 +12,9 @@ use super::watch::Watch;
 use netsplit_parts::client::Client;
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::roles;
+
+/// The page lists this lane's bands as active faults. The lane is not declared, because the timeline is full.
+const FAILURE_LANE: &str = "process_faults";
 
 roles! {
     /// A server. The variants are not boxed, because there are few nodes and a box would slow down every message.
@@ -42,8 +45,13 @@ impl Overview for Tier {
         let live = servers.iter().filter(|(index, _)| up(index));
         let balancers: Vec<&Balancer> = live.filter_map(|(_, server)| server.balancer()).collect();
         let backends = servers.iter().filter_map(|(_, server)| server.backend());
-        let done = backends.filter(|backend| !backend.is_database()).map(Backend::done).sum();
-        view::overview(&balancers, done, clients)
+        let done = backends.clone().filter(|backend| !backend.is_database()).map(Backend::done).sum();
+        let mut overview = view::overview(&balancers, done, clients);
+        for (number, _) in (1u32..).zip(backends).filter(|(_, backend)| backend.failing) {
+            let label = localized("phrase-lb-failing", &[("node", &format!("b{number}"))]);
+            overview.bands.push((FAILURE_LANE, label, number));
+        }
+        overview
     }
 
     fn scene(servers: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {

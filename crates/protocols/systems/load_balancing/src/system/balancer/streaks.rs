@@ -62,6 +62,8 @@ impl Balancer {
             Text::new("breach-lb-failing-limit")
                 .with("percent", settings.outlier_max_percent)
                 .with("total", total)
+        } else if self.excluded_in_rotation().is_none() {
+            Text::new("breach-lb-failing-undetected")
         } else {
             Text::new("breach-lb-failing")
         };
