@@ -117,7 +117,9 @@ pub fn latest_decision(run: &Run, frame: &Frame) -> Option<El> {
     let algorithm = run.catalog.algorithm(&run.scenario.system.pattern, &run.scenario.system.algorithm);
     let has_balancer = algorithm.is_some_and(|decl| decl.roles.iter().any(|role| role.id == "balancer"));
     let has_line = frame.line.is_some() || has_balancer;
-    let with_subject = |line: &String| format!("{} {line}", raw_message("role-balancer"));
+    // A balancer's decision has no subject, whereas other systems report whole sentences.
+    let subject = if has_balancer { format!("{} ", raw_message("role-balancer")) } else { String::new() };
+    let with_subject = |line: &String| subject + line;
     let text = frame.line.as_ref().map(with_subject).unwrap_or_default();
     has_line.then(|| el("p").class("decision").attr("title", &text).child(text))
 }

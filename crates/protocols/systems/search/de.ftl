@@ -64,7 +64,7 @@ search-stopped = verworfene Anfragen
 search-shard = Shard
 search-text = Text
 search-way = Suchen werden nicht nach Dokument geroutet, daher fragt die Root jeden Shard.
-search-waits = Die Suche nach { $query } wartet auf { $count ->
+search-waits = Für die Suche nach { $query } wartet der Root auf { $count ->
     [one] Shard { $shards }
    *[other] { $count } Shards: { $shards }
  }

@@ -64,7 +64,7 @@ search-stopped = queries dropped
 search-shard = shard
 search-text = text
 search-way = Searches are not routed by document, so the root queries every shard.
-search-waits = The search for { $query } waits for { $count ->
+search-waits = To answer { $query }, the root is waiting for { $count ->
     [one] shard { $shards }
    *[other] { $count } shards: { $shards }
  }

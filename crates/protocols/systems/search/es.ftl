@@ -64,9 +64,9 @@ search-stopped = consultas descartadas
 search-shard = shard
 search-text = texto
 search-way = Las búsquedas no se enrutan por documento, así que la raíz consulta todos los shards.
-search-waits = La búsqueda de { $query } espera a { $count ->
-    [one] el shard { $shards }
-   *[other] { $count } shards: { $shards }
+search-waits = Para responder a { $query }, la raíz espera { $count ->
+    [one] al shard { $shards }
+   *[other] a { $count } shards: { $shards }
  }
 search-partial = devuelve resultados parciales para { $query } sin el shard { $shards }
 search-refused = da por fallida la búsqueda de { $query } porque respondieron muy pocos shards (falta: { $shards })
