@@ -583,6 +583,7 @@ sweep-name = Ergebnisse des Sweeps
 sweep-promises = Garantien
 sweep-median = Median
 sweep-mean = Mittelwert
+sweep-p90 = 90. Perzentil
 sweep-rate = Gesamtrate ± Standardfehler
 sweep-range = Spannweite
 sweep-median-range = Median, 95-%-Konfidenzintervall
@@ -590,7 +591,7 @@ sweep-runs = Läufe
 sweep-seeds = Seeds
 sweep-part = Bereich
 sweep-bar = { $what }: { $runs }. Öffnet Seed { $seed }.
-sweep-bar-against = { $what }: { $runs }, davon { $count } mit verletzter Garantie. Öffnet Seed { $seed }.
+sweep-bar-against = { $what }: { $runs }, davon { $count } mit Verletzung. Öffnet Seed { $seed }.
 sweep-bars = Histogramm: { $what }. Wähle mit den Pfeiltasten einen Balken und öffne mit Enter einen Lauf.
 sweep-open = Seed { $seed } öffnen
 sweep-more = und { $count } weitere
@@ -603,7 +604,7 @@ sweep-against = { $count ->
     [0] Kein Lauf hat
     [one] { $count } Lauf hat
    *[other] { $count } Läufe haben
-} eine Garantie verletzt
+} eine Eigenschaft verletzt
 sweep-opened = Du hast zuletzt Seed { $seed } geöffnet. Die Ergebnisse bleiben erhalten, bis du das Szenario änderst.
 sweep-scenario = Aktuelles Szenario
 sweep-entry = Mit vielen Seeds ausführen (N)

@@ -589,6 +589,7 @@ sweep-name = Sweep results
 sweep-promises = Guarantees
 sweep-median = Median
 sweep-mean = Mean
+sweep-p90 = 90th percentile
 sweep-rate = Overall rate ± standard error
 sweep-range = Range
 sweep-median-range = Median, 95% confidence interval
@@ -596,7 +597,7 @@ sweep-runs = Runs
 sweep-seeds = Seeds
 sweep-part = Range
 sweep-bar = { $what }: { $runs }. Opens seed { $seed }.
-sweep-bar-against = { $what }: { $runs }, of which { $count } violated a guarantee. Opens seed { $seed }.
+sweep-bar-against = { $what }: { $runs }, of which { $count } had a violation. Opens seed { $seed }.
 sweep-bars = Histogram of { $what }. Use the arrow keys to select a bar and Enter to open a run.
 sweep-open = Open seed { $seed }
 sweep-more = and { $count } more
@@ -609,7 +610,7 @@ sweep-against = { $count ->
     [0] No run
     [one] { $count } run
    *[other] { $count } runs
-} violated a guarantee
+} had a violation
 sweep-opened = You last opened seed { $seed }. These results are kept until you change the scenario.
 sweep-scenario = Current scenario
 sweep-entry = Run with many seeds (N)

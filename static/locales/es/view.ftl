@@ -589,6 +589,7 @@ sweep-name = Resultados del barrido
 sweep-promises = Garantías
 sweep-median = Mediana
 sweep-mean = Media
+sweep-p90 = Percentil 90
 sweep-rate = Tasa global ± error estándar
 sweep-range = Rango
 sweep-median-range = Mediana, intervalo de confianza del 95 %
@@ -596,7 +597,7 @@ sweep-runs = Ejecuciones
 sweep-seeds = Semillas
 sweep-part = Intervalo
 sweep-bar = { $what }: { $runs }. Abre la semilla { $seed }.
-sweep-bar-against = { $what }: { $runs }, { $count } con alguna garantía violada. Abre la semilla { $seed }.
+sweep-bar-against = { $what }: { $runs }, { $count } con alguna violación. Abre la semilla { $seed }.
 sweep-bars = Histograma de { $what }. Usa las flechas para elegir una barra y Enter para abrir una ejecución.
 sweep-open = Abrir la semilla { $seed }
 sweep-more = y { $count } más
@@ -609,7 +610,7 @@ sweep-against = { $count ->
     [0] Ninguna ejecución violó
     [one] { $count } ejecución violó
    *[other] { $count } ejecuciones violaron
-} una garantía
+} una propiedad
 sweep-opened = La última semilla que abriste fue la { $seed }. Los resultados se conservan hasta que cambies el escenario.
 sweep-scenario = Escenario actual
 sweep-entry = Ejecutar con muchas semillas (N)

@@ -282,8 +282,7 @@ fn statistics(spread: &Spread, rate: Option<Rate>) -> El {
         .child(rate.map(|rate| statistic("", "sweep-rate", format_rate(rate))))
         .child(statistic(MEDIAN_MARKER, "sweep-median", format::number(spread.median)))
         .child(spread.mean.is_finite().then(mean))
-        // "90 %" is not a message id, so `raw_message` returns it unchanged.
-        .child(statistic(P90_MARKER, "90 %", format::number(spread.p90)))
+        .child(statistic(P90_MARKER, "sweep-p90", format::number(spread.p90)))
         .child(statistic("", "sweep-range", format_range(spread.min, spread.max)))
         .child(statistic("", "sweep-median-range", format_range(ci_low, ci_high)))
         .child(statistic("", "sweep-runs", format::count(spread.count)))

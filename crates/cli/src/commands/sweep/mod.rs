@@ -226,11 +226,14 @@ fn format_grades(summary: &Sweep, promise: &str) -> String {
         summary.seeds.iter().filter(|result| result.outcome(promise) == Some(Grade::NeverPromised));
     let violation_count = violating.count();
     let describe = |(grade, count): (&String, &u64)| {
-        let text = format!("{} in {count} of {} runs", output::grade_label(grade), summary.seeds.len());
-        if grade == Grade::NeverPromised.id() && violation_count > 0 {
-            format!("{text} (violated in {violation_count})")
+        let (label, runs) = (output::grade_label(grade), summary.seeds.len() as u64);
+        if grade != Grade::NeverPromised.id() || violation_count == 0 {
+            format!("{label} in {count} of {runs} runs")
+        } else if *count < runs {
+            // An invariant has a verdict only in the runs that violate it.
+            format!("violated in {violation_count} of {runs} runs ({label})")
         } else {
-            text
+            format!("{label} in {count} of {runs} runs (violated in {violation_count})")
         }
     };
     counts.iter().map(describe).collect::<Vec<_>>().join(", ")
