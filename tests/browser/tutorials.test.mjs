@@ -199,7 +199,7 @@ slowTest('tutorial: check a service in CI', async () => {
   await statusSays(page, 'customers were charged twice');
   const step = [page.locator('.flow .open')];
   await picture(page, 'service-step', step, 4);
-  await picture(page, 'service-double-charges', await map.locator('[data-part]').all(), 20);
+  await picture(page, 'service-double-charges', await map.locator('[data-part]').all(), 28);
 
   await press(page, 'Share');
   await page.getByRole('tab', { name: 'File' }).click();
