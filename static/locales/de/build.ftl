@@ -296,7 +296,10 @@ mechanism-charges = Abbuchungen bisher
 mechanism-charged = { $count } ausgeführt, keine doppelt
 mechanism-charged-other = { $count } weitere
 mechanism-refunded = { $count } erstattet
-mechanism-charged-twice = { $count } doppelt
+mechanism-charged-twice = { $count } { $count ->
+    [one] Abbuchung zu viel
+   *[other] Abbuchungen zu viel
+}
 mechanism-unshipped = { $count } nie versandt
 mechanism-harm = Bisher
 mechanism-breaker = { $count ->

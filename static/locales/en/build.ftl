@@ -300,9 +300,9 @@ mechanism-charged-other = { $count } { $count ->
  }
 mechanism-refunded = { $count } refunded
 mechanism-charged-twice = { $count } { $count ->
-    [one] duplicate
-   *[other] duplicates
- }
+    [one] extra charge
+   *[other] extra charges
+}
 mechanism-unshipped = { $count } never shipped
 mechanism-harm = So far
 mechanism-breaker = { $count ->

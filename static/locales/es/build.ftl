@@ -321,9 +321,9 @@ mechanism-refunded = { $count } { $count ->
    *[other] reembolsados
  }
 mechanism-charged-twice = { $count } { $count ->
-    [one] duplicado
-   *[other] duplicados
- }
+    [one] cobro de más
+   *[other] cobros de más
+}
 mechanism-unshipped = { $count } sin envío
 mechanism-harm = Hasta ahora
 mechanism-breaker = { $count ->

@@ -85,6 +85,7 @@ cassandra-action-decommission = Außer Betrieb nehmen
 cassandra-action-repair = Repair starten
 cassandra-action-restart-node = Cassandra neu starten
 cassandra-promise-transactions = Jede Lightweight Transaction sieht alle zuvor abgeschlossenen, auch bei abweichenden Uhren.
+cassandra-promise-live-transactions = Lightweight Transactions auf derselben Zeile können einander so lange verdrängen, bis alle in ein Timeout laufen.
 cassandra-promise-linearizable = Der höchste Zeitstempel gewinnt. Stammt er von einer nachgehenden Uhr, kann ein Write bestätigt, aber nie gelesen werden.
 cassandra-promise-overlap = Ein Read sieht jeden zuvor bestätigten Write oder einen mit höherem Zeitstempel. Für Löschungen gilt das, bis der Tombstone entfernt wird.
 cassandra-promise-no-way-back = Reads sind monoton: Kein Read liefert eine ältere Version als ein früherer. Für Löschungen gilt das, bis der Tombstone abläuft.
@@ -236,7 +237,7 @@ scene-cassandra-hints-for =
 scene-cassandra-no-row = keine Zeile { $key }
 scene-cassandra-tombstone = Tombstone
 scene-cassandra-unavailable = { $key } nicht verfügbar
-scene-cassandra-no-response = { $coordinator } erreicht { $node } nicht
+scene-cassandra-no-response = { $node } antwortet { $coordinator } nicht
 scene-cassandra-not-applied = abgelehnt: { $key } = { $value }
 scene-cassandra-read-deleted = las gelöschtes { $key } = { $value }
 scene-cassandra-read-old = liest noch { $key } = { $value }

@@ -85,6 +85,7 @@ cassandra-action-decommission = Decommission
 cassandra-action-repair = Run a repair
 cassandra-action-restart-node = Restart Cassandra
 cassandra-promise-transactions = Each lightweight transaction sees all transactions that completed before it, regardless of clock skew.
+cassandra-promise-live-transactions = Lightweight transactions on the same row can keep preempting each other until they all time out.
 cassandra-promise-linearizable = The highest timestamp wins. If the clock that stamps a write is behind, the write can be acknowledged but never read.
 cassandra-promise-overlap = A read returns the latest acknowledged write, or one with a higher timestamp. For a delete, this holds only until the tombstone is purged.
 cassandra-promise-no-way-back = Reads are monotonic: a read never returns an older version than an earlier read. For a delete, this holds only until the tombstone expires.
@@ -220,7 +221,7 @@ scene-cassandra-hints-for =
 scene-cassandra-no-row = no row { $key }
 scene-cassandra-tombstone = tombstone
 scene-cassandra-unavailable = { $key } unavailable
-scene-cassandra-no-response = { $coordinator } timed out on { $node }
+scene-cassandra-no-response = { $node } did not answer { $coordinator }
 scene-cassandra-not-applied = refused: { $key } = { $value }
 scene-cassandra-read-deleted = read deleted { $key } = { $value }
 scene-cassandra-read-old = still reads { $key } = { $value }

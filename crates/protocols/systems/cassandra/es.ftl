@@ -85,6 +85,7 @@ cassandra-action-decommission = Dar de baja
 cassandra-action-repair = Ejecutar una reparación
 cassandra-action-restart-node = Reiniciar Cassandra
 cassandra-promise-transactions = Cada transacción ligera ve todas las que terminaron antes, aunque los relojes estén desfasados.
+cassandra-promise-live-transactions = Las transacciones ligeras sobre una misma fila pueden interrumpirse entre sí hasta que todas agoten su tiempo de espera.
 cassandra-promise-linearizable = Gana la última marca de tiempo. Una escritura se puede confirmar y no verse nunca si el reloj que la marcó va atrasado.
 cassandra-promise-overlap = Una lectura ve cada escritura confirmada antes, o una con una marca de tiempo posterior; los borrados, mientras se guarden los tombstones.
 cassandra-promise-no-way-back = Las lecturas son monótonas: ninguna devuelve una versión más antigua que una lectura anterior. Para un borrado, solo se cumple hasta que caduca el tombstone.

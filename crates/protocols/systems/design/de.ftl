@@ -18,7 +18,7 @@ group-design-peaks = Lastspitzen
 group-design-pool = Connection-Pool
 group-design-protection = Überlastschutz
 
-design-users-rate = Anfragen pro Sekunde
+design-users-rate = Anfragerate
     .help = Wie viele neue Anfragen die Nutzer außerhalb von Lastspitzen senden. Die Rate bleibt gleich, egal wie langsam die Antworten kommen.
 design-users-traffic = Traffic
     .help = Ob die Rate konstant bleibt, wiederholte Lastspitzen hat oder nur eine einzige.
@@ -54,7 +54,7 @@ design-service-queue-limit = Queue-Limit
     .help = Wie viele Anfragen pro Instanz auf einen Worker warten können. Weitere werden abgelehnt. 0 bedeutet kein Limit.
 design-service-work = Bearbeitungszeit
     .help = Die Zeit, die der Service vor dem ersten Schritt selbst für eine Anfrage braucht. Ein Endpunkt kann eine eigene haben.
-design-service-cpu = CPU-Limit (Kerne)
+design-service-cpu = CPU-Limit
     .help = Die Kerne jeder Instanz oder jedes Pods, etwa 0,5 oder 2. Die Bearbeitungszeit belegt sie, das Warten auf andere Komponenten nicht. 0 bedeutet kein Limit.
 design-service-pool-size = Verbindungen pro Instanz
     .help = Die Größe des Connection-Pools, den jede Instanz für jede Datenbank hat. Eine Abfrage belegt eine Verbindung bis zur Antwort oder zum Timeout. 0 bedeutet kein Limit.
@@ -243,6 +243,7 @@ design-low-load = Es gibt keinen Engpass. Die Last liegt überall unter { $load 
     .past = Es gab keinen Engpass. Die Last blieb überall unter { $load } %.
 design-brief-peak = Es gab keinen anhaltenden Engpass, obwohl { $part } { $load } % Last erreichte.
 design-busy-disk = Es gibt keinen Engpass. Die Festplatte von { $part } ist zu { $load } % ausgelastet, aber die Schreibzugriffe stauen sich nicht.
+    .past = Es gab keinen Engpass. Die Festplatte von { $part } war bis zu { $load } % ausgelastet, hielt aber mit den Schreibzugriffen Schritt.
 design-degraded = Es gibt keinen Engpass, obwohl in { $part } { $count } von { $nodes } { $unit ->
             [instances] Instanzen
            *[other] Knoten
@@ -333,6 +334,7 @@ design-consumer-behind = { $part } ist der Engpass und hält mit { $queue } nich
 design-consumer-uneven = { $part } ist der Engpass: { $node } schafft seinen Anteil von { $queue } nicht, obwohl andere Instanzen freie Worker haben. Der Rückstau beträgt { $count }.
     .past = { $part } war der Engpass: { $node } schaffte seinen Anteil von { $queue } nicht, obwohl andere Instanzen freie Worker hatten. Der Rückstau wuchs auf { $count }.
 design-catching-up = { $part } holt den Rückstau aus { $queue } auf. Er ist auf { $count } gesunken.
+    .past = { $part } arbeitete noch den Rückstau in { $queue } ab.
 design-slow = { $part } ist die Ursache: { $node } braucht { $time } für Arbeit, die { $usual } dauern sollte.
     .past = { $part } war die Ursache: { $node } brauchte in der Spitze { $time } für Arbeit, die { $usual } dauern sollte.
 design-slow-part =

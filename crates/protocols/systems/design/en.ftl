@@ -18,7 +18,7 @@ group-design-peaks = Peaks
 group-design-pool = Connection pool
 group-design-protection = Overload protection
 
-design-users-rate = Requests per second
+design-users-rate = Request rate
     .help = How many new requests users send outside peaks. They keep sending at this rate however slow the answers are.
 design-users-traffic = Traffic
     .help = Whether the rate stays constant, has repeated peaks, or has a single peak.
@@ -244,6 +244,7 @@ design-low-load = There is no bottleneck. Every part is below { $load }% load.
     .past = There was no bottleneck. Every part stayed below { $load }% load.
 design-brief-peak = There was no lasting bottleneck, although { $part } reached { $load }% load.
 design-busy-disk = There is no bottleneck. The disk of { $part } is busy { $load }% of the time, but writes are not piling up.
+    .past = There was no bottleneck. The disk of { $part } was busy up to { $load }% of the time, but it kept up with the writes.
 design-degraded = There is no bottleneck, although { $count } of the { $nodes } { $unit ->
             [instances] instances
            *[other] nodes
@@ -337,6 +338,7 @@ design-consumer-behind = { $part } is the bottleneck: it cannot keep up with { $
 design-consumer-uneven = { $part } is the bottleneck: { $node } cannot keep up with its share of { $queue }, although other instances have free workers. The backlog is { $count }.
     .past = { $part } was the bottleneck: { $node } could not keep up with its share of { $queue }, although other instances had free workers. The backlog grew to { $count }.
 design-catching-up = { $part } is catching up with { $queue }. Its backlog is down to { $count }.
+    .past = { $part } was still working off its backlog in { $queue }.
 design-slow = { $part } is the root cause: { $node } takes { $time } for work that should take { $usual }.
     .past = { $part } was the root cause: at the peak, { $node } took { $time } for work that should take { $usual }.
 design-slow-part =

@@ -18,7 +18,7 @@ group-design-peaks = Picos
 group-design-pool = Pool de conexiones
 group-design-protection = Protección contra sobrecarga
 
-design-users-rate = Peticiones por segundo
+design-users-rate = Tasa de peticiones
     .help = Cuántas peticiones nuevas envían los usuarios fuera de los picos. Mantienen este ritmo por lentas que sean las respuestas.
 design-users-traffic = Tráfico
     .help = Si el ritmo es constante, tiene picos repetidos o tiene un solo pico.
@@ -54,7 +54,7 @@ design-service-queue-limit = Límite de la cola
     .help = Cuántas peticiones pueden esperar un worker en cada instancia. Las demás se rechazan. Con 0 no hay límite.
 design-service-work = Tiempo de procesamiento
     .help = El tiempo que el propio servicio dedica a una petición antes del primer paso. Un endpoint puede tener el suyo.
-design-service-cpu = Límite de CPU (núcleos)
+design-service-cpu = Límite de CPU
     .help = Los núcleos de cada instancia o pod, como 0,5 o 2. El tiempo de procesamiento los ocupa, pero la espera a otros componentes no. Con 0 no hay límite.
 design-service-pool-size = Conexiones por instancia
     .help = El tamaño del pool de conexiones de cada instancia para cada base de datos. Una consulta ocupa una conexión hasta que recibe respuesta o vence su timeout. Con 0 no hay límite.
@@ -243,6 +243,7 @@ design-low-load = No hay cuello de botella. Ningún componente llega al { $load 
     .past = No hubo cuello de botella. Ningún componente llegó al { $load } % de carga.
 design-brief-peak = No hubo ningún cuello de botella duradero, aunque { $part } llegó al { $load } % de carga.
 design-busy-disk = No hay cuello de botella. El disco de { $part } está ocupado el { $load } % del tiempo, pero las escrituras no se acumulan.
+    .past = No hubo cuello de botella. El disco de { $part } estuvo ocupado hasta el { $load } % del tiempo, pero siguió el ritmo de las escrituras.
 design-degraded = No hay cuello de botella, aunque { $part } tiene { $count } de sus { $nodes } { $unit ->
             [instances] instancias
            *[other] nodos
@@ -330,6 +331,7 @@ design-consumer-behind = { $part } es el cuello de botella: no sigue el ritmo de
 design-consumer-uneven = { $part } es el cuello de botella: { $node } no da abasto con su parte de { $queue }, aunque otras instancias tienen workers libres. Mensajes pendientes: { $count }.
     .past = { $part } fue el cuello de botella: { $node } no daba abasto con su parte de { $queue }, aunque otras instancias tenían workers libres. Los mensajes pendientes llegaron a { $count }.
 design-catching-up = { $part } se está poniendo al día con { $queue }. Los mensajes pendientes han bajado a { $count }.
+    .past = { $part } seguía procesando los mensajes pendientes de { $queue }.
 design-slow = { $part } es la causa: { $node } tarda { $time } en un trabajo que debería llevar { $usual }.
     .past = { $part } fue la causa: en el peor momento, { $node } tardaba { $time } en un trabajo que debería llevar { $usual }.
 design-slow-part =

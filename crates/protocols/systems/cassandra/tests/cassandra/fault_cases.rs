@@ -250,7 +250,10 @@ fn a_read_that_times_out_names_the_silent_replica() {
         for until in [12, 16] {
             documents::advance(&mut experiment, until * SECOND);
             let actors = experiment.stage_snapshot(&experiment.frame(), None, &[]).actors;
-            assert!(actors.iter().any(|actor| actor.state.text.ends_with(" timed out on n6")), "{sentence}");
+            assert!(
+                actors.iter().any(|actor| actor.state.text.starts_with("n6 did not answer n")),
+                "{sentence}"
+            );
         }
         assert_eq!(nodes_that_logged(&experiment, sentence), ["n4"]);
     }
@@ -287,4 +290,36 @@ fn a_row_may_vanish_after_an_unacknowledged_delete_in_a_transaction() {
         "faults": [{"at": "1085ms", "kind": "crash", "node": "n1"}]}));
     assert_ne!(last_answer(&experiment), "c2 read x = 1");
     assert_eq!(results::verdict(&experiment, "overlap").verdict, "kept");
+}
+
+/// The traffic spike is an event that the coordinator ignores. It comes after the write, while the read is in progress.
+#[test]
+fn a_read_may_miss_a_write_that_began_later() {
+    let experiment = documents::run(&json!({
+        "duration": "2s",
+        "system": {"algorithm": "cassandra", "nodes": 5,
+            "params": {"read": "quorum", "write": "quorum", "speculative_retry": false}},
+        "network": {"latency": "1ms"},
+        "workload": {"start": "2s"},
+        "operations": [
+            {"at": "1000ms", "client": "c1", "f": "read", "key": "k0", "node": "n1"},
+            {"at": "1025ms", "client": "c2", "f": "write", "key": "k0", "value": 1, "node": "n2"}
+        ],
+        "faults": [
+            {"at": "990ms", "kind": "latency", "nodes": ["n1"], "add": "10ms"},
+            {"at": "1031ms", "kind": "traffic_spike"}
+        ],
+    }));
+    results::assert_no_broken_promise(&experiment);
+}
+
+#[test]
+fn transactions_on_a_hot_row_may_starve_each_other() {
+    let experiment = documents::run(&json!({
+        "duration": "12s",
+        "system": {"algorithm": "cassandra", "params": {"lwt": true}},
+        "workload": {"mode": "open", "rate": 60, "keys": 1, "timeout": "1s"},
+    }));
+    assert_eq!(results::successes(&experiment, 1..12), 0);
+    results::assert_no_broken_promise(&experiment);
 }
