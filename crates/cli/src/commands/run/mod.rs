@@ -254,7 +254,8 @@ fn describe_ending(ended: &str) -> String {
 /// Lists the causes of failures, each with the faults that were active during its first failure.
 fn write_failures(RunReport { report, first_failures, startup, .. }: &RunReport, out: &mut String) {
     for (cause, count) in &report.metrics.operations.by_cause {
-        let _ = writeln!(out, "    {cause}: {count}");
+        let label = if cause == "refused" { "refused or reset" } else { cause };
+        let _ = writeln!(out, "    {label}: {count}");
         if let Some(first) =
             first_failures.iter().find(|first| first.cause == cause && !first.faults.is_empty())
         {

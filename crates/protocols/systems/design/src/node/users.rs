@@ -125,7 +125,8 @@ impl Users {
     pub(crate) fn call_ended(&mut self, ended: &Ended, io: &mut Io<'_, '_>) {
         let Ended { call, answer, .. } = *ended;
         let (outcome, ending, attempts) = match answer {
-            Answer::Failed(cause) => (Outcome::Fail(cause), Ending::of(answer), call.failures),
+            // Services pass on the cause of a failed step, so no cause proves that the earlier steps did not run.
+            Answer::Failed(cause) => (Outcome::Unknown(cause), Ending::of(answer), call.failures),
             _ => (Outcome::Ok(None), Ending::Ok, call.failures + 1),
         };
         io.ctx.complete(operation_number(call.order.id), outcome, u32::from(attempts));
