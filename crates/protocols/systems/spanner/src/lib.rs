@@ -71,7 +71,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
 /// Spanner.
 pub static SPANNER: Algorithm = Algorithm {
     id: "spanner",
-    semantics: 4,
+    semantics: 5,
     pattern: REPLICATION,
     also: &[SHARDING, TRANSACTIONS],
     nodes: (3, 9, 3),

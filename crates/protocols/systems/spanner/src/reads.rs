@@ -73,7 +73,9 @@ impl Replica {
             }
             Rpc::Safe(_, ballot, chosen, until) => {
                 self.handle_paxos(from, Paxos::Heartbeat { ballot, chosen }, event);
-                if ballot == self.core.promised {
+                // A replica that missed the election has promised a lower ballot. It can still rely on the
+                // promise, which the leader made under its lease and which waits until `chosen` is applied.
+                if ballot >= self.core.promised {
                     self.store.promise(chosen, until);
                 }
             }

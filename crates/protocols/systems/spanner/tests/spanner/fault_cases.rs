@@ -71,6 +71,30 @@ fn a_deposed_leaders_commit_stays_void_after_a_later_leader_has_served_a_read() 
     assert_eq!(experiment.checks().invariant_violations(), []);
 }
 
+/// No write follows n1's return, so after a crash it never promises the new leader's ballot.
+#[test]
+fn safe_time_advances_on_a_replica_that_missed_an_election() {
+    for fault in [
+        json!({"at": "3s", "for": "15s", "kind": "crash", "node": "n1"}),
+        json!({"at": "3s", "for": "15s", "kind": "partition", "groups": [["n1"]]}),
+    ] {
+        let experiment = documents::run(&json!({
+            "duration": "50s",
+            "system": "spanner",
+            "workload": {"start": "50s"},
+            "operations": [
+                {"at": "15s", "client": "c1", "f": "txn", "value": [["append", "k0", 1]]},
+                {"at": "30s", "client": "c1", "f": "txn", "value": [["r", "k0"], ["r", "k1"]]},
+            ],
+            "faults": [fault],
+        }));
+        let lag = results::metric(&experiment, "unsafe_for");
+        assert!(lag < 9.0, "{lag} s after {fault}");
+        assert_eq!(results::successes(&experiment, 30..31), 1, "{fault}");
+        results::assert_no_broken_promise(&experiment);
+    }
+}
+
 /// Some commit requests wait for locks and for participants before they are replicated.
 #[test]
 fn the_board_never_shows_a_timestamp_before_the_arrival_of_its_write() {
