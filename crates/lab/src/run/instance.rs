@@ -7,7 +7,7 @@
 use std::ops::Range;
 
 use netsplit_checker::History;
-use netsplit_protocols::registry::Algorithm;
+use netsplit_protocols::registry::{Algorithm, fault_model};
 use netsplit_sim::Simulation;
 use netsplit_sim::declare::{Promise, Settings};
 
@@ -79,6 +79,11 @@ impl Instance {
 
     pub(super) fn with_promises(self, promises: Vec<Promise>) -> Self {
         Self { promises, ..self }
+    }
+
+    /// Withdraws the promises that need more servers.
+    pub(super) fn apply_size_limits(&mut self, servers: u32) {
+        (fault_model(self.algorithm).size_limits)(&self.settings, servers, &mut self.promises);
     }
 
     /// Starts looking for lost writes and unreachable keys.

@@ -107,7 +107,10 @@ struct BuiltInRunner;
 
 impl Runner for BuiltInRunner {
     fn build(&self, scenario: &Scenario, algorithm: &'static Algorithm) -> Assembly {
-        Assembly::single(algorithm, setup::build(scenario, algorithm))
+        let mut assembly = Assembly::single(algorithm, setup::build(scenario, algorithm));
+        let (.., default_nodes) = algorithm.nodes;
+        assembly.instances[0].apply_size_limits(scenario.system.nodes.unwrap_or(default_nodes));
+        assembly
     }
 }
 

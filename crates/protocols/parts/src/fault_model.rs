@@ -13,7 +13,7 @@
 //!     .with_failure_timeout(&["election"]);
 //! ```
 
-use netsplit_sim::declare::{Condition, Settings};
+use netsplit_sim::declare::{Condition, Promise, Settings};
 use netsplit_sim::time::Nanos;
 
 /// The dependencies and the timers of one system. Start from [`Self::DEFAULT`].
@@ -41,6 +41,8 @@ pub struct FaultModel {
     /// Given the settings and the number of servers, returns the size of a quorum. Set it if all servers form one group,
     /// whose quorum is not always a majority.
     pub quorum: Option<fn(&Settings, u32) -> u32>,
+    /// Given the settings and the initial number of servers, withdraws the promises that need a larger cluster.
+    pub size_limits: fn(&Settings, u32, &mut [Promise]),
 }
 
 impl FaultModel {
@@ -54,6 +56,7 @@ impl FaultModel {
         watched_assumption: None,
         tolerated_byzantine: |_, _| 0,
         quorum: None,
+        size_limits: |_, _, _| {},
     };
 
     /// Sets [`Self::dependencies`].
@@ -90,6 +93,12 @@ impl FaultModel {
     #[must_use]
     pub const fn with_quorum(self, quorum: fn(&Settings, u32) -> u32) -> Self {
         Self { quorum: Some(quorum), ..self }
+    }
+
+    /// Sets [`Self::size_limits`].
+    #[must_use]
+    pub const fn with_size_limits(self, size_limits: fn(&Settings, u32, &mut [Promise])) -> Self {
+        Self { size_limits, ..self }
     }
 
     /// Sets [`Self::watched_assumption`].

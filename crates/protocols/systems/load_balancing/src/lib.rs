@@ -51,4 +51,5 @@ pub static RECORDS: &[&Algorithm] = &[
 pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     .depending_on(&[Dependency::liveness(&["balancer", "backend", "router", "database"])
         .with_extra_recovery(system::declare::readmission_time)])
+    .with_size_limits(system::declare::size_limits)
     .with_actions(&[HarmfulAction::new("decommission", Harm::Removes)]);

@@ -8,7 +8,7 @@ use netsplit_sim::view::Text;
 
 use super::super::presets::PRESETS;
 use super::super::rule::Make;
-use super::balancer::outlier::MAX_EJECTION_TIME;
+use super::balancer::outlier::{MAX_EJECTION_TIME, may_eject};
 use super::balancer::view::Measured;
 use super::message::MESSAGES;
 use super::params::{BalancerSettings, TierSettings};
@@ -129,6 +129,17 @@ fn can_eject_all(settings: &BalancerSettings) -> bool {
 pub(super) fn promises_ejection(settings: &BalancerSettings) -> bool {
     let has_checks = settings.max_fails > 0 || settings.outlier_errors > 0 || settings.check_interval > 0;
     has_checks && !can_eject_all(settings)
+}
+
+/// Withdraws the promise of ejection if outlier detection is the only health check, and may not eject even one backend.
+pub(crate) fn size_limits(settings: &Settings, backends: u32, promises: &mut [Promise]) {
+    let balancing = BalancerSettings::of(settings);
+    if !may_eject(0, backends as usize, balancing.outlier_max_percent)
+        && !promises_ejection(&BalancerSettings { outlier_errors: 0, ..balancing })
+        && let Some(promise) = promises.iter_mut().find(|it| it.promised && it.id == SURVIVES_BACKEND_FAILURE)
+    {
+        (promise.promised, promise.sentence) = (false, "survives-small-pool");
+    }
 }
 
 fn promises(settings: &Settings) -> Vec<Promise> {

@@ -132,8 +132,9 @@ fn queries_lost_in_a_power_failure_do_not_block_workers() {
 fn the_guarantee_of_ejection_holds_only_if_the_failing_backend_leaves_the_rotation() {
     let (held, excused) = ("kept", "assumption_broken");
     for (preset, params, failure, grade, reason) in [
-        ("envoy", json!({}), "errors", excused, "10% of a pool of 3"),
-        ("envoy", json!({}), "crash", excused, "10% of a pool of 3"),
+        ("envoy", json!({}), "errors", "never_promised", "10% of a pool of 3"),
+        ("envoy", json!({}), "crash", "never_promised", "10% of a pool of 3"),
+        ("envoy", json!({"check_interval": "1s"}), "crash", held, ""),
         ("envoy", json!({"outlier_max_percent": 50}), "errors", held, ""),
         ("envoy", json!({"outlier_max_percent": 50, "panic_threshold": 90}), "errors", excused, "panic mode"),
         (

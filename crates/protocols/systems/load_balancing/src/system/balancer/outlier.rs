@@ -117,7 +117,7 @@ pub(super) fn threshold(rates: &[f64], factor: u32) -> Option<f64> {
 }
 
 /// Whether another backend can be ejected when `ejected` of `total` already are.
-pub(super) fn may_eject(ejected: usize, total: usize, max_percent: u32) -> bool {
+pub(in crate::system) fn may_eject(ejected: usize, total: usize, max_percent: u32) -> bool {
     (ejected + 1) * 100 <= total * max_percent as usize
 }
 
