@@ -113,6 +113,10 @@ fn answer_failure(failure: &trace_import::Failure, model: &Model) -> Failure {
     let ids = || questions.iter().map(|question| question.id.as_str());
     let mut similar: Vec<&str> =
         ids().filter(|other| other.split('.').next() == id.split('.').next()).collect();
+    // The setting may belong to no part.
+    if let Some((_, setting)) = id.rsplit_once('.') {
+        similar.extend(ids().find(|other| *other == setting));
+    }
     if similar.is_empty() {
         similar.extend(ids().filter(|other| other.rsplit('.').next() == id.rsplit('.').next()));
     }
