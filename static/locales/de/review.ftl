@@ -61,7 +61,7 @@ review-capacity-background = Der Entwurf erfüllt seine Ziele bis **{ $load } An
 review-capacity-unlimited = Der Entwurf erfüllt seine Ziele bis **mindestens { $load } Anfragen pro Sekunde**. Die doppelte Last ist für die Simulation zu groß.
 review-capacity-unsettled = Die tatsächliche Grenze kann niedriger sein, weil die langfristige Trefferquote von { $part } nur grob geschätzt ist.
 review-capacity-summary = Die höchste geprüfte Last, bei der { $count ->
-    [one] der eine Seed die Ziele erfüllt
+    [one] der Entwurf die Ziele erfüllt
    *[other] alle { $count } Seeds die Ziele erfüllen
 }, beträgt { $load } Anfragen pro Sekunde.
 review-capacity-summary-none = Für keine geprüfte Last ließ sich zeigen, dass sie die Ziele mit jedem Seed erfüllt.
@@ -90,7 +90,7 @@ review-endpoint = Endpunkt
 review-total-load = Gesamtlast
 review-p50 = p50-Latenz
 review-saturation = Welche Komponente zuerst ausgelastet ist
-review-saturation-summary = Diese Schätzungen nehmen an, dass die Last jeder Komponente proportional zum Verkehr wächst.
+review-saturation-summary = Diese Schätzungen nehmen an, dass die Last jeder Komponente proportional zum Verkehr wächst. Eine Festplatte zählt nur, wenn sich die Schreibzugriffe dort schon stauen.
 review-part = Komponente
 review-load-today = Last heute
 review-saturates-at = Ausgelastet bei
@@ -175,6 +175,7 @@ review-spike = Kurze Spitze
     .description = Die Last verdoppelt sich für { $seconds } s auf { $load } Anfragen pro Sekunde.
 review-peak = Lastspitze
     .description = Die Spitze der Nutzer bringt bis zu { $seconds } s lang { $load } Anfragen pro Sekunde.
+review-allowed = { $finding }, was die Einstellungen dieser Komponente zulassen
 review-held = Erfüllt
     .guarantees = { $count } { $count ->
         [one] Garantie

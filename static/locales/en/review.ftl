@@ -63,7 +63,7 @@ review-capacity-background = The design meets its objectives up to **{ $load } r
 review-capacity-unlimited = The design meets its objectives up to **at least { $load } requests a second**. Twice that load is too much to simulate.
 review-capacity-unsettled = The real limit may be lower, because the long-term hit rate of { $part } is only a rough estimate.
 review-capacity-summary = The highest tested load at which { $count ->
-    [one] the one seed meets
+    [one] the design meets
    *[other] all { $count } seeds meet
 } the objectives is { $load } requests a second.
 review-capacity-summary-none = No tested load was shown to meet the objectives with every seed.
@@ -92,7 +92,7 @@ review-endpoint = Endpoint
 review-total-load = Total load
 review-p50 = p50 latency
 review-saturation = Which part saturates first
-review-saturation-summary = These estimates assume that each part’s load grows in proportion to the traffic.
+review-saturation-summary = These estimates assume that each part’s load grows in proportion to the traffic. A disk counts only if writes already pile up there.
 review-part = Part
 review-load-today = Load today
 review-saturates-at = Saturates at
@@ -179,6 +179,7 @@ review-spike = Short spike
     .description = The load doubles to { $load } requests a second for { $seconds } s.
 review-peak = Traffic peak
     .description = The users’ own peak brings { $load } requests a second for up to { $seconds } s.
+review-allowed = { $finding }, which this part’s settings allow
 review-held = Held
     .guarantees = { $count } { $count ->
         [one] guarantee

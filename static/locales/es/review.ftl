@@ -61,7 +61,7 @@ review-capacity-background = El diseño cumple sus objetivos hasta **{ $load } p
 review-capacity-unlimited = El diseño cumple sus objetivos hasta **al menos { $load } peticiones por segundo**. El doble de esa carga es demasiado para simularlo.
 review-capacity-unsettled = El límite real puede ser menor, porque la tasa de aciertos de { $part } a largo plazo es solo una estimación aproximada.
 review-capacity-summary = La mayor carga probada con la que { $count ->
-    [one] la única semilla cumple
+    [one] el diseño cumple
    *[other] las { $count } semillas cumplen
 } los objetivos es de { $load } peticiones por segundo.
 review-capacity-summary-none = No se pudo demostrar que alguna carga probada cumpla los objetivos con todas las semillas.
@@ -90,7 +90,7 @@ review-endpoint = Endpoint
 review-total-load = Carga total
 review-p50 = Latencia p50
 review-saturation = Qué componente se satura primero
-review-saturation-summary = Estas estimaciones suponen que la carga de cada componente crece en proporción al tráfico.
+review-saturation-summary = Estas estimaciones suponen que la carga de cada componente crece en proporción al tráfico. Un disco solo cuenta si las escrituras ya se acumulan en él.
 review-part = Componente
 review-load-today = Carga actual
 review-saturates-at = Se satura con
@@ -175,6 +175,7 @@ review-spike = Pico breve
     .description = La carga se duplica a { $load } peticiones por segundo durante { $seconds } s.
 review-peak = Pico de tráfico
     .description = El pico de los usuarios trae { $load } peticiones por segundo durante un máximo de { $seconds } s.
+review-allowed = { $finding }, algo que la configuración de este componente permite
 review-held = Cumplidos
     .guarantees = { $count } { $count ->
         [one] garantía incumplida

@@ -45,9 +45,9 @@ pub fn has_message(id: &str) -> bool {
 }
 
 /// The names of arguments that are counts. Their digits are grouped, as in "1,101".
-const COUNT_ARGS: [&str; 13] = [
+const COUNT_ARGS: [&str; 14] = [
     "count", "all", "own", "odd", "reads", "versions", "unknown", "replicas", "asked", "lost", "events",
-    "messages", "event",
+    "messages", "event", "rate",
 ];
 
 /// Renders a message with `(name, value)` arguments. If the id is unknown, returns the id and the arguments.
