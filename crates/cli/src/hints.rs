@@ -42,13 +42,21 @@ pub(crate) fn for_missing_file(source: &str) -> Option<String> {
 
 /// Suggests what a name that is not in the gallery may refer to.
 pub(crate) fn for_name(name: &str) -> String {
-    let name = name.to_lowercase().replace(['_', ' '], "-");
+    let normalize = |text: &str| text.to_lowercase().replace(['_', ' '], "-");
+    let name = normalize(name);
     let entries = || gallery::gallery().iter().chain(gallery::lessons());
     let is_about =
         |entry: &&GalleryEntry| [entry.algorithm, entry.pattern].contains(&&*name.replace('-', "_"));
     let mut similar: Vec<&GalleryEntry> = entries().filter(is_about).collect();
     if similar.is_empty() {
         similar.extend(entries().filter(|entry| entry.id.contains(&name) || entry.algorithm.contains(&name)));
+    }
+    if similar.is_empty() {
+        // Topics name products and concepts, such as "PostgreSQL" and "data loss".
+        similar.extend(entries().filter(|entry| {
+            input::load_from_gallery(entry.id)
+                .is_ok_and(|scenario| scenario.topics.iter().any(|topic| normalize(topic).starts_with(&name)))
+        }));
     }
     if similar.is_empty() {
         let ids: Vec<&str> = entries().map(|entry| entry.id).collect();

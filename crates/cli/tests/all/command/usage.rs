@@ -37,6 +37,8 @@ fn an_error_names_the_right_command_or_scenario() {
         (&["list"][..], "netsplit patterns"),
         (&["no-quorum"], "netsplit run no-quorum"),
         (&["run", "raft"], "gallery:leader-crash"),
+        (&["run", "postgres"], "gallery:isolation-introduction"),
+        (&["import", &traces, "--set=users.sampling=1"], " sampling."),
         (&["explain", "gallery:no-qourum"], "gallery:no-quorum"),
         (&["run", "echo"], "netsplit exercise show echo"),
         (&["run", &traces], "netsplit import"),
