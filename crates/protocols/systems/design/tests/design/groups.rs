@@ -227,3 +227,12 @@ fn groups_are_running_from_the_start_unless_they_are_declared_new() {
     let skipped = totals(&earliest, "billing").succeeded - totals(&latest, "billing").succeeded;
     assert!((40..80).contains(&skipped), "{skipped}");
 }
+
+#[test]
+fn a_design_saved_before_heartbeats_were_settings_keeps_its_interval() {
+    let parts = |document| validate(document, catalog()).expect("valid").system;
+    let mut saved = fan_out(json!({"session": "900ms"}), "1s", json!([]));
+    saved["semantics"] = json!({"engine": 6, "algorithm": 5});
+    let current = fan_out(json!({"session": "900ms", "broker_heartbeat": "200ms"}), "1s", json!([]));
+    assert_eq!(parts(saved), parts(current));
+}

@@ -385,3 +385,21 @@ fn consumers_stop_with_the_only_replica_of_an_internal_topic() {
         assert!(processed(3) > 50, "{setting}");
     }
 }
+
+#[test]
+fn a_run_saved_before_heartbeats_were_settings_keeps_its_hash() {
+    let mut document = json!({"semantics": {"engine": 6, "algorithm": 6}, "duration": "6s",
+        "system": {"algorithm": "kafka", "params": {"sharing": "eager", "session": "1s", "member_session": "1s"}}});
+    let experiment = documents::run(&document);
+    assert_eq!(experiment.trace_hash(), "8cd6d7d1841635c0d7107e6d695b32f7");
+    assert!(experiment.diagnostics().setting_warnings().is_empty());
+
+    document["system"]["params"]["heartbeat.interval.ms"] = json!(300);
+    document["compare"] = json!({"params": {"session": "900ms"}});
+    let scenario = documents::validate(&document);
+    assert_eq!(scenario.system.params["member_heartbeat"], "300ms");
+    assert_eq!(scenario.compare.expect("a comparison").params["broker_heartbeat"], "200ms");
+
+    document["semantics"] = json!({"engine": 7, "algorithm": 7});
+    assert!(!documents::validate(&document).system.params.contains_key("broker_heartbeat"));
+}
