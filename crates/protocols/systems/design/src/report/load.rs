@@ -2,6 +2,8 @@
 
 use netsplit_sim::NodeId;
 use netsplit_sim::composite::Member;
+use netsplit_sim::distribution::Distribution;
+use netsplit_sim::time::Nanos;
 
 use super::Run;
 use crate::ledger::Gauged;
@@ -48,6 +50,15 @@ pub(crate) struct Usage {
     pub store: Option<usize>,
 }
 
+/// The times for which writes wait at a server's disk.
+pub(super) struct DiskTimes {
+    /// The mean duration of a sync.
+    pub sync: Nanos,
+    /// The time that its queued syncs need, or 0 if it keeps up. With group commit, a disk can be busy all the time
+    /// and still keep up, because at most one sync waits behind the running one.
+    pub backlog: Nanos,
+}
+
 /// The current values of an existing system's own metrics.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Metrics(Vec<(&'static str, f64)>);
@@ -89,7 +100,23 @@ pub(super) fn mean_load(usages: &[Usage], of: &Usage) -> f64 {
     same.clone().map(|usage| usage.load).sum::<f64>() / same.count() as f64
 }
 
+/// Returns the 99.99th percentile of a distribution.
+pub(super) fn rare_sample(time: &Distribution) -> Nanos {
+    /// This draw and its complement give the 0.01st and 99.99th percentiles, in either order.
+    const RARE_DRAW: u64 = u64::MAX / 10_000;
+    time.sample(RARE_DRAW).max(time.sample(!RARE_DRAW))
+}
+
 impl Run<'_> {
+    /// Returns the times of a server's disk. A stalled disk has none, because that is an outage.
+    pub(super) fn disk_times(&self, part: usize, node: u32) -> Option<DiskTimes> {
+        let member = self.member(part)?;
+        let (core, server) = (member.simulation().core(), server_of(member, node)?);
+        let (sync, queued) = (&core.meta[server.index()].sync, core.disk_backlog(server));
+        let backlog = if queued / 2 > rare_sample(sync) { queued } else { 0 };
+        (!core.nodes[server.index()].stalled).then(|| DiskTimes { sync: sync.mean() as Nanos, backlog })
+    }
+
     /// Returns the usage of each limited resource on a part's running nodes.
     pub(crate) fn usages(&self, part: usize) -> Vec<Usage> {
         let running = self.present_nodes(part).filter(|(_, is_running)| *is_running).map(|(node, _)| node);

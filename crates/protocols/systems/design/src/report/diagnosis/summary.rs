@@ -10,7 +10,7 @@ use super::observer::{Mark, Observer, TICK};
 use super::sentence::{LOW_LOAD, MOST, percent, roughly};
 use super::symptoms::{Evidence, SATURATED};
 use crate::ledger::activity::Sum;
-use crate::report::Run;
+use crate::report::{Resource, Run};
 use crate::spec::Category;
 
 /// The share of the worst incident's harm from which the summary also mentions a second one.
@@ -199,7 +199,13 @@ impl Run<'_> {
                 _ if is_idle => Text::new("design-idle"),
                 Some((_, load)) if load < LOW_LOAD => Text::new("design-low-load").with("load", LOW_LOAD),
                 Some((part, load)) => {
-                    let id = if load < percent(SATURATED) { "design-healthy" } else { "design-brief-peak" };
+                    let id = match last_second.parts[part].busiest {
+                        _ if load < percent(SATURATED) => "design-healthy",
+                        Some(it) if it.resource == Resource::Disk && it.load >= SATURATED => {
+                            "design-busy-disk"
+                        }
+                        _ => "design-brief-peak",
+                    };
                     Text::new(id).with("part", whole_run.title(part)).with("load", load)
                 }
                 None => Text::new("design-no-bottleneck"),

@@ -12,15 +12,16 @@ use super::{Cause, Finding, Slowdown};
 use crate::ledger::activity::{Activity, PartActivity, Sum};
 use crate::report::Run;
 pub(super) use crate::report::load::SATURATED;
-use crate::report::load::{Resource, Usage, busiest, mean_load, server_of};
+use crate::report::load::{Resource, Usage, busiest, mean_load, rare_sample};
 use crate::spec::Category;
 
 /// The load from which a consumer with a backlog counts as saturated. It rests while it fetches the next batch.
 const SATURATED_CONSUMER: f64 = 0.7;
 /// The queue length from which a resource counts as saturated, even if its average load has not caught up yet.
 pub(super) const LONG_QUEUE: u32 = 20;
-/// The wait from which a busy disk counts as saturated. A fast disk that batches its syncs can always be busy, and
-/// still keep up.
+/// The load below which a queue at a database or a broker is only a batch that has just arrived.
+const IDLE_SERVER: f64 = 0.1;
+/// The backlog from which a busy disk counts as saturated.
 const LONG_DISK_WAIT: Nanos = 5 * MILLISECOND;
 /// The wait from which a disk counts as slow, and the load from which writes then queue up for it.
 const SLOW_DISK_WAIT: Nanos = 20 * MILLISECOND;
@@ -429,15 +430,16 @@ impl Evidence<'_> {
             Resource::Workers => {
                 is_overflowing || are_all_busy(usage) || (usage.load >= SATURATED && mean_queue >= 1.0)
             }
+            Resource::Cpu if self.run.stores_data(part) && usage.load < IDLE_SERVER => false,
             Resource::Cpu | Resource::Connections => {
                 usage.load >= SATURATED
                     || usage.queued >= LONG_QUEUE
                     || (is_overflowing && !self.run.stores_data(part) && is_busiest(usage))
             }
-            Resource::Disk if usage.load >= SATURATED => self.disk_wait(part, usage.node) >= LONG_DISK_WAIT,
-            Resource::Disk => {
-                usage.load >= SATURATED_SLOW_DISK && self.disk_wait(part, usage.node) >= SLOW_DISK_WAIT
-            }
+            Resource::Disk => self.run.disk_times(part, usage.node).is_some_and(|disk| {
+                (usage.load >= SATURATED && disk.backlog >= LONG_DISK_WAIT)
+                    || (usage.load >= SATURATED_SLOW_DISK && disk.backlog.max(disk.sync) >= SLOW_DISK_WAIT)
+            }),
         };
         let (workers, others): (Vec<_>, Vec<_>) =
             usages.iter().copied().filter(is_saturated).partition(|it| it.resource == Resource::Workers);
@@ -448,34 +450,13 @@ impl Evidence<'_> {
     pub(super) fn slow_sync(&self, part: usize) -> Option<Nanos> {
         let disk =
             self.parts[part].busiest.filter(|usage| usage.resource == Resource::Disk && usage.load > 0.0)?;
-        let member = self.run.member(part)?;
-        let sync =
-            member.simulation().core().meta[server_of(member, disk.node)?.index()].sync.mean() as Nanos;
-        (sync >= SLOW_DISK_WAIT).then_some(sync)
-    }
-
-    /// Returns how long a sync on a server's disk takes, or how long it would have to wait if that is longer.
-    fn disk_wait(&self, part: usize, node: u32) -> Nanos {
-        let wait = self.run.member(part).and_then(|member| {
-            let (core, server) = (member.simulation().core(), server_of(member, node)?);
-            // A stalled disk is an outage, and only matters if a call waits for it.
-            let sync = core.meta[server.index()].sync.mean() as Nanos;
-            (!core.nodes[server.index()].stalled).then(|| core.disk_backlog(server).max(sync))
-        });
-        wait.unwrap_or(0)
+        Some(self.run.disk_times(part, disk.node)?.sync).filter(|sync| *sync >= SLOW_DISK_WAIT)
     }
 }
 
 /// Returns the time per call above which calls count as delayed.
 pub(super) fn delay_threshold(usual: Nanos) -> Nanos {
     (SLOW_FACTOR * usual).max(usual + NOTICEABLE_DELAY)
-}
-
-/// Returns the 99.99th percentile of a distribution.
-fn rare_sample(time: &Distribution) -> Nanos {
-    /// This draw and its complement give the 0.01st and 99.99th percentiles, in either order.
-    const RARE_DRAW: u64 = u64::MAX / 10_000;
-    time.sample(RARE_DRAW).max(time.sample(!RARE_DRAW))
 }
 
 /// Compares the time that calls have taken with their query times plus a baseline of `(calls, their time)`. An excess

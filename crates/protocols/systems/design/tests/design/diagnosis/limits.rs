@@ -6,7 +6,7 @@ use super::{assert_blames, part, report, with_database, with_queue};
 use crate::design::design;
 
 /// Users who keep three calls open, through a load balancer, at two instances of a service.
-fn with_balancer(system: &str, params: Value) -> Value {
+pub(super) fn with_balancer(system: &str, params: Value) -> Value {
     json!([
         {"name": "users", "system": "users", "params": {"rate": 60}, "calls": "lb"},
         {"name": "lb", "system": system, "params": params, "calls": "shop"},
@@ -15,7 +15,7 @@ fn with_balancer(system: &str, params: Value) -> Value {
 }
 
 /// A job that commits its results every second.
-fn with_job(changes: &Value) -> Value {
+pub(super) fn with_job(changes: &Value) -> Value {
     let mut job = json!({"aggregation": "running", "checkpoint_interval": "1s", "sink": "transactional"});
     changes.as_object().expect("an object").iter().for_each(|(name, value)| job[name] = value.clone());
     json!([

@@ -7,6 +7,7 @@ mod generator;
 mod incidents;
 mod limits;
 mod outages;
+mod replays;
 mod resources;
 mod rivals;
 mod steady;
@@ -74,6 +75,19 @@ fn rabbitmq_accepts_more_messages_than_its_disk_can_sync() {
     let broker = part(&report, "orders");
     assert!(broker.load_resource == Some("disk") && broker.load > Some(0.9), "{broker:?}");
     assert!(broker.p99_ms < Some(30.0), "{broker:?}");
+}
+
+#[test]
+fn a_busy_disk_with_group_commit_is_not_blamed_for_too_few_workers() {
+    let with_workers = |workers: u32| {
+        let mut systems = with_database("write", json!({"sync": "8ms"}));
+        systems[0]["params"] = json!({"rate": 400, "write_share": 1});
+        systems[1]["params"] = json!({"workers": workers, "work": "20ms"});
+        report(&design("3s", systems, json!([])))
+    };
+    assert_blames(&with_workers(5), "shop", "was the bottleneck");
+    let enough = with_workers(50);
+    assert!(enough.incidents.is_empty() && enough.summary.contains("it kept up"), "{}", enough.summary);
 }
 
 #[test]

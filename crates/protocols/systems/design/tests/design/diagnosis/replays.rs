@@ -1,0 +1,147 @@
+//! Tests the settings that the diagnosis gives as reasons, by replaying each run with only that setting changed.
+
+use netsplit_testkit::sample;
+use serde_json::{Value, json};
+
+use super::limits::{with_balancer, with_job};
+use super::{report, with_queue};
+use crate::design::design;
+
+fn with_store(system: &str, params: Value) -> Value {
+    json!([
+        {"name": "users", "system": "users", "params": {"rate": 50, "write_share": 1}, "calls": "shop"},
+        {"name": "shop", "system": "service", "nodes": 1, "params": {"workers": 50}, "steps": [{"do": "write", "to": "db"}]},
+        {"name": "db", "system": system, "params": params},
+    ])
+}
+
+fn with_service(params: Value) -> Value {
+    let mut systems = with_store("postgresql", json!({"cores": 16}));
+    systems[1]["params"] = params;
+    systems[1]["steps"][0]["query_time"] = "30ms".into();
+    systems
+}
+
+/// Each case has a design, the words of its reason, and the setting of the blamed part that removes the bottleneck.
+fn assert_replays_agree<const N: usize>(cases: [(Value, &str, &str, Value); N]) {
+    for (mut systems, reason, setting, value) in sample(cases) {
+        let original = report(&design("9s", systems.clone(), json!([])));
+        assert!(original.summary.contains(reason), "{reason}: {}", original.summary);
+        let mut parts = systems.as_array_mut().expect("a list").iter_mut();
+        let blamed = parts.find(|part| part["name"].as_str() == original.bottleneck.as_deref());
+        blamed.expect("a bottleneck")["params"][setting] = value;
+        let replay = report(&design("9s", systems, json!([])));
+        assert_eq!(replay.bottleneck, None, "{reason}: {}", replay.summary);
+    }
+}
+
+#[test]
+fn changing_the_blamed_setting_of_a_service_helps() {
+    assert_replays_agree([
+        (with_service(json!({"workers": 1})), "too few workers", "workers", json!(16)),
+        (with_service(json!({"cpu": 0.2, "work": "10ms"})), "CPU limit", "cpu", json!(4)),
+        (with_service(json!({"pool_size": 1})), "pool_size of 1", "pool_size", json!(16)),
+        (with_service(json!({"rate_limit": 20, "burst": 10})), "rate limit", "rate_limit", json!(200)),
+        (
+            with_service(json!({"workers": 3, "queue_limit": 1})),
+            "queue_limit of 1",
+            "queue_limit",
+            json!(100),
+        ),
+    ]);
+}
+
+#[test]
+fn changing_the_blamed_setting_of_a_load_balancer_helps() {
+    assert_replays_agree([
+        (with_balancer("envoy", json!({"max_open": 2})), "max_open of 2", "max_open", json!(50)),
+        (
+            with_balancer("haproxy", json!({"maxconn": 1, "queue_timeout": "50ms"})),
+            "maxconn of 1",
+            "maxconn",
+            json!(50),
+        ),
+        (
+            with_balancer("envoy", json!({"request_timeout": "30ms"})),
+            "request_timeout",
+            "request_timeout",
+            json!("1s"),
+        ),
+        (
+            with_balancer("nginx", json!({"response_timeout": "30ms"})),
+            "out of rotation",
+            "response_timeout",
+            json!("1s"),
+        ),
+    ]);
+}
+
+#[test]
+fn changing_the_blamed_setting_of_a_database_helps() {
+    assert_replays_agree([
+        (with_store("postgresql", json!({"sync": "100ms"})), "the disk of", "sync", json!("1ms")),
+        (with_store("dynamodb", json!({"write_units": 4})), "write_units", "write_units", json!(400)),
+        (with_store("mongodb", json!({"wtimeout": "1ms"})), "wtimeout", "wtimeout", json!("1s")),
+        (with_store("etcd", json!({"election": "50s"})), "election setting", "election", json!("1s")),
+    ]);
+}
+
+#[test]
+fn changing_the_blamed_setting_of_a_queue_helps() {
+    assert_replays_agree([
+        (
+            with_queue(40, "kafka", json!({"max_poll": 1}), json!({"work": "60ms"})),
+            "max_poll",
+            "max_poll",
+            json!(100),
+        ),
+        (
+            with_queue(40, "kafka", json!({}), json!({"work": "60ms", "workers": 1})),
+            "could not keep up",
+            "workers",
+            json!(16),
+        ),
+        (
+            with_queue(40, "rabbitmq", json!({"memory": 1}), json!({"work": "60ms"})),
+            "memory setting",
+            "memory",
+            json!(1000),
+        ),
+        (
+            with_queue(
+                40,
+                "rabbitmq",
+                json!({"ack_timeout": "1s"}),
+                json!({"work": "1500ms", "workers": 200}),
+            ),
+            "ack_timeout",
+            "ack_timeout",
+            json!("1m"),
+        ),
+    ]);
+}
+
+#[test]
+fn changing_the_blamed_setting_of_a_job_helps() {
+    assert_replays_agree([
+        (
+            with_job(&json!({"checkpoint_interval": "0s"})),
+            "checkpoint_interval",
+            "checkpoint_interval",
+            json!("1s"),
+        ),
+        (with_job(&json!({"transaction_timeout": "1h"})), "refused", "transaction_timeout", json!("1m")),
+        (
+            with_job(&json!({"checkpoint_timeout": "50ms"})),
+            "checkpoint_timeout",
+            "checkpoint_timeout",
+            json!("1m"),
+        ),
+        (
+            with_job(&json!({"heartbeat_timeout": "500ms"})),
+            "heartbeat_timeout",
+            "heartbeat_timeout",
+            json!("50s"),
+        ),
+    ]);
+}
