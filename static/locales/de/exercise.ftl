@@ -18,6 +18,7 @@ exercise-measure-max_stable_latency_ms = Maximale Latenz
 exercise-failure-missed_mark = Das Ergebnis ist { $value }, das Ziel ist aber { $requirement }.
 exercise-failure-not_measured = Für eine Messung waren zu wenige Anfragen erfolgreich.
 exercise-failure-forbidden_service = Der Code nutzt den Dienst { $service }, der in dieser Aufgabe nicht erlaubt ist.
+exercise-failure-stale_offset = Der Commit von Offset { $offset } für Schlüssel { $key } wurde bestätigt, aber ein späteres list_committed_offsets lieferte einen kleineren Offset oder keinen.
 exercise-failure-too_many_events = Der Lauf wurde nach { $limit } Ereignissen abgebrochen. Mögliche Ursachen sind endlos kreisende Nachrichten oder zu häufige Timer.
 exercise-failure-too_slow = Der Lauf wurde abgebrochen, weil der Code zu viel rechnet. Mögliche Ursachen sind lange Schleifen oder große Werte, die bei jeder Nachricht oder jedem Timer kopiert werden.
 exercise-failure-undecided = Die Prüfung kam zu keinem Ergebnis. { $reason }

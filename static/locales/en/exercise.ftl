@@ -18,6 +18,7 @@ exercise-measure-max_stable_latency_ms = Maximum latency
 exercise-failure-missed_mark = The result is { $value }, but the goal is { $requirement }.
 exercise-failure-not_measured = Too few requests succeeded to measure this.
 exercise-failure-forbidden_service = The code uses the { $service } service, which this exercise does not allow.
+exercise-failure-stale_offset = A commit of offset { $offset } for key { $key } was acknowledged, but a later list_committed_offsets returned a lower offset or none.
 exercise-failure-too_many_events = The run was stopped after { $limit } events. Look for messages that circulate forever, or timers that fire too often.
 exercise-failure-too_slow = The run was stopped because the code exceeded its computation limit. Look for long loops, or for large values that are copied on every message or timer.
 exercise-failure-undecided = The checker could not reach a verdict. { $reason }

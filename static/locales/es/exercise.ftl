@@ -18,6 +18,7 @@ exercise-measure-max_stable_latency_ms = Latencia máxima
 exercise-failure-missed_mark = El resultado es { $value }, pero el objetivo es { $requirement }.
 exercise-failure-not_measured = No hubo suficientes peticiones con éxito para medirlo.
 exercise-failure-forbidden_service = El código usa el servicio { $service }, que no está permitido en este ejercicio.
+exercise-failure-stale_offset = Se confirmó el offset { $offset } de la clave { $key }, pero una petición list_committed_offsets posterior devolvió un offset menor o ninguno.
 exercise-failure-too_many_events = La ejecución se detuvo tras { $limit } eventos. Busca mensajes que circulen sin fin o temporizadores demasiado frecuentes.
 exercise-failure-too_slow = La ejecución se detuvo porque el código superó su límite de cómputo. Busca bucles largos o valores grandes que se copien en cada mensaje o temporizador.
 exercise-failure-undecided = El verificador no llegó a un veredicto. { $reason }

@@ -101,6 +101,7 @@ fn errors_in_an_exercise_name_their_field() {
         ("/test", "seed", json!(1), "test.seed: "),
         ("/runs/1", "id", json!("healthy"), "runs[1].id: an earlier entry"),
         ("/runs/1", "seeds", json!([1, -1]), "runs[1].seeds[1]: "),
+        ("/runs/1", "fresh_offsets", json!("yes"), "runs[1].fresh_offsets: "),
         ("/runs/1", "test", json!({ "node_count": 0 }), "runs[1].test.node_count: "),
         ("/runs/1/faults/0", "groups", json!([["n0"], ["n7"]]), "runs[1].faults[0].groups"),
         ("/runs/1/faults/0", "at", json!("5m"), "runs[1].faults[0].at: "),

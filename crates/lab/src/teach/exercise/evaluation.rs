@@ -3,10 +3,12 @@
 use std::collections::BTreeMap;
 
 use netsplit_interpreter::{CrashKind, work_done};
+use netsplit_on_demand::on_demand;
 use netsplit_scenario::Scenario;
 use serde::{Deserialize, Serialize};
 
-use super::Measure;
+use super::offsets::find_stale_offset;
+use super::{Exercise, Measure};
 use crate::check::code::explain::error_loop;
 use crate::check::code::{CodeResults, Validity};
 use crate::i18n::numbers::format_count;
@@ -30,7 +32,7 @@ const HOST_FAILURE: &str = "host";
 #[non_exhaustive]
 pub struct RunFailure {
     /// One of [`FAILURE_IDS`](crate::check::code::FAILURE_IDS), or `missed_mark`, `not_measured`,
-    /// `forbidden_service`, `too_many_events`, `too_slow`, `undecided`, `not_started` or `host`.
+    /// `forbidden_service`, `stale_offset`, `too_many_events`, `too_slow`, `undecided`, `not_started` or `host`.
     pub id: String,
     /// An explanation for the student. It may quote the student's output.
     pub text: String,
@@ -52,11 +54,13 @@ impl RunFailure {
     }
 }
 
-/// The outcome of one run, as input for [`Exercise::grade`](super::Exercise::grade).
+/// The outcome of one run, as input for [`Exercise::grade`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct RunResult {
     /// The earliest failure.
     failure: Option<RunFailure>,
+    /// A failure that counts only in a run with `fresh_offsets`.
+    stale_offset: Option<RunFailure>,
     /// The measured values, by the measure's id.
     values: BTreeMap<String, f64>,
     /// The services that received a request.
@@ -84,6 +88,7 @@ impl RunResult {
     fn failed(failure: RunFailure) -> Self {
         Self {
             failure: Some(failure),
+            stale_offset: None,
             values: BTreeMap::new(),
             used_services: Vec::new(),
             hint: None,
@@ -117,6 +122,7 @@ impl RunResult {
         });
         Self {
             failure: failure.or_else(|| (results.validity != Validity::Valid).then(undecided)),
+            stale_offset: on_demand!("maelstrom", find_stale_offset(experiment)),
             values: Measure::ALL.iter().filter_map(value).collect(),
             used_services: used_services.map(|(name, _)| (*name).to_owned()).collect(),
             hint: results.hints.first().cloned(),
@@ -124,10 +130,13 @@ impl RunResult {
         }
     }
 
-    pub(super) fn failure(&self, allowed_services: &[String]) -> Option<RunFailure> {
-        match self.used_services.iter().find(|service| !allowed_services.contains(service)) {
+    pub(super) fn failure(&self, exercise: &Exercise, run: usize) -> Option<RunFailure> {
+        let needs_fresh_offsets = exercise.runs.get(run).is_some_and(|run| run.fresh_offsets);
+        match self.used_services.iter().find(|service| !exercise.services.contains(service)) {
             Some(service) => Some(RunFailure::new("forbidden_service", &[("service", service.clone())])),
-            None => self.failure.clone(),
+            None => {
+                self.failure.as_ref().or(self.stale_offset.as_ref().filter(|_| needs_fresh_offsets)).cloned()
+            }
         }
     }
 

@@ -197,7 +197,7 @@ impl Goal {
                 run: Some(run),
                 failure: Some(failure),
             };
-            if let Some(failure) = result.failure(&exercise.services) {
+            if let Some(failure) = result.failure(exercise, run) {
                 return failed(failure);
             }
             let Some(mark) = self.mark else { continue };

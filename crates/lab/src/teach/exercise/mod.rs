@@ -12,6 +12,7 @@ mod field;
 mod goal;
 mod library;
 mod markup;
+mod offsets;
 mod parse;
 
 use netsplit_scenario::{Code, Fault, Scenario};
@@ -76,6 +77,8 @@ pub struct Run {
     pub plan: TestPlan,
     /// Faults at fixed times, in addition to those of the plan.
     faults: Vec<Fault>,
+    /// Whether a stale committed offset makes the run invalid.
+    fresh_offsets: bool,
 }
 
 impl Run {

@@ -130,15 +130,24 @@ fn items_with_unique_ids<'a>(list: &Field<'a>) -> Result<Vec<Field<'a>>, Problem
 
 /// Reads an entry of `runs`, and returns a run for each of its seeds.
 fn read_runs(field: &Field, shared_test: &Field) -> Result<Vec<Run>, Problems> {
-    field.expect_fields(&["id", "title", "seeds", "test", "faults"])?;
+    field.expect_fields(&["id", "title", "seeds", "test", "faults", "fresh_offsets"])?;
     let id = field.get("id").id()?;
     let title = field.get("title").optional(Field::text)?.unwrap_or_else(|| id.clone());
     let plan = read_plan(shared_test, &field.get("test"))?;
     let faults = read_faults(field, &title, &plan)?;
+    let read_flag = |flag: &Field| flag.value.as_bool().ok_or_else(|| flag.invalid("true or false"));
+    let fresh_offsets = field.get("fresh_offsets").optional(read_flag)?.unwrap_or_default();
     let with_seed = |seed: &Field| {
         let mut plan = plan.clone();
         plan.seed = seed.whole_number().ok_or_else(|| seed.invalid("a whole number"))?;
-        Ok(Run { id: id.clone(), title: title.clone(), seed: plan.seed, plan, faults: faults.clone() })
+        Ok(Run {
+            id: id.clone(),
+            title: title.clone(),
+            seed: plan.seed,
+            plan,
+            faults: faults.clone(),
+            fresh_offsets,
+        })
     };
     field.get("seeds").items(1..=MAX_ITEMS)?.iter().map(with_seed).collect()
 }
