@@ -119,7 +119,9 @@ impl<'a> Attributes<'a> {
                 Some(Messaging::Overhead)
             }
             None if calls_broker => {
-                name.split([' ', '.', '/']).find_map(messaging_operation).or(Some(Messaging::Overhead))
+                // Whole words come first, because a topic such as `order.complete` can contain a verb.
+                let mut words = name.split(' ').chain(name.split([' ', '.', '/']));
+                words.find_map(messaging_operation).or(Some(Messaging::Overhead))
             }
             _ => declared,
         };
@@ -264,6 +266,10 @@ impl<'a> Attributes<'a> {
         let operation = self.text(&["db.operation.name", "db.operation", "db.query.summary", "rpc.method"]);
         match [operation, self.text(STATEMENT)] {
             ["", ""] => command::action(product, &[name]),
+            // A document may be only the operation's filter, whose first key is a field such as `updated_at`.
+            [_, text] if text.starts_with('{') && !operation.is_empty() => {
+                command::action(product, &[operation])
+            }
             descriptions => command::action(product, &descriptions),
         }
     }

@@ -23,8 +23,8 @@ const CACHE_STEMS: &Stems = &[
 ];
 /// The words that come before the verb of a batch, as in `BATCH INSERT` and `PIPELINE SET`.
 const BATCH_WORDS: [&str; 5] = ["batch", "pipeline", "multi", "begin", "unlogged"];
-/// The SQL verbs that only control a session or a transaction.
-const CONTROL_VERBS: [&str; 5] = ["start", "transaction", "set", "savepoint", "release"];
+/// The first words, after any `BEGIN`, of the SQL statements that only control a session or a transaction.
+const CONTROL_VERBS: [&str; 6] = ["start", "transaction", "isolation", "set", "savepoint", "release"];
 /// The commands that start a connection's last statement. The final two are the resets of asyncpg and Npgsql.
 const CLEANUP_COMMANDS: [&str; 5] =
     ["commit", "rollback", "reset all", "select pg_advisory_unlock_all()", "discard all"];

@@ -54,6 +54,17 @@ fn a_message_is_published_and_consumed_once_whatever_its_spans() {
 }
 
 #[test]
+fn a_verb_in_a_topic_is_not_the_operation() {
+    for name in ["order.complete publish", "send order.process", "Producer.send"] {
+        let model = traces(1, |trace| {
+            let client = trace.child(0, "CLIENT", 10..20, json!({"messaging.system": "kafka"}));
+            trace.spans[client]["name"] = json!(name);
+        });
+        assert_eq!(outline(&model, "shop"), "publish kafka", "{name}");
+    }
+}
+
+#[test]
 fn a_command_is_a_read_a_write_or_a_marked_guess() {
     for (system, operation, statement, expected) in [
         ("postgresql", "BATCH INSERT", "", "write"),
@@ -61,6 +72,9 @@ fn a_command_is_a_read_a_write_or_a_marked_guess() {
         ("postgresql", "WITH", "WITH a AS (DELETE FROM t) SELECT 1", "write"),
         ("postgresql", "", "WITH a AS (SELECT '; delete' FROM t FOR UPDATE) SELECT 1", "read"),
         ("postgresql", "BEGIN", "", "read"),
+        ("postgresql", "", "BEGIN ISOLATION LEVEL SERIALIZABLE", "read"),
+        ("mongodb", "find", r#"{"updated_at": "?"}"#, "read"),
+        ("mongodb", "", r#"{"update": "orders"}"#, "write"),
         ("postgresql", "CALL", "CALL ship(1)", "read?"),
         ("cassandra", "", "BEGIN UNLOGGED BATCH INSERT INTO t", "write"),
         ("aws.dynamodb", "TransactWriteItems", "", "write"),
