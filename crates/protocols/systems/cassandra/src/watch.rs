@@ -24,6 +24,9 @@ pub struct Watch {
     newest: Map<u64, NewestCells>,
     /// A snapshot of `newest` at the start of each operation, by coordinator and operation id.
     newest_at_start: Map<(u32, u64), NewestCells>,
+    /// The id of each coordinator's latest operation. An event that the coordinator ignores, such as a lost
+    /// connection, leaves `Server::started` in place, and must not count as another start.
+    last_started: Map<u32, u64>,
     /// The newest tombstone that a coordinator has sent out, by key. It may have taken effect without an acknowledgment.
     tombstones: Map<u64, Cell>,
     /// Whether each invariant has been reported: those in [`READ_INVARIANTS`], [`HINTS_GO`] and [`TRANSACTIONS_RISE`].
@@ -69,7 +72,9 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
                 return Some(Violation::new("hints_go", &[node_id.index(), node.index()], text));
             }
         }
-        if let Some((id, key)) = server.started {
+        if let Some((id, key)) = server.started
+            && self.last_started.insert(node_id.0, id) != Some(id)
+        {
             let newest = self.newest.get(&key).copied().unwrap_or_default();
             self.newest_at_start.insert((node_id.0, id), newest);
             if let Some(RequestState::Write(write)) = server.open.get(&id).map(|in_flight| &in_flight.work)

@@ -26,6 +26,9 @@ pub struct Watch {
     carts: Map<u64, Cart>,
     /// The versions that were acknowledged when a get began, by coordinator and operation id.
     acked_before_get: Map<(u32, u64), Vec<Version>>,
+    /// The id of each coordinator's latest get. An event that the coordinator ignores, such as its client's timer,
+    /// leaves its effects in place, and must not count as another start.
+    last_started_get: Map<u32, u64>,
     /// Nodes that have ever been up.
     has_been_up: Vec<bool>,
     /// Whether each [`Check`] has reported a violation.
@@ -95,7 +98,9 @@ impl Watch {
     /// `gets_meet_puts`: a get with a strict quorum returns every version that a strict quorum acknowledged
     /// earlier, or a successor of it.
     fn check_gets_meet_puts(&mut self, server: &Server, versioning: Versioning) -> Option<Violation> {
-        if let Some((id, key)) = server.effects.started_get {
+        if let Some((id, key)) = server.effects.started_get
+            && self.last_started_get.insert(server.me.0, id) != Some(id)
+        {
             let acked = self.carts.get(&key).map_or(&[][..], |cart| &cart.acknowledged);
             let acked = acked.iter().filter(|(_, is_strict)| *is_strict).map(|(version, _)| version.clone());
             self.acked_before_get.insert((server.me.0, id), acked.collect());

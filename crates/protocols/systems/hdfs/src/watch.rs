@@ -1,16 +1,21 @@
 //! Invariants that must hold under any fault, checked with a global view of all nodes.
 
 use netsplit_sim::node::NodeId;
+use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
 use netsplit_sim::watch;
 use netsplit_sim::watch::Violation;
 
+use super::message::Block;
 use super::{DataNode, Member, NameNode};
 use netsplit_parts::host::AsServer;
 
 /// Checks the invariants after each event, and reports each one at most once.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
+    /// The last block that was checked for each writer. An event that the writer ignores, such as its client's timer,
+    /// leaves `Writer::acked_block` in place, and must not count as another acknowledgment.
+    last_acked: Map<NodeId, Block>,
     has_reported_pipeline_full: bool,
     has_reported_last_replica: bool,
 }
@@ -23,7 +28,9 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         let datanode = |node: NodeId| nodes[node.index()].server().and_then(Member::datanode);
         let member = nodes[node_id.index()].server()?;
-        if let Some((block, pipeline)) = member.writer().and_then(|writer| writer.acked_block.as_ref()) {
+        if let Some((block, pipeline)) = member.writer().and_then(|writer| writer.acked_block.as_ref())
+            && self.last_acked.insert(node_id, *block) != Some(*block)
+        {
             // A DataNode that has restarted may have lost the replica, which is not a violation.
             let is_incomplete = |node: &&NodeId| {
                 let replica = datanode(**node).and_then(|node| node.held.replicas.get(&block.id));

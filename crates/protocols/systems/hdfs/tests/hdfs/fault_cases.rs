@@ -202,3 +202,20 @@ fn a_healthy_namenode_never_resends_its_edit_log() {
     assert!(events > 10_000);
     assert_eq!(resends, 0);
 }
+
+/// The write-back at 15 s syncs a part of the block. The traffic spike is an event that the writer ignores.
+#[test]
+fn a_datanode_may_lose_the_end_of_a_block_after_acknowledging_it() {
+    let experiment = documents::run(&json!({
+        "duration": "16s",
+        "system": {"algorithm": "hdfs", "nodes": 3, "params": {"scale": 2}},
+        "network": {"latency": "10ms"},
+        "workload": {"start": "16s"},
+        "operations": [{"at": "14800ms", "client": "c1", "f": "write", "key": "k0", "value": 1}],
+        "faults": [
+            {"at": "15070ms", "kind": "unsynced_lost", "nodes": ["n1"]},
+            {"at": "15075ms", "kind": "traffic_spike"}
+        ],
+    }));
+    results::assert_no_broken_promise(&experiment);
+}
