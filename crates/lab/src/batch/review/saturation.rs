@@ -17,7 +17,7 @@ pub(super) fn mean_usages(results: &[&JobResult]) -> Vec<Usage> {
         let all = results.iter().flat_map(|result| &result.usages);
         let same = all.filter(|it| it.is_same_resource(usage));
         let mean = |figure: fn(&Usage) -> f64| {
-            Fixed::new(same.clone().map(figure).sum::<f64>() / results.len() as f64)
+            Fixed::new(same.clone().map(figure).sum::<f64>() / same.clone().count() as f64)
         };
         Usage {
             mean: mean(|it| it.mean.get()),

@@ -5,7 +5,7 @@ use netsplit_sim::time::SECOND;
 use serde::{Deserialize, Serialize};
 
 use super::job::Fixed;
-use crate::run::design::{Run, SpanKind};
+use crate::run::design::{Resource, Run, SpanKind};
 
 /// The resource whose utilization is the rate of arrivals at a token bucket, divided by its limit.
 pub(super) const RATE_LIMIT: &str = "rate_limit";
@@ -48,6 +48,8 @@ pub(super) struct UsageMeter {
     seconds: u32,
     /// The busy seconds of each node and client. The client is 0 unless each one has its own token bucket.
     busy: Map<ResourceKey, Map<(u32, u64), f64>>,
+    /// The seconds at whose end syncs were piling up in each part.
+    disk_backlogs: Map<usize, u32>,
 }
 
 impl UsageMeter {
@@ -57,6 +59,7 @@ impl UsageMeter {
             for usage in run.resource_loads(part) {
                 self.add((part, usage.resource.id(), usage.store), (usage.node, 0), usage.load);
             }
+            *self.disk_backlogs.get_or_insert_with(part, || 0) += u32::from(run.has_disk_backlog(part));
             self.record_rate_limits(run, part);
         }
     }
@@ -88,9 +91,14 @@ impl UsageMeter {
         }
     }
 
+    /// Leaves out the disks that kept up most of the time. With group commit, a busy disk is no sign of a limit.
     pub fn usages(&self, run: Run<'_>) -> Vec<Usage> {
         let parts = &run.design().parts;
-        let usages = self.busy.iter().map(|(&(part, resource, detail), holders)| {
+        let limited = self.busy.iter().filter(|((part, resource, _), _)| {
+            *resource != Resource::Disk.id()
+                || self.disk_backlogs.get(part).is_some_and(|it| 2 * it > self.seconds)
+        });
+        let usages = limited.map(|(&(part, resource, detail), holders)| {
             let is_limit = resource == RATE_LIMIT;
             let loads = holders.iter().map(|(&(node, _), busy)| {
                 // Each pod on a node has its own bucket.

@@ -280,6 +280,22 @@ fn errors_count_even_without_an_objective_for_them() {
 }
 
 #[test]
+fn a_busy_disk_with_group_commit_does_not_saturate_first() {
+    let service = json!({"workers": 20, "work": "20ms"});
+    let mut document = single(json!({"rate": 100, "write_share": 1}), service, json!(["errors < 10%"]));
+    document["systems"][1]["steps"] = json!([{"do": "write", "to": "db"}]);
+    add_parts(
+        &mut document,
+        [json!({"name": "db", "system": "postgresql", "nodes": 1, "params": {"sync": "8ms"}})],
+    );
+    let mut review = plan(&document, 1);
+    let today = review.next_job().unwrap();
+    review.accept(today.run().unwrap());
+    let rows = review.report().saturation;
+    assert_eq!(rows.iter().map(|row| row.resource.as_str()).collect::<Vec<_>>(), ["workers", "cpu"]);
+}
+
+#[test]
 fn rate_limits_are_ranked_by_their_busiest_bucket() {
     // Each of 2 instances gets 100 requests a second, a quarter of them for `b`, and half of them from each client.
     for (scope, expected) in [("instance", [400.0, 800.0]), ("client", [800.0, 1600.0])] {
