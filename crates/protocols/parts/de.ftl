@@ -23,8 +23,8 @@ lane-holders = Sperre
 
 promise-linearizable = Jeder Lesezugriff sieht alle Schreibzugriffe, die vor seinem Beginn bestätigt wurden.
 promise-durable = Ein bestätigter Schreibzugriff geht nie verloren.
-promise-live = Der Cluster fällt nie länger als 10 s für alle Anfragen aus.
-promise-live-synchronous = Auch wenn der Koordinator abstürzt, fällt der Cluster nie länger als 10 s für alle Anfragen aus.
+promise-live = Kein Totalausfall dauert länger als 10 s.
+promise-live-synchronous = Auch wenn der Koordinator abstürzt, dauert kein Totalausfall länger als 10 s.
 warning-election-heartbeat = Das Heartbeat-Intervall ({ $other }) liegt nicht unter dem minimalen Election-Timeout ({ $min }). Follower beginnen deshalb Wahlen gegen einen gesunden Leader.
 warning-election-range = Der maximale Election-Timeout ({ $other }) liegt unter dem minimalen ({ $min }). Jeder Server wartet deshalb genau das Minimum ab.
 

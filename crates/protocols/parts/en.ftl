@@ -23,8 +23,8 @@ lane-holders = Lock
 
 promise-linearizable = Every read sees every write that was acknowledged before it began.
 promise-durable = An acknowledged write is never lost.
-promise-live = The cluster never stops serving requests altogether for more than 10 s.
-promise-live-synchronous = Even if the coordinator crashes, the cluster never stops serving requests altogether for more than 10 s.
+promise-live = No total outage lasts more than 10 s.
+promise-live-synchronous = Even if the coordinator crashes, no total outage lasts more than 10 s.
 warning-election-heartbeat = The heartbeat interval ({ $other }) is not shorter than the minimum election timeout ({ $min }), so followers start elections even when the leader is healthy.
 warning-election-range = The maximum election timeout ({ $other }) is below the minimum ({ $min }), so every server waits exactly the minimum.
 

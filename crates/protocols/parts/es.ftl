@@ -23,8 +23,8 @@ lane-holders = Lock
 
 promise-linearizable = Toda lectura ve todas las escrituras confirmadas antes de que empezara.
 promise-durable = Una escritura confirmada nunca se pierde.
-promise-live = El clúster nunca deja de atender peticiones por completo durante más de 10 s.
-promise-live-synchronous = Aunque el coordinador se caiga, el clúster nunca deja de atender peticiones por completo durante más de 10 s.
+promise-live = Ninguna interrupción total dura más de 10 s.
+promise-live-synchronous = Aunque el coordinador se caiga, ninguna interrupción total dura más de 10 s.
 warning-election-heartbeat = El intervalo de heartbeats ({ $other }) no es menor que el timeout mínimo de elección ({ $min }), así que los seguidores inician elecciones contra un líder sano.
 warning-election-range = El timeout máximo de elección ({ $other }) es menor que el mínimo ({ $min }), así que cada servidor espera exactamente el mínimo.
 

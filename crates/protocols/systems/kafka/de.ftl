@@ -36,7 +36,7 @@ kafka-param-processing = Verarbeitungszeit pro Record
 kafka-param-max-poll = Maximale Records pro Poll
     .help = Wie viele Records ein Poll höchstens an den Consumer liefert (max.poll.records).
 kafka-param-offset-reset = Offset-Reset
-    .help = Wo ein Consumer beginnt, wenn seine Gruppe noch keinen Offset committet hat (auto.offset.reset). Standardmäßig springt er ans Ende der Partition, außer er schreibt Ergebnisse oder gehört zu einem Entwurf.
+    .help = Wo ein Consumer beginnt, wenn seine Gruppe noch keinen Offset committet hat (auto.offset.reset). Standardmäßig springt er ans Ende der Partition, außer er verwendet Transaktionen oder gehört zu einem Entwurf.
     .default = Standard
     .latest = Am Ende
     .earliest = Am Anfang
@@ -118,7 +118,7 @@ kafka-promise-once = Die Records eines Producers werden ohne Duplikate und in de
 kafka-promise-exactly-once = Die committeten Ergebnisse wiederholen keinen Record und lassen keinen aus.
 kafka-promise-read-committed = Ein Leser sieht ein Ergebnis erst nach dem Commit seiner Transaktion.
 kafka-promise-all-at-once = Die Ergebnisse einer Transaktion können zu verschiedenen Zeiten sichtbar werden.
-kafka-promise-live = Der Cluster hört nie länger als 10 s ganz auf, Records zu bestätigen.
+kafka-promise-live = Solange Producer senden, wird mindestens alle 10 s ein Record bestätigt.
 members-kafka = Die Menge der Broker ist fest. Ein neu gestarteter Broker registriert sich erneut bei den Controllern.
 
 role-kafka-broker = Broker

@@ -36,7 +36,7 @@ kafka-param-processing = Processing time per record
 kafka-param-max-poll = Maximum records per poll
     .help = The maximum number of records that one poll returns to a consumer (max.poll.records).
 kafka-param-offset-reset = Offset reset
-    .help = Where a consumer starts if its group has no committed offset (auto.offset.reset). By default, it skips to the end of the partition, unless it writes results or is part of a design.
+    .help = Where a consumer starts if its group has no committed offset (auto.offset.reset). By default, it skips to the end of the partition, unless it uses transactions or is part of a design.
     .default = Default
     .latest = Latest
     .earliest = Earliest
@@ -118,7 +118,7 @@ kafka-promise-once = A producer's records are written without duplicates and in 
 kafka-promise-exactly-once = The committed results neither repeat nor skip a record.
 kafka-promise-read-committed = A reader sees a result only after its transaction commits.
 kafka-promise-all-at-once = The results of a transaction may become visible at different times.
-kafka-promise-live = The cluster never stops acknowledging records altogether for more than 10 s.
+kafka-promise-live = While producers are sending, at least one record is acknowledged every 10 s.
 members-kafka = The set of brokers is fixed. A broker that restarts registers with the controllers again.
 
 role-kafka-broker = Broker

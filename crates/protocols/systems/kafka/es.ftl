@@ -36,7 +36,7 @@ kafka-param-processing = Tiempo de proceso por registro
 kafka-param-max-poll = Máximo de registros por poll
     .help = Número máximo de registros que un poll devuelve al consumidor (max.poll.records).
 kafka-param-offset-reset = Reinicio del offset
-    .help = Dónde empieza un consumidor si su grupo no tiene ningún offset confirmado (auto.offset.reset). Por defecto salta al final de la partición, salvo que escriba resultados o forme parte de un diseño.
+    .help = Dónde empieza un consumidor si su grupo no tiene ningún offset confirmado (auto.offset.reset). Por defecto salta al final de la partición, salvo que use transacciones o forme parte de un diseño.
     .default = Predeterminado
     .latest = Al final
     .earliest = Al principio
@@ -118,7 +118,7 @@ kafka-promise-once = Los registros de un productor se escriben sin duplicados y 
 kafka-promise-exactly-once = Los resultados confirmados no repiten ni omiten ningún registro.
 kafka-promise-read-committed = Un lector solo ve un resultado tras el commit de su transacción.
 kafka-promise-all-at-once = Los resultados de una transacción pueden hacerse visibles en momentos distintos.
-kafka-promise-live = El clúster nunca deja de confirmar registros por completo durante más de 10 s.
+kafka-promise-live = Mientras los productores envían, se confirma al menos un registro cada 10 s.
 members-kafka = El conjunto de brokers es fijo. Un broker que se reinicia vuelve a registrarse en los controladores.
 
 role-kafka-broker = Broker

@@ -38,7 +38,7 @@ leases-promise-linearizable-checked = Durch eine Pause zwischen Prüfung und Sch
 leases-promise-linearizable-unguarded = Ein früherer Halter überschreibt nach einer Pause neuere Daten.
 leases-promise-fenced = Hat der Speicher einen Schreibzugriff angenommen, weist er alle mit niedrigerem Token ab.
 leases-promise-one-holder = Nie glauben zwei Knoten zugleich, dass sie die Lease halten.
-leases-promise-live = Außer während die Lease eines ausgefallenen Halters abläuft, stocken nie alle Anfragen der Worker länger als 10 s.
+leases-promise-live = Sofern die Worker nicht auf den Ablauf der Lease eines ausgefallenen Halters warten, dauert kein Totalausfall länger als 10 s.
 
 role-holder = Halter
 role-waiter = Wartet auf die Lease

@@ -38,7 +38,7 @@ leases-promise-linearizable-checked = A pause between the check and the write, o
 leases-promise-linearizable-unguarded = A former holder overwrites newer data when it resumes after a pause.
 leases-promise-fenced = Once the store has accepted a write, it rejects all writes with a lower token.
 leases-promise-one-holder = No two nodes believe at the same time that they hold the lease.
-leases-promise-live = Except while a failed holder's lease runs out, the workers' requests never stall altogether for more than 10 s.
+leases-promise-live = Unless the workers are waiting for a failed holder's lease to expire, no total outage lasts more than 10 s.
 
 role-holder = Holder
 role-waiter = Waits for the lease

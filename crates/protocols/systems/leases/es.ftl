@@ -38,7 +38,7 @@ leases-promise-linearizable-checked = Una pausa entre comprobar y escribir, o un
 leases-promise-linearizable-unguarded = Un titular anterior sobrescribe datos más nuevos al volver de una pausa.
 leases-promise-fenced = Tras aceptar una escritura, el almacén rechaza todas las que tengan un token menor.
 leases-promise-one-holder = Nunca creen dos nodos a la vez que tienen el lease.
-leases-promise-live = Salvo mientras caduca el lease de un titular caído, las peticiones de los workers nunca se detienen por completo durante más de 10 s.
+leases-promise-live = Salvo que los workers esperen a que caduque el lease de un titular caído, ninguna interrupción total dura más de 10 s.
 
 role-holder = Tiene el lease
 role-waiter = Espera el lease

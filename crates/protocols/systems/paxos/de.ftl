@@ -17,7 +17,7 @@ paxos-series-decided = Gefasste Beschlüsse
 paxos-series-preempted = Abgelehnte Runden
 paxos-series-round = Höchste Runde eines Beschlusses
 paxos-lane-proposers = Proposer
-paxos-promise-live = Auch wenn Proposer konkurrieren, fällt der Cluster nie länger als 10 s für alle Anfragen aus.
+paxos-promise-live = Auch wenn Proposer konkurrieren, dauert kein Totalausfall länger als 10 s.
 paxos-promise-live-duel = Zwei Proposer können einander endlos verdrängen (Livelock).
 
 decree-prepares = startet Phase 1 für Beschluss { $decree } mit Ballot { $ballot }

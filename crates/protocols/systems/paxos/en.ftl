@@ -17,7 +17,7 @@ paxos-series-decided = Decrees decided
 paxos-series-preempted = Ballots refused
 paxos-series-round = Highest round of a decree
 paxos-lane-proposers = Proposers
-paxos-promise-live = Even if proposers compete, the cluster never stops serving requests altogether for more than 10 s.
+paxos-promise-live = Even if proposers compete, no total outage lasts more than 10 s.
 paxos-promise-live-duel = Two dueling proposers may preempt each other forever (livelock).
 
 decree-prepares = starts phase 1 for decree { $decree } with ballot { $ballot }

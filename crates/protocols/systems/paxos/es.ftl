@@ -17,7 +17,7 @@ paxos-series-decided = Decretos decididos
 paxos-series-preempted = Rondas rechazadas
 paxos-series-round = Ronda más alta de un decreto
 paxos-lane-proposers = Proponentes
-paxos-promise-live = Aunque compitan varios proponentes, el clúster nunca deja de atender peticiones por completo durante más de 10 s.
+paxos-promise-live = Aunque compitan varios proponentes, ninguna interrupción total dura más de 10 s.
 paxos-promise-live-duel = Dos proponentes pueden desplazarse mutuamente para siempre (livelock).
 
 decree-prepares = inicia la fase 1 del decreto { $decree } con el ballot { $ballot }

@@ -101,8 +101,8 @@ rabbitmq-promise-durable-classic = Eine bestätigte persistente Nachricht übers
 rabbitmq-promise-handled = Keine Nachricht wird verworfen: Jede bleibt in der Queue, bis sie verarbeitet oder zum Dead Letter wird.
 rabbitmq-promise-delivered-once = Eine Nachricht kann mehrfach zugestellt werden.
 rabbitmq-promise-in-order = Nachrichten mit demselben Schlüssel können in falscher Reihenfolge zugestellt werden.
-rabbitmq-promise-live = Solange eine Mehrheit der Broker läuft, bleiben die Bestätigungen nie länger als 10 s ganz aus.
-rabbitmq-promise-live-classic = Solange der Broker der Queue läuft und erreichbar ist, bleiben die Bestätigungen nie länger als 10 s ganz aus.
+rabbitmq-promise-live = Solange Publisher senden und eine Mehrheit der Broker läuft, wird mindestens alle 10 s eine Nachricht bestätigt.
+rabbitmq-promise-live-classic = Solange Publisher senden und der Broker der Queue erreichbar ist, wird mindestens alle 10 s eine Nachricht bestätigt.
 members-rabbitmq = Die Replikate einer Queue bleiben auf den Brokern, auf denen sie angelegt wurden.
 
 role-rabbitmq-consumer = Consumer

@@ -101,8 +101,8 @@ rabbitmq-promise-durable-classic = A confirmed persistent message survives a cra
 rabbitmq-promise-handled = No message is dropped: each stays in the queue until it is processed or dead-lettered.
 rabbitmq-promise-delivered-once = A message may be delivered more than once.
 rabbitmq-promise-in-order = Messages with the same key may be delivered out of order.
-rabbitmq-promise-live = While a majority of the brokers is up, publisher confirms never stop altogether for more than 10 s.
-rabbitmq-promise-live-classic = While the queue's broker is up and reachable, publisher confirms never stop altogether for more than 10 s.
+rabbitmq-promise-live = While publishers are sending and a majority of the brokers is up, at least one message is confirmed every 10 s.
+rabbitmq-promise-live-classic = While publishers are sending and the queue's broker is reachable, at least one message is confirmed every 10 s.
 members-rabbitmq = A queue's replicas stay on the brokers where they were created.
 
 role-rabbitmq-consumer = Consumer

@@ -101,8 +101,8 @@ rabbitmq-promise-durable-classic = Un mensaje persistente confirmado sobrevive a
 rabbitmq-promise-handled = Ningún mensaje se descarta: cada uno sigue en la cola hasta que se procesa o pasa a dead letter.
 rabbitmq-promise-delivered-once = Un mensaje puede entregarse más de una vez.
 rabbitmq-promise-in-order = Los mensajes con la misma clave pueden entregarse desordenados.
-rabbitmq-promise-live = Mientras haya una mayoría de brokers activos, las confirmaciones nunca cesan por completo durante más de 10 s.
-rabbitmq-promise-live-classic = Mientras el broker de la cola esté activo y accesible, las confirmaciones nunca cesan por completo durante más de 10 s.
+rabbitmq-promise-live = Mientras se publique y haya una mayoría de brokers activos, se confirma al menos un mensaje cada 10 s.
+rabbitmq-promise-live-classic = Mientras se publique y el broker de la cola esté accesible, se confirma al menos un mensaje cada 10 s.
 members-rabbitmq = Las réplicas de una cola permanecen en los brokers donde se crearon.
 
 role-rabbitmq-consumer = Consumidor

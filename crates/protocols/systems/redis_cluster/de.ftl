@@ -41,7 +41,7 @@ redis-cluster-promise-linearizable = Einem neuen Master können Schreibzugriffe 
 redis-cluster-promise-one-owner = Ein Slot hat pro Config-Epoche höchstens einen Besitzer.
 redis-cluster-promise-one-place = Während ein Slot migriert wird, nimmt das Ziel keinen Schreibzugriff auf einen Schlüssel an, der die Quelle noch nicht verlassen hat.
 redis-cluster-promise-durable = Ein Schreibzugriff wird vor der Replikation bestätigt und kann daher bei einem Failover verloren gehen.
-redis-cluster-promise-live = Auch wenn einzelne Slots nicht verfügbar sind, fällt der Cluster nie länger als 10 s für alle Anfragen aus.
+redis-cluster-promise-live = Auch wenn einzelne Slots nicht verfügbar sind, dauert kein Totalausfall länger als 10 s.
 
 role-redis-master = Master
 role-redis-replica = Replikat

@@ -41,7 +41,7 @@ redis-cluster-promise-linearizable = A new master may lack writes that the old o
 redis-cluster-promise-one-owner = A slot has at most one owner in each config epoch.
 redis-cluster-promise-one-place = While a slot is migrating, the target accepts no write to a key that has yet to leave the source.
 redis-cluster-promise-durable = A write is acknowledged before it is replicated, so a failover can lose it.
-redis-cluster-promise-live = Although some slots may be unavailable, the cluster never stops serving requests altogether for more than 10 s.
+redis-cluster-promise-live = Although some slots may be unavailable, no total outage lasts more than 10 s.
 
 role-redis-master = Master
 role-redis-replica = Replica

@@ -41,7 +41,7 @@ redis-cluster-promise-linearizable = A un master nuevo pueden faltarle escritura
 redis-cluster-promise-one-owner = Un slot tiene como máximo un dueño en cada época de configuración.
 redis-cluster-promise-one-place = Mientras se migra un slot, el destino no acepta escrituras en una clave que aún no ha salido del origen.
 redis-cluster-promise-durable = Una escritura se confirma antes de replicarse, así que puede perderse en un failover.
-redis-cluster-promise-live = Aunque algunos slots pueden no estar disponibles, el clúster nunca deja de atender peticiones por completo durante más de 10 s.
+redis-cluster-promise-live = Aunque algunos slots pueden no estar disponibles, ninguna interrupción total dura más de 10 s.
 
 role-redis-master = Master
 role-redis-replica = Réplica

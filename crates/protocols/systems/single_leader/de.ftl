@@ -142,7 +142,7 @@ primary-backup-promise-durable-sync = Ein bestätigter Schreibvorgang geht nie v
 primary-backup-promise-durable-async = Bei einem Failover können die zuletzt bestätigten Schreibvorgänge verloren gehen.
 primary-backup-promise-linearizable = Ein abgeschnittener Primary antwortet weiter, während schon ein anderer übernommen hat.
 primary-backup-promise-live-sync = Schreibvorgänge blockieren, wenn ein erforderliches Backup sie nicht bestätigt.
-primary-backup-promise-live-async = Solange ein Primary läuft, fällt der Cluster nie länger als 10 s für alle Anfragen aus.
+primary-backup-promise-live-async = Solange ein Primary läuft, dauert kein Totalausfall länger als 10 s.
 
 role-primary = Primary
 role-backup = Backup

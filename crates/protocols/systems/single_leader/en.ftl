@@ -142,7 +142,7 @@ primary-backup-promise-durable-sync = An acknowledged write is never lost, even 
 primary-backup-promise-durable-async = A failover can lose the most recently acknowledged writes.
 primary-backup-promise-linearizable = A partitioned primary keeps answering requests after a backup has taken over.
 primary-backup-promise-live-sync = Writes block if a required backup does not acknowledge them.
-primary-backup-promise-live-async = While a primary is up, the cluster never stops serving requests altogether for more than 10 s.
+primary-backup-promise-live-async = While a primary is up, no total outage lasts more than 10 s.
 
 role-primary = Primary
 role-backup = Backup

@@ -142,7 +142,7 @@ primary-backup-promise-durable-sync = Una escritura confirmada nunca se pierde, 
 primary-backup-promise-durable-async = Un failover puede perder las últimas escrituras confirmadas.
 primary-backup-promise-linearizable = Un primario que quedó aislado sigue respondiendo mientras otro ya lo ha relevado.
 primary-backup-promise-live-sync = Las escrituras se bloquean si no las confirma un respaldo necesario.
-primary-backup-promise-live-async = Mientras haya un primario activo, el clúster nunca deja de atender peticiones por completo durante más de 10 s.
+primary-backup-promise-live-async = Mientras haya un primario activo, ninguna interrupción total dura más de 10 s.
 
 role-primary = Primario
 role-backup = Respaldo

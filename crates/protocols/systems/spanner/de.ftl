@@ -40,7 +40,7 @@ spanner-series-unsafe-for = Größter Rückstand der Safe Time
     .unit = s
 spanner-promise-strict-serializable = Transaktionen wirken, als liefen sie nacheinander, jede zu einem Zeitpunkt zwischen Anfrage und Antwort.
 spanner-promise-durable = Ein committeter Eintrag im Log einer Gruppe geht nie verloren und wird nie ersetzt.
-spanner-promise-live = Sofern keine Gruppe auf den Ablauf der Lease eines ausgefallenen Leaders wartet, fällt der Cluster nie länger als 10 s für alle Anfragen aus.
+spanner-promise-live = Sofern keine Gruppe auf den Ablauf der Lease eines ausgefallenen Leaders wartet, dauert kein Totalausfall länger als 10 s.
 spanner-promise-available = Ein Server, der von den anderen abgeschnitten ist, kann unter Umständen nicht antworten.
 members-spanner = Jeder Server hat von Anfang an ein Replikat jeder Gruppe, daher können später keine Server beitreten.
 

@@ -40,7 +40,7 @@ spanner-series-unsafe-for = Largest safe time lag
     .unit = s
 spanner-promise-strict-serializable = Transactions appear to run one at a time, each at some instant between its request and its reply.
 spanner-promise-durable = A committed entry in a group's log is never lost or replaced.
-spanner-promise-live = Unless a group is waiting for a failed leader's lease to expire, the cluster never stops serving requests altogether for more than 10 s.
+spanner-promise-live = Unless a group is waiting for a failed leader's lease to expire, no total outage lasts more than 10 s.
 spanner-promise-available = A server that is cut off from the others may be unable to answer.
 members-spanner = Every server has a replica of each group from the start, so servers cannot join later.
 

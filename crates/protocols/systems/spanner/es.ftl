@@ -40,7 +40,7 @@ spanner-series-unsafe-for = Mayor retraso del safe time
     .unit = s
 spanner-promise-strict-serializable = Las transacciones parecen ejecutarse de una en una, cada una en un instante entre su petición y su respuesta.
 spanner-promise-durable = Una entrada confirmada del log de un grupo nunca se pierde ni se sustituye.
-spanner-promise-live = Salvo que un grupo espere a que caduque el lease de un líder caído, el clúster nunca deja de atender peticiones por completo durante más de 10 s.
+spanner-promise-live = Salvo que un grupo espere a que caduque el lease de un líder caído, ninguna interrupción total dura más de 10 s.
 spanner-promise-available = Un servidor aislado de los demás puede ser incapaz de responder.
 members-spanner = Cada servidor tiene una réplica de cada grupo desde el principio, así que no pueden unirse servidores después.
 
