@@ -3,6 +3,7 @@
 mod candidates;
 mod check;
 mod grade;
+mod overload;
 mod paragraphs;
 mod processes;
 mod source;

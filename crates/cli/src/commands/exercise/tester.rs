@@ -8,6 +8,7 @@ use netsplit_lab::teach::exercise::{Exercise, GoalResult, GoalStatus, Run, RunRe
 use rayon::prelude::*;
 use tempfile::TempDir;
 
+use super::overload;
 use super::processes::{ProcessArgs, Processes, is_program};
 use super::submissions::{names, scratch_folder};
 use crate::Failure;
@@ -144,7 +145,7 @@ impl Tester {
     }
 
     fn with_progress<T>(&self, is_shown: bool, work: impl FnOnce(&Progress) -> T) -> T {
-        let progress = Progress::new(self.exercise.runs.len() as u64);
+        let progress = Progress::counting(self.exercise.runs.len() as u64, "runs");
         if is_shown { progress.display_during(|| work(&progress)) } else { work(&progress.hidden()) }
     }
 
@@ -179,12 +180,16 @@ impl Tester {
             files.push(recording);
             run_warnings.retain(|warning| !warnings.contains(warning));
             warnings.extend(run_warnings);
+            results.push(Some(result.clone()));
+            let mut goals = self.exercise.grade(&results).into_iter();
+            if let Some(failure) = goals.find_map(|goal| goal.failure.filter(|_| goal.run == Some(index))) {
+                overload::rule_out(&failure)?;
+            }
             if index == 0 && result.could_not_run() {
                 // The other runs would each wait for the same timeout.
                 results = vec![Some(result); self.exercise.runs.len()];
                 break;
             }
-            results.push(Some(result));
         }
         Ok(Outcome { warnings, ..self.outcome(&results, Replay::Recordings { files, _folder: folder }) })
     }

@@ -327,3 +327,29 @@ fn a_host_without_the_language_gives_no_grade_unless_another_file_passes() {
     let rows = grade_after("PATH=$PWD", folder, 2, "could not start python3");
     assert_eq!(column(&rows, "status"), ["not_graded", "passed"]);
 }
+
+#[cfg(unix)]
+#[test]
+fn an_overloaded_host_grades_a_crash_but_not_a_timeout() {
+    use rustix::process::{Pid, Signal, kill_process};
+
+    let folder = &temp_dir("submissions-overload");
+    for (script, timeout, exit_code, expected) in [
+        ("sleep 600", "0.1", 2, "not_graded,,2,,,,\"This computer is overloaded"),
+        ("exit 1", "120", 0, "could_not_run,0,"),
+    ] {
+        write(folder, "in/ada", format!("#!/bin/sh\n{script}"));
+        let arguments = format!("exercise grade echo in --out grades.csv --process --init-timeout {timeout}");
+        let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
+        let mut child = command.current_dir(folder).args(arguments.split(' ')).spawn().unwrap();
+        // Stopping the command most of the time starves it without slowing down other tests.
+        while child.try_wait().unwrap().is_none() {
+            for (signal, millis) in [(Signal::STOP, 60), (Signal::CONT, 3)] {
+                kill_process(Pid::from_raw(child.id().cast_signed()).unwrap(), signal).unwrap();
+                std::thread::sleep(std::time::Duration::from_millis(millis));
+            }
+        }
+        let csv = fs::read_to_string(folder.join("grades.csv")).unwrap();
+        assert!(child.wait().unwrap().code() == Some(exit_code) && csv.contains(expected), "{csv}");
+    }
+}
