@@ -207,6 +207,7 @@ fn an_error_names_the_kind_of_file_or_the_mistake() {
     let rule_file = |expr: &str| format!("groups:\n- name: a\n  rules:\n  - alert: A\n    expr: {expr}\n");
     for (text, cause) in [
         ("version: '3'\nservices:\n  web:\n    image: nginx\n", "Docker Compose"),
+        ("services: [postgres]\nstages: [test]\n", "CI pipeline"),
         ("apiVersion: v2\nname: shop\nversion: 1.0.0\n", "Helm chart"),
         ("{{- if .Values.enabled }}\napiVersion: v1\nkind: Service\n{{- end }}\n", "Helm chart"),
         (

@@ -104,15 +104,14 @@ pub(super) fn of_document(document: &Value) -> Option<&'static str> {
     if object["kind"] == "Kustomization" {
         return Some("file-is-kustomization");
     }
-    // Compose's services are a map, and have no `system`. Any others are a design's parts under the wrong name.
+    // Compose's services are a map, and have no `system`. Others may be a design's parts under the wrong name.
     let mut services = object["services"].as_object().into_iter().flatten();
-    if object["services"].is_array() || services.any(|(_, service)| service.get("system").is_some()) {
-        return None;
-    }
+    let may_be_compose = !object["services"].is_array() && services.all(|(_, it)| it.get("system").is_none());
     if is_grafana_alerting(object) {
         return Some("file-is-grafana-alerting");
     }
-    let found = BY_FIELDS.iter().find(|(fields, _)| fields.iter().all(|field| object.get(field).is_some()));
+    let mut kinds = BY_FIELDS.iter().filter(|(_, kind)| may_be_compose || *kind != "file-is-compose");
+    let found = kinds.find(|(fields, _)| fields.iter().all(|field| object.get(field).is_some()));
     let lists_paths = ["resources", "bases"].iter().any(|field| object[field][0].is_string());
     // A document with `monitoring` is probably a scenario that lacks its system.
     let has_nested_rules = object.get("monitoring").is_none() && contains_rule(object);
