@@ -58,7 +58,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 /// The epidemic algorithms of Demers et al.
 pub static EPIDEMICS: Algorithm = Algorithm {
     id: "epidemics",
-    semantics: 2,
+    semantics: 3,
     pattern: EVENTUAL_CONSISTENCY,
     also: &[REPLICATION],
     nodes: (2, 10_000, 40),
@@ -204,6 +204,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Site>> {
     let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
     let shared_config = Arc::new(Config::of(&setup.settings));
     let peer_selector = near::PeerSelector::of(shared_config.distance, setup.nodes);
+    let has_limits = shared_config.connections > 0
+        || setup.overrides.iter().any(|(node, _)| Config::of(setup.settings_of(node)).connections > 0);
     let servers = nodes.iter().map(|me| {
         let name = format!("n{}", me.0 + 1);
         let has_overrides = setup.overrides.iter().any(|(node, _)| *node == name);
@@ -215,7 +217,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Site>> {
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
         meta.sync = config.sync.clone();
-        (meta, Site::new(config, peer_selector.clone(), setup.nodes))
+        (meta, Site::new(config, peer_selector.clone(), setup.nodes, has_limits))
     });
     let config = ClientConfig::new(setup.workload.clone(), nodes.clone(), Route::Session);
     hosted_cluster(setup, servers.collect(), config.with_objects(EPIDEMICS.operations), 1)

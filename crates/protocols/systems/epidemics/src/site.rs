@@ -70,6 +70,9 @@ pub struct Site {
     hunt_attempts: u32,
     /// The number of update copies sent.
     pub(super) sent: u64,
+    /// The number of copies in the latest contact with each peer, which a rejection takes back from `sent`.
+    /// It is `None` if no site has a connection limit, which saves memory in a large cluster.
+    offered_copies: Option<Map<NodeId, u64>>,
     anti_entropy_rounds: u64,
     ticket: u64,
     awaiting_sync: Map<u64, Request>,
@@ -81,7 +84,12 @@ pub struct Site {
 }
 
 impl Site {
-    pub(super) fn new(config: Arc<Config>, peer_selector: PeerSelector, sites: u32) -> Self {
+    pub(super) fn new(
+        config: Arc<Config>,
+        peer_selector: PeerSelector,
+        sites: u32,
+        has_limits: bool,
+    ) -> Self {
         Self {
             config,
             peer_selector,
@@ -93,6 +101,7 @@ impl Site {
             incoming_contacts: 0,
             hunt_attempts: 0,
             sent: 0,
+            offered_copies: has_limits.then(Map::new),
             anti_entropy_rounds: 0,
             ticket: 0,
             awaiting_sync: Map::new(),
@@ -271,6 +280,7 @@ impl Site {
 
     /// Contacts a random peer. Each hunting attempt in a cycle uses a different draw.
     fn contact_peer(&mut self, cycle: u64, ctx: &mut Ctx<'_, Self>) {
+        let sent_before = self.sent;
         let message = match self.config.rumors {
             RumorMode::Push => Epidemic::Push(self.outgoing_rumors(cycle, &[])),
             RumorMode::Pull => Epidemic::Pull,
@@ -283,14 +293,18 @@ impl Site {
         let occasion = draw::join(cycle, u64::from(self.hunt_attempts));
         let partner =
             self.peer_selector.partner(ctx.me().0, |which| ctx.draw(PARTNER, draw::join(occasion, which)));
+        if let Some(offered) = &mut self.offered_copies {
+            offered.insert(NodeId(partner), self.sent - sent_before);
+        }
         ctx.send(NodeId(partner), Envelope::Server(message));
     }
 
     /// Handles a rejected contact, which does not count, and hunts for another peer if the limit allows.
-    fn handle_busy(&mut self, cycle: u64, ctx: &mut Ctx<'_, Self>) {
+    fn handle_busy(&mut self, from: NodeId, cycle: u64, ctx: &mut Ctx<'_, Self>) {
+        // A rejection can arrive twice, after a restart, or when other rumors are hot.
+        self.sent -= self.offered_copies.as_mut().and_then(|offered| offered.remove(&from)).unwrap_or(0);
         for item in self.items.items_mut().iter_mut().map(|(_, item)| item).filter(|item| item.came < cycle) {
             if let Some(hot) = &mut item.hot {
-                self.sent -= u64::from(self.config.rumors != RumorMode::Pull);
                 hot.met &= self.config.feedback;
             }
         }
@@ -390,7 +404,7 @@ impl Site {
                 self.record_contact(with_feedback(Heard::News), true);
                 self.record_contact(with_feedback(Heard::Known), false);
             }
-            Epidemic::Busy => self.handle_busy(cycle, ctx),
+            Epidemic::Busy => self.handle_busy(from, cycle, ctx),
             Epidemic::Versions(peer_versions) => self.handle_versions(from, peer_versions, ctx),
             Epidemic::Repair(items, requested_keys) => {
                 let repaired = items
@@ -539,7 +553,9 @@ impl Node for Site {
     }
 
     fn heap(&self) -> usize {
-        self.items.len() * (size_of::<Item>() + 8) + self.awaiting_sync.len() * size_of::<Request>()
+        self.items.len() * (size_of::<Item>() + 8)
+            + self.awaiting_sync.len() * size_of::<Request>()
+            + self.offered_copies.as_ref().map_or(0, Map::len) * size_of::<(NodeId, u64)>()
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

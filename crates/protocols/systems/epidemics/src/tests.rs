@@ -20,7 +20,7 @@ fn settings(params: &[(&str, Value)]) -> Settings {
 
 fn bench(params: &[(&str, Value)]) -> Bench<Site> {
     let config = Arc::new(Config::of(&settings(params)));
-    Bench::new(&Site::new(config, PeerSelector::of(0.0, 5), 5), NodeId(1), 5).0
+    Bench::new(&Site::new(config, PeerSelector::of(0.0, 5), 5, false), NodeId(1), 5).0
 }
 
 fn held(time: Nanos, value: Option<u64>) -> VersionedValue {
