@@ -1,6 +1,6 @@
 //! The table of single failures. On a narrow screen, each row becomes a card whose cells show their `data-label`.
 
-use netsplit_lab::batch::review::{FailureKind, FailureRow, Outcome};
+use netsplit_lab::batch::review::{FailureKind, FailureRow, Outcome, Tone};
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::design::Design;
 
@@ -62,7 +62,9 @@ fn table_row(view: &View<'_>, design: &Design, row: &FailureRow, index: usize) -
         .child(row_heading().child(el("span").child(row_icon).child(&row.label)))
         .child((!is_part).then(|| el("td").class("review-why").attr("colspan", "3").child(&row.description)))
         .children(cells)
-        .child(labeled("review-recovered").attr("data-outcome", outcome_id(worst)).child(&row.recovery))
+        .child(
+            labeled("review-recovered").attr("data-outcome", outcome_id(worst.tone())).child(&row.recovery),
+        )
         .child(el("td").class("review-why").child(&featured.why))
         .child(el("td").child(featured.run.as_ref().map(|_| view.watch_button(id, &row.label))))
 }
@@ -79,14 +81,13 @@ fn result(view: &View<'_>, row: &FailureRow, index: usize, column: usize) -> Opt
             .child(tone_icon(cell.tone()))
             .child(el(if column == row.featured { "b" } else { "span" }).child(&cell.text)),
     };
-    let outcome = if cell.violated_guarantees.is_empty() { cell.outcome } else { Outcome::NotRecovered };
-    Some(element.attr("data-outcome", outcome_id(outcome)).attr("title", &cell.why))
+    Some(element.attr("data-outcome", outcome_id(cell.tone())).attr("title", &cell.why))
 }
 
-fn outcome_id(outcome: Outcome) -> &'static str {
-    match outcome {
-        Outcome::NotRecovered => "lasting",
-        Outcome::Recovered => "recovered",
+fn outcome_id(tone: Tone) -> &'static str {
+    match tone {
+        Tone::Bad => "lasting",
+        Tone::Warning => "recovered",
         _ => "none",
     }
 }

@@ -222,7 +222,7 @@ impl Table<'_, '_> {
             let harshness = (cell.outcome == Outcome::Held)
                 .then(|| (has_hidden_effects(cell), cell.kind != FailureKind::Slow, *index));
             let is_stuck = cell.outcome == Outcome::NotRecovered;
-            let violates_guarantee = !cell.violated_guarantees.is_empty();
+            let violates_guarantee = cell.violated_guarantees.iter().map(|it| !it.is_allowed).max();
             (
                 is_stuck,
                 cell.needs_operator,
@@ -281,10 +281,10 @@ impl Table<'_, '_> {
         ];
         let mut text = Sentence::new(id, &args);
         let unsafe_cells = cells.clone().filter(|cell| !cell.violated_guarantees.is_empty());
-        // A cell lists the end-to-end guarantees first.
-        let examples = unsafe_cells.clone().map(|cell| &cell.violated_guarantees[0]);
-        if let Some(example) = examples.max_by_key(|it| (!it.id.contains('.'), it.count)) {
-            let args = [("count", unsafe_cells.count().to_string()), ("example", example.text.clone())];
+        let examples = unsafe_cells.clone().flat_map(|cell| &cell.violated_guarantees);
+        if let Some(example) = examples.max_by_key(|it| (!it.id.contains('.'), !it.is_allowed, it.count)) {
+            let args =
+                [("count", unsafe_cells.clone().count().to_string()), ("example", example.text.clone())];
             text.append("review-failures-guarantees", &args);
         }
         self.mention_remedies(&mut text);
@@ -300,10 +300,15 @@ impl Table<'_, '_> {
             self.subject.mention_defaults(&mut text, &results);
         }
         let tone = match tone {
-            _ if cells.clone().any(|cell| cell.needs_operator || !cell.violated_guarantees.is_empty()) => {
+            _ if cells.clone().any(|cell| {
+                cell.needs_operator || cell.violated_guarantees.iter().any(|it| !it.is_allowed)
+            }) =>
+            {
                 Tone::Bad
             }
-            Tone::Good if lingering().next().is_some() => Tone::Warning,
+            Tone::Good if lingering().next().is_some() || unsafe_cells.clone().next().is_some() => {
+                Tone::Warning
+            }
             _ => tone,
         };
         Headline { tone, text }

@@ -9,13 +9,14 @@ use crate::check::design::with_part_title;
 use crate::check::grade::Grade;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_declared};
 use crate::i18n::labels::promise_outcome;
-use crate::i18n::text::translate_count;
+use crate::i18n::text::{translate, translate_count};
 use crate::run::experiment::Experiment;
 
 pub(super) fn violated(experiment: &Experiment, run: &RunId) -> Vec<ViolatedGuarantee> {
     let results = check_declared(experiment, DEFAULT_STEP_BUDGET).into_iter().filter(is_reported);
     let describe = |result: CheckResult| {
-        let text = match result.id.split_once('.') {
+        let owner = result.id.split_once('.');
+        let text = match owner {
             Some((part, id)) => {
                 let outcome = promise_outcome(experiment.algorithm_at(part), id, false);
                 with_part_title(
@@ -26,7 +27,10 @@ pub(super) fn violated(experiment: &Experiment, run: &RunId) -> Vec<ViolatedGuar
             }
             None => translate_count(&format!("review-found-{}", result.id.replace('_', "-")), result.number),
         };
-        ViolatedGuarantee { id: result.id, count: result.number, text, run: run.clone() }
+        // The end-to-end guarantees measure the harm to users, so they count even without a promise.
+        let is_allowed = owner.is_some() && result.grade == Grade::NeverPromised;
+        let text = if is_allowed { translate("review-allowed", &[("finding", text)]) } else { text };
+        ViolatedGuarantee { id: result.id, count: result.number, text, run: run.clone(), is_allowed }
     };
     results.map(describe).collect()
 }

@@ -255,7 +255,11 @@ impl FailureCell {
     /// Returns how good the result is, for the objectives and the guarantees together.
     #[must_use]
     pub fn tone(&self) -> Tone {
-        if self.violated_guarantees.is_empty() { self.outcome.tone() } else { Tone::Bad }
+        match self.outcome.tone() {
+            tone if tone == Tone::Bad || self.violated_guarantees.is_empty() => tone,
+            _ if self.violated_guarantees.iter().all(|it| it.is_allowed) => Tone::Warning,
+            _ => Tone::Bad,
+        }
     }
 }
 
@@ -271,6 +275,9 @@ pub struct ViolatedGuarantee {
     pub text: String,
     /// The run that violated it.
     pub run: RunId,
+    /// Whether it belongs to a part that does not promise it, such as a queue that may deliver a message twice.
+    #[serde(default)]
+    pub is_allowed: bool,
 }
 
 /// A failure that a review injects.

@@ -182,7 +182,8 @@ fn guarantee_rows(row: &FailureRow) -> Vec<Vec<Inline<'_>>> {
             (message("review-whole-system"), row.description.clone())
         };
         for guarantee in &cell.violated_guarantees {
-            let finding = Inline { tone: Tone::Bad, run: Some(&guarantee.run), ..plain(&guarantee.text) };
+            let tone = if guarantee.is_allowed { Tone::Warning } else { Tone::Bad };
+            let finding = Inline { tone, run: Some(&guarantee.run), ..plain(&guarantee.text) };
             rows.push(vec![plain(&part), plain(&failure), finding]);
         }
     }

@@ -62,3 +62,21 @@ fn a_run_waits_until_a_paid_order_is_overdue() {
     let (_, report) = review_violating(&document, "paid_shipped");
     assert!(report.failures.parts[2].cells[0].violated_guarantees[0].count > 150);
 }
+
+#[test]
+fn a_redelivery_that_harms_no_user_is_only_a_warning() {
+    let mut document = half_loaded();
+    document["systems"][1]["steps"] = json!([{"do": "publish", "to": "orders"}]);
+    let consume = json!([{"do": "consume", "to": "orders"}]);
+    add_parts(
+        &mut document,
+        [
+            json!({"name": "mail", "system": "service", "nodes": 1, "params": {"workers": 50, "work": "500ms"}, "steps": consume}),
+            json!({"name": "orders", "system": "rabbitmq"}),
+        ],
+    );
+    let (_, report) = complete(&document, 1);
+    let killed = &report.failures.parts[1].cells[0];
+    assert_eq!((killed.outcome, killed.tone()), (Outcome::Held, Tone::Warning), "{killed:?}");
+    assert!(killed.violated_guarantees[0].text.ends_with("settings allow"), "{killed:?}");
+}
