@@ -203,7 +203,7 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let retries_forever = config.failure_limit().is_none() && !rejects;
     // A classic queue confirms without fsync, so a power failure can lose confirmed messages (RabbitMQ blog, "How Are The
     // Messages Stored? Not in Memory!", and `sync` in `rabbit_classic_queue_index_v2.erl`).
-    let storage: &[Condition] = if is_classic { &[Condition::NoPowerLoss] } else { &[] };
+    let storage: &[Condition] = if is_classic { &[Condition::NoPowerLoss] } else { DURABLE.assuming };
     // A classic queue loses its transient messages when its broker restarts.
     let keeps_messages = !is_classic || config.delivery_mode == Delivery::Persistent;
     let durable = if is_classic {

@@ -1,7 +1,9 @@
 //! RabbitMQ's invariants, checked by an observer that sees every node.
 
+use std::collections::VecDeque;
+
 use netsplit_sim::node::NodeId;
-use netsplit_sim::small::Set;
+use netsplit_sim::small::{Map, Set};
 use netsplit_sim::view::Text;
 use netsplit_sim::watch;
 use netsplit_sim::watch::Violation;
@@ -18,9 +20,13 @@ pub struct Watch {
     effect_digests: [Chunked<u64>; QUEUES as usize],
     /// The key and value of each message in the dead-letter queue.
     dead_letters: Set<(u64, u64)>,
-    /// The incarnation of a classic queue's broker, and the id of its newest unsettled message.
-    last_classic_state: Option<(u32, u64)>,
+    /// The id of the newest unsettled message at the queue's leader, or 0 if there is none.
+    newest_unsettled: u64,
+    /// By broker: its incarnation, and the value of `newest_unsettled` when that incarnation started.
+    unsettled_at_start: Map<u32, (u32, u64)>,
     reported: Set<&'static str>,
+    /// The violations of the latest event that have not been returned yet.
+    pending: VecDeque<Violation>,
 }
 
 fn violation_for(
@@ -51,15 +57,24 @@ impl Watch {
         Some(Violation::new("same_queue", &[broker.me as usize], text))
     }
 
-    /// `handled`: a classic queue still has its unprocessed messages after a restart.
+    /// `handled`: a broker that leads the queue after a restart has the unprocessed messages from before. It may lack
+    /// later ones, because it may have been deposed without knowing.
     fn survives_restart(&mut self, broker: &Broker) -> Option<Violation> {
-        if !broker.is_classic() || !broker.leads(MAIN) {
+        let at_start = self.unsettled_at_start.get_or_insert_with(broker.me, || (0, 0));
+        if at_start.0 != broker.incarnation {
+            *at_start = (broker.incarnation, self.newest_unsettled);
+        }
+        if broker.fresh.is_empty() || !broker.leads(MAIN) {
             return None;
         }
-        let fifo = &broker.queues[MAIN as usize].fifo;
-        let (incarnation, newest) =
-            self.last_classic_state.replace((broker.incarnation, fifo.newest_unsettled().unwrap_or(0)))?;
-        if incarnation == broker.incarnation || newest <= fifo.counts.entered {
+        let queue = &broker.queues[MAIN as usize];
+        // A Raft leader has caught up once it has applied an entry of its own term.
+        if !broker.is_classic() && queue.replica.log.term_at(queue.applied) != queue.replica.term {
+            return None;
+        }
+        let newest = at_start.1.min(self.newest_unsettled);
+        self.newest_unsettled = queue.fifo.newest_unsettled().unwrap_or(0);
+        if newest <= queue.fifo.counts.entered {
             return None;
         }
         violation_for("handled", "breach-rabbitmq-unsynced", &[broker.me as usize], newest)
@@ -157,7 +172,7 @@ impl Watch {
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         let violations = match nodes.get(node_id.index())?.server()? {
-            Member::Broker(broker) if broker.fresh.is_empty() => return None,
+            Member::Broker(broker) if broker.fresh.is_empty() => return self.survives_restart(broker),
             Member::Broker(broker) => {
                 let mismatch = self.same_queue(broker);
                 let mut violations = self.check_effects(broker);
@@ -170,7 +185,12 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
             Member::Consumer(_) => return None,
         };
         // Report only the first violation of each invariant.
-        violations.into_iter().flatten().find(|violation| self.reported.add(violation.invariant))
+        self.pending.extend(violations.into_iter().flatten().filter(|it| self.reported.add(it.invariant)));
+        self.pending.pop_front()
+    }
+
+    fn next_violation(&mut self) -> Option<Violation> {
+        self.pending.pop_front()
     }
 
     fn heap(&self) -> usize {

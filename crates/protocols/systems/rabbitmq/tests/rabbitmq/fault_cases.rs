@@ -89,6 +89,30 @@ fn confirmed_messages_survive_a_killed_process_a_write_back_or_a_quorum_queue() 
 }
 
 #[test]
+fn losing_every_disk_drops_exactly_the_unprocessed_messages() {
+    for kind in ["quorum", "classic"] {
+        for (fault, consumers, expected) in
+            [("disk_lost", 0, "assumption_broken"), ("disk_lost", 2, "kept"), ("crash", 0, "kept")]
+        {
+            let params = json!({"kind": kind, "consumers": consumers, "delivery_limit": -1});
+            let mut document = json!({
+                "duration": "8s", "system": {"algorithm": "rabbitmq", "nodes": 3, "params": params},
+                "workload": {"clients": 2, "think": "200ms", "stop": "2s"},
+                "faults": [{"at": "3s", "kind": fault, "nodes": ["n1", "n2", "n3"]}],
+            });
+            if fault == "crash" {
+                document["faults"][0]["for"] = json!("1s");
+            }
+            assert_eq!(
+                results::verdict(&documents::run(&document), "handled").verdict,
+                expected,
+                "{document}"
+            );
+        }
+    }
+}
+
+#[test]
 fn a_power_failure_does_not_lose_what_consumers_have_already_processed() {
     let mut document =
         documents::with_params(documents::load("rabbitmq", "rabbit-classic-power"), &json!({"consumers": 2}));
