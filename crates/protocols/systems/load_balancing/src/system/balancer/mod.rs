@@ -421,7 +421,12 @@ impl Role<Tier> for Balancer {
             + self.sticky_backends.len()
             + self.untried.len();
         // The rule's state is estimated as a fixed size per backend.
-        let bytes_per_backend = size_of::<Peer>() + size_of::<Rate>() + 16 + 1 + RULE_BYTES_PER_BACKEND;
+        let bytes_per_backend = size_of::<Peer>()
+            + size_of::<Rate>()
+            + size_of::<streaks::Streak>()
+            + 16
+            + 1
+            + RULE_BYTES_PER_BACKEND;
         self.peers.all.len() * bytes_per_backend
             + self.calls.heap()
             + self.fan_outs.heap()
