@@ -370,7 +370,7 @@ lost-writes = { lost-writes.headline }: { lost-writes.detail }
 invariant-every-key-reached = Erreichbarkeit aller Schlüssel
 unreached = { unreached.headline }: { unreached.detail }
     .headline = Schlüssel { $key } ist nicht erreichbar
-    .detail = Alle { $count } Anfragen dafür sind in den letzten 10 s fehlgeschlagen, während Anfragen für andere Schlüssel erfolgreich waren.
+    .detail = Die letzten { $count } Anfragen dafür sind alle fehlgeschlagen, während Anfragen für andere Schlüssel erfolgreich waren.
 
 ## Explanations of violations
 

@@ -378,7 +378,7 @@ lost-writes = { lost-writes.headline }: { lost-writes.detail }
 invariant-every-key-reached = reachability of every key
 unreached = { unreached.headline }: { unreached.detail }
     .headline = Key { $key } is unreachable
-    .detail = all { $count } requests for it in the last 10 s failed, while requests for other keys succeeded.
+    .detail = the last { $count } requests for it all failed, while requests for other keys succeeded.
 
 ## Explanations of violations
 

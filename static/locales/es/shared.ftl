@@ -369,7 +369,7 @@ lost-writes = { lost-writes.headline }: { lost-writes.detail }
 invariant-every-key-reached = accesibilidad de todas las claves
 unreached = { unreached.headline }: { unreached.detail }
     .headline = La clave { $key } es inaccesible
-    .detail = sus { $count } peticiones de los últimos 10 s fallaron, mientras que las de otras claves tuvieron éxito.
+    .detail = sus últimas { $count } peticiones fallaron, mientras que las de otras claves tuvieron éxito.
 
 ## Explanations of violations
 

@@ -280,6 +280,11 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
             promised: config.promised_responses(config.write) > config.promised_replicas() / 2,
             ..promise("durable", Aspect::Durability, durability_conditions)
         },
-        promise("live", Aspect::Liveness, liveness_conditions),
+        // Transactions run Paxos without a leader, so their coordinators can preempt each other indefinitely.
+        Promise {
+            promised: !config.lwt,
+            sentence: if config.lwt { "live-transactions" } else { "" },
+            ..promise("live", Aspect::Liveness, liveness_conditions)
+        },
     ]
 }
