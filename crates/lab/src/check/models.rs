@@ -439,8 +439,11 @@ impl<'a> ModelChecker<'a> {
     }
 
     /// Finds writes that a client has read and that were lost afterward. Returns `None` if the system does
-    /// not report the order of its versions.
+    /// not report the order of its versions, or if its clients only publish.
     pub(super) fn check_reads_survive(&self) -> Option<Evidence> {
+        if self.has_topic() {
+            return None;
+        }
         Some(self.loss_evidence("read-lasts", &self.missing_values(Access::Read)?))
     }
 
@@ -477,7 +480,7 @@ impl<'a> ModelChecker<'a> {
         })
     }
 
-    pub(super) fn has_topic(&self) -> bool {
+    fn has_topic(&self) -> bool {
         let objects = self.experiment.instance().algorithm().operations;
         objects.iter().any(|object| object.model == operations::Model::Topic)
     }

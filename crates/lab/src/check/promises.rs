@@ -144,7 +144,7 @@ impl Experiment {
         let results =
             run_checks(self, CheckRequest { step_budget, scope: Scope::Declared, only_id: Some(promise_id) });
         results.iter().find(|result| result.id == promise_id).is_some_and(|result| match wanted {
-            "violated" => !matches!(result.grade, Grade::Kept | Grade::Undecided),
+            "violated" => result.grade.is_violation(),
             _ => result.grade.id() == wanted,
         })
     }
@@ -187,7 +187,7 @@ pub(super) fn check_system(experiment: &Experiment, request: CheckRequest<'_>) -
         let ties = experiment.instance().algorithm().invariants.iter();
         for tie in ties.filter(|tie| tie.whole && tie.id == invariant.id) {
             let promise = results.iter_mut().find(|it| it.id == tie.promise);
-            if let Some(kept) = promise.filter(|it| matches!(it.grade, Grade::Kept | Grade::Undecided)) {
+            if let Some(kept) = promise.filter(|it| !it.grade.is_violation()) {
                 (kept.grade, kept.number, kept.first) = (invariant.grade, invariant.number, invariant.first);
                 kept.sentence.clone_from(&invariant.sentence);
             }
@@ -259,20 +259,22 @@ fn promise_evidence(
     promise: &Promise,
     step_budget: u64,
 ) -> Evidence {
-    let from_invariant = || evidence_for_promise(experiment, promise.id);
+    let from_grader = || experiment.grader().evidence(experiment, promise, step_budget);
+    let mut violations = experiment.recorder.invariant_violations.iter();
+    let has_violated_namesake =
+        violations.any(|it| it.event <= experiment.events() && it.violation.invariant == promise.id);
     let evidence = match promise.aspect {
         Aspect::Liveness => liveness_evidence(experiment, promise),
-        // The promise that a write is never lost once a client has read it.
-        _ if promise.id == "read_lasts" => model_checker.check_reads_survive().or_else(from_invariant),
-        // The same promise, where an invariant covers only the reads that a server knew to be at risk.
-        _ if promise.id == "reads_stay" && !model_checker.has_topic() => match from_invariant() {
-            Some(violated) if violated.count > 0 => Some(violated),
-            watched => model_checker.check_reads_survive().or(watched),
-        },
+        // An invariant with the promise's id shares its result, and describes a violation better than the history can.
+        _ if has_violated_namesake => from_grader(),
+        // Two names for the promise that a write is never lost once a client has read it.
+        _ if matches!(promise.id, "read_lasts" | "reads_stay") => {
+            model_checker.check_reads_survive().or_else(from_grader)
+        }
         _ if promise.id == "linearizable_writes" => {
             Some(model_checker.check_linearizable_writes(step_budget))
         }
-        _ => experiment.grader().evidence(experiment, promise, step_budget),
+        _ => from_grader(),
     };
     evidence.unwrap_or_else(|| Evidence {
         undecided: true,
