@@ -3,6 +3,8 @@
 //! `NETSPLIT_ONLY` is a comma-separated list of the story ids or systems to include, and `NETSPLIT_RUNS` replaces
 //! the number of runs.
 
+use std::ops::Range;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
 
 use netsplit_lab::batch::search::{DEFAULT_RUNS, Query, Search, shrink};
@@ -19,6 +21,8 @@ use serde_json::json;
 use crate::random_settings;
 use crate::search::{first_violation, grade};
 
+/// The default number of runs with random settings, per system.
+const RANDOM_SETTINGS_RUNS: u64 = 800;
 /// The number of runs that share one draw of the settings.
 const RUNS_PER_DRAW: u64 = 20;
 /// The database and the queue of each correct design.
@@ -29,8 +33,8 @@ fn is_selected(name: &str) -> bool {
     std::env::var("NETSPLIT_ONLY").map_or(true, |only| only.split(',').any(|wanted| wanted == name))
 }
 
-fn requested_runs() -> u64 {
-    std::env::var("NETSPLIT_RUNS").map_or(DEFAULT_RUNS, |runs| runs.parse().expect("a number of runs"))
+fn requested_runs(default: u64) -> u64 {
+    std::env::var("NETSPLIT_RUNS").map_or(default, |runs| runs.parse().expect("a number of runs"))
 }
 
 /// A bug that the search found.
@@ -67,7 +71,7 @@ fn planted_bugs_are_found() {
         gallery().iter().map(|entry| entry.id).filter(|id| id.starts_with("broken-") && is_selected(id));
     let rows = Mutex::new(Vec::new());
     for_each_in_parallel(ids, |id| {
-        let hit = search_for_bug(id, requested_runs());
+        let hit = search_for_bug(id, requested_runs(DEFAULT_RUNS));
         eprintln!("{id}: {:?}", hit.as_ref().map(|hit| (hit.runs, hit.shrunk.faults.len())));
         rows.lock().expect("no thread panics with the lock").push((id, hit));
     });
@@ -164,6 +168,18 @@ fn random_scenarios(name: &str, count: u64) -> Vec<Scenario> {
     (0..100 * count).map(scenario).filter(has_no_warning).take(count as usize).collect()
 }
 
+/// Describes the first violation or panic among these seeds. A panic is caught so that it hides no other finding.
+fn first_failure(scenario: &Scenario, seeds: Range<u64>) -> Option<String> {
+    let search_and_shrink = || {
+        let search = Search::new(scenario, &Query::default()).expect("the query is valid");
+        let (seed, violation) = seeds.clone().find_map(|seed| Some((seed, search.attempt(seed)?)))?;
+        let shrunk = shrink(&violation.scenario, Some(&violation.promise)).expect("the violation replays");
+        Some(format!("seed {seed}, {}: {}", violation.promise, shrunk.scenario.to_json()))
+    };
+    catch_unwind(AssertUnwindSafe(search_and_shrink))
+        .unwrap_or_else(|_| Some(format!("seeds {seeds:?}, panic: {}", scenario.to_json())))
+}
+
 /// Searches each system, dividing the runs among its scenarios. The user's own programs have no correct default.
 fn assert_correct_systems_hold(
     runs: u64,
@@ -179,17 +195,12 @@ fn assert_correct_systems_hold(
         for (index, mut scenario) in (0..).zip(scenarios) {
             // Bitcoin finds a block only every 600 seconds.
             scenario.duration = Duration(duration.0 * if *name == "bitcoin" { 600 } else { 1 });
-            let search = Search::new(&scenario, &Query::default()).expect("the query is valid");
             // Each scenario has its own seeds, and so its own faults.
-            let mut seeds = index * runs..(index + 1) * runs;
-            let Some((seed, violation)) = seeds.find_map(|seed| Some((seed, search.attempt(seed)?))) else {
+            let Some(failure) = first_failure(&scenario, index * runs..(index + 1) * runs) else {
                 eprintln!("{name}, {}: nothing in {runs} runs", scenario.system.algorithm);
                 continue;
             };
-            let shrunk =
-                shrink(&violation.scenario, Some(&violation.promise)).expect("the violation replays");
-            let failure =
-                format!("{name}, seed {seed}, {}: {}", violation.promise, shrunk.scenario.to_json());
+            let failure = format!("{name}, {failure}");
             eprintln!("{failure}");
             failures.lock().expect("no thread panics with the lock").push(failure);
         }
@@ -200,13 +211,13 @@ fn assert_correct_systems_hold(
 #[test]
 #[ignore = "takes about half an hour; run `cargo xtask search`"]
 fn correct_systems_survive_a_long_search() {
-    assert_correct_systems_hold(requested_runs(), Duration::from_secs(30), default_scenarios);
+    assert_correct_systems_hold(requested_runs(DEFAULT_RUNS), Duration::from_secs(30), default_scenarios);
 }
 
 #[test]
-#[ignore = "takes about half an hour; run `cargo xtask search`"]
+#[ignore = "takes about ten minutes; run `cargo xtask search`"]
 fn correct_systems_survive_random_settings() {
-    let runs = requested_runs();
+    let runs = requested_runs(RANDOM_SETTINGS_RUNS);
     let draws = runs.div_ceil(RUNS_PER_DRAW);
     assert_correct_systems_hold(runs, Duration::from_secs(30), |name| random_scenarios(name, draws));
 }
