@@ -460,8 +460,12 @@ impl<N: Node> Simulation for Cluster<N> {
     }
 
     fn overview(&self) -> ClusterView {
-        let up = self.up_flags();
-        self.nodes.overview(&up)
+        let mut view = self.nodes.overview(&self.up_flags());
+        // The nodes' own counts lack what they have forgotten in crashes.
+        for (id, value) in &mut view.values {
+            *value = self.core.scene_totals.get(&*id).map_or(*value, |total| *total as f64);
+        }
+        view
     }
 
     fn scene(&self, context: &SceneContext<'_>) -> Scene {

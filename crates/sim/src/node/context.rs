@@ -339,9 +339,14 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     }
 
     /// Adds one to a [total](crate::scene::SceneContext::total) that the system's scene shows. Unlike a count in the
-    /// node's own state, it survives a crash.
+    /// node's own state, it survives a crash. If `name` is the id of a series, the total replaces that series' value.
     pub fn count_for_scene(&mut self, name: &'static str) {
-        *self.core.scene_totals.get_or_insert_with(name, || 0) += 1;
+        self.add_for_scene(name, 1);
+    }
+
+    /// Like [`Context::count_for_scene`], but adds `amount`.
+    pub fn add_for_scene(&mut self, name: &'static str, amount: u64) {
+        *self.core.scene_totals.get_or_insert_with(name, || 0) += amount;
     }
 
     /// Labels the notes recorded during `run`, to show which part of the node they came from. `label` is the

@@ -16,6 +16,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::history::{Cause, Function, Operation};
 use netsplit_sim::node::Context;
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
@@ -101,6 +102,8 @@ pub struct Server {
     pub store: Store,
     /// The index of the last entry applied to the store.
     pub applied: u64,
+    /// The highest index that an earlier incarnation applied, and the revision at that index.
+    applied_before_crash: DisplayOnly<(u64, u64)>,
     /// Pending requests by id, with their arrival time and sender.
     pub(super) waiting: Map<u64, (Nanos, Requester)>,
     held_proposals: Vec<Command>,
@@ -151,6 +154,7 @@ impl Server {
             config,
             store: Store::default(),
             applied: 0,
+            applied_before_crash: DisplayOnly::default(),
             waiting: Map::new(),
             held_proposals: Vec::new(),
             requests: 0,
@@ -175,6 +179,23 @@ impl Server {
         meta.sync = self.config.sync.clone();
         // `ConnReadTimeout` and `ConnWriteTimeout` (server/etcdserver/api/rafthttp/peer.go, v3.5).
         meta.patience = vec![(role, 5 * SECOND)];
+    }
+
+    /// Remembers the progress of the `crashed` incarnation for [`Self::displayed_revision`].
+    pub fn keep_display_state(&mut self, crashed: &Self) {
+        self.replica.keep_display_state(&crashed.replica);
+        self.applied_before_crash.0 =
+            crashed.applied_before_crash.0.max((crashed.applied, crashed.store.revision));
+    }
+
+    /// Returns the cluster's revision for display. It includes what members had applied before they crashed, unless the
+    /// logs have lost those entries.
+    #[must_use]
+    pub fn displayed_revision<'a>(members: impl Iterator<Item = &'a Self> + Clone) -> u64 {
+        let group: Vec<_> = members.clone().map(|member| &member.replica).collect();
+        let commit = group.iter().map(|replica| replica.displayed_commit(&group)).max().unwrap_or(0);
+        let states = members.flat_map(|it| [(it.applied, it.store.revision), it.applied_before_crash.0]);
+        states.filter(|(index, _)| *index <= commit).max().map_or(0, |(_, revision)| revision)
     }
 
     /// Returns the number of open watches.

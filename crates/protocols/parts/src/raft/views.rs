@@ -172,13 +172,12 @@ pub fn cluster_view(replicas: &[(usize, &Replica)], up: &[bool]) -> (ClusterView
             term as u32,
         ));
     }
-    let max_of = |value: fn(&Replica) -> u64| {
-        replicas.iter().map(|(_, replica)| value(replica)).max().unwrap_or(0) as f64
-    };
+    let group: Vec<&Replica> = replicas.iter().map(|(_, replica)| *replica).collect();
+    let max_of = |value: &dyn Fn(&Replica) -> u64| group.iter().copied().map(value).max().unwrap_or(0) as f64;
     let metrics = ClusterMetrics {
         leaders: view.bands.len() as f64,
-        term: max_of(|replica| replica.term),
-        committed: max_of(|replica| replica.commit),
+        term: max_of(&|replica| replica.term),
+        committed: max_of(&|replica| replica.displayed_commit(&group)),
         snapshots: replicas.iter().map(|(_, replica)| replica.installed).sum::<u64>() as f64,
     };
     (view, metrics)

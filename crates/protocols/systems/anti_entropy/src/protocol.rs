@@ -165,6 +165,7 @@ impl Replica {
                 self.trail.0.written_at.insert(op.key, ctx.elapsed());
                 if !self.merge(op.key, item, ctx) {
                     self.discarded += 1;
+                    ctx.count_for_scene("discarded");
                     let stored = self.items.get(&op.key).map_or(0, |stored| stored.version.time);
                     ctx.notable(|| {
                         Text::new("lww-discards")
@@ -243,6 +244,11 @@ impl Node for Replica {
         // Start at a random phase, so that replicas do not reconcile in lockstep.
         let first = ctx.draw(PARTNER, u64::MAX) % self.config.interval.max(1);
         ctx.set_timer(first, Reconcile);
+    }
+
+    fn keep_display_state(&mut self, crashed: Self) {
+        // The rest of the trail has times on a clock that restarts.
+        self.trail.0.writes = crashed.trail.0.writes;
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {

@@ -67,6 +67,7 @@ impl Server {
             self.answer(request, u64::MAX, ctx);
         } else if let Some(tail_node) = tail_node {
             self.asked += 1;
+            ctx.count_for_scene(crate::scene::VERSION_QUERIES);
             ctx.note(|| Text::new("chain-asks").with("node", tail_node));
             let query = Chain::Ask(self.plan.epoch, request.client, request.operation.number);
             ctx.send(tail_node, Envelope::Server(query));

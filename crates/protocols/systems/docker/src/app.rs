@@ -36,6 +36,9 @@ impl Host {
         let container = &mut self.containers[service];
         container.process = Some(Process::Starting);
         container.run += 1;
+        if service == Service::Web {
+            ctx.count_for_scene(crate::scene::WEB_STARTS);
+        }
         container.started_at = ctx.elapsed();
         ctx.set_timer(startup, Timer::Started(service, container.run));
     }

@@ -30,6 +30,10 @@ impl Role<Member> for Server {
         self.start(disk, ctx);
     }
 
+    fn keep_display_state(&mut self, crashed: &Self) {
+        self.keep_display_state(crashed);
+    }
+
     fn recall(&mut self, disk: &Disk) -> bool {
         self.recall(disk)
     }

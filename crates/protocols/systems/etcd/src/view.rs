@@ -194,14 +194,13 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
         }
     }
     let latest = servers.iter().filter(|(at, _)| up[*at]).max_by_key(|(_, server)| server.applied);
-    let of_latest = |value: fn(&Server) -> u64| latest.map_or(0, |(_, server)| value(server)) as f64;
     let measured = Measured {
         leaders: log.leaders,
         term: log.term,
         committed: log.committed,
         snapshots: log.snapshots,
-        revision: of_latest(|server| server.store.revision),
-        leases: of_latest(|server| server.store.leases.len() as u64),
+        revision: Server::displayed_revision(servers.iter().map(|(_, server)| *server)) as f64,
+        leases: latest.map_or(0, |(_, server)| server.store.leases.len()) as f64,
         holders: f64::from(holders),
         watch_events: events as f64,
         watch_gone: compacted_watches as f64,

@@ -140,6 +140,12 @@ impl Node for Process {
         }
     }
 
+    fn keep_display_state(&mut self, crashed: Self) {
+        if let (Self::TaskManager(manager), Self::TaskManager(crashed)) = (self, crashed) {
+            manager.previous_late_records.0 = crashed.late_records();
+        }
+    }
+
     fn recall(&mut self, disk: &Disk) -> bool {
         match self {
             Self::JobManager(manager) => manager.recall(disk),

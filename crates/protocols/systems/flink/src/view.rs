@@ -48,13 +48,10 @@ impl<'a> Job<'a> {
         }
     }
 
-    /// Returns the number of dropped records. For a counter that is not running, it comes from the last checkpoint.
+    /// Returns the number of records that were dropped as late.
     pub fn late_records(self) -> u64 {
-        let dropped = |id| match self.task(id) {
-            Some(task) => Some(task.operator.as_counter()?.state.dropped),
-            None => Some(self.saved_counter(id)?.1.dropped),
-        };
-        self.manager.config.tasks_of(OperatorKind::Counter).filter_map(dropped).sum()
+        let dropped = |id| self.task_manager(id).late_records();
+        self.manager.config.tasks_of(OperatorKind::Counter).map(dropped).sum()
     }
 }
 

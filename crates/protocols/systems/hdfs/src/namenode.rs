@@ -97,6 +97,9 @@ pub struct NameNode {
     pub(super) draws: u64,
     /// The replicas that each DataNode had before it last died or registered again, as block IDs.
     pub(super) former_replicas: DisplayOnly<Map<NodeId, Vec<u64>>>,
+    /// The number of committed edits, and their namespace, in the last incarnation that had any.
+    pub(super) committed_before_crash: DisplayOnly<(u64, Arc<Namespace>)>,
+    rejected_before_crash: DisplayOnly<u64>,
 }
 
 impl NameNode {
@@ -129,7 +132,15 @@ impl NameNode {
             last_block_report: 0,
             draws: 0,
             former_replicas: DisplayOnly(Map::new()),
+            committed_before_crash: DisplayOnly::default(),
+            rejected_before_crash: DisplayOnly(0),
         }
+    }
+
+    /// The number of edits that were uncommitted when it aborted, in all incarnations.
+    pub(super) fn rejected_edits(&self) -> u64 {
+        let uncommitted = (self.log.len() as u64).saturating_sub(self.applied);
+        self.rejected_before_crash.0 + if self.state == State::Ended { uncommitted } else { 0 }
     }
 
     /// Whether it answers clients.
@@ -243,6 +254,14 @@ impl NameNode {
 }
 
 impl Role<Member> for NameNode {
+    fn keep_display_state(&mut self, crashed: &Self) {
+        self.rejected_before_crash.0 = crashed.rejected_edits();
+        self.committed_before_crash.0 = match crashed.applied {
+            0 => crashed.committed_before_crash.0.clone(),
+            edits => (edits, Arc::new(crashed.space.clone())),
+        };
+    }
+
     fn recall(&mut self, disk: &Disk) -> bool {
         self.recalled_edits = disk.local_edits;
         disk.local_edits > 0

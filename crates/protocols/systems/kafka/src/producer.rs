@@ -96,7 +96,7 @@ pub struct Producer {
     is_timeout_timer_running: bool,
     /// The number of records acknowledged since this process started.
     pub acknowledged: u64,
-    /// The same records, counted by the leader epoch in which they were acknowledged.
+    /// The records of all incarnations, counted by the leader epoch in which they were acknowledged.
     pub(super) acknowledged_by_epoch: DisplayOnly<Map<u32, u64>>,
 }
 
@@ -282,6 +282,7 @@ impl Producer {
         }
         let records: u64 = producer_batch.batches.iter().map(|batch| u64::from(batch.count)).sum();
         self.acknowledged += records;
+        ctx.add_for_scene(crate::scene::ACKNOWLEDGED_RECORDS, records);
         let epoch = self.metadata.epoch(producer_batch.partition);
         *self.acknowledged_by_epoch.0.get_or_insert_with(epoch, || 0) += records;
         producer_batch.calls.iter().for_each(|call| reply(call, Answer::Ok(None), ctx));
@@ -390,6 +391,10 @@ fn reply(call: &Call, answer: Answer, ctx: &mut Ctx<'_, Member>) {
 }
 
 impl Role<Member> for Producer {
+    fn keep_display_state(&mut self, crashed: &Self) {
+        self.acknowledged_by_epoch.clone_from(&crashed.acknowledged_by_epoch);
+    }
+
     fn start(&mut self, _: &super::Disk, ctx: &mut Ctx<'_, Member>) {
         // Every producer process gets a unique id (`InitProducerId`).
         self.id = (u64::from(ctx.me().0) + 1) << 32 | u64::from(ctx.incarnation());

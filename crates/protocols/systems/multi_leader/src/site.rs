@@ -136,6 +136,7 @@ impl Site {
             // Report a lost write only once, at the site that accepted it.
             Some(lost) if lost.site == self.me.0 => {
                 self.dropped += 1;
+                ctx.count_for_scene(crate::scene::DROPPED_WRITES);
                 ctx.notable(|| {
                     Text::new("ml-drops")
                         .with("client", lost.client)

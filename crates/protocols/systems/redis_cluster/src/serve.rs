@@ -62,6 +62,7 @@ impl Server {
             }
         };
         self.redirected += 1;
+        ctx.count_for_scene(crate::scene::REDIRECTS);
         self.reply(&request, answer, ctx);
     }
 

@@ -276,6 +276,7 @@ impl Contender {
             SessionMessage::Event(path, zxid) if self.connected => {
                 self.last_heard = ctx.elapsed();
                 self.events += 1;
+                ctx.count_for_scene(crate::scene::WAKEUPS);
                 self.recent.0.record_wakeup(ctx.elapsed());
                 self.zxid = self.zxid.max(zxid);
                 self.watches = None;
@@ -327,6 +328,7 @@ impl Contender {
                 self.step = Step::Holding;
                 if !std::mem::replace(&mut self.holds, true) {
                     self.held += 1;
+                    ctx.count_for_scene(crate::scene::ACQUISITIONS);
                     self.hold_timer_id += 1;
                     ctx.notable(|| Text::new("zk-holds").with("child", u64::from(own_child)));
                 }

@@ -26,7 +26,7 @@ use netsplit_parts::client::Client;
 pub(super) use recent::{HeldUp, Recent, ShadowedWrite};
 
 /// The name of the total of writes that lost to a higher timestamp.
-pub(crate) const DISCARDED_WRITES: &str = "discarded_writes";
+pub(crate) const DISCARDED_WRITES: &str = "shadowed";
 
 const SECONDS_PER_DAY: u64 = 86_400;
 

@@ -12,6 +12,9 @@ use netsplit_sim::view::Mark;
 
 use super::{Member, Plan, Server};
 
+/// The name of the total of version queries to the tail.
+pub(crate) const VERSION_QUERIES: &str = "asked";
+
 /// The color of the writes.
 const HUE: u32 = 2;
 

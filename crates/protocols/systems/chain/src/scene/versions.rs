@@ -36,9 +36,10 @@ pub(super) fn draw(chain: &Chain<'_>, scene: &mut Scene) {
         Chip::new(text!("scene-chain-legend-clean")).hue(HUE),
         Chip::new(text!("scene-chain-legend-dirty")).hue(DIRTY_HUE).fill(Fill::Pending),
     ];
-    let total = |of: fn(&Server) -> u64| chain.servers.iter().map(|server| of(server)).sum();
-    scene.counters.push(Counter::count(text!("scene-chain-reads"), total(|server| server.reads_answered.0)));
-    scene.counters.push(Counter::count(text!("scene-chain-queries"), total(|server| server.asked)));
+    let reads = chain.servers.iter().map(|server| server.reads_answered.0).sum();
+    let queries = chain.context.total(super::VERSION_QUERIES);
+    scene.counters.push(Counter::count(text!("scene-chain-reads"), reads));
+    scene.counters.push(Counter::count(text!("scene-chain-queries"), queries));
 }
 
 /// Returns a key's committed version, followed by the versions that the tail has not acknowledged.

@@ -14,6 +14,9 @@ use crate::daemon::Daemon;
 use crate::host::Host;
 use crate::params::{Config, RestartPolicy};
 
+/// The name of the total of processes that the web container has started.
+pub(crate) const WEB_STARTS: &str = "web_starts";
+
 const DAEMON: &str = "dockerd";
 const CONTAINER_HUE: u32 = 1;
 /// With more clients, their arrows would crowd the map.
@@ -45,12 +48,11 @@ pub(crate) fn build(
     scene.board = Some(Board::Clocks(timeline::board(host, context)));
     scene.legend = timeline::legend();
     let serving = host.containers.0.iter().filter(|container| container.is_serving()).count();
-    // Docker's own count omits `docker restart`, so count the processes since the host booted.
-    let includes_first_start = !host.config.already_running && host.incarnation == 0;
-    let web_restarts = host.containers[Service::Web].run.saturating_sub(u32::from(includes_first_start));
+    // Docker's own count omits `docker restart`, so count the processes after the first.
+    let web_restarts = context.total(WEB_STARTS).saturating_sub(u64::from(!host.config.already_running));
     scene.counters = vec![
         Counter::part(text!("scene-docker-serving"), serving as u64, 2),
-        Counter::count(text!("scene-docker-restarts"), u64::from(web_restarts)),
+        Counter::count(text!("scene-docker-restarts"), web_restarts),
         Counter::problem(text!("scene-requests-failed"), context.core.tally.failed, Tone::Bad),
     ];
     scene

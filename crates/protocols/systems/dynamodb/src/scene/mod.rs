@@ -26,7 +26,7 @@ use crate::replica::Replica;
 use crate::server::Member;
 
 /// The name of the total of requests that a router or a partition has throttled.
-pub(crate) const THROTTLED_REQUESTS: &str = "throttled_requests";
+pub(crate) const THROTTLED_REQUESTS: &str = "throttled";
 
 /// The nodes and the engine's state.
 struct Cluster<'a> {

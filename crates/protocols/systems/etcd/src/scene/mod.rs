@@ -44,7 +44,7 @@ impl<'a> Nodes<'a> {
     }
 
     fn revision(&self) -> u64 {
-        self.newest.map_or(0, |server| server.store.revision)
+        Server::displayed_revision(self.servers.iter().map(|(_, server)| *server))
     }
 }
 

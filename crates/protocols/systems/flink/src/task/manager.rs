@@ -5,6 +5,7 @@ use std::sync::Arc;
 use netsplit_parts::connector::{Request, Response, Topics};
 use netsplit_sim::composite::Signal;
 use netsplit_sim::node::TimerId;
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
@@ -27,6 +28,8 @@ pub(crate) struct TaskManager {
     pub attempt: Attempt,
     pub state: TaskState,
     pub task: Option<Box<Task>>,
+    /// The number of late records that the previous task had dropped when it ended.
+    pub previous_late_records: DisplayOnly<u64>,
     /// The credit limits from receivers whose attempt was deployed before this task's.
     early_credits: Map<NodeId, (Attempt, u64)>,
     heartbeat_timeout: Option<TimerId>,
@@ -42,9 +45,17 @@ impl TaskManager {
             attempt: 0,
             state: TaskState::NotDeployed,
             task: None,
+            previous_late_records: DisplayOnly(0),
             early_credits: Map::new(),
             heartbeat_timeout: None,
         }
+    }
+
+    /// Returns the number of late records that the latest task has dropped. A new task starts from its checkpoint's
+    /// count, because it reads the later records again.
+    pub fn late_records(&self) -> u64 {
+        let counter = self.task.as_ref().and_then(|task| task.operator.as_counter());
+        counter.map_or(self.previous_late_records.0, |counter| counter.state.dropped)
     }
 
     fn report(&self, kind: fn(Report) -> Message, ctx: &mut Context<'_>) {
@@ -112,6 +123,7 @@ impl TaskManager {
 
     /// Ends the task, if there is one, and closes its Kafka client.
     fn close_task(&mut self, ctx: &mut Context<'_>) {
+        self.previous_late_records.0 = self.late_records();
         if let Some(task) = self.task.take().filter(|_| self.topics.is_some()) {
             kafka::call(task.attempt, Request::Close, ctx);
         }

@@ -69,15 +69,14 @@ fn edit_spans(edits: &Chunked<Edit>, start: usize) -> impl Iterator<Item = Span>
 
 fn counters(cluster: &Cluster<'_>) -> Vec<Counter> {
     let active = cluster.namenodes().filter(|(_, node)| node.is_active()).count() as u64;
-    let aborted = cluster.namenodes().filter(|(_, node)| node.state == State::Ended);
-    let rejected: u64 = aborted.map(|(_, node)| (node.log.len() as u64).saturating_sub(node.applied)).sum();
+    let rejected = cluster.namenodes().map(|(_, node)| node.rejected_edits()).sum();
     vec![
         Counter::count(text!("scene-hdfs-active-namenodes"), active).tone(if active == 1 {
             Tone::Good
         } else {
             Tone::Warning
         }),
-        Counter::count(text!("scene-hdfs-edits-committed"), cluster.namenode.applied),
+        Counter::count(text!("scene-hdfs-edits-committed"), cluster.committed().0),
         Counter::count(text!("scene-hdfs-edits-rejected"), rejected),
     ]
 }

@@ -16,7 +16,7 @@ use netsplit_parts::client::Client;
 use netsplit_sim::NodeId;
 use netsplit_sim::scene::{BoardKind, Scene, SceneContext};
 
-use crate::{DataNode, Member, NameNode, Plan};
+use crate::{DataNode, Member, NameNode, Namespace, Plan};
 
 /// The color of block data.
 const DATA_HUE: u32 = 2;
@@ -37,6 +37,18 @@ impl<'a> Cluster<'a> {
 
     fn namenodes(&self) -> impl Iterator<Item = (u32, &'a NameNode)> + use<'a> {
         self.nodes.iter().filter_map(|(index, node)| Some((*index as u32, node.namenode()?)))
+    }
+
+    /// Returns the number of committed edits, and their namespace. Edits that a crashed NameNode has forgotten count as
+    /// long as a JournalNode has them.
+    fn committed(&self) -> (u64, &'a Namespace) {
+        let journals = self.nodes.iter().filter_map(|(_, node)| node.journal());
+        let journaled = journals.map(|node| node.held.journal.edits.len() as u64).max().unwrap_or(0);
+        self.namenodes()
+            .map(|(_, node)| &node.committed_before_crash.0)
+            .filter(|(edits, _)| (self.namenode.applied + 1..=journaled).contains(edits))
+            .max_by_key(|(edits, _)| *edits)
+            .map_or((self.namenode.applied, &self.namenode.space), |(edits, space)| (*edits, &**space))
     }
 
     /// Returns the DataNodes of each rack.

@@ -34,7 +34,7 @@ pub(super) fn blocks(cluster: &Cluster<'_>) -> Vec<StoredBlock> {
         });
         StoredBlock { block, file, live_replicas: live.count() as u32 }
     };
-    let space = &cluster.namenode.space;
+    let (_, space) = cluster.committed();
     if space.files.is_empty() {
         let replicas = cluster.datanodes().flat_map(|(_, datanode)| datanode.held.replicas.iter());
         let blocks: Set<Block> =

@@ -45,12 +45,7 @@ impl<'a> Snapshot<'a> {
     }
 
     pub(super) fn acknowledged(&self) -> u64 {
-        self.cluster
-            .nodes
-            .iter()
-            .filter_map(|(_, member)| member.producer())
-            .map(|producer| producer.acknowledged)
-            .sum()
+        self.context.total(super::ACKNOWLEDGED_RECORDS)
     }
 
     /// Returns the number of acknowledged records that no broker has. Until the clients' history confirms a loss, it is

@@ -28,6 +28,9 @@ use super::group_ids::Subscriber;
 use super::view::ClusterState;
 use super::{Broker, Consumer, Member, Partition, Sharing};
 
+/// The name of the total of records that were acknowledged to producers.
+pub(crate) const ACKNOWLEDGED_RECORDS: &str = "acknowledged";
+
 /// The color of records from the first leader epoch, and of the first consumer.
 const FIRST_HUE: u32 = 2;
 /// The number of partitions that a board lists.

@@ -70,7 +70,7 @@ impl Cluster<'_> {
     }
 
     fn restarts(&self) -> Option<Counter> {
-        let restarts = self.containers().map(|(_, container)| u64::from(container.status.restarts)).sum();
+        let restarts = self.context.total(super::CONTAINER_RESTARTS);
         self.components
             .topology
             .has_database

@@ -19,6 +19,8 @@ use crate::objects::{Endpoint, Meta, Objects, Service, Template};
 use crate::params::{Config, DatabaseWrites, Entry};
 use crate::worker::{Container, Worker};
 
+/// The name of the total of container restarts, including those of pods that are gone.
+pub(crate) const CONTAINER_RESTARTS: &str = "container_restarts";
 /// The name of the total of writes that were rejected for an old token.
 pub(crate) const REJECTED_WRITES: &str = "rejected_writes";
 /// The name of the total of writes that were accepted with an old token.

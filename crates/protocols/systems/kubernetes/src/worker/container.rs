@@ -176,7 +176,10 @@ impl Container {
             self.text(id).with("image", self.pod.template.images().replace(',', ", ").as_str())
         });
         self.status.phase = Phase::Running;
-        self.status.restarts += u32::from(std::mem::replace(&mut self.has_run, true));
+        if std::mem::replace(&mut self.has_run, true) {
+            self.status.restarts += 1;
+            ctx.count_for_scene(crate::scene::CONTAINER_RESTARTS);
+        }
         self.starts_at = ctx.elapsed();
         self.set_timer(self.config.startup_time, ContainerTimer::Listen, ctx);
         self.start_probes(ctx);

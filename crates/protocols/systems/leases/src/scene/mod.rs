@@ -20,9 +20,9 @@ use crate::worker::Worker;
 use crate::{Config, Guard};
 
 /// The name of the total of requests that were rejected for an old token.
-pub(crate) const FENCED_REQUESTS: &str = "fenced_requests";
+pub(crate) const FENCED_REQUESTS: &str = "fenced";
 /// The name of the total of writes that were accepted with an old token.
-pub(crate) const STALE_WRITES: &str = "stale_writes";
+pub(crate) const STALE_WRITES: &str = "stale";
 
 /// The nodes and the engine's state.
 struct Cluster<'a> {

@@ -18,6 +18,9 @@ use netsplit_sim::text;
 use crate::Topology;
 use crate::site::Site;
 
+/// The name of the total of writes that lost a conflict.
+pub(crate) const DROPPED_WRITES: &str = "dropped";
+
 pub(crate) fn scene(
     servers: &[(usize, &Site)],
     clients: &[(usize, &Client)],
@@ -47,7 +50,7 @@ pub(crate) fn scene(
     } else {
         versions::add(&mut scene, &sites, context);
     }
-    scene.counters = counters(&sites);
+    scene.counters = counters(&sites, context);
     scene
 }
 
@@ -114,13 +117,13 @@ fn state(site: &Site, sites: &[&Site]) -> Note {
     }
 }
 
-fn counters(sites: &[&Site]) -> Vec<Counter> {
+fn counters(sites: &[&Site], context: &SceneContext<'_>) -> Vec<Counter> {
     let agreeing_with = |site: &&Site| sites.iter().filter(|other| agree(site, other)).count() as u64;
     let agreeing = sites.iter().map(agreeing_with).max().unwrap_or(0);
     let writes = (0..sites.len()).map(|origin| accepted(origin, sites)).sum();
     vec![
         Counter::count(text!("scene-multi-leader-accepted"), writes),
         Counter::part(text!("scene-multi-leader-agreeing"), agreeing, sites.len() as u64),
-        Counter::problem(text!("scene-writes-lost"), sites.iter().map(|site| site.dropped).sum(), Tone::Bad),
+        Counter::problem(text!("scene-writes-lost"), context.total(DROPPED_WRITES), Tone::Bad),
     ]
 }

@@ -17,7 +17,7 @@ use crate::server::{Attempt, Server};
 use netsplit_parts::paxos::{Ballot, ballot_name};
 
 /// The name of the total of ballots that a higher one has preempted.
-pub(crate) const REJECTED_BALLOTS: &str = "rejected_ballots";
+pub(crate) const REJECTED_BALLOTS: &str = "preempted";
 
 /// The outlines of more proposers than this could not be told apart.
 const MAX_OUTLINES: usize = 2;

@@ -16,7 +16,7 @@ use crate::estimate::Estimate;
 use crate::protocol::Machine;
 
 /// The name of the total of messages that seem to arrive before they were sent.
-pub(crate) const IMPOSSIBLE_ORDERS: &str = "impossible_orders";
+pub(crate) const IMPOSSIBLE_ORDERS: &str = "impossible";
 
 /// A clock that is less wrong than this counts as being in sync.
 const SYNC_TOLERANCE: Nanos = 5 * MILLISECOND;

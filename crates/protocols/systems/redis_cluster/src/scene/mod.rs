@@ -21,6 +21,9 @@ use netsplit_sim::view::Mark;
 use crate::slots::SLOTS;
 use crate::{Server, Slots, Span, view};
 
+/// The name of the total of MOVED and ASK replies.
+pub(crate) const REDIRECTS: &str = "redirects";
+
 /// The state of the cluster at one instant.
 struct Cluster<'a> {
     /// The servers that have joined, ordered by shard.
@@ -170,7 +173,7 @@ fn counters(cluster: &Cluster<'_>, any_server: &Server) -> Vec<Counter> {
     } else if stranded > 0 {
         Counter::count(text!("scene-redis-unreplicated"), stranded).tone(tone(Tone::Warning))
     } else {
-        Counter::new(text!("scene-redis-redirects"), count(sum(&|server| server.redirected)))
+        Counter::new(text!("scene-redis-redirects"), count(cluster.context.total(REDIRECTS)))
     };
     let mut slots = Counter::part(text!("scene-redis-slots-served"), served.into(), SLOTS.into());
     if served == 0 {

@@ -20,6 +20,12 @@ use super::message::Role;
 use ensemble::Ensemble;
 use netsplit_parts::client::Client;
 
+/// The name of the total of lock acquisitions.
+pub(crate) const ACQUISITIONS: &str = "acquisitions";
+
+/// The name of the total of watch events that clients have received.
+pub(crate) const WAKEUPS: &str = "watch_events";
+
 /// The color of the lock and of its holder.
 const LOCK_HUE: u32 = 4;
 /// With more contenders than this, their sessions get no lines.
@@ -96,8 +102,7 @@ fn ensemble_counters(ensemble: &Ensemble<'_>) -> Vec<Counter> {
 fn lock_counters(ensemble: &Ensemble<'_>) -> Vec<Counter> {
     let contenders = || ensemble.contenders.iter().map(|(_, contender)| contender);
     let holders = contenders().filter(|contender| contender.holds).count() as u64;
-    let acquisitions: u64 = contenders().map(|contender| contender.held).sum();
-    let wakeups: u64 = contenders().map(|contender| contender.events).sum();
+    let [acquisitions, wakeups] = [ACQUISITIONS, WAKEUPS].map(|name| ensemble.context.total(name));
     let wakeup_tone = if wakeups > acquisitions * 2 { Tone::Warning } else { Tone::Normal };
     vec![
         Counter::count(text!("scene-zk-holders"), holders).tone(if holders > 1 {
