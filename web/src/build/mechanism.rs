@@ -198,7 +198,8 @@ fn outcomes(calls: &[&Span]) -> Option<Gauge> {
 /// A payment provider's charges, or else the data that has gone wrong at a part.
 fn harm(run: &Run<'_>, status: &Status, part: usize) -> Option<Gauge> {
     if run.design().effect_of(part) == Some(Effect::Charge) {
-        let (twice, unshipped) = (run.duplicate_charges(), run.findings(Finding::Unshipped).count() as u64);
+        let (twice, unshipped) =
+            (run.duplicate_charges_at(part), run.findings_at(Finding::Unshipped, part) as u64);
         let totals = &status.parts[part].totals;
         let others = totals.effects.saturating_sub(twice + unshipped + totals.undone);
         let shares = vec![

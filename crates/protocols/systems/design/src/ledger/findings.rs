@@ -4,6 +4,7 @@
 use std::collections::VecDeque;
 
 use netsplit_sim::chunked::Chunked;
+use netsplit_sim::small::Map;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 use netsplit_sim::watch::Violation;
@@ -108,8 +109,8 @@ struct LatestWrite {
 pub(crate) struct Findings {
     ships: bool,
     accounts: Sparse<Account>,
-    /// The charges of orders that were already paid.
-    pub duplicate_charges: u64,
+    /// The charges of orders that were already paid, by the part that made them.
+    pub duplicate_charges: Map<usize, u64>,
     /// The paid orders whose deadline has not passed yet, by deadline.
     deadlines: VecDeque<Case>,
     /// Indexed by [`store_key`].
@@ -144,7 +145,8 @@ impl Findings {
         match (config.effect, span.ending) {
             (Effect::Charge, Ending::Effect) => {
                 account.charges = account.charges.saturating_add(1);
-                self.duplicate_charges += u64::from(account.charges > 1);
+                *self.duplicate_charges.get_or_insert_with(span.part.into(), || 0) +=
+                    u64::from(account.charges > 1);
                 if account.charges > 1 && !std::mem::replace(&mut account.was_charged_twice, true) {
                     self.cases[Finding::ChargedTwice as usize].push(case);
                 }

@@ -159,7 +159,13 @@ impl<'a> Run<'a> {
     /// Returns the number of charges for orders that were already paid. An order that is charged three times adds two.
     #[must_use]
     pub fn duplicate_charges(&self) -> u64 {
-        self.ledger().findings.duplicate_charges
+        self.ledger().findings.duplicate_charges.iter().map(|(_, count)| count).sum()
+    }
+
+    /// Returns how many of the [duplicate charges](Self::duplicate_charges) one payment provider made.
+    #[must_use]
+    pub fn duplicate_charges_at(&self, part: usize) -> u64 {
+        self.ledger().findings.duplicate_charges.get(&part).copied().unwrap_or(0)
     }
 
     /// Returns how many cases of a finding have come to light at one part, such as one of a job's consumers.

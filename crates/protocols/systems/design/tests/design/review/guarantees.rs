@@ -40,7 +40,9 @@ fn a_failure_that_charges_customers_twice_has_not_held() {
 
     // Nearly all of those orders were charged three times.
     let replay = documents::run(&scenario::to_value(&review.scenario(slow.run.as_ref().unwrap())));
-    assert!((2 * orders - 10..=2 * orders).contains(&replay.design().unwrap().duplicate_charges()));
+    let run = replay.design().unwrap();
+    assert!((2 * orders - 10..=2 * orders).contains(&run.duplicate_charges()));
+    assert_eq!([1, 2].map(|part| run.duplicate_charges_at(part)), [0, run.duplicate_charges()]);
 }
 
 #[test]
