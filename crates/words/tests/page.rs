@@ -73,7 +73,7 @@ fn every_message_that_the_page_uses_exists() {
 fn every_message_of_the_page_is_used() {
     let code = page_source();
     let has_literal_starting_with = |text: &str| code.contains(&format!("\"{text}"));
-    for file in ["page.ftl", "site.ftl", "view.ftl", "workbench.ftl"] {
+    for file in ["compare.ftl", "page.ftl", "panels.ftl", "site.ftl", "view.ftl", "workbench.ftl"] {
         let path = root().join("static/locales").join(ENGLISH).join(file);
         let text = fs::read_to_string(path).expect("messages of the page");
         let ids = text.lines().filter(|line| line.starts_with(|c: char| c.is_ascii_lowercase()));

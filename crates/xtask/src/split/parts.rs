@@ -19,26 +19,26 @@ pub const SYSTEMS_FOLDER: &str = "crates/protocols/systems";
 const FEATURES: &[(&str, &[&str], &[&str])] = &[
     // Plays a run anywhere but on the home page.
     ("viewer", &[], &["view", "status", "outcomes"]),
-    ("compare", &["viewer"], &[]),
+    ("compare", &["viewer"], &["compare"]),
     // It has no code, but loads the style sheet that includes the later screens.
     ("styles", &[], &[]),
     // Byzantine servers.
     ("twins", &["viewer"], &["twins"]),
     // Changes or inspects a run: menus, dialogs, drawers and lessons.
-    ("workbench", &["compare", "styles"], &["files", "lesson", "results"]),
+    ("workbench", &["compare", "styles"], &["files", "lesson", "panels", "results"]),
     // The records of all systems. A design reads them all, but needs only the messages of its own parts.
     ("declarations", &[], &[]),
     (CATALOG, &["declarations"], &[]),
     // It has no code. Its text is the whole language bundle, with the gallery.
     ("library", &[], &[]),
     // The lookup, the course, the gallery, the glossary and the lower half of the home page.
-    ("pages", &["workbench", "twins", "library", CATALOG], &["lookup", "plan"]),
+    ("pages", &["workbench", "twins", "library", CATALOG], &["lookup", "plan", "topics"]),
     // The data for the manual, which only the build asks for.
     ("reference", &["pages"], &[]),
     // A term's tooltip.
     ("glossary", &[], &[]),
     // Witnesses, CAP analyses and sweeps.
-    ("sheets", &["workbench", CATALOG], &["sweep"]),
+    ("sheets", &["workbench", CATALOG], &["cap", "sweep"]),
     // "Try to break it" and "Show why".
     ("finder", &["workbench", "twins", CATALOG], &["counterexample", "explain", "interleavings", "search"]),
     // A story's questions, and SCORM packages.

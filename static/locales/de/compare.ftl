@@ -1,0 +1,31 @@
+## Comparing two runs
+
+compare-of = { $what } für Lauf { $run }
+compare-end-key = Vergleich beenden (M)
+compare-exit = Beenden
+compare-differs = Zu vergleichende Einstellung
+compare-unfit-algorithm = Diesem Algorithmus fehlt ein Knoten, eine Operation oder eine Einstellung dieses Laufs.
+compare-no-algorithm = Kein anderer Algorithmus hat die Knoten, Operationen und Einstellungen, die dieser Lauf verwendet. Vergleiche stattdessen eine Einstellung.
+compare-parameter = Parameter
+compare-branch = Zweig
+compare-on = an
+compare-off = aus
+compare-waiting = { $node }: { $count } in der Warteschlange
+compare-catching = Der andere Lauf wird simuliert
+compare-run-b = Lauf B: { $what }
+compare-reached = Ganzer Lauf bis { $time }
+compare-current = Werte bei { $time }
+compare-period = Zahlen der folgenden Diagramme: letzte Sekunde
+compare-numbers = Ergebnisse beider Läufe
+compare-against = B vs. A
+grade-never = verletzt (nicht garantiert)
+grade-assumption = Annahme nicht erfüllt
+compare-no-promise = entfällt
+compare-no-violation = nicht verletzt
+compare-curve = Anteil beantworteter Anfragen nach Latenz
+compare-no-curve = Latenz: noch keine Daten
+compare-within = 99 % beantwortet in { $time }
+compare-ever = { $share } insgesamt beantwortet
+compare-no-values = keine Daten
+compare-curves = Latenz: { $a } in A, { $b } in B
+compare-part = Erster Unterschied

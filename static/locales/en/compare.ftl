@@ -1,0 +1,31 @@
+## Comparing two runs
+
+compare-of = { $what } for run { $run }
+compare-end-key = Stop comparing (M)
+compare-exit = Exit
+compare-differs = Setting to compare
+compare-unfit-algorithm = That algorithm lacks a node, an operation or a setting that this run uses.
+compare-no-algorithm = No other algorithm has the nodes, operations and settings that this run uses. Compare a setting instead.
+compare-parameter = Parameter
+compare-branch = Branch
+compare-on = on
+compare-off = off
+compare-waiting = { $node }: { $count } queued
+compare-catching = Simulating the other run
+compare-run-b = Run B: { $what }
+compare-reached = Whole run up to { $time }
+compare-current = Values at { $time }
+compare-period = Figures on the charts below cover the last second.
+compare-numbers = Results of both runs
+compare-against = B vs. A
+grade-never = violated (not guaranteed)
+grade-assumption = assumption not met
+compare-no-promise = not applicable
+compare-no-violation = no violation
+compare-curve = Share of requests answered, by latency
+compare-no-curve = Latency: no data yet
+compare-within = 99% answered within { $time }
+compare-ever = { $share } answered in total
+compare-no-values = no data
+compare-curves = Latency: { $a } in A, { $b } in B
+compare-part = Where the runs diverge

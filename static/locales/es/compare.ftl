@@ -1,0 +1,31 @@
+## Comparing two runs
+
+compare-of = { $what } de la ejecución { $run }
+compare-end-key = Dejar de comparar (M)
+compare-exit = Salir
+compare-differs = Ajuste que se compara
+compare-unfit-algorithm = A ese algoritmo le falta un nodo, una operación o un ajuste que usa esta ejecución.
+compare-no-algorithm = Ningún otro algoritmo tiene los nodos, las operaciones y los ajustes que usa esta ejecución. Compara un ajuste en su lugar.
+compare-parameter = Parámetro
+compare-branch = Rama
+compare-on = sí
+compare-off = no
+compare-waiting = { $node }: { $count } en cola
+compare-catching = Simulando la otra ejecución
+compare-run-b = Ejecución B: { $what }
+compare-reached = En total, hasta { $time }
+compare-current = Valores a los { $time }
+compare-period = Cifras de las gráficas siguientes: último segundo
+compare-numbers = Resultados de ambas ejecuciones
+compare-against = B frente a A
+grade-never = se violó (no garantizado)
+grade-assumption = supuesto no cumplido
+compare-no-promise = no aplica
+compare-no-violation = sin violación
+compare-curve = Peticiones respondidas según la latencia
+compare-no-curve = Latencia: aún no hay datos
+compare-within = 99 % respondidas en { $time }
+compare-ever = { $share } respondidas en total
+compare-no-values = sin datos
+compare-curves = Latencia: { $a } en A, { $b } en B
+compare-part = Primera diferencia
