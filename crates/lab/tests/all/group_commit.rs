@@ -6,7 +6,8 @@ use serde_json::json;
 
 #[test]
 fn concurrent_writes_share_a_sync() {
-    for algorithm in ["single_leader", "multi_leader", "zookeeper", "etcd", "mongodb"] {
+    for algorithm in ["single_leader", "multi_leader", "zookeeper", "etcd", "mongodb", "dynamodb", "spanner"]
+    {
         // The disks manage 100 syncs a second.
         let experiment = run(&json!({
             "version": 1,

@@ -179,10 +179,10 @@ impl Replica {
     }
 
     /// Makes this one of several replicas on the same node. Each `group` has its own range of sync tickets,
-    /// so the host can pass every completed sync to all of them.
+    /// so the host can pass every completed sync to all of them. The replicas share their syncs (group commit).
     #[must_use]
     pub fn in_group(self, group: u32) -> Self {
-        Self { durable: Durable::in_group(group), ..self }
+        Self { durable: Durable::in_group(group).with_group_commit(), ..self }
     }
 
     /// Returns the last slot of the gap-free prefix that this replica knows to be decided.

@@ -94,7 +94,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
 /// Amazon DynamoDB.
 pub static DYNAMODB: Algorithm = Algorithm {
     id: "dynamodb",
-    semantics: 4,
+    semantics: 5,
     pattern: EVENTUAL_CONSISTENCY,
     also: &[REPLICATION, SHARDING],
     nodes: netsplit_parts::ranges::DYNAMODB_NODES,

@@ -93,7 +93,7 @@ impl Replica {
             stale_filter: StaleFilter::default(),
             reads: Vec::new(),
             read_at: 0,
-            durable: Durable::in_group(config.groups + group),
+            durable: Durable::in_group(config.groups + group).with_group_commit(),
             no_votes_until: 0,
             may_hold_old_votes: false,
             vote_free_since: None,
