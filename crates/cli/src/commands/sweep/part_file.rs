@@ -22,15 +22,18 @@ use crate::{Failure, input};
 const FORMAT_VERSION: u32 = 1;
 /// The version of the rules that turn a run into metrics and verdicts. Raise it when they give another result for the
 /// same trace, and list the affected metrics in [`REDEFINED_METRICS`].
-pub(crate) const ANALYSIS_VERSION: u32 = 6;
-/// The metrics and groups of metrics whose definition has changed, each with the analysis version that changed it.
-const REDEFINED_METRICS: [(&str, u32); 6] = [
-    ("latency_ms", 1),
-    ("latency_from_intended_ms", 1),
-    ("longest_write_outage_ms", 1),
-    ("operations.unanswered", 1),
-    ("lost_writes", 1),
-    ("dropped", 1),
+pub(crate) const ANALYSIS_VERSION: u32 = 7;
+/// The metrics and groups of metrics that each analysis version has redefined, separated by spaces.
+const REDEFINED_METRICS: [(u32, &str); 2] = [
+    (
+        1,
+        "latency_ms latency_from_intended_ms longest_write_outage_ms operations.unanswered lost_writes dropped",
+    ),
+    (
+        7,
+        "acknowledged asked committed container_restarts discarded dropped fenced impossible late_records \
+         preempted redirects revision shadowed stale throttled watch_events",
+    ),
 ];
 const PROGRAM_VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -78,7 +81,8 @@ pub(crate) fn is_redefined(metric: &str, older: u32, newer: u32) -> bool {
     newer > ANALYSIS_VERSION
         || REDEFINED_METRICS
             .iter()
-            .any(|(name, version)| [metric, group].contains(name) && (older + 1..=newer).contains(version))
+            .filter(|(version, _)| (older + 1..=newer).contains(version))
+            .any(|(_, names)| names.split(' ').any(|name| name == metric || name == group))
 }
 
 /// Writes a part file atomically.
