@@ -153,15 +153,16 @@ impl Watch {
         }
         let brokers = nodes.iter().filter_map(|node| node.server()?.broker());
         let newest = brokers.map(|broker| &broker.queues[MAIN as usize]).max_by_key(|queue| queue.applied)?;
-        let is_reachable = |consumer: &Consumer| {
+        // After a timeout, a redelivery can arrive before the previous holder learns that it was canceled.
+        let is_active = |consumer: &Consumer| {
             let queue_entry = consumer.session.and_then(|session| newest.fifo.consumers.get(&session));
-            queue_entry.is_some_and(|queue_entry| queue_entry.away.is_none())
+            queue_entry.is_some_and(|queue_entry| queue_entry.away.is_none() && !queue_entry.canceled)
         };
         let other = nodes.iter().enumerate().position(|(index, node)| {
             let other =
                 node.server().and_then(Member::consumer).filter(|_| index != node_id.index() && up[index]);
             other.is_some_and(|other| {
-                other.holds_message(delivered.place) && is_reachable(other) && is_reachable(receiver)
+                other.holds_message(delivered.place) && is_active(other) && is_active(receiver)
             })
         })?;
         let text = Text::new("breach-rabbitmq-two").with("node", node_id).with("other", NodeId(other as u32));

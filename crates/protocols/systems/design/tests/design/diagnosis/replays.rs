@@ -1,6 +1,7 @@
 //! Tests the settings that the diagnosis gives as reasons, by replaying each run with only that setting changed.
 
-use netsplit_testkit::sample;
+use netsplit_testkit::documents::run;
+use netsplit_testkit::{results, sample};
 use serde_json::{Value, json};
 
 use super::limits::{with_balancer, with_job};
@@ -144,4 +145,15 @@ fn changing_the_blamed_setting_of_a_job_helps() {
             json!("50s"),
         ),
     ]);
+}
+
+#[test]
+fn a_redelivery_after_an_ack_timeout_does_not_count_as_two_consumers() {
+    let consumer = json!({"work": "1500ms", "workers": 100});
+    let systems = with_queue(40, "rabbitmq", json!({"ack_timeout": "1s"}), consumer);
+    let experiment = run(&design("5s", systems, json!([])));
+    assert!(
+        results::verdict(&experiment, "orders.delivered_once").found.is_some_and(|it| it.contains("again"))
+    );
+    results::assert_no_broken_promise(&experiment);
 }
