@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::view::{Detail, NodeView};
 
@@ -48,6 +49,10 @@ pub struct Reader {
     pub got: u64,
     /// How many of those results were duplicates for the same input record.
     pub again: u64,
+    /// The most results that an earlier incarnation read.
+    results_before_crash: DisplayOnly<u64>,
+    /// The most duplicates that an earlier incarnation read.
+    duplicates_before_crash: DisplayOnly<u64>,
     /// The batches read in the latest event, with their partitions.
     pub latest: Vec<(u32, Batch)>,
     /// If it is present, it handles all of the node's events.
@@ -68,6 +73,8 @@ impl Reader {
             last_request_id: 0,
             got: 0,
             again: 0,
+            results_before_crash: DisplayOnly(0),
+            duplicates_before_crash: DisplayOnly(0),
             latest: Vec::new(),
             connector: None,
             plan,
@@ -77,6 +84,16 @@ impl Reader {
     pub(super) fn with_connector(plan: Arc<Plan>, direction: Direction) -> Self {
         let (connector, isolation) = (Connector::new(Arc::clone(&plan), direction), plan.config.isolation);
         Self { connector: Some(Box::new(connector)), ..Self::new(plan, isolation) }
+    }
+
+    /// The number of results read in any incarnation. A restarted reader starts over, so a sum would count them twice.
+    pub(super) fn total_results(&self) -> u64 {
+        self.got.max(self.results_before_crash.0)
+    }
+
+    /// The number of duplicates among [`Self::total_results`].
+    pub(super) fn total_duplicates(&self) -> u64 {
+        self.again.max(self.duplicates_before_crash.0)
     }
 
     /// The partitions of the results.
@@ -168,6 +185,11 @@ impl Reader {
 impl Role<Member> for Reader {
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Member>) -> bool {
         self.connector.as_mut().is_some_and(|connector| connector.act(action, ctx))
+    }
+
+    fn keep_display_state(&mut self, crashed: &Self) {
+        self.results_before_crash.0 = crashed.total_results();
+        self.duplicates_before_crash.0 = crashed.total_duplicates();
     }
 
     fn start(&mut self, disk: &super::Disk, ctx: &mut Ctx<'_, Member>) {

@@ -402,8 +402,8 @@ impl<'a> ClusterState<'a> {
             return;
         }
         for reader in self.nodes.iter().filter_map(|(_, member)| member.reader()) {
-            measured.results += reader.got as f64;
-            measured.results_again += reader.again as f64;
+            measured.results += reader.total_results() as f64;
+            measured.results_again += reader.total_duplicates() as f64;
         }
         let logs = self.plan.offset_keys().filter_map(|source| self.log(self.plan.result_partition(source)));
         measured.undecided = logs.map(|log| (log.high - log.last_stable_offset()) as f64).sum();

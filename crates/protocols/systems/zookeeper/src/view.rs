@@ -253,7 +253,7 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
     let measured = Measured {
         leaders: f64::from(leaders),
         epoch: highest_epoch as f64,
-        committed: counter(committed) as f64,
+        committed: counter(committed.max(commit_before_crashes(members))) as f64,
         sessions: sessions as f64,
         expired: expired as f64,
         holders: f64::from(holders),
@@ -261,6 +261,14 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
     };
     view.values = measured.values();
     view
+}
+
+/// Returns the highest zxid that a server had committed when it crashed, unless every log has lost it.
+fn commit_before_crashes(members: &[(usize, &Member)]) -> u64 {
+    let servers = || members.iter().filter_map(|(_, member)| member.server());
+    let last_logged = servers().map(Server::last_zxid).max().unwrap_or(0);
+    let commits = servers().map(|server| server.recent.0.commit_before_crash);
+    commits.filter(|zxid| *zxid <= last_logged).max().unwrap_or(0)
 }
 
 /// Reconstructs the order of all writes from the most up-to-date log in a running majority, which contains

@@ -56,12 +56,12 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     let readers = || snapshot.cluster.nodes.iter().filter_map(|(_, member)| member.reader());
     let tone = if blocked.is_some() { Tone::Warning } else { Tone::Normal };
     scene.counters = vec![
-        Counter::count(text!("scene-kafka-results-total"), readers().map(|reader| reader.got).sum()),
+        Counter::count(text!("scene-kafka-results-total"), readers().map(Reader::total_results).sum()),
         Counter::count(text!("scene-kafka-held-back"), logs(snapshot).map(|(_, log)| held_back(log)).sum())
             .tone(tone),
         Counter::problem(
             text!("scene-kafka-duplicates"),
-            readers().map(|reader| reader.again).sum(),
+            readers().map(Reader::total_duplicates).sum(),
             Tone::Bad,
         ),
     ];

@@ -403,3 +403,13 @@ fn a_run_saved_before_heartbeats_were_settings_keeps_its_hash() {
     document["semantics"] = json!({"engine": 7, "algorithm": 7});
     assert!(!documents::validate(&document).system.params.contains_key("broker_heartbeat"));
 }
+
+#[test]
+fn results_stay_counted_when_their_reader_crashes() {
+    let crash = json!([{"at": "8s", "kind": "crash", "node": "r1"}]);
+    let mut experiment = documents::open(&variation("kafka-txn-one-broker", &json!({}), crash));
+    documents::advance(&mut experiment, 7 * SECOND);
+    let before = results::counter(&experiment, "results");
+    documents::advance(&mut experiment, 9 * SECOND);
+    assert!(before > 0 && results::counter(&experiment, "results") >= before);
+}

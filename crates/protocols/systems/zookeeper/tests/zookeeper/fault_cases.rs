@@ -15,3 +15,16 @@ fn a_zookeeper_server_exits_on_a_full_disk_and_is_restarted() {
     }
     assert!(results::successes(&experiment, 6..9) > 0, "the other servers carry on");
 }
+
+#[test]
+fn transactions_stay_committed_when_every_server_crashes() {
+    let mut experiment = documents::open(&json!({
+        "duration": "6s", "system": {"algorithm": "zookeeper", "nodes": 3},
+        "workload": {"clients": 2, "think": "200ms"},
+        "faults": [{"at": "4s", "kind": "crash", "nodes": ["n1", "n2", "n3"]}],
+    }));
+    documents::advance(&mut experiment, 3 * SECOND);
+    let before = results::counter(&experiment, "committed");
+    documents::advance(&mut experiment, 5 * SECOND);
+    assert!(before > 0 && results::counter(&experiment, "committed") >= before);
+}
