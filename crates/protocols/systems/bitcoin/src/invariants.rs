@@ -1,5 +1,7 @@
 //! Bitcoin's guarantees, and the checks that decide them after every event.
 
+use std::collections::VecDeque;
+
 use netsplit_parts::record::Invariant;
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
@@ -49,6 +51,8 @@ struct Previous {
 pub(crate) struct Invariants {
     previous: Vec<Option<Previous>>,
     reported: Set<&'static str>,
+    /// The violations of the latest event that have not been returned yet.
+    pending: VecDeque<Violation>,
 }
 
 fn check_work(node: &FullNode, old_tip: &Block) -> Option<Text> {
@@ -123,9 +127,18 @@ impl Watch<FullNode> for Invariants {
             (SPENT_ONCE, new_find.and_then(|block| check_spends(node, block))),
             (PAYMENT_FINAL, node.is_shop().then(|| check_payment(node)).flatten()),
         ];
-        let mut violations = results.into_iter().filter_map(|(invariant, text)| Some((invariant, text?)));
-        let (invariant, text) = violations.find(|(invariant, _)| self.reported.add(invariant))?;
-        Some(Violation { invariant, nodes: vec![id], text })
+        let violations = results.into_iter().filter_map(|(invariant, text)| Some((invariant, text?)));
+        let unreported = violations.filter(|(invariant, _)| self.reported.add(invariant));
+        self.pending.extend(unreported.map(|(invariant, text)| Violation {
+            invariant,
+            nodes: vec![id],
+            text,
+        }));
+        self.pending.pop_front()
+    }
+
+    fn next_violation(&mut self) -> Option<Violation> {
+        self.pending.pop_front()
     }
 
     fn heap(&self) -> usize {

@@ -1,5 +1,7 @@
 //! Flink's guarantees, and the checks that decide them. Each check looks only at the node that has handled an event.
 
+use std::collections::VecDeque;
+
 use netsplit_parts::connector::Topics;
 use netsplit_parts::record::Invariant;
 use netsplit_sim::NodeId;
@@ -119,6 +121,8 @@ pub(crate) struct Invariants {
     /// The checkpoint that this attempt started from, and the failure that ended the attempt before it.
     restart: (Option<u64>, Option<Cause>),
     reported: Set<&'static str>,
+    /// The violations of the latest event that have not been returned yet.
+    pending: VecDeque<Violation>,
 }
 
 impl Invariants {
@@ -173,9 +177,14 @@ impl Invariants {
         node: NodeId,
         results: impl IntoIterator<Item = (&'static str, Option<Text>)>,
     ) -> Option<Violation> {
-        let mut violated = results.into_iter().filter_map(|(invariant, text)| Some((invariant, text?)));
-        let (invariant, text) = violated.find(|(invariant, _)| self.reported.add(invariant))?;
-        Some(Violation { invariant, nodes: vec![node], text })
+        let violated = results.into_iter().filter_map(|(invariant, text)| Some((invariant, text?)));
+        let unreported = violated.filter(|(invariant, _)| self.reported.add(invariant));
+        self.pending.extend(unreported.map(|(invariant, text)| Violation {
+            invariant,
+            nodes: vec![node],
+            text,
+        }));
+        self.pending.pop_front()
     }
 }
 
@@ -202,5 +211,9 @@ impl Watch<Process> for Invariants {
             Process::Store(store) => self.report(node, self.check_output(&store.ledger)),
             Process::Log(_) => None,
         }
+    }
+
+    fn next_violation(&mut self) -> Option<Violation> {
+        self.pending.pop_front()
     }
 }

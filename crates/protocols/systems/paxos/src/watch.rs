@@ -1,5 +1,7 @@
 //! Invariants, checked with a global view of all servers.
 
+use std::collections::VecDeque;
+
 use netsplit_sim::history::Operation;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::{Map, Set};
@@ -35,6 +37,8 @@ pub struct Watch {
     pub compared: u64,
     /// The violations already reported, by server and invariant.
     reported: Set<(u32, &'static str)>,
+    /// The violations of the latest event that have not been returned yet.
+    pending: VecDeque<Violation>,
 }
 
 impl Watch {
@@ -108,15 +112,20 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
             let (ballot, value) = acceptor.accepted?;
             Some((*decree, ballot, value, server.voted.get(decree) == Some(&ballot)))
         });
-        // Run all checks, because each updates its own state, and report the first new violation.
-        [
+        let unreported = [
             self.check_promises(node_id, server),
             self.chosen.observe(server.peers.len() + 1, node_id, votes),
             self.check_decisions(node_id, server),
         ]
         .into_iter()
         .flatten()
-        .find(|violation| self.reported.add((node_id.0, violation.invariant)))
+        .filter(|violation| self.reported.add((node_id.0, violation.invariant)));
+        self.pending.extend(unreported);
+        self.pending.pop_front()
+    }
+
+    fn next_violation(&mut self) -> Option<Violation> {
+        self.pending.pop_front()
     }
 
     fn heap(&self) -> usize {
