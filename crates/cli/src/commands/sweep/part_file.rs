@@ -32,7 +32,7 @@ const REDEFINED_METRICS: [(u32, &str); 2] = [
     (
         7,
         "acknowledged asked committed container_restarts discarded dropped fenced impossible late_records \
-         preempted redirects revision shadowed stale throttled watch_events",
+         preempted redirects results results_again revision shadowed stale throttled watch_events",
     ),
 ];
 const PROGRAM_VERSION: &str = env!("CARGO_PKG_VERSION");
