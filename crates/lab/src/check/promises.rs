@@ -187,9 +187,14 @@ pub(super) fn check_system(experiment: &Experiment, request: CheckRequest<'_>) -
         let ties = experiment.instance().algorithm().invariants.iter();
         for tie in ties.filter(|tie| tie.whole && tie.id == invariant.id) {
             let promise = results.iter_mut().find(|it| it.id == tie.promise);
-            if let Some(kept) = promise.filter(|it| !it.grade.is_violation()) {
-                (kept.grade, kept.number, kept.first) = (invariant.grade, invariant.number, invariant.first);
-                kept.sentence.clone_from(&invariant.sentence);
+            // Nor can a later, excused violation in the history excuse that of the invariant.
+            let is_milder = |grade: Grade| {
+                !grade.is_violation() || (grade, invariant.grade) == (Grade::AssumptionBroken, Grade::Broken)
+            };
+            if let Some(result) = promise.filter(|it| is_milder(it.grade)) {
+                (result.grade, result.first) = (invariant.grade, invariant.first);
+                result.number = result.number.max(invariant.number);
+                result.sentence.clone_from(&invariant.sentence);
             }
         }
         // An invariant can have the id of a promise or a model. They share one result, which is the worse of the two.

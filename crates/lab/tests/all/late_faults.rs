@@ -41,7 +41,12 @@ fn durability(experiment: &Experiment) -> Option<CheckResult> {
 
 /// Asserts that the report, the stage's counter and the latest announcement of a loss agree with the verdict.
 fn assert_one_number(experiment: &Experiment, context: &str) {
-    let Some(lost) = durability(experiment).map(|result| result.number) else { return };
+    let Some(result) = durability(experiment) else { return };
+    // A verdict that quotes one of the system's invariants states no number of writes.
+    if violations(experiment).iter().any(|other| other.id != result.id && other.sentence == result.sentence) {
+        return;
+    }
+    let lost = result.number;
     let report = experiment.report();
     if let Some(metric) = report.metrics.own.get("lost_writes") {
         assert_eq!(*metric as u64, lost, "{context}: the report");
