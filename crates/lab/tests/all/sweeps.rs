@@ -2,8 +2,9 @@
 
 use netsplit_lab::batch::sweep;
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::check::promises::{DEFAULT_STEP_BUDGET, check_one};
 use netsplit_lab::scenario::{Duration, Fault, Scenario, Target, read};
-use netsplit_lab::{Experiment, capabilities_of};
+use netsplit_lab::{Experiment, Grade, capabilities_of};
 use netsplit_testkit::{sample, systems};
 
 /// Returns the sorted `(promise, verdict)` pairs of a fully recorded run, including violated invariants.
@@ -18,7 +19,16 @@ fn full_verdicts(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
         let has_held = (is_end_to_end || !experiment.instance().has_clients())
             && !verdict.promised
             && verdict.number == 0;
-        verdicts.push((verdict.promise, if has_held { "kept".to_owned() } else { verdict.verdict }));
+        // Nor does it hide a suspected violation behind "not guaranteed".
+        let is_suspected = verdict.number > 0
+            && check_one(&experiment, &verdict.promise, DEFAULT_STEP_BUDGET)
+                .is_some_and(|it| it.grade == Grade::Undecided);
+        let grade = match (has_held, is_suspected) {
+            (true, _) => "kept".to_owned(),
+            (_, true) => "undecided".to_owned(),
+            _ => verdict.verdict,
+        };
+        verdicts.push((verdict.promise, grade));
     }
     verdicts.sort();
     verdicts
