@@ -148,6 +148,7 @@ review-failures-guarantees = In { $count } der simulierten Fälle wird eine Gara
         [one] ({ $example })
        *[other] (Beispiel: { $example })
     }.
+review-failures-warnings = In { $count } der simulierten Fälle gibt es eine Warnung ({ $example }).
 review-failures-failback = In { $count } der simulierten Fälle endet der Lauf zu früh, um die Rückkehr des Traffics in seine Region zu prüfen.
 review-failures-recovered = **{ $count } von { $all } einzelnen Ausfällen** { $count ->
     [one] verletzt
@@ -176,6 +177,10 @@ review-spike = Kurze Spitze
 review-peak = Lastspitze
     .description = Die Spitze der Nutzer bringt bis zu { $seconds } s lang { $load } Anfragen pro Sekunde.
 review-allowed = { $finding }, was die Einstellungen dieser Komponente zulassen
+review-with-warnings = { $result }; { $count } { $count ->
+        [one] Warnung
+       *[other] Warnungen
+    }
 review-held = Erfüllt
     .guarantees = { $count } { $count ->
         [one] Garantie
@@ -262,7 +267,7 @@ review-change-optional = on_failure auf „continue“ für Aufrufe an { $part }
 review-change-timeout = ein Timeout von { $value } ms für Aufrufe an { $part }
 review-change-retry = eine Wiederholung für Aufrufe an { $part }
 review-change-no-retries = keine Wiederholungen
-review-violated-guarantee = Verletzte Garantie
+review-violated-guarantee = Verletzung oder Warnung
 review-found-charged-once = { $count } { $count ->
         [one] Bestellung wird
        *[other] Bestellungen werden

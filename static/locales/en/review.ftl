@@ -152,6 +152,7 @@ review-failures-guarantees = In { $count } of the simulated cases, a guarantee i
         [one] ({ $example })
        *[other] (for example, { $example })
     }.
+review-failures-warnings = In { $count } of the simulated cases, there is a warning ({ $example }).
 review-failures-failback = In { $count } of the simulated cases, the run ends too soon to test the traffic’s return to its region.
 review-failures-recovered = **{ $count } of { $all } single failures** { $count ->
     [one] violates
@@ -180,6 +181,10 @@ review-spike = Short spike
 review-peak = Traffic peak
     .description = The users’ own peak brings { $load } requests a second for up to { $seconds } s.
 review-allowed = { $finding }, which this part’s settings allow
+review-with-warnings = { $result }; { $count } { $count ->
+        [one] warning
+       *[other] warnings
+    }
 review-held = Held
     .guarantees = { $count } { $count ->
         [one] guarantee
@@ -266,7 +271,7 @@ review-change-optional = on_failure set to “continue” for calls to { $part }
 review-change-timeout = a timeout of { $value } ms for calls to { $part }
 review-change-retry = one retry for calls to { $part }
 review-change-no-retries = no retries
-review-violated-guarantee = Violated guarantee
+review-violated-guarantee = Violation or warning
 review-found-charged-once = { $count } { $count ->
         [one] order is
        *[other] orders are

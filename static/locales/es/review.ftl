@@ -148,6 +148,7 @@ review-failures-guarantees = En { $count } de los casos simulados se incumple un
         [one] ({ $example })
        *[other] (por ejemplo, { $example })
     }.
+review-failures-warnings = En { $count } de los casos simulados hay un aviso ({ $example }).
 review-failures-failback = En { $count } de los casos simulados, la ejecución termina demasiado pronto para probar la vuelta del tráfico a su región.
 review-failures-recovered = **{ $count } de { $all } fallos individuales** { $count ->
     [one] incumple
@@ -176,6 +177,10 @@ review-spike = Pico breve
 review-peak = Pico de tráfico
     .description = El pico de los usuarios trae { $load } peticiones por segundo durante un máximo de { $seconds } s.
 review-allowed = { $finding }, algo que la configuración de este componente permite
+review-with-warnings = { $result }; { $count } { $count ->
+        [one] aviso
+       *[other] avisos
+    }
 review-held = Cumplidos
     .guarantees = { $count } { $count ->
         [one] garantía incumplida
@@ -262,7 +267,7 @@ review-change-optional = on_failure con el valor «continue» en las llamadas a 
 review-change-timeout = un timeout de { $value } ms en las llamadas a { $part }
 review-change-retry = un reintento en las llamadas a { $part }
 review-change-no-retries = ningún reintento
-review-violated-guarantee = Garantía incumplida
+review-violated-guarantee = Incumplimiento o aviso
 review-found-charged-once = { $count } { $count ->
         [one] pedido se cobra
        *[other] pedidos se cobran

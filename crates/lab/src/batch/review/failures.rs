@@ -193,8 +193,13 @@ impl Table<'_, '_> {
             Outcome::NotRecovered => "review-still-violated",
             _ => "review-inconclusive",
         };
-        let id = if violated_guarantees.is_empty() { id.to_owned() } else { format!("{id}.guarantees") };
-        let text = translate(&id, &[("seconds", seconds), ("count", violated_guarantees.len().to_string())]);
+        let warnings = violated_guarantees.iter().filter(|it| it.is_allowed).count();
+        let violations = violated_guarantees.len() - warnings;
+        let id = if violations == 0 { id.to_owned() } else { format!("{id}.guarantees") };
+        let mut text = translate(&id, &[("seconds", seconds), ("count", violations.to_string())]);
+        if warnings > 0 {
+            text = translate("review-with-warnings", &[("result", text), ("count", warnings.to_string())]);
+        }
         let (why, reason_run) = (worst.explain(), worst.reason.as_ref().map(|&(_, run)| run.clone()));
         let (needs_operator, run) = (worst.remedy().is_some(), Some(worst.result.run.clone()));
         self.worst_runs.push(worst);
@@ -283,9 +288,13 @@ impl Table<'_, '_> {
         let unsafe_cells = cells.clone().filter(|cell| !cell.violated_guarantees.is_empty());
         let examples = unsafe_cells.clone().flat_map(|cell| &cell.violated_guarantees);
         if let Some(example) = examples.max_by_key(|it| (!it.id.contains('.'), !it.is_allowed, it.count)) {
-            let args =
-                [("count", unsafe_cells.clone().count().to_string()), ("example", example.text.clone())];
-            text.append("review-failures-guarantees", &args);
+            let similar = cells
+                .clone()
+                .filter(|cell| cell.violated_guarantees.iter().any(|it| it.is_allowed == example.is_allowed));
+            let args = [("count", similar.count().to_string()), ("example", example.text.clone())];
+            let id =
+                if example.is_allowed { "review-failures-warnings" } else { "review-failures-guarantees" };
+            text.append(id, &args);
         }
         self.mention_remedies(&mut text);
         let lingering = || self.worst_runs.iter().filter(|run| run.aftereffect().is_some());

@@ -81,4 +81,5 @@ fn a_redelivery_that_harms_no_user_is_only_a_warning() {
     let killed = &report.failures.parts[1].cells[0];
     assert_eq!((killed.outcome, killed.tone()), (Outcome::Held, Tone::Warning), "{killed:?}");
     assert!(killed.violated_guarantees[0].text.ends_with("settings allow"), "{killed:?}");
+    assert!(killed.text.starts_with("Held; ") && killed.text.contains("warning"), "{killed:?}");
 }
