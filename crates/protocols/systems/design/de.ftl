@@ -336,13 +336,13 @@ design-consumer-uneven = { $part } ist der Engpass: { $node } schafft seinen Ant
 design-catching-up = { $part } holt den Rückstau aus { $queue } auf. Er ist auf { $count } gesunken.
     .past = { $part } arbeitete noch den Rückstau in { $queue } ab.
 design-slow = { $part } ist die Ursache: { $node } braucht { $time } für Arbeit, die { $usual } dauern sollte.
-    .past = { $part } war die Ursache: { $node } brauchte in der Spitze { $time } für Arbeit, die { $usual } dauern sollte.
+    .past = { $part } war die Ursache: { $node } brauchte in der Spitze im Mittel { $time } für Arbeit, die { $usual } dauern sollte.
 design-slow-part =
     { $percentile ->
         [lower] { $part } ist die Ursache und braucht { $time } für Arbeit, die { $usual } dauern sollte. Im p99 fehlt unfertige und aufgegebene Arbeit.
        *[consistent] { $part } ist die Ursache und braucht { $time } für Arbeit, die { $usual } dauern sollte.
     }
-    .past = { $part } war die Ursache und brauchte in der Spitze { $time } für Arbeit, die { $usual } dauern sollte.
+    .past = { $part } war die Ursache und brauchte in der Spitze im Mittel { $time } für Arbeit, die { $usual } dauern sollte.
 design-down = { $part } ist die Ursache: { $count } von { $nodes } { $unit ->
             [instances] Instanzen
            *[other] Knoten

@@ -340,13 +340,13 @@ design-consumer-uneven = { $part } is the bottleneck: { $node } cannot keep up w
 design-catching-up = { $part } is catching up with { $queue }. Its backlog is down to { $count }.
     .past = { $part } was still working off its backlog in { $queue }.
 design-slow = { $part } is the root cause: { $node } takes { $time } for work that should take { $usual }.
-    .past = { $part } was the root cause: at the peak, { $node } took { $time } for work that should take { $usual }.
+    .past = { $part } was the root cause: at the peak, { $node } took { $time } on average for work that should take { $usual }.
 design-slow-part =
     { $percentile ->
         [lower] { $part } is the root cause: it takes { $time } for work that should take { $usual }. Its p99 leaves out unfinished and abandoned work.
        *[consistent] { $part } is the root cause: it takes { $time } for work that should take { $usual }.
     }
-    .past = { $part } was the root cause: at the peak, it took { $time } for work that should take { $usual }.
+    .past = { $part } was the root cause: at the peak, it took { $time } on average for work that should take { $usual }.
 design-down = { $part } is the root cause: { $count } of its { $nodes } { $unit ->
             [instances] instances
            *[other] nodes

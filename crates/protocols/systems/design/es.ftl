@@ -333,13 +333,13 @@ design-consumer-uneven = { $part } es el cuello de botella: { $node } no da abas
 design-catching-up = { $part } se está poniendo al día con { $queue }. Los mensajes pendientes han bajado a { $count }.
     .past = { $part } seguía procesando los mensajes pendientes de { $queue }.
 design-slow = { $part } es la causa: { $node } tarda { $time } en un trabajo que debería llevar { $usual }.
-    .past = { $part } fue la causa: en el peor momento, { $node } tardaba { $time } en un trabajo que debería llevar { $usual }.
+    .past = { $part } fue la causa: en el peor momento, { $node } tardaba de media { $time } en un trabajo que debería llevar { $usual }.
 design-slow-part =
     { $percentile ->
         [lower] { $part } es la causa: tarda { $time } en un trabajo que debería llevar { $usual }. Su p99 no incluye el trabajo inacabado o abandonado.
        *[consistent] { $part } es la causa: tarda { $time } en un trabajo que debería llevar { $usual }.
     }
-    .past = { $part } fue la causa: en el peor momento, tardaba { $time } en un trabajo que debería llevar { $usual }.
+    .past = { $part } fue la causa: en el peor momento, tardaba de media { $time } en un trabajo que debería llevar { $usual }.
 design-down = { $part } es la causa: { $count } de sus { $nodes } { $unit ->
             [instances] instancias
            *[other] nodos

@@ -48,7 +48,7 @@ fn simultaneous_problems_are_separate_incidents_with_their_own_failures() {
         assert!(incident.failed_requests.abs_diff(failed_calls) <= 2, "{incident:?}: {failed_calls}");
     }
     let slow = report.incidents.iter().find(|incident| incident.cause == "slow").expect("pay is slow");
-    assert!(slow.summary.contains("it took 1.2 s for work that should take 30 ms"), "{slow:?}");
+    assert!(slow.summary.contains("it took 1.2 s on average for work that should take 30 ms"), "{slow:?}");
     let summary = &report.summary;
     assert!(
         summary.matches("root cause").count() == 1 && summary.contains("A separate incident"),
