@@ -148,7 +148,7 @@ review-failures-guarantees = In { $count } der simulierten Fälle wird eine Gara
         [one] ({ $example })
        *[other] (Beispiel: { $example })
     }.
-review-failures-warnings = In { $count } der simulierten Fälle gibt es eine Warnung ({ $example }).
+review-failures-warnings = In { $count } der simulierten Fälle gibt es eine Warnung (Beispiel: { $example }).
 review-failures-failback = In { $count } der simulierten Fälle endet der Lauf zu früh, um die Rückkehr des Traffics in seine Region zu prüfen.
 review-failures-recovered = **{ $count } von { $all } einzelnen Ausfällen** { $count ->
     [one] verletzt

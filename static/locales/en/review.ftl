@@ -152,7 +152,7 @@ review-failures-guarantees = In { $count } of the simulated cases, a guarantee i
         [one] ({ $example })
        *[other] (for example, { $example })
     }.
-review-failures-warnings = In { $count } of the simulated cases, there is a warning ({ $example }).
+review-failures-warnings = In { $count } of the simulated cases, there is a warning (for example, { $example }).
 review-failures-failback = In { $count } of the simulated cases, the run ends too soon to test the traffic’s return to its region.
 review-failures-recovered = **{ $count } of { $all } single failures** { $count ->
     [one] violates

@@ -148,7 +148,7 @@ review-failures-guarantees = En { $count } de los casos simulados se incumple un
         [one] ({ $example })
        *[other] (por ejemplo, { $example })
     }.
-review-failures-warnings = En { $count } de los casos simulados hay un aviso ({ $example }).
+review-failures-warnings = En { $count } de los casos simulados hay un aviso (por ejemplo, { $example }).
 review-failures-failback = En { $count } de los casos simulados, la ejecución termina demasiado pronto para probar la vuelta del tráfico a su región.
 review-failures-recovered = **{ $count } de { $all } fallos individuales** { $count ->
     [one] incumple
