@@ -4,8 +4,10 @@
 //! version: copy [`v1`] to `v2` with the new value, and add a migration step that writes the old value into
 //! every version 1 document that omits it.
 
+mod kafka;
+
+use crate::VERSION;
 use crate::validate::{Problem, ProblemMessage};
-use crate::{Duration, VERSION};
 use serde_json::Value;
 
 /// Upgrades a document to the current version. A document without `version` has version 1.
@@ -14,7 +16,7 @@ use serde_json::Value;
 /// The version is invalid, or newer than [`VERSION`].
 pub fn migrate(mut document: Value) -> Result<Value, Problem> {
     if document["semantics"]["engine"].as_u64().is_some_and(|engine| engine < 7) {
-        add_kafka_heartbeats(&mut document, false);
+        kafka::add_heartbeats(&mut document, false);
     }
     let accepted = if VERSION == 1 { "1".to_owned() } else { format!("a whole number from 1 to {VERSION}") };
     let Some(version) = document.get("version") else {
@@ -36,31 +38,6 @@ pub fn migrate(mut document: Value) -> Result<Value, Problem> {
             Err(Problem { newer: true, ..Problem::new("newer", "version", message, accepted) })
         }
         _ => Err(Problem::new("wrong_version", "version", "problem-version", accepted)),
-    }
-}
-
-/// Writes out the heartbeat intervals that releases before engine 7 derived from Kafka's session timeouts. An object
-/// that names no system, such as a comparison, has that of its parent.
-fn add_kafka_heartbeats(value: &mut Value, is_parent_kafka: bool) {
-    let names = [&value["algorithm"], &value["system"], &value["system"]["algorithm"]];
-    let is_kafka = names.into_iter().find_map(Value::as_str).map_or(is_parent_kafka, |name| name == "kafka");
-    // The consumer protocol always had a fixed interval.
-    let is_classic = value["params"]["sharing"] != "consumer";
-    for (applies, timeout, interval, alias, (times, per)) in [
-        (is_kafka, "session", "broker_heartbeat", "broker.heartbeat.interval.ms", (2, 9)),
-        (is_kafka && is_classic, "member_session", "member_heartbeat", "heartbeat.interval.ms", (1, 15)),
-    ] {
-        let params = &value["params"];
-        let is_missing = applies && params[interval].is_null() && params[alias].is_null();
-        if is_missing && let Some(Ok(Duration(timeout))) = params[timeout].as_str().map(str::parse) {
-            let derived = Duration(timeout.saturating_mul(times) / per).max(Duration::from_millis(10));
-            value["params"][interval] = derived.to_string().into();
-        }
-    }
-    match value {
-        Value::Array(items) => items.iter_mut().for_each(|item| add_kafka_heartbeats(item, is_kafka)),
-        Value::Object(fields) => fields.values_mut().for_each(|field| add_kafka_heartbeats(field, is_kafka)),
-        _ => {}
     }
 }
 

@@ -28,6 +28,7 @@ const DEDICATED_MODULES: &[&str] = &[
     "code",
     "exercise",
     "maelstrom",
+    "kafka",
     "kubernetes",
     "manifest",
     "monitoring",
