@@ -110,7 +110,7 @@ pub struct Guarantee {
     pub finding: String,
     /// A further sentence, such as the assumptions if one of them was not met.
     pub remark: String,
-    /// What broke an assumption, as a variant of `summary-excused`. It is empty if that is unclear.
+    /// The cause of an unmet assumption, as a variant of `summary-excused`. It is empty if that is unclear.
     pub cause: &'static str,
     /// The message that explains the violation.
     pub why: Option<Msg>,
