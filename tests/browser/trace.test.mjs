@@ -39,7 +39,7 @@ test('a dot in the timeline opens its trace, from which any other request can be
   const { page, errors } = await site.open(ORDERS, STILL);
   await expandTimeline(page);
   await page.mouse.click(...await flaggedDot(page));
-  await headline(page, /customers were charged twice/);
+  await headline(page, /orders were charged twice/);
   await page.locator('.build-waterfall').getByText('Checkout gives up here').first().waitFor();
   await page.locator('.build-waterfall').getByText('Charged again').waitFor();
   await shot(page, 'build-trace');
@@ -115,7 +115,7 @@ slowTest('a phone traces a request from the tool row, or by tapping its dot', as
   await page.keyboard.press('Escape');
   await expandTimeline(page);
   await page.touchscreen.tap(...await flaggedDot(page));
-  await headline(page, /customers were charged twice/);
+  await headline(page, /orders were charged twice/);
   assert.ok(await page.locator('.build-trace').evaluate((trace) => trace.scrollWidth <= trace.clientWidth));
   await shot(page, 'build-trace-phone');
   errors.none();

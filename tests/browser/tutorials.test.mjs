@@ -196,7 +196,7 @@ slowTest('tutorial: check a service in CI', async () => {
     await page.getByRole('textbox', { name, exact: true }).fill(value);
     await page.keyboard.press('Enter');
   }
-  await statusSays(page, 'customers were charged twice');
+  await statusSays(page, 'orders were charged twice');
   const step = [page.locator('.flow .open')];
   await picture(page, 'service-step', step, 4);
   await picture(page, 'service-double-charges', await map.locator('[data-part]').all(), 28);

@@ -204,6 +204,12 @@ test('the status line names a violation, its grade and the faults, and its menu 
   errors.none();
 });
 
+slowTest('faults that start together share a label on the timeline', async () => {
+  const { page, errors } = await site.open('?scenario=etcd-no-quorum&autoplay=0');
+  await page.getByRole('slider', { name: 'Timeline' }).getByText('Crash n1 and 2 more').waitFor();
+  errors.none();
+});
+
 slowTest('an unmet assumption names its cause, and a failing backend is an active fault', async () => {
   for (const [id, ...texts] of [
     ['etcd-no-quorum', 'Assumption not met: nodes crashed'],

@@ -179,9 +179,9 @@ build-no-checks = Keine Ziele festgelegt
 build-exactly-once-check = Jeder Record wird genau einmal gezählt
 build-part-guarantees = Diese Prüfungen gelten Ende zu Ende. Wähle einen Baustein, um seine eigenen Garantien zu sehen.
 build-found-charged-twice = { $count } { $count ->
-        [one] Kunde wurde
-       *[other] Kunden wurden
-    } mehrfach belastet
+        [one] Bestellung wurde
+       *[other] Bestellungen wurden
+    } mehrfach abgebucht
 build-found-lost = { $count ->
     [one] { $count } bestätigte Anfrage ging verloren
    *[other] { $count } bestätigte Anfragen gingen verloren

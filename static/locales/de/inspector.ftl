@@ -91,6 +91,7 @@ build-saturates = Die Komponente wäre ausgelastet, wenn die Nutzer etwa { $rate
 build-saturates-later = Die Aufwärmphase dauert bis { $time }. Erst danach wird die Kapazität geschätzt.
 build-saturates-cached = Bei gleicher Cache-Trefferquote wäre die Komponente ab etwa { $rate } Nutzeranfragen pro Sekunde ausgelastet.
 build-figure-goodput = Goodput
+build-figure-overall-p99 = p99 gesamt
 build-figure-errors = Fehler
 build-figures-span = { $span ->
     [run] Im ganzen Lauf

@@ -12,10 +12,6 @@ log-failed = Fehlschläge
 ## Numbers and settings
 
 count-nodes = { $count } Knoten
-count-faults = { $count ->
-    [one] 1 Störung
-   *[other] { $count } Störungen
-}
 speed-real = Echtzeit
 speed-slower = 1/{ $count } Echtzeit
 speed-times = { $speed } Echtzeit
@@ -174,7 +170,7 @@ link-invalid-why = Der Link ist intakt, aber das Szenario darin enthält Fehler.
 link-too-long = Dieser Link ist zu lang
 link-too-long-why = Das Szenario in diesem Link überschreitet die zulässige Größe.
 link-more = und { $count } weitere
-holds-scenario = Szenario
+holds-scenario = System
 holds-seed = { $algorithm }, Seed { $seed }
 holds-moment = Position
 holds-event = { $time }, Ereignis { $event }

@@ -182,8 +182,8 @@ build-no-checks = No objectives are set
 build-exactly-once-check = Each record is counted exactly once
 build-part-guarantees = These checks are end to end. Select a part to see its own guarantees.
 build-found-charged-twice = { $count } { $count ->
-        [one] customer was
-       *[other] customers were
+        [one] order was
+       *[other] orders were
     } charged twice or more
 build-found-lost = { $count ->
     [one] { $count } acknowledged request was lost

@@ -91,6 +91,7 @@ build-saturates = It would saturate if users sent about { $rate } requests a sec
 build-saturates-later = The run is warming up until { $time }, so there is no capacity estimate yet.
 build-saturates-cached = With the same cache hit rate, it would saturate if users sent about { $rate } requests a second.
 build-figure-goodput = Goodput
+build-figure-overall-p99 = Overall p99
 build-figure-errors = Errors
 build-figures-span = { $span ->
     [run] Over the whole run

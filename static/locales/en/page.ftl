@@ -15,10 +15,6 @@ count-nodes = { $count ->
     [one] 1 node
    *[other] { $count } nodes
 }
-count-faults = { $count ->
-    [one] 1 fault
-   *[other] { $count } faults
-}
 speed-real = real time
 speed-slower = 1/{ $count } of real time
 speed-times = { $speed } real time
@@ -169,7 +165,7 @@ link-invalid-why = The link is intact, but the scenario in it has errors.
 link-too-long = This link is too long
 link-too-long-why = The scenario in this link exceeds the size limit.
 link-more = and { $count } more
-holds-scenario = Scenario
+holds-scenario = System
 holds-seed = { $algorithm }, seed { $seed }
 holds-moment = Position
 holds-event = { $time }, event { $event }

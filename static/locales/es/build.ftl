@@ -182,9 +182,9 @@ build-no-checks = No hay objetivos definidos
 build-exactly-once-check = Cada registro se cuenta exactamente una vez
 build-part-guarantees = Estas comprobaciones son de extremo a extremo. Selecciona un componente para ver sus propias garantías.
 build-found-charged-twice = { $count } { $count ->
-        [one] cliente ha
-       *[other] clientes han
-    } pagado más de una vez
+        [one] pedido se ha
+       *[other] pedidos se han
+    } cobrado más de una vez
 build-found-lost = { $count ->
     [one] Se ha perdido { $count } petición confirmada
    *[other] Se han perdido { $count } peticiones confirmadas

@@ -91,6 +91,7 @@ build-saturates = Se saturaría si los usuarios enviaran unas { $rate } peticion
 build-saturates-later = El calentamiento dura hasta { $time }, así que aún no se estima la capacidad.
 build-saturates-cached = Con la misma tasa de aciertos de caché, se saturaría con unas { $rate } peticiones de usuarios por segundo.
 build-figure-goodput = Goodput
+build-figure-overall-p99 = p99 total
 build-figure-errors = Errores
 build-figures-span = { $span ->
     [run] En toda la ejecución

@@ -15,10 +15,6 @@ count-nodes = { $count ->
     [one] 1 nodo
    *[other] { $count } nodos
 }
-count-faults = { $count ->
-    [one] 1 fallo
-   *[other] { $count } fallos
-}
 speed-real = tiempo real
 speed-slower = 1/{ $count } de lo real
 speed-times = { $speed } tiempo real
@@ -177,7 +173,7 @@ link-invalid-why = El enlace está intacto, pero el escenario que contiene tiene
 link-too-long = Este enlace es demasiado largo
 link-too-long-why = El escenario de este enlace supera el tamaño máximo.
 link-more = y { $count } más
-holds-scenario = Escenario
+holds-scenario = Sistema
 holds-seed = { $algorithm }, semilla { $seed }
 holds-moment = Posición
 holds-event = { $time }, evento { $event }

@@ -31,6 +31,9 @@ pub(super) fn figures(experiment: &Experiment) -> El {
             raw_message("build-figure-goodput"),
             Some(format!("{}/s", format::count(goodput.round() as u64))),
         ))
-        .child(figure("p99", p99))
+        .child(figure(
+            if experiment.finished() { raw_message("build-figure-overall-p99") } else { "p99" },
+            p99,
+        ))
         .child(figure(raw_message("build-figure-errors"), errors.map(|[_, errors]| errors)))
 }

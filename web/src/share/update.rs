@@ -51,7 +51,7 @@ pub fn open_share_dialog(cx: &mut Context, tab: ShareTab) {
     let cursor_args = [("time", format::time(session.now())), ("event", session.event_count().to_string())];
     let mut contents = vec![
         ("holds-scenario", translate("holds-seed", &scenario_args)),
-        ("label-faults", translate_count("count-faults", fault_count)),
+        ("label-faults", fault_count.to_string()),
         ("holds-moment", translate("holds-event", &cursor_args)),
         ("holds-hash", session.trace_hash()),
     ];

@@ -3,6 +3,7 @@
 //! A *band* is an interval during which a node had a role, such as leader.
 
 use netsplit_lab::catalog::defaults::hues_are_shards;
+use netsplit_lab::i18n::text::translate_count;
 use yew::prelude::*;
 
 use super::axis::{Axis, Extent, LaneArea, fault_extent};
@@ -82,9 +83,14 @@ fn labels(run: &Run, axis: &Axis) -> El {
     let (mut free_from, free_until) = (0.0, axis.width - estimate_text_width(&end) - 8.0);
     let mut labels = fragment().child(label(axis.width, end).attr("text-anchor", "end"));
     for fault in &run.panels.faults {
-        let (x, width) = (axis.x(fault.from), estimate_text_width(&fault.label));
+        // Faults that start together share one label.
+        let text = match run.panels.faults.iter().filter(|other| other.from == fault.from).count() {
+            1 => fault.label.clone(),
+            count => format!("{} {}", fault.label, translate_count("link-more", count as u64 - 1)),
+        };
+        let (x, width) = (axis.x(fault.from), estimate_text_width(&text));
         if x >= free_from && x + width <= free_until {
-            labels = labels.child(label(x, fault.label.clone()));
+            labels = labels.child(label(x, text));
             free_from = x + width + 8.0;
         }
     }
