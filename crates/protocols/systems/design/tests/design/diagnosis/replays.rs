@@ -49,6 +49,12 @@ fn changing_the_blamed_setting_of_a_service_helps() {
             "queue_limit",
             json!(100),
         ),
+        (
+            with_service(json!({"workers": 3, "max_queue_wait": "5ms"})),
+            "shed the calls",
+            "max_queue_wait",
+            json!("1s"),
+        ),
     ]);
 }
 
@@ -145,6 +151,50 @@ fn changing_the_blamed_setting_of_a_job_helps() {
             json!("50s"),
         ),
     ]);
+}
+
+/// These reasons need a longer run, or a change outside the blamed part. Each case has the JSON pointer of its setting.
+#[test]
+fn changing_the_setting_behind_a_reason_helps() {
+    let deadline = json!([
+        {"name": "users", "system": "users", "params": {"rate": 50}, "calls": "shop"},
+        {"name": "shop", "system": "service", "steps": [{"do": "call", "to": "stock", "timeout": "20ms", "propagate_deadline": true}]},
+        {"name": "stock", "system": "service", "steps": [{"do": "read", "to": "db", "query_time": "30ms"}]},
+        {"name": "db", "system": "postgresql", "params": {"cores": 16}},
+    ]);
+    let cache = json!([
+        {"name": "users", "system": "users", "params": {"rate": 100, "write_share": 0, "keys": 20, "skew": 0}, "calls": "shop"},
+        {"name": "shop", "system": "service", "steps": [
+            {"do": "look_aside", "to": "cache"}, {"do": "read", "to": "db", "when": "miss", "query_time": "15ms"}]},
+        {"name": "cache", "system": "cache", "params": {"capacity": 2}},
+        {"name": "db", "system": "postgresql", "params": {"cores": 1}},
+    ]);
+    let pods = json!([
+        {"name": "users", "system": "users", "params": {"rate": 60}, "calls": "k8s"},
+        {"name": "k8s", "system": "kubernetes", "calls": "shop",
+            "params": {"replicas": 2, "probe_period": "1s", "startup_time": "500ms", "pre_stop": "0s"}},
+        {"name": "shop", "system": "service"},
+    ]);
+    let lasting = |duration, systems| design(duration, systems, json!([]));
+    let mut rollout = lasting("9s", pods);
+    rollout["actions"] = json!([{"at": "2s", "kind": "set_image", "node": "k8s", "image": "web:v2"}]);
+    let topic = json!({"poll_interval": "300ms", "sharing": "eager"});
+    let queue = with_queue(40, "kafka", topic, json!({"work": "500ms", "workers": 40}));
+    let job = with_job(&json!({"transaction_timeout": "500ms", "checkpoint_interval": "3s"}));
+
+    for (mut document, reason, pointer, value) in sample([
+        (lasting("9s", deadline), "deadline of 20 ms", "/1/steps/0/timeout", json!("1s")),
+        (rollout, "pods that exited", "/1/params/pre_stop", json!("3s")),
+        (lasting("14s", queue), "poll_interval of 300 ms", "/2/params/poll_interval", json!("5m")),
+        (lasting("14s", job), "timeout of 500 ms expired", "/3/params/transaction_timeout", json!("1m")),
+        (lasting("9s", cache), "capacity of 2", "/2/params/capacity", json!(100)),
+    ]) {
+        let original = report(&document);
+        assert!(original.summary.contains(reason), "{reason}: {}", original.summary);
+        *document["systems"].pointer_mut(pointer).expect("the setting exists") = value;
+        let replay = report(&document);
+        assert!(replay.incidents.is_empty(), "{reason}: {}", replay.summary);
+    }
 }
 
 #[test]
