@@ -231,3 +231,18 @@ fn the_workflows_pin_the_workspace_rust_version() {
         assert!(!workflow.contains(" stable"), "{name}");
     }
 }
+
+#[test]
+fn no_system_has_unit_tests_that_never_run() {
+    for system in file_names("crates/protocols/systems") {
+        let folder = format!("crates/protocols/systems/{system}");
+        if read(&format!("{folder}/Cargo.toml")).lines().any(|line| line == "test = false") {
+            for path in rust_files(&format!("{folder}/src")) {
+                assert!(
+                    !read(&path).contains("#[test]"),
+                    "{path} has a test, but its Cargo.toml has `test = false`"
+                );
+            }
+        }
+    }
+}
