@@ -241,6 +241,7 @@ design-healthy = Es gibt keinen Engpass. Am stärksten ausgelastet ist { $part }
     .past = Es gab keinen Engpass. Am stärksten ausgelastet war { $part } mit bis zu { $load } %.
 design-low-load = Es gibt keinen Engpass. Die Last liegt überall unter { $load } %.
     .past = Es gab keinen Engpass. Die Last blieb überall unter { $load } %.
+design-nothing-lasting = Es gab keinen anhaltenden Engpass.
 design-brief-peak = Es gab keinen anhaltenden Engpass, obwohl { $part } { $load } % Last erreichte.
 design-busy-disk = Es gibt keinen Engpass. Die Festplatte von { $part } ist zu { $load } % ausgelastet, aber die Schreibzugriffe stauen sich nicht.
     .past = Es gab keinen Engpass. Die Festplatte von { $part } war bis zu { $load } % ausgelastet, hielt aber mit den Schreibzugriffen Schritt.

@@ -242,6 +242,7 @@ design-healthy = There is no bottleneck. The busiest part is { $part }, at { $lo
     .past = There was no bottleneck. The busiest part was { $part }, at up to { $load }% load.
 design-low-load = There is no bottleneck. Every part is below { $load }% load.
     .past = There was no bottleneck. Every part stayed below { $load }% load.
+design-nothing-lasting = There was no lasting bottleneck.
 design-brief-peak = There was no lasting bottleneck, although { $part } reached { $load }% load.
 design-busy-disk = There is no bottleneck. The disk of { $part } is busy { $load }% of the time, but writes are not piling up.
     .past = There was no bottleneck. The disk of { $part } was busy up to { $load }% of the time, but it kept up with the writes.

@@ -241,6 +241,7 @@ design-healthy = No hay cuello de botella. El componente más ocupado es { $part
     .past = No hubo cuello de botella. El componente más ocupado fue { $part }, con hasta un { $load } % de carga.
 design-low-load = No hay cuello de botella. Ningún componente llega al { $load } % de carga.
     .past = No hubo cuello de botella. Ningún componente llegó al { $load } % de carga.
+design-nothing-lasting = No hubo ningún cuello de botella duradero.
 design-brief-peak = No hubo ningún cuello de botella duradero, aunque { $part } llegó al { $load } % de carga.
 design-busy-disk = No hay cuello de botella. El disco de { $part } está ocupado el { $load } % del tiempo, pero las escrituras no se acumulan.
     .past = No hubo cuello de botella. El disco de { $part } estuvo ocupado hasta el { $load } % del tiempo, pero siguió el ritmo de las escrituras.

@@ -197,6 +197,10 @@ impl Run<'_> {
         let health = self.explain_overdue().unwrap_or_else(|| {
             match parts.clone().filter_map(peak).max_by_key(|peak| peak.1) {
                 _ if is_idle => Text::new("design-idle"),
+                // A problem that has only just begun is not an incident yet.
+                Some((_, load)) if load < percent(SATURATED) && self.bottleneck().part.is_some() => {
+                    Text::new("design-nothing-lasting")
+                }
                 Some((_, load)) if load < LOW_LOAD => Text::new("design-low-load").with("load", LOW_LOAD),
                 Some((part, load)) => {
                     let id = match last_second.parts[part].busiest {

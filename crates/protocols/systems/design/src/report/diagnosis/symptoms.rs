@@ -206,10 +206,8 @@ impl Evidence<'_> {
     /// Rates how well this window shows a finding, so that an incident can take its figures from the best one.
     pub(super) fn severity(&self, finding: &Finding) -> f64 {
         match finding.cause {
-            // The mean is most reliable if many tasks have finished, but lowest when the slowdown is ending.
-            Cause::Slow(node, slowdown) => {
-                self.activity.closed_work[node as usize][1] as f64 * slowdown.mean as f64
-            }
+            // Its sentence calls this mean the peak. A delay's mean is unreliable in a second with few calls.
+            Cause::Slow(_, slowdown) => slowdown.mean as f64,
             // The queue can be longest after the calls that filled it have stopped coming.
             Cause::Saturated(_) if !self.parts[finding.part].is_behind => self.arrival_rate(finding.part),
             Cause::DoomedOrders(orders) => orders.count.into(),

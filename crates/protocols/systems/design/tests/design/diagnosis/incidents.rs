@@ -1,10 +1,11 @@
 //! The causes, times and figures of incidents, also when several things go wrong.
 
+use netsplit_lab::scenario;
 use netsplit_sim::time::SECOND;
-use netsplit_testkit::documents;
+use netsplit_testkit::{documents, stories};
 use serde_json::{Value, json};
 
-use super::{assert_blames, part, report, with_database, with_queue};
+use super::{assert_blames, part, report, reports_by_second, with_database, with_queue};
 use crate::design::design;
 
 /// Users who read from a database and pay through an API.
@@ -31,6 +32,21 @@ fn a_slow_part_says_why_its_p99_is_lower_than_its_mean() {
         let sentence = format!("{:?}", experiment.design().expect("a design").bottleneck());
         assert!(sentence.contains("design-slow-part"), "{sentence}");
         assert_eq!(sentence.contains("lower"), is_explained, "{sentence}");
+    }
+}
+
+#[test]
+fn the_whole_run_does_not_contradict_its_last_second() {
+    let story = scenario::to_value(&stories::story("orders-double-charge"));
+    let reports = reports_by_second(&story);
+    for (second, current, whole) in [
+        (5, "Payments is the root cause", "no lasting bottleneck"),
+        (6, "it takes 1.1 s", "at the peak, it took 1.1 s"),
+        (9, "it takes 1.4 s", "at the peak, it took 1.4 s"),
+    ] {
+        let report = &reports[second - 1];
+        assert!(report.current_summary.contains(current), "{}", report.current_summary);
+        assert!(report.summary.contains(whole), "{}", report.summary);
     }
 }
 
