@@ -26,13 +26,14 @@ explain-cause-anyway = Dafür ist keine Störung nötig: Auch in einer Wiederhol
     [request] scheitert zu dieser Zeit eine Anfrage dieses Clients.
    *[violation] tritt eine solche Verletzung auf.
  }
-explain-cause-no-faults = Keine Störung ist beteiligt, denn bis dahin wurde keine ausgelöst.
+explain-cause-no-faults = Das geschieht im System, so wie es konfiguriert ist. Vorher wurde keine Störung ausgelöst.
 explain-cause-unknown = Die Wiederholungen konnten keine Ursache bestimmen.
 explain-cause-recording = Die Ursache wurde nicht geprüft, weil sich eine Aufzeichnung nicht ohne ihre Störungen wiederholen lässt.
 explain-fix = Mit { $settings } tritt die Verletzung in einer Wiederholung nicht auf.
 explain-fix-this-run = Mit { $settings } tritt die Verletzung in einer Wiederholung nicht auf. In anderen Läufen kann sie weiterhin vorkommen.
 explain-fix-bug = Dieser Lauf enthält den eingebauten Fehler „{ $bug }“. In einer Wiederholung ohne ihn tritt die Verletzung nicht auf.
 explain-fix-price = Das kostet Verfügbarkeit: Die Zahl der gescheiterten Anfragen steigt von { $before } auf { $after }.
+explain-fix-gives-up = Dafür entfällt eine andere Garantie: „{ $guarantee }“
 explain-fix-none = Die Wiederholungen haben einige andere Werte für { $settings } ausprobiert, aber keiner davon verhindert das zuverlässig, ohne das System lahmzulegen.
 explain-fix-fewer = Mit { $settings } sinkt die Zahl der gescheiterten Anfragen in einer Wiederholung von { $before } auf { $after }.
 explain-setting-on = eingeschalteter Option „{ $setting }“
@@ -129,7 +130,7 @@ explain-span-error = Der Aufruf von { $part } an { $target } endet mit einem Feh
 explain-span-hit = { $part } erhält von { $target } einen Wert aus dem Cache.
 explain-span-stored = { $target } bestätigt die Daten von { $part }.
 explain-span-retries = Der Aufruf wird wiederholt.
-explain-nothing = Es gibt nichts zu erklären: Dieser Lauf verletzt keine Garantie, und keine Anfrage scheitert. Andere Folgen der Störungen stehen im Bericht.
+explain-nothing = Es gibt keine Verletzung und keine gescheiterte Anfrage zu erklären. Andere Probleme, etwa ein wachsender Rückstand, stehen im Bericht.
 explain-holds = Es gibt nichts zu erklären: In diesem Lauf wurde keine Verletzung von „{ $name }“ gefunden.
 explain-undecided = „{ $name }“ ließ sich in diesem Lauf nicht entscheiden. { $reason }
 explain-no-failure = Bisher ist keine solche Anfrage gescheitert.

@@ -28,7 +28,7 @@ explain-cause-anyway = No fault is needed for this: { $harm ->
     [request] one of the client's requests also fails at this point
    *[violation] the same kind of violation also occurs
  } in a replay without faults.
-explain-cause-no-faults = No fault is involved: none was injected before this happened.
+explain-cause-no-faults = This happens in the system as it is configured. No fault was injected before it.
 explain-cause-unknown = The replays could not single out a cause.
 explain-cause-recording = The cause was not checked, because a recording cannot be replayed without its faults.
 
@@ -38,6 +38,7 @@ explain-fix = With { $settings }, the violation does not occur in a replay.
 explain-fix-this-run = With { $settings }, the violation does not occur in a replay, although other runs may still have it.
 explain-fix-bug = This run has the planted bug “{ $bug }”. In a replay without the bug, the violation does not occur.
 explain-fix-price = The price is availability: the number of failed requests rises from { $before } to { $after }.
+explain-fix-gives-up = That gives up another guarantee: “{ $guarantee }”
 explain-fix-none = The replays tried some other values for { $settings }, but none of those reliably prevents this while keeping the system working.
 explain-fix-fewer = With { $settings }, the number of failed requests falls from { $before } to { $after } in a replay.
 explain-setting-on = “{ $setting }” turned on
@@ -150,7 +151,7 @@ explain-span-retries = The call is retried.
 
 ## Questions without an answer
 
-explain-nothing = There is nothing to explain: this run violates no guarantee, and no request fails. Its report shows any other effects of the faults.
+explain-nothing = There is no violation or failed request to explain. The run’s report shows any other problem, such as a growing backlog.
 explain-holds = There is nothing to explain: no violation of “{ $name }” was found in this run.
 explain-undecided = “{ $name }” could not be decided in this run. { $reason }
 explain-no-failure = No such request has failed so far.

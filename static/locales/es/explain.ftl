@@ -26,13 +26,14 @@ explain-cause-anyway = No hace falta ningún fallo: al repetir la ejecución sin
     [request] también falla una petición de este cliente en ese momento.
    *[violation] también ocurre una violación de este tipo.
  }
-explain-cause-no-faults = No interviene ningún fallo, porque no se había provocado ninguno.
+explain-cause-no-faults = Esto ocurre en el sistema tal como está configurado. No se había provocado ningún fallo.
 explain-cause-unknown = Las repeticiones no permitieron aislar una causa.
 explain-cause-recording = La causa no se comprobó, porque una grabación no se puede repetir sin sus fallos.
 explain-fix = Con { $settings }, la violación no ocurre al repetir la ejecución.
 explain-fix-this-run = Con { $settings }, la violación no ocurre al repetir la ejecución, aunque puede ocurrir en otras.
 explain-fix-bug = Esta ejecución tiene el error intencionado «{ $bug }». Al repetirla sin él, la violación no ocurre.
 explain-fix-price = El precio es la disponibilidad: las peticiones fallidas pasan de { $before } a { $after }.
+explain-fix-gives-up = A cambio se pierde otra garantía: «{ $guarantee }»
 explain-fix-none = Las repeticiones probaron algunos otros valores de { $settings }, pero ninguno lo evita de forma fiable sin detener el sistema.
 explain-fix-fewer = Con { $settings }, las peticiones fallidas bajan de { $before } a { $after } al repetir la ejecución.
 explain-setting-on = la opción «{ $setting }» activada
@@ -129,7 +130,7 @@ explain-span-error = La llamada de { $part } a { $target } termina con un error.
 explain-span-hit = { $part } obtiene de { $target } un valor en caché.
 explain-span-stored = { $target } confirma los datos de { $part }.
 explain-span-retries = La llamada se reintenta.
-explain-nothing = No hay nada que explicar: esta ejecución no viola ninguna garantía y ninguna petición falla. El informe muestra los demás efectos de los fallos.
+explain-nothing = No hay ninguna violación ni petición fallida que explicar. El informe muestra los demás problemas, como una cola que crece.
 explain-holds = No hay nada que explicar: no se encontró ninguna violación de «{ $name }» en esta ejecución.
 explain-undecided = No se pudo decidir «{ $name }» en esta ejecución. { $reason }
 explain-no-failure = Hasta ahora no ha fallado ninguna petición así.

@@ -154,3 +154,9 @@ fn the_gallery_is_explained_in_order_and_in_whole_sentences() {
         );
     }
 }
+
+#[test]
+fn a_fix_names_the_guarantee_that_it_gives_up() {
+    let explanation = why(&netsplit_testkit::stories::story("etcd-no-quorum"), "live");
+    assert_says(&explanation, &["“Serializable”", "gives up another guarantee: “Every read sees"]);
+}

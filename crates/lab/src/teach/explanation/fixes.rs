@@ -20,6 +20,7 @@ use crate::catalog::declarations::catalog;
 use crate::catalog::params::{resolve_settings, value_to_json};
 use crate::check::promises::promise_implying;
 use crate::check::terms::Terms;
+use crate::i18n::labels;
 use crate::i18n::numbers::{format_count, format_duration};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
@@ -130,7 +131,8 @@ impl FixSearch {
         let args = [("after", format_count(after)), ("before", format_count(before))];
         let price =
             if after > before + before / 10 { translate("explain-fix-price", &args) } else { String::new() };
-        Some((join_sentences(&[&violation.terms, &result, &price]), Some(changes)))
+        let loss = describe_lost_guarantee(&case.run, &run).unwrap_or_default();
+        Some((join_sentences(&[&violation.terms, &result, &price, &loss]), Some(changes)))
     }
 
     /// No setting saves every request from a fault, so one counts as a fix if it saves this one and at least halves the
@@ -183,6 +185,17 @@ impl FixSearch {
             &[("setting", setting.label.clone()), ("value", value)],
         ))
     }
+}
+
+/// Names the first guarantee that the original run gives and the fixed one does not.
+fn describe_lost_guarantee(original: &Experiment, fixed: &Experiment) -> Option<String> {
+    original.instances().iter().zip(fixed.instances()).find_map(|(before, after)| {
+        let remaining = after.promises();
+        let is_lost =
+            |promise: &&Promise| promise.promised && promise_implying(&remaining, promise.id).is_none();
+        let guarantee = labels::promise(before.algorithm(), before.promises().iter().find(is_lost)?);
+        Some(translate("explain-fix-gives-up", &[("guarantee", guarantee)]))
+    })
 }
 
 fn has_writes(run: &Experiment) -> bool {
