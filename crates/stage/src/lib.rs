@@ -17,6 +17,7 @@
 //! not fit is shortened to its first clause or left out, and listed in [`Picture::omitted`]. Lengths are in CSS
 //! pixels.
 
+pub mod bidi;
 mod boards;
 mod callout;
 mod compose;

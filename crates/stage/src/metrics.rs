@@ -3,6 +3,8 @@
 //! The widths are those of Arial, with a margin for the other fonts in the page's font stack. A frontend whose
 //! font is wider still must condense the text to the width in its [`Figure::Text`](crate::Figure::Text).
 
+use crate::bidi;
+
 /// The widths of the printable ASCII characters, in thousandths of the font size.
 #[rustfmt::skip]
 const ASCII_WIDTHS: [u16; 95] = [
@@ -40,6 +42,7 @@ impl Font {
     pub fn width(self, text: &str) -> f64 {
         let width_of = |character: char| match character {
             '→' | '←' | '…' | '—' => 1000,
+            _ if bidi::is_isolate_mark(character) => 0,
             _ => *ASCII_WIDTHS.get((character as usize).wrapping_sub(32)).unwrap_or(&OTHER_WIDTH),
         };
         let total: u32 = text.chars().map(|character| u32::from(width_of(character))).sum();
@@ -73,7 +76,7 @@ impl Font {
     /// Breaks text into lines at spaces. A word that is wider than `width` gets its own line.
     pub(crate) fn wrap(self, text: &str, width: f64) -> Vec<String> {
         let mut lines: Vec<String> = Vec::new();
-        for word in text.split(' ') {
+        for word in bidi::isolate(text).split(' ') {
             match lines.last_mut() {
                 Some(line) if self.width(line) + self.width(" ") + self.width(word) <= width => {
                     line.push(' ');
@@ -82,6 +85,7 @@ impl Font {
                 _ => lines.push(word.to_owned()),
             }
         }
+        bidi::continue_isolates(&mut lines);
         lines
     }
 }

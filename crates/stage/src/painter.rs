@@ -2,6 +2,7 @@
 
 use netsplit_sim::scene::Tone;
 
+use crate::bidi::isolate;
 use crate::geometry::{Point, Rect, rect};
 use crate::metrics::Font;
 use crate::picture::{NodePlace, Ports, Spotlight, Target};
@@ -170,7 +171,7 @@ impl<'a> Painter<'a> {
             }
             // Dimmed text stays opaque, so that it remains readable.
             let color = if self.dimmed && color != Color::BAD { Color::FAINT } else { color };
-            let figure = Figure::Text(bounds, font, align, text.to_owned());
+            let figure = Figure::Text(bounds, font, align, isolate(text).into_owned());
             self.shapes.push(Shape::new(figure, Some(color.into()), None));
             self.taken.push(bounds);
         }

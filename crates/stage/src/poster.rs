@@ -1,6 +1,7 @@
 //! A still picture that stands on its own, with the caption, counters, messages and legend that the page draws
 //! separately.
 
+use crate::bidi::is_right_to_left;
 use crate::geometry::{Point, Rect, point, rect};
 use crate::legend::{LegendItem, SWATCH_SIZE, legend};
 use crate::metrics::{bold, regular};
@@ -102,8 +103,11 @@ fn draw_header(painter: &mut Painter<'_>, width: f64, caption: &str) -> f64 {
     let counters_width = if is_wide { 440.0 } else { width - MARGIN * 2.0 };
     let font = bold(if is_wide { 19.0 } else { 14.0 });
     let mut y = 10.0;
-    for line in font.wrap(caption, width - MARGIN * 2.0 - if is_wide { counters_width + 20.0 } else { 0.0 }) {
-        painter.text(point(MARGIN, y + font.size * 0.65), Align::Left, font, Color::INK, &line);
+    let caption_width = width - MARGIN * 2.0 - if is_wide { counters_width + 20.0 } else { 0.0 };
+    let (indent, align) =
+        if is_right_to_left(caption) { (caption_width, Align::Right) } else { (0.0, Align::Left) };
+    for line in font.wrap(caption, caption_width) {
+        painter.text(point(MARGIN + indent, y + font.size * 0.65), align, font, Color::INK, &line);
         y += font.size * 1.3;
     }
     let counters = rect(

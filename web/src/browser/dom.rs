@@ -1,5 +1,6 @@
 //! Queries on the document, keyboard focus and fullscreen.
 
+use netsplit_lab::stage::bidi::isolate;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 
@@ -41,6 +42,7 @@ pub fn is_one_file() -> bool {
 /// Sets the title of the browser tab.
 pub fn set_title(title: &str) {
     let name = "netsplit";
+    let title = isolate(title);
     document().set_title(&if title.is_empty() { name.to_owned() } else { format!("{title} · {name}") });
 }
 

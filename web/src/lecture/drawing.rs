@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 
 use netsplit_lab::present::export::poster::light_theme_value;
 use netsplit_lab::stage::svg::{coordinate, escape, group, path_data};
-use netsplit_lab::stage::{Figure, Font, Point, Rect, Shape};
+use netsplit_lab::stage::{Figure, Font, Point, Rect, Shape, bidi};
 
 /// The distance between two lines, as a multiple of the font size.
 pub const LEADING: f64 = 1.22;
@@ -60,7 +60,7 @@ fn words(text: &str) -> Vec<String> {
 /// Breaks text into lines between words, and inside a word that is too long for a line.
 pub fn wrap(font: Font, text: &str, width: f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    for word in &words(text) {
+    for word in &words(&bidi::isolate(text.trim_ascii())) {
         let mut line = match lines.pop_if(|line| text_width(font, &format!("{line} {word}")) <= width) {
             Some(line) => line + " ",
             None => String::new(),
@@ -74,6 +74,7 @@ pub fn wrap(font: Font, text: &str, width: f64) -> Vec<String> {
         }
         lines.push(line);
     }
+    bidi::continue_isolates(&mut lines);
     lines
 }
 
@@ -171,7 +172,7 @@ impl Drawing {
         let _ = write!(
             self.markup,
             "<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\" font-weight=\"{weight}\" fill=\"{fill}\">{}</text>",
-            escape(text)
+            escape(&bidi::isolate(text))
         );
         text_width(font, text)
     }
@@ -195,7 +196,13 @@ impl Drawing {
                 last.push('…');
             }
             for line in lines.iter().take(room) {
-                self.text((area.x, y), font, paragraph.color, line);
+                if bidi::is_right_to_left(&paragraph.text) {
+                    self.markup += "<g text-anchor=\"end\">";
+                    self.text((area.right(), y), font, paragraph.color, line);
+                    self.markup += "</g>";
+                } else {
+                    self.text((area.x, y), font, paragraph.color, line);
+                }
                 y += font.size * LEADING;
             }
         }

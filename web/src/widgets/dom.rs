@@ -7,6 +7,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use netsplit_lab::stage::bidi::is_right_to_left;
 use wasm_bindgen::JsValue;
 use yew::html::{
     onblur, onchange, onclick, onfocus, oninput, onkeydown, onpointercancel, onpointerdown, onpointermove,
@@ -209,8 +210,28 @@ impl El {
         self
     }
 
+    /// Returns the `dir` attribute for the element's own text, which a user may have written. Code keeps its order.
+    fn direction(&self) -> Option<&'static str> {
+        let Parts { tag, names, children, value, .. } = &*self.0;
+        // The fields for code are the ones that turn off spell checking.
+        if matches!(*tag, "" | "pre" | "code") || names.contains(&"spellcheck") {
+            return None;
+        }
+        let mut text = value.as_deref().unwrap_or_default().to_owned();
+        append_own_text(children, &mut text);
+        // Typing does not always render a field again, so the browser decides until then.
+        if is_right_to_left(&text) {
+            Some("rtl")
+        } else {
+            matches!(*tag, "input" | "textarea").then_some("auto")
+        }
+    }
+
     /// Converts the element to a virtual DOM node.
-    pub fn build(self) -> Html {
+    pub fn build(mut self) -> Html {
+        if let Some(direction) = self.direction() {
+            self = self.attr("dir", direction);
+        }
         let Parts { tag: tag_name, names, values, listeners, mut children, value, key, node } = *self.0;
         if tag_name.is_empty() {
             return VList::with_children(children, key).into();
@@ -234,6 +255,17 @@ impl El {
             };
         }
         tag.into()
+    }
+}
+
+/// Appends the text among `children`, without that of nested elements.
+fn append_own_text(children: &[Html], text: &mut String) {
+    for child in children {
+        match child {
+            Html::VText(node) => text.push_str(&node.text),
+            Html::VList(list) => append_own_text(list, text),
+            _ => {}
+        }
     }
 }
 

@@ -10,6 +10,7 @@ use netsplit_scenario::ProblemMessage;
 use netsplit_scenario::validate::NOUN_ARG;
 use netsplit_sim::declare::Condition;
 use netsplit_sim::view::{Arg, Localized, Text};
+use netsplit_stage::bidi::isolate;
 
 use crate::i18n::bundle::{self, find};
 use crate::i18n::numbers::{self, NumberFormat, active_format, format_duration};
@@ -51,11 +52,14 @@ const COUNT_ARGS: [&str; 14] = [
 ];
 
 /// Renders a message with `(name, value)` arguments. If the id is unknown, returns the id and the arguments.
+///
+/// An argument with right-to-left letters is [isolated](isolate), so that it cannot reorder the sentence.
 #[must_use]
 pub fn translate(id: &str, args: &[(&str, String)]) -> String {
     let mut out = String::new();
     if let Some(text) = find(id) {
-        let arg = |name: &str| args.iter().find(|(key, _)| *key == name).map(|(_, value)| value.as_str());
+        let args: Vec<_> = args.iter().map(|(key, value)| (*key, isolate(value))).collect();
+        let arg = |name: &str| args.iter().find(|(key, _)| *key == name).map(|(_, value)| value.as_ref());
         render(text, &arg, active_format(), &mut out);
         return out;
     }

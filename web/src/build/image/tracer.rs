@@ -4,8 +4,8 @@
 
 use std::fmt::Write as _;
 
-use netsplit_lab::stage::Rect;
 use netsplit_lab::stage::svg::escape;
+use netsplit_lab::stage::{Rect, bidi};
 use wasm_bindgen::prelude::*;
 use web_sys::{CssStyleDeclaration, DomRect, Element, HtmlCanvasElement, Node};
 
@@ -194,20 +194,26 @@ impl Tracer {
     fn text(&mut self, node: &Node, style: &Style) {
         let (range, mut offset) = (Range::new(), 0);
         let mut lines: Vec<(Rect, String)> = Vec::new();
-        for character in node.text_content().unwrap_or_default().chars() {
+        let content = node.text_content().unwrap_or_default();
+        // Isolate marks have no position, so they wait for the next visible character.
+        let mut marks: String = bidi::opening_mark(&content).into_iter().collect();
+        for character in content.chars() {
             range.set_start(node, offset);
             offset += character.len_utf16() as u32;
             range.set_end(node, offset);
             let bounds = self.in_image(&range.bounds());
             match lines.last_mut() {
+                _ if bidi::is_isolate_mark(character) => marks.push(character),
                 _ if bounds.width <= 0.0 => {}
                 Some((line, text)) if (bounds.y - line.y).abs() < line.height / 2.0 => {
-                    line.width = line.width.max(bounds.x + bounds.width - line.x);
-                    text.push(character);
+                    let left = line.x.min(bounds.x);
+                    (line.x, line.width) = (left, line.right().max(bounds.right()) - left);
+                    text.extend(marks.drain(..).chain([character]));
                 }
-                _ => lines.push((bounds, character.into())),
+                _ => lines.push((bounds, marks.drain(..).chain([character]).collect())),
             }
         }
+        bidi::continue_isolates(lines.iter_mut().map(|(_, text)| text));
         let font = attribute("fill", &style.get("color")) + &style.attributes(&["font-size", "font-weight"]);
         for (line, text) in lines {
             // The length keeps the text in its place in a viewer that has other fonts.

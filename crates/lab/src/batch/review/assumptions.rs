@@ -2,6 +2,7 @@
 
 use netsplit_scenario::design::{Category, Mark, Marks, Origin, Part, Step};
 use netsplit_scenario::{Distribution, ParamDecl, ParamKind, ParamValue, Params, Scenario, Topology};
+use netsplit_stage::bidi::isolate;
 
 use super::job::Case;
 use super::report::{Assumption, Assumptions};
@@ -76,7 +77,7 @@ impl Assumptions {
             let arrow = if is_one_way { "→" } else { "↔" };
             self.add(
                 message(id),
-                format!("{from} {arrow} {to}: {}", format_distribution(latency)),
+                format!("{} {arrow} {}: {}", isolate(from), isolate(to), format_distribution(latency)),
                 true,
                 None,
             );
@@ -92,7 +93,7 @@ impl Assumptions {
     }
 
     fn add_part(&mut self, subject: &Subject, part: &Part) {
-        let (catalog, owner, marks) = (design_catalog(), part.label(), &part.marks);
+        let (catalog, owner, marks) = (design_catalog(), &*isolate(part.label()), &part.marks);
         if let mark @ Some(Mark::Guessed) = marks.get("system") {
             self.add(message("review-product"), format!("{owner}: {}", part.system), true, mark);
         }
@@ -131,7 +132,7 @@ impl Assumptions {
         let leaves = part.leaf_steps();
         for (path, step) in part.step_tree() {
             let target = if step.kind.is_group() { path.number() } else { subject.label(&step.to) };
-            let connection = format!("{owner} → {target}");
+            let connection = format!("{owner} → {}", isolate(&target));
             let args = [("connection", connection.clone()), ("step", part.step_label(&path))];
             for decl in catalog.step_params().iter().filter(|decl| step.kind.has_param(&decl.id)) {
                 // A value that all steps to the part share is listed once.

@@ -6,6 +6,7 @@
 mod intervals;
 
 use netsplit_stage::Options;
+use netsplit_stage::bidi::isolate;
 use netsplit_stage::svg::{coordinate, escape};
 
 use super::poster;
@@ -70,7 +71,7 @@ impl SvgWriter {
         let (x, y) = (coordinate(position.0), coordinate(position.1));
         self.0.push_str(&format!(
             "<text x=\"{x}\" y=\"{y}\" fill=\"{fill}\"{attributes}>{}</text>\n",
-            escape(content)
+            escape(&isolate(content))
         ));
     }
     fn cross(&mut self, (x, y): (f64, f64)) {
