@@ -53,9 +53,16 @@ const video = new URL('./video-encoder.js?v=__VERSION__', import.meta.url);
 const onefile = new URL('./onefile.js?v=__VERSION__', import.meta.url);
 globalThis.netsplitPage = async (...contents) => (await import(onefile.href)).make(...contents);
 
+// The dialog "Download for offline use". Browsers remember a failed import, so the next attempt needs another URL.
+const offline = new URL('./offline.js?v=__VERSION__', import.meta.url);
+globalThis.netsplitOffline = () => import(offline.href).then(({ openDialog }) => openDialog(), (error) => {
+  offline.hash += '-';
+  throw error;
+});
+
 // Workers run the same file: this says where it is, and where the other files are.
 globalThis.netsplitProgram = Object.fromEntries(
-  Object.entries({ script, wasm, interpreter, words, cards, glossary, manual, plan, editor, exercises, video, worker }).map(([name, address]) => [name, address.href]),
+  Object.entries({ script, wasm, interpreter, words, cards, glossary, manual, plan, editor, exercises, video, worker, offline }).map(([name, address]) => [name, address.href]),
 );
 
 // What is said before those words are there, by language.

@@ -6,10 +6,11 @@
  * @param {string | URL} base the URL of the page
  * @param {string[]} languages the codes to substitute for `${lang}` in a file name
  * @param {(address: string) => boolean} wanted returns false for a file to skip
+ * @param {Cache} [cache] receives each file as it arrives, and supplies those that an interrupted attempt has left
  * @returns {Promise<Map<string, Response>>} the files by relative URL. A script comes after the scripts that it refers
  *   to, and the entry page ('./') is last.
  */
-async function files(base, languages, wanted = () => true) {
+async function files(base, languages, wanted = () => true, cache = undefined) {
   /** @type {Map<string, Response>} */
   const found = new Map();
   const seen = new Set();
@@ -17,7 +18,10 @@ async function files(base, languages, wanted = () => true) {
   const bring = async (/** @type {string} */ address) => {
     if (seen.has(address) || !wanted(address)) return;
     seen.add(address);
-    const response = await fetch(new URL(address, base), { priority: 'low' });
+    const url = new URL(address, base);
+    const stored = await cache?.match(url, { ignoreVary: true });
+    // The entry page has no version in its URL, so the browser may still have an earlier one.
+    const response = stored ?? await fetch(url, { priority: 'low', cache: cache && address === './' ? 'no-cache' : 'default' });
     if (!response.ok) throw new Error(`${response.status} for ${response.url}`);
     // Read the whole body now, because an unread response blocks its connection.
     const content = await response.blob();
@@ -33,6 +37,7 @@ async function files(base, languages, wanted = () => true) {
       for (const name of translated) for (const lang of languages) await bring(name.replace('__lang__', lang));
     }
     found.set(address, new Response(content, { headers: response.headers }));
+    if (!stored) await cache?.put(url, new Response(content, { headers: response.headers }));
   };
   await bring('./');
   return found;

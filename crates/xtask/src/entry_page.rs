@@ -22,7 +22,7 @@ const STYLE_SHEET: &str = "page.css";
 /// on, so that the order of the rules stays the same.
 const LATER_STYLE_SHEET: &str = "screens.css";
 /// The style sheets that the home page and a story do not use. A split build has them only in [`LATER_STYLE_SHEET`].
-const LATER_STYLES: [&str; 10] = [
+const LATER_STYLES: [&str; 11] = [
     "build",
     "code",
     "dashboard",
@@ -30,6 +30,7 @@ const LATER_STYLES: [&str; 10] = [
     "kubernetes",
     "lesson",
     "lookup",
+    "offline",
     "result",
     "search",
     "trace",
@@ -56,7 +57,7 @@ pub fn build(
     let read = |name: &str| fs::read(out_dir.join(name)).map_err(|error| format!("{name}: {error}"));
     let worker = read_web_file("worker.js")?;
     // `onefile.js` saves a run, together with the page, as a single file.
-    let onefile = read_script_with_file_list("onefile.js")?;
+    let onefile = read_web_file("files.js")? + &read_web_file("onefile.js")?;
     fs::write(out_dir.join("onefile.js"), &onefile).map_err(|error| error.to_string())?;
     // All files that `boot.js` refers to share this version.
     let version = content_hash(&[
@@ -68,6 +69,7 @@ pub fn build(
         &read(crate::page::EXERCISES_FILE)?,
         &read(crate::manual::SEARCH_INDEX_FILE)?,
         &read(crate::manual::COURSE_PLAN_FILE)?,
+        &read(crate::offline::DIALOG_SCRIPT)?,
         language_bytes,
         excerpts.map_or(&[], |excerpts| excerpts.hash.as_bytes()),
         &thumbnails,
@@ -141,14 +143,6 @@ fn without_comments(css: &str) -> String {
     result
 }
 
-/// Returns the content of `sw.js`. Its version is the hash of `index_html`, which contains the versions of
-/// the other files, so browsers install a new service worker when one of them changes.
-pub fn service_worker(index_html: &str, languages: &Languages) -> Result<String> {
-    let script = read_script_with_file_list("sw.js")?.replace("__LANGUAGES__", &languages.codes_json());
-    let script = script.replace("__OPTIONAL_PARTS__", &crate::split::parts::OPTIONAL_PARTS.join("|"));
-    Ok(script.replace("__VERSION__", &content_hash(&[index_html.as_bytes()])))
-}
-
 /// Writes `boot.js`, which starts the WebAssembly. Returns the hash of the script.
 fn write_boot_script(
     out_dir: &Path,
@@ -165,11 +159,6 @@ fn write_boot_script(
     fs::write(out_dir.join("boot.js"), &script).map_err(|error| error.to_string())?;
     esbuild::minify(&out_dir.join("boot.js"))?;
     Ok(content_hash(&[script.as_bytes()]))
-}
-
-/// Reads a script in `web/` and prepends `files.js`, the code that lists all files of the page.
-fn read_script_with_file_list(name: &str) -> Result<String> {
-    Ok(read_web_file("files.js")? + &read_web_file(name)?)
 }
 
 /// Copies a file, given relative to `web/`, to the top level of `out_dir`. Returns its versioned URL.

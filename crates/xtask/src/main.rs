@@ -35,6 +35,7 @@ mod languages;
 mod lints;
 mod manual;
 mod native_tests;
+mod offline;
 mod page;
 mod preview;
 mod program;

@@ -11,7 +11,8 @@ use crate::shell::log;
 use crate::wasm::{self, API_PACKAGE, BuildMode, PAGE_PACKAGE};
 use crate::workspace::{root, target_dir};
 use crate::{
-    Result, cards, editor, entry_page, excerpts, gallery, interpreter, manual, scenario_pages, sitemap,
+    Result, cards, editor, entry_page, excerpts, gallery, interpreter, manual, offline, scenario_pages,
+    sitemap,
 };
 
 /// The file with the programming exercises.
@@ -48,6 +49,7 @@ pub fn build_into(out_dir: &Path, mode: BuildMode, site_url: Option<&str>) -> Re
     let excerpts =
         program.mentioned_ids()?.map(|ids| excerpts::write(&staging, &languages, &ids)).transpose()?;
     editor::write(&staging)?;
+    offline::write_dialog(&staging, &languages)?;
     write_exercises(&staging)?;
     let scenarios = gallery::load()?;
     scenario_pages::write(&staging, site_url, &scenarios)?;
@@ -57,9 +59,8 @@ pub fn build_into(out_dir: &Path, mode: BuildMode, site_url: Option<&str>) -> Re
     manual::write(&staging, site_url, &program.unprocessed, &scenarios)?;
 
     let index_html = entry_page::build(&staging, site_url, &languages, &language_bytes, excerpts.as_ref())?;
-    fs::write(staging.join("sw.js"), entry_page::service_worker(&index_html, &languages)?)
-        .map_err(io_error)?;
     fs::write(staging.join("index.html"), index_html).map_err(io_error)?;
+    offline::write_worker(&staging, &languages)?;
     if let Some(site_url) = site_url {
         sitemap::write(&staging, site_url).map_err(io_error)?;
     }

@@ -40,6 +40,10 @@ extern "C" {
     /// it.
     #[wasm_bindgen(js_name = netsplitPage, catch)]
     fn build_standalone_page(link: &str, systems: &str, gallery_id: &str) -> Result<JsValue, JsValue>;
+
+    /// Loads and opens the dialog of `web/offline.js`. Returns a promise.
+    #[wasm_bindgen(js_name = netsplitOffline)]
+    pub fn open_offline_dialog() -> JsValue;
 }
 
 /// The contents of a standalone HTML file.

@@ -63,6 +63,22 @@ pub fn top_bar(ui: &Ui, current: Option<Destination>, dispatch: &Callback<Msg>) 
         .child(menu.child(icon("i-menu", "")).child(raw_message("site-menu")))
 }
 
+/// Renders "Download for offline use". A page that was saved as one file, or that Trunk built, has nothing to download.
+fn offline_item(dispatch: &Callback<Msg>) -> Option<El> {
+    let dispatch = dispatch.clone();
+    let open = Callback::from(move |_| {
+        dispatch.emit(ShellMsg::CloseMenu.into());
+        let dispatch = dispatch.clone();
+        browser::on_settled(&browser::open_offline_dialog(), move |opened| {
+            if opened.is_none() {
+                dispatch.emit(ShellMsg::ShowToast(raw_message("fetch-failed").to_owned()).into());
+            }
+        });
+    });
+    let is_available = !browser::is_one_file() && !browser::asset_url("offline", "").is_empty();
+    is_available.then(|| item("i-download", raw_message("offline-title")).on_click(open))
+}
+
 /// Renders the top bar's menu. On a phone, it starts with the destinations.
 pub fn site_menu(dispatch: &Callback<Msg>) -> MenuBody {
     let destinations =
@@ -91,6 +107,7 @@ pub fn site_menu(dispatch: &Callback<Msg>) -> MenuBody {
                 .child(separator()),
         )
         .child(open_file)
+        .child(offline_item(dispatch))
         .child(link_item("#glossary", "i-list", raw_message("pages-glossary")))
         .child(item("i-theme", raw_message("pages-theme")).emit_on_click(dispatch, ShellMsg::ToggleTheme))
         .child(with_key(help.emit_on_click(dispatch, ShellMsg::SetDialog(Some(Dialog::Help))), "?"))

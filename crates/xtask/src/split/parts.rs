@@ -30,7 +30,7 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     ("declarations", &[], &[]),
     (CATALOG, &["declarations"], &[]),
     // It has no code. Its text is the whole language bundle, with the gallery.
-    ("library", &[], &[]),
+    ("library", &[], &["offline"]),
     // The lookup, the course, the gallery, the glossary and the lower half of the home page.
     ("pages", &["workbench", "twins", "library", CATALOG], &["lookup", "plan", "topics"]),
     // The data for the manual, which only the build asks for.
