@@ -7,11 +7,24 @@ use super::App;
 use crate::browser;
 
 impl App {
+    /// Scrolls to a screen, a drawer or an end card when it appears, which in a low window may be out of view.
+    fn reveal_new_parts(&mut self) {
+        let revealed = std::mem::take(&mut self.cx.focus.revealed_parts);
+        for selector in [".app>.site", ".drawer", ".endcard"] {
+            let Ok(Some(part)) = browser::document().query_selector(selector) else { continue };
+            self.cx.focus.revealed_parts.push(selector);
+            if !revealed.contains(&selector) && browser::is_low_window() {
+                part.scroll_into_view();
+            }
+        }
+    }
+
     /// Applies the pending focus changes.
     ///
     /// When a dialog or menu closes, the focus returns to its opener, which was inert until this render. If
     /// the focused element was removed, the focus moves to the play button.
     pub(super) fn restore_focus(&mut self) {
+        self.reveal_new_parts();
         let focus = &mut self.cx.focus;
         focus.scroll_to_id.take().into_iter().for_each(browser::scroll_into_view);
         focus.scroll_to_all.take().into_iter().for_each(browser::scroll_all_into_view);

@@ -107,6 +107,11 @@ pub fn is_phone() -> bool {
     super::media_matches("(max-width:599px)")
 }
 
+/// Returns whether the window is so low that the page scrolls, as `low-window.css` defines it.
+pub fn is_low_window() -> bool {
+    super::media_matches("(max-height:519px)") && !element_exists(".app.embed")
+}
+
 /// Enters or leaves fullscreen. Does nothing if the browser refuses.
 pub fn set_fullscreen(fullscreen: bool) {
     let document = document();

@@ -28,13 +28,14 @@ pub fn zoom_factor(delta_y: f64) -> f64 {
 
 /// Returns whether a wheel event should zoom instead of scrolling the page.
 ///
-/// With Ctrl or Cmd held, it always zooms. Otherwise it scrolls the home page, or the host page in an embed and when
-/// the full app is in an iframe that the user has not clicked yet.
+/// With Ctrl or Cmd held, it always zooms. Otherwise it scrolls the home page and a low window, or the host page in an
+/// embed and when the full app is in an iframe that the user has not clicked yet.
 pub fn captures_wheel(cx: &Context, event: &Event) -> bool {
     let target = event.target().and_then(|target| target.dyn_into().ok());
     if target.is_some_and(|target| browser::is_inside(&target, ".dashboard")) {
         return false;
     }
-    let owns_wheel = !matches!(cx.ui.mode, Mode::Embed | Mode::Welcome) && !iframe::host_owns_wheel();
+    let page_scrolls = matches!(cx.ui.mode, Mode::Embed | Mode::Welcome) || browser::is_low_window();
+    let owns_wheel = !page_scrolls && !iframe::host_owns_wheel();
     owns_wheel || event.dyn_ref::<WheelEvent>().is_some_and(|event| event.ctrl_key() || event.meta_key())
 }
