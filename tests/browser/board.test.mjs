@@ -35,7 +35,7 @@ async function expectCrashed(page, servers) {
 async function expectCutOff(page, servers) {
   await page.getByRole('group', { name: /partitioned/i }).waitFor();
   await expandTimeline(page);
-  await page.getByRole('button', { name: new RegExp(`^Fault: .*${servers.join(' ')}`) }).first().waitFor();
+  await page.getByRole('button', { name: new RegExp(`^Fault: .*${servers.join('(,| and) ')}`) }).first().waitFor();
 }
 
 slowTest('while partitioning, one click cuts off a whole rack and ends the mode', async () => {

@@ -308,7 +308,7 @@ test('time waits for an answer, tools come one after the other, and a reload fin
   const press = hand(page, false);
   const { question, goal } = LESSONS.find((lesson) => lesson.id === 'lesson-leader-crashes').lesson.steps[0];
   await answer(panel, press, question, true);
-  await page.getByText('Select a node in the picture. This step allows: Crash.').waitFor();
+  await page.locator('#app').getByText('Select a node in the picture. This step allows: Crash.').waitFor();
   await nodeMenu(page, 'n2');
   assert.deepEqual(await menuLabels(page), ['Crash', 'Fault options…']);
   await page.keyboard.press('Escape');
@@ -333,7 +333,7 @@ slowTest('a lesson that a user wrote offers its own tools, with a duration and p
   const steps = [{ text: 'Try the tools.', at: '1s', tools: ['pause', 'loss', 'settings', 'panels', 'heal'], goal }];
   const system = { pattern: 'leader_election', algorithm: 'raft', nodes: 3 };
   const { page, errors } = await site.open(linkTo({ version: 1, title: 'My lesson', duration: '4s', system, lesson: { steps } }));
-  await page.getByText('Select a node in the picture. This step allows: Pause, Message loss.').waitFor();
+  await page.locator('#app').getByText('Select a node in the picture. This step allows: Pause, Message loss.').waitFor();
   for (const name of ['All settings', 'Heal', 'Details']) await page.locator('.tool-row').getByRole('button', { name }).waitFor();
   await nodeMenu(page, 'n1');
   assert.deepEqual(await menuLabels(page), ['Pause', 'Message loss', 'Fault options…', 'Inspect']);

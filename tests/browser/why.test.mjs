@@ -54,14 +54,14 @@ slowTest('a lesson announces a new run, says what an attempt missed, and ends on
   const document = JSON.parse(readFileSync(new URL('../../crates/lab/lessons/lesson-cascading-failures.json', import.meta.url), 'utf8'));
   const step = document.lesson.steps[6];
   const { page, errors } = await site.open(`?speed=100${linkTo({ ...document, view: { step: 7 } })}`);
-  await page.getByText(/^New run/).waitFor();
+  await page.locator('#app').getByText(/^New run/).waitFor();
   await page.getByRole('radio', { name: step.question.answers.find((answer) => answer.right).text, exact: true }).check();
   await page.getByRole('button', { name: 'Submit' }).click();
   await page.locator('.rail').getByRole('button', { name: 'Play', exact: true }).click();
   await page.getByText(/not met: 80% of requests answered within 500 ms \(this run: /).waitFor();
   for (const index of step.hints.keys()) await page.getByRole('button', { name: `Hint ${index + 1}` }).click();
   await page.getByRole('button', { name: 'Show solution' }).click();
-  await page.getByText(/^Rewound to/).waitFor();
+  await page.locator('#app').getByText(/^Rewound to/).waitFor();
   await page.getByText(/^Breaker to Payments: open/).waitFor();
   errors.none();
 });

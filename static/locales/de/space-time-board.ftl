@@ -1,4 +1,4 @@
-space-time-board-arrived = Nachricht von { $from } an { $to }
-space-time-board-in-flight = Nachricht unterwegs von { $from } an { $to }
-space-time-board-lost = Verlorene Nachricht von { $from } an { $to }
+space-time-board-arrived = Eine Nachricht von { $from } an { $to } ist angekommen.
+space-time-board-in-flight = Eine Nachricht von { $from } an { $to } ist unterwegs.
+space-time-board-lost = Eine Nachricht von { $from } an { $to } ging verloren.
 space-time-board-side = Seite { $number }

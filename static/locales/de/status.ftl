@@ -106,6 +106,11 @@ summary-cut-off = { $count ->
     [one] { $names } kann { $others } nicht erreichen
    *[other] { $names } können { $others } nicht erreichen
 }
+summary-other-nodes = die übrigen Knoten
+summary-groups = Diese Gruppen erreichen einander nicht: { $groups }
+summary-group = eine mit { $names }
+summary-between = zwischen { $from } und { $to }
+summary-from-to = von { $from } zu { $to }
 summary-partitioned = Das Netz ist partitioniert
 summary-fault = Aktive Störung: { $what }
 summary-fault-cut = Eine Verbindung ist getrennt

@@ -110,6 +110,11 @@ summary-cut-off = { $count ->
     [one] { $names } is cut off from { $others }
    *[other] { $names } are cut off from { $others }
 }
+summary-other-nodes = the other nodes
+summary-groups = These groups are cut off from each other: { $groups }
+summary-group = one with { $names }
+summary-between = between { $from } and { $to }
+summary-from-to = from { $from } to { $to }
 summary-partitioned = The network is partitioned
 summary-fault = Active fault: { $what }
 summary-fault-cut = A link is cut

@@ -106,6 +106,11 @@ summary-cut-off = { $count ->
     [one] { $names } está aislado de { $others }
    *[other] { $names } están aislados de { $others }
 }
+summary-other-nodes = los demás nodos
+summary-groups = Estos grupos están aislados entre sí: { $groups }
+summary-group = uno con { $names }
+summary-between = entre { $from } y { $to }
+summary-from-to = de { $from } a { $to }
 summary-partitioned = La red está particionada
 summary-fault = Fallo activo: { $what }
 summary-fault-cut = Hay un enlace cortado

@@ -5,6 +5,7 @@
 //! must still work there.
 
 mod address;
+mod announcements;
 mod canvas;
 mod crash;
 mod dom;
@@ -16,6 +17,7 @@ mod storage;
 mod style;
 
 pub use address::*;
+pub use announcements::*;
 pub use canvas::*;
 pub use crash::*;
 pub use dom::*;

@@ -206,7 +206,7 @@ fn add_heal_offers(run: &Run, ui: &Ui, hit: &Hit, offers: &mut Vec<Offer>) {
             group: Group::Repair,
             icon: "i-heal",
             label: translate("lesson-heal", &[]),
-            detail: block.label.clone(),
+            detail: run.fault_descriptions().into_iter().nth(block.index).unwrap_or_default(),
             edit: Some(RunMsg::HealFault(block.index)),
         }));
     }

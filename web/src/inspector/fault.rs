@@ -57,7 +57,7 @@ pub fn view(run: &Run, dispatch: &Callback<Msg>, index: usize) -> El {
     };
     let status = if is_active { raw_message("fault-active") } else { raw_message("fault-over") };
     let section = el("section")
-        .child(section_title(&block.label, status.to_owned()))
+        .child(section_title(run.fault_descriptions().get(index).unwrap_or(&block.label), status.to_owned()))
         .child(el("p").class("muted").child(decl.map(|decl| decl.label.clone()).unwrap_or_default()))
         .child(timing)
         .children(param_fields)

@@ -56,13 +56,13 @@ fn overview(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
 
 /// Lists the run's faults. The one-line timeline has no buttons for them.
 fn fault_list(run: &Run, dispatch: &Callback<Msg>) -> El {
-    let chip = |fault: &FaultBlock| {
+    let chip = |(fault, description): (&FaultBlock, String)| {
         el("button")
             .class("chip")
             .emit_on_click(dispatch, ShellMsg::Select(Selection::Fault(fault.index)))
-            .child(format!("{}, {}", fault.label, format::time(fault.from)))
+            .child(format!("{description}, {}", format::time(fault.from)))
     };
-    let chips = run.panels.faults.iter().take(MAX_FAULT_CHIPS).map(chip);
+    let chips = run.panels.faults.iter().zip(run.fault_descriptions()).take(MAX_FAULT_CHIPS).map(chip);
     fragment()
         .child(el("p").class("empty").child(raw_message("inspector-faults")))
         .child(el("div").class("nodepick").children(chips))

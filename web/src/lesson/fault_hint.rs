@@ -26,7 +26,7 @@ pub fn fault_hint(run: &Run, ui: &Ui, active: &ActiveLesson) -> Option<El> {
     if ui.presenting {
         return active
             .awaits_fault()
-            .then(|| el("p").class("tool-hint").child(translate("lesson-presenting", &[])));
+            .then(|| el("p").class("tool-hint").announced().child(translate("lesson-presenting", &[])));
     }
     let (mut kinds, _) = lesson::tools(&active.lesson, active.step_index);
     kinds.push(POWER_CUT);
@@ -55,6 +55,7 @@ pub fn fault_hint(run: &Run, ui: &Ui, active: &ActiveLesson) -> Option<El> {
         message_id = "tools-hint";
     }
     let is_needed = !labels.is_empty() && active.goal_reached_at.is_none();
-    is_needed
-        .then(|| el("p").class("tool-hint").child(translate(message_id, &[("faults", labels.join(", "))])))
+    is_needed.then(|| {
+        el("p").class("tool-hint").announced().child(translate(message_id, &[("faults", labels.join(", "))]))
+    })
 }

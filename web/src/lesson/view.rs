@@ -40,18 +40,17 @@ pub fn lesson_panel(
     dispatch: &Callback<Msg>,
 ) -> El {
     let step = active.step();
-    let hint_item = |hint: &String| el("li").child(hint);
+    let hint_item = |hint: &String| el("li").announced().child(hint);
     let hints = el("ul")
         .class("hints")
         .attr("id", HINTS_ID)
-        .attr("role", "status")
         .children(step.hints.iter().take(active.hints_shown).map(hint_item));
     let is_complete = active.is_step_complete();
     let takeaway = (is_complete && !step.takeaway.is_empty()).then(|| {
         el("p")
             .class("keep")
             .attr("id", TAKEAWAY_ID)
-            .attr("role", "status")
+            .announced()
             .child(icon("i-ok", "c-ok"))
             .child(el("b").child(&step.takeaway))
     });
@@ -113,12 +112,15 @@ pub fn jump_notice(run: &Run, active: &ActiveLesson) -> Option<El> {
         None => ("lesson-new-run", opens_run.then_some(start)?),
     };
     let text = translate(id, &[("time", format::time(time))]);
-    active.result.is_none().then(|| el("p").class("lesson-jump").child(icon("i-undo", "i16")).child(text))
+    active
+        .result
+        .is_none()
+        .then(|| el("p").class("lesson-jump").announced().child(icon("i-undo", "i16")).child(text))
 }
 
 fn goal_card(active: &ActiveLesson) -> Option<El> {
     let label = el("small").child(translate("lesson-goal", &[]));
-    let text = el("p").child(label).child(el("b").child(&active.goal()?.text));
+    let text = el("p").announced().child(label).child(el("b").child(&active.goal()?.text));
     Some(el("div").class("goal").child(icon("i-flag", "")).child(text))
 }
 
@@ -150,7 +152,7 @@ fn question_form(active: &ActiveLesson, dispatch: &Callback<Msg>) -> Option<El> 
         el("p")
             .class("why")
             .attr("id", FEEDBACK_ID)
-            .attr("role", "status")
+            .announced()
             .child(icon(icon_id, icon_class))
             .child(explanation)
     });
@@ -164,7 +166,12 @@ fn question_form(active: &ActiveLesson, dispatch: &Callback<Msg>) -> Option<El> 
         .child(el("legend").child(&question.text))
         .children(question.answers.iter().enumerate().filter(is_offered).map(answer_option))
         .child(feedback)
-        .child(active.awaits_answer().then(|| el("p").class("muted").child(translate(note_id, &[]))));
+        .child(active.awaits_answer().then(|| {
+            el("p")
+                .class("muted")
+                .bool_attr(browser::ANNOUNCE_ATTRIBUTE, is_retry)
+                .child(translate(note_id, &[]))
+        }));
     Some(fieldset)
 }
 

@@ -30,15 +30,10 @@ pub fn edit_run(cx: &mut Context, msg: RunMsg) -> Option<usize> {
     // The home page has its own Undo button, and a lesson restarts the step instead.
     if let Some(session) =
         cx.run.session.as_ref().filter(|_| cx.ui.mode != Mode::Welcome && cx.ui.lesson.is_none())
-        && let Some(fault) = new_fault.and_then(|index| {
-            session
-                .experiment()
-                .with_titles(session.experiment().faults())
-                .into_iter()
-                .find(|it| it.index == index)
-        })
+        && let Some(fault) =
+            new_fault.and_then(|index| session.experiment().fault_descriptions().into_iter().nth(index))
     {
-        effects.toast = Some(Toast::undoable(translate("done-fault-in", &[("fault", fault.label)]), 8000.0));
+        effects.toast = Some(Toast::undoable(translate("done-fault-in", &[("fault", fault)]), 8000.0));
     }
     apply_effects(cx, effects);
     new_fault

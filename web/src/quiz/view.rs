@@ -26,7 +26,7 @@ pub fn question_card(lesson: &Lesson, asked: Asked, dispatch: &Callback<Msg>) ->
             .bool_attr("disabled", asked.is_revealed)
             .emit_on_click(dispatch, QuizMsg::Answer(index))
             .child(mark)
-            .child(el("span").child(&answer.text))
+            .child(el("span").announced().child(&answer.text))
     };
     let chosen = asked.choice.and_then(|index| question.answers.get(index));
     let correct = chosen.into_iter().chain(&question.answers).find(|it| it.right)?;
@@ -55,7 +55,7 @@ pub fn question_card(lesson: &Lesson, asked: Asked, dispatch: &Callback<Msg>) ->
         .attr("tabindex", "-1")
         .attr("aria-label", &position)
         .child(el("small").child(position))
-        .child(el("h2").child(&question.text))
+        .child(el("h2").announced().child(&question.text))
         .child(el("div").class("quiz-answers").children(question.answers.iter().enumerate().map(choice)))
         .child(el("footer").child(el("div").attr("role", "status").child(feedback)).child(resume));
     Some(card)
@@ -66,6 +66,7 @@ pub fn score(active: &ActiveLesson, dispatch: &Callback<Msg>) -> Option<El> {
     let card = active.result.as_ref()?;
     let (right, questions) = active.displayed_attempt().first_try_score(&active.lesson);
     let total = el("b")
+        .announced()
         .child(translate("quiz-score", &[("right", right.to_string()), ("of", questions.to_string())]));
     let score = el("div").class("quiz-score");
     if let Some(shared) = &card.shared {

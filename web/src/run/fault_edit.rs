@@ -11,6 +11,11 @@ use super::model::Run;
 use super::session::panels::Panels;
 
 impl Run {
+    /// Describes each fault in words. A block's own label is shorter, but relies on symbols.
+    pub fn fault_descriptions(&self) -> Vec<String> {
+        self.session.as_ref().map_or(Vec::new(), |session| session.experiment().fault_descriptions())
+    }
+
     /// Returns whether the fault has a fixed or an open end. Returns `None` for a fault that chaos mode
     /// generated, because it is not in the scenario and cannot be edited.
     fn fault_end(&self, index: usize) -> Option<FaultEnd> {

@@ -1,6 +1,7 @@
 //! The heading of a run, and the numbers of nodes that it mentions.
 
 use netsplit_lab::Frame;
+use netsplit_lab::i18n::nodes;
 use netsplit_lab::i18n::text::{translate, translate_count};
 
 use super::model::Run;
@@ -84,4 +85,22 @@ pub fn run_title(run: &Run) -> RunTitle {
         None => name,
     };
     RunTitle { title, system, subtitle, is_modified }
+}
+
+/// Returns the names of the nodes on each side of a partition.
+pub fn side_names<'a>(frame: &'a Frame, sides: &[Vec<u32>]) -> Vec<Vec<&'a str>> {
+    let names = |side: &Vec<u32>| {
+        let nodes = frame.nodes.iter().filter(|node| node.is_present() && side.contains(&node.id));
+        nodes.map(|node| node.name.as_str()).collect()
+    };
+    sides.iter().map(names).collect()
+}
+
+/// Extends an accessible name with who is cut off from whom.
+pub fn with_partitions(mut name: String, frame: &Frame) -> String {
+    for partition in &frame.partitions {
+        let sentence = nodes::partition(&side_names(frame, &partition.sides), nodes::MAX_NAMES);
+        name = format!("{name}, {}: {sentence}", translate("label-partitioned", &[]));
+    }
+    name
 }

@@ -24,7 +24,7 @@ use crate::browser;
 use crate::faults::tool::Hit;
 use crate::msg::Msg;
 use crate::run::model::{Run, error_toast};
-use crate::run::title::{client_count, server_count};
+use crate::run::title::{client_count, server_count, with_partitions};
 use crate::shell::model::{Drawer, Selection, ShellMsg, Ui};
 use crate::surfaces::Refs;
 use crate::util::format;
@@ -218,12 +218,7 @@ pub fn describe_stage(frame: &Frame) -> String {
         ("nodes", translate_count("count-nodes", server_count(frame))),
         ("clients", translate_count("count-clients", client_count(frame))),
     ];
-    let description = translate("stage-is", &args);
-    if frame.partitions.is_empty() {
-        description
-    } else {
-        format!("{description}, {}", raw_message("label-partitioned"))
-    }
+    with_partitions(translate("stage-is", &args), frame)
 }
 
 /// Renders the transparent buttons that make nodes available to the keyboard and to screen readers.

@@ -66,5 +66,5 @@ pub fn pause_note(run: &Run, dispatch: &Callback<Msg>) -> Option<El> {
         .class("btn solid")
         .emit_on_click(dispatch, PlaybackMsg::TogglePlay)
         .child(translate("story-continue", &[]));
-    Some(el("div").class("pause-note").child(el("p").child(reason.to_owned())).child(resume))
+    Some(el("div").class("pause-note").child(el("p").announced().child(reason.to_owned())).child(resume))
 }

@@ -68,7 +68,7 @@ pub fn ending_card(run: &Run, ui: &Ui, score: Option<El>, dispatch: &Callback<Ms
         .child(add_prometheus_button(&run.scenario, dispatch).filter(|_| can_leave && has_dashboard))
         .child(can_leave.then(|| next_story_button(run, dispatch)).flatten());
     // The text may scroll, so it must be reachable by keyboard.
-    let body = el("div").class("endcard-text").attr("tabindex", "0").child(body);
+    let body = el("div").class("endcard-text").attr("tabindex", "0").announced().child(body);
     Some(
         el("section")
             .class("endcard")

@@ -78,7 +78,7 @@ pub fn compact_timeline(
 
 /// Draws the time at the end of the track, and the name of each fault that has room above it.
 fn labels(run: &Run, axis: &Axis) -> El {
-    let label = |x: f64, text: String| svg_text("ax", px(x), px(12.0)).child(text);
+    let label = |x: f64, text: String| svg_text("ax", px(x), px(12.0)).attr("aria-hidden", true).child(text);
     let end = format::time_tick(run.timeline_end);
     let (mut free_from, free_until) = (0.0, axis.width - estimate_text_width(&end) - 8.0);
     let mut labels = fragment().child(label(axis.width, end).attr("text-anchor", "end"));

@@ -72,7 +72,7 @@ pub(super) fn fault_button(
     dispatch: &Callback<Msg>,
     axis: &Axis,
     position: usize,
-    fault: &FaultBlock,
+    (fault, description): (&FaultBlock, String),
 ) -> El {
     let Extent { x, width } = fault_extent(axis, fault);
     let top = axis.fault_row_top(position) + 1.0;
@@ -83,22 +83,22 @@ pub(super) fn fault_button(
         el("button")
             .class("fdel")
             .attr("data-css", format!("left:{left:.1}px;top:{top:.1}px"))
-            .attr("aria-label", translate("timeline-remove", &[("what", fault.label.clone())]))
+            .attr("aria-label", translate("timeline-remove", &[("what", description.clone())]))
             .attr("title", raw_message("fault-remove"))
             .on_click(click_without_bubbling(dispatch, RunMsg::RemoveFault(index).into()))
             .child(icon("i-x", ""))
     };
     let has_duration = fault.to > fault.from;
-    let description = translate(
+    let label = translate(
         if has_duration { "timeline-fault-to" } else { "timeline-fault" },
-        &[("what", fault.label.clone()), ("from", format::time(fault.from)), ("to", format::time(fault.to))],
+        &[("what", description.clone()), ("from", format::time(fault.from)), ("to", format::time(fault.to))],
     );
     let resize_handle = |class: &'static str| has_duration.then(|| el("i").class(class));
     let button = el("button")
         .class("fbtn")
         .attr("data-fault", index as u64)
         .attr("data-css", format!("left:{x:.1}px;top:{top:.1}px;width:{width:.1}px"))
-        .attr("aria-label", description)
+        .attr("aria-label", label)
         .attr("aria-pressed", is_selected)
         .on_click(click_without_bubbling(dispatch, ShellMsg::Select(Selection::Fault(index)).into()))
         .on_key_down(key_handler(dispatch, index, axis.duration / KEY_STEPS_PER_TIMELINE))

@@ -10,6 +10,7 @@ use super::axis::{Gutters, gutters};
 use crate::msg::Msg;
 use crate::playback::model::{Direction, PlaybackMsg};
 use crate::run::model::Run;
+use crate::run::title::with_partitions;
 use crate::shell::model::Ui;
 use crate::surfaces::Refs;
 use crate::util::format;
@@ -102,11 +103,7 @@ pub fn story_slider(run: &Run, dispatch: &Callback<Msg>, duration: u64) -> El {
 fn slider(run: &Run, duration: u64) -> El {
     let now = run.panels.now;
     let seconds = |time: u64| format!("{:.3}", time as f64 / 1e9);
-    let mut value_text =
-        translate("label-of", &[("number", format::time(now)), ("all", format::time(duration))]);
-    if !run.frame.partitions.is_empty() {
-        value_text = format!("{value_text}, {}", raw_message("label-partitioned"));
-    }
+    let value_text = translate("label-of", &[("number", format::time(now)), ("all", format::time(duration))]);
     el("svg")
         .attr("role", "slider")
         .attr("tabindex", "0")
@@ -114,7 +111,7 @@ fn slider(run: &Run, duration: u64) -> El {
         .attr("aria-valuemin", "0")
         .attr("aria-valuemax", seconds(duration))
         .attr("aria-valuenow", seconds(now))
-        .attr("aria-valuetext", value_text)
+        .attr("aria-valuetext", with_partitions(value_text, &run.frame))
 }
 
 fn slider_keys(dispatch: &Callback<Msg>, duration: u64) -> Callback<KeyboardEvent> {

@@ -125,7 +125,10 @@ pub fn timeline_view(
         .child(shade_until(panels.now))
         .children(ticks.into_iter().map(|tick| ruler_tick(&axis, tick, panels.now, &moments, bottom)))
         .child(lane_label(&axis, raw_message("label-faults"), 0))
-        .children((0..panels.faults.len()).map(|position| fault_block(&axis, position, &panels.faults)))
+        .children(
+            (0..panels.faults.len())
+                .map(|position| fault_block(&axis, position, &panels.faults).attr("aria-hidden", true)),
+        )
         .child(
             (first_lane_a > 1)
                 .then(|| lane_label(&axis, &role.prefix_label(raw_message("dashboard-alerts")), 1)),
@@ -146,6 +149,7 @@ pub fn timeline_view(
     let fault_buttons = panels
         .faults
         .iter()
+        .zip(run.fault_descriptions())
         .enumerate()
         .map(|(position, fault)| fault_button(ui, dispatch, &axis, position, fault));
     let violation_buttons = violation_lanes()

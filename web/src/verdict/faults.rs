@@ -1,9 +1,12 @@
 //! Describes the active faults in words, such as "b2 and b3 are paused".
 
-use netsplit_lab::i18n::text::{lookup, translate, translate_count};
+use netsplit_lab::i18n::nodes;
+use netsplit_lab::i18n::text::{lookup, translate};
 use netsplit_lab::present::frame::NodeStatus;
 use netsplit_lab::scenario::twins::{BYZANTINE, identity};
 use netsplit_lab::{Band, FaultBlock, Frame, LinkFrame, NodeFrame};
+
+use crate::run::title::side_names;
 
 /// The most nodes that a sentence lists by name.
 const MAX_NAMES: usize = 4;
@@ -20,14 +23,10 @@ pub fn fault_sentences(frame: &Frame, faults: &[FaultBlock], bands: &[Band]) -> 
     for partition in &frame.partitions {
         let servers = |side: &Vec<u32>| names(&|node| !node.client && side.contains(&node.id));
         let sides: Vec<_> = partition.sides.iter().map(servers).collect();
-        sentences.push(match &sides[..] {
-            [a, b] if !a.is_empty() && !b.is_empty() => {
-                let (few, many) = if a.len() <= b.len() { (a, b) } else { (b, a) };
-                let args = [("count", few.len().to_string()), ("names", list(few)), ("others", list(many))];
-                translate("summary-cut-off", &args)
-            }
-            _ => translate("summary-partitioned", &[]),
-        });
+        // Clients are named only if the partition leaves the servers together.
+        let splits_servers = sides.iter().filter(|side| !side.is_empty()).count() > 1;
+        let sides = if splits_servers { sides } else { side_names(frame, &partition.sides) };
+        sentences.push(nodes::partition(&sides, MAX_NAMES));
         described.push("partition");
     }
     let is_slow = |node: &NodeFrame| node.badges.iter().any(|(kind, _)| kind == "slow");
@@ -39,7 +38,10 @@ pub fn fault_sentences(frame: &Frame, faults: &[FaultBlock], bands: &[Band]) -> 
         (BYZANTINE, "summary-byzantine", twins.into_iter().map(identity).collect()),
     ] {
         if !nodes.is_empty() {
-            sentences.push(translate(id, &[("count", nodes.len().to_string()), ("names", list(&nodes))]));
+            sentences.push(translate(
+                id,
+                &[("count", nodes.len().to_string()), ("names", nodes::list(&nodes, MAX_NAMES))],
+            ));
             described.push(kind);
         }
     }
@@ -48,9 +50,11 @@ pub fn fault_sentences(frame: &Frame, faults: &[FaultBlock], bands: &[Band]) -> 
         let sentence = lookup(&format!("summary-fault-{}", fault.kind.replace('_', "-")));
         let sentence = match (sentence, target) {
             (Some(what), None | Some("")) => what,
-            (Some(what), Some(target)) => {
-                format!("{what} ({})", target.replace("<>", " – ").replace('>', " → "))
-            }
+            (Some(what), Some(target)) => format!("{what} ({})", target_in_words(target)),
+            (None, Some(target)) if !target.is_empty() => translate(
+                "summary-fault",
+                &[("what", format!("{} {}", fault.name(), target_in_words(target)))],
+            ),
             (None, _) => translate("summary-fault", &[("what", fault.label.clone())]),
         };
         if !sentences.contains(&sentence) {
@@ -66,13 +70,8 @@ pub fn fault_sentences(frame: &Frame, faults: &[FaultBlock], bands: &[Band]) -> 
     sentences
 }
 
-/// Lists nodes by name, or counts them if there are many.
-fn list(names: &[&str]) -> String {
-    match names {
-        _ if names.len() > MAX_NAMES => translate_count("count-nodes", names.len() as u64),
-        [] | [_] => names.concat(),
-        [first @ .., last] => {
-            translate("summary-list", &[("first", first.join(", ")), ("last", (*last).to_owned())])
-        }
-    }
+/// Spells out the target in a fault's label if it is a link.
+fn target_in_words(target: &str) -> String {
+    let Some((from, to)) = target.split_once('>') else { return target.to_owned() };
+    nodes::link(from.trim_end_matches('<'), to, from.ends_with('<'))
 }

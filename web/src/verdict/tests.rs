@@ -102,10 +102,13 @@ fn faults_are_described_in_words() {
     assert_eq!(describe(&["crashed", "paused", "paused"], &[], &[], &[]), "n1 is down. n2 and n3 are paused");
     assert_eq!(describe(&["crashed"; 5], &[], &[], &[]), "5 nodes are down");
     assert_eq!(describe(&["up"; 3], &[&[2, 3], &[1]], &[], &[]), "n1 is cut off from n2 and n3");
-    assert_eq!(describe(&["up"; 3], &[&[1], &[2], &[3]], &[], &[]), "The network is partitioned");
+    assert_eq!(
+        describe(&["up"; 3], &[&[1], &[2], &[3]], &[], &[]),
+        "These groups are cut off from each other: one with n1, one with n2, one with n3"
+    );
     let mut cut = FaultBlock { kind: "cut".into(), ..FaultBlock::default() };
     cut.label = format!("{} n1<>n2", cut.name());
-    assert_eq!(describe(&[], &[], &[cut], &[]), "A link is cut (n1 – n2)");
+    assert_eq!(describe(&[], &[], &[cut], &[]), "A link is cut (between n1 and n2)");
     let hung = Band { lane: "process_faults".into(), label: "web is hung".into(), ..Band::default() };
     assert_eq!(describe(&[], &[], &[], &[hung]), "web is hung");
 }

@@ -65,6 +65,11 @@ impl El {
         self.attribute(name, value.map(IntoAttr::into_attr))
     }
 
+    /// Has screen readers read the element when it appears, and whenever its text changes.
+    pub fn announced(self) -> Self {
+        self.bool_attr(crate::browser::ANNOUNCE_ATTRIBUTE, true)
+    }
+
     /// Sets a boolean attribute such as `disabled`, which is either present or absent.
     pub fn bool_attr(self, name: &'static str, enabled: bool) -> Self {
         self.attribute(name, enabled.then_some(AttrValue::Static(name)))

@@ -5,5 +5,6 @@
 
 pub mod bundle;
 pub mod labels;
+pub mod nodes;
 pub mod numbers;
 pub mod text;

@@ -11,6 +11,8 @@ use crate::present::{design, export};
 use crate::run::experiment::Experiment;
 use crate::run::runner::Definition;
 use crate::run::timeline::FaultBlock;
+use crate::run::timeline::entry::Origin;
+use crate::run::timeline::faults::{fault_description, names_mut};
 
 /// Each method returns `None` to use what a built-in system gets.
 pub(super) trait Presenter {
@@ -21,6 +23,11 @@ pub(super) trait Presenter {
 
     /// Replaces the names in a fault's label with titles.
     fn relabel(&self, _run: &Experiment, _fault: &mut FaultBlock) {}
+
+    /// The title of a node or a part.
+    fn title(&self, _run: &Experiment, _name: &str) -> Option<String> {
+        None
+    }
 
     /// The frame at the cursor, with titles in place of the nodes' names.
     fn titled_frame(&self, _run: &Experiment) -> Option<Frame> {
@@ -59,6 +66,22 @@ impl Experiment {
         faults
     }
 
+    /// Describes each of the [faults](Self::faults) with such titles, and in words where its label has symbols.
+    #[must_use]
+    pub fn fault_descriptions(&self) -> Vec<String> {
+        let generated = self.chaos_faults();
+        let written = self.scenario.faults.iter().zip((0..).map(Origin::Fault));
+        let faults = written.chain(generated.iter().zip((0..).map(Origin::Chaos)));
+        let descriptions = faults.map(|(fault, origin)| {
+            let mut fault = self.with_leader_resolved(fault, origin);
+            for name in names_mut(&mut fault.target) {
+                *name = presenter(self).title(self, name).unwrap_or_else(|| name.clone());
+            }
+            fault_description(&fault)
+        });
+        descriptions.collect()
+    }
+
     /// Returns the frame with such titles as its nodes' names, or `None` if this kind of run has no titles.
     #[must_use]
     pub fn titled_frame(&self) -> Option<Frame> {
@@ -79,6 +102,10 @@ impl Presenter for DesignPresenter {
 
     fn relabel(&self, run: &Experiment, fault: &mut FaultBlock) {
         on_demand!("design", design::titles::relabel(run, fault));
+    }
+
+    fn title(&self, run: &Experiment, name: &str) -> Option<String> {
+        Some(on_demand!("design", design::titles::title_of(run, name)))
     }
 
     fn titled_frame(&self, run: &Experiment) -> Option<Frame> {

@@ -216,7 +216,7 @@ fn leader_faults(experiment: &Experiment) -> Vec<LeaderFault> {
     let hits = experiment.timeline.leader_hits.iter().map(|(entry, node)| LeaderFault {
         at_ns: experiment.timeline.entries[*entry].at,
         node: experiment.node_name(node.0),
-        label: timeline_entry_label(experiment, *entry as u32),
+        label: timeline_entry_label(experiment, *entry as u32, crate::run::timeline::faults::fault_label),
     });
     hits.filter(|hit| hit.at_ns <= experiment.now()).collect()
 }

@@ -81,6 +81,8 @@ scene-cache-last-second = letzte Sekunde
 scene-cache-share-of = Reads auf { $server }
 scene-cache-database-queue = Datenbank-Queue
 scene-cache-board = Wo Clients jeden Schlüssel suchen
+    .ranges = { $names }
+    .keys = Mit der Liste „{ $who }“ suchen Clients { $place } auf { $what }.
 scene-cache-before =
     { $count ->
         [one] Vorher: { $count } Server
@@ -97,9 +99,11 @@ scene-cache-list-of =
        *[other] { $client }: { $count } Server
     }
 scene-cache-lookup = In diesem Cache?
+    .keys = Die Suche nach { $place } ergibt „{ $what }“.
 scene-cache-hit = Hit
 scene-cache-miss = Miss
 scene-cache-hot-key = Hot Key: { $percent } % der Anfragen
+    .marker = Der Hot Key { $names } erhält { $percent } % der Anfragen.
 scene-cache-legend-same = Schlüssel am alten Ort
 scene-cache-legend-moved = Schlüssel verschoben
 scene-cache-legend-miss = Miss: geht zur Datenbank

@@ -80,6 +80,8 @@ scene-cache-last-second = last second
 scene-cache-share-of = Reads on { $server }
 scene-cache-database-queue = Database queue
 scene-cache-board = Where clients look for each key
+    .ranges = { $names }
+    .keys = With the list “{ $who }”, clients look for { $place } on { $what }.
 scene-cache-before =
     { $count ->
         [one] Before: { $count } server
@@ -96,9 +98,11 @@ scene-cache-list-of =
        *[other] { $client }: { $count } servers
     }
 scene-cache-lookup = In that cache?
+    .keys = Looking up { $place } gives the result “{ $what }”.
 scene-cache-hit = hit
 scene-cache-miss = miss
 scene-cache-hot-key = hot key: { $percent }% of requests
+    .marker = The hot key { $names } gets { $percent }% of the requests.
 scene-cache-legend-same = Key on its original server
 scene-cache-legend-moved = Key has moved
 scene-cache-legend-miss = Miss: goes to the database

@@ -84,6 +84,8 @@ scene-cache-last-second = último segundo
 scene-cache-share-of = Lecturas en { $server }
 scene-cache-database-queue = Cola de la BD
 scene-cache-board = Dónde se busca cada clave
+    .ranges = { $names }
+    .keys = Con la lista «{ $who }», los clientes buscan { $place } en { $what }.
 scene-cache-before =
     { $count ->
         [one] Antes: { $count } servidor
@@ -100,9 +102,11 @@ scene-cache-list-of =
        *[other] { $client }: { $count } servidores
     }
 scene-cache-lookup = ¿En esa caché?
+    .keys = Buscar { $place } da el resultado «{ $what }».
 scene-cache-hit = hit
 scene-cache-miss = miss
 scene-cache-hot-key = clave caliente: { $percent } % de las peticiones
+    .marker = La clave caliente { $names } recibe el { $percent } % de las peticiones.
 scene-cache-legend-same = Clave en su servidor original
 scene-cache-legend-moved = Clave movida
 scene-cache-legend-miss = Miss: va a la base de datos

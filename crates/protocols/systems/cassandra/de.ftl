@@ -245,7 +245,9 @@ scene-cassandra-versions = Zeile „{ $key }“ auf jedem Replikat
 scene-cassandra-no-rows = Noch keine Zeilen
 scene-cassandra-highest-wins = der höchste Zeitstempel gewinnt
 scene-cassandra-stored = Gespeichert
+    .version = { $who } speichert { $what }.
 scene-cassandra-thrown-away = Verworfen
+    .version = { $who } hat { $what } verworfen.
 scene-cassandra-lower-timestamp = später geschrieben, aber kleinerer Zeitstempel
 scene-cassandra-purged = Tombstone entfernt
 scene-cassandra-stale = veraltet
@@ -265,14 +267,23 @@ scene-cassandra-row-live = { $live } von { $total } aktiv
 scene-cassandra-row-no-quorum = kein Quorum, { $live } von { $total }
 scene-cassandra-ring = Token-Ring
 scene-cassandra-owner = Besitzer
+    .keys = { $is_named ->
+        [true] Zuständig für { $place } ist { $what }.
+       *[false] Die Knoten teilen sich { $place }.
+    }
 scene-cassandra-token-of = Token von { $key }
 scene-cassandra-legend-value = Wert
+    .spoken = { "" }
 scene-cassandra-legend-tombstone = Tombstone (Löschung)
 scene-cassandra-legend-hint = Hint
 scene-cassandra-legend-down = Replikat ausgefallen
 scene-cassandra-legend-owned = Eigener Bereich
 scene-cassandra-legend-replicated = Replizierter Bereich
 scene-cassandra-legend-no-quorum = Kein Quorum
+    .keys = { $state ->
+        [missing] Für { $place } gibt es ein Quorum.
+       *[other] Für { $place } gibt es kein Quorum.
+    }
 scene-cassandra-ignores-racks = SimpleStrategy verteilt Replikate ohne Rücksicht auf Racks
 scene-cassandra-back-after-purge = Tombstone entfernt, Zeile wieder da
 scene-cassandra-grace =

@@ -229,7 +229,9 @@ scene-cassandra-versions = Row “{ $key }” on each replica
 scene-cassandra-no-rows = No rows yet
 scene-cassandra-highest-wins = the highest timestamp wins
 scene-cassandra-stored = Stored
+    .version = { $who } stores { $what }.
 scene-cassandra-thrown-away = Discarded
+    .version = { $who } has discarded { $what }.
 scene-cassandra-lower-timestamp = later write lost: its timestamp is lower
 scene-cassandra-purged = tombstone purged
 scene-cassandra-stale = stale
@@ -249,14 +251,23 @@ scene-cassandra-row-live = { $live } of { $total } up
 scene-cassandra-row-no-quorum = no quorum, { $live } of { $total } up
 scene-cassandra-ring = Token ring
 scene-cassandra-owner = Owner
+    .keys = { $is_named ->
+        [true] The owner of { $place } is { $what }.
+       *[false] The nodes share { $place }.
+    }
 scene-cassandra-token-of = token of { $key }
 scene-cassandra-legend-value = Value
+    .spoken = { "" }
 scene-cassandra-legend-tombstone = Tombstone (a delete)
 scene-cassandra-legend-hint = Hint
 scene-cassandra-legend-down = Replica down
 scene-cassandra-legend-owned = Owned range
 scene-cassandra-legend-replicated = Replicated range
 scene-cassandra-legend-no-quorum = No quorum
+    .keys = { $state ->
+        [missing] A quorum is available for { $place }.
+       *[other] There is no quorum for { $place }.
+    }
 scene-cassandra-ignores-racks = SimpleStrategy places replicas without regard to racks
 scene-cassandra-back-after-purge = tombstone purged, so the row came back
 scene-cassandra-grace =

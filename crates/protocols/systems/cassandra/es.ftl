@@ -245,7 +245,9 @@ scene-cassandra-versions = La fila «{ $key }» en cada réplica
 scene-cassandra-no-rows = Aún no hay filas
 scene-cassandra-highest-wins = gana el timestamp más alto
 scene-cassandra-stored = Guardado
+    .version = { $who } guarda { $what }.
 scene-cassandra-thrown-away = Descartado
+    .version = { $who } ha descartado { $what }.
 scene-cassandra-lower-timestamp = escritura posterior con timestamp menor
 scene-cassandra-purged = tombstone purgado
 scene-cassandra-stale = obsoleta
@@ -265,14 +267,23 @@ scene-cassandra-row-live = { $live } de { $total } activas
 scene-cassandra-row-no-quorum = sin quórum, { $live } de { $total }
 scene-cassandra-ring = Anillo de tokens
 scene-cassandra-owner = Dueño
+    .keys = { $is_named ->
+        [true] { $what } posee { $place }.
+       *[false] Los nodos se reparten { $place }.
+    }
 scene-cassandra-token-of = token de { $key }
 scene-cassandra-legend-value = Valor
+    .spoken = { "" }
 scene-cassandra-legend-tombstone = Tombstone (borrado)
 scene-cassandra-legend-hint = Hint
 scene-cassandra-legend-down = Réplica caída
 scene-cassandra-legend-owned = Rango propio
 scene-cassandra-legend-replicated = Rango replicado
 scene-cassandra-legend-no-quorum = Sin quórum
+    .keys = { $state ->
+        [missing] Hay quórum para { $place }.
+       *[other] No hay quórum para { $place }.
+    }
 scene-cassandra-ignores-racks = SimpleStrategy coloca las réplicas sin tener en cuenta los racks
 scene-cassandra-back-after-purge = tombstone purgado, la fila volvió
 scene-cassandra-grace =

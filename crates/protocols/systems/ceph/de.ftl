@@ -165,12 +165,17 @@ scene-ceph-placement = { $visible } von { $total } Placement Groups
 scene-ceph-sizes = je size = { $size } Replikate; eine PG mit weniger als min_size = { $min } bedient keine Anfragen
 scene-ceph-object-in = { $object } in PG { $group }
 scene-ceph-replica = Replikat (P: Primary)
+    .placement = { $is_named ->
+        [true] { $who } hat ihren Primary auf { $place }.
+       *[false] { $who } hat ein Replikat auf { $place }.
+    }
 scene-ceph-being-copied = Wird kopiert
 scene-ceph-unreachable = Unerreichbar
 scene-ceph-osds-running = OSDs (Platten) aktiv
 scene-ceph-degraded-pgs = Degradierte PGs
 scene-ceph-blocked-pgs = Blockierte PGs
 scene-ceph-usage = Füllstand der Platten
+    .keys = Die Platte von { $who } ist zu { $what } voll.
 scene-ceph-full-ratio = Grenze: 95 %
 scene-ceph-average = Durchschnitt
 scene-ceph-fullest = Vollste Platte

@@ -162,12 +162,17 @@ scene-ceph-placement = { $visible } of { $total } placement groups (PGs)
 scene-ceph-sizes = size = { $size } replicas each; a PG with fewer than min_size = { $min } serves no requests
 scene-ceph-object-in = { $object } in PG { $group }
 scene-ceph-replica = Replica (P: primary)
+    .placement = { $is_named ->
+        [true] { $who } has its primary on { $place }.
+       *[false] { $who } has a replica on { $place }.
+    }
 scene-ceph-being-copied = Being copied
 scene-ceph-unreachable = Unreachable
 scene-ceph-osds-running = OSDs (disks) up
 scene-ceph-degraded-pgs = Degraded PGs
 scene-ceph-blocked-pgs = Blocked PGs
 scene-ceph-usage = How full each disk is
+    .keys = The disk of { $who } is { $what } full.
 scene-ceph-full-ratio = Limit: 95%
 scene-ceph-average = Average
 scene-ceph-fullest = Fullest disk

@@ -165,12 +165,17 @@ scene-ceph-placement = { $visible } de { $total } placement groups
 scene-ceph-sizes = size = { $size } réplicas cada uno; un PG con menos de min_size = { $min } no atiende peticiones
 scene-ceph-object-in = { $object } en PG { $group }
 scene-ceph-replica = Réplica (P: primaria)
+    .placement = { $is_named ->
+        [true] { $who } tiene su primario en { $place }.
+       *[false] { $who } tiene una réplica en { $place }.
+    }
 scene-ceph-being-copied = Copiándose
 scene-ceph-unreachable = Inaccesible
 scene-ceph-osds-running = OSD (discos) activos
 scene-ceph-degraded-pgs = PG degradados
 scene-ceph-blocked-pgs = PG bloqueados
 scene-ceph-usage = Ocupación de cada disco
+    .keys = El disco de { $who } está lleno al { $what }.
 scene-ceph-full-ratio = Límite: 95 %
 scene-ceph-average = Media
 scene-ceph-fullest = Disco más lleno

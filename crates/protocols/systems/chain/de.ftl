@@ -70,6 +70,10 @@ scene-chain-joining = tritt bei
 scene-chain-removed = nicht in der Kette
 scene-chain-length = Aktive Server
 scene-chain-logs = Schreibzugriffe pro Server
+    .entries = { $count ->
+        [one] Write { $first }
+       *[other] die Writes { $first } bis { $last }
+    }
 scene-chain-axis = Nummer
 scene-chain-scale =
     { $count ->

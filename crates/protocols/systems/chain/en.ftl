@@ -63,6 +63,10 @@ scene-chain-joining = joining
 scene-chain-removed = out of the chain
 scene-chain-length = Working servers
 scene-chain-logs = Writes on each server
+    .entries = { $count ->
+        [one] write { $first }
+       *[other] writes { $first } to { $last }
+    }
 scene-chain-axis = Write number
 scene-chain-scale =
     { $count ->

@@ -70,6 +70,10 @@ scene-chain-joining = uniéndose
 scene-chain-removed = fuera de la cadena
 scene-chain-length = Servidores activos
 scene-chain-logs = Escrituras en cada servidor
+    .entries = { $count ->
+        [one] la escritura { $first }
+       *[other] las escrituras { $first } a { $last }
+    }
 scene-chain-axis = Número
 scene-chain-scale =
     { $count ->

@@ -69,9 +69,14 @@ scene-hash-ring-points =
        *[other] { $count } Punkte (virtuelle Knoten) je Knoten
     }
 scene-hash-ring-owner = Ganzer Ring
+    .keys = { $is_named ->
+        [true] Zuständig für { $place } ist { $what }.
+       *[false] Die Knoten teilen sich { $place }.
+    }
 scene-hash-ring-hot-key = Hot Key { $key }: { $percent } % der Anfragen
 scene-hash-ring-legend-owned = Eigener Bereich
 scene-hash-ring-legend-copying = Wird kopiert
 scene-hash-ring-legend-handed-over = Abgegeben
+    .keys = { $who } hat { $place } übergeben.
 scene-hash-ring-legend-unavailable = Nicht verfügbar
 scene-hash-ring-sending = bedient und sendet Keys

@@ -62,9 +62,14 @@ scene-hash-ring-points =
        *[other] each node has { $count } points (virtual nodes)
     }
 scene-hash-ring-owner = Whole ring
+    .keys = { $is_named ->
+        [true] The owner of { $place } is { $what }.
+       *[false] The nodes share { $place }.
+    }
 scene-hash-ring-hot-key = hot key { $key }: { $percent }% of requests
 scene-hash-ring-legend-owned = Owned range
 scene-hash-ring-legend-copying = Being copied
 scene-hash-ring-legend-handed-over = Handed over
+    .keys = { $who } has handed over { $place }.
 scene-hash-ring-legend-unavailable = Unavailable
 scene-hash-ring-sending = serves and sends keys

@@ -69,9 +69,14 @@ scene-hash-ring-points =
        *[other] { $count } puntos (nodos virtuales) por nodo
     }
 scene-hash-ring-owner = Todo el anillo
+    .keys = { $is_named ->
+        [true] { $what } posee { $place }.
+       *[false] Los nodos se reparten { $place }.
+    }
 scene-hash-ring-hot-key = clave caliente { $key }: { $percent } % de las peticiones
 scene-hash-ring-legend-owned = Rango propio
 scene-hash-ring-legend-copying = Copiándose
 scene-hash-ring-legend-handed-over = Traspasado
+    .keys = { $who } ha cedido { $place }.
 scene-hash-ring-legend-unavailable = No disponible
 scene-hash-ring-sending = atiende y envía claves

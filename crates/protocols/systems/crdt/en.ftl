@@ -115,10 +115,14 @@ scene-crdt-title-text = The text at each replica
 scene-crdt-over-time = over time
 scene-crdt-keys = { $shown } of { $total } keys
 scene-crdt-edited = { $time }: edited
+    .version = After the edit at { $time }, { $who } has { $what }.
 scene-crdt-merged = { $time }: merged
+    .version = After the merge at { $time }, { $who } has { $what }.
 scene-crdt-restarted = { $time }: restarted
+    .version = After the restart at { $time }, { $who } has { $what }.
 scene-crdt-offline = Offline
 scene-crdt-empty = empty
+    .spoken = nothing
 scene-crdt-insert-first = insert { $letter } at the start
 scene-crdt-insert-after = insert { $letter } after { $previous }
 scene-crdt-add = add { $value }
@@ -139,7 +143,12 @@ scene-crdt-full-state = full state: { $size }
 scene-crdt-delta = delta: { $size }
 scene-crdt-operations = operations: { $size }
 scene-crdt-one-update = One update
+    .log = One update takes { $what }.
 scene-crdt-legend-message = Replication message
+    .log = { $count ->
+        [one] The latest message of { $who } has { $count } byte.
+       *[other] The latest message of { $who } has { $count } bytes.
+    }
 scene-crdt-legend-edit = Update made at { $node }
 scene-crdt-legend-older = Shared before the latest edits
 scene-crdt-value-at = { $key } at { $node }

@@ -710,6 +710,7 @@ design-breaker-closes = schließt den Circuit Breaker von Schritt { $step }, wei
 
 # Texts on the map and the board.
 scene-design-board = Wie geht es den Komponenten?
+    .view = Für { $who } ist „{ $place }“ { $what }.
 scene-design-window = in der letzten Sekunde
 scene-design-rate = Aufrufe
 scene-design-load = Last
@@ -719,6 +720,7 @@ scene-design-percent = { $value } %
 scene-design-bottleneck = Engpass
 scene-design-legend-bottleneck = Der Engpass
 scene-design-legend-part = Andere Komponenten
+    .spoken = { "" }
 scene-design-goodput = Erfolge pro Sekunde
 scene-design-charged-twice = Mehrfach abgebucht
 scene-design-unshipped = Bezahlt, nicht versandt
@@ -789,6 +791,10 @@ breach-design-redelivered = der Consumer ist zu seinem committeten Offset zurüc
 breach-design-missing = der Record von Anfrage { $request } wurde bestätigt, aber der Consumer hat spätere Ergebnisse für denselben Schlüssel ohne ihn erhalten
 scene-design-records = Wo ist jeder Record?
 scene-design-record-number = Record-Nummer
+    .entries = { $count ->
+        [one] Datensatz { $first }
+       *[other] die Datensätze { $first } bis { $last }
+    }
 scene-design-published = veröffentlicht
 scene-design-read = gelesen
 scene-design-received = erhalten

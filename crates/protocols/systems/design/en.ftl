@@ -720,6 +720,7 @@ design-breaker-closes = closes the circuit breaker of step { $step }, because a 
 
 # Texts on the map and the board.
 scene-design-board = How is each part doing?
+    .view = For { $who }, “{ $place }” is { $what }.
 scene-design-window = in the last second
 scene-design-rate = Calls
 scene-design-load = Load
@@ -729,6 +730,7 @@ scene-design-percent = { $value }%
 scene-design-bottleneck = bottleneck
 scene-design-legend-bottleneck = The bottleneck
 scene-design-legend-part = Other parts
+    .spoken = { "" }
 scene-design-goodput = Successes per second
 scene-design-charged-twice = Orders overcharged
 scene-design-unshipped = Paid but not shipped
@@ -799,6 +801,10 @@ breach-design-redelivered = the consumer went back to its committed offset and p
 breach-design-missing = the record of request { $request } was acknowledged, but the consumer has received later results for its key without it
 scene-design-records = Where is each record?
 scene-design-record-number = Record number
+    .entries = { $count ->
+        [one] record { $first }
+       *[other] records { $first } to { $last }
+    }
 scene-design-published = published
 scene-design-read = read
 scene-design-received = received

@@ -707,6 +707,7 @@ design-breaker-closes = cierra el circuit breaker del paso { $step } porque una 
 
 # Texts on the map and the board.
 scene-design-board = ¿Cómo va cada componente?
+    .view = Para { $who }, «{ $place }» es { $what }.
 scene-design-window = en el último segundo
 scene-design-rate = Llamadas
 scene-design-load = Carga
@@ -716,6 +717,7 @@ scene-design-percent = { $value } %
 scene-design-bottleneck = cuello de botella
 scene-design-legend-bottleneck = El cuello de botella
 scene-design-legend-part = Otros componentes
+    .spoken = { "" }
 scene-design-goodput = Éxitos por segundo
 scene-design-charged-twice = Pedidos cobrados de más
 scene-design-unshipped = Pagados sin enviar
@@ -786,6 +788,10 @@ breach-design-redelivered = el consumidor volvió a su offset confirmado y proce
 breach-design-missing = el registro de la petición { $request } se confirmó, pero el consumidor ha recibido resultados posteriores de su clave sin él
 scene-design-records = ¿Dónde está cada registro?
 scene-design-record-number = Número de registro
+    .entries = { $count ->
+        [one] el registro { $first }
+       *[other] los registros { $first } a { $last }
+    }
 scene-design-published = publicados
 scene-design-read = leídos
 scene-design-received = recibidos

@@ -181,10 +181,14 @@ scene-dynamo-read = sieht { $items }
 scene-dynamo-read-empty = las leeren Warenkorb
 scene-dynamo-versions-of = Versionen von „{ $key }“
 scene-dynamo-with-dots = in Klammern: ein Dotted Version Vector, der die Schreibvorgänge je Koordinator zählt
+    .spoken = jede hat einen Dotted Version Vector, der die von jedem Knoten koordinierten Writes zählt
 scene-dynamo-with-clocks = in Klammern: eine Vektoruhr, die die Schreibvorgänge je Koordinator zählt
+    .spoken = jede hat eine Vektoruhr, die die von jedem Knoten koordinierten Writes zählt
 scene-dynamo-with-timestamps = der höchste Zeitstempel gewinnt
 scene-dynamo-stored = Gespeichert
+    .version = { $who } speichert { $what }.
 scene-dynamo-overwritten = Überschrieben
+    .version = { $who } hat { $what } verworfen.
 scene-dynamo-merkle-root = Merkle-Wurzel
 scene-dynamo-next-in-line = springt ein, wenn ein Replikat fehlt
 scene-dynamo-item-back = { $items } ist zurück
@@ -195,7 +199,12 @@ scene-dynamo-timestamp = Zeitstempel { $time }
 scene-dynamo-ring = Hash-Ring
 scene-dynamo-partitions = { $count } gleich große Partitionen
 scene-dynamo-owner = Besitzer
+    .keys = { $is_named ->
+        [true] Zuständig für { $place } ist { $what }.
+       *[false] Die Knoten teilen sich { $place }.
+    }
 scene-dynamo-legend-version = Version, Farbe des Koordinators
+    .spoken = { "" }
 scene-dynamo-legend-stale = Veraltet
 scene-dynamo-legend-hint = Replikat mit Hint
 scene-dynamo-legend-owned = Eigene Partition
@@ -204,7 +213,9 @@ scene-dynamo-with-tombstone = { $items }, Tombstone für { $removed }
 scene-dynamo-merge-of = Wie „{ $key }“ zusammengeführt wurde
 scene-dynamo-concurrent = die Schreibvorgänge kannten einander nicht, daher behielt Dynamo sie als Siblings
 scene-dynamo-column-read = Gelesen
+    .version = { $who } hat { $what } gelesen.
 scene-dynamo-column-wrote = Geschrieben
+    .version = { $who } hat { $what } geschrieben.
 scene-dynamo-earlier-write = Früher geschrieben
 scene-dynamo-merged = hat die Siblings vereinigt
 scene-dynamo-merged-back = vereinigt: { $items } ist zurück

@@ -169,10 +169,14 @@ scene-dynamo-read = sees { $items }
 scene-dynamo-read-empty = read an empty cart
 scene-dynamo-versions-of = Versions of “{ $key }”
 scene-dynamo-with-dots = in brackets: a dotted version vector, which counts the writes that each node coordinated
+    .spoken = each has a dotted version vector, which counts the writes that each node coordinated
 scene-dynamo-with-clocks = in brackets: a vector clock, which counts the writes that each node coordinated
+    .spoken = each has a vector clock, which counts the writes that each node coordinated
 scene-dynamo-with-timestamps = the highest timestamp wins
 scene-dynamo-stored = Stored
+    .version = { $who } stores { $what }.
 scene-dynamo-overwritten = Overwritten
+    .version = { $who } has discarded { $what }.
 scene-dynamo-merkle-root = Merkle root
 scene-dynamo-next-in-line = stands in if a replica is unreachable
 scene-dynamo-item-back = deleted { $items } is back
@@ -183,7 +187,12 @@ scene-dynamo-timestamp = timestamp { $time }
 scene-dynamo-ring = Hash ring
 scene-dynamo-partitions = { $count } equal partitions
 scene-dynamo-owner = Owner
+    .keys = { $is_named ->
+        [true] The owner of { $place } is { $what }.
+       *[false] The nodes share { $place }.
+    }
 scene-dynamo-legend-version = Version, colored by coordinator
+    .spoken = { "" }
 scene-dynamo-legend-stale = Stale
 scene-dynamo-legend-hint = Hinted replica
 scene-dynamo-legend-owned = Owned partition
@@ -192,7 +201,9 @@ scene-dynamo-with-tombstone = { $items }, tombstone for { $removed }
 scene-dynamo-merge-of = How “{ $key }” was merged
 scene-dynamo-concurrent = the writes did not see each other, so Dynamo kept them as siblings
 scene-dynamo-column-read = Read
+    .version = { $who } read { $what }.
 scene-dynamo-column-wrote = Wrote
+    .version = { $who } wrote { $what }.
 scene-dynamo-earlier-write = Earlier write
 scene-dynamo-merged = merged the siblings
 scene-dynamo-merged-back = union: { $items } is back

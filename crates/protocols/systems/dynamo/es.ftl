@@ -185,10 +185,14 @@ scene-dynamo-read = ve { $items }
 scene-dynamo-read-empty = leyó un carrito vacío
 scene-dynamo-versions-of = Versiones de «{ $key }»
 scene-dynamo-with-dots = entre corchetes: un dotted version vector, que cuenta las escrituras de cada coordinador
+    .spoken = cada una tiene un vector de versiones con punto, que cuenta las escrituras que coordinó cada nodo
 scene-dynamo-with-clocks = entre corchetes: un reloj vectorial, que cuenta las escrituras de cada coordinador
+    .spoken = cada una tiene un reloj vectorial, que cuenta las escrituras que coordinó cada nodo
 scene-dynamo-with-timestamps = gana el timestamp más alto
 scene-dynamo-stored = Guardado
+    .version = { $who } guarda { $what }.
 scene-dynamo-overwritten = Sobrescrito
+    .version = { $who } ha descartado { $what }.
 scene-dynamo-merkle-root = Raíz de Merkle
 scene-dynamo-next-in-line = sustituye a una réplica inaccesible
 scene-dynamo-item-back = { $items } ha vuelto
@@ -199,7 +203,12 @@ scene-dynamo-timestamp = timestamp { $time }
 scene-dynamo-ring = Anillo de hash
 scene-dynamo-partitions = { $count } particiones iguales
 scene-dynamo-owner = Dueño
+    .keys = { $is_named ->
+        [true] { $what } posee { $place }.
+       *[false] Los nodos se reparten { $place }.
+    }
 scene-dynamo-legend-version = Versión, color del coordinador
+    .spoken = { "" }
 scene-dynamo-legend-stale = Obsoleta
 scene-dynamo-legend-hint = Réplica con hint
 scene-dynamo-legend-owned = Partición propia
@@ -208,7 +217,9 @@ scene-dynamo-with-tombstone = { $items }, tombstone de { $removed }
 scene-dynamo-merge-of = Cómo se fusionó «{ $key }»
 scene-dynamo-concurrent = las escrituras no se vieron entre sí, así que Dynamo las guardó como siblings
 scene-dynamo-column-read = Leyó
+    .version = { $who } leyó { $what }.
 scene-dynamo-column-wrote = Escribió
+    .version = { $who } escribió { $what }.
 scene-dynamo-earlier-write = Escritura anterior
 scene-dynamo-merged = fusionó los siblings
 scene-dynamo-merged-back = unión: { $items } volvió

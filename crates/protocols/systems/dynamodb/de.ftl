@@ -184,9 +184,22 @@ scene-dynamodb-voters-reachable = Erreichbare Replikate
 scene-dynamodb-load = Schreiblast je Partition
 scene-dynamodb-load-subtitle = in Write Capacity Units, in der letzten Sekunde
 scene-dynamodb-hash-range = Key-Hashes
+    .keys = { $is_named ->
+        [true] Zuständig für { $place } ist { $what }.
+       *[false] Die Knoten teilen sich { $place }.
+    }
 scene-dynamodb-write-units = Genutzt
+    .keys = { $is_named ->
+        [true] Die Schreibkapazität von { $owner } steht bei { $what }.
+       *[false] { "" }
+    }
 scene-dynamodb-throttled = Gedrosselt
+    .keys = Writes in { $place } werden gedrosselt.
 scene-dynamodb-whole-table = Ganze Tabelle
+    .keys = { $is_named ->
+        [true] Die Schreibkapazität der Tabelle steht bei { $what }.
+       *[false] { "" }
+    }
 scene-dynamodb-hot-key = Hot Key { $key }
 scene-dynamodb-writes-rejected =
     { $count ->
@@ -208,8 +221,11 @@ scene-dynamodb-leases-of = Leader-Lease von Partition { $name }
 scene-dynamodb-leases-subtitle = Writes und Strong Reads brauchen eine Lease, die { $lease } gilt
 scene-dynamodb-time = Zeit
 scene-dynamodb-now = Jetzt
+    .marker = Die aktuelle Zeit ist { $place }.
 scene-dynamodb-lease = Lease
+    .period = { $who } hält { $place } die Lease.
 scene-dynamodb-lease-rest = Restlaufzeit
+    .period = Die Lease von { $who } gilt noch { $place }.
 scene-dynamodb-lease-wait = Wartet auf alte Lease
 scene-dynamodb-holds-lease = hält die Lease
 scene-dynamodb-not-renewed = nicht verlängert

@@ -172,9 +172,22 @@ scene-dynamodb-voters-reachable = Replicas reachable
 scene-dynamodb-load = Write load by partition
 scene-dynamodb-load-subtitle = in write capacity units, during the last second
 scene-dynamodb-hash-range = Key hashes
+    .keys = { $is_named ->
+        [true] The owner of { $place } is { $what }.
+       *[false] The nodes share { $place }.
+    }
 scene-dynamodb-write-units = Capacity used
+    .keys = { $is_named ->
+        [true] The write capacity of { $owner } stands at { $what }.
+       *[false] { "" }
+    }
 scene-dynamodb-throttled = Throttled
+    .keys = Writes to { $place } are throttled.
 scene-dynamodb-whole-table = Whole table
+    .keys = { $is_named ->
+        [true] The table's write capacity stands at { $what }.
+       *[false] { "" }
+    }
 scene-dynamodb-hot-key = hot key { $key }
 scene-dynamodb-writes-rejected =
     { $count ->
@@ -196,8 +209,11 @@ scene-dynamodb-leases-of = Leader lease of partition { $name }
 scene-dynamodb-leases-subtitle = writes and strong reads need a lease, which lasts { $lease }
 scene-dynamodb-time = Time
 scene-dynamodb-now = Now
+    .marker = The time is now { $place }.
 scene-dynamodb-lease = Lease
+    .period = { $who } holds the lease { $place }.
 scene-dynamodb-lease-rest = Rest of the lease
+    .period = The lease of { $who } remains valid { $place }.
 scene-dynamodb-lease-wait = Waits for the old lease
 scene-dynamodb-holds-lease = holds the lease
 scene-dynamodb-not-renewed = not renewed

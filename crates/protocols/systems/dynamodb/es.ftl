@@ -184,9 +184,22 @@ scene-dynamodb-voters-reachable = Réplicas accesibles
 scene-dynamodb-load = Carga de escritura por partición
 scene-dynamodb-load-subtitle = en unidades de escritura, durante el último segundo
 scene-dynamodb-hash-range = Hashes
+    .keys = { $is_named ->
+        [true] { $what } posee { $place }.
+       *[false] Los nodos se reparten { $place }.
+    }
 scene-dynamodb-write-units = En uso
+    .keys = { $is_named ->
+        [true] La capacidad de escritura de { $owner } está en { $what }.
+       *[false] { "" }
+    }
 scene-dynamodb-throttled = Limitadas
+    .keys = Se limitan las escrituras en { $place }.
 scene-dynamodb-whole-table = Toda la tabla
+    .keys = { $is_named ->
+        [true] La capacidad de escritura de la tabla está en { $what }.
+       *[false] { "" }
+    }
 scene-dynamodb-hot-key = clave caliente { $key }
 scene-dynamodb-writes-rejected =
     { $count ->
@@ -208,8 +221,11 @@ scene-dynamodb-leases-of = Lease del líder de la partición { $name }
 scene-dynamodb-leases-subtitle = escrituras y lecturas fuertes exigen un lease, que dura { $lease }
 scene-dynamodb-time = Tiempo
 scene-dynamodb-now = Ahora
+    .marker = El instante actual es { $place }.
 scene-dynamodb-lease = Lease
+    .period = { $who } tiene el lease { $place }.
 scene-dynamodb-lease-rest = Resto del lease
+    .period = El lease de { $who } sigue vigente { $place }.
 scene-dynamodb-lease-wait = Espera al lease anterior
 scene-dynamodb-holds-lease = tiene el lease
 scene-dynamodb-not-renewed = sin renovar

@@ -112,6 +112,7 @@ scene-epidemics-reached = Erreichte Standorte
 scene-epidemics-still-spreading = Verbreiten noch
 scene-epidemics-copies = Update gesendet
 scene-epidemics-spread = Wie viele Standorte das neueste Update haben
+    .view = In Zyklus { $place } ist die Zahl der Standorte mit dem Status „{ $who }“ { $what }.
 scene-epidemics-cycle = Zyklus
 scene-epidemics-row-new = Neu erreicht
 scene-epidemics-row-reached = Erreicht

@@ -105,6 +105,7 @@ scene-epidemics-reached = Sites reached
 scene-epidemics-still-spreading = Still spreading
 scene-epidemics-copies = Update sent
 scene-epidemics-spread = How many sites have the newest update
+    .view = In cycle { $place }, the number of sites that are “{ $who }” is { $what }.
 scene-epidemics-cycle = Cycle
 scene-epidemics-row-new = Newly reached
 scene-epidemics-row-reached = Reached

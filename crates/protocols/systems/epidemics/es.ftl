@@ -112,6 +112,7 @@ scene-epidemics-reached = Sitios alcanzados
 scene-epidemics-still-spreading = Aún difunden
 scene-epidemics-copies = Envíos
 scene-epidemics-spread = Cuántos sitios tienen el último cambio
+    .view = En el ciclo { $place }, el número de sitios en estado «{ $who }» es { $what }.
 scene-epidemics-cycle = Ciclo
 scene-epidemics-row-new = Nuevos
 scene-epidemics-row-reached = Alcanzados

@@ -111,6 +111,10 @@ scene-etcd-member = Member
 scene-etcd-watcher = Watcher
 scene-etcd-contender = Lock-Client
 scene-etcd-revision = Revision
+    .entries = { $count ->
+        [one] Revision { $first }
+       *[other] die Revisionen { $first } bis { $last }
+    }
 scene-etcd-holders = Lock-Inhaber
 scene-etcd-fsync = hängt im fsync
 scene-etcd-keep-alive = Keep-alive
@@ -134,6 +138,7 @@ scene-etcd-scale =
 scene-etcd-offline = offline
 scene-etcd-current = Revision { $revision }
 scene-etcd-compacted = kompaktiert
+    .log = { $who } hat { $place } kompaktiert.
 scene-etcd-read-waits = Lesen wartet auf Leader
 scene-etcd-stale = veraltet
 scene-etcd-behind =
@@ -147,6 +152,7 @@ scene-etcd-legend-gap = Nie zugestellt
 scene-etcd-leases = Wer den Lock hält
 scene-etcd-leader = Letzte Verlängerung
 scene-etcd-now = jetzt
+    .marker = Die aktuelle Zeit ist { $place }.
 scene-etcd-tenure = hält den Lock (Revision { $revision })
 scene-etcd-past-tenure = hielt den Lock (Revision { $revision })
 scene-etcd-unaware = glaubt, den Lock zu halten
@@ -154,6 +160,8 @@ scene-etcd-gave-up = Lease abgelaufen
 scene-etcd-lease = Lease von { $node }
 scene-etcd-abandoned = verwaiste Lease von { $node }
 scene-etcd-legend-held = Hält den Lock
+    .spoken = Inhaber der Sperre
 scene-etcd-legend-left = Restzeit der Lease
+    .period = Die Lease von { $who } gilt noch { $place }.
 scene-etcd-legend-expired = Lease ist abgelaufen
 scene-etcd-paused = { $node } pausiert und kann die Lease nicht verlängern

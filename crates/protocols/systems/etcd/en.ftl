@@ -103,6 +103,10 @@ scene-etcd-member = Member
 scene-etcd-watcher = Watcher
 scene-etcd-contender = Lock client
 scene-etcd-revision = Revision
+    .entries = { $count ->
+        [one] revision { $first }
+       *[other] revisions { $first } to { $last }
+    }
 scene-etcd-holders = Lock holders
 scene-etcd-fsync = stuck in fsync
 scene-etcd-keep-alive = keep-alive
@@ -126,6 +130,7 @@ scene-etcd-scale =
 scene-etcd-offline = offline
 scene-etcd-current = Revision { $revision }
 scene-etcd-compacted = compacted
+    .log = { $who } has compacted { $place }.
 scene-etcd-read-waits = read waits for a leader
 scene-etcd-stale = stale
 scene-etcd-behind =
@@ -139,6 +144,7 @@ scene-etcd-legend-gap = Never delivered
 scene-etcd-leases = Who holds the lock
 scene-etcd-leader = Latest renewal
 scene-etcd-now = now
+    .marker = The time is now { $place }.
 scene-etcd-tenure = holds the lock (revision { $revision })
 scene-etcd-past-tenure = held the lock (revision { $revision })
 scene-etcd-unaware = thinks it holds the lock
@@ -146,6 +152,8 @@ scene-etcd-gave-up = lease expired
 scene-etcd-lease = { $node }’s lease
 scene-etcd-abandoned = { $node }’s abandoned lease
 scene-etcd-legend-held = Holds the lock
+    .spoken = lock holder
 scene-etcd-legend-left = Time left on the lease
+    .period = The lease of { $who } remains valid { $place }.
 scene-etcd-legend-expired = Lease has expired
 scene-etcd-paused = { $node } is paused and cannot renew its lease

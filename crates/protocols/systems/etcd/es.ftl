@@ -111,6 +111,10 @@ scene-etcd-member = Miembro
 scene-etcd-watcher = Watcher
 scene-etcd-contender = Cliente de lock
 scene-etcd-revision = Revisión
+    .entries = { $count ->
+        [one] la revisión { $first }
+       *[other] las revisiones { $first } a { $last }
+    }
 scene-etcd-holders = Titulares del lock
 scene-etcd-fsync = atascado en fsync
 scene-etcd-keep-alive = keep-alive
@@ -134,6 +138,7 @@ scene-etcd-scale =
 scene-etcd-offline = fuera de servicio
 scene-etcd-current = Revisión { $revision }
 scene-etcd-compacted = compactado
+    .log = { $who } ha compactado { $place }.
 scene-etcd-read-waits = la lectura espera al líder
 scene-etcd-stale = obsoleto
 scene-etcd-behind =
@@ -147,6 +152,7 @@ scene-etcd-legend-gap = Nunca entregada
 scene-etcd-leases = Quién tiene el lock
 scene-etcd-leader = Última renovación
 scene-etcd-now = ahora
+    .marker = El instante actual es { $place }.
 scene-etcd-tenure = tiene el lock (revisión { $revision })
 scene-etcd-past-tenure = tuvo el lock (revisión { $revision })
 scene-etcd-unaware = cree tener el lock
@@ -154,6 +160,8 @@ scene-etcd-gave-up = lease caducado
 scene-etcd-lease = lease de { $node }
 scene-etcd-abandoned = lease abandonado de { $node }
 scene-etcd-legend-held = Tiene el lock
+    .spoken = titular del bloqueo
 scene-etcd-legend-left = Tiempo restante del lease
+    .period = El lease de { $who } sigue vigente { $place }.
 scene-etcd-legend-expired = Lease caducado
 scene-etcd-paused = { $node } está en pausa y no renueva su lease

@@ -387,6 +387,10 @@ scene-flink-duplicates = Duplikate
 scene-flink-lost-results = Verlorene Ergebnisse
 scene-flink-checkpoints = Checkpoints
 scene-flink-checkpoint = Checkpoint { $number }
+    .status = { $is_good ->
+        [true] { $who } hat den Snapshot nach { $what } abgeschlossen.
+       *[false] Der Status von { $who } ist „{ $what }“.
+    }
 scene-flink-took = Checkpoint { $number }, Dauer
 scene-flink-expired-after = Checkpoint { $number }, abgelaufen
 scene-flink-aborted-after = Checkpoint { $number }, verworfen
@@ -427,6 +431,7 @@ scene-flink-clicks =
        *[other] { $count } Klicks
     }
 scene-flink-late-counted = { $records } verspätet, { $before } → { $after }
+    .spoken = { $records } verspätet, wodurch das Ergebnis von { $before } auf { $after } stieg
 scene-flink-window-dropped =
     { $count ->
         [one] { $count } verworfen, kam bei { $time } an

@@ -387,6 +387,10 @@ scene-flink-duplicates = Duplicates
 scene-flink-lost-results = Lost results
 scene-flink-checkpoints = Checkpoints
 scene-flink-checkpoint = Checkpoint { $number }
+    .status = { $is_good ->
+        [true] { $who } finished its snapshot after { $what }.
+       *[false] The status of { $who } is “{ $what }”.
+    }
 scene-flink-took = Checkpoint { $number } took
 scene-flink-expired-after = Checkpoint { $number }, expired
 scene-flink-aborted-after = Checkpoint { $number }, aborted
@@ -427,6 +431,7 @@ scene-flink-clicks =
        *[other] { $count } clicks
     }
 scene-flink-late-counted = { $records } late, { $before } → { $after }
+    .spoken = { $records } late, which changed the result from { $before } to { $after }
 scene-flink-window-dropped =
     { $count ->
         [one] { $count } dropped, arrived at { $time }

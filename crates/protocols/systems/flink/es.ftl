@@ -387,6 +387,10 @@ scene-flink-duplicates = Duplicados
 scene-flink-lost-results = Resultados perdidos
 scene-flink-checkpoints = Checkpoints
 scene-flink-checkpoint = Checkpoint { $number }
+    .status = { $is_good ->
+        [true] { $who } terminó su instantánea tras { $what }.
+       *[false] El estado de { $who } es «{ $what }».
+    }
 scene-flink-took = Checkpoint { $number }, duración
 scene-flink-expired-after = Checkpoint { $number }, caducado
 scene-flink-aborted-after = Checkpoint { $number }, abortado
@@ -427,6 +431,7 @@ scene-flink-clicks =
        *[other] { $count } clics
     }
 scene-flink-late-counted = { $records } con retraso, { $before } → { $after }
+    .spoken = { $records } con retraso, lo que cambió el resultado de { $before } a { $after }
 scene-flink-window-dropped =
     { $count ->
         [one] { $count } descartado, llegó a los { $time }

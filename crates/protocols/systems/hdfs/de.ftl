@@ -128,6 +128,7 @@ scene-hdfs-factor = Replikationsfaktor { $count }; Blöcke mit den wenigsten Rep
 scene-hdfs-block = Block { $number }
 scene-hdfs-file = Datei { $name }
 scene-hdfs-on-disk = Replikat auf Platte
+    .placement = { $who } liegt auf der Platte von { $place }.
 scene-hdfs-in-memory = Nur im Speicher
 scene-hdfs-being-copied = Wird kopiert
 scene-hdfs-unreachable = Verloren oder unerreichbar

@@ -109,6 +109,7 @@ scene-hdfs-factor = replication factor { $count }; blocks with the fewest replic
 scene-hdfs-block = Block { $number }
 scene-hdfs-file = file { $name }
 scene-hdfs-on-disk = Replica on disk
+    .placement = { $who } is on disk on { $place }.
 scene-hdfs-in-memory = Only in memory
 scene-hdfs-being-copied = Being copied
 scene-hdfs-unreachable = Lost or unreachable

@@ -128,6 +128,7 @@ scene-hdfs-factor = factor de replicación { $count }; los bloques con menos ré
 scene-hdfs-block = Bloque { $number }
 scene-hdfs-file = archivo { $name }
 scene-hdfs-on-disk = Réplica en disco
+    .placement = { $who } está en disco en { $place }.
 scene-hdfs-in-memory = Solo en memoria
 scene-hdfs-being-copied = Copiándose
 scene-hdfs-unreachable = Perdida o inaccesible

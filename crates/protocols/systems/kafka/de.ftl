@@ -316,6 +316,11 @@ scene-kafka-results-read =
     }
 scene-kafka-log = Log von Partition { $number }
 scene-kafka-offset = Offset
+    .entries = { $count ->
+        [one] Offset { $first_offset }
+       *[other] die Offsets { $first_offset } bis { $last_offset }
+    }
+    .position = Offset { $number }
 scene-kafka-scale =
     { $count ->
         [one] eine Zelle ist ein Record
@@ -329,6 +334,7 @@ scene-kafka-ends-at = Log endet bei Offset { $offset }
 scene-kafka-diverged = weicht ab
 scene-kafka-truncated = { $count } verworfen
 scene-kafka-lost-row = Verloren
+    .log = Die Partition hat { $place } verloren.
 scene-kafka-lost-note =
     { $count ->
         [one] { $count } Record
@@ -350,6 +356,7 @@ scene-kafka-waiting = { $count } warten
 scene-kafka-committed-offset = Committeter Offset
 scene-kafka-twice-note = { $count } doppelt verarbeitet
 scene-kafka-reads-here = { $consumer } liest hier
+    .marker = { $consumer } liest bei { $place }.
 scene-kafka-skipped-note = { $count } ausgelassen
 scene-kafka-assigned = Gelesene Partitionen
 scene-kafka-lag = Consumer Lag

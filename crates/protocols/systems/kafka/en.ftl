@@ -293,6 +293,11 @@ scene-kafka-results-read =
     }
 scene-kafka-log = Log of partition { $number }
 scene-kafka-offset = Offset
+    .entries = { $count ->
+        [one] offset { $first_offset }
+       *[other] offsets { $first_offset } to { $last_offset }
+    }
+    .position = offset { $number }
 scene-kafka-scale =
     { $count ->
         [one] one cell is one record
@@ -306,6 +311,7 @@ scene-kafka-ends-at = log ends at offset { $offset }
 scene-kafka-diverged = diverged
 scene-kafka-truncated = { $count } truncated
 scene-kafka-lost-row = Lost
+    .log = The partition has lost { $place }.
 scene-kafka-lost-note =
     { $count ->
         [one] { $count } record
@@ -327,6 +333,7 @@ scene-kafka-waiting = { $count } waiting
 scene-kafka-committed-offset = Committed offset
 scene-kafka-twice-note = { $count } processed twice
 scene-kafka-reads-here = { $consumer } reads here
+    .marker = { $consumer } reads at { $place }.
 scene-kafka-skipped-note = { $count } skipped
 scene-kafka-assigned = Partitions being read
 scene-kafka-lag = Consumer lag

@@ -320,6 +320,11 @@ scene-kafka-results-read =
     }
 scene-kafka-log = Log de la partición { $number }
 scene-kafka-offset = Offset
+    .entries = { $count ->
+        [one] el offset { $first_offset }
+       *[other] los offsets { $first_offset } a { $last_offset }
+    }
+    .position = el offset { $number }
 scene-kafka-scale =
     { $count ->
         [one] una celda es un registro
@@ -333,6 +338,7 @@ scene-kafka-ends-at = el log acaba en el offset { $offset }
 scene-kafka-diverged = diverge
 scene-kafka-truncated = { $count } truncados
 scene-kafka-lost-row = Perdidos
+    .log = La partición ha perdido { $place }.
 scene-kafka-lost-note =
     { $count ->
         [one] { $count } registro
@@ -354,6 +360,7 @@ scene-kafka-waiting = { $count } en espera
 scene-kafka-committed-offset = Offset confirmado
 scene-kafka-twice-note = { $count } procesados dos veces
 scene-kafka-reads-here = { $consumer } lee aquí
+    .marker = { $consumer } lee en { $place }.
 scene-kafka-skipped-note = { $count } omitidos
 scene-kafka-assigned = Particiones atendidas
 scene-kafka-lag = Lag del grupo

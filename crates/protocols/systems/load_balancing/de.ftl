@@ -399,6 +399,10 @@ scene-lb-in-rotation = In Rotation
 scene-lb-hedged-requests = Zweite Kopien
 scene-lb-longest-wait = Älteste Anfrage
 scene-lb-queues = Wo die Anfragen sind
+    .amount = { $count ->
+        [one] { $count } Anfrage
+       *[other] { $count } Anfragen
+    }
 scene-lb-with-shares = mit ihrem Anteil am Traffic
 scene-lb-scale =
     { $count ->
@@ -411,21 +415,33 @@ scene-lb-legend-failed = Fehler oder aufgegeben
 scene-lb-legend-unanswered = Kommt nicht an
 scene-lb-views = Was jeder Balancer glaubt
 scene-lb-views-load = offene Anfragen pro Backend
+    .view = Laut { $who } ist die Zahl aktiver Anfragen auf { $place } { $what }.
 scene-lb-views-health = Zustand der Backends
 scene-lb-actual = Tatsächlich
+    .view = Der tatsächliche Wert für { $place } ist { $what }.
 scene-lb-legend-actual = Tatsächliche Last
 scene-lb-legend-stale = Zahl viel zu niedrig
 scene-lb-legend-failures = Gezählte Fehler
 scene-lb-legend-ejected = Ausgeschlossen
 scene-lb-routing = Der Balancer jedes Clients
+    .ranges = { $count ->
+        [one] { $count } Client
+       *[other] { $count } Clients
+    }
 scene-lb-scale-clients =
     { $count ->
         [one] eine Zelle ist ein Client
        *[other] eine Zelle sind { $count } Clients
     }
 scene-lb-before = Vorher
+    .keys = Vorher hatte { $what } { $place }.
 scene-lb-now = Jetzt
+    .keys = Jetzt hat { $what } { $place }.
 scene-lb-moved = Umgezogen
+    .keys = { $state ->
+        [missing] Für { $place } ist der Balancer derselbe.
+       *[other] Für { $place } hat der Balancer gewechselt.
+    }
 scene-lb-legend-moved = Zu anderem Balancer umgezogen
 scene-lb-legend-dead-balancer = Balancer ausgefallen
 scene-lb-retrying =

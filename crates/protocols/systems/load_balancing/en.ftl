@@ -396,6 +396,10 @@ scene-lb-in-rotation = In rotation
 scene-lb-hedged-requests = Hedged requests
 scene-lb-longest-wait = Oldest open request
 scene-lb-queues = Where the requests are
+    .amount = { $count ->
+        [one] { $count } request
+       *[other] { $count } requests
+    }
 scene-lb-with-shares = with their share of the traffic
 scene-lb-scale =
     { $count ->
@@ -408,21 +412,33 @@ scene-lb-legend-failed = Failed or abandoned
 scene-lb-legend-unanswered = Not getting through
 scene-lb-views = What each balancer believes
 scene-lb-views-load = active requests per backend
+    .view = { $who } puts the number of active requests on { $place } at { $what }.
 scene-lb-views-health = health of each backend
 scene-lb-actual = Actual
+    .view = The actual value for { $place } is { $what }.
 scene-lb-legend-actual = Actual load
 scene-lb-legend-stale = Count is far too low
 scene-lb-legend-failures = Failures counted
 scene-lb-legend-ejected = Ejected
 scene-lb-routing = Each client's balancer
+    .ranges = { $count ->
+        [one] { $count } client
+       *[other] { $count } clients
+    }
 scene-lb-scale-clients =
     { $count ->
         [one] one cell is one client
        *[other] one cell is { $count } clients
     }
 scene-lb-before = Before
+    .keys = Before, { $what } had { $place }.
 scene-lb-now = Now
+    .keys = Now, { $what } has { $place }.
 scene-lb-moved = Moved
+    .keys = { $state ->
+        [missing] The balancer is the same for { $place }.
+       *[other] The balancer has changed for { $place }.
+    }
 scene-lb-legend-moved = Moved to another balancer
 scene-lb-legend-dead-balancer = Its balancer is down
 scene-lb-retrying =

@@ -402,6 +402,10 @@ scene-lb-in-rotation = En rotación
 scene-lb-hedged-requests = Segundas copias
 scene-lb-longest-wait = Mayor espera
 scene-lb-queues = Dónde están las peticiones
+    .amount = { $count ->
+        [one] { $count } petición
+       *[other] { $count } peticiones
+    }
 scene-lb-with-shares = con su parte del tráfico
 scene-lb-scale =
     { $count ->
@@ -414,21 +418,33 @@ scene-lb-legend-failed = Fallida o abandonada
 scene-lb-legend-unanswered = No llega
 scene-lb-views = Qué cree cada balanceador
 scene-lb-views-load = peticiones activas por backend
+    .view = Según { $who }, el número de peticiones activas en { $place } es { $what }.
 scene-lb-views-health = salud de cada backend
 scene-lb-actual = Real
+    .view = El valor real para { $place } es { $what }.
 scene-lb-legend-actual = Carga real
 scene-lb-legend-stale = Cifra muy baja
 scene-lb-legend-failures = Fallos contados
 scene-lb-legend-ejected = Expulsado
 scene-lb-routing = El balanceador de cada cliente
+    .ranges = { $count ->
+        [one] { $count } cliente
+       *[other] { $count } clientes
+    }
 scene-lb-scale-clients =
     { $count ->
         [one] una celda es un cliente
        *[other] una celda son { $count } clientes
     }
 scene-lb-before = Antes
+    .keys = Antes, { $what } tenía { $place }.
 scene-lb-now = Ahora
+    .keys = Ahora, { $what } tiene { $place }.
 scene-lb-moved = Movidos
+    .keys = { $state ->
+        [missing] El balanceador es el mismo para { $place }.
+       *[other] El balanceador ha cambiado para { $place }.
+    }
 scene-lb-legend-moved = Pasó a otro balanceador
 scene-lb-legend-dead-balancer = Balanceador caído
 scene-lb-retrying =

@@ -44,6 +44,7 @@ scene-logical-time-hidden = ausgeblendete frühere Ereignisse: { $count }
 scene-logical-time-select = Wähle ein Ereignis, um seine Vergangenheit, seine Zukunft und die nebenläufigen Ereignisse zu sehen.
 scene-logical-time-compare = Vergleiche mit { $vector }: In der Vergangenheit ist kein Eintrag größer, in der Zukunft keiner kleiner.
 scene-logical-time-follow = Linien und Pfeile führen aus der Vergangenheit zu { $event } und weiter in die Zukunft. Alles andere ist nebenläufig.
+    .spoken = Ein Ereignis, das weder in der Vergangenheit noch in der Zukunft von { $event } liegt, ist dazu nebenläufig.
 scene-logical-time-past = Vergangenheit
 scene-logical-time-future = Zukunft
 scene-logical-time-concurrent = Nebenläufig

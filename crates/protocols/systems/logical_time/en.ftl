@@ -44,6 +44,7 @@ scene-logical-time-hidden = earlier events not shown: { $count }
 scene-logical-time-select = Select an event to see its past, its future and the events that are concurrent with it.
 scene-logical-time-compare = Compare each vector with { $vector }. In the past, no entry is larger. In the future, no entry is smaller.
 scene-logical-time-follow = Lines and arrows lead from the past to { $event }, and from { $event } to its future. All other events are concurrent with it.
+    .spoken = An event that is neither in the past nor in the future of { $event } is concurrent with it.
 scene-logical-time-past = Past
 scene-logical-time-future = Future
 scene-logical-time-concurrent = Concurrent

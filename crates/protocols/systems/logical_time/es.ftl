@@ -44,6 +44,7 @@ scene-logical-time-hidden = eventos anteriores ocultos: { $count }
 scene-logical-time-select = Selecciona un evento para ver su pasado, su futuro y los eventos concurrentes con él.
 scene-logical-time-compare = Compara cada vector con { $vector }. En el pasado, ninguna entrada es mayor. En el futuro, ninguna es menor.
 scene-logical-time-follow = Las líneas y flechas llevan del pasado a { $event }, y de ahí a su futuro. Los demás eventos son concurrentes con él.
+    .spoken = Un evento que no está ni en el pasado ni en el futuro de { $event } es concurrente con él.
 scene-logical-time-past = Pasado
 scene-logical-time-future = Futuro
 scene-logical-time-concurrent = Concurrente

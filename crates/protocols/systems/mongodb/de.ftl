@@ -292,6 +292,7 @@ scene-mongodb-dirty-read = Dirty Read: { $key } = { $value }
 scene-mongodb-primaries = Primaries
 scene-mongodb-uncommitted = Ohne Mehrheit
 scene-mongodb-oplogs = Das Oplog jedes Mitglieds
+    .number = Term { $number }
 scene-mongodb-commit-point = Commit-Punkt
 scene-mongodb-dropped = nicht mehr im Oplog
 scene-mongodb-diverged = abgezweigt
@@ -301,6 +302,7 @@ scene-mongodb-behind =
        *[other] { $count } Einträge fehlen
     }
 scene-mongodb-rolled-back = Rollback auf { $node }
+    .log = { $node } hat { $place } zurückgerollt.
 scene-mongodb-lost-writes = bereits bestätigte Writes
 scene-mongodb-lost-read = { $key } = { $value } wurde gelesen
 scene-mongodb-lost-nothing = nie bestätigt
@@ -308,6 +310,7 @@ scene-mongodb-read-on = auf { $node } schon gelesen
 scene-mongodb-acknowledged-by = { $count } von { $node } ohne Mehrheit bestätigt
 scene-mongodb-gap = fehlt { $node } und steht in keinem Oplog
 scene-mongodb-legend-committed = Committet, Farbe nach Term
+    .spoken = committet
 scene-mongodb-legend-missing = Nicht kopiert
 scene-mongodb-legend-rolled-back = Zurückgerollt
 scene-mongodb-router = Router
@@ -332,6 +335,8 @@ scene-mongodb-busiest = Heißester Shard
 scene-mongodb-of-inserts = der Inserts
 scene-mongodb-stale-routers = Veraltete Router
 scene-mongodb-key-space = Schlüsselraum
+    .keys = { $who } leitet { $place } an { $what }.
+    .transfer = Eine Migration kopiert { $place } auf einen anderen Shard.
 scene-mongodb-scale =
     { $count ->
         [one] eine Zelle ist ein Dokument
@@ -339,6 +344,10 @@ scene-mongodb-scale =
     }
 scene-mongodb-hash-order = nach Hash sortiert
 scene-mongodb-owner = Besitzer
+    .keys = { $is_named ->
+        [true] Zuständig für { $place } ist { $what }.
+       *[false] Die Knoten teilen sich { $place }.
+    }
 scene-mongodb-on-record = laut Routing-Tabelle
 scene-mongodb-cache = Cache
 scene-mongodb-still-shard = { $keys } noch auf Shard { $shard }
@@ -348,6 +357,10 @@ scene-mongodb-member = Mitglied
 scene-mongodb-pending-write = { $key } wartet auf Mehrheit
 scene-mongodb-stale-owner = Shard { $shard }, veraltet
 scene-mongodb-on-shard = Auf Shard { $shard }
+    .keys = { $state ->
+        [present] Shard { $shard } hält { $place }.
+       *[other] Shard { $shard } hält { $place } nicht.
+    }
 scene-mongodb-newest = neueste Dokumente
 scene-mongodb-copying = wird kopiert
 scene-mongodb-critical-section = Writes warten auf den Commit

@@ -278,6 +278,7 @@ scene-mongodb-dirty-read = dirty read: { $key } = { $value }
 scene-mongodb-primaries = Primaries
 scene-mongodb-uncommitted = Not on a majority
 scene-mongodb-oplogs = Each member's oplog
+    .number = term { $number }
 scene-mongodb-commit-point = Majority commit point
 scene-mongodb-dropped = no longer in the oplog
 scene-mongodb-diverged = diverged
@@ -287,6 +288,7 @@ scene-mongodb-behind =
        *[other] { $count } entries behind
     }
 scene-mongodb-rolled-back = Rolled back on { $node }
+    .log = { $node } has rolled back { $place }.
 scene-mongodb-lost-writes = writes that had been acknowledged
 scene-mongodb-lost-read = { $key } = { $value } had been read
 scene-mongodb-lost-nothing = never acknowledged
@@ -294,6 +296,7 @@ scene-mongodb-read-on = already read at { $node }
 scene-mongodb-acknowledged-by = { $count } acknowledged by { $node } without a majority
 scene-mongodb-gap = { $node } needs these and no oplog has them
 scene-mongodb-legend-committed = Committed, colored by term
+    .spoken = committed
 scene-mongodb-legend-missing = Not fetched
 scene-mongodb-legend-rolled-back = Rolled back
 scene-mongodb-router = Router
@@ -318,6 +321,8 @@ scene-mongodb-busiest = Busiest shard
 scene-mongodb-of-inserts = of inserts
 scene-mongodb-stale-routers = Stale routers
 scene-mongodb-key-space = Key space
+    .keys = { $who } routes { $place } to { $what }.
+    .transfer = A migration copies { $place } to another shard.
 scene-mongodb-scale =
     { $count ->
         [one] one cell is one document
@@ -325,6 +330,10 @@ scene-mongodb-scale =
     }
 scene-mongodb-hash-order = ordered by hash
 scene-mongodb-owner = Owner
+    .keys = { $is_named ->
+        [true] The owner of { $place } is { $what }.
+       *[false] The nodes share { $place }.
+    }
 scene-mongodb-on-record = in the routing table
 scene-mongodb-cache = cache
 scene-mongodb-still-shard = { $keys } still on shard { $shard }
@@ -334,6 +343,10 @@ scene-mongodb-member = Member
 scene-mongodb-pending-write = { $key } awaits a majority
 scene-mongodb-stale-owner = shard { $shard }, stale
 scene-mongodb-on-shard = On shard { $shard }
+    .keys = { $state ->
+        [present] Shard { $shard } holds { $place }.
+       *[other] Shard { $shard } does not hold { $place }.
+    }
 scene-mongodb-newest = newest documents
 scene-mongodb-copying = copying
 scene-mongodb-critical-section = writes blocked for the commit

@@ -295,6 +295,7 @@ scene-mongodb-dirty-read = lectura sucia: { $key } = { $value }
 scene-mongodb-primaries = Primarios
 scene-mongodb-uncommitted = Sin mayoría
 scene-mongodb-oplogs = El oplog de cada miembro
+    .number = mandato { $number }
 scene-mongodb-commit-point = Punto de commit
 scene-mongodb-dropped = ya no está en el oplog
 scene-mongodb-diverged = divergente
@@ -304,6 +305,7 @@ scene-mongodb-behind =
        *[other] faltan { $count } entradas
     }
 scene-mongodb-rolled-back = Rollback en { $node }
+    .log = { $node } ha revertido { $place }.
 scene-mongodb-lost-writes = escrituras ya confirmadas
 scene-mongodb-lost-read = { $key } = { $value } ya se había leído
 scene-mongodb-lost-nothing = nunca confirmadas
@@ -311,6 +313,7 @@ scene-mongodb-read-on = ya leído en { $node }
 scene-mongodb-acknowledged-by = { $node } confirmó { $count } sin mayoría
 scene-mongodb-gap = { $node } las necesita y ningún oplog las tiene
 scene-mongodb-legend-committed = Con commit, color por mandato
+    .spoken = con commit
 scene-mongodb-legend-missing = Sin copiar
 scene-mongodb-legend-rolled-back = Revertida
 scene-mongodb-router = Router
@@ -335,6 +338,8 @@ scene-mongodb-busiest = Shard más cargado
 scene-mongodb-of-inserts = de inserts
 scene-mongodb-stale-routers = Routers obsoletos
 scene-mongodb-key-space = Espacio de claves
+    .keys = { $who } dirige { $place } a { $what }.
+    .transfer = Una migración copia { $place } a otro shard.
 scene-mongodb-scale =
     { $count ->
         [one] una celda es un documento
@@ -342,6 +347,10 @@ scene-mongodb-scale =
     }
 scene-mongodb-hash-order = ordenado por hash
 scene-mongodb-owner = Dueño
+    .keys = { $is_named ->
+        [true] { $what } posee { $place }.
+       *[false] Los nodos se reparten { $place }.
+    }
 scene-mongodb-on-record = según la tabla de rutas
 scene-mongodb-cache = caché
 scene-mongodb-still-shard = { $keys } aún en el shard { $shard }
@@ -351,6 +360,10 @@ scene-mongodb-member = Miembro
 scene-mongodb-pending-write = { $key } espera mayoría
 scene-mongodb-stale-owner = shard { $shard }, obsoleto
 scene-mongodb-on-shard = En el shard { $shard }
+    .keys = { $state ->
+        [present] El shard { $shard } tiene { $place }.
+       *[other] El shard { $shard } no tiene { $place }.
+    }
 scene-mongodb-newest = documentos más nuevos
 scene-mongodb-copying = copiando
 scene-mongodb-critical-section = escrituras en espera del commit

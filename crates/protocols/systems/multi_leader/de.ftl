@@ -73,6 +73,11 @@ scene-multi-leader-dropped = Write von { $client } verworfen
 scene-multi-leader-siblings = Konflikt, Versionen behalten
 scene-multi-leader-written-at = Geschrieben auf { $node }
 scene-multi-leader-applied = Angewendete Writes je Leader
+    .entries = { $count ->
+        [one] { $count } Write ({ $section })
+       *[other] { $count } Writes ({ $section })
+    }
+    .bracket = { "" }
 scene-multi-leader-scale =
     { $count ->
         [one] eine Zelle ist ein Write
@@ -80,6 +85,8 @@ scene-multi-leader-scale =
     }
 scene-multi-leader-legend-dropped = Bestätigt, dann im Konflikt verworfen
 scene-multi-leader-legend-applied = Angewendet
+    .log = { $who } hat { $place } angewendet.
 scene-multi-leader-legend-missing = Noch nicht empfangen
+    .log = { $who } hat { $place } noch nicht erhalten.
 scene-multi-leader-client-lost = verloren: { $key } = { $value }
 scene-multi-leader-replication = Replikation

@@ -73,6 +73,11 @@ scene-multi-leader-dropped = dropped { $client }'s write
 scene-multi-leader-siblings = conflict, versions kept
 scene-multi-leader-written-at = Written at { $node }
 scene-multi-leader-applied = Writes that each leader has applied
+    .entries = { $count ->
+        [one] { $count } write ({ $section })
+       *[other] { $count } writes ({ $section })
+    }
+    .bracket = { "" }
 scene-multi-leader-scale =
     { $count ->
         [one] one cell is one write
@@ -80,6 +85,8 @@ scene-multi-leader-scale =
     }
 scene-multi-leader-legend-dropped = Acknowledged, then dropped in a conflict
 scene-multi-leader-legend-applied = Applied
+    .log = { $who } has applied { $place }.
 scene-multi-leader-legend-missing = Not received yet
+    .log = { $who } has not yet received { $place }.
 scene-multi-leader-client-lost = lost write: { $key } = { $value }
 scene-multi-leader-replication = replication

@@ -73,6 +73,11 @@ scene-multi-leader-dropped = descartó lo de { $client }
 scene-multi-leader-siblings = conflicto, versiones guardadas
 scene-multi-leader-written-at = Escrito en { $node }
 scene-multi-leader-applied = Escrituras aplicadas por cada líder
+    .entries = { $count ->
+        [one] { $count } escritura ({ $section })
+       *[other] { $count } escrituras ({ $section })
+    }
+    .bracket = { "" }
 scene-multi-leader-scale =
     { $count ->
         [one] una celda es una escritura
@@ -80,6 +85,8 @@ scene-multi-leader-scale =
     }
 scene-multi-leader-legend-dropped = Confirmada y descartada en un conflicto
 scene-multi-leader-legend-applied = Aplicada
+    .log = { $who } ha aplicado { $place }.
 scene-multi-leader-legend-missing = Aún no recibida
+    .log = { $who } aún no ha recibido { $place }.
 scene-multi-leader-client-lost = se perdió { $key } = { $value }
 scene-multi-leader-replication = replicación

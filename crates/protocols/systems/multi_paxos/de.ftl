@@ -48,5 +48,6 @@ scene-multi-paxos-legend-accepted = Akzeptiert, Ausgang unbekannt
 scene-multi-paxos-legend-empty = Leerer Slot
 scene-multi-paxos-in-ballot = { $value } ({ $ballot })
 scene-multi-paxos-subtitle = Ballots (Runde.Server) in Klammern
+    .spoken = auf einen akzeptierten Wert folgen Runde und Server seines Ballots
 scene-multi-paxos-was-leader = hat diesen Wert als Leader vorgeschlagen
 scene-multi-paxos-proposes-again = muss den Wert von { $node } erneut vorschlagen, da er gewählt sein könnte

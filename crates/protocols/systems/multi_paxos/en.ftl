@@ -48,5 +48,6 @@ scene-multi-paxos-legend-accepted = Accepted, outcome unknown
 scene-multi-paxos-legend-empty = Empty slot
 scene-multi-paxos-in-ballot = { $value } ({ $ballot })
 scene-multi-paxos-subtitle = ballots (round.server) in parentheses
+    .spoken = an accepted value is followed by its ballot's round and server
 scene-multi-paxos-was-leader = was the leader that proposed this value
 scene-multi-paxos-proposes-again = must propose { $node }’s value again, because it may have been chosen

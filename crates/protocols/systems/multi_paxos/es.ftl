@@ -48,5 +48,6 @@ scene-multi-paxos-legend-accepted = Aceptado, resultado desconocido
 scene-multi-paxos-legend-empty = Slot vacío
 scene-multi-paxos-in-ballot = { $value } ({ $ballot })
 scene-multi-paxos-subtitle = ballots (ronda.servidor) entre paréntesis
+    .spoken = a cada valor aceptado le siguen la ronda y el servidor de su votación
 scene-multi-paxos-was-leader = era el líder que propuso este valor
 scene-multi-paxos-proposes-again = debe reproponer el valor de { $node }, porque pudo ser elegido

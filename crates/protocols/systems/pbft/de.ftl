@@ -116,6 +116,10 @@ scene-pbft-high-watermark = Obere Marke
 scene-pbft-checkpoint = Checkpoint { $sequence }
 scene-pbft-legend-checkpoint = Stabiler Checkpoint
 scene-pbft-legend-executed = Ausgeführt
+    .view = { $count ->
+        [one] { $place } hat { $label } ausgeführt.
+       *[other] { $place } haben { $label } ausgeführt.
+    }
 scene-pbft-legend-unexecuted = Noch nicht ausgeführt
 scene-pbft-legend-missing = Fehlt
 scene-pbft-primary-vote = { $count ->
@@ -140,3 +144,7 @@ scene-pbft-vote-count = { $count ->
 }
 scene-pbft-conflict = Konflikt
 scene-pbft-legend-vote = Stimme (Pre-prepare oder Prepare)
+    .view = { $count ->
+        [one] { $place } hat für { $label } gestimmt.
+       *[other] { $place } haben für { $label } gestimmt.
+    }

@@ -107,6 +107,10 @@ scene-pbft-high-watermark = High watermark
 scene-pbft-checkpoint = checkpoint { $sequence }
 scene-pbft-legend-checkpoint = Stable checkpoint
 scene-pbft-legend-executed = Executed
+    .view = { $count ->
+        [one] { $place } has executed { $label }.
+       *[other] { $place } have executed { $label }.
+    }
 scene-pbft-legend-unexecuted = Not executed yet
 scene-pbft-legend-missing = Missing
 scene-pbft-primary-vote = { $count ->
@@ -131,3 +135,7 @@ scene-pbft-vote-count = { $count ->
 }
 scene-pbft-conflict = Conflict
 scene-pbft-legend-vote = Vote (pre-prepare or prepare)
+    .view = { $count ->
+        [one] { $place } has voted for { $label }.
+       *[other] { $place } have voted for { $label }.
+    }

@@ -116,6 +116,10 @@ scene-pbft-high-watermark = Marca superior
 scene-pbft-checkpoint = checkpoint { $sequence }
 scene-pbft-legend-checkpoint = Checkpoint estable
 scene-pbft-legend-executed = Ejecutada
+    .view = { $count ->
+        [one] { $place } ha ejecutado { $label }.
+       *[other] { $place } han ejecutado { $label }.
+    }
 scene-pbft-legend-unexecuted = Aún sin ejecutar
 scene-pbft-legend-missing = Falta
 scene-pbft-primary-vote = { $count ->
@@ -140,3 +144,7 @@ scene-pbft-vote-count = { $count ->
 }
 scene-pbft-conflict = Conflicto
 scene-pbft-legend-vote = Voto (pre-prepare o prepare)
+    .view = { $count ->
+        [one] { $place } ha votado por { $label }.
+       *[other] { $place } han votado por { $label }.
+    }

@@ -244,6 +244,7 @@ scene-rabbitmq-blocked-total = Blockierte Verbindungen
 scene-rabbitmq-duplicates = Duplikate
 scene-rabbitmq-redelivered = Erneut zugestellt
 scene-rabbitmq-legend-message = Nachricht
+    .spoken = { "" }
 scene-rabbitmq-legend-requeued = Zurückgelegte Nachricht
 scene-rabbitmq-log = Raft-Log der Queue
 scene-rabbitmq-index = Index

@@ -238,6 +238,7 @@ scene-rabbitmq-blocked-total = Blocked connections
 scene-rabbitmq-duplicates = Duplicates
 scene-rabbitmq-redelivered = Redeliveries
 scene-rabbitmq-legend-message = Message
+    .spoken = { "" }
 scene-rabbitmq-legend-requeued = Requeued message
 scene-rabbitmq-log = Raft log of the queue
 scene-rabbitmq-index = Index

@@ -244,6 +244,7 @@ scene-rabbitmq-blocked-total = Conexiones bloqueadas
 scene-rabbitmq-duplicates = Duplicados
 scene-rabbitmq-redelivered = Reentregas
 scene-rabbitmq-legend-message = Mensaje
+    .spoken = { "" }
 scene-rabbitmq-legend-requeued = Mensaje reencolado
 scene-rabbitmq-log = Log Raft de la cola
 scene-rabbitmq-index = Índice

@@ -126,6 +126,10 @@ scene-redis-discarded = Im Resync verworfen
 scene-redis-unreplicated = Nicht repliziert
 scene-redis-redirects = Umleitungen
 scene-redis-slots = Hash-Slots pro Knoten
+    .ranges = { $ranges ->
+        [one] die Hash-Slots von { $first_offset } bis { $last_offset }
+       *[other] { $count } Hash-Slots
+    }
 scene-redis-slot = Slot
 scene-redis-slot-count = { $slots } Slots
 scene-redis-refuses = lehnt Befehle ab

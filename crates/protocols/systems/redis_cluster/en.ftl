@@ -119,6 +119,10 @@ scene-redis-discarded = Discarded in resync
 scene-redis-unreplicated = Unreplicated writes
 scene-redis-redirects = Redirects
 scene-redis-slots = Hash slots on each node
+    .ranges = { $ranges ->
+        [one] the hash slots from { $first_offset } to { $last_offset }
+       *[other] { $count } hash slots
+    }
 scene-redis-slot = Slot
 scene-redis-slot-count = { $slots } slots
 scene-redis-refuses = refuses commands

@@ -126,6 +126,10 @@ scene-redis-discarded = Descartadas (resync)
 scene-redis-unreplicated = Escrituras sin réplica
 scene-redis-redirects = Redirecciones
 scene-redis-slots = Hash slots de cada nodo
+    .ranges = { $ranges ->
+        [one] los slots de { $first_offset } a { $last_offset }
+       *[other] { $count } slots
+    }
 scene-redis-slot = Slot
 scene-redis-slot-count = { $slots } slots
 scene-redis-refuses = rechaza comandos

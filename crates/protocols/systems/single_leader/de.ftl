@@ -211,6 +211,10 @@ scene-sl-writes-waiting = Wartende Writes
 scene-sl-leaders = Leader
 scene-sl-uncopied = Gefährdete Writes
 scene-sl-logs = Das Log jedes Servers
+    .entries = { $count ->
+        [one] Write { $first }
+       *[other] die Writes { $first } bis { $last }
+    }
 scene-sl-scale =
     { $count ->
         [one] eine Zelle ist ein Write
@@ -224,6 +228,7 @@ scene-sl-behind =
 scene-sl-diverged = { $count } nicht auf { $leader }
 scene-sl-never-acknowledged = nie bestätigt
 scene-sl-discarded-by = Von { $node } verworfen
+    .log = { $node } hat { $place } verworfen.
 scene-sl-only-on = { $count } committet, nur auf { $node }
 scene-sl-unconfirmed =
     { $count ->
@@ -231,11 +236,14 @@ scene-sl-unconfirmed =
        *[other] { $count } warten auf Follower
     }
 scene-sl-legend-write = Write, Farbe nach Epoche
+    .spoken = { "" }
 scene-sl-legend-waiting = Noch nicht bestätigt
 scene-sl-legend-missing = Nicht erhalten
 scene-sl-legend-discarded = Verworfen
 scene-sl-axis = Log-Position
 scene-sl-subtitle = Zahlen sind die Epochen der Leader
+    .spoken = { "" }
+    .number = Epoche { $number }
 scene-sl-never-copied = { $count } bestätigt, aber nie auf { $leader } kopiert
 scene-sl-partly-lost = { $count } verloren, { $others } unbeantwortet oder wiederholt
 scene-sl-was-cut-off = alter Leader, war isoliert

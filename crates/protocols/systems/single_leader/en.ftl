@@ -206,6 +206,10 @@ scene-sl-writes-waiting = Writes waiting
 scene-sl-leaders = Leaders
 scene-sl-uncopied = Writes at risk
 scene-sl-logs = Each server's log
+    .entries = { $count ->
+        [one] write { $first }
+       *[other] writes { $first } to { $last }
+    }
 scene-sl-scale =
     { $count ->
         [one] one cell is one write
@@ -219,14 +223,18 @@ scene-sl-behind =
 scene-sl-diverged = { $count } not on { $leader }
 scene-sl-never-acknowledged = never acknowledged
 scene-sl-discarded-by = Dropped by { $node }
+    .log = { $node } has dropped { $place }.
 scene-sl-only-on = { $count } committed, only on { $node }
 scene-sl-unconfirmed = { $count } waiting for followers
 scene-sl-legend-write = Write, colored by epoch
+    .spoken = { "" }
 scene-sl-legend-waiting = Not acknowledged yet
 scene-sl-legend-missing = Not received
 scene-sl-legend-discarded = Dropped
 scene-sl-axis = Log position
 scene-sl-subtitle = numbers are the leaders’ epochs
+    .spoken = { "" }
+    .number = epoch { $number }
 scene-sl-never-copied = { $count } acknowledged, but never copied to { $leader }
 scene-sl-partly-lost = { $count } lost, and { $others } unanswered or retried
 scene-sl-was-cut-off = old leader, was cut off

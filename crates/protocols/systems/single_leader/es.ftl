@@ -211,6 +211,10 @@ scene-sl-writes-waiting = En espera
 scene-sl-leaders = Líderes
 scene-sl-uncopied = Escrituras en riesgo
 scene-sl-logs = El log de cada servidor
+    .entries = { $count ->
+        [one] la escritura { $first }
+       *[other] las escrituras { $first } a { $last }
+    }
 scene-sl-scale =
     { $count ->
         [one] una celda es una escritura
@@ -224,6 +228,7 @@ scene-sl-behind =
 scene-sl-diverged = { $count } sin copia en { $leader }
 scene-sl-never-acknowledged = sin confirmar
 scene-sl-discarded-by = Descartes de { $node }
+    .log = { $node } ha descartado { $place }.
 scene-sl-only-on =
     { $count ->
         [one] { $count } aplicada, solo en { $node }
@@ -231,11 +236,14 @@ scene-sl-only-on =
     }
 scene-sl-unconfirmed = { $count } en espera de seguidores
 scene-sl-legend-write = Escritura, color por época
+    .spoken = { "" }
 scene-sl-legend-waiting = Aún sin confirmar
 scene-sl-legend-missing = No recibida
 scene-sl-legend-discarded = Descartada
 scene-sl-axis = Posición
 scene-sl-subtitle = los números son las épocas de los líderes
+    .spoken = { "" }
+    .number = época { $number }
 scene-sl-never-copied = { $count } con confirmación, pero sin copia en { $leader }
 scene-sl-partly-lost = perdidas: { $count }; sin respuesta o repetidas: { $others }
 scene-sl-was-cut-off = líder anterior, estuvo aislado

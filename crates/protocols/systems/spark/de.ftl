@@ -246,6 +246,7 @@ scene-spark-legend-canceled = abgebrochen
 scene-spark-legend-running = läuft
 scene-spark-timeline = Tasks pro Executor
 scene-spark-lanes = eine Spur pro Kern
+    .spoken = { "" }
 scene-spark-executor-lost = Executor verloren
 scene-spark-finished = Job fertig
 scene-spark-aborted = Job abgebrochen

@@ -246,6 +246,7 @@ scene-spark-legend-canceled = canceled
 scene-spark-legend-running = running
 scene-spark-timeline = Tasks on each executor
 scene-spark-lanes = one lane per core
+    .spoken = { "" }
 scene-spark-executor-lost = executor lost
 scene-spark-finished = job finished
 scene-spark-aborted = job aborted

@@ -246,6 +246,7 @@ scene-spark-legend-canceled = cancelada
 scene-spark-legend-running = en curso
 scene-spark-timeline = Tareas de cada ejecutor
 scene-spark-lanes = un carril por núcleo
+    .spoken = { "" }
 scene-spark-executor-lost = ejecutor perdido
 scene-spark-finished = trabajo terminado
 scene-spark-aborted = trabajo abortado

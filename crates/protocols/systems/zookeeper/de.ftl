@@ -170,6 +170,10 @@ scene-zk-watching = beobachtet { $node }
 scene-zk-queuing = stellt sich an
 scene-zk-stale-read = las veraltet: { $key } = { $value }
 scene-zk-logs = Transaktionslogs
+    .entries = { $count ->
+        [one] Transaktion { $names }
+       *[other] die Transaktionen { $names }
+    }
 scene-zk-scale =
     { $count ->
         [one] eine Zelle ist eine Transaktion, gefärbt nach Epoche
@@ -184,9 +188,15 @@ scene-zk-only-on = nur auf { $node }
 scene-zk-lock = Wer das Lock hält
 scene-zk-expiry = Session läuft ab
 scene-zk-legend-holds = Hält das Lock
+    .spoken = Inhaber der Sperre
 scene-zk-legend-expired = Session abgelaufen
 scene-zk-legend-wakeup = Von Watch geweckt
 scene-zk-commit-point = Commit-Punkt
+    .marker = { $names ->
+        [none] Keine dieser Transaktionen ist committet.
+       *[other] Die Transaktionen bis { $names } sind committet.
+    }
 scene-zk-ensemble-note = die ZooKeeper-Server
 scene-zk-now = Jetzt
+    .marker = Die aktuelle Zeit ist { $place }.
 scene-zk-cut-off = { $node } ist isoliert

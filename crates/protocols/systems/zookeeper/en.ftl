@@ -164,6 +164,10 @@ scene-zk-watching = watching { $node }
 scene-zk-queuing = joining the queue
 scene-zk-stale-read = stale read: { $key } = { $value }
 scene-zk-logs = Transaction logs
+    .entries = { $count ->
+        [one] transaction { $names }
+       *[other] transactions { $names }
+    }
 scene-zk-scale =
     { $count ->
         [one] one cell is one transaction, colored by epoch
@@ -178,9 +182,15 @@ scene-zk-only-on = only on { $node }
 scene-zk-lock = Who holds the lock
 scene-zk-expiry = Session expires
 scene-zk-legend-holds = Holds the lock
+    .spoken = lock holder
 scene-zk-legend-expired = Session has expired
 scene-zk-legend-wakeup = Woken by a watch
 scene-zk-commit-point = Commit point
+    .marker = { $names ->
+        [none] None of these transactions is committed.
+       *[other] Transactions up to { $names } are committed.
+    }
 scene-zk-ensemble-note = the ZooKeeper servers
 scene-zk-now = Now
+    .marker = The time is now { $place }.
 scene-zk-cut-off = { $node } is cut off

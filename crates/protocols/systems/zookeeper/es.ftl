@@ -170,6 +170,10 @@ scene-zk-watching = observa a { $node }
 scene-zk-queuing = entra en la cola
 scene-zk-stale-read = leyó { $key } = { $value } (obsoleto)
 scene-zk-logs = Logs de transacciones
+    .entries = { $count ->
+        [one] la transacción { $names }
+       *[other] las transacciones { $names }
+    }
 scene-zk-scale =
     { $count ->
         [one] una celda es una transacción, con el color de su época
@@ -184,9 +188,15 @@ scene-zk-only-on = solo en { $node }
 scene-zk-lock = Quién tiene el lock
 scene-zk-expiry = La sesión expira
 scene-zk-legend-holds = Tiene el lock
+    .spoken = titular del bloqueo
 scene-zk-legend-expired = Sesión expirada
 scene-zk-legend-wakeup = Avisado por un watch
 scene-zk-commit-point = Punto de commit
+    .marker = { $names ->
+        [none] Ninguna de estas transacciones tiene commit.
+       *[other] Las transacciones hasta { $names } tienen commit.
+    }
 scene-zk-ensemble-note = los servidores de ZooKeeper
 scene-zk-now = Ahora
+    .marker = El instante actual es { $place }.
 scene-zk-cut-off = { $node } está aislado

@@ -21,7 +21,7 @@ fn actor<'a>(snapshot: &'a Snapshot, header: &Header) -> Option<&'a Actor> {
 }
 
 /// Returns a header's translated name. For a node, `with_kind` selects "Broker b1" instead of "b1".
-pub(super) fn name(snapshot: &Snapshot, header: &Header, with_kind: bool) -> String {
+pub(crate) fn name(snapshot: &Snapshot, header: &Header, with_kind: bool) -> String {
     match actor(snapshot, header).filter(|_| header.label.is_empty()) {
         Some(actor) if with_kind => actor.title(),
         Some(actor) => actor.name.clone(),

@@ -7,7 +7,7 @@ mod axis;
 mod chain;
 mod dataflow;
 mod graph;
-mod headers;
+pub(crate) mod headers;
 mod inventory;
 pub(crate) mod panels;
 mod queue;

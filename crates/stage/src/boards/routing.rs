@@ -1,7 +1,7 @@
 //! Draws a routing table with the steps of a lookup, or the neighbors of every node.
 
 use netsplit_sim::scene::overlay::{Routing, Step};
-use netsplit_sim::scene::{Board, Chip, Note, Row, Tone};
+use netsplit_sim::scene::{Board, Chip, Fill, Note, Row, Tone};
 
 use super::{Remarks, select};
 use crate::describe::Words;
@@ -136,14 +136,20 @@ fn draw_neighbors(painter: &mut Painter<'_>, rows: &[Row], area: Rect) -> usize 
     rows.len() - shown.len()
 }
 
+/// Adds a line for each entry, step and node.
 pub(crate) fn describe(words: &Words<'_>, routing: &Routing, lines: &mut Vec<String>) {
-    lines.extend(routing.entries.iter().map(|entry| format!("{}: {}", entry.detail, entry.label)));
+    let is_known = |chip: &&Chip| chip.fill != Fill::Missing;
+    for entry in routing.entries.iter().filter(is_known) {
+        lines.push(words.fact("speech-route", &entry.detail, &entry.label));
+    }
     for step in &routing.steps {
-        let sentences = [&step.text, &step.reason].map(|text| words.snapshot.text(text));
+        let sentences = [&step.text, &step.reason].map(|text| words.sentence(text, &[]));
         lines.push(sentences.join(" ").trim_end().to_owned());
     }
     for row in &routing.neighbors {
-        let names: Vec<&str> = row.cells.iter().flatten().map(|chip| chip.label.as_str()).collect();
-        lines.push(words.line(&row.header, [words.join(&names), words.join(&[&row.note.text])].into_iter()));
+        let names = row.cells.iter().flatten().filter(is_known).map(|chip| words.text(&chip.label));
+        let who = words.name(&row.header);
+        let neighbors = words.fact("speech-neighbors", &who, &words.list(&Vec::from_iter(names)));
+        lines.push(words.row(&who, vec![neighbors], &row.note));
     }
 }

@@ -216,8 +216,8 @@ impl TraceSheet {
         let case = Case { subject, rows: &rows, design, bottleneck, loss };
         let until = loss.map_or(root.end, |loss| loss.time);
         let since = root.start.saturating_sub(FAULT_AFTERMATH);
-        let faults = experiment.faults().into_iter();
-        let faults = faults.filter(|fault| !fault.no_effect && fault.from <= until && since <= fault.to);
+        let faults = experiment.faults().into_iter().zip(experiment.fault_descriptions());
+        let faults = faults.filter(|(fault, _)| !fault.no_effect && fault.from <= until && since <= fault.to);
         Some(Self {
             run,
             subject,
@@ -226,7 +226,7 @@ impl TraceSheet {
             request_count: report.request_count(),
             lost_row: rows.iter().position(|row| case.is_lost(row)),
             reasons: explain::reasons(&case),
-            faults: faults.map(|fault| fault.label).collect(),
+            faults: faults.map(|(_, description)| description).collect(),
             fixes: fixes::fixes(&case),
             selected_fix: 0,
             trace,

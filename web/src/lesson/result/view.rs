@@ -71,6 +71,7 @@ fn totals(active: &ActiveLesson) -> El {
     let solution = attempt.steps.last().filter(|record| active.is_challenge() && record.end.is_some());
     el("dl")
         .class("result-totals")
+        .announced()
         .child(share("result-first-try", right, questions))
         .child(solution.map(|record| total("result-faults", record.faults.to_string())))
         .child(solution.map(|record| total("result-time", format::duration(record.time))))

@@ -26,7 +26,7 @@ pub(crate) fn relabel(experiment: &Experiment, fault: &mut FaultBlock) {
 }
 
 /// Turns `db` into "PostgreSQL", and `db.n1` into "PostgreSQL n1".
-fn title_of(experiment: &Experiment, name: &str) -> String {
+pub(crate) fn title_of(experiment: &Experiment, name: &str) -> String {
     let (part, node) = name.split_once('.').unwrap_or((name, ""));
     match experiment
         .design()

@@ -15,7 +15,7 @@ use crate::run::checker::objects::has_special_objects;
 use crate::run::experiment::Experiment;
 use crate::run::recording::records::{LogEvent, LogRecord, to_checker_cause};
 use crate::run::timeline::entry::Origin;
-use crate::run::timeline::faults::fault_label;
+use crate::run::timeline::faults::fault_description;
 
 /// Renders a log record in the current language.
 pub(crate) fn to_entry(experiment: &Experiment, log_record: &LogRecord) -> LogEntry {
@@ -25,7 +25,7 @@ pub(crate) fn to_entry(experiment: &Experiment, log_record: &LogRecord) -> LogEn
             (name(log_record.node), text::render_text(text, name))
         }
         LogEvent::Fault(index, begins) => {
-            let label = timeline_entry_label(experiment, *index);
+            let label = timeline_entry_label(experiment, *index, fault_description);
             let id = match (experiment.timeline.origin(*index), begins) {
                 (Some(Origin::Action(_)), _) => "entry-action",
                 (Some(Origin::Operation(_)), _) => "entry-operation",
@@ -35,7 +35,7 @@ pub(crate) fn to_entry(experiment: &Experiment, log_record: &LogRecord) -> LogEn
             (String::new(), text::translate(id, &[("what", label)]))
         }
         LogEvent::NoOp(index) => {
-            let label = timeline_entry_label(experiment, *index);
+            let label = timeline_entry_label(experiment, *index, fault_description);
             (String::new(), text::translate("entry-no-effect", &[("what", label)]))
         }
         LogEvent::Lost(to, kind) => {
@@ -159,9 +159,13 @@ fn transaction_step_label(step: &Value) -> String {
 }
 
 /// Returns a short label for the fault, action or scripted operation at `index` in the timeline.
-pub(crate) fn timeline_entry_label(experiment: &Experiment, index: u32) -> String {
+pub(crate) fn timeline_entry_label(
+    experiment: &Experiment,
+    index: u32,
+    describe_fault: fn(&netsplit_scenario::Fault) -> String,
+) -> String {
     let label = |fault: &netsplit_scenario::Fault, origin| {
-        fault_label(&experiment.with_leader_resolved(fault, origin))
+        describe_fault(&experiment.with_leader_resolved(fault, origin))
     };
     match experiment.timeline.origin(index) {
         Some(origin @ Origin::Fault(position)) => {

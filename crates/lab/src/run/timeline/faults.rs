@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::catalog::ids::FaultType;
 use crate::catalog::ids::StringId;
 use crate::catalog::no_op_faults::no_op_reason;
-use crate::i18n::{labels, text};
+use crate::i18n::{labels, nodes, text};
 use crate::run::experiment::Experiment;
 use crate::run::recording::records::LifecycleEvent;
 use crate::run::timeline::entry::Origin;
@@ -192,6 +192,24 @@ pub(crate) fn fault_label(fault: &Fault) -> String {
     };
     let name = fault_name(&fault.kind, cuts_power(fault));
     if target.is_empty() { name } else { format!("{name} {target}") }
+}
+
+/// Like [`fault_label`], but a partition or a link is put into words, as in "Partition (n1 is cut off from n2)".
+pub(crate) fn fault_description(fault: &Fault) -> String {
+    fn side(names: &[String]) -> Vec<&str> {
+        names.iter().map(String::as_str).collect()
+    }
+    let name = fault_name(&fault.kind, false);
+    let sides = match &fault.target {
+        Target::Link(link) => return format!("{name} {}", nodes::link(&link.from, &link.to, link.both)),
+        Target::Message(sent) => return format!("{name} {}", nodes::link(&sent.from, &sent.to, false)),
+        _ if fault.kind != FaultType::Partition.id() => return fault_label(fault),
+        Target::Groups(groups) => groups.iter().map(|group| side(group)).collect(),
+        Target::Nodes(names) => vec![side(names)],
+        Target::Node(name) | Target::Zone(name) | Target::Role(name) => vec![vec![name.as_str()]],
+        Target::None | Target::All => Vec::new(),
+    };
+    format!("{name} ({})", nodes::partition(&sides, nodes::MAX_NAMES))
 }
 
 fn fault_name(kind: &str, cuts_power: bool) -> String {

@@ -91,9 +91,12 @@ scene-raft-old-voters = Bisher stimmberechtigt
 scene-raft-stale-read = veralteter Wert
 scene-raft-stale-value = veraltet: { $key } = { $value }
 scene-raft-log-subtitle = Zahl und Farbe zeigen den Term
+    .spoken = { "" }
+    .number = Term { $number }
 scene-raft-index = Index
 scene-raft-term = Term { $term }
 scene-raft-commit-index = Commit-Index { $index }
+    .marker = Der Commit-Index ist { $index }.
 scene-raft-snapshot = Snapshot
 scene-raft-missing =
     { $count ->

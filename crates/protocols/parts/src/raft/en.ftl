@@ -91,9 +91,12 @@ scene-raft-old-voters = Old voters
 scene-raft-stale-read = stale read
 scene-raft-stale-value = stale: { $key } = { $value }
 scene-raft-log-subtitle = numbers and colors are terms
+    .spoken = { "" }
+    .number = term { $number }
 scene-raft-index = Index
 scene-raft-term = term { $term }
 scene-raft-commit-index = Commit index { $index }
+    .marker = The commit index is { $index }.
 scene-raft-snapshot = snapshot
 scene-raft-missing =
     { $count ->

@@ -91,9 +91,12 @@ scene-raft-old-voters = Votantes anteriores
 scene-raft-stale-read = lectura obsoleta
 scene-raft-stale-value = obsoleto: { $key } = { $value }
 scene-raft-log-subtitle = número y color indican el mandato
+    .spoken = { "" }
+    .number = mandato { $number }
 scene-raft-index = Índice
 scene-raft-term = mand. { $term }
 scene-raft-commit-index = Índice de commit { $index }
+    .marker = El índice de commit es { $index }.
 scene-raft-snapshot = snapshot
 scene-raft-missing =
     { $count ->

@@ -3,7 +3,7 @@
 mod bars;
 mod event_time;
 
-use netsplit_sim::scene::{Bar, Board, BoardKind, Fill, Panel, duration};
+use netsplit_sim::scene::{Bar, BoardKind, Fill, Panel, duration};
 use netsplit_sim::text;
 
 use super::{BOTTOM_MARGIN, TITLE_HEIGHT, headers, select};
@@ -12,6 +12,7 @@ use crate::geometry::{Rect, point, rect};
 use crate::metrics::{Font, bold, regular};
 use crate::painter::{Align, Painter};
 use crate::shape::Color;
+use crate::snapshot::Snapshot;
 
 const GAP: f64 = 10.0;
 /// A narrower board has room for only one panel.
@@ -101,19 +102,25 @@ fn draw_names<'a>(
 }
 
 /// Adds a line for each row and window, and for the title of each panel except the first.
-pub(crate) fn describe(words: &Words<'_>, lines: &mut Vec<String>) {
-    let Some(Board::Panels(panels)) = &words.snapshot.scene.board else { return };
+pub(crate) fn describe(snapshot: &Snapshot, panels: &[Panel], lines: &mut Vec<String>) {
     for (index, panel) in panels.iter().enumerate() {
-        lines.extend((index > 0).then(|| words.join(&[&panel.title, &panel.subtitle])));
+        let words = Words::new(snapshot).about(&[&panel.title]);
+        lines.extend((index > 0).then(|| words.sentence(&panel.title, &[&panel.subtitle])));
         for row in &panel.bars {
-            let segments = row.segments.iter().map(|(_, chip)| words.join(&[&chip.label, &chip.detail]));
-            lines.push(words.line(&row.header, segments.chain([words.join(&[&row.note.text])])));
+            let segments = row.segments.iter().map(|(_, chip)| chip).filter(|chip| !chip.label.is_empty());
+            let segments = segments.map(|chip| {
+                let amount = text!("speech-segment", what = words.text(&chip.label), number = chip.detail);
+                words.text(if chip.detail.is_empty() { &chip.label } else { &amount })
+            });
+            let who = words.name(&row.header);
+            let contents = words.fact("speech-items", &who, &words.list(&Vec::from_iter(segments)));
+            lines.push(words.row(&who, vec![contents], &row.note));
         }
         let Some(time) = &panel.event_time else { continue };
-        for (index, window) in (0..).zip(&time.windows) {
+        for (index, window) in (0..).zip(&time.windows).filter(|(_, window)| !window.chip.label.is_empty()) {
             let [from, to] = [index, index + 1].map(|index| duration(time.from + index * time.size));
-            let range = text!("scene-range", from = from, to = to);
-            lines.push(words.join(&[&range, &window.chip.label, &window.chip.detail, &window.note.text]));
+            let message = text!("speech-window", from = from, to = to, what = words.text(&window.chip.label));
+            lines.push(words.sentence(&message, &[&window.chip.detail, &window.note.text]));
         }
     }
 }

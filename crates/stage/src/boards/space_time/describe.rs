@@ -10,7 +10,7 @@ use crate::snapshot::Snapshot;
 
 /// Adds a line for each lane, each group of alike messages, and each row of the table.
 pub(crate) fn describe(words: &Words<'_>, diagram: &SpaceTime, lines: &mut Vec<String>) {
-    lines.push(words.join(&[&diagram.explanation]));
+    lines.push(words.sentence(&diagram.explanation, &[]));
     for (index, lane) in diagram.lanes.iter().enumerate() {
         let mut timeline = Vec::new();
         for event in diagram.events.iter().filter(|event| event.lane == index && event.at >= diagram.from) {
@@ -19,33 +19,34 @@ pub(crate) fn describe(words: &Words<'_>, diagram: &SpaceTime, lines: &mut Vec<S
         for wait in diagram.waits.iter().filter(|wait| wait.lane == index) {
             timeline.push((
                 wait.from,
-                words.join(&[&wait.label, meaning(diagram, Sample::Wait(wait.hue, wait.tone))]),
+                words.item(&[&wait.label, meaning(diagram, Sample::Wait(wait.hue, wait.tone))]),
             ));
         }
         netsplit_sim::small::sort_by_key(&mut timeline, |(at, _)| *at);
-        let mut parts: Vec<String> = timeline.into_iter().map(|(_, text)| text).collect();
+        let who = words.name(&lane.header);
+        let events: Vec<String> = timeline.into_iter().map(|(_, text)| text).collect();
+        let message = text!("speech-events", who = who, what = events.join("; "), count = events.len());
+        let mut sentences = Vec::from_iter((!events.is_empty()).then(|| words.sentence(&message, &[])));
         for outline in
             diagram.outlines.iter().filter(|outline| (outline.first..=outline.last).contains(&index))
         {
-            parts.push(words.join(&[meaning(diagram, Sample::Outline(outline.tone))]));
+            let what = words.text(meaning(diagram, Sample::Outline(outline.tone)));
+            sentences.push(words.fact("speech-status", &who, &what));
         }
-        for chip in &lane.chips {
-            parts.push(
-                words.join(&[
-                    if chip.detail.is_empty() { &diagram.trailer } else { &chip.detail },
-                    &chip.label,
-                ]),
-            );
+        for chips in lane.chips.chunk_by(|a, b| a.detail == b.detail) {
+            let state = if chips[0].detail.is_empty() { &diagram.trailer } else { &chips[0].detail };
+            let items = words.list(&Vec::from_iter(chips.iter().map(|chip| words.text(&chip.label))));
+            sentences.push(words.sentence(&text!("speech-items", who = who, what = items), &[state]));
         }
-        parts.push(words.join(&[&lane.note.text]));
-        lines.push(words.line(&lane.header, parts.into_iter()));
+        lines.push(words.row(&who, sentences, &lane.note));
     }
     lines.extend(diagram.arrows.chunk_by(is_alike).map(|arrows| messages(words, diagram, arrows)));
     if let Some(table) = &diagram.table {
-        lines.push(words.join(&[&table.title, &table.note.text]));
-        lines.extend(table.rows.iter().chain(&table.total).map(|row| words.join(&[&row.label, &row.detail])));
+        lines.push(words.sentence(&table.title, &[&table.note.text]));
+        for row in table.rows.iter().chain(&table.total) {
+            lines.push(words.fact("speech-value", &words.text(&row.label), &words.text(&row.detail)));
+        }
     }
-    lines.retain(|line| !line.is_empty());
 }
 
 /// Returns whether one line can describe both messages. Often only one of several copies has a label.
@@ -69,7 +70,7 @@ pub(super) fn event_name(snapshot: &Snapshot, diagram: &SpaceTime, event: &Event
         return snapshot.text(&event.description);
     }
     let style = meaning(diagram, Sample::Event(event.symbol, event.hue, event.tone));
-    Words { snapshot }.join(&[&event.label, &event.detail, style])
+    Words::new(snapshot).item(&[&event.label, &event.detail, style])
 }
 
 /// Describes messages that were sent together.
@@ -82,7 +83,7 @@ fn messages(words: &Words<'_>, diagram: &SpaceTime, arrows: &[Arrow]) -> String 
     };
     let first = &arrows[0];
     let receivers: Vec<String> = arrows.iter().map(|arrow| name(arrow.to.0)).collect();
-    let (from, to) = (name(first.from.0), receivers.join(", "));
+    let (from, to) = (name(first.from.0), words.list(&receivers));
     let route = match first.delivery {
         Delivery::Lost => text!("space-time-board-lost", from = from, to = to),
         Delivery::InFlight(_) => text!("space-time-board-in-flight", from = from, to = to),
@@ -90,5 +91,5 @@ fn messages(words: &Words<'_>, diagram: &SpaceTime, arrows: &[Arrow]) -> String 
     };
     let phase = diagram.phases.iter().find(|phase| (phase.from..phase.to).contains(&first.from.1));
     let style = meaning(diagram, Sample::Arrow(first.line, first.hue, first.tone));
-    words.join(&[&route, phase.map_or("", |phase| &phase.label), &first.label, style])
+    words.sentence(&route, &[phase.map_or("", |phase| &phase.label), &first.label, style])
 }

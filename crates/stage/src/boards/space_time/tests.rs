@@ -92,8 +92,8 @@ fn the_description_explains_colored_symbols_and_keeps_different_messages_apart()
     diagram.legend.push((Sample::Event(Symbol::Dot, 0, Tone::Normal), "Delivery".to_owned()));
     diagram.arrows = vec![Arrow::new((0, 1), (1, 2)).label("$10"), Arrow::new((0, 1), (2, 2)).label("$25")];
     let mut lines = Vec::new();
-    super::describe(&Words { snapshot: &snapshot(3, 0) }, &diagram, &mut lines);
-    for part in ["a1, Delivery", "$10", "$25"] {
+    super::describe(&Words::new(&snapshot(3, 0)), &diagram, &mut lines);
+    for part in ["a1 (Delivery)", "$10", "$25"] {
         assert!(lines.concat().contains(part), "{lines:?}");
     }
 }

@@ -1,33 +1,36 @@
 //! Puts the board into words, for screen readers.
 
 use netsplit_sim::scene::transactions::Transactions;
+use netsplit_sim::scene::{Header, Note};
+use netsplit_sim::text;
 
 use crate::describe::Words;
 
 /// Adds a line for each session, past statement, row and dependency.
 pub(crate) fn describe(words: &Words<'_>, board: &Transactions, lines: &mut Vec<String>) {
     let Transactions { transcript, versions, graph, .. } = board;
-    for header in [&transcript.server].into_iter().chain(&transcript.sessions) {
-        lines.push(words.join(&[&header.label, &header.note.text]));
-    }
-    lines.extend((!transcript.subtitle.is_empty()).then(|| words.join(&[&transcript.subtitle])));
+    let state =
+        |id, header: &Header| words.fact(id, &words.text(&header.label), &words.text(&header.note.text));
+    lines.push(state("speech-database", &transcript.server));
+    lines.extend(transcript.sessions.iter().map(|session| state("speech-status", session)));
+    lines.push(words.sentence(&transcript.subtitle, &[]));
     for step in transcript.steps.iter().filter(|step| !step.is_upcoming) {
-        let session =
-            words.join(&[transcript.sessions.get(step.session).map_or("", |session| &session.label)]);
-        let result = words.join(&[&step.result.text, &step.remark]);
-        let separator = if result.is_empty() { "" } else { "; " };
-        lines.push(format!("{}. {session}: {}{separator}{result}", step.number, step.statement));
+        let who = words.text(transcript.sessions.get(step.session).map_or("", |session| &session.label));
+        let message = text!("speech-statement", number = step.number, who = who, what = step.statement);
+        lines.push(words.sentence(&message, &[&step.result.text, &step.remark]));
     }
-    lines.push(words.join(&[&versions.title, &versions.subtitle]));
+    lines.push(words.sentence(&versions.title, &[&versions.subtitle]));
     for row in &versions.rows {
+        let who = words.text(&row.header.label);
         let versions = row.versions.iter().enumerate().map(|(index, (version, readers))| {
             let meaning = row.meanings.get(index).map_or("", String::as_str);
-            words.join(&[&version.label, meaning, &version.detail, &readers.label])
+            let message = text!("speech-row-version", who = who, what = words.text(&version.label));
+            words.sentence(&message, &[meaning, &version.detail, &readers.label])
         });
-        let parts: Vec<String> =
-            versions.chain(row.locks.iter().map(|lock| words.join(&[&lock.label]))).collect();
-        lines.push(format!("{}: {}", words.join(&[&row.header.label]), parts.join("; ")));
+        let locks: Vec<String> = row.locks.iter().map(|lock| words.text(&lock.label)).collect();
+        let locks = words.fact("speech-locks", &who, &locks.join("; "));
+        lines.push(words.row(&who, versions.chain([locks]).collect(), &Note::default()));
     }
-    lines.push(words.join(&[&graph.title, &graph.conclusion.text]));
-    lines.extend(graph.edges.iter().map(|(.., label)| words.join(&[label])));
+    lines.push(words.sentence(&graph.title, &[&graph.conclusion.text]));
+    lines.extend(graph.edges.iter().map(|(.., label)| words.sentence(label, &[])));
 }

@@ -77,6 +77,9 @@ fn the_cards_keep_their_titles_in_a_phones_workbench() {
 #[test]
 fn totals_and_processes_are_described() {
     let lines = describe_board(&cluster(1, 2));
-    assert!(lines[1].starts_with("node7: Total 500; p0"), "{lines:?}");
-    assert_eq!(lines.last().expect("a line"), "node7: p0, Ready; p1, Ready");
+    for (line, parts) in
+        [(1, ["node7", "Total", "500"]), (lines.len() - 1, ["node7", "p0 (Ready)", "p1 (Ready)"])]
+    {
+        assert!(parts.iter().all(|part| lines[line].contains(part)), "{lines:?}");
+    }
 }

@@ -1,6 +1,6 @@
 //! Puts a streaming job into words, for screen readers.
 
-use netsplit_sim::scene::{Channel, ChannelItem, StreamGraph, count};
+use netsplit_sim::scene::{Channel, ChannelItem, Note, StreamGraph};
 use netsplit_sim::text;
 
 use crate::describe::Words;
@@ -11,19 +11,19 @@ pub(crate) fn describe(words: &Words<'_>, lines: &mut Vec<String>) {
     let tasks = || graph.operators.iter().flat_map(|operator| &operator.tasks);
     for task in tasks() {
         let state = words.snapshot.actor(task.node).map_or("", |actor| &actor.state.text);
-        let percent = if task.load.text.is_empty() {
-            String::new()
-        } else {
-            text!("scene-percent", percent = task.percent)
-        };
-        lines.push(words.join(&[&task.title, state, &task.load.text, &percent]));
+        let (who, load) = (words.text(&task.title), words.text(&task.load.text));
+        let status = words.fact("speech-status", &who, &words.text(state));
+        let load =
+            (!load.is_empty()).then(|| text!("speech-load", who = who, what = load, percent = task.percent));
+        lines.push(words.row(&who, vec![status, words.text(&load.unwrap_or_default())], &Note::default()));
     }
-    let title =
-        |node: u32| words.join(&[tasks().find(|task| task.node == node).map_or("", |task| &task.title)]);
+    let title = |node: u32| words.text(tasks().find(|task| task.node == node).map_or("", |task| &task.title));
     for channel in &graph.channels {
-        let contents = contents(words, graph, channel);
-        if !contents.is_empty() {
-            lines.push(format!("{} → {}: {}", title(channel.from), title(channel.to), contents.join("; ")));
+        let contents = words.list(&contents(words, graph, channel));
+        if !contents.is_empty() || !channel.note.text.is_empty() {
+            let id = if contents.is_empty() { "speech-empty-channel" } else { "speech-channel" };
+            let message = text!(id, from = title(channel.from), to = title(channel.to), what = contents);
+            lines.push(words.sentence(&message, &[&channel.note.text]));
         }
     }
 }
@@ -40,14 +40,15 @@ fn contents(words: &Words<'_>, graph: &StreamGraph, channel: &Channel) -> Vec<St
                 ChannelItem::Ahead(more) | ChannelItem::Behind(more) | ChannelItem::Overtaken(more) => {
                     records += more
                 }
-                ChannelItem::Barrier(number) => parts.push(format!("{} {number}", words.join(&[label]))),
+                ChannelItem::Barrier(number) => {
+                    parts.push(words.text(&text!("speech-barrier", number = number)))
+                }
                 _ => {}
             }
         }
         if records > 0 {
-            parts.push(format!("{} × {}", words.join(&[&count(records)]), words.join(&[label])));
+            parts.push(words.phrase(&text!("speech-records", count = records), &[label]));
         }
     }
-    parts.extend((!channel.note.text.is_empty()).then(|| words.join(&[&channel.note.text])));
     parts
 }

@@ -152,16 +152,17 @@ pub(crate) fn describe(words: &Words<'_>, lines: &mut Vec<String>) {
     let names = |nodes: &[u32], hue: Option<u32>| {
         let actors = nodes.iter().filter_map(|node| snapshot.actor(*node));
         let actors = actors.filter(|actor| hue.is_none_or(|hue| actor.hue == hue));
-        actors.map(|actor| actor.name.as_str()).collect::<Vec<_>>().join(", ")
+        words.list(&Vec::from_iter(actors.map(|actor| actor.name.clone())))
     };
-    lines.push(words.join(&[&topology.title, &topology.subtitle]));
+    lines.push(words.sentence(&topology.title, &[&topology.subtitle]));
     for chip in &topology.legend {
         let names = names(&topology.servers, Some(chip.hue));
-        lines.extend((!names.is_empty()).then(|| format!("{}: {names}", snapshot.text(&chip.label))));
+        if !names.is_empty() {
+            lines.push(words.fact("speech-status", &names, &words.text(&chip.label)));
+        }
     }
     if let Some(annotation) = &topology.annotation {
-        let (title, names) = (snapshot.text(&annotation.title), names(&annotation.nodes, None));
-        lines.push(if names.is_empty() { title } else { format!("{title} ({names})") });
-        lines.extend((!annotation.detail.is_empty()).then(|| snapshot.text(&annotation.detail)));
+        lines.push(words.sentence(&annotation.title, &[&names(&annotation.nodes, None)]));
+        lines.push(words.sentence(&annotation.detail, &[]));
     }
 }

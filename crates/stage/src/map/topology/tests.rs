@@ -97,8 +97,9 @@ fn a_stage_without_room_still_places_every_server() {
 
 #[test]
 fn the_description_names_the_servers_of_each_color() {
-    assert_eq!(
-        describe_board(&busy(TopologyShape::Line, 3))[..4],
-        ["Your nodes, 100 ms per hop", "Has value 612: n0", "Lacks it: n1, n2", "A value is lost (n2)"]
-    );
+    let lines = describe_board(&busy(TopologyShape::Line, 3));
+    assert_eq!([&lines[0], &lines[3]], ["Your nodes (100 ms per hop).", "A value is lost (n2)."]);
+    for (line, parts) in [(1, ["Has value 612", "n0"]), (2, ["Lacks it", "n1"]), (2, ["Lacks it", "n2"])] {
+        assert!(parts.iter().all(|part| lines[line].contains(part)), "{lines:?}");
+    }
 }

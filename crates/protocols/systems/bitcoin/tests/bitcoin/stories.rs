@@ -39,8 +39,8 @@ fn the_block_tree_is_described_in_words() {
     let stills = stills(&story("bitcoin-partition")).expect("valid");
     let text = describe_board(&stills[5].snapshot).join("\n");
     for part in [
-        "Common to all branches: 100",
-        "103 to 106, stale",
+        "All branches share block 100",
+        "blocks 103 to 106 (stale",
         "The payment is undone",
         "A network partition caused this fork",
         "m4, m5, m6, s1 dropped 6 blocks",

@@ -35,7 +35,7 @@ fn an_owner_that_has_since_crashed_is_not_called_alive() {
 #[test]
 fn without_a_lookup_the_board_has_the_fingers_of_the_selected_node() {
     let board = finger_board(&run_until(&story("chord-stabilization"), 1), "n8");
-    assert!(board.contains("8 + 32: n42"), "{board}");
+    assert!(board.contains("8 + 32 points to n42"), "{board}");
 }
 
 #[test]

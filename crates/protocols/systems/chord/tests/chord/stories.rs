@@ -19,7 +19,8 @@ fn the_introduction_follows_figure_4_and_then_takes_a_detour() {
     let steps = |seconds| {
         let run = run_until(&story("chord-introduction"), seconds);
         let lines = describe_board(&run.stage_snapshot(&run.frame(), None, &[]));
-        lines.iter().filter_map(|line| Some(line.split_once('.')?.0)).collect::<Vec<_>>().join("; ")
+        let steps = lines.iter().filter(|line| line.starts_with('n'));
+        steps.filter_map(|line| Some(line.split_once('.')?.0)).collect::<Vec<_>>().join("; ")
     };
     assert_eq!(steps(2), "n8 asks n42; n42 refers n8 to n51; n51 names its successor n56");
     assert_eq!(

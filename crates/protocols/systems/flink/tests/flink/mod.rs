@@ -359,9 +359,12 @@ fn the_picture_fits_any_parallelism_and_screen() {
 fn screen_readers_learn_what_holds_up_a_checkpoint() {
     let experiment = stories::run_until(&stories::story("flink-backpressure"), 338);
     let text = describe(&experiment);
-    for part in
-        ["Counter 2, aligning, 1 of 2 barriers", "Source 2 → Counter 2: ", "Checkpoint barrier 2", "Full"]
-    {
+    for part in [
+        "Counter 2 is “aligning, 1 of 2 barriers",
+        "from Source 2 to Counter 2 holds",
+        "barrier of checkpoint 2",
+        "Full",
+    ] {
         assert!(text.contains(part), "{part}: {text}");
     }
 }
@@ -375,7 +378,7 @@ fn a_silent_partition_is_named_on_the_map_and_in_the_verdict() {
     let [stuck, idle] = ["0s", "2s"].map(|timeout| {
         run(&json!({"silent_partitions": 1, "idle_timeout": timeout, "rate": 100}), 12, &json!([]))
     });
-    assert!(describe(&stuck).contains("Source 2, partition 4 silent"), "{}", describe(&stuck));
+    assert!(describe(&stuck).contains("Source 2 is “partition 4 silent"), "{}", describe(&stuck));
     let found = |experiment| results::verdict(experiment, "timely_windows").found.unwrap_or_default();
     assert!(found(&stuck).contains("partition 4 has delivered no record"), "{}", found(&stuck));
     assert_eq!(results::verdict(&idle, "timely_windows").number, 0);
@@ -409,7 +412,7 @@ fn a_duplicate_is_explained_by_its_failure_and_its_checkpoint() {
 fn a_task_shows_its_snapshot_as_saved_only_once_the_job_manager_has_it() {
     let params = json!({"checkpoint_interval": "1s", "snapshot_time": "500ms", "rate": 100});
     let text = describe(&documents::run_until(&document(&params, 2, &json!([])), 1300 * MILLISECOND));
-    assert!(text.contains("Source 1, saving snapshot") && !text.contains("snapshot saved"), "{text}");
+    assert!(text.contains("Source 1 is “saving snapshot") && !text.contains("snapshot saved"), "{text}");
 }
 
 #[test]

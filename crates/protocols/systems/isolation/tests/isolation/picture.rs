@@ -65,7 +65,7 @@ fn a_crash_is_not_mistaken_for_a_statement() {
         &[
             ("3.", "resumed after A’s rollback"),
             ("4.", "rolled back"),
-            ("5.", "COMMIT; not run"),
+            ("5.", "“COMMIT” (not run"),
             ("6.", "no rows"),
         ],
     );
@@ -96,7 +96,7 @@ fn the_doctors_are_labeled_and_counted() {
     let run = seek_to(&story("isolation-write-skew"), 13 * SECOND / 2);
     assert_shows(
         &run,
-        &[("Rule", "on call"), ("Row 1", "value = 1, on call"), ("Row 1", "value = 0, off call")],
+        &[("Rule", "on call"), ("Row 1", "value = 1 (on call"), ("Row 1", "value = 0 (off call")],
     );
     let counters = run.stage_snapshot(&run.frame(), None, &[]).scene.counters;
     assert_eq!(counters.iter().map(|counter| &counter.value).collect::<Vec<_>>(), ["1", "1", "0"]);

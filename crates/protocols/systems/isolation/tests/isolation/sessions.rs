@@ -102,10 +102,10 @@ fn random_faults_leave_no_session_stuck_and_every_picture_readable() {
         assert_no_broken_promise(&run);
         let lines = board(&run);
         assert_eq!(
-            lines.iter().filter(|line| line.ends_with(", no transaction")).count(),
+            lines.iter().filter(|line| line.ends_with("“no transaction”.")).count(),
             3,
             "seed {seed}: {lines:#?}"
         );
-        assert!(!lines.iter().any(|line| line.ends_with("; sent")), "seed {seed}: {lines:#?}");
+        assert!(!lines.iter().any(|line| line.ends_with("(sent).")), "seed {seed}: {lines:#?}");
     }
 }

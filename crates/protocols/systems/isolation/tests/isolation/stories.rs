@@ -28,7 +28,7 @@ fn a_crashed_transfer_is_never_seen() {
 #[test]
 fn only_mysql_loses_the_update() {
     let (mysql, postgres) = run_and_replay("isolation-lost-update", &["no_lost_update"]);
-    assert_shows(&mysql, &[("6.", "resumed after line 7"), ("Row 1", "value = 120, by B, committed")]);
+    assert_shows(&mysql, &[("6.", "resumed after line 7"), ("Row 1", "value = 120 (by B, committed")]);
     assert_shows(&postgres, &[("6.", "40001"), ("8.", "rolled back"), ("Row 1", "value = 110")]);
     assert_shows(&postgres, &[("Dependencies", "first updater wins")]);
 }
@@ -36,7 +36,7 @@ fn only_mysql_loses_the_update() {
 #[test]
 fn only_serializable_keeps_a_doctor_on_call() {
     let id = "isolation-write-skew";
-    assert_shows(&seek_to(&story(id), 0), &[("Row 1", "value = 1,")]);
+    assert_shows(&seek_to(&story(id), 0), &[("Row 1", "value = 1 (")]);
     assert_shows(
         &after_step(id, 6),
         &[("4.", "returns 2,"), ("Row 1", "In B’s snapshot"), ("Dependencies", "unless")],
@@ -48,7 +48,7 @@ fn only_serializable_keeps_a_doctor_on_call() {
     );
     assert_shows(
         &replay,
-        &[("7.", "committed"), ("8.", "40001"), ("Row 2", "value = 0, off call, rolled back")],
+        &[("7.", "committed"), ("8.", "40001"), ("Row 2", "value = 0 (off call, rolled back")],
     );
 
     let mut mysql = story(id).with_fix().expect("a replay");

@@ -35,8 +35,8 @@ fn the_introduction_replaces_and_restores_pods() {
     check(
         "introduction",
         &[
-            (2, "Desired 6; Ready 3"),
-            (4, "a7, v1, Starting"),
+            (2, "“Desired” is 6, “Ready” is 3"),
+            (4, "a7 (v1, Starting"),
             (5, "Dead endpoints 33%"),
             (6, "Pods serving 6"),
         ],
@@ -49,13 +49,14 @@ fn a_silent_node_gets_requests_for_50_seconds_and_keeps_its_pods_for_350() {
         "silent-node",
         &[
             (2, "Dead endpoints 33%"),
-            (3, "a6, v1, Terminating"),
+            (3, "a6 (v1, Terminating"),
             (4, "NotReady in 18 s"),
             (4, "Dead endpoints 40%"),
             (4, "11 s behind"),
             (5, "Dead endpoints 0%"),
-            (6, "a4, v1, Still running; b1, v2, Pending"),
-            (7, "b7, v2, Starting"),
+            (6, "a4 (v1, Still running"),
+            (6, "b1 (v2, Pending"),
+            (7, "b7 (v2, Starting"),
         ],
     );
 }
@@ -76,7 +77,7 @@ fn the_dashboard_shows_no_errors_while_the_node_is_silent() {
 fn a_dead_node_costs_a_fifth_of_the_requests_while_the_control_plane_is_down() {
     check(
         "control-plane-down",
-        &[(1, "Pods serving 10"), (3, "Dead endpoints 20%"), (3, "a10, Stopped"), (5, "8 endpoints")],
+        &[(1, "Pods serving 10"), (3, "Dead endpoints 20%"), (3, "a10 (Stopped"), (5, "8 endpoints")],
     );
 }
 
@@ -84,13 +85,18 @@ fn a_dead_node_costs_a_fifth_of_the_requests_while_the_control_plane_is_down() {
 fn a_stateful_pod_runs_twice_only_after_forced_deletion() {
     check(
         "forced-deletion",
-        &[(3, "Pods running 3"), (3, "web-0, Terminating"), (5, "Ready 3"), (5, "web-0, v1, Runs twice")],
+        &[
+            (3, "Pods running 3"),
+            (3, "web-0 (Terminating"),
+            (5, "“Ready” is 3"),
+            (5, "web-0 (v1, Runs twice"),
+        ],
     );
 }
 
 #[test]
 fn one_replica_has_two_writers_after_the_eviction() {
-    check("singleton", &[(2, "worker1: NotReady"), (3, "a1, v1, Still running"), (4, "db1: Two writers")]);
+    check("singleton", &[(2, "worker1: NotReady"), (3, "a1 (v1, Still running"), (4, "db1: Two writers")]);
 }
 
 #[test]
@@ -98,9 +104,9 @@ fn a_bad_image_stalls_at_13_pods_with_8_available() {
     check(
         "bad-image",
         &[
-            (2, "Desired 8; Ready 8"),
-            (2, "Desired 5; Ready 0"),
-            (3, "b1, v2-broken, Crash loop"),
+            (2, "“Desired” is 8, “Ready” is 8"),
+            (2, "“Desired” is 5, “Ready” is 0"),
+            (3, "b1 (v2-broken, Crash loop"),
             (4, "Stalled"),
             (5, "Pods serving 10"),
             (5, "Requests failed 0"),
@@ -114,7 +120,7 @@ fn a_rollout_without_pre_stop_refuses_about_2000_requests() {
         "pre-stop",
         &[
             (2, "Dead endpoints 30%"),
-            (2, "a10, Stopped"),
+            (2, "a10 (Stopped"),
             (3, "Requests failed 606"),
             (4, "Requests failed 2,048"),
         ],
@@ -131,7 +137,7 @@ fn a_slow_database_restarts_every_container() {
 
 #[test]
 fn a_budget_blocks_a_drain_but_not_a_deletion() {
-    check("budget", &[(3, "a3, v1, Eviction refused"), (3, "May be evicted 0"), (4, "Pods serving 2")]);
+    check("budget", &[(3, "a3 (v1, Eviction refused"), (3, "May be evicted 0"), (4, "Pods serving 2")]);
 }
 
 #[test]
@@ -139,9 +145,9 @@ fn the_autoscaler_scales_up_late_and_down_after_five_minutes() {
     check(
         "autoscaler",
         &[
-            (2, "a1, v1, Overloaded"),
+            (2, "a1 (v1, Overloaded"),
             (3, "CPU utilization 88%"),
-            (3, "Desired 4; Ready 2"),
+            (3, "“Desired” is 4, “Ready” is 2"),
             (5, "Pods serving 7"),
             (6, "Pods serving 2"),
             (6, "Requests failed 414"),

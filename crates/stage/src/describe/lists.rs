@@ -1,0 +1,67 @@
+//! Describes what consists of lists of items: inventories, machines, queues and dataflows.
+
+use netsplit_sim::scene::{Chip, Dataflow, Header, Inventory, Process, Queue, count};
+use netsplit_sim::text;
+
+use super::Words;
+
+/// Adds a line for each row, and for the title of each list except the first.
+pub(super) fn inventory(words: &Words<'_>, lists: &[Inventory], lines: &mut Vec<String>) {
+    for (index, list) in lists.iter().enumerate() {
+        lines.extend((index > 0).then(|| words.sentence(&list.title, &[&list.subtitle])));
+        for row in &list.rows {
+            let words = words.about(&[&row.header.label]);
+            let total = |(heading, total): (&String, &u64)| {
+                words.text(&text!("speech-total", what = words.text(heading), number = count(*total)))
+            };
+            let totals = words.list(&Vec::from_iter(list.totals.iter().zip(&row.totals).map(total)));
+            let (who, items) = (words.name(&row.header), words.chips(&mut row.items.iter().flatten()));
+            let sentences =
+                vec![words.fact("speech-items", &who, &items), words.fact("speech-totals", &who, &totals)];
+            lines.push(words.row(&who, sentences, &row.note));
+        }
+    }
+}
+
+/// Adds a line for each machine that hosts something.
+pub(super) fn machines(words: &Words<'_>, lines: &mut Vec<String>) {
+    for machine in &words.snapshot.scene.machines {
+        let name =
+            |Process { chip, state, .. }: &Process| words.item(&[&chip.label, &chip.detail, &state.text]);
+        let processes = words.list(&Vec::from_iter(machine.processes.iter().map(name)));
+        lines.push(words.fact("speech-machine", &words.name(&Header::node(machine.node)), &processes));
+    }
+}
+
+/// Adds a line for each tray. One without a name goes by that of its phase.
+pub(super) fn queue(words: &Words<'_>, queue: &Queue, lines: &mut Vec<String>) {
+    for phase in &queue.phases {
+        let stage = words.name(&phase.header);
+        let mut names: Vec<String> = phase.items.iter().map(|tray| words.name(&tray.header)).collect();
+        names.retain(|name| !name.is_empty());
+        lines.push(words.fact("speech-stage", &stage, &words.list(&names)));
+        for tray in &phase.items {
+            let amounts =
+                tray.contents.iter().filter(|(amount, ..)| *amount > 0).map(|&(amount, hue, fill)| {
+                    let meaning = words.meaning(&Chip::default().hue(hue).fill(fill));
+                    words.phrase(&text!("speech-amount", count = amount), &[&meaning])
+                });
+            let who = Some(words.name(&tray.header)).filter(|name| !name.is_empty());
+            let who = who.unwrap_or_else(|| words.text(&text!("speech-stage-name", name = stage)));
+            let contents = words.fact("speech-tray", &who, &words.list(&Vec::from_iter(amounts)));
+            lines.push(words.row(&who, vec![contents], &tray.note));
+        }
+    }
+}
+
+/// Adds a line for each phase.
+pub(super) fn dataflow(words: &Words<'_>, dataflow: &Dataflow, lines: &mut Vec<String>) {
+    for phase in &dataflow.phases {
+        let words = words.about(&[&phase.header.label]);
+        lines.push(words.fact(
+            "speech-stage",
+            &words.name(&phase.header),
+            &words.chips(&mut phase.items.iter()),
+        ));
+    }
+}

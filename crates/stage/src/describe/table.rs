@@ -1,0 +1,45 @@
+//! Describes placement, versions and views.
+
+use netsplit_sim::scene::{BoardKind, Table};
+use netsplit_sim::text;
+
+use super::words::{Words, add_to_group};
+
+/// Adds a line for each row. The columns of nodes share a sentence if their cells say the same.
+pub(super) fn describe(words: &Words<'_>, kind: BoardKind, table: &Table, lines: &mut Vec<String>) {
+    let id = match kind {
+        BoardKind::Placement => "speech-placement",
+        BoardKind::Versions => "speech-version",
+        _ => "speech-view",
+    };
+    for row in &table.rows {
+        let words = words.about(&[&row.header.label]);
+        let (who, mut sentences, mut groups) = (words.name(&row.header), Vec::new(), Vec::new());
+        for (column, chips) in table.columns.iter().zip(&row.cells) {
+            let Some(first) = chips.first() else { continue };
+            let (name, group) = (words.name(&column.header), column.group.text.as_str());
+            let (name, heading, group) = match column.header.node {
+                Some(_) => (words.phrase(&name, &[group]), "", ""),
+                None => (name, column.header.label.as_str(), group),
+            };
+            let cell = (words.chips(&mut chips.iter()), words.meaning(first), words.text(&first.label));
+            add_to_group(&mut groups, (cell, heading, group), name);
+        }
+        for (((what, meaning, label), heading, group), names) in &groups {
+            let message = text!(
+                id,
+                who = who,
+                what = what,
+                place = words.list(names),
+                label = label,
+                is_named = !label.is_empty(),
+                count = names.len()
+            );
+            sentences.push(words.about(&[heading, meaning]).sentence(&message, &[group]));
+        }
+        if let Some((live, wanted)) = row.replicas {
+            sentences.push(words.text(&text!("speech-replicas", count = live, wanted = wanted)));
+        }
+        lines.push(words.row(&who, sentences, &row.note));
+    }
+}
