@@ -237,6 +237,7 @@ impl App {
             self.cx.dispatch.emit(msg);
         }
         self.restore_focus();
+        if_loaded!("viewer", browser::sync_announcements());
     }
 
     fn connect_panels(&mut self, ctx: &yew::Context<Self>) {

@@ -33,8 +33,8 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     ("library", &[], &["offline"]),
     // The lookup, the course, the gallery, the glossary and the lower half of the home page.
     ("pages", &["workbench", "twins", "library", CATALOG], &["lookup", "plan", "topics"]),
-    // The data for the manual, which only the build asks for.
-    ("reference", &["pages"], &[]),
+    // The data for the manual, which only the build asks for. Each board takes the sentences that its code names.
+    ("reference", &["pages"], &["speech"]),
     // A term's tooltip.
     ("glossary", &[], &[]),
     // Witnesses, CAP analyses and sweeps.
