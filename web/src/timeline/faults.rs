@@ -63,7 +63,7 @@ pub(super) fn fault_block(axis: &Axis, position: usize, faults: &[FaultBlock]) -
     fragment()
         .child(rect(class, x + 0.5, y + 0.5, width - 1.0, "15".to_owned()).attr("rx", "3"))
         .child(hatch(x, y, width, 16.0))
-        .child(label)
+        .child(label.map(|label| label.attr("aria-hidden", true)))
 }
 
 /// Renders the button that covers a fault's block, followed by a remove button if the fault is selected.

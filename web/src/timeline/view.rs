@@ -125,10 +125,7 @@ pub fn timeline_view(
         .child(shade_until(panels.now))
         .children(ticks.into_iter().map(|tick| ruler_tick(&axis, tick, panels.now, &moments, bottom)))
         .child(lane_label(&axis, raw_message("label-faults"), 0))
-        .children(
-            (0..panels.faults.len())
-                .map(|position| fault_block(&axis, position, &panels.faults).attr("aria-hidden", true)),
-        )
+        .children((0..panels.faults.len()).map(|position| fault_block(&axis, position, &panels.faults)))
         .child(
             (first_lane_a > 1)
                 .then(|| lane_label(&axis, &role.prefix_label(raw_message("dashboard-alerts")), 1)),
