@@ -236,11 +236,13 @@ slowTest('Continue works without storage, and embeds and hosted lessons leave no
   }
   assert.equal(await page.locator('.resume').isVisible(), false);
   await page.addInitScript(() => Object.defineProperty(globalThis, 'localStorage', { get() { throw new Error('denied'); } }));
-  await page.goto(`${site.server.url}?scenario=leader-crash`);
-  await ready(page);
+  await page.goto(`${site.server.url}#build`);
+  await page.reload();
+  await page.getByRole('button', { name: 'Add Users' }).click();
+  await page.getByText(/storage is full or blocked/).waitFor();
   await goHome(page);
-  await page.getByRole('link', { name: /Your last run/ }).click();
-  await page.locator('.app.story').waitFor();
+  await page.getByRole('link', { name: /Your last edit/ }).click();
+  await page.locator('[data-part=users]').waitFor();
   errors.none();
 });
 

@@ -160,8 +160,9 @@ slowTest('a copy of a gallery story keeps its replay, and an earlier draft can b
   await button(page, 'Edit a copy').click();
   // The open draft saves itself while Kafka is downloading.
   await page.route(/kafka\.wasm/, (route) => setTimeout(() => route.continue(), 1000));
-  await button(page, 'Draft, saved in this browser').click();
-  await page.locator('.author-drafts .btn', { hasText: '(copy)' }).click();
+  await field(page, 'Caption').fill('Another draft');
+  await page.getByRole('link', { name: 'Saved', exact: true }).click();
+  await page.locator('.work-link', { hasText: '(copy)' }).click();
   await card(page, 2).getByText('My words').waitFor();
   assert.equal(await page.locator('.author-issue').count(), 0);
   errors.none();

@@ -21,6 +21,7 @@
 //! | `msg`, `context`, `surfaces` | What the features share: messages, the run with the interface's state, and canvases |
 //! | `shell` | Modes, tabs, dialogs, toasts and the top bar |
 //! | `navigation`, `loading` | Opening and editing runs, browser history, and fetching parts on demand |
+//! | `work` | Saving what users make, and opening it again |
 //! | `open_file` | Opening a scenario or lesson file from disk |
 //! | `run` | The open run: the simulation session, edits and undo |
 //! | `playback`, `timeline` | Playing, seeking, and the lanes under the stage |
@@ -42,7 +43,7 @@
 //! | `welcome` | The home page |
 //! | `story`, `lesson`, `embed` | Guided and embedded presentations of a run |
 //! | `share`, `language` | Links, exports and the choice of language |
-//! | `pages` | The course, the gallery and the glossary |
+//! | `pages` | The course, the gallery, the glossary and Your work |
 //! | `widgets`, `browser`, `util` | Shared DOM builders, browser bindings and formatting |
 //!
 //! # How a message flows
@@ -106,6 +107,7 @@ mod verdict;
 mod welcome;
 mod why;
 mod widgets;
+mod work;
 mod workers;
 
 use netsplit_lab::i18n::text;
@@ -147,6 +149,7 @@ fn load_parts_then_mount() {
     let missing = if is_lookup_frame() {
         parts::missing(&[PAGES_PART])
     } else {
+        parts::if_loaded!("workbench", work::address::resolve(""));
         let (request, mode) = startup::initial_request();
         parts::missing(&startup::initial_parts(&request, mode))
     };

@@ -8,7 +8,7 @@ use std::path::Path;
 const LAYERS: &[&[&str]] = &[
     &["util", "browser", "widgets"],
     // What all features build on: the run, the shared state, and the ways to open, edit and load runs.
-    &["settings", "run", "msg", "context", "surfaces", "navigation", "loading", "workers", "screens"],
+    &["settings", "run", "msg", "context", "surfaces", "navigation", "loading", "workers", "screens", "work"],
     &["sweep"],
     &["breakpoints"],
     &["timeline"],

@@ -7,7 +7,6 @@ build-title = Bau dein eigenes System
 build-intro = Füge Komponenten hinzu und verbinde sie. Jede Datenbank, jede Queue und jeder Load Balancer führt das echte Protokoll aus, deshalb spüren die Nutzer jedes Failover.
 build-blueprints = Oder beginne mit einer Vorlage
 build-new = Neuer Entwurf
-build-cleared = Du hast einen neuen Entwurf begonnen.
 
 ## The palette
 

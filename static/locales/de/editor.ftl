@@ -45,10 +45,10 @@ editor-replace-all = Alle ersetzen
 ## Saving
 
 editor-saved = Im Browser gespeichert
-editor-saved-in-tab = Nur in diesem Tab gespeichert
 editor-not-saved = Dein Code konnte nicht gespeichert werden, weil der Browserspeicher voll oder gesperrt ist. Lade ihn herunter, bevor du die Seite schließt.
 editor-other-run = Dieser Code gehört zu dem Lauf, den du geöffnet hast. Dein gespeicherter Code ist unverändert.
-editor-other-tab = Ein anderer Tab hat anderen Code gespeichert. Wähle, welche Version du behalten willst.
+editor-other-tab = Ein anderer Tab hat anderen Code gespeichert, deshalb ist diese Version eine Kopie. Beide stehen unter „Deine Arbeiten“.
+editor-copy = Du bearbeitest eine Kopie. Die Aufgabe selbst öffnet sich mit deinem anderen gespeicherten Code.
 editor-load-saved = Gespeicherten Code laden
 editor-keep-draft = Stattdessen diesen speichern
 editor-replaced = Dein Code wurde ersetzt.

@@ -1,10 +1,4 @@
 author-name = Editor für Geschichten
-author-saved = Entwurf, im Browser gespeichert
-author-unsaved = Der Browser kann den Entwurf nicht speichern
-author-drafts = Deine anderen Entwürfe
-author-no-drafts = In diesem Browser gibt es keine anderen Entwürfe.
-author-delete-draft = „{ $title }“ löschen
-author-delete-confirm = Den Entwurf „{ $title }“ löschen? Das lässt sich nicht rückgängig machen.
 author-copy-title = { $title } (Kopie)
 author-close = Zur Werkbank
 author-return = Zurück zum Editor

@@ -32,6 +32,8 @@ home-continue = Weitermachen
 home-dismiss = Ausblenden
 home-lesson = Lektion { $number }: { $title }
 home-last-run = Dein letzter Lauf, angehalten bei { $time }
+home-last-edit = Zuletzt bearbeitet
+home-next-lesson = Deine nächste Lektion
 
 home-learn = Mach den Grundkurs und sag jeden Ausfall voraus, bevor du ihn siehst.
 home-explore = Sieh zu, wie ein System ausfällt, und ändere dann seine Einstellungen.

@@ -7,7 +7,6 @@ build-title = Build your own system
 build-intro = Add parts and connect them. Every database, queue and load balancer runs its real protocol, so users feel each failover.
 build-blueprints = Or start from a blueprint
 build-new = New design
-build-cleared = You have started a new design.
 
 ## The palette
 

@@ -46,10 +46,10 @@ editor-replace-all = Replace all
 ## Saving
 
 editor-saved = Saved in this browser
-editor-saved-in-tab = Saved in this tab only
 editor-not-saved = Your code could not be saved, because the browser's storage is full or blocked. Download it before you close this page.
 editor-other-run = This code came with the run that you opened. Your saved code is unchanged.
-editor-other-tab = Another tab has saved different code. Choose which version to keep.
+editor-other-tab = Another tab has saved different code, so this version is saved as a copy. Both are in Your work.
+editor-copy = You are editing a copy. The exercise itself opens with your other saved code.
 editor-load-saved = Load my saved code
 editor-keep-draft = Save this instead
 editor-replaced = Your code has been replaced.

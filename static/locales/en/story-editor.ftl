@@ -1,12 +1,6 @@
 # The story editor.
 
 author-name = Story editor
-author-saved = Draft, saved in this browser
-author-unsaved = This browser cannot save the draft
-author-drafts = Your other drafts
-author-no-drafts = This browser has no other drafts.
-author-delete-draft = Delete “{ $title }”
-author-delete-confirm = Delete the draft “{ $title }”? This cannot be undone.
 author-copy-title = { $title } (copy)
 author-close = Back to the workbench
 author-return = Back to the editor

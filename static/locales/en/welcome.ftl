@@ -34,6 +34,8 @@ home-continue = Continue
 home-dismiss = Dismiss
 home-lesson = Lesson { $number }: { $title }
 home-last-run = Your last run, paused at { $time }
+home-last-edit = Your last edit
+home-next-lesson = Your next lesson
 
 # The four ways in.
 home-learn = Take Distributed Systems 101, and predict each failure before you see it.

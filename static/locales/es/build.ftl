@@ -7,7 +7,6 @@ build-title = Construye tu propio sistema
 build-intro = Añade componentes y conéctalos. Cada base de datos, cola y balanceador ejecuta su protocolo real, así que los usuarios notan cada failover.
 build-blueprints = O empieza con una plantilla
 build-new = Diseño nuevo
-build-cleared = Has empezado un diseño nuevo.
 
 ## The palette
 

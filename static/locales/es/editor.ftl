@@ -45,10 +45,10 @@ editor-replace-all = Reemplazar todo
 ## Saving
 
 editor-saved = Guardado en el navegador
-editor-saved-in-tab = Guardado solo en esta pestaña
 editor-not-saved = No se pudo guardar tu código porque el almacenamiento del navegador está lleno o bloqueado. Descárgalo antes de cerrar esta página.
 editor-other-run = Este código viene con la ejecución que abriste. Tu código guardado no ha cambiado.
-editor-other-tab = Otra pestaña ha guardado un código distinto. Elige qué versión conservar.
+editor-other-tab = Otra pestaña ha guardado un código distinto, así que esta versión se guarda como copia. Las dos están en «Tu trabajo».
+editor-copy = Estás editando una copia. El ejercicio se abre con tu otro código guardado.
 editor-load-saved = Cargar mi código guardado
 editor-keep-draft = Guardar este en su lugar
 editor-replaced = Se ha reemplazado tu código.

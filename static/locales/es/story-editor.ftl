@@ -1,10 +1,4 @@
 author-name = Editor de historias
-author-saved = Borrador, guardado en el navegador
-author-unsaved = El navegador no puede guardar el borrador
-author-drafts = Tus otros borradores
-author-no-drafts = No hay otros borradores en este navegador.
-author-delete-draft = Eliminar «{ $title }»
-author-delete-confirm = ¿Eliminar el borrador «{ $title }»? No se puede deshacer.
 author-copy-title = { $title } (copia)
 author-close = Volver al taller
 author-return = Volver al editor

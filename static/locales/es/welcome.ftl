@@ -32,6 +32,8 @@ home-continue = Continuar
 home-dismiss = Descartar
 home-lesson = Lección { $number }: { $title }
 home-last-run = Tu última ejecución, en pausa en { $time }
+home-last-edit = Lo último que editaste
+home-next-lesson = Tu próxima lección
 
 home-learn = Sigue el curso y predice cada fallo antes de verlo.
 home-explore = Mira cómo falla un sistema, cambia sus ajustes y vuelve a ejecutarlo.

@@ -7,6 +7,7 @@ use crate::event_log::update::reveal_in_event_log;
 use crate::loading::parts::if_loaded;
 use crate::spacetime::update::reveal_in_diagram;
 use crate::stage::theme::Theme;
+use crate::work::autosave;
 
 impl App {
     /// Runs the queued commands in order, and then any that they have queued in turn.
@@ -38,6 +39,7 @@ impl App {
                 self.screens.iter_mut().for_each(|screen| screen.invalidate(true));
             }
             Command::RunChanged => {
+                if_loaded!("workbench", autosave::follow_run(&mut self.cx));
                 self.cx.run.guarantees = Default::default();
                 self.sheets.invalidate();
                 self.diagram.invalidate();

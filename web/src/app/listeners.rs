@@ -14,6 +14,7 @@ use crate::shell::model::ShellMsg;
 use crate::stage::menu::captures_context_menu;
 use crate::stage::wheel::captures_wheel;
 use crate::welcome::update::is_live_cluster_offscreen;
+use crate::work::view::REFUSAL_SELECTOR;
 
 /// Returns a handler that forwards an event to the app, and prevents its default action if `captures` says
 /// so.
@@ -83,6 +84,11 @@ pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Msg>) -> V
         Listener::new(&document, "fullscreenchange", emit(|| BrowserMsg::FullscreenChanged)),
         Listener::new(&window, "popstate", emit(|| BrowserMsg::UrlChanged)),
         Listener::new(&window, "pagehide", direct_handler(link, |app| save_position(&app.cx))),
+        Listener::new(&window, "beforeunload", |event: Event| {
+            if browser::element_exists(REFUSAL_SELECTOR) {
+                event.prevent_default();
+            }
+        }),
         // A phone may discard a hidden tab without a `pagehide` event.
         Listener::new(&document, "visibilitychange", direct_handler(link, |app| save_position(&app.cx))),
         Listener::new(&window, "scroll", direct_handler(link, on_scroll)),

@@ -304,6 +304,10 @@ impl App {
                 self.cx.ui.resume_after_dialog = autoplay;
             }
         }
+        // A substitute must not be saved in place of the work that failed to open.
+        if self.cx.ui.dialog.is_some() || self.cx.run.session.is_none() {
+            self.cx.ui.history_id = browser::new_history_id();
+        }
         if let Some(session) = self.cx.run.session.as_mut() {
             // A speed in the URL overrides the scenario's.
             session.playback.auto_speed |= self.cx.ui.options.auto_speed;

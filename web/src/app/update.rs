@@ -20,7 +20,7 @@ use crate::loading::update::defer_until_loaded;
 use crate::msg::{BrowserMsg, Msg};
 use crate::navigation::edit::edit_run;
 use crate::navigation::open::{open_request, open_system};
-use crate::navigation::routing::on_url_changed;
+use crate::navigation::routing::{on_url_changed, resolve_saved_work};
 use crate::navigation::story_link::story_url;
 use crate::navigation::undo::undo_or_redo;
 use crate::navigation::{bookmarks, request};
@@ -49,11 +49,18 @@ use crate::sweep::update::update_sweep;
 use crate::welcome::update::{
     apply_welcome_fix, leave_welcome_if_needed, open_welcome_pattern, run_welcome_action,
 };
+use crate::work::autosave;
 
 impl App {
     /// Handles a message, unless it must wait for a part to load or the lesson forbids it. Returns whether
     /// the page needs to render.
     pub(super) fn update_guarded(&mut self, msg: Msg) -> bool {
+        if_loaded!("workbench", {
+            autosave::follow_run(&mut self.cx);
+            if matches!(msg, Msg::Browser(BrowserMsg::UrlChanged)) {
+                resolve_saved_work(&self.cx);
+            }
+        });
         let replace = || self.screens.translate_input(Input::Message(&msg), &self.cx.ui);
         let msg = self.cx.run.screen_layout.edits_story.then(replace).flatten().unwrap_or(msg);
         if let Some(reason) = recording_refusal(&self.cx, &msg) {

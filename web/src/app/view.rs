@@ -18,7 +18,7 @@ use crate::lecture::entry::large_room_button;
 use crate::lesson::model::ActiveLesson;
 use crate::lesson::tracker::goal_tracker;
 use crate::lesson::view::{jump_notice, lesson_panel};
-use crate::loading::parts::once_loaded;
+use crate::loading::parts::{if_loaded, once_loaded};
 use crate::navigation::Destination;
 use crate::open_file::view::drop_hint;
 use crate::playback::view::player;
@@ -47,6 +47,7 @@ use crate::verdict::view::status_line;
 use crate::welcome::view::home_page;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::terms;
+use crate::work::view::refusal_notice;
 
 /// How the main area arranges the stages.
 #[derive(Clone, Copy)]
@@ -131,8 +132,7 @@ impl App {
         let header = if ui.mode == Mode::Embed {
             embed_header(run, ui, region(Region::Actions), dispatch)
         } else {
-            let bar =
-                || run_bar(run, ui, region(Region::Actions), dispatch).child(region(Region::MainAction));
+            let bar = || run_bar(run, ui, region, dispatch).child(region(Region::MainAction));
             fragment()
                 .child(top_bar(ui, Some(self.destination()), dispatch))
                 .child(region(Region::RunBar).unwrap_or_else(bar))
@@ -254,6 +254,7 @@ impl App {
         el("main")
             .class("main")
             .child(ui.presenting.then(|| el("h1").class("sr").child(&run.scenario.title)))
+            .child((ui.mode != Mode::Embed).then(|| if_loaded!("workbench", refusal_notice())).flatten())
             .child(scenario_notes(run, ui, dispatch))
             .child(has_notices.then(|| operator_notices(run, ui, dispatch)))
             .child(

@@ -89,6 +89,11 @@ pub fn new_history_id() -> String {
 /// Saves a run's link fragment with the current history entry.
 pub fn save_run(history_id: &str, link: &str) {
     SAVED_HISTORY_ID.with_borrow_mut(|saved_id| history_id.clone_into(saved_id));
+    set_history_state(history_id, link);
+}
+
+/// Like [`save_run`], but for a run that is not open yet.
+pub(crate) fn set_history_state(history_id: &str, link: &str) {
     if let Ok(history) = window().history() {
         let _ = history.replace_state(&format!("{history_id}{link}").into(), "");
     }

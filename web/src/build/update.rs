@@ -7,7 +7,7 @@ use netsplit_lab::scenario::design::{Design, StepPath};
 use netsplit_on_demand::on_demand;
 
 use super::edit::Edit;
-use super::entry::{EMPTY_DESIGN, member_systems};
+use super::entry::{BUILD_FRAGMENT, member_systems};
 use super::forecast;
 use super::map::board::parts_to_show;
 use super::map::interior::Interior;
@@ -23,8 +23,7 @@ use crate::context::{Command, Context};
 use crate::faults::tool::Hit;
 use crate::loading::defer::defer_until_parts_loaded;
 use crate::loading::parts::if_loaded;
-use crate::navigation::open::{install_session, open_playing};
-use crate::navigation::request::{self, OpenRequest};
+use crate::navigation::open::install_session;
 use crate::playback::model::PlayState;
 use crate::run::session::Session;
 use crate::screens::Stages;
@@ -55,11 +54,8 @@ pub(super) fn update(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context,
             }
         }
         BuildMsg::Clear if is_editable => {
-            if let OpenRequest::Scenario(empty) = request::from_json(EMPTY_DESIGN, "") {
-                open_playing(cx, *empty);
-                cx.ui.drawer = Drawer::Closed;
-                cx.show_toast(Toast::undoable(translate("build-cleared", &[]), NOTICE_MS));
-            }
+            cx.ui.drawer = Drawer::Closed;
+            browser::navigate_to_fragment(BUILD_FRAGMENT);
         }
         BuildMsg::Edit(_) | BuildMsg::RemoveSelected | BuildMsg::Clear => {}
         BuildMsg::ClickPart(to) => match editor.wire_start.take() {
@@ -269,13 +265,16 @@ pub(super) fn refresh(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context
     let step = cx.ui.lesson.as_ref().map(|lesson| lesson.step_index);
     if editor.revealed_step != step && stages.surfaces.map_size.0 > 0.0 {
         editor.revealed_step = step;
-        cx.focus.scroll_to_all = Some(".build-card.subject");
+        // In a low window, scrolling to a card would move the lesson's text or the caption out of view.
+        cx.focus.scroll_to_all = (!browser::is_low_window()).then_some(".build-card.subject");
     }
     let spotlight = &stages.stage.overlay.framing.spotlight;
     if editor.callout != spotlight.callout {
         editor.callout.clone_from(&spotlight.callout);
         // On a phone, the card that a story points at may be out of view.
-        cx.focus.scroll_to_id = Some(CALLOUT_ID);
+        if !browser::is_low_window() {
+            cx.focus.scroll_to_id = Some(CALLOUT_ID);
+        }
         let (width, height) = stages.surfaces.map_size;
         if cx.ui.narrates(&cx.run) && width >= ROOM_TO_OPEN.0 && height >= ROOM_TO_OPEN.1 {
             let part = part_to_open(&spotlight.subjects, design);

@@ -9,8 +9,10 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::task::Task;
-use crate::browser;
 use crate::loading::systems;
+use crate::work::backup::SOLVED_PREFIX;
+use crate::work::item::{Item, Kind};
+use crate::work::{bookmark, storage};
 use crate::workers::job::{GOAL_RUNNER, Job, Runner, runner_setup};
 use crate::workers::pool::WorkerPool;
 
@@ -156,14 +158,17 @@ impl Drop for GoalCheck {
 }
 
 fn solved_key(task: &Task) -> String {
-    format!("netsplit-solved-{}", task.key())
+    format!("{SOLVED_PREFIX}{}", task.key())
 }
 
 /// Returns whether the user's code has ever met all of an exercise's goals.
 pub fn is_solved(task: &Task) -> bool {
-    browser::storage_get(&solved_key(task)).is_some()
+    storage::get(&solved_key(task)).is_some()
 }
 
 pub fn mark_solved(task: &Task) {
-    browser::storage_set(&solved_key(task), "1");
+    storage::set(&solved_key(task), "1");
+    if let Some(item) = Item::load(&Kind::Code.key(&task.key())) {
+        bookmark::forget(&item);
+    }
 }

@@ -1,212 +1,166 @@
 //! [`Draft`]: the code in the editor, which is saved on every edit.
 //!
-//! The user's code for a task is in `localStorage`. A draft that would overwrite different code there, because it
-//! came from a link or because another tab has saved since, goes to the tab's `sessionStorage` until the user
-//! chooses one of the two.
+//! A task opens with the item whose id is the task's key. A draft that would overwrite different code there, because
+//! it came from a link or because another tab has saved since, is saved as a copy.
 
-use std::cell::RefCell;
-use std::collections::BTreeMap;
-
-use netsplit_lab::scenario::{Code, json};
+use netsplit_lab::scenario::{Code, Scenario};
 use serde_json::{Value, json};
-use web_sys::Storage;
 
 use crate::browser;
+use crate::work::address::requested_key;
+use crate::work::item::{Item, Kind};
+use crate::work::{storage, store};
 
-/// The reason why a draft is kept apart from the saved code.
+/// The reason why a draft is kept apart from its task's code.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Conflict {
     /// The run was opened with other code.
     OtherRun,
     OtherTab,
+    /// The user has opened a saved copy.
+    Copy,
 }
 
-#[derive(Clone)]
-struct Record {
-    code: Code,
-    /// The code that was running. A reload restores that run, which must not hide the edits made since.
-    last_run: Code,
-    /// The code before it was last replaced as a whole.
-    previous: Option<Code>,
-    conflict: Option<Conflict>,
+fn encode(code: &Code) -> Value {
+    json!({ "main": code.main, "files": code.files })
 }
 
-impl Record {
-    fn to_json(&self) -> Value {
-        let encode = |code: &Code| json!({ "main": code.main, "files": code.files });
-        json!({
-            "code": encode(&self.code),
-            "last_run": encode(&self.last_run),
-            "previous": self.previous.as_ref().map(encode),
-            "other_tab": self.conflict.map(|conflict| conflict == Conflict::OtherTab),
-        })
-    }
-
-    fn from_json(record: &Value) -> Option<Self> {
-        let decode = |field: &str| {
-            let files = serde_json::from_value(record[field]["files"].clone()).ok()?;
-            Some(Code { main: record[field]["main"].as_str()?.to_owned(), files })
-        };
-        let conflict = record["other_tab"]
-            .as_bool()
-            .map(|is_tab| if is_tab { Conflict::OtherTab } else { Conflict::OtherRun });
-        Some(Self {
-            code: decode("code")?,
-            last_run: decode("last_run")?,
-            previous: decode("previous"),
-            conflict,
-        })
-    }
+pub(super) fn code_in(item: &Item, field: &str) -> Option<Code> {
+    let files = serde_json::from_value(item.fields[field]["files"].clone()).ok()?;
+    Some(Code { main: item.fields[field]["main"].as_str()?.to_owned(), files })
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Store {
-    Browser,
-    Tab,
-}
-
-thread_local! {
-    /// The records that storage refused. They last until the page closes.
-    static UNSAVED: RefCell<BTreeMap<(Store, String), Record>> = const { RefCell::new(BTreeMap::new()) };
-}
-
-impl Store {
-    fn entry(self, task: &str) -> Option<(Storage, String)> {
-        let window = browser::window();
-        let storage = if self == Self::Browser { window.local_storage() } else { window.session_storage() };
-        Some((storage.ok()??, format!("netsplit-code-{task}")))
-    }
-
-    fn unsaved(self, task: &str) -> Option<Record> {
-        UNSAVED.with_borrow(|unsaved| unsaved.get(&(self, task.to_owned())).cloned())
-    }
-
-    fn read(self, task: &str) -> Option<Record> {
-        self.unsaved(task).or_else(|| {
-            let (storage, key) = self.entry(task)?;
-            Record::from_json(&json::parse(&storage.get_item(&key).ok()??).ok()?)
-        })
-    }
-
-    /// Writes or clears the record. Returns whether storage accepted that.
-    fn write(self, task: &str, record: Option<&Record>) -> bool {
-        let text = json::compact(&record.map(Record::to_json).unwrap_or_default());
-        let is_stored = self.entry(task).is_some_and(|(storage, key)| storage.set_item(&key, &text).is_ok());
-        UNSAVED.with_borrow_mut(|unsaved| match record.filter(|_| !is_stored) {
-            Some(record) => unsaved.insert((self, task.to_owned()), record.clone()),
-            None => unsaved.remove(&(self, task.to_owned())),
-        });
-        is_stored
-    }
-}
-
-/// Returns the user's code for a task.
-pub fn saved_code(task: &str) -> Option<Code> {
-    Store::Browser.read(task).map(|record| record.code)
-}
-
-#[derive(Clone, Copy, PartialEq)]
-pub enum SaveState {
-    /// There has been nothing to save yet.
-    Untouched,
-    Saved,
-    Failed,
+/// Makes a run of `running` open with the code in `item`.
+pub(super) fn set_last_run(mut item: Item, running: &Code) {
+    item.fields["last_run"] = encode(running);
+    item.write();
 }
 
 pub struct Draft {
     task: String,
-    record: Record,
-    /// The saved code as this tab last saw it.
-    base: Option<Code>,
-    pub save_state: SaveState,
+    /// The id of the draft's item, once it has one.
+    id: Option<String>,
+    code: Code,
+    /// The code that is running. A reload restores that run, which must not hide the edits made since.
+    last_run: Code,
+    /// The code before it was last replaced as a whole.
+    previous: Option<Code>,
+    conflict: Option<Conflict>,
+    /// The fields of the item that no edit changes.
+    description: Value,
 }
 
 impl Draft {
-    /// Opens the draft that belongs to a run of `running`. This writes nothing.
-    pub fn open(task: &str, running: &Code) -> Self {
-        let base = saved_code(task);
-        let stored = [Store::Tab, Store::Browser].into_iter().find_map(|store| {
-            let record =
-                store.read(task).filter(|record| [&record.code, &record.last_run].contains(&running))?;
-            Some((record, if store.unsaved(task).is_some() { SaveState::Failed } else { SaveState::Saved }))
-        });
-        let (mut record, save_state) = stored.unwrap_or_else(|| {
-            let conflict = base.is_some().then_some(Conflict::OtherRun);
-            let previous = Store::Tab.read(task).map(|record| record.code);
-            (
-                Record { code: running.clone(), last_run: running.clone(), previous, conflict },
-                SaveState::Untouched,
-            )
-        });
-        record.last_run = running.clone();
-        Self { task: task.to_owned(), record, base, save_state }
+    /// Opens the draft that belongs to a scenario whose code is `running`. This writes nothing.
+    pub fn open(task: &str, scenario: &Scenario, running: Code, history_id: &str) -> Self {
+        let items = store::list(Kind::Code);
+        let requested = requested_key(&browser::url_fragment());
+        let of_task = items.iter().find(|item| item.id == task);
+        let candidates = [
+            items.iter().find(|item| item.text("history_id") == history_id),
+            items.iter().find(|item| Some(item.key()) == requested),
+            of_task,
+        ];
+        let fits =
+            |item: &&Item| ["code", "last_run"].iter().any(|it| code_in(item, it).as_ref() == Some(&running));
+        let item = candidates.into_iter().flatten().find(fits).inspect(|item| store::open(item));
+        let conflict = if item.is_some() { Conflict::Copy } else { Conflict::OtherRun };
+        let title = if scenario.title.is_empty() { &running.main } else { &scenario.title };
+        Self {
+            task: task.to_owned(),
+            id: item.map(|item| item.id.clone()),
+            code: item.and_then(|item| code_in(item, "code")).unwrap_or_else(|| running.clone()),
+            previous: item.and_then(|item| code_in(item, "previous")),
+            conflict: (of_task.is_some() && item != of_task).then_some(conflict),
+            description: json!({
+                "task": task,
+                "algorithm": scenario.system.algorithm,
+                "default_title": title,
+                "history_id": history_id,
+            }),
+            last_run: running,
+        }
     }
 
     pub fn code(&self) -> &Code {
-        &self.record.code
+        &self.code
     }
 
     /// Returns the code that the cluster is running.
     pub fn running(&self) -> &Code {
-        &self.record.last_run
+        &self.last_run
     }
 
     pub fn previous(&self) -> Option<&Code> {
-        self.record.previous.as_ref()
+        self.previous.as_ref()
     }
 
     pub fn conflict(&self) -> Option<Conflict> {
-        self.record.conflict
+        self.conflict
+    }
+
+    /// Returns the storage key of the draft's item, unless there has been nothing to save yet.
+    pub(super) fn saved_key(&self) -> Option<String> {
+        self.id.as_deref().map(|id| Kind::Code.key(id))
+    }
+
+    pub(super) fn is_refused(&self) -> bool {
+        self.saved_key().is_some_and(|key| storage::is_refused(&key))
     }
 
     pub fn edit(&mut self, file: String, text: String) {
-        self.record.code.files.insert(file, text);
+        self.code.files.insert(file, text);
         self.save();
     }
 
     pub fn record_run(&mut self, running: &Code) {
-        self.record.last_run = running.clone();
-        if self.save_state != SaveState::Untouched {
+        self.last_run = running.clone();
+        if self.id.is_some() {
             self.save();
         }
     }
 
     /// Replaces the code, and keeps the old code as the previous version.
     pub fn replace(&mut self, code: Code) {
-        if code != self.record.code {
-            self.record.previous = Some(std::mem::replace(&mut self.record.code, code));
+        if code != self.code {
+            self.previous = Some(std::mem::replace(&mut self.code, code));
             self.save();
         }
     }
 
-    /// Ends a conflict in favor of this draft or of the saved code. The other one becomes the previous version.
+    /// Makes the task open with this draft, or switches to the task's code. The other version remains as a copy.
     pub fn resolve(&mut self, keep_draft: bool) {
-        let (saved, previous) =
-            Store::Browser.read(&self.task).map(|saved| (saved.code, saved.previous)).unzip();
-        self.base.clone_from(&saved);
-        self.record.conflict = None;
-        self.record.previous = match saved {
-            Some(saved) if !keep_draft => {
-                let discarded = std::mem::replace(&mut self.record.code, saved);
-                // Unedited code is still in its link.
-                if self.save_state == SaveState::Untouched { previous.flatten() } else { Some(discarded) }
+        let copy = self.saved_key().and_then(|key| Item::load(&key));
+        (self.id, self.conflict) = (Some(self.task.clone()), None);
+        if let Some(mut item) = Item::load(&Kind::Code.key(&self.task)) {
+            store::open(&item);
+            if keep_draft {
+                self.previous = code_in(&item, "code");
+                copy.iter().for_each(store::delete);
+                item.assign_new_id();
+                item.write();
+            } else if let Some(code) = code_in(&item, "code") {
+                self.previous =
+                    copy.map_or_else(|| code_in(&item, "previous"), |copy| code_in(&copy, "code"));
+                self.code = code;
             }
-            saved => saved,
-        };
-        Store::Tab.write(&self.task, None);
+        }
         self.save();
     }
 
     fn save(&mut self) {
-        let is_news = |saved: Code| Some(&saved) != self.base.as_ref() && saved != self.record.code;
-        if self.record.conflict.is_none() && saved_code(&self.task).is_some_and(is_news) {
-            self.record.conflict = Some(Conflict::OtherTab);
+        let mut fields = self.description.clone();
+        fields["code"] = encode(&self.code);
+        fields["last_run"] = encode(&self.last_run);
+        fields["previous"] = self.previous.as_ref().map(encode).into();
+        let id = self.id.take().unwrap_or_else(|| match self.conflict {
+            Some(_) => browser::new_history_id(),
+            None => self.task.clone(),
+        });
+        let item = store::save(Kind::Code, &id, &fields);
+        if item.id != id {
+            self.conflict = Some(Conflict::OtherTab);
         }
-        let store = if self.record.conflict.is_some() { Store::Tab } else { Store::Browser };
-        let is_stored = store.write(&self.task, Some(&self.record));
-        self.save_state = if is_stored { SaveState::Saved } else { SaveState::Failed };
-        if store == Store::Browser {
-            self.base = Some(self.record.code.clone());
-        }
+        self.id = Some(item.id);
     }
 }

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use yew::prelude::*;
 
 use super::console::{crash_card, crash_cause, crash_context};
-use super::draft::{Conflict, Draft, SaveState};
+use super::draft::{Conflict, Draft};
 use super::guide;
 use super::model::{CodeMsg, Pane};
 use super::page::Page;
@@ -112,11 +112,9 @@ fn tab_bar(page: &Page<'_>, draft: &Draft) -> El {
         .child(file_tab(&code.main))
         .children(code.files.keys().filter(|file| **file != code.main).map(file_tab))
         .child(pane_tab(Pane::MessageFormat, "editor-format"));
-    let status = match (draft.save_state, draft.conflict()) {
-        (SaveState::Saved, None) => raw_message("editor-saved"),
-        (SaveState::Saved, Some(_)) => raw_message("editor-saved-in-tab"),
-        _ => "",
-    };
+    // Elsewhere, the run's bar says this.
+    let shows_saved = page.ui.mode == Mode::Embed && draft.saved_key().is_some() && !draft.is_refused();
+    let status = if shows_saved { raw_message("editor-saved") } else { "" };
     let run = page
         .button("btn solid sm code-run", CodeMsg::Run)
         .attr("aria-keyshortcuts", "Control+Enter Meta+Enter")
@@ -139,15 +137,21 @@ fn notices(page: &Page<'_>, draft: &Draft) -> El {
         |text_id| el("div").class("notice").attr("role", "alert").child(el("p").child(raw_message(text_id)));
     let action = |msg: CodeMsg, label_id| page.button("btn line sm", msg).child(raw_message(label_id));
     let conflict = draft.conflict().map(|conflict| {
-        notice(if conflict == Conflict::OtherTab { "editor-other-tab" } else { "editor-other-run" })
+        let text_id = match conflict {
+            Conflict::OtherRun => "editor-other-run",
+            Conflict::OtherTab => "editor-other-tab",
+            Conflict::Copy => "editor-copy",
+        };
+        notice(text_id)
             .child(action(CodeMsg::ResolveConflict { keep_draft: false }, "editor-load-saved"))
             .child(action(CodeMsg::ResolveConflict { keep_draft: true }, "editor-keep-draft"))
     });
+    // The editor may cover the page's own notice, and an embed has none.
     let failure = || notice("editor-not-saved").child(action(CodeMsg::Download, "editor-download"));
     let undo = || notice("editor-replaced").child(action(CodeMsg::RestorePrevious, "button-undo"));
     fragment()
         .child(conflict)
-        .child((draft.save_state == SaveState::Failed).then(failure))
+        .child((draft.is_refused() && is_drawer(page.ui)).then(failure))
         .child(page.workspace.layout.offers_undo.then(undo))
 }
 

@@ -24,6 +24,9 @@ use crate::screens::{Input, Region, Screen, Stages};
 use crate::settings::params;
 use crate::shell::model::Ui;
 use crate::widgets::dom::{El, el};
+use crate::work::address::requested_key;
+use crate::work::item::Kind;
+use crate::work::view::save_status;
 use crate::workers::job::Runner;
 
 /// The workload parameters that apply to the clients of the user's code.
@@ -70,6 +73,7 @@ impl Screen for CodeScreen {
         let Context { run, ui, dispatch, .. } = cx;
         let page = &Page { workspace: self.workspace.as_ref()?, run, ui, dispatch };
         match region {
+            Region::SaveStatus => save_status(&page.workspace.draft.as_ref()?.saved_key()?),
             Region::Actions if !header::uses_tool_row(page) => header::buttons(page),
             Region::Tools if header::uses_tool_row(page) => header::buttons(page),
             Region::Menu(header::EXERCISES_MENU) => Some(header::exercise_items(page)),
@@ -109,10 +113,12 @@ fn open_when_loaded(open: impl FnOnce(&str) -> OpenRequest, text: &str) -> OpenR
     if is_loaded { on_demand!("code", open(text)) } else { OpenRequest::Awaits(exercise_parts()) }
 }
 
-/// Returns whether a URL asks for an exercise or for free play.
+/// Returns whether a URL asks for an exercise, free play or saved code.
 pub fn is_exercise_url(url: &str) -> bool {
     let names_task = || ["exercise", "workload"].iter().any(|name| parameter(url, name).is_some());
-    has_fragment(url, CODE_FRAGMENT) || (target(url) == UrlTarget::Nothing && names_task())
+    let is_saved_code =
+        requested_key(url).is_some_and(|key| matches!(Kind::split(&key), Some((Kind::Code, _))));
+    is_saved_code || has_fragment(url, CODE_FRAGMENT) || (target(url) == UrlTarget::Nothing && names_task())
 }
 
 /// Returns the request for such a URL, or `None` for any other.

@@ -103,7 +103,8 @@ pub struct Workspace {
     pub(super) task: Task,
     pub(super) exercise: Option<Exercise>,
     pub(super) choices: Vec<TaskChoice>,
-    /// The scenario at the last refresh.
+    /// The history id and the scenario at the last refresh.
+    pub(super) history_id: String,
     pub(super) scenario: Shared<Scenario>,
     /// The editor's code. A recording has none.
     pub(super) draft: Option<Draft>,

@@ -3,7 +3,7 @@
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::Scenario;
 
-use super::draft::{Draft, SaveState};
+use super::draft::Draft;
 use super::model::{CONSOLE_PAGE, CodeMsg, CodeScreen, Layout, TaskChoice, Workspace};
 use super::task::Task;
 use super::{check, editor};
@@ -36,6 +36,10 @@ pub fn refresh(screen: &mut CodeScreen, cx: &mut Context) {
         return;
     };
     if workspace.scenario != cx.run.scenario {
+        // Another history entry can have another version of the task's code.
+        if std::mem::replace(&mut workspace.history_id, cx.ui.history_id.clone()) != cx.ui.history_id {
+            workspace.draft = None;
+        }
         workspace.scenario = cx.run.scenario.clone();
         workspace.adopt_scenario();
     }
@@ -59,6 +63,7 @@ fn open_workspace(cx: &Context, task: Task) -> Workspace {
         task,
         exercise: None,
         choices: Vec::new(),
+        history_id: cx.ui.history_id.clone(),
         scenario: cx.run.scenario.clone(),
         draft: None,
         revision: 0,
@@ -73,8 +78,7 @@ fn open_workspace(cx: &Context, task: Task) -> Workspace {
     workspace.adopt_scenario();
     workspace.read_library();
     let starter = workspace.task.starter();
-    let is_new =
-        |draft: &Draft| draft.save_state == SaveState::Untouched && Some(draft.code()) == starter.as_ref();
+    let is_new = |draft: &Draft| draft.saved_key().is_none() && Some(draft.code()) == starter.as_ref();
     workspace.layout.shows_instructions = workspace.draft.as_ref().is_some_and(is_new);
     workspace
 }
@@ -118,7 +122,8 @@ impl Workspace {
     fn adopt_scenario(&mut self) {
         let code = self.scenario.system.code();
         if code.as_ref() != self.draft.as_ref().map(Draft::running) {
-            self.draft = code.map(|code| Draft::open(&self.task.key(), &code));
+            self.draft =
+                code.map(|code| Draft::open(&self.task.key(), &self.scenario, code, &self.history_id));
             (self.check, self.layout.offers_undo) = (None, false);
             self.reload_editor();
         }

@@ -1,7 +1,6 @@
 //! [`Task`]: the exercise or the workload that the user writes code for.
 
-use std::cell::{OnceCell, RefCell};
-use std::collections::BTreeMap;
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use netsplit_lab::Experiment;
@@ -12,22 +11,20 @@ use netsplit_lab::scenario::{Code, Problems, Scenario, json};
 use netsplit_lab::teach::exercise::{Exercise, Library};
 use serde_json::Value;
 
-use super::draft::{self, Draft};
+use super::draft::{code_in, set_last_run};
 use super::entry::CODE_FRAGMENT;
-use crate::browser;
 use crate::loading::exercises;
 use crate::navigation::request::{BadLink, OpenRequest, list_problems};
 use crate::navigation::route::has_fragment;
+use crate::work::backup::EXERCISE_FILES_KEY;
+use crate::work::item::{Item, Kind};
+use crate::work::{address, storage};
 
-/// The `localStorage` key of the task that was opened last.
-const LAST_TASK_KEY: &str = "netsplit-last-task";
-/// The `localStorage` key of the exercise files that the user has opened, as a JSON object of texts by id.
-const FILES_KEY: &str = "netsplit-exercise-files";
+/// The storage key of the task that was opened last.
+const LAST_TASK_KEY: &str = "last-task";
 
 thread_local! {
     static LIBRARY: OnceCell<Option<Rc<Library>>> = const { OnceCell::new() };
-    /// The exercises from files, by id. They stay available for this visit even if storage fails.
-    static FILES: RefCell<BTreeMap<String, Exercise>> = RefCell::new(parse_stored_files());
 }
 
 /// Returns the built-in exercises and the workloads' descriptions, once they have loaded.
@@ -37,15 +34,10 @@ pub fn library() -> Option<Rc<Library>> {
 }
 
 fn stored_files() -> serde_json::Map<String, Value> {
-    match json::parse(&browser::storage_get(FILES_KEY).unwrap_or_default()) {
+    match json::parse(&storage::get(EXERCISE_FILES_KEY).unwrap_or_default()) {
         Ok(Value::Object(files)) => files,
         _ => serde_json::Map::new(),
     }
-}
-
-fn parse_stored_files() -> BTreeMap<String, Exercise> {
-    let parse = |(id, text): (String, Value)| Some((id, Exercise::parse(text.as_str()?).ok()?));
-    stored_files().into_iter().filter_map(parse).collect()
 }
 
 /// Each task has its own saved code.
@@ -65,7 +57,7 @@ impl Task {
         let library = library();
         let exercises = library.iter().flat_map(|library| &library.exercises);
         let mut tasks: Vec<Self> = exercises.map(|exercise| Self::Exercise(exercise.id.clone())).collect();
-        FILES.with_borrow(|files| tasks.extend(files.keys().cloned().map(Self::File)));
+        tasks.extend(stored_files().keys().cloned().map(Self::File).filter(|task| task.exercise().is_some()));
         tasks.extend(Workload::ALL.map(Self::FreePlay));
         tasks
     }
@@ -96,18 +88,16 @@ impl Task {
 
     /// Parses a lecturer's exercise, and keeps it for later visits.
     pub fn from_file(text: &str) -> Result<Self, Problems> {
-        let exercise = Exercise::parse(text)?;
-        let id = exercise.id.clone();
-        FILES.with_borrow_mut(|files| files.insert(id.clone(), exercise));
+        let id = Exercise::parse(text)?.id;
         let mut stored = stored_files();
         stored.insert(id.clone(), text.into());
-        browser::storage_set(FILES_KEY, &json::compact(&stored.into()));
+        storage::set(EXERCISE_FILES_KEY, &json::compact(&stored.into()));
         Ok(Self::File(id))
     }
 
     /// Returns the task that was opened last, or else the first one.
     pub fn most_recent() -> Self {
-        let last = browser::storage_get(LAST_TASK_KEY).and_then(|key| Self::from_key(&key));
+        let last = storage::get(LAST_TASK_KEY).and_then(|key| Self::from_key(&key));
         last.filter(|task| task.starter().is_some()).unwrap_or_else(|| Self::all().remove(0))
     }
 
@@ -123,7 +113,7 @@ impl Task {
     pub fn exercise(&self) -> Option<Exercise> {
         match self {
             Self::Exercise(id) => library()?.exercise(id).cloned(),
-            Self::File(id) => FILES.with_borrow(|files| files.get(id).cloned()),
+            Self::File(id) => Exercise::parse(stored_files().get(id)?.as_str()?).ok(),
             Self::FreePlay(_) => None,
         }
     }
@@ -155,21 +145,36 @@ impl Task {
 
     /// Returns the request that opens the task with the user's saved code.
     pub fn request(&self) -> Option<OpenRequest> {
+        self.request_with(Item::load(&Kind::Code.key(&self.key())))
+    }
+
+    /// Returns the request that opens the task with the code in `item`, or else with the starter code.
+    fn request_with(&self, item: Option<Item>) -> Option<OpenRequest> {
         let (key, starter) = (self.key(), self.starter()?);
-        let code = draft::saved_code(&key).unwrap_or_else(|| starter.clone());
+        let code = item.as_ref().and_then(|item| code_in(item, "code")).unwrap_or_else(|| starter.clone());
         let mut scenario = self.scenario(0, &code)?;
         // Code that cannot run, for example because it is too long, must still open in the editor.
         if code != starter && Experiment::open_lightweight(&scenario).is_err() {
             scenario.system.set_code(Some(&starter));
-            Draft::open(&key, &code).record_run(&starter);
+            set_last_run(item?, &starter);
         }
-        browser::storage_set(LAST_TASK_KEY, &key);
+        storage::set(LAST_TASK_KEY, &key);
         Some(OpenRequest::Scenario(Box::new(scenario)))
     }
 }
 
-/// Opens the task that `#code`, `exercise=ID` or `workload=NAME` asks for.
+/// Opens saved code. If it came with a link to a lecturer's exercise that this browser lacks, it opens in free play.
+fn request_from_item(item: Item) -> Option<OpenRequest> {
+    let task = Task::from_key(item.text("task")).filter(|task| task.starter().is_some());
+    let workload = Workload::of_algorithm(item.text("algorithm")).unwrap_or(Workload::Echo);
+    task.unwrap_or(Task::FreePlay(workload)).request_with(Some(item))
+}
+
+/// Opens the task that `#code`, `exercise=ID`, `workload=NAME` or the address of saved code asks for.
 pub fn request_from_url(url: &str) -> OpenRequest {
+    if let Some(key) = address::requested_key(url) {
+        return Item::load(&key).and_then(request_from_item).unwrap_or_else(|| address::unavailable(&key));
+    }
     let (kind, name) = match parameter(url, "exercise") {
         Some(id) => ("exercise", id),
         None => ("workload", parameter(url, "workload").unwrap_or_default()),

@@ -6,6 +6,7 @@
 mod editor;
 mod editor_view;
 pub mod entry;
+mod input;
 mod model;
 mod screen;
 #[cfg(test)]

@@ -18,6 +18,7 @@ use crate::run::model::error_toast;
 use crate::screens::{Input, Region, Screen, Stages};
 use crate::shell::model::{Dialog, Toast, Ui};
 use crate::widgets::dom::El;
+use crate::work::autosave;
 
 const EDITOR_DIALOG: Dialog =
     Dialog::Screen { class: "dlg script-editor", title_id: "script-edit", places_focus: false };
@@ -39,7 +40,9 @@ pub struct Console {
     /// The statements that were typed into any session, oldest first.
     typed: Vec<String>,
     /// It outlives a dialog that was dismissed without Cancel, until the run changes.
-    editor: Option<Editor>,
+    pub(super) editor: Option<Editor>,
+    /// The history id of the run that the inputs belong to.
+    pub(super) history_id: String,
 }
 
 pub fn new_screen() -> Box<dyn Screen> {
@@ -184,9 +187,20 @@ impl Console {
 impl Screen for Console {
     fn update(&mut self, msg: Msg, _stages: &Stages<'_>, cx: &mut Context) {
         match (msg, editable_format(cx)) {
-            (Msg::Console(ConsoleMsg::Type(field, text)), _) => self.set(field, text),
+            (Msg::Console(ConsoleMsg::Type(field, text)), _) => {
+                self.set(field, text);
+                self.save_input(cx);
+            }
             (Msg::Console(ConsoleMsg::Focus(index)), _) => self.selected = index,
-            (Msg::Console(ConsoleMsg::Press(control)), Some(format)) => self.press(control, format, cx),
+            (Msg::Console(ConsoleMsg::Press(control)), Some(format)) => {
+                self.press(control, format, cx);
+                let edits_draft =
+                    matches!(control, Control::MoveUp(_) | Control::MoveDown(_) | Control::Remove(_));
+                let ends_input = matches!(control, Control::Run(_) | Control::Apply | Control::Cancel);
+                if edits_draft || (ends_input && autosave::open_item(cx).is_some()) {
+                    self.save_input(cx);
+                }
+            }
             _ => {}
         }
     }
@@ -199,6 +213,7 @@ impl Screen for Console {
         let Some((format, session)) = format.zip(cx.run.session.as_ref()) else { return };
         self.sessions = session.experiment().script_sessions();
         self.prompts.resize(self.sessions.len().max(self.prompts.len()), Prompt::default());
+        self.restore_input(cx);
         self.selected = self.selected.min(self.sessions.len().saturating_sub(1));
         let statements = format.statements(session.experiment().document());
         self.shows_examples |= statements.is_empty();

@@ -8,12 +8,13 @@ use super::view::{self, Page};
 use super::{manifest, menu, update};
 use crate::browser;
 use crate::context::Context;
+use crate::loading::parts::if_loaded;
 use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::screens::{Input, Region, Screen, Stages};
 use crate::settings::params;
 use crate::shell::model::{Dialog, Ui};
-use crate::widgets::dom::El;
+use crate::widgets::dom::{El, fragment};
 
 /// The name of the part with the YAML parser and its sheet.
 pub const MANIFEST_PART: &str = "manifest";
@@ -57,7 +58,11 @@ impl Screen for KubectlState {
         match region {
             Region::Tools if has_cluster(run) => menu::button(page),
             Region::Menu(menu::KUBECTL_MENU) => menu::items(page),
-            Region::AboveStage if has_cluster(run) => view::section(page),
+            Region::AboveStage if has_cluster(run) => Some(
+                fragment()
+                    .child(if_loaded!("workbench", manifest::unapplied_notice(cx)))
+                    .child(view::section(page)),
+            ),
             Region::Dialog if ui.dialog == Some(MANIFEST_DIALOG) => {
                 Some(on_demand!("manifest", manifest::sheet(page)))
             }

@@ -10,7 +10,7 @@ use netsplit_on_demand::on_demand;
 use super::model::ActiveLesson;
 pub use super::position::position_label;
 use super::store;
-pub use super::store::is_hosted;
+pub(crate) use super::store::{is_finished, is_hosted};
 use crate::browser::iframe;
 use crate::context::{Command, Context};
 use crate::loading::parts::once_loaded;

@@ -543,7 +543,7 @@ mod tests {
 
         let mut other_tab = open_lesson("challenge-two-leaders");
         other_tab.record_answer(0);
-        other_tab.merge_saved_attempt(first_attempt.clone());
+        crate::lesson::result::record::merge_attempts(&mut other_tab.attempt, first_attempt.clone());
         assert_eq!(other_tab.attempt, first_attempt);
     }
 

@@ -87,6 +87,11 @@ impl Progress {
         }
     }
 
+    /// Records everything in `other`.
+    pub(crate) fn merge(&mut self, other: &Self) {
+        other.0.iter().for_each(|record| self.record(&record.key, record.steps_completed, record.best_score));
+    }
+
     /// Moves the record that an earlier version saved under a custom lesson's `title` to its `key`. Once that
     /// is saved, other lessons with the same title no longer find the record.
     pub fn claim_title_record(&mut self, title: &str, key: &str) {

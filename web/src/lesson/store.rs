@@ -1,7 +1,7 @@
-//! Loads and saves a learner's work: in `localStorage`, or with the host page of an embed.
+//! Loads and saves a learner's work: in the browser, or with the host page of an embed.
 //!
 //! A host page takes over by adding `progress=…` to the embed's URL, as a SCORM package does. The value is what
-//! the latest `progress` message contained, or empty. `localStorage` is then left alone, because several
+//! the latest `progress` message contained, or empty. The browser's storage is then left alone, because several
 //! students may share the browser.
 
 use std::cell::RefCell;
@@ -13,10 +13,10 @@ use serde_json::{Value, json};
 
 use super::model::ActiveLesson;
 use super::progress::{Progress, Score, lesson_key};
+use super::result::record::merge_attempts;
 use crate::browser;
-
-/// The `localStorage` key for the serialized [`Progress`].
-const PROGRESS_STORAGE_KEY: &str = "netsplit-lessons";
+use crate::work::backup::{ATTEMPT_PREFIX, PROGRESS_KEY};
+use crate::work::storage;
 
 /// The maximum length of the state in a `progress` message. It is the limit of `cmi.suspend_data` in SCORM 1.2.
 const MAX_HOSTED_STATE_CHARS: usize = 4096;
@@ -33,7 +33,13 @@ pub fn is_hosted() -> bool {
 
 /// Loads the progress through the course.
 pub fn load_progress() -> Progress {
-    Progress::parse(&browser::storage_get(PROGRESS_STORAGE_KEY).unwrap_or_default())
+    Progress::parse(&storage::get(PROGRESS_KEY).unwrap_or_default())
+}
+
+/// Returns whether the learner has ever completed every step of a lesson.
+pub(crate) fn is_finished(active: &ActiveLesson) -> bool {
+    let (key, progress) = key_and_progress(active);
+    progress.get(&key).is_some_and(|record| record.steps_completed >= active.lesson.steps.len())
 }
 
 /// Loads the saved attempt into `active`, and returns the number of completed steps. An attempt that is
@@ -44,7 +50,7 @@ pub fn load(active: &mut ActiveLesson) -> usize {
     } else {
         let (key, progress) = key_and_progress(active);
         let steps_completed = progress.get(&key).map_or(0, |record| record.steps_completed);
-        (browser::storage_get(&attempt_storage_key(&key)), steps_completed)
+        (storage::get(&attempt_storage_key(&key)), steps_completed)
     };
     let saved = text.as_deref().and_then(Attempt::decode);
     if let Some(attempt) = saved.filter(|attempt| attempt.has_same_rules(&active.attempt)) {
@@ -64,15 +70,14 @@ pub fn save(active: &mut ActiveLesson) {
     }
     let (key, mut progress) = key_and_progress(active);
     // The lesson may be open in another tab too.
-    if let Some(saved) = browser::storage_get(&attempt_storage_key(&key)).as_deref().and_then(Attempt::decode)
-    {
-        active.merge_saved_attempt(saved);
+    if let Some(saved) = storage::get(&attempt_storage_key(&key)).as_deref().and_then(Attempt::decode) {
+        merge_attempts(&mut active.attempt, saved);
     }
     let last_step = active.attempt.steps.last().filter(|step| active.is_challenge() && step.end.is_some());
     let score = last_step.map(|step| Score { faults: step.faults as usize, time: step.time });
     progress.record(&key, active.attempt.next_step(), score);
-    browser::storage_set(PROGRESS_STORAGE_KEY, &progress.serialize());
-    browser::storage_set(&attempt_storage_key(&key), &active.attempt.encode());
+    storage::set(PROGRESS_KEY, &progress.serialize());
+    storage::set(&attempt_storage_key(&key), &active.attempt.encode());
 }
 
 /// Returns the fields of a `progress` message, if the host page keeps the learner's work.
@@ -98,5 +103,5 @@ fn key_and_progress(active: &ActiveLesson) -> (String, Progress) {
 }
 
 fn attempt_storage_key(lesson_key: &str) -> String {
-    format!("netsplit-attempt-{lesson_key}")
+    format!("{ATTEMPT_PREFIX}{lesson_key}")
 }

@@ -147,6 +147,7 @@ fn parts_in_workbench(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         _ if opens_lookup(msg) => vec![PAGES_PART],
         Msg::Shell(ShellMsg::OpenPastedLink(text)) => for_request(&request::from_link(text)),
 
+        Msg::Browser(BrowserMsg::FileChosen(file)) if file.is_backup() => vec![PAGES_PART],
         Msg::Browser(BrowserMsg::FileChosen(file)) if file.is_recording() => workload_parts(),
         Msg::Browser(BrowserMsg::FileChosen(file)) if file.needs_import() => vec![MANIFEST_PART],
         Msg::Browser(BrowserMsg::FileChosen(file)) if !file.awaited_parts().is_empty() => {

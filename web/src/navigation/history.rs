@@ -22,7 +22,7 @@ pub const SEEK_BUDGET_MS: f64 = 40.0;
 /// Does nothing in an embed, which its host controls, on the home page, which has no edits to lose,
 /// or under a page such as the gallery, which has its own entry.
 pub fn save_link_to_history(cx: &Context, link: &str) {
-    if_loaded!("viewer", bookmarks::save(cx, link));
+    if_loaded!("workbench", bookmarks::save(cx, link));
     if matches!(cx.ui.mode, Mode::Workbench | Mode::Story) && Route::parse(&browser::url_fragment()).is_none()
     {
         browser::save_run(&cx.ui.history_id, link);
@@ -40,7 +40,7 @@ pub fn save_run_to_history(cx: &Context) {
 pub fn save_position(cx: &Context) {
     browser::save_cursor();
     if cx.ui.mode != Mode::Welcome {
-        on_demand!("viewer", bookmarks::save(cx, &share_link(cx, LinkTarget::Cursor)));
+        if_loaded!("workbench", bookmarks::save(cx, &share_link(cx, LinkTarget::Cursor)));
     }
 }
 

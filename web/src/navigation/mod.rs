@@ -5,7 +5,7 @@
 //! - `startup` picks the first run, `open` installs a run, and `suspend` sets one aside while a story plays.
 //! - `edit` records each change to the run, and `undo` reverts it.
 //! - `history` preserves runs across reload, Back and Forward, and `routing` reacts to URL changes.
-//! - `bookmarks` remembers the last lesson and the last run, for the home page's Continue strip.
+//! - `bookmarks` chooses the lesson and the run for the home page's Continue strip.
 //! - `modes` and `dialog` change what covers or surrounds the run.
 
 pub mod bookmarks;

@@ -13,10 +13,11 @@ use netsplit_on_demand::on_demand;
 use crate::build::entry::{BUILD_FRAGMENT, BUILD_PART, EMPTY_DESIGN};
 use crate::code::entry as code_entry;
 use crate::lesson::result::link::attach_result;
-use crate::loading::parts::{self, LIBRARY_PART, VIEWER_PART};
+use crate::loading::parts::{self, LIBRARY_PART, VIEWER_PART, WORKBENCH_PART};
 use crate::loading::systems::awaited_by_document;
 use crate::loading::words::{part_of_document, uses_excerpts};
 use crate::navigation::route::has_fragment;
+use crate::work::address;
 
 /// The pattern and the algorithm of [`fallback_scenario`].
 pub const FALLBACK_SYSTEM: (&str, &str) = ("leader_election", "raft");
@@ -83,6 +84,11 @@ pub fn from_url(suffix: &str) -> OpenRequest {
     }
     if let Some(request) = code_entry::request_from_url(suffix) {
         return request;
+    }
+    // Once its part has loaded, `address::resolve` turns the address of any available item into a link.
+    if let Some(key) = address::requested_key(suffix) {
+        return awaiting(parts::missing(&[WORKBENCH_PART]))
+            .unwrap_or_else(|| on_demand!("workbench", address::unavailable(&key)));
     }
     match url_params::target(suffix) {
         UrlTarget::Nothing => OpenRequest::Empty,

@@ -1,4 +1,4 @@
-//! Maps URL fragments to pages: `#course`, `#gallery`, `#glossary` and `#glossary/quorum`.
+//! Maps URL fragments to pages: `#course`, `#gallery`, `#work`, `#glossary` and `#glossary/quorum`.
 
 /// A page that covers the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -9,6 +9,8 @@ pub enum Route {
     Gallery,
     /// The glossary, scrolled to the term with this id, or to the top if the id is empty.
     Glossary(String),
+    /// The list of the user's saved work.
+    Work,
 }
 
 impl Route {
@@ -18,6 +20,7 @@ impl Route {
         match path.split_once('/').unwrap_or((path, "")) {
             ("course", _) => Some(Self::Course),
             ("gallery", _) => Some(Self::Gallery),
+            ("work", _) => Some(Self::Work),
             ("glossary", term) => Some(Self::Glossary(term.to_owned())),
             _ => None,
         }
@@ -48,7 +51,7 @@ mod tests {
         assert_eq!(Route::parse("#glossary"), term(""));
         assert_eq!(Route::parse("#course"), Some(Route::Course));
         assert_eq!(Route::parse("#gallery&find=lag"), Some(Route::Gallery));
-        for other in ["", "#", "#s=1.abc.00000000", "#help", "#scenario=gallery"] {
+        for other in ["", "#", "#s=1.abc.00000000", "#help", "#work=design-1", "#scenario=gallery"] {
             assert_eq!(Route::parse(other), None, "{other}");
         }
         // A page's fragment must not be mistaken for a link to a run.

@@ -4,11 +4,12 @@
 
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
 
-use super::design::return_to_design;
+use super::bookmarks;
+use super::design::{has_hidden_design, return_to_design};
 use super::dialog::{requested_route, set_dialog};
 use super::history::{WELCOME_HISTORY_PREFIX, restore_cursor, save_position};
 use super::modes::{choose_story_mode, leave_welcome};
-use super::open::{open_paused, open_request, return_to_welcome};
+use super::open::{open_paused, open_request, return_to_welcome, show_open_error};
 use super::request::{self, OpenRequest};
 use super::route::{Route, has_fragment};
 use super::suspend::resume_suspended_run;
@@ -17,8 +18,11 @@ use crate::build::entry::BUILD_FRAGMENT;
 use crate::code::entry::is_exercise_url;
 use crate::context::Context;
 use crate::lesson::entry::enter_lesson;
+use crate::run::undo::UndoHistory;
 use crate::shell::mode::{Mode, UrlOptions};
 use crate::shell::model::Dialog;
+use crate::work::address::{self, LAST_DESIGN_FRAGMENT};
+use crate::work::autosave::saved_key;
 
 /// Opens the page that the URL names at startup, if any.
 pub fn open_initial_route(cx: &mut Context) {
@@ -28,6 +32,13 @@ pub fn open_initial_route(cx: &mut Context) {
     browser::set_run_url_suffix(&(browser::url_query() + &fragment));
     if cx.ui.dialog.is_none() && route.is_some() {
         set_dialog(cx, route.map(Dialog::Page));
+    }
+}
+
+/// Puts the saved work that the new URL asks for into its history entry. Call this before [`on_url_changed`].
+pub(crate) fn resolve_saved_work(cx: &Context) {
+    if browser::url_fragment() != LAST_DESIGN_FRAGMENT || !has_hidden_design(cx) {
+        address::resolve(&cx.ui.history_id);
     }
 }
 
@@ -45,11 +56,13 @@ pub fn on_url_changed(cx: &mut Context) {
     }
     let (suffix, fragment) = (browser::url_suffix(), browser::url_fragment());
     if is_home_entry(&suffix) && cx.ui.mode != Mode::Embed {
-        if cx.ui.mode != Mode::Welcome {
+        if cx.ui.mode == Mode::Welcome {
+            cx.ui.bookmarks = bookmarks::load();
+        } else {
             return_to_welcome(cx);
         }
         browser::replace_run_url(&suffix);
-    } else if restore_from_history(cx) || (has_fragment(&suffix, BUILD_FRAGMENT) && return_to_design(cx)) {
+    } else if restore_from_history(cx) || (fragment == LAST_DESIGN_FRAGMENT && return_to_design(cx)) {
         browser::set_run_url_suffix(&suffix);
     } else if suffix != browser::run_url_suffix() {
         browser::set_run_url_suffix(&suffix);
@@ -85,15 +98,25 @@ fn restore_from_history(cx: &mut Context) -> bool {
     if cx.run.suspended.last().is_some_and(|run| run.history_id == saved.history_id) {
         browser::save_cursor();
         resume_suspended_run(cx);
-    } else if saved.history_id != cx.ui.history_id
-        && let OpenRequest::Scenario(scenario) = request::from_link(&saved.link)
-    {
+    } else if saved.history_id != cx.ui.history_id {
+        let request = request::from_link(&saved.link);
+        let OpenRequest::Scenario(scenario) = request else {
+            open_request(cx, request, "");
+            return true;
+        };
+        // Undo must not put the previous run in place of saved work.
+        if saved_key(&saved.history_id).is_some() {
+            cx.run.history = UndoHistory::default();
+        }
         save_position(cx);
         leave_welcome(cx);
         cx.ui.history_id = saved.history_id;
         let scenario = enter_lesson(cx, *scenario);
         choose_story_mode(cx, &saved.link, &scenario);
-        open_paused(cx, scenario);
+        if !open_paused(cx, scenario) {
+            cx.ui.history_id = browser::new_history_id();
+            show_open_error(cx);
+        }
         // A lesson resumes at its current step instead of the saved cursor.
         restore_cursor(cx, saved.cursor.filter(|_| cx.ui.lesson.is_none()));
     }

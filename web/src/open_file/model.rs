@@ -10,6 +10,7 @@ use netsplit_on_demand::on_demand;
 use crate::code::entry::is_script;
 use crate::loading::systems::awaited_by_document;
 use crate::navigation::request::{self, LinkProblem, OpenRequest};
+use crate::work::backup::is_backup;
 
 /// A file that the user has picked or dropped.
 #[derive(Clone, Debug, PartialEq)]
@@ -76,6 +77,11 @@ impl ChosenFile {
         files::is_link(text).then(|| text.trim())
     }
 
+    /// Returns whether the file was exported from the Your work page.
+    pub(crate) fn is_backup(&self) -> bool {
+        self.text.as_deref().is_ok_and(is_backup)
+    }
+
     /// Returns whether the file must be converted or identified before it can be read as a scenario.
     pub fn needs_import(&self) -> bool {
         let is_handled =
@@ -93,7 +99,7 @@ impl ChosenFile {
         FileError { problems: request::list_problems(&problems), ..self.error(reason_id) }
     }
 
-    pub(super) fn error(&self, reason_id: &str) -> FileError {
+    pub(crate) fn error(&self, reason_id: &str) -> FileError {
         FileError {
             title: translate("file-error-title", &[("name", self.name.clone())]),
             reason: translate(reason_id, &[]),

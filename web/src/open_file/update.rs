@@ -21,6 +21,7 @@ use crate::navigation::dialog::set_dialog;
 use crate::navigation::history::{restore_cursor, save_run_to_history};
 use crate::navigation::open::open_request;
 use crate::navigation::request::OpenRequest;
+use crate::pages::entry::import_work;
 use crate::run::session::Session;
 use crate::shell::model::Dialog;
 use crate::trace_import::entry::ImportMsg;
@@ -48,6 +49,9 @@ pub fn open_file(cx: &mut Context, file: &ChosenFile) {
     // Closing an earlier error restores the page that it replaced, such as the gallery.
     if matches!(cx.ui.dialog, Some(Dialog::BadFile(_))) {
         set_dialog(cx, None);
+    }
+    if file.is_backup() {
+        return import_work(cx, file);
     }
     if file.needs_import() {
         return on_demand!("manifest", import::open(cx, file));

@@ -20,6 +20,7 @@ use crate::navigation::manual::contents_url;
 use crate::open_file::view::open_file_button;
 use crate::util::format;
 use crate::widgets::icons::icon;
+use crate::work::bookmark::{Bookmark, Position};
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
@@ -109,6 +110,31 @@ pub fn suggestions_after(id: &str) -> Vec<Suggestion> {
     next_lesson.into_iter().chain(challenges).map(suggest).collect()
 }
 
+/// Returns the lesson after the last completed one, or else the first one that was skipped.
+fn next_lesson(entries: &[CourseEntry]) -> Option<&CourseEntry> {
+    let last_completed = entries.iter().rposition(|entry| !entry.is_challenge && entry.is_complete());
+    entries[last_completed.unwrap_or(0)..]
+        .iter()
+        .chain(entries)
+        .find(|entry| !entry.is_challenge && !entry.is_complete())
+}
+
+pub(super) fn unfinished_lesson(bookmark: Bookmark) -> Option<Bookmark> {
+    let entries = CourseEntry::load_all();
+    let is_finished = entries.iter().any(|entry| entry.id == bookmark.gallery_id && entry.is_complete());
+    if !is_finished && bookmark.position != Position::Course {
+        return Some(bookmark);
+    }
+    let next = next_lesson(&entries)?;
+    let (step, step_count) = (next.progress.steps_completed as u64 + 1, next.step_count as u64);
+    Some(Bookmark {
+        link: format!("?scenario={}", next.id),
+        title: next.title.to_owned(),
+        gallery_id: next.id.to_owned(),
+        position: Position::Lesson { number: next.number, step, step_count },
+    })
+}
+
 /// The course page.
 #[component]
 pub fn Course(props: &Props) -> Html {
@@ -121,10 +147,7 @@ pub fn Course(props: &Props) -> Html {
     let entries = CourseEntry::load_all();
     let lessons: Vec<&CourseEntry> = entries.iter().filter(|entry| !entry.is_challenge).collect();
     let challenges = || entries.iter().filter(|entry| entry.is_challenge);
-    // Suggest the lesson after the last completed one, then wrap around to any that were skipped.
-    let resume_index = lessons.iter().rposition(|entry| entry.is_complete()).map_or(0, |index| index + 1);
-    let suggested =
-        lessons[resume_index..].iter().chain(&lessons).copied().find(|entry| !entry.is_complete());
+    let suggested = next_lesson(&entries);
     let completed_count = lessons.iter().filter(|entry| entry.is_complete()).count();
     let minutes_left: u64 =
         lessons.iter().filter(|entry| !entry.is_complete()).map(|entry| entry.minutes).sum();

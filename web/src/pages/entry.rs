@@ -7,9 +7,12 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::lookup;
+use crate::context::Context;
 use crate::loading::parts;
 use crate::msg::Msg;
 use crate::navigation::route::Route;
+use crate::open_file::model::ChosenFile;
+use crate::work::bookmark::Bookmark;
 
 /// The name of the part. `web/onefile.js` has it too.
 pub const PAGES_PART: &str = "pages";
@@ -43,4 +46,14 @@ pub fn term_tooltip(word: &Element) -> Html {
 /// Shows only the lookup in `root`, for the manual.
 pub fn mount_lookup(root: Element) {
     on_demand!("pages", lookup::mount(root));
+}
+
+/// Returns `bookmark` if its lesson is unfinished, or else a bookmark of the course's next lesson.
+pub(crate) fn unfinished_lesson(bookmark: Bookmark) -> Option<Bookmark> {
+    on_demand!("pages", super::course::unfinished_lesson(bookmark))
+}
+
+/// Adds the contents of a backup to the user's work.
+pub(crate) fn import_work(cx: &mut Context, file: &ChosenFile) {
+    on_demand!("pages", super::work::import::import(cx, file));
 }

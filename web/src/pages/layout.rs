@@ -1,4 +1,4 @@
-//! Chooses among the course, the gallery and the glossary, and sets the document title.
+//! Chooses the page, and sets the document title.
 
 use netsplit_lab::i18n::text::translate;
 use yew::prelude::*;
@@ -7,6 +7,7 @@ use super::PageMsg;
 use super::course::Course;
 use super::gallery::Gallery;
 use super::glossary::Glossary;
+use super::work::WorkPage;
 use crate::browser;
 use crate::navigation::route::Route;
 
@@ -24,6 +25,7 @@ pub fn PageLayout(props: &Props) -> Html {
         Route::Course => "course-title",
         Route::Gallery => "site-explore",
         Route::Glossary(_) => "glossary-title",
+        Route::Work => "work-title",
     };
     let title = translate(title_id, &[]);
     use_effect_with(title, |title| browser::set_title(title));
@@ -31,5 +33,6 @@ pub fn PageLayout(props: &Props) -> Html {
         Route::Course => html! { <Course {dispatch} /> },
         Route::Gallery => html! { <Gallery {dispatch} /> },
         Route::Glossary(term) => html! { <Glossary {dispatch} term={term.clone()} /> },
+        Route::Work => html! { <WorkPage on_close={dispatch.reform(|()| PageMsg::RefreshRun)} /> },
     }
 }

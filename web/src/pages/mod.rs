@@ -1,4 +1,4 @@
-//! The course, the gallery and the glossary.
+//! The course, the gallery, the glossary and Your work.
 //!
 //! These pages cover the run, which stays paused underneath. `layout` picks the page, and `directory` fills the home page.
 //! `gallery_index` and `terms` hold the content, `search` finds entries in it, and `assets`
@@ -28,10 +28,11 @@ mod thumbnail;
 mod tooltip;
 mod vocabulary;
 mod words;
+mod work;
 
 use yew::prelude::*;
 
-use crate::msg::Msg;
+use crate::msg::{BrowserMsg, Msg};
 use crate::navigation::route::Route;
 use crate::sweep::model::SweepMsg;
 
@@ -42,6 +43,8 @@ pub enum PageMsg {
     OpenScenario(String),
     /// Opens the gallery scenario with this id and starts a seed sweep.
     SweepScenario(String),
+    /// Reopens the run if its saved version has changed.
+    RefreshRun,
 }
 
 /// Renders the definition of the glossary term that the element `word` links to.
@@ -54,6 +57,7 @@ fn view(route: &Route, dispatch: &Callback<Msg>) -> Html {
     let dispatch = dispatch.reform(|msg| match msg {
         PageMsg::OpenScenario(id) => Msg::OpenGalleryScenario(id),
         PageMsg::SweepScenario(id) => SweepMsg::SweepGalleryScenario(id).into(),
+        PageMsg::RefreshRun => BrowserMsg::UrlChanged.into(),
     });
     html! { <layout::PageLayout route={route.clone()} {dispatch} /> }
 }

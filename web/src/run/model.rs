@@ -21,6 +21,7 @@ use crate::shell::mode::Mode;
 use crate::shell::model::{Tab, Toast};
 use crate::util::shared::Shared;
 use crate::verdict::model::Guarantees;
+use crate::work::autosave::Autosave;
 
 /// The effect of a node's most recent event, cached for one node and one cursor position.
 pub struct LastChange {
@@ -57,6 +58,7 @@ pub struct Run {
     /// Whether a drag is in progress, during which the timeline must not rescale.
     pub timeline_frozen: bool,
     pub history: UndoHistory,
+    pub(crate) autosave: Autosave,
     /// The runs to return to after watching the result of a search, oldest first.
     pub suspended: Vec<SuspendedRun>,
     /// A description of the change that undo would revert.
@@ -92,6 +94,7 @@ impl Default for Run {
             timeline_end: 1,
             timeline_frozen: false,
             history: UndoHistory::default(),
+            autosave: Autosave::default(),
             suspended: Vec::new(),
             undo_label: None,
             redo_label: None,

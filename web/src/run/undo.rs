@@ -87,6 +87,11 @@ impl UndoHistory {
         Some((next.document, next.cursor))
     }
 
+    /// Returns the current scenario. It is the same allocation until the next edit or step.
+    pub(crate) fn current(&self) -> Option<&Rc<Scenario>> {
+        Some(&self.current.as_ref()?.document)
+    }
+
     /// Returns whether there is a step to undo or redo.
     pub fn can_step(&self, step: HistoryStep) -> bool {
         self.next(step).is_some()

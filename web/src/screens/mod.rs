@@ -70,6 +70,8 @@ pub enum Region<'a> {
     Chips,
     /// The whole bar with the run's title.
     RunBar,
+    /// Whether the screen's work is saved, beside the run's title.
+    SaveStatus,
     /// The first buttons in the run's bar.
     Actions,
     /// The last button in that bar.

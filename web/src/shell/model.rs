@@ -10,7 +10,6 @@ use crate::faults::tool::{FaultPage, Hit};
 use crate::lesson::model::ActiveLesson;
 use crate::loading::defer::AwaitedParts;
 use crate::msg::Msg;
-use crate::navigation::bookmarks::Bookmark;
 use crate::navigation::request::BadLink;
 use crate::navigation::route::Route;
 use crate::open_file::model::FileError;
@@ -19,6 +18,7 @@ use crate::settings::difference::Difference;
 use crate::share::model::ShareInfo;
 use crate::share::view::ShareTab;
 use crate::sheets::model::Sheet;
+use crate::work::bookmark::Bookmark;
 
 /// A tab of the details drawer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -22,7 +22,7 @@ pub fn page_frame(run: &Run, ui: &Ui, dispatch: &Callback<Msg>) -> El {
     let destination = match route {
         Route::Course => Some(Destination::Learn),
         Route::Gallery => Some(Destination::Explore),
-        Route::Glossary(_) => None,
+        Route::Glossary(_) | Route::Work => None,
     };
     // The home page's cluster is not the user's run, and the logo leads there.
     let back = (ui.mode != Mode::Welcome).then(|| {

@@ -12,12 +12,14 @@ use super::mode::Mode;
 use super::model::{Menu, ShellMsg, Ui};
 use crate::compare::model::CompareMsg;
 use crate::lesson::position::{position_label, progress_bar};
+use crate::loading::parts::if_loaded;
 use crate::msg::Msg;
 use crate::navigation::manual::system_url;
 use crate::playback::view::{history_button, history_step};
 use crate::run::model::Run;
 use crate::run::title::{RunTitle, run_title};
 use crate::run::undo::HistoryStep;
+use crate::screens::{Region, RegionView};
 use crate::search::entry::return_button;
 use crate::search::model::SearchMsg;
 use crate::setup::model::SetupMsg;
@@ -26,6 +28,7 @@ use crate::story_editor::entry::{EditorMsg, open_label_id};
 use crate::widgets::controls::{input_value, text_field};
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
+use crate::work::view::run_status;
 
 /// One of the run's actions. The bar shows it if there is room, and the title's menu otherwise.
 struct RunAction {
@@ -59,8 +62,8 @@ fn run_actions(run: &Run, ui: &Ui) -> Vec<RunAction> {
     actions
 }
 
-/// Renders the bar. A screen can add `screen_actions` before the usual ones.
-pub fn run_bar(run: &Run, ui: &Ui, screen_actions: Option<El>, dispatch: &Callback<Msg>) -> El {
+/// Renders the bar. A screen can add actions before the usual ones.
+pub fn run_bar(run: &Run, ui: &Ui, region: RegionView<'_>, dispatch: &Callback<Msg>) -> El {
     let RunTitle { title, system, subtitle, is_modified } = run_title(run);
     let system = match ui.lesson.as_deref() {
         Some(active) => position_label(active),
@@ -90,8 +93,9 @@ pub fn run_bar(run: &Run, ui: &Ui, screen_actions: Option<El>, dispatch: &Callba
         .attr("aria-label", raw_message("run-bar"))
         .child(el("div").class("title").child(el("h1").attr("title", &title).child(title)).child(menu))
         .child(ui.lesson.as_deref().and_then(progress_bar))
+        .child(region(Region::SaveStatus).or_else(|| if_loaded!("workbench", run_status(ui))))
         .child(el("span").class("grow"))
-        .child(screen_actions)
+        .child(region(Region::Actions))
         .child(return_button(run, "btn line find-back", dispatch))
         .child(
             el("div").class("run-actions").child(undo).children(run_actions(run, ui).into_iter().map(button)),

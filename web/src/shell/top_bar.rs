@@ -6,19 +6,19 @@ use yew::prelude::*;
 use super::menu::{MenuBody, group_heading, item, link_item, menu_button, radio_item, separator, with_key};
 use super::model::{Dialog, Menu, ShellMsg, Ui};
 use crate::browser;
-use crate::build::entry::BUILD_FRAGMENT;
 use crate::code::entry::CODE_FRAGMENT;
 use crate::msg::Msg;
 use crate::navigation::Destination;
 use crate::navigation::manual::contents_url;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
+use crate::work::address::{LAST_DESIGN_FRAGMENT, WORK_FRAGMENT};
 
 /// Each destination with its URL, and the ids of its icon and its label.
 pub const DESTINATIONS: [(Destination, &str, &str, &str); 4] = [
     (Destination::Learn, "#course", "i-book", "site-learn"),
     (Destination::Explore, "#gallery", "i-gallery", "site-explore"),
-    (Destination::Build, BUILD_FRAGMENT, "i-service", "build-name"),
+    (Destination::Build, LAST_DESIGN_FRAGMENT, "i-service", "build-name"),
     (Destination::Code, CODE_FRAGMENT, "i-code", "editor-name"),
 ];
 
@@ -106,6 +106,7 @@ pub fn site_menu(dispatch: &Callback<Msg>) -> MenuBody {
                 .child(manual)
                 .child(separator()),
         )
+        .child(link_item(WORK_FRAGMENT, "i-disk", raw_message("work-title")))
         .child(open_file)
         .child(offline_item(dispatch))
         .child(link_item("#glossary", "i-list", raw_message("pages-glossary")))

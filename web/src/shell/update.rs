@@ -8,11 +8,11 @@ use crate::browser::{self, iframe};
 use crate::context::{Command, Context};
 use crate::faults::tool::FaultPage;
 use crate::msg::BrowserMsg;
-use crate::navigation::bookmarks;
 use crate::navigation::dialog::set_dialog;
 use crate::navigation::modes::set_story_mode;
 use crate::navigation::open::{go_home, open_request};
 use crate::navigation::request::{self, OpenRequest};
+use crate::work::bookmark;
 
 /// Handles a shell message.
 pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
@@ -23,6 +23,7 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
         ShellMsg::Select(selection) => {
             set_story_mode(cx, false);
             cx.ui.inspect(selection);
+            cx.focus.revealed_parts.retain(|part| *part != ".drawer");
         }
         ShellMsg::SelectTab(tab) => {
             cx.ui.open_tab(tab);
@@ -89,7 +90,7 @@ pub fn update_shell(cx: &mut Context, msg: ShellMsg) {
         ShellMsg::EnterStoryMode => set_story_mode(cx, true),
         ShellMsg::GoHome => go_home(cx),
         ShellMsg::DismissBookmarks => {
-            bookmarks::clear();
+            [bookmark::LESSON, bookmark::LAST_EDIT].into_iter().for_each(bookmark::clear);
             cx.ui.bookmarks.clear();
             cx.focus.pending_selector = Some(".pitch h1");
         }

@@ -42,9 +42,9 @@ impl Record for Saved {
         visitor.always("version", &mut 1_u32);
         visitor.required("run", &mut self.run);
         visitor.required("draft", &mut self.draft);
-        visitor.optional("nodes", &mut self.nodes);
-        visitor.optional("removed_nodes", &mut self.removed_nodes);
-        visitor.optional("open", &mut self.is_open);
+        visitor.always("nodes", &mut self.nodes);
+        visitor.always("removed_nodes", &mut self.removed_nodes);
+        visitor.always("open", &mut self.is_open);
     }
 }
 

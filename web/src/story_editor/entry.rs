@@ -26,8 +26,6 @@ pub enum EditorMsg {
     Select(Page),
     Edit(Edit),
     Step(HistoryStep),
-    OpenDraft(String),
-    DeleteDraft(String),
     /// Takes the place of a message that needs the workbench.
     Refuse,
     /// Fits the timeline to the moments, after the lookahead has found their times.

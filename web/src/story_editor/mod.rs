@@ -4,7 +4,7 @@
 //! each of its `edits`, `compose` puts the usable parts into the open run, so links, files and slides need no editor.
 //! `issues` says what was left out, `outcome` suggests the end card's headline, and `names` labels the subjects.
 //!
-//! A draft belongs to one entry of the browser's history, whose id is also its key in the `store`.
+//! A draft belongs to one entry of the browser's history, whose id is also the id of its saved item (see `work::autosave`).
 
 mod compose;
 mod draft;
@@ -15,7 +15,6 @@ mod issues;
 mod names;
 mod outcome;
 mod screen;
-mod store;
 #[cfg(test)]
 mod tests;
 mod view;

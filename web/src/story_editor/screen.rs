@@ -3,25 +3,22 @@
 use std::mem::take;
 
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::scenario::Scenario;
+use netsplit_lab::scenario::{Scenario, from_value, to_value};
 
 use super::compose::without_story;
 use super::draft::{Draft, DraftMoment};
-use super::editor::Editor;
+use super::editor::{Editor, Saved};
 use super::entry::{DRAFT_ID_PREFIX, Edit, EditorMsg, Page, has_draft};
 use super::issues::IssueKind;
-use super::store;
 use super::view::{CAPTION_SELECTOR, View};
 use crate::browser;
 use crate::build::model::BuildMsg;
 use crate::context::{Context, SAVE_DEBOUNCE_MS, Timer};
 use crate::faults::tool::Hit;
-use crate::loading::defer::defer_until_parts_loaded;
 use crate::loading::{parts, systems};
 use crate::msg::{BrowserMsg, Msg};
 use crate::navigation::history::{clear_run_url, restore_cursor, save_run_to_history};
 use crate::navigation::open::{open_paused, show_open_error};
-use crate::navigation::request;
 use crate::navigation::suspend::{push_history_entry, return_from_story, watch_story};
 use crate::playback::model::PlaybackMsg;
 use crate::run::title::run_title;
@@ -32,6 +29,8 @@ use crate::shell::model::{Drawer, ShellMsg, Toast, Ui};
 use crate::stage::board::available_boards;
 use crate::stage::model::StageMsg;
 use crate::widgets::dom::El;
+use crate::work::autosave;
+use crate::work::item::Kind;
 
 /// Turns a draft's history id into that of its preview, so that reloading a preview returns to the draft.
 const PREVIEW_SUFFIX: &str = "-preview";
@@ -44,8 +43,8 @@ pub struct EditorScreen {
     /// The history id of the draft.
     pub id: String,
     pub editor: Editor,
-    /// Whether the browser has refused to store the draft.
-    pub is_unsaved: bool,
+    /// The history id and the scenario that a new draft was started from.
+    origin: Option<(String, Scenario)>,
     /// The ids and titles of the system's boards.
     pub boards: Vec<(&'static str, String)>,
     is_visible: bool,
@@ -77,10 +76,11 @@ impl EditorScreen {
         }
         let mut editor = Editor::new(without_story(session.current_branch_document()), draft);
         session.current_moment().into_iter().for_each(|cue| editor.select(Page::Moment(cue.index)));
+        let origin = Some((cx.ui.history_id.clone(), session.document_without_cursor()));
         push_history_entry(cx);
         cx.run.suspended.clear();
         cx.ui.history_id = format!("{DRAFT_ID_PREFIX}{}", browser::new_history_id());
-        *self = Self { id: cx.ui.history_id.clone(), editor, ..Self::default() };
+        *self = Self { id: cx.ui.history_id.clone(), editor, origin, ..Self::default() };
     }
 
     /// Replaces the open run with the story of its current branch.
@@ -94,7 +94,8 @@ impl EditorScreen {
         self.boards = available_boards(session.experiment(), &frame);
         self.frontier = session.experiment().frontier().max(cursor);
         let mut workbench = without_story(session.document_without_cursor());
-        if self.editor.is_open {
+        let was_open = self.editor.is_open;
+        if was_open {
             // A reload or a preview comes back with the story, which may be shorter than its run.
             (run.duration, workbench.duration) = (self.editor.run.duration, self.editor.run.duration);
         }
@@ -108,6 +109,9 @@ impl EditorScreen {
 
         (cx.ui.drawer, cx.ui.show_notes, cx.ui.toast) = (Drawer::Closed, false, None);
         self.open_story(self.editor.selected_time().unwrap_or(cursor), cx);
+        if !was_open {
+            self.save(cx);
+        }
         (cx.focus.opener, cx.focus.pending_selector) = (None, Some(".play"));
     }
 
@@ -126,7 +130,7 @@ impl EditorScreen {
         self.publish(cx);
     }
 
-    /// Publishes an edit. A run has a fixed length, so it is reopened if the story's end has moved.
+    /// Publishes and saves an edit. A run has a fixed length, so it is reopened if the story's end has moved.
     fn publish_edit(&mut self, cx: &mut Context) {
         match cx.run.session.as_ref().filter(|session| session.duration() != self.editor.end()) {
             Some(session) => {
@@ -135,27 +139,36 @@ impl EditorScreen {
             }
             None => self.publish(cx),
         }
+        if self.editor.can_step(HistoryStep::Undo) || self.editor.can_step(HistoryStep::Redo) {
+            self.save(cx);
+        }
     }
 
     /// Returns to the workbench. The run leaves its story behind, so that no moment can get in the way of a change.
     fn close(&mut self, cx: &mut Context) {
-        let Some((run, history)) = self.workbench.take() else { return };
+        let Some((mut run, history)) = self.workbench.take() else { return };
         let cursor = cx.run.session.as_ref().map(|session| session.now());
         (self.editor.is_open, cx.ui.mode, cx.run.history) = (false, Mode::Workbench, history);
-        self.save();
         clear_run_url();
+        if autosave::open_item(cx).is_some() {
+            self.save(cx);
+        } else {
+            // The author has only looked at the editor, which leaves no draft behind.
+            let unchanged = || (browser::new_history_id(), self.editor.composed.story.clone());
+            (cx.ui.history_id, run) = self.origin.take().unwrap_or_else(unchanged);
+            self.id.clear();
+        }
         open_paused(cx, run);
         restore_cursor(cx, cursor);
         cx.focus.pending_selector = Some(".play");
     }
 
-    /// Puts the story into the open run, and saves the draft.
+    /// Puts the story into the open run.
     fn publish(&mut self, cx: &mut Context) {
         let Some(session) = cx.run.session.as_mut() else { return };
         session.set_story(&self.editor.composed.story);
         cx.run.scenario = session.scenario.clone().into();
         self.follow_replay();
-        self.save();
         cx.ui.needs_redraw = true;
         cx.start_timer(Timer::SaveRun, SAVE_DEBOUNCE_MS);
     }
@@ -166,12 +179,15 @@ impl EditorScreen {
         self.editor.outcomes[1].follow(self.editor.composed.story.with_fix().filter(is_loaded));
     }
 
-    fn save(&mut self) {
-        let Editor { draft, is_open, .. } = &self.editor;
-        if draft.moments.is_empty() && draft.ending.is_none() && *is_open {
-            return store::delete(&self.id);
-        }
-        self.is_unsaved = !store::save(&self.id, &self.editor.to_saved());
+    fn save(&mut self, cx: &mut Context) {
+        let Editor { draft, run, .. } = &self.editor;
+        let mut fields = to_value(&self.editor.to_saved());
+        fields["title"] = draft.title.as_str().into();
+        fields["summary"] = draft.moments.first().map(|first| first.moment.text.as_str()).into();
+        fields["link"] =
+            netsplit_lab::link(self.workbench.as_ref().map_or(run, |(run, _)| run).clone()).into();
+        autosave::save(cx, Kind::Story, &fields);
+        self.id.clone_from(&cx.ui.history_id);
     }
 
     /// The time that the timeline has to include (ns).
@@ -233,26 +249,12 @@ impl EditorScreen {
     }
 }
 
-/// Opens a stored draft the way that Back opens a history entry.
-fn open_draft(id: &str, cx: &mut Context) {
-    let Some(saved) = store::load(id) else { return };
-    let link = netsplit_lab::link(saved.run);
-    // Download its system first. During a later wait, the open run could save itself over the new entry.
-    let parts = systems::for_request(&request::from_link(&link));
-    if defer_until_parts_loaded(cx, &parts, &EditorMsg::OpenDraft(id.to_owned()).into()) {
-        return;
-    }
-    push_history_entry(cx);
-    browser::save_run(id, &link);
-    cx.dispatch.emit(BrowserMsg::UrlChanged.into());
-}
-
-fn delete_draft(id: &str) {
-    let Some(saved) = store::load(id) else { return };
-    let question = translate("author-delete-confirm", &[("title", saved.draft.title)]);
-    if browser::window().confirm_with_message(&question) == Ok(true) {
-        store::delete(id);
-    }
+/// Returns the saved draft of the open run.
+fn saved_draft(cx: &Context) -> Option<Saved> {
+    let item = autosave::open_item(cx)?;
+    let mut saved: Saved = from_value(&item.fields).ok()?;
+    item.text("title").clone_into(&mut saved.draft.title);
+    Some(saved)
 }
 
 impl Screen for EditorScreen {
@@ -283,8 +285,6 @@ impl Screen for EditorScreen {
                 self.publish_edit(cx);
                 self.show_selected(cx);
             }
-            EditorMsg::OpenDraft(id) => open_draft(&id, cx),
-            EditorMsg::DeleteDraft(id) => delete_draft(&id),
             EditorMsg::Refuse => {
                 cx.show_toast(Toast::notice(translate("author-needs-workbench", &[]), NOTICE_MS))
             }
@@ -304,7 +304,7 @@ impl Screen for EditorScreen {
             let from_run = || {
                 Editor::new(without_story(session.current_branch_document()), Draft::of(&session.scenario))
             };
-            let editor = store::load(&cx.ui.history_id).map_or_else(from_run, Editor::restore);
+            let editor = saved_draft(cx).map_or_else(from_run, Editor::restore);
             *self = Self { id: cx.ui.history_id.clone(), editor, ..Self::default() };
         }
         if !self.editor.is_open {

@@ -161,5 +161,6 @@ fn create_design(import: &TraceImport, cx: &mut Context) {
     };
     let file =
         ChosenFile { name: report.scenario.title.clone(), text: Ok(encode(&report.scenario)), source: None };
+    cx.run.autosave.saves_next_run = true;
     cx.dispatch.emit(BrowserMsg::FileChosen(Rc::new(file)).into());
 }

@@ -1,14 +1,14 @@
-//! The Continue strip, which leads a returning visitor back to their lesson and their last run.
+//! The Continue strip, which leads a returning visitor back to their lesson and their last edit.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 use yew::prelude::*;
 
 use crate::msg::Msg;
-use crate::navigation::bookmarks::{Bookmark, Position};
 use crate::shell::model::ShellMsg;
 use crate::util::format;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
+use crate::work::bookmark::{Bookmark, Position};
 
 /// Renders the strip. Without bookmarks it is an empty element, with which the prerendered page reserves its height.
 pub fn continue_strip(bookmarks: &[Bookmark], dispatch: &Callback<Msg>) -> El {
@@ -43,6 +43,11 @@ fn bookmark_link(bookmark: &Bookmark) -> El {
             let args = [("step", step.to_string()), ("of", step_count.to_string())];
             ("i-book", Some(progress), translate("lesson-place", &args))
         }
+        Position::Course => {
+            title = translate("home-next-lesson", &[]);
+            ("i-book", None, String::new())
+        }
+        Position::Item => ("i-edit", None, translate("home-last-edit", &[])),
         Position::Run { time } => {
             ("i-sliders", None, translate("home-last-run", &[("time", format::duration(time))]))
         }

@@ -25,14 +25,14 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     // Byzantine servers.
     ("twins", &["viewer"], &["twins"]),
     // Changes or inspects a run: menus, dialogs, drawers and lessons.
-    ("workbench", &["compare", "styles"], &["files", "lesson", "panels", "results"]),
+    ("workbench", &["compare", "styles"], &["files", "lesson", "panels", "results", "work"]),
     // The records of all systems. A design reads them all, but needs only the messages of its own parts.
     ("declarations", &[], &[]),
     (CATALOG, &["declarations"], &[]),
     // It has no code. Its text is the whole language bundle, with the gallery.
     ("library", &[], &["offline"]),
     // The lookup, the course, the gallery, the glossary and the lower half of the home page.
-    ("pages", &["workbench", "twins", "library", CATALOG], &["lookup", "plan", "topics"]),
+    ("pages", &["workbench", "twins", "library", CATALOG], &["lookup", "plan", "topics", "work-page"]),
     // The data for the manual, which only the build asks for. Each board takes the sentences that its code names.
     ("reference", &["pages"], &["speech"]),
     // A term's tooltip.

@@ -1,17 +1,34 @@
-//! The empty canvas, which offers the gallery's designs as blueprints.
+//! The empty canvas, which offers the user's recent designs, and those of the gallery as blueprints.
 
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::design::PATTERN;
 use netsplit_lab::{GalleryEntry, gallery, small};
 
 use crate::build::page::Page;
+use crate::loading::parts::if_loaded;
 use crate::msg::Msg;
+use crate::shell::mode::Mode;
 use crate::trace_import::entry::import_button;
 use crate::widgets::dom::{El, el};
+use crate::work::address::WORK_FRAGMENT;
+use crate::work::item::Kind;
+use crate::work::store;
+use crate::work::view::item_link;
 
 /// The blueprints that are listed first, in this order.
 const FEATURED: [&str; 5] =
     ["web-shop", "url-shortener", "feed-fan-out", "rate-limited-api", "two-region-failover"];
+
+const MAX_RECENT_DESIGNS: usize = 6;
+
+fn recent_designs(page: &Page<'_>) -> Option<El> {
+    let designs =
+        (page.ui.mode != Mode::Embed).then(|| store::list(Kind::Design)).filter(|it| !it.is_empty())?;
+    let all = el("a").class("link").attr("href", WORK_FRAGMENT).child(raw_message("work-show-all"));
+    let cards = designs.iter().take(MAX_RECENT_DESIGNS).map(|design| el("li").child(item_link(design)));
+    let heading = el("h3").child(raw_message("work-recent-designs"));
+    Some(el("section").class("work-recent").child(heading).child(all).child(el("ul").children(cards)))
+}
 
 pub(super) fn start_page(page: &Page<'_>) -> El {
     let mut blueprints: Vec<&GalleryEntry> =
@@ -30,6 +47,7 @@ pub(super) fn start_page(page: &Page<'_>) -> El {
         .child(el("p").child(raw_message("build-intro")))
         .child(super::guide(page))
         .child(import_button("btn line", page.ui, page.dispatch))
+        .child(if_loaded!("workbench", recent_designs(page)))
         .child((!blueprints.is_empty()).then(|| el("h3").child(raw_message("build-blueprints"))))
         .child(el("ul").children(blueprints.iter().map(item)))
 }

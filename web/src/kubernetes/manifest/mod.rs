@@ -1,10 +1,11 @@
-//! The sheet for pasting YAML. It checks the text as the user types, and keeps it until the browser tab closes.
+//! The sheet for pasting YAML. It checks and saves the text as the user types.
 
 mod report;
 mod view;
 
+use serde_json::json;
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlTextAreaElement, Storage};
+use web_sys::HtmlTextAreaElement;
 
 use super::entry::MANIFEST_DIALOG;
 use super::model::{KubectlState, ManifestMsg, Report};
@@ -14,12 +15,16 @@ use crate::context::{Context, Timer};
 use crate::navigation::dialog::set_dialog;
 use crate::run::model::Run;
 use crate::setup::model::SetupMsg;
+use crate::work::item::Kind;
+use crate::work::{autosave, storage, store};
 
 pub(super) use self::report::notice;
-pub(super) use self::view::sheet;
+pub(super) use self::view::{sheet, unapplied_notice};
 
 const EDITOR_SELECTOR: &str = ".manifest textarea";
-const DRAFT_KEY: &str = "netsplit-manifest";
+/// The text's key in the tab's storage, and its field in the run's item.
+const TAB_KEY: &str = "manifest";
+const INPUT_FIELD: &str = "manifest_input";
 /// A longer text is checked only after a pause in typing.
 const MAX_BYTES_CHECKED_AT_ONCE: usize = 50_000;
 const TYPING_PAUSE_MS: f64 = 500.0;
@@ -29,8 +34,14 @@ pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: ManifestMs
     state.error = None;
     match msg {
         ManifestMsg::Open => {
-            let stored = draft_storage().and_then(|storage| storage.get_item(DRAFT_KEY).ok()?);
-            let candidates = [Some(text), stored, manifest_of_run(&cx.run).map(str::to_owned)];
+            let in_tab = Some(text).filter(|text| !text.is_empty()).or_else(|| storage::get_in_tab(TAB_KEY));
+            let of_run = manifest_of_run(&cx.run).map(str::to_owned);
+            let saved = autosave::open_item(cx).map(|item| item.text(INPUT_FIELD).to_owned());
+            let latest = store::list(Kind::Manifest)
+                .first()
+                .filter(|_| autosave::can_save(cx))
+                .map(|item| item.text(INPUT_FIELD).to_owned());
+            let candidates = [in_tab.clone().filter(|text| has_secret(text)), saved, in_tab, of_run, latest];
             open(
                 state,
                 cx,
@@ -49,9 +60,10 @@ pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: ManifestMs
             // A text area stores line breaks as LF.
             let file = file.replace("\r\n", "\n");
             open(state, cx, if appends { format!("{text}\n---\n{file}") } else { file });
-            save_draft(&state.manifest_text);
+            save_draft(cx, &state.manifest_text);
         }
         ManifestMsg::Edit(text) => {
+            save_draft(cx, &text);
             (state.manifest_text, state.is_report_outdated) = (text, true);
             if state.manifest_text.len() > MAX_BYTES_CHECKED_AT_ONCE {
                 cx.start_timer(Timer::TypingPause, TYPING_PAUSE_MS);
@@ -88,11 +100,6 @@ pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: ManifestMs
     }
 }
 
-/// Manifests can contain secrets, so the draft does not go into permanent storage.
-fn draft_storage() -> Option<Storage> {
-    web_sys::window()?.session_storage().ok()?
-}
-
 /// Returns the manifest that the run started from, or else the last one that it applied.
 fn manifest_of_run(run: &Run) -> Option<&str> {
     let scenario = run.session.as_ref()?.experiment().document();
@@ -100,9 +107,27 @@ fn manifest_of_run(run: &Run) -> Option<&str> {
     scenario.system.manifest().or_else(applied)
 }
 
-fn save_draft(text: &str) {
-    // If the storage is full or blocked, the text still lasts until the page reloads.
-    let _ = draft_storage().map(|storage| storage.set_item(DRAFT_KEY, text));
+/// Returns whether a text may define a Secret. Such a text stays out of permanent storage until it is applied.
+fn has_secret(text: &str) -> bool {
+    let words = || text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+    words().zip(words().skip(1)).any(|pair| pair == ("kind", "Secret"))
+}
+
+/// Saves the text with the run's item if it can, and for as long as the tab is open in any case.
+fn save_draft(cx: &mut Context, text: &str) {
+    storage::set_in_tab(TAB_KEY, text);
+    if !has_secret(text) {
+        autosave::save_input(cx, Kind::Manifest, json!({ INPUT_FIELD: text }));
+    }
+}
+
+/// Returns the text that was saved with the run, unless the run has applied it.
+fn unapplied_text(cx: &Context) -> Option<String> {
+    let text = autosave::open_item(cx)?.text(INPUT_FIELD).to_owned();
+    let scenario = cx.run.session.as_ref()?.experiment().document();
+    let applied = scenario.actions.iter().filter_map(|action| action.params.get("manifest")?.as_str());
+    let is_applied = applied.chain(scenario.system.manifest()).any(|other| other.trim() == text.trim());
+    (!is_applied && !text.trim().is_empty()).then_some(text)
 }
 
 fn open(state: &mut KubectlState, cx: &mut Context, text: String) {
@@ -114,7 +139,6 @@ fn open(state: &mut KubectlState, cx: &mut Context, text: String) {
 
 fn check_edits(state: &mut KubectlState, cx: &Context) {
     if state.is_report_outdated {
-        save_draft(&state.manifest_text);
         check(state, cx);
     }
 }

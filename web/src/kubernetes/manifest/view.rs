@@ -5,6 +5,7 @@ use netsplit_lab::i18n::text::{raw_message, translate};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
+use crate::context::Context;
 use crate::kubernetes::model::{ManifestMsg, Report};
 use crate::kubernetes::view::Page;
 use crate::widgets::dom::{El, el, fragment};
@@ -12,6 +13,14 @@ use crate::widgets::dom::{El, el, fragment};
 const EXAMPLE: &str = include_str!("example.yaml");
 /// The most items under one heading of the report.
 const MAX_ITEMS: usize = 100;
+
+/// Leads back to a saved text that the run has not applied.
+pub(crate) fn unapplied_notice(cx: &Context) -> Option<El> {
+    super::unapplied_text(cx).filter(|_| cx.ui.dialog.is_none())?;
+    let button = el("button").class("btn line sm").emit_on_click(&cx.dispatch, ManifestMsg::Open);
+    let text = el("p").child(raw_message("manifest-unapplied"));
+    Some(el("div").class("notice").child(text).child(button.child(raw_message("manifest-continue"))))
+}
 
 pub fn sheet(page: &Page<'_>) -> El {
     let (state, dispatch) = (page.state, page.dispatch);
@@ -52,6 +61,9 @@ pub fn sheet(page: &Page<'_>) -> El {
     let can_restart = !page.run.scenario.is_design() && page.ui.lesson.is_none();
     let note = match &state.error {
         Some(error) => el("span").class("grow c-bad").child(error),
+        None if super::has_secret(&state.manifest_text) => {
+            el("span").class("grow").child(raw_message("manifest-secret"))
+        }
         None => el("span").class("grow").child(raw_message("manifest-shared")),
     };
     let footer = el("footer")

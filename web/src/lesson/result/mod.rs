@@ -2,5 +2,5 @@
 
 pub mod link;
 pub mod model;
-mod record;
+pub(crate) mod record;
 pub mod view;

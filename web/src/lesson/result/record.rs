@@ -39,21 +39,6 @@ impl ActiveLesson {
         }
     }
 
-    /// Adds the work in `saved`, whose answers were given first.
-    pub fn merge_saved_attempt(&mut self, saved: Attempt) {
-        if !saved.has_same_rules(&self.attempt) {
-            return;
-        }
-        for (record, saved) in self.attempt.steps.iter_mut().zip(saved.steps) {
-            if saved.done && !record.done {
-                *record = saved;
-            } else {
-                record.first_answer = saved.first_answer.or(record.first_answer);
-                record.solution_shown |= saved.solution_shown;
-            }
-        }
-    }
-
     pub fn set_result_name(&mut self, name: &str) {
         if let Some(card) = self.result.as_mut() {
             (card.name, card.copied_link) = (name.to_owned(), None);
@@ -78,5 +63,20 @@ impl ActiveLesson {
     pub fn result_scenario(&self, opening: &Scenario) -> Option<Scenario> {
         self.result.as_ref()?;
         self.displayed_attempt().steps.last()?.end.as_ref()?.restore(opening)
+    }
+}
+
+/// Adds the work in `saved`, whose answers were given first.
+pub(crate) fn merge_attempts(attempt: &mut Attempt, saved: Attempt) {
+    if !saved.has_same_rules(attempt) {
+        return;
+    }
+    for (record, saved) in attempt.steps.iter_mut().zip(saved.steps) {
+        if saved.done && !record.done {
+            *record = saved;
+        } else {
+            record.first_answer = saved.first_answer.or(record.first_answer);
+            record.solution_shown |= saved.solution_shown;
+        }
     }
 }

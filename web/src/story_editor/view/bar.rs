@@ -1,6 +1,6 @@
-//! The bar with the story's title and the ways to share it, and the list of drafts.
+//! The bar with the story's title and the ways to share it.
 
-use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
+use netsplit_lab::i18n::text::raw_message;
 
 use super::View;
 use crate::lecture::entry::LectureMsg;
@@ -8,15 +8,11 @@ use crate::msg::Msg;
 use crate::playback::view::history_step;
 use crate::run::undo::HistoryStep;
 use crate::share::view::ShareTab;
-use crate::shell::menu::menu_button;
-use crate::shell::model::{Menu, ShellMsg};
-use crate::story_editor::editor::Saved;
+use crate::shell::model::ShellMsg;
 use crate::story_editor::entry::{EditorMsg, Field};
-use crate::story_editor::store;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::{icon, path_icon};
-
-pub const DRAFTS_MENU: &str = "author-drafts";
+use crate::work::view::run_status;
 
 const LINK_ICON: &str =
     "M10 14a4 4 0 0 0 5.7 0l3-3A4 4 0 0 0 13 5.3l-1 1M14 10a4 4 0 0 0-5.7 0l-3 3A4 4 0 0 0 11 18.7l1-1";
@@ -26,15 +22,6 @@ const VIDEO_ICON: &str = "M3.5 6.5h12v11h-12zM15.5 10.5l5-2.5v8l-5-2.5";
 impl View<'_> {
     pub(super) fn bar(&self) -> El {
         let title = self.text(Field::Title, raw_message("run-title"), &self.editor.draft.title);
-        let (class, status_id) = if self.screen.is_unsaved {
-            ("btn sm c-bad", "author-unsaved")
-        } else {
-            ("btn sm author-saved", "author-saved")
-        };
-        let drafts = menu_button(Menu::ScreenForm(DRAFTS_MENU), &self.cx.ui, &self.cx.dispatch)
-            .class(class)
-            .child(raw_message(status_id))
-            .child(icon("i-down", "i14"));
         let history = |step| {
             let (icon_id, label, _) = history_step(step);
             self.button("btn sq", EditorMsg::Step(step))
@@ -70,7 +57,7 @@ impl View<'_> {
                 el("div")
                     .class("author-title")
                     .child(el("label").child(title).child(icon("i-edit", "i14")))
-                    .child(drafts),
+                    .child(run_status(&self.cx.ui)),
             )
             .children([HistoryStep::Undo, HistoryStep::Redo].map(history))
             .child(
@@ -84,21 +71,5 @@ impl View<'_> {
                     .child(raw_message("share-preview")),
             )
             .child(outputs)
-    }
-
-    pub(super) fn draft_list(&self) -> El {
-        let row = |(id, Saved { draft, .. }): (String, Saved)| {
-            let count = el("small").child(translate_count("story-moments", draft.moments.len() as u64));
-            let open =
-                self.button("btn", EditorMsg::OpenDraft(id.clone())).child(el("span").child(&draft.title));
-            let label = translate("author-delete-draft", &[("title", draft.title)]);
-            el("li").child(open.child(count)).child(self.remove_button(label, EditorMsg::DeleteDraft(id)))
-        };
-        let rows: Vec<El> =
-            store::list().into_iter().filter(|(id, _)| *id != self.screen.id).map(row).collect();
-        if rows.is_empty() {
-            return el("p").class("menu-note").child(raw_message("author-no-drafts"));
-        }
-        el("ul").class("menu-form author-drafts").children(rows)
     }
 }

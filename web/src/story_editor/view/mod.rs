@@ -39,7 +39,6 @@ impl View<'_> {
     pub fn region(&self, region: Region<'_>) -> Option<El> {
         Some(match region {
             Region::RunBar => self.bar(),
-            Region::Menu(bar::DRAFTS_MENU) => self.draft_list(),
             Region::Caption => self.caption(),
             Region::OverStage => self.picks(),
             Region::StoryCard => {

@@ -1,0 +1,23 @@
+work-intro = Alles, was du erstellst, wird nur in diesem Browser gespeichert. Exportiere es als Sicherung oder für einen anderen Computer. Die Datei enthält auch deinen Kursfortschritt.
+work-empty = Deine Entwürfe, Geschichten und dein Code erscheinen hier, sobald du sie bearbeitest.
+work-export = Alles exportieren
+work-import = Importieren
+work-designs = Entwürfe
+work-stories = Geschichten
+work-scripts = SQL-Skripte
+work-manifests = Kubernetes-Manifeste
+work-duplicate = Duplizieren
+work-delete = Löschen
+work-deleted = „{ $title }“ wurde gelöscht.
+work-imported = { $count ->
+    [0] Dieser Browser hat schon alle Arbeiten aus dieser Datei.
+    [one] 1 Arbeit wurde importiert.
+   *[other] { $count } Arbeiten wurden importiert.
+}
+work-imported-with-progress = { $count ->
+    [0] Dein Kursfortschritt wurde importiert.
+    [one] 1 Arbeit und dein Kursfortschritt wurden importiert.
+   *[other] { $count } Arbeiten und dein Kursfortschritt wurden importiert.
+}
+work-file-newer = Diese Datei stammt aus einer neueren Version von netsplit. Lade die Seite neu und versuche es noch einmal.
+work-file-damaged = Dieser Export ist unvollständig oder beschädigt, deshalb wurde nichts importiert. Exportiere deine Arbeiten noch einmal.

@@ -1,0 +1,17 @@
+work-title = Deine Arbeiten
+work-untitled = Ohne Titel
+work-saved = Gespeichert
+work-saved-hint = In diesem Browser gespeichert. Klicke, um alle deine Arbeiten zu sehen.
+work-not-saved = Nicht gespeichert
+work-refused = Deine letzten Änderungen sind nicht gespeichert, weil der Browserspeicher voll oder gesperrt ist. Lade deine Arbeiten herunter, bevor du die Seite schließt.
+work-download = Arbeiten herunterladen
+work-both-kept = Das wurde auch in einem anderen Tab geändert, deshalb bearbeitest du jetzt eine Kopie. Beide Versionen stehen unter „Deine Arbeiten“.
+work-changed = Geändert: { $time }
+work-changed-in-tab = Version aus einem zweiten Tab, geändert: { $time }
+work-changed-in-import = Importierte Version, geändert: { $time }
+work-changed-unknown = Von einer früheren Version von netsplit gespeichert
+work-recent-designs = Deine letzten Entwürfe
+work-show-all = Alle Arbeiten anzeigen
+work-unavailable = Diese Arbeit lässt sich nicht öffnen
+work-missing = Sie wurde gelöscht oder ist in einem anderen Browser gespeichert. Falls dir jemand diese Adresse geschickt hat, bitte stattdessen um den Link aus „Teilen“.
+work-damaged = Die Kopie in diesem Browser ist beschädigt. Falls du deine Arbeiten exportiert hast, importiere diese Datei.

@@ -1,0 +1,23 @@
+work-intro = Todo lo que creas se guarda solo en este navegador. Expórtalo para tener una copia de seguridad o llevarlo a otro equipo. El archivo incluye tu progreso en el curso.
+work-empty = Tus diseños, historias y código aparecerán aquí en cuanto los edites.
+work-export = Exportar todo
+work-import = Importar
+work-designs = Diseños
+work-stories = Historias
+work-scripts = Scripts SQL
+work-manifests = Manifiestos de Kubernetes
+work-duplicate = Duplicar
+work-delete = Eliminar
+work-deleted = Se ha eliminado «{ $title }».
+work-imported = { $count ->
+    [0] Este navegador ya tiene todo el trabajo de ese archivo.
+    [one] Se ha importado 1 elemento.
+   *[other] Se han importado { $count } elementos.
+}
+work-imported-with-progress = { $count ->
+    [0] Se ha importado tu progreso en el curso.
+    [one] Se han importado 1 elemento y tu progreso en el curso.
+   *[other] Se han importado { $count } elementos y tu progreso en el curso.
+}
+work-file-newer = Este archivo se exportó con una versión más reciente de netsplit. Recarga la página e inténtalo de nuevo.
+work-file-damaged = Esta exportación está incompleta o dañada, así que no se ha importado nada. Vuelve a exportar tu trabajo.

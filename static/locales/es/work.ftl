@@ -1,0 +1,17 @@
+work-title = Tu trabajo
+work-untitled = Sin título
+work-saved = Guardado
+work-saved-hint = Guardado en este navegador. Haz clic para ver todo tu trabajo.
+work-not-saved = Sin guardar
+work-refused = Tus últimos cambios no se han guardado porque el almacenamiento del navegador está lleno o bloqueado. Descarga tu trabajo antes de cerrar esta página.
+work-download = Descargar tu trabajo
+work-both-kept = Esto también se cambió en otra pestaña, así que ahora editas una copia. Las dos versiones están en «Tu trabajo».
+work-changed = Último cambio: { $time }
+work-changed-in-tab = Versión de una segunda pestaña, último cambio: { $time }
+work-changed-in-import = Versión importada, último cambio: { $time }
+work-changed-unknown = Guardado con una versión anterior de netsplit
+work-recent-designs = Tus diseños recientes
+work-show-all = Ver todo tu trabajo
+work-unavailable = No se puede abrir este trabajo
+work-missing = Se ha eliminado o está guardado en otro navegador. Si alguien te envió esta dirección, pídele el enlace del botón Compartir.
+work-damaged = La copia de este navegador está dañada. Si has exportado tu trabajo, importa ese archivo.

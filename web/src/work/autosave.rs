@@ -1,0 +1,178 @@
+//! Saves the open run after each edit, if it is a design, a script, a manifest or the run of a story draft.
+//!
+//! The item's id is the run's history id, up to the first hyphen. Whatever the user opens gets a new history id, so
+//! it cannot replace saved work, and its first edit creates an item.
+
+use std::mem::{replace, take};
+use std::rc::Rc;
+
+use netsplit_lab::capabilities_of;
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::scenario::Scenario;
+use netsplit_on_demand::on_demand;
+use serde_json::{Value, json};
+
+use super::item::{Item, Kind};
+use super::{address, storage, store};
+use crate::browser;
+use crate::context::Context;
+use crate::navigation::history::{save_run_to_history, share_link};
+use crate::run::session::document::LinkTarget;
+use crate::run::title::run_title;
+use crate::shell::mode::Mode;
+use crate::shell::model::Toast;
+use crate::story_editor::entry::has_draft;
+
+/// Ends the id of a history entry whose run is newer than its item, because the browser refused to store it.
+pub(super) const REFUSED_SUFFIX: &str = "-refused";
+
+/// The open run at the last look, from which an edit differs.
+#[derive(Default)]
+pub(crate) struct Autosave {
+    history_id: String,
+    document: Option<Rc<Scenario>>,
+    /// Whether the user has changed the run since opening it.
+    is_edited: bool,
+    /// Whether the next run that opens is the user's work even before an edit.
+    pub(crate) saves_next_run: bool,
+}
+
+pub(super) fn item_id(history_id: &str) -> &str {
+    history_id.split('-').next().unwrap_or_default()
+}
+
+/// Returns another history id for the same item.
+pub(crate) fn new_history_id(history_id: &str) -> String {
+    format!("{}-{}", item_id(history_id), browser::new_history_id())
+}
+
+/// Returns the key of the saved item that a history entry belongs to.
+pub(crate) fn saved_key(history_id: &str) -> Option<String> {
+    Kind::ALL.into_iter().map(|kind| kind.key(item_id(history_id))).find(|key| storage::get(key).is_some())
+}
+
+/// Returns the open run's item, as this tab last opened or saved it.
+pub(crate) fn open_item(cx: &Context) -> Option<Item> {
+    Kind::ALL.into_iter().find_map(|kind| store::seen(&kind.key(item_id(&cx.ui.history_id))))
+}
+
+/// Returns the kind of work that a scenario contains.
+fn kind_in(scenario: &Scenario) -> Option<Kind> {
+    match () {
+        () if scenario.is_design() => Some(Kind::Design),
+        () if scenario.has_manifest() => Some(Kind::Manifest),
+        () => (capabilities_of(scenario).script.is_some() && !scenario.actions.is_empty())
+            .then_some(Kind::Script),
+    }
+}
+
+/// Returns the kind of item that the open run is saved as, if it is work.
+fn run_kind(cx: &Context) -> Option<Kind> {
+    let of_run = || kind_in(cx.run.history.current()?);
+    if has_draft(&cx.ui) { Some(Kind::Story) } else { open_item(cx).map(|item| item.kind).or_else(of_run) }
+}
+
+/// Returns whether the user has changed a run that is not saved as an item, for example by injecting a fault.
+pub(crate) fn is_edited_experiment(cx: &Context) -> bool {
+    let state = &cx.run.autosave;
+    let is_current =
+        state.document.as_ref().zip(cx.run.history.current()).is_some_and(|(a, b)| Rc::ptr_eq(a, b));
+    state.is_edited && is_current && run_kind(cx).is_none()
+}
+
+/// Saves the run if it has been edited since the last call. Call this before and after anything that can change it.
+pub(crate) fn follow_run(cx: &mut Context) {
+    let Some(document) = cx.run.history.current().cloned() else { return };
+    let state = &mut cx.run.autosave;
+    let previous = state.document.replace(document.clone());
+    let is_unchanged = previous.as_ref().is_some_and(|previous| Rc::ptr_eq(previous, &document));
+    let is_same_entry = replace(&mut state.history_id, cx.ui.history_id.clone()) == cx.ui.history_id;
+    let Some(previous) = previous.filter(|_| is_same_entry) else {
+        // The home page's run keeps its edits in the workbench.
+        state.is_edited &= is_unchanged;
+        return on_run_opened(cx);
+    };
+    // The story editor saves its own changes, and a preview has none to keep.
+    let is_in_editor = cx.run.session.as_ref().is_some_and(|it| it.narration.is_edited);
+    if is_unchanged || is_in_editor || (has_draft(&cx.ui) && !cx.run.suspended.is_empty()) {
+        return;
+    }
+    // Switching the system or resetting it leaves the work behind.
+    let is_replaced = previous.system.pattern != document.system.pattern
+        || (kind_in(&previous).is_some() && kind_in(&document).is_none());
+    state.is_edited = !is_replaced;
+    if is_replaced && !has_draft(&cx.ui) {
+        if open_item(cx).is_some() {
+            set_history_id(cx, browser::new_history_id());
+            browser::replace_run_url("");
+        }
+    } else if let Some(kind) = run_kind(cx) {
+        save_run(cx, kind, json!({}));
+    }
+}
+
+fn on_run_opened(cx: &mut Context) {
+    let is_only_in_history = cx.ui.history_id.ends_with(REFUSED_SUFFIX) && open_item(cx).is_none();
+    if let Some(item) = open_item(cx) {
+        address::show(&item);
+    } else if (take(&mut cx.run.autosave.saves_next_run) || is_only_in_history)
+        && let Some(kind) = run_kind(cx).filter(|kind| *kind != Kind::Story)
+    {
+        set_history_id(cx, browser::new_history_id());
+        save_run(cx, kind, json!({}));
+    }
+}
+
+/// Saves the run with some other `fields`.
+fn save_run(cx: &mut Context, kind: Kind, mut fields: Value) {
+    let Some(document) = cx.run.history.current().filter(|_| can_save(cx)) else { return };
+    fields["link"] = share_link(cx, LinkTarget::Cursor).into();
+    if kind != Kind::Story {
+        fields["title"] = document.title.as_str().into();
+        fields["default_title"] = run_title(&cx.run).title.into();
+    }
+    if kind == Kind::Design {
+        let summary = on_demand!("build", {
+            let parts = document.design().unwrap_or_default().parts;
+            parts.iter().map(|part| part.label()).collect::<Vec<_>>().join(", ")
+        });
+        if summary.is_empty() && document.title.is_empty() && open_item(cx).is_none() {
+            return;
+        }
+        fields["summary"] = summary.into();
+    }
+    save(cx, kind, &fields);
+}
+
+/// Returns whether the run can be the user's own work. An embed's run belongs to its host.
+pub(crate) fn can_save(cx: &Context) -> bool {
+    matches!(cx.ui.mode, Mode::Workbench | Mode::Story) && cx.ui.lesson.is_none()
+}
+
+/// Saves text that the user has typed but not applied to the run. A run that is not work yet becomes a `kind`.
+pub(crate) fn save_input(cx: &mut Context, kind: Kind, fields: Value) {
+    match open_item(cx).filter(|_| can_save(cx)) {
+        Some(item) => save(cx, item.kind, &fields),
+        None => save_run(cx, run_kind(cx).unwrap_or(kind), fields),
+    }
+}
+
+/// Sets fields of the open run's item. This can change the run's history id.
+pub(crate) fn save(cx: &mut Context, kind: Kind, fields: &Value) {
+    let item = store::save(kind, item_id(&cx.ui.history_id), fields);
+    let is_copy = item.id != item_id(&cx.ui.history_id);
+    let is_refused = storage::is_refused(&item.key());
+    if is_copy || is_refused != cx.ui.history_id.ends_with(REFUSED_SUFFIX) {
+        set_history_id(cx, [item.id.as_str(), if is_refused { REFUSED_SUFFIX } else { "" }].concat());
+    }
+    if is_copy {
+        cx.show_toast(Toast::notice(translate("work-both-kept", &[]), 12_000.0));
+    }
+    address::show(&item);
+}
+
+fn set_history_id(cx: &mut Context, history_id: String) {
+    cx.run.autosave.history_id.clone_from(&history_id);
+    cx.ui.history_id = history_id;
+    save_run_to_history(cx);
+}
