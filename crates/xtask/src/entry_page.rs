@@ -22,7 +22,8 @@ const STYLE_SHEET: &str = "page.css";
 /// on, so that the order of the rules stays the same.
 const LATER_STYLE_SHEET: &str = "screens.css";
 /// The style sheets that the home page and a story do not use. A split build has them only in [`LATER_STYLE_SHEET`].
-const LATER_STYLES: [&str; 11] = [
+const LATER_STYLES: &[&str] = &[
+    "work",
     "build",
     "code",
     "dashboard",
