@@ -46,7 +46,9 @@ pub fn is_right_to_left(text: &str) -> bool {
         open.is_empty()
     });
     let is_rtl = |word: &&str| word.contains(is_rtl_character);
-    let words = || own_text.split(' ').filter(|word| is_rtl(word) || word.contains(char::is_alphabetic));
+    // Labels such as `n1` and `B)` belong to no language.
+    let is_prose = |word: &str| word.matches(char::is_alphabetic).count() > 1;
+    let words = || own_text.split(' ').filter(|word| is_rtl(word) || is_prose(word));
     words()
         .next()
         .is_some_and(|first| is_rtl(&first) || 2 * words().filter(is_rtl).count() >= words().count())
@@ -81,8 +83,13 @@ mod tests {
 
     #[test]
     fn direction_follows_the_sentence_and_not_a_name_in_it() {
-        for text in ["השרת n1 קרס!", "n1 קרס!", "Kafka فقد الرسالة.", "מהו Raft leader election?"]
-        {
+        for text in [
+            "השרת n1 קרס!",
+            "n1, n2 קרסו!",
+            "B) מהו Raft leader?",
+            "Kafka فقد الرسالة.",
+            "מהו Raft leader election?",
+        ] {
             assert!(is_right_to_left(text), "{text}");
         }
         for text in ["", "12", "Größe", "The word שלום is Hebrew.", &format!("{} failed.", isolate("חנות"))]

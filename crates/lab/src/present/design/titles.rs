@@ -1,5 +1,7 @@
 //! Puts the titles of a design's parts, which its map shows, in place of their names in the descriptions of faults.
 
+use netsplit_stage::bidi::isolate;
+
 use crate::present::frame::Frame;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::FaultBlock;
@@ -32,8 +34,8 @@ pub(crate) fn title_of(experiment: &Experiment, name: &str) -> String {
         .design()
         .and_then(|run| run.design().parts.iter().find(|it| it.name == part && it.title != part))
     {
-        Some(part) if node.is_empty() => part.title.clone(),
-        Some(part) => format!("{} {node}", part.title),
+        Some(part) if node.is_empty() => isolate(&part.title).into_owned(),
+        Some(part) => format!("{} {node}", isolate(&part.title)),
         None => name.to_owned(),
     }
 }

@@ -2,6 +2,7 @@
 
 mod outline;
 
+use netsplit_stage::bidi::isolate;
 use netsplit_stage::svg::escape;
 use serde_json::{Value, json};
 
@@ -166,7 +167,7 @@ fn markdown(blocks: &[Block<'_>], link_to: Linker<'_>) -> String {
 
 fn html(title: &str, blocks: &[Block<'_>], charts: &[Chart], link_to: Linker<'_>) -> String {
     let element = |tag: &str, inline: &Inline<'_>| {
-        let mut content = render(inline, escape, ["<b>", "</b>"]);
+        let mut content = isolate(&render(inline, escape, ["<b>", "</b>"])).into_owned();
         if let Some(run) = inline.run {
             content = format!(r#"<a href="{}">{content}</a>"#, escape(&link_to(run)));
         }
@@ -186,7 +187,7 @@ fn html(title: &str, blocks: &[Block<'_>], charts: &[Chart], link_to: Linker<'_>
     let figure = |Chart { title, subtitle, svg }: &Chart| {
         format!(
             "<figure><figcaption><b>{}</b> {}</figcaption>{svg}</figure>",
-            escape(title),
+            escape(&isolate(title)),
             escape(subtitle)
         )
     };
