@@ -205,6 +205,8 @@ slowTest('a saved file has every language, but only the systems of its run', asy
   if (!await saved.evaluate(() => 'netsplitParts' in globalThis)) return;
   if (!process.env.NETSPLIT_FAST_PAGE) assert.ok(bytes < 3.4e6, `${bytes} bytes`);
   await saved.locator('.site>.btn').click();
+  await saved.locator('[data-open-file]').waitFor();
+  assert.equal(await saved.getByRole('menuitem', { name: /offline/i }).count(), 0);
   const chooser = await fileChooser(saved, () => saved.locator('[data-open-file]').click());
   const buffer = Buffer.from('{"version":1,"system":{"pattern":"leader_election","algorithm":"bully"}}');
   await chooser.setFiles({ name: 'bully.json', mimeType: 'application/json', buffer });

@@ -36,7 +36,10 @@ pub fn write_worker(site: &Path, languages: &Languages) -> Result {
     // A page that has a service worker uses the whole language bundle instead of its excerpts.
     for file in files.iter().filter(|file| !file.starts_with("words/")) {
         let content = fs::read(site.join(file)).map_err(|error| format!("{file}: {error}"))?;
-        version = content_hash(&[version.as_bytes(), file.as_bytes(), &content]);
+        // The URLs in `index.html` already change with the WebAssembly, which is slow to hash.
+        if Path::new(file).extension().is_none_or(|extension| extension != "wasm") {
+            version = content_hash(&[version.as_bytes(), file.as_bytes(), &content]);
+        }
         sizes.insert(file.clone(), content.len().into());
     }
     write(site, "offline.json", &json!({ "version": version, "sizes": sizes }).to_string())?;
