@@ -5,6 +5,7 @@ speech-empty-row = Für { $who } gibt es nichts zu melden.
 speech-status = Der Status von { $who } ist „{ $what }“.
 speech-remark = Der Status ist „{ $what }“.
 speech-items = { $who } hat { $what }.
+speech-problem = problematisch
 speech-more = { $count } weitere
 speech-number = Wert { $number }
 
@@ -100,8 +101,8 @@ speech-neighbors = Die Nachfolgerliste von { $who } enthält { $what }.
 ## Space-time diagrams
 
 speech-events = { $count ->
-    [one] { $who } hat ein Ereignis: { $what }.
-   *[other] { $who } hat { $count } Ereignisse, in dieser Reihenfolge: { $what }.
+    [one] Bei { $who } tritt dieses Ereignis ein: { $what }.
+   *[other] Bei { $who } treten nacheinander diese Ereignisse ein: { $what }.
 }
 speech-value = Der Wert für { $who } ist { $what }.
 

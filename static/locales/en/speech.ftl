@@ -12,6 +12,7 @@ speech-empty-row = There is nothing to report for { $who }.
 speech-status = The status of { $who } is “{ $what }”.
 speech-remark = Its status is “{ $what }”.
 speech-items = { $who } has { $what }.
+speech-problem = problematic
 speech-more = { $count } more
 speech-number = value { $number }
 
@@ -34,7 +35,7 @@ speech-keys = { $state ->
 }
 speech-ranges = { $ranges ->
     [one] the key range from { $from } to { $to }
-   *[other] { $share } of the key space, in { $ranges } ranges
+   *[other] { $ranges } ranges that make up { $share } of the key space
 }
 speech-period = The status of { $who } is “{ $what }” { $place }.
 speech-instant = For { $who }, the event “{ $what }” occurs { $place }.
@@ -107,8 +108,8 @@ speech-neighbors = The successor list of { $who } contains { $what }.
 ## Space-time diagrams
 
 speech-events = { $count ->
-    [one] { $who } has one event: { $what }.
-   *[other] { $who } has { $count } events, in this order: { $what }.
+    [one] This event occurs at { $who }: { $what }.
+   *[other] These events occur at { $who }, in order: { $what }.
 }
 speech-value = The value for { $who } is { $what }.
 

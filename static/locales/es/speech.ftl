@@ -5,6 +5,7 @@ speech-empty-row = No hay nada que indicar sobre { $who }.
 speech-status = El estado de { $who } es «{ $what }».
 speech-remark = Su estado es «{ $what }».
 speech-items = { $who } tiene { $what }.
+speech-problem = problemático
 speech-more = { $count } más
 speech-number = valor { $number }
 
@@ -27,7 +28,7 @@ speech-keys = { $state ->
 }
 speech-ranges = { $ranges ->
     [one] el rango de claves del { $from } al { $to }
-   *[other] el { $share } del espacio de claves, en { $ranges } rangos
+   *[other] { $ranges } rangos que suman el { $share } del espacio de claves
 }
 speech-period = El estado de { $who } es «{ $what }» { $place }.
 speech-instant = Para { $who }, el evento «{ $what }» ocurre { $place }.
@@ -100,8 +101,8 @@ speech-neighbors = La lista de sucesores de { $who } contiene { $what }.
 ## Space-time diagrams
 
 speech-events = { $count ->
-    [one] { $who } tiene un evento: { $what }.
-   *[other] { $who } tiene { $count } eventos, en este orden: { $what }.
+    [one] En { $who } ocurre este evento: { $what }.
+   *[other] En { $who } ocurren estos eventos, por orden: { $what }.
 }
 speech-value = El valor de { $who } es { $what }.
 

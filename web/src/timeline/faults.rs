@@ -43,7 +43,8 @@ pub(super) fn fault_block(axis: &Axis, position: usize, faults: &[FaultBlock]) -
         .fold(f64::MAX, f64::min);
 
     let label_width = fault.label.chars().count() as f64 * CHAR_WIDTH + LABEL_PADDING;
-    let label_at = |x: f64, text: String| svg_text("flab", px(x), px(y + 12.0)).child(text);
+    let label_at =
+        |x: f64, text: String| svg_text("flab", px(x), px(y + 12.0)).attr("aria-hidden", true).child(text);
     let inner_width = width.min(next_fault_x - x);
     let label_inside = |text: String| {
         let background = rect("fback", x + 4.0, y + 2.0, label_width.min(inner_width) - 6.0, "12".to_owned());
@@ -63,7 +64,7 @@ pub(super) fn fault_block(axis: &Axis, position: usize, faults: &[FaultBlock]) -
     fragment()
         .child(rect(class, x + 0.5, y + 0.5, width - 1.0, "15".to_owned()).attr("rx", "3"))
         .child(hatch(x, y, width, 16.0))
-        .child(label.map(|label| label.attr("aria-hidden", true)))
+        .child(label)
 }
 
 /// Renders the button that covers a fault's block, followed by a remove button if the fault is selected.

@@ -47,6 +47,7 @@ mod replay;
 mod scenes;
 mod search;
 mod seek;
+mod speech;
 mod stage_figures;
 mod sweeps;
 mod texts;

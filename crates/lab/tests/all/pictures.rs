@@ -37,6 +37,14 @@ fn picture_problems(scenario: &Scenario) -> Vec<String> {
         if legend(&still.snapshot).is_empty() || describe_board(&still.snapshot).is_empty() {
             found.push("it needs a legend and a board with a description".to_owned());
         }
+        for line in describe_board(&still.snapshot) {
+            let has_raw_text =
+                ["speech-", "scene-", "colored by", " → "].iter().any(|raw| line.contains(raw));
+            let lacks_argument = line.split('$').skip(1).any(|rest| rest.starts_with(char::is_lowercase));
+            if has_raw_text || lacks_argument || !line.ends_with(['.', '?', '!']) {
+                found.push(format!("this is not a sentence: {line}"));
+            }
+        }
         problems.extend(
             found.iter().map(|problem| format!("moment {}: {problem}", still.moment.unwrap_or(0) + 1)),
         );

@@ -180,6 +180,7 @@ scene-ceph-full-ratio = Grenze: 95 %
 scene-ceph-average = Durchschnitt
 scene-ceph-fullest = Vollste Platte
 scene-ceph-used = Belegt
+    .spoken = { "" }
 scene-ceph-nearfull = Fast voll
 scene-ceph-full = Voll
 scene-ceph-blocked = blockiert, { $live } von { $size }

@@ -177,6 +177,7 @@ scene-ceph-full-ratio = Limit: 95%
 scene-ceph-average = Average
 scene-ceph-fullest = Fullest disk
 scene-ceph-used = Space used
+    .spoken = { "" }
 scene-ceph-nearfull = Nearly full
 scene-ceph-full = Full
 scene-ceph-blocked = blocked, { $live } of { $size }

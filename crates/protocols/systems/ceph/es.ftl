@@ -180,6 +180,7 @@ scene-ceph-full-ratio = Límite: 95 %
 scene-ceph-average = Media
 scene-ceph-fullest = Disco más lleno
 scene-ceph-used = Espacio usado
+    .spoken = { "" }
 scene-ceph-nearfull = Casi lleno
 scene-ceph-full = Lleno
 scene-ceph-blocked = bloqueado, { $live } de { $size }

@@ -74,6 +74,7 @@ scene-hash-ring-owner = Ganzer Ring
        *[false] Die Knoten teilen sich { $place }.
     }
 scene-hash-ring-hot-key = Hot Key { $key }: { $percent } % der Anfragen
+    .marker = Der Hot Key { $key } liegt bei { $place } des Rings und erhält { $percent } % der Anfragen.
 scene-hash-ring-legend-owned = Eigener Bereich
 scene-hash-ring-legend-copying = Wird kopiert
 scene-hash-ring-legend-handed-over = Abgegeben

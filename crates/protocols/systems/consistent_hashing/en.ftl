@@ -67,6 +67,7 @@ scene-hash-ring-owner = Whole ring
        *[false] The nodes share { $place }.
     }
 scene-hash-ring-hot-key = hot key { $key }: { $percent }% of requests
+    .marker = The hot key { $key } lies at { $place } of the ring, and gets { $percent }% of the requests.
 scene-hash-ring-legend-owned = Owned range
 scene-hash-ring-legend-copying = Being copied
 scene-hash-ring-legend-handed-over = Handed over

@@ -74,6 +74,7 @@ scene-hash-ring-owner = Todo el anillo
        *[false] Los nodos se reparten { $place }.
     }
 scene-hash-ring-hot-key = clave caliente { $key }: { $percent } % de las peticiones
+    .marker = La clave caliente { $key } está en el { $place } del anillo y recibe el { $percent } % de las peticiones.
 scene-hash-ring-legend-owned = Rango propio
 scene-hash-ring-legend-copying = Copiándose
 scene-hash-ring-legend-handed-over = Traspasado

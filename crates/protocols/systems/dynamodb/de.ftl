@@ -195,6 +195,7 @@ scene-dynamodb-write-units = Genutzt
     }
 scene-dynamodb-throttled = Gedrosselt
     .keys = Writes in { $place } werden gedrosselt.
+    .empty-row = Es werden keine Writes gedrosselt.
 scene-dynamodb-whole-table = Ganze Tabelle
     .keys = { $is_named ->
         [true] Die Schreibkapazität der Tabelle steht bei { $what }.
@@ -209,6 +210,7 @@ scene-dynamodb-writes-rejected =
 scene-dynamodb-table-usage = Tabellenauslastung
 scene-dynamodb-busiest = Vollste Partition
 scene-dynamodb-used = Genutzte Kapazität
+    .spoken = { "" }
 scene-dynamodb-unused = Freie Kapazität
 scene-dynamodb-log-of = Log von Partition { $name }
 scene-dynamodb-entry = Eintrag
@@ -231,6 +233,7 @@ scene-dynamodb-holds-lease = hält die Lease
 scene-dynamodb-not-renewed = nicht verlängert
 scene-dynamodb-waits = muss warten
 scene-dynamodb-versions = Was jede Kopie enthält
+    .version = In { $who } hat { $place } den Zustand „{ $what }“.
 scene-dynamodb-item = Item { $key }
 scene-dynamodb-written-at = geschrieben bei { $time }
 scene-dynamodb-written-in = Region { $region }, { $time }

@@ -183,6 +183,7 @@ scene-dynamodb-write-units = Capacity used
     }
 scene-dynamodb-throttled = Throttled
     .keys = Writes to { $place } are throttled.
+    .empty-row = No writes are throttled.
 scene-dynamodb-whole-table = Whole table
     .keys = { $is_named ->
         [true] The table's write capacity stands at { $what }.
@@ -197,6 +198,7 @@ scene-dynamodb-writes-rejected =
 scene-dynamodb-table-usage = Table capacity used
 scene-dynamodb-busiest = Busiest partition
 scene-dynamodb-used = Used capacity
+    .spoken = { "" }
 scene-dynamodb-unused = Unused capacity
 scene-dynamodb-log-of = Log of partition { $name }
 scene-dynamodb-entry = Entry
@@ -219,6 +221,7 @@ scene-dynamodb-holds-lease = holds the lease
 scene-dynamodb-not-renewed = not renewed
 scene-dynamodb-waits = must wait
 scene-dynamodb-versions = What each copy holds
+    .version = In { $who }, the state of { $place } is “{ $what }”.
 scene-dynamodb-item = Item { $key }
 scene-dynamodb-written-at = written at { $time }
 scene-dynamodb-written-in = region { $region }, { $time }

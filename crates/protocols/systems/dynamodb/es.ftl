@@ -195,6 +195,7 @@ scene-dynamodb-write-units = En uso
     }
 scene-dynamodb-throttled = Limitadas
     .keys = Se limitan las escrituras en { $place }.
+    .empty-row = No se limita ninguna escritura.
 scene-dynamodb-whole-table = Toda la tabla
     .keys = { $is_named ->
         [true] La capacidad de escritura de la tabla está en { $what }.
@@ -209,6 +210,7 @@ scene-dynamodb-writes-rejected =
 scene-dynamodb-table-usage = Uso de la tabla
 scene-dynamodb-busiest = Partición más cargada
 scene-dynamodb-used = Capacidad en uso
+    .spoken = { "" }
 scene-dynamodb-unused = Capacidad libre
 scene-dynamodb-log-of = Log de la partición { $name }
 scene-dynamodb-entry = Entrada
@@ -231,6 +233,7 @@ scene-dynamodb-holds-lease = tiene el lease
 scene-dynamodb-not-renewed = sin renovar
 scene-dynamodb-waits = debe esperar
 scene-dynamodb-versions = Qué contiene cada copia
+    .version = En { $who }, el estado de { $place } es «{ $what }».
 scene-dynamodb-item = Elemento { $key }
 scene-dynamodb-written-at = escrito a los { $time }
 scene-dynamodb-written-in = región { $region }, { $time }

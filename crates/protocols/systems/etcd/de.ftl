@@ -137,6 +137,7 @@ scene-etcd-scale =
     }
 scene-etcd-offline = offline
 scene-etcd-current = Revision { $revision }
+    .marker = Die aktuelle Revision ist { $revision }.
 scene-etcd-compacted = kompaktiert
     .log = { $who } hat { $place } kompaktiert.
 scene-etcd-read-waits = Lesen wartet auf Leader

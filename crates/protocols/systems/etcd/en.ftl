@@ -129,6 +129,7 @@ scene-etcd-scale =
     }
 scene-etcd-offline = offline
 scene-etcd-current = Revision { $revision }
+    .marker = The current revision is { $revision }.
 scene-etcd-compacted = compacted
     .log = { $who } has compacted { $place }.
 scene-etcd-read-waits = read waits for a leader

@@ -137,6 +137,7 @@ scene-etcd-scale =
     }
 scene-etcd-offline = fuera de servicio
 scene-etcd-current = Revisión { $revision }
+    .marker = La revisión actual es { $revision }.
 scene-etcd-compacted = compactado
     .log = { $who } ha compactado { $place }.
 scene-etcd-read-waits = la lectura espera al líder

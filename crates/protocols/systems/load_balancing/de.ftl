@@ -420,6 +420,7 @@ scene-lb-views-health = Zustand der Backends
 scene-lb-actual = Tatsächlich
     .view = Der tatsächliche Wert für { $place } ist { $what }.
 scene-lb-legend-actual = Tatsächliche Last
+    .spoken = { "" }
 scene-lb-legend-stale = Zahl viel zu niedrig
 scene-lb-legend-failures = Gezählte Fehler
 scene-lb-legend-ejected = Ausgeschlossen

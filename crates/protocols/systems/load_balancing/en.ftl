@@ -417,6 +417,7 @@ scene-lb-views-health = health of each backend
 scene-lb-actual = Actual
     .view = The actual value for { $place } is { $what }.
 scene-lb-legend-actual = Actual load
+    .spoken = { "" }
 scene-lb-legend-stale = Count is far too low
 scene-lb-legend-failures = Failures counted
 scene-lb-legend-ejected = Ejected

@@ -423,6 +423,7 @@ scene-lb-views-health = salud de cada backend
 scene-lb-actual = Real
     .view = El valor real para { $place } es { $what }.
 scene-lb-legend-actual = Carga real
+    .spoken = { "" }
 scene-lb-legend-stale = Cifra muy baja
 scene-lb-legend-failures = Fallos contados
 scene-lb-legend-ejected = Expulsado

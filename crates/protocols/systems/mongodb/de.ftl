@@ -351,6 +351,7 @@ scene-mongodb-owner = Besitzer
 scene-mongodb-on-record = laut Routing-Tabelle
 scene-mongodb-cache = Cache
 scene-mongodb-still-shard = { $keys } noch auf Shard { $shard }
+    .keys = Shard { $shard } besitzt noch { $keys }.
 scene-mongodb-table-one-owner = Routing-Tabelle: alles gehört Shard { $shard }
 scene-mongodb-routes-to = routet zu Shard { $shard }
 scene-mongodb-member = Mitglied
@@ -358,8 +359,8 @@ scene-mongodb-pending-write = { $key } wartet auf Mehrheit
 scene-mongodb-stale-owner = Shard { $shard }, veraltet
 scene-mongodb-on-shard = Auf Shard { $shard }
     .keys = { $state ->
-        [present] Shard { $shard } hält { $place }.
-       *[other] Shard { $shard } hält { $place } nicht.
+        [missing] Shard { $shard } hält { $place } nicht.
+       *[other] Shard { $shard } hält { $place }.
     }
 scene-mongodb-newest = neueste Dokumente
 scene-mongodb-copying = wird kopiert
@@ -368,4 +369,5 @@ scene-mongodb-interrupted = Kopie unterbrochen
 scene-mongodb-aborted = Migration abgebrochen, Kopien gelöscht
 scene-mongodb-legend-document = Dokument
 scene-mongodb-legend-not-copied = Noch nicht kopiert
+    .keys = Er hat { $place } noch nicht erhalten.
 scene-mongodb-legend-orphan = Verwaist, wird gelöscht

@@ -337,6 +337,7 @@ scene-mongodb-owner = Owner
 scene-mongodb-on-record = in the routing table
 scene-mongodb-cache = cache
 scene-mongodb-still-shard = { $keys } still on shard { $shard }
+    .keys = Shard { $shard } still owns { $keys }.
 scene-mongodb-table-one-owner = routing table: shard { $shard } owns every range
 scene-mongodb-routes-to = routes to shard { $shard }
 scene-mongodb-member = Member
@@ -344,8 +345,8 @@ scene-mongodb-pending-write = { $key } awaits a majority
 scene-mongodb-stale-owner = shard { $shard }, stale
 scene-mongodb-on-shard = On shard { $shard }
     .keys = { $state ->
-        [present] Shard { $shard } holds { $place }.
-       *[other] Shard { $shard } does not hold { $place }.
+        [missing] Shard { $shard } does not hold { $place }.
+       *[other] Shard { $shard } holds { $place }.
     }
 scene-mongodb-newest = newest documents
 scene-mongodb-copying = copying
@@ -354,4 +355,5 @@ scene-mongodb-interrupted = copy interrupted
 scene-mongodb-aborted = migration aborted, copies deleted
 scene-mongodb-legend-document = Document
 scene-mongodb-legend-not-copied = Not copied yet
+    .keys = It has not yet received { $place }.
 scene-mongodb-legend-orphan = Orphan, to be deleted

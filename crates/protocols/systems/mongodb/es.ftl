@@ -354,6 +354,7 @@ scene-mongodb-owner = Dueño
 scene-mongodb-on-record = según la tabla de rutas
 scene-mongodb-cache = caché
 scene-mongodb-still-shard = { $keys } aún en el shard { $shard }
+    .keys = El shard { $shard } aún posee { $keys }.
 scene-mongodb-table-one-owner = tabla de rutas: todo es del shard { $shard }
 scene-mongodb-routes-to = enruta al shard { $shard }
 scene-mongodb-member = Miembro
@@ -361,8 +362,8 @@ scene-mongodb-pending-write = { $key } espera mayoría
 scene-mongodb-stale-owner = shard { $shard }, obsoleto
 scene-mongodb-on-shard = En el shard { $shard }
     .keys = { $state ->
-        [present] El shard { $shard } tiene { $place }.
-       *[other] El shard { $shard } no tiene { $place }.
+        [missing] El shard { $shard } no tiene { $place }.
+       *[other] El shard { $shard } tiene { $place }.
     }
 scene-mongodb-newest = documentos más nuevos
 scene-mongodb-copying = copiando
@@ -371,4 +372,5 @@ scene-mongodb-interrupted = copia interrumpida
 scene-mongodb-aborted = migración abortada, copias borradas
 scene-mongodb-legend-document = Documento
 scene-mongodb-legend-not-copied = Aún sin copiar
+    .keys = Aún no ha recibido { $place }.
 scene-mongodb-legend-orphan = Huérfano, se borrará

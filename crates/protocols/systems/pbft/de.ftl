@@ -120,6 +120,7 @@ scene-pbft-legend-executed = Ausgeführt
         [one] { $place } hat { $label } ausgeführt.
        *[other] { $place } haben { $label } ausgeführt.
     }
+    .empty-row = Noch kein Replikat hat eine Anfrage ausgeführt.
 scene-pbft-legend-unexecuted = Noch nicht ausgeführt
 scene-pbft-legend-missing = Fehlt
 scene-pbft-primary-vote = { $count ->

@@ -111,6 +111,7 @@ scene-pbft-legend-executed = Executed
         [one] { $place } has executed { $label }.
        *[other] { $place } have executed { $label }.
     }
+    .empty-row = No replica has executed a request yet.
 scene-pbft-legend-unexecuted = Not executed yet
 scene-pbft-legend-missing = Missing
 scene-pbft-primary-vote = { $count ->

@@ -120,6 +120,7 @@ scene-pbft-legend-executed = Ejecutada
         [one] { $place } ha ejecutado { $label }.
        *[other] { $place } han ejecutado { $label }.
     }
+    .empty-row = Ninguna réplica ha ejecutado aún una petición.
 scene-pbft-legend-unexecuted = Aún sin ejecutar
 scene-pbft-legend-missing = Falta
 scene-pbft-primary-vote = { $count ->

@@ -152,13 +152,17 @@ scene-spanner-delayed = wartete, dann beantwortet
 scene-spanner-uncertainty = Uhr-Unsicherheit
 scene-spanner-replicated-after = Repliziert nach
 scene-spanner-order = Transaktionen und Zeitstempel
-    .period = Die Transaktion „{ $who }“ hat { $place } den Status „{ $what }“.
     .instant = Ihr Zeitstempel liegt { $place }.
+    .period = { $state ->
+        [wrong] { "" }
+       *[other] Die Transaktion „{ $who }“ läuft { $place }.
+    }
 scene-spanner-order-subtitle = ein Balken reicht von der Anfrage bis zur Antwort, ein Punkt ist der Zeitstempel
     .spoken = { "" }
 scene-spanner-client-writes = { $client } schreibt { $key } = { $value }
 scene-spanner-client-reads = { $client } liest
 scene-spanner-read-timestamp = { $client } sieht alle Zeitstempel bis hier
+    .marker = { $client } sieht alle Zeitstempel bis { $place }.
 scene-spanner-timestamp = Zeitstempel { $time }
 scene-spanner-timestamp-late = Zeitstempel { $time }, nach der Antwort
 scene-spanner-timestamp-missed = Zeitstempel { $time }, für den Read unsichtbar

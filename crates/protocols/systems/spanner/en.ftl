@@ -139,13 +139,17 @@ scene-spanner-delayed = waited, then got an answer
 scene-spanner-uncertainty = Clock uncertainty
 scene-spanner-replicated-after = Replicated after
 scene-spanner-order = Transactions and timestamps
-    .period = The transaction “{ $who }” has the status “{ $what }” { $place }.
     .instant = Its timestamp is { $place }.
+    .period = { $state ->
+        [wrong] { "" }
+       *[other] The transaction “{ $who }” runs { $place }.
+    }
 scene-spanner-order-subtitle = a bar runs from request to reply, and a dot is the timestamp
     .spoken = { "" }
 scene-spanner-client-writes = { $client } writes { $key } = { $value }
 scene-spanner-client-reads = { $client } reads
 scene-spanner-read-timestamp = { $client } sees all timestamps up to here
+    .marker = { $client } sees all timestamps up to { $place }.
 scene-spanner-timestamp = timestamp { $time }
 scene-spanner-timestamp-late = timestamp { $time }, after the reply
 scene-spanner-timestamp-missed = timestamp { $time }, so the read misses it

@@ -152,13 +152,17 @@ scene-spanner-delayed = esperó, luego tuvo respuesta
 scene-spanner-uncertainty = Incertidumbre
 scene-spanner-replicated-after = Replicado en
 scene-spanner-order = Transacciones y marcas de tiempo
-    .period = La transacción «{ $who }» tiene el estado «{ $what }» { $place }.
     .instant = Su marca de tiempo está { $place }.
+    .period = { $state ->
+        [wrong] { "" }
+       *[other] La transacción «{ $who }» se ejecuta { $place }.
+    }
 scene-spanner-order-subtitle = cada barra va de la petición a la respuesta, y el punto es la marca
     .spoken = { "" }
 scene-spanner-client-writes = { $client } escribe { $key } = { $value }
 scene-spanner-client-reads = { $client } lee
 scene-spanner-read-timestamp = { $client } ve las marcas hasta aquí
+    .marker = { $client } ve todas las marcas de tiempo hasta { $place }.
 scene-spanner-timestamp = marca { $time }
 scene-spanner-timestamp-late = marca { $time }, posterior a la respuesta
 scene-spanner-timestamp-missed = marca { $time }, invisible para la lectura

@@ -245,9 +245,14 @@ scene-spark-legend-copy = spekulative Kopie
 scene-spark-legend-canceled = abgebrochen
 scene-spark-legend-running = läuft
 scene-spark-timeline = Tasks pro Executor
+    .period = { $state ->
+        [waiting] { "" }
+       *[other] { $who } arbeitet { $place } an „{ $what }“.
+    }
 scene-spark-lanes = eine Spur pro Kern
     .spoken = { "" }
 scene-spark-executor-lost = Executor verloren
+    .period = { $who } hat { $place } keinen Executor.
 scene-spark-finished = Job fertig
 scene-spark-aborted = Job abgebrochen
 scene-spark-driver-lost = Driver verloren

@@ -245,9 +245,14 @@ scene-spark-legend-copy = speculative copy
 scene-spark-legend-canceled = canceled
 scene-spark-legend-running = running
 scene-spark-timeline = Tasks on each executor
+    .period = { $state ->
+        [waiting] { "" }
+       *[other] { $who } works on “{ $what }” { $place }.
+    }
 scene-spark-lanes = one lane per core
     .spoken = { "" }
 scene-spark-executor-lost = executor lost
+    .period = { $who } has no executor { $place }.
 scene-spark-finished = job finished
 scene-spark-aborted = job aborted
 scene-spark-driver-lost = driver lost

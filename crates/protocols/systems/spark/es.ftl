@@ -245,9 +245,14 @@ scene-spark-legend-copy = copia especulativa
 scene-spark-legend-canceled = cancelada
 scene-spark-legend-running = en curso
 scene-spark-timeline = Tareas de cada ejecutor
+    .period = { $state ->
+        [waiting] { "" }
+       *[other] { $who } trabaja en «{ $what }» { $place }.
+    }
 scene-spark-lanes = un carril por núcleo
     .spoken = { "" }
 scene-spark-executor-lost = ejecutor perdido
+    .period = { $who } no tiene ejecutor { $place }.
 scene-spark-finished = trabajo terminado
 scene-spark-aborted = trabajo abortado
 scene-spark-driver-lost = driver perdido

@@ -1,6 +1,6 @@
 //! Describes logs, key spaces and clocks.
 
-use netsplit_sim::scene::{BoardKind, Chip, Fill, SpanForm, Track, Tracks, count, decimal, time};
+use netsplit_sim::scene::{BoardKind, Chip, Fill, SpanForm, Tone, Track, Tracks, count, decimal, time};
 use netsplit_sim::text;
 
 use super::words::{Words, add_to_group};
@@ -53,12 +53,16 @@ impl Axis<'_> {
         let (who, mut sentences, mut groups) = (words.name(&track.header), Vec::new(), Vec::new());
         let skipped =
             if self.kind == BoardKind::KeySpace { 0 } else { track.spans.len().saturating_sub(MAX_SPANS) };
-        for span in &track.spans[skipped..] {
+        let mut spans = Vec::from_iter(&track.spans[skipped..]);
+        netsplit_sim::small::sort_by_key(&mut spans, |span| span.from);
+        for span in spans {
             let meaning =
                 words.meaning(&Chip::new(&span.label).hue(span.hue).fill(span.fill).tone(span.tone));
             let state = match span.fill {
                 Fill::Missing => "missing",
                 Fill::Lost => "lost",
+                _ if matches!(span.tone, Tone::Warning | Tone::Bad) => "wrong",
+                Fill::Hatched => "waiting",
                 _ => "present",
             };
             add_to_group(&mut groups, (&span.label, meaning, state, span.form), (span.from, span.to));
@@ -73,7 +77,7 @@ impl Axis<'_> {
             };
             let number = label.parse::<u64>().map(|number| text!("speech-number", number = number));
             let label = number.as_ref().unwrap_or(label);
-            let what = words.item(&[if label.is_empty() { meaning } else { label }]);
+            let what = words.or_present(words.text(if label.is_empty() { meaning } else { label }));
             let (place, actual) = (self.place(ranges), time(actual));
             let message = text!(
                 id,
@@ -127,6 +131,8 @@ impl Axis<'_> {
 
     /// Words one or more ranges. Those of a key space are added up, because a node can have hundreds.
     fn place(&self, ranges: &[(u64, u64)]) -> String {
+        let adjacent = ranges.chunk_by(|a, b| a.1 == b.0 && self.kind != BoardKind::Clocks);
+        let ranges = &Vec::from_iter(adjacent.map(|run| (run[0].0, run[run.len() - 1].1)));
         let (from, to) = ranges[0];
         let id = match self.kind {
             BoardKind::KeySpace => "speech-ranges",

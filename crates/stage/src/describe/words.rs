@@ -73,9 +73,13 @@ impl<'a> Words<'a> {
         if phrase.is_empty() || phrase.ends_with(['?', '!']) { phrase } else { phrase + "." }
     }
 
-    /// Renders a sentence whose only arguments are `who` and `what`, unless `what` is empty.
+    /// Renders a sentence whose only arguments are `who` and `what`, unless `what` is empty or a mere dash.
     pub fn fact(&self, id: &'static str, who: &str, what: &str) -> String {
-        if what.is_empty() { String::new() } else { self.sentence(&text!(id, who = who, what = what), &[]) }
+        if matches!(what, "" | "–") {
+            String::new()
+        } else {
+            self.sentence(&text!(id, who = who, what = what), &[])
+        }
     }
 
     /// Joins rendered items, as in "a, b and c".
@@ -130,7 +134,7 @@ impl<'a> Words<'a> {
             (Tone::Good, _) => text!("scene-tone-good"),
             (Tone::Waiting, _) => text!("scene-tone-waiting"),
             (Tone::Warning, _) => text!("scene-tone-warning"),
-            (Tone::Bad, _) => text!("scene-tone-bad"),
+            (Tone::Bad, _) => text!("speech-problem"),
             (_, Fill::Faded) => text!("scene-fill-old"),
             (_, Fill::Pending) => text!("scene-fill-pending"),
             (_, Fill::Partial(percent)) => text!("scene-fill-partial", percent = percent),
@@ -144,7 +148,7 @@ impl<'a> Words<'a> {
     /// Names something by the first of its texts that is not empty, with the others as details.
     pub fn item(&self, texts: &[&str]) -> String {
         match texts {
-            [] => self.text(&text!("scene-fill-present")),
+            [] => String::new(),
             ["", rest @ ..] => self.item(rest),
             [name, details @ ..] => self.phrase(name, details),
         }
@@ -152,9 +156,14 @@ impl<'a> Words<'a> {
 
     /// Lists chips, each with its detail and its meaning.
     pub fn chips(&self, chips: &mut dyn Iterator<Item = &Chip>) -> String {
-        self.list(&Vec::from_iter(
-            chips.map(|chip| self.item(&[&chip.label, &chip.detail, &self.meaning(chip)])),
-        ))
+        let items =
+            chips.map(|chip| self.or_present(self.item(&[&chip.label, &chip.detail, &self.meaning(chip)])));
+        self.list(&Vec::from_iter(items))
+    }
+
+    /// Supplies a word for something that has neither a label nor a meaning.
+    pub fn or_present(&self, name: String) -> String {
+        if name.is_empty() { self.text(&text!("scene-fill-present")) } else { name }
     }
 }
 

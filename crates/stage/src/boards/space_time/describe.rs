@@ -24,7 +24,8 @@ pub(crate) fn describe(words: &Words<'_>, diagram: &SpaceTime, lines: &mut Vec<S
         }
         netsplit_sim::small::sort_by_key(&mut timeline, |(at, _)| *at);
         let who = words.name(&lane.header);
-        let events: Vec<String> = timeline.into_iter().map(|(_, text)| text).collect();
+        let events: Vec<String> =
+            timeline.into_iter().map(|(_, text)| text).filter(|text| !text.is_empty()).collect();
         let message = text!("speech-events", who = who, what = events.join("; "), count = events.len());
         let mut sentences = Vec::from_iter((!events.is_empty()).then(|| words.sentence(&message, &[])));
         for outline in
