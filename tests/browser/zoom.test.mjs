@@ -164,6 +164,9 @@ slowTest('a new screen, the end card and the drawer scroll into view', async () 
   await startsInView('.run-bar');
   await seekToEnd(page);
   await startsInView('.endcard');
+  await button('Watch again')(page);
+  await page.locator('.narration').waitFor();
+  await startsInView('.narration');
   await page.goto(site.server.url + workbench('minority-leader'));
   for (const node of ['n1', 'n2']) {
     await inspect(page, node);

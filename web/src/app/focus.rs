@@ -6,11 +6,15 @@ use web_sys::HtmlElement;
 use super::App;
 use crate::browser;
 
+/// The caption of a story that resumes, the top of a new screen, the drawer and the end card. The last new one wins.
+const REVEALED_PARTS: [&str; 4] =
+    [".main:not(:has(.endcard,.quiz))>.narration", ".app:not(:has(~.pages))>.site", ".drawer", ".endcard"];
+
 impl App {
-    /// Scrolls to a screen, a drawer or an end card when it appears, which in a low window may be out of view.
+    /// Scrolls to each of [`REVEALED_PARTS`] when it appears, which in a low window may be out of view.
     fn reveal_new_parts(&mut self) {
         let revealed = std::mem::take(&mut self.cx.focus.revealed_parts);
-        for selector in [".app>.site", ".drawer", ".endcard"] {
+        for selector in REVEALED_PARTS {
             let Ok(Some(part)) = browser::document().query_selector(selector) else { continue };
             self.cx.focus.revealed_parts.push(selector);
             if !revealed.contains(&selector) && browser::is_low_window() {
@@ -24,7 +28,6 @@ impl App {
     /// When a dialog or menu closes, the focus returns to its opener, which was inert until this render. If
     /// the focused element was removed, the focus moves to the play button.
     pub(super) fn restore_focus(&mut self) {
-        self.reveal_new_parts();
         let focus = &mut self.cx.focus;
         focus.scroll_to_id.take().into_iter().for_each(browser::scroll_into_view);
         focus.scroll_to_all.take().into_iter().for_each(browser::scroll_all_into_view);
@@ -41,8 +44,12 @@ impl App {
         } else if focus.previous.take().is_some_and(|element| !element.is_connected())
             && browser::focused_element().is_none()
         {
+            let scroll_y = browser::window().scroll_y().unwrap_or_default();
             // A page covers the play button, and its menu is what opens dialogs.
             let _ = browser::focus(".play:not([inert] *)") || browser::focus(".pages .site > .btn");
+            // The user did not ask for this move, so the page stays where it was.
+            browser::window().scroll_to_with_x_and_y(0.0, scroll_y);
         }
+        self.reveal_new_parts();
     }
 }
