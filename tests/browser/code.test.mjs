@@ -220,7 +220,7 @@ test('saved code survives a reload, Reset, a link and another tab', async () => 
 
   await write(page, '// first tab');
   await page.getByText('Another tab has saved different code').waitFor();
-  await button(page, 'Save this instead').click();
+  await button(page, 'Use this version').click();
   await button(page, 'Previous version').click();
   await shows(page, '// second tab');
   errors.none();

@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { button, EDITORS, field, SHOP } from './editors.mjs';
+import { button, EDITORS, SHOP } from './editors.mjs';
 import { slowTest } from './slow.mjs';
 import { drawn, fileChooser, listen, ready, shot, SOAK, suite } from './support.mjs';
-import { runMenu, siteMenu } from './workbench.mjs';
+import { runMenu, siteMenu, switchSystem } from './workbench.mjs';
 
 const site = suite();
 const MARKUP = '<img src=x> & co';
@@ -79,11 +79,11 @@ test('a design survives a link and an empty canvas, and can be renamed, duplicat
   // Undo does not bring the other design here.
   await page.keyboard.press('ControlOrMeta+z');
   await runMenu(page, 'New design');
-  await page.locator('.work-recent').getByRole('link', { name: /^New design Users Changed / }).click();
+  await page.locator('.work-recent').getByRole('link', { name: /^Untitled design Users Changed / }).click();
   await link(page, 'Saved').click();
 
   await button(page, 'Rename').click();
-  await field(page, 'Title').fill(MARKUP);
+  await page.getByRole('textbox').fill(MARKUP);
   await page.keyboard.press('Enter');
   await button(page, 'Duplicate').click();
   await button(page, 'Delete').nth(1).click();
@@ -170,6 +170,39 @@ test('a few random steps in two tabs lose nothing', () => wander(7, 6, ['Designs
 for (let seed = 1; seed <= (SOAK ? 40 : 4); seed++) {
   slowTest(`random steps in two tabs lose nothing, with seed ${seed}`, () => wander(seed * 7919, 24, Object.keys(EDITORS)));
 }
+
+slowTest('undo, another system and another file leave saved work as it is, and the search finds it', async () => {
+  const { page, errors } = await site.open(SHOP);
+  await Designs.write(page, 'Zebra');
+  await button(page, 'New design').click();
+  await page.locator('.work-recent').waitFor();
+  await runMenu(page, 'Undo');
+  await link(page, 'Saved').waitFor();
+  await Designs.write(page, 'Zebra shop');
+
+  await visit(page, Stories.address);
+  await Stories.start(page);
+  await Stories.write(page, 'Mine');
+  await button(page, 'Back to the workbench').click();
+  await link(page, 'Saved in your story').waitFor();
+  const before = Object.entries(await stored(page)).filter(([key]) => !key.includes('last-'));
+  await switchSystem(page, 'kubernetes');
+  await EDITORS['Kubernetes manifests'].write(page, 'name: first');
+  const chooser = await fileChooser(page, () => siteMenu(page, 'Open file'));
+  const manifest = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: second\n';
+  await chooser.setFiles({ name: 'second.yaml', mimeType: 'text/yaml', buffer: Buffer.from(manifest) });
+  await page.locator('.manifest').waitFor();
+
+  await visit(page, '#work');
+  const after = await stored(page);
+  for (const [key, text] of before) assert.equal(after[key], text, key);
+  assert.deepEqual(await page.locator('.work-link span').allTextContents(), ['users, shop', 'Mine', 'second', 'first']);
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('combobox', { name: 'Search' }).fill('zebra');
+  await page.getByRole('option', { name: 'Zebra shop' }).click();
+  await part(page, 'shop').waitFor();
+  errors.none();
+});
 
 slowTest('looking creates nothing, and an embed leaves saved work alone', async () => {
   const { page, errors } = await site.page();

@@ -1,7 +1,8 @@
 ## The Build page. The ids start with build-, because design- belongs to the system that runs designs.
 
 build-name = Bauen
-build-untitled = Neuer Entwurf
+build-untitled = Unbenannter Entwurf
+build-unstarted = Der Lauf hat noch nicht begonnen.
 gallery-asks-architecture = Was merken die Nutzer, wenn eine Komponente ausfällt?
 build-title = Bau dein eigenes System
 build-intro = Füge Komponenten hinzu und verbinde sie. Jede Datenbank, jede Queue und jeder Load Balancer führt das echte Protokoll aus, deshalb spüren die Nutzer jedes Failover.

@@ -1,4 +1,4 @@
-work-intro = Alles, was du erstellst, wird nur in diesem Browser gespeichert. Exportiere es als Sicherung oder für einen anderen Computer. Die Datei enthält auch deinen Kursfortschritt.
+work-intro = Diese Arbeiten sind nur in diesem Browser gespeichert. Exportiere sie als Sicherung oder für einen anderen Computer. Die Datei enthält auch deinen Kursfortschritt.
 work-empty = Deine Entwürfe, Geschichten und dein Code erscheinen hier, sobald du sie bearbeitest.
 work-export = Alles exportieren
 work-import = Importieren

@@ -1,6 +1,7 @@
 work-title = Deine Arbeiten
 work-untitled = Ohne Titel
 work-saved = Gespeichert
+work-saved-in-story = In der Geschichte gespeichert
 work-saved-hint = In diesem Browser gespeichert. Klicke, um alle deine Arbeiten zu sehen.
 work-not-saved = Nicht gespeichert
 work-refused = Deine letzten Änderungen sind nicht gespeichert, weil der Browserspeicher voll oder gesperrt ist. Lade deine Arbeiten herunter, bevor du die Seite schließt.

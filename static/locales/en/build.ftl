@@ -1,7 +1,8 @@
 ## The Build page. The ids start with build-, because design- belongs to the system that runs designs.
 
 build-name = Build
-build-untitled = New design
+build-untitled = Untitled design
+build-unstarted = The run has not started yet.
 gallery-asks-architecture = What do users notice when one part fails?
 build-title = Build your own system
 build-intro = Add parts and connect them. Every database, queue and load balancer runs its real protocol, so users feel each failover.

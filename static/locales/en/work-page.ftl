@@ -1,6 +1,6 @@
 ### The Your work page.
 
-work-intro = Everything you make is saved in this browser, and nowhere else. Export it to keep a backup or to move it to another computer. The file includes your course progress.
+work-intro = The work below is saved in this browser, and nowhere else. Export it to keep a backup or to move it to another computer. The file includes your course progress.
 work-empty = Your designs, stories and code will appear here as soon as you edit them.
 work-export = Export everything
 work-import = Import

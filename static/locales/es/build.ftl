@@ -1,7 +1,8 @@
 ## The Build page. The ids start with build-, because design- belongs to the system that runs designs.
 
 build-name = Construir
-build-untitled = Diseño nuevo
+build-untitled = Diseño sin título
+build-unstarted = La ejecución aún no ha empezado.
 gallery-asks-architecture = ¿Qué notan los usuarios cuando falla un componente?
 build-title = Construye tu propio sistema
 build-intro = Añade componentes y conéctalos. Cada base de datos, cola y balanceador ejecuta su protocolo real, así que los usuarios notan cada failover.

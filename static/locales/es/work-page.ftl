@@ -1,4 +1,4 @@
-work-intro = Todo lo que creas se guarda solo en este navegador. Expórtalo para tener una copia de seguridad o llevarlo a otro equipo. El archivo incluye tu progreso en el curso.
+work-intro = Este trabajo se guarda solo en este navegador. Expórtalo para tener una copia de seguridad o llevarlo a otro equipo. El archivo incluye tu progreso en el curso.
 work-empty = Tus diseños, historias y código aparecerán aquí en cuanto los edites.
 work-export = Exportar todo
 work-import = Importar

@@ -1,6 +1,7 @@
 work-title = Tu trabajo
 work-untitled = Sin título
 work-saved = Guardado
+work-saved-in-story = Guardado en tu historia
 work-saved-hint = Guardado en este navegador. Haz clic para ver todo tu trabajo.
 work-not-saved = Sin guardar
 work-refused = Tus últimos cambios no se han guardado porque el almacenamiento del navegador está lleno o bloqueado. Descarga tu trabajo antes de cerrar esta página.

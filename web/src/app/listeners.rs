@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::App;
 use crate::browser::{self, Listener};
+use crate::loading::parts::if_loaded;
 use crate::msg::{BrowserMsg, Msg};
 use crate::navigation::history::save_position;
 use crate::open_file::update::file_listener;
@@ -14,7 +15,7 @@ use crate::shell::model::ShellMsg;
 use crate::stage::menu::captures_context_menu;
 use crate::stage::wheel::captures_wheel;
 use crate::welcome::update::is_live_cluster_offscreen;
-use crate::work::view::REFUSAL_SELECTOR;
+use crate::work::backup::has_unsaved_work;
 
 /// Returns a handler that forwards an event to the app, and prevents its default action if `captures` says
 /// so.
@@ -85,7 +86,7 @@ pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Msg>) -> V
         Listener::new(&window, "popstate", emit(|| BrowserMsg::UrlChanged)),
         Listener::new(&window, "pagehide", direct_handler(link, |app| save_position(&app.cx))),
         Listener::new(&window, "beforeunload", |event: Event| {
-            if browser::element_exists(REFUSAL_SELECTOR) {
+            if !browser::iframe::is_framed() && if_loaded!("workbench", has_unsaved_work()) {
                 event.prevent_default();
             }
         }),

@@ -19,8 +19,17 @@ pub fn palette(page: &Page<'_>) -> El {
         .child(icon("i-x", ""));
     let heading = el("h2").child(raw_message("build-parts"));
     let hint = el("p").class("hint").child(raw_message("build-parts-hint"));
+    let new_design = (!page.editor.design().parts.is_empty()).then(|| {
+        page.button("btn line sm", BuildMsg::Clear)
+            .child(icon("i-plus", "i16"))
+            .child(raw_message("build-new"))
+    });
     fragment().child(el("div").class("build-palette-head").child(heading).child(close)).child(
-        el("div").class("scroll build-palette").child(once_loaded!("design_editor", parts(page))).child(hint),
+        el("div")
+            .class("scroll build-palette")
+            .child(once_loaded!("design_editor", parts(page)))
+            .child(hint)
+            .child(new_design),
     )
 }
 

@@ -137,6 +137,12 @@ impl Draft {
             if keep_draft {
                 self.previous = code_in(&item, "code");
                 copy.iter().for_each(store::delete);
+                // Each version keeps its title.
+                store::save(
+                    Kind::Code,
+                    &self.task,
+                    &json!({ "title": copy.as_ref().map(|it| it.text("title")) }),
+                );
                 item.assign_new_id();
                 item.write();
             } else if let Some(code) = code_in(&item, "code") {

@@ -1,6 +1,6 @@
 //! Saves the text that has been typed but not run with the script, and restores it when the script reopens.
 
-use netsplit_lab::run::script::Statement;
+use netsplit_lab::run::script::{ScriptFormat, Statement};
 use serde_json::{Value, json};
 
 use super::editor::Editor;
@@ -17,7 +17,15 @@ impl Console {
             let statements: Value = editor.statements.iter().map(|it| json!([it.node, it.text])).collect();
             json!({ "setup": editor.setup, "statements": statements })
         });
-        autosave::save_input(cx, Kind::Script, json!({ "prompts": prompts, "script_editor": editor }));
+        let statements = ScriptFormat::of(&cx.run.scenario).map(|format| format.statements(&cx.run.scenario));
+        let texts: Vec<String> =
+            statements.into_iter().flatten().map(|(_, statement)| statement.text).collect();
+        autosave::save_input(
+            cx,
+            Kind::Script,
+            json!({ "prompts": prompts, "script_editor": editor }),
+            &texts.join("; "),
+        );
         self.history_id.clone_from(&cx.ui.history_id);
     }
 

@@ -106,7 +106,7 @@ pub fn site_menu(dispatch: &Callback<Msg>) -> MenuBody {
                 .child(manual)
                 .child(separator()),
         )
-        .child(link_item(WORK_FRAGMENT, "i-disk", raw_message("work-title")))
+        .child(link_item(WORK_FRAGMENT, "i-edit", raw_message("work-title")))
         .child(open_file)
         .child(offline_item(dispatch))
         .child(link_item("#glossary", "i-list", raw_message("pages-glossary")))

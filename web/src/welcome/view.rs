@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::directory::directory;
 use super::live::live_cluster;
 use super::resume::continue_strip;
+use crate::loading::parts::if_loaded;
 use crate::msg::Msg;
 use crate::navigation::story_link::scenario_link;
 use crate::pages::directory::Section;
@@ -18,6 +19,7 @@ use crate::shell::model::Ui;
 use crate::shell::top_bar::{DESTINATIONS, top_bar};
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
+use crate::work::view::refusal_notice;
 
 /// The number of systems that the message `home-pitch` names.
 const NAMED_SYSTEMS: u64 = 4;
@@ -38,6 +40,7 @@ pub fn home_page(run: &Run, ui: &Ui, stage: El, dispatch: &Callback<Msg>) -> El 
         .class("home")
         .child(top_bar(ui, None, dispatch))
         .child(continue_strip(&ui.bookmarks, dispatch))
+        .child(if_loaded!("workbench", refusal_notice()))
         .child(el("main").child(hero).child(directory(Section::Index, dispatch)))
         .child(directory(Section::Footer, dispatch))
 }

@@ -20,6 +20,7 @@ use crate::run::session::Session;
 use crate::search::entry::SEARCH_PART;
 use crate::search::model::bare_run;
 use crate::shell::model::{Drawer, Selection, Tab, Toast};
+use crate::work::autosave;
 use crate::workers::job::{EXPLAIN_RUNNER, runner_setup};
 
 /// A replay starts this long before the explanation's first step (ns).
@@ -98,6 +99,7 @@ fn replay_with_fix(cx: &mut Context, explanation: &Explanation) {
         ..bare_run(run)
     };
     if explanation.fixed(&run).is_some_and(|fixed| open_playing(cx, fixed)) {
+        autosave::detach(cx);
         if cx.run.screen_layout.reopens_at_end {
             show_outcome(cx);
         }

@@ -54,8 +54,10 @@ pub(crate) fn resolve(open_history_id: &str) {
         None if item_id(open_history_id) == item.id && item.kind != Kind::Story => open_history_id.to_owned(),
         None => new_history_id(&item.id),
     };
+    // Earlier versions kept the changes to a draft's run only in the entry.
+    let is_old_draft = item.kind == Kind::Story && item.changed().is_none();
     // The entry's own link also has the selection and the speed.
-    let link = entry.map(|entry| entry.link).filter(|link| has_same_run(link, &document));
+    let link = entry.map(|entry| entry.link).filter(|link| is_old_draft || has_same_run(link, &document));
     let link = link.unwrap_or_else(|| format!("#s={}&story=0", encode_json(&json::compact(&document))));
     store::open(&item);
     browser::set_history_state(&history_id, &link);

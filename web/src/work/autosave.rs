@@ -4,7 +4,7 @@
 //! it cannot replace saved work, and its first edit creates an item.
 
 use std::mem::{replace, take};
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
 use netsplit_lab::capabilities_of;
 use netsplit_lab::i18n::text::translate;
@@ -25,19 +25,22 @@ use crate::story_editor::entry::has_draft;
 
 /// Ends the id of a history entry whose run is newer than its item, because the browser refused to store it.
 pub(super) const REFUSED_SUFFIX: &str = "-refused";
+const MAX_SUMMARY_CHARS: usize = 120;
 
-/// The open run at the last look, from which an edit differs.
+/// The state that [`follow_run`] compares the open run with.
 #[derive(Default)]
 pub(crate) struct Autosave {
     history_id: String,
     document: Option<Rc<Scenario>>,
+    /// The last scenario of each run that undo or redo can return to, with its history id.
+    earlier_runs: Vec<(Weak<Scenario>, String)>,
     /// Whether the user has changed the run since opening it.
     is_edited: bool,
     /// Whether the next run that opens is the user's work even before an edit.
     pub(crate) saves_next_run: bool,
 }
 
-pub(super) fn item_id(history_id: &str) -> &str {
+pub(crate) fn item_id(history_id: &str) -> &str {
     history_id.split('-').next().unwrap_or_default()
 }
 
@@ -83,31 +86,59 @@ pub(crate) fn is_edited_experiment(cx: &Context) -> bool {
 /// Saves the run if it has been edited since the last call. Call this before and after anything that can change it.
 pub(crate) fn follow_run(cx: &mut Context) {
     let Some(document) = cx.run.history.current().cloned() else { return };
-    let state = &mut cx.run.autosave;
-    let previous = state.document.replace(document.clone());
-    let is_unchanged = previous.as_ref().is_some_and(|previous| Rc::ptr_eq(previous, &document));
-    let is_same_entry = replace(&mut state.history_id, cx.ui.history_id.clone()) == cx.ui.history_id;
-    let Some(previous) = previous.filter(|_| is_same_entry) else {
+    let previous_id = replace(&mut cx.run.autosave.history_id, cx.ui.history_id.clone());
+    let previous = cx.run.autosave.document.replace(document.clone()).filter(|it| !Rc::ptr_eq(it, &document));
+    if previous_id != cx.ui.history_id {
         // The home page's run keeps its edits in the workbench.
-        state.is_edited &= is_unchanged;
-        return on_run_opened(cx);
-    };
-    // The story editor saves its own changes, and a preview has none to keep.
-    let is_in_editor = cx.run.session.as_ref().is_some_and(|it| it.narration.is_edited);
-    if is_unchanged || is_in_editor || (has_draft(&cx.ui) && !cx.run.suspended.is_empty()) {
+        cx.run.autosave.is_edited &= previous.is_none();
+        on_run_opened(cx);
+    } else if let Some(previous) = &previous {
+        on_edit(cx, previous, &document);
+    }
+    if let Some(previous) = previous.filter(|_| item_id(&previous_id) != item_id(&cx.ui.history_id)) {
+        let runs = &mut cx.run.autosave.earlier_runs;
+        runs.retain(|(run, id)| run.strong_count() > 0 && item_id(id) != item_id(&cx.ui.history_id));
+        // A copy that was made because of another tab continues the same run.
+        if open_item(cx).is_none_or(|item| item.text("origin").is_empty()) {
+            cx.run.autosave.earlier_runs.push((Rc::downgrade(&previous), previous_id));
+        }
+    }
+}
+
+fn on_edit(cx: &mut Context, previous: &Scenario, document: &Rc<Scenario>) {
+    // The story editor saves its own changes.
+    if cx.run.session.as_ref().is_some_and(|session| session.narration.is_edited) {
         return;
     }
-    // Switching the system or resetting it leaves the work behind.
-    let is_replaced = previous.system.pattern != document.system.pattern
-        || (kind_in(&previous).is_some() && kind_in(&document).is_none());
-    state.is_edited = !is_replaced;
-    if is_replaced && !has_draft(&cx.ui) {
-        if open_item(cx).is_some() {
-            set_history_id(cx, browser::new_history_id());
-            browser::replace_run_url("");
-        }
-    } else if let Some(kind) = run_kind(cx) {
+    let earlier = cx.run.autosave.earlier_runs.iter().find(|(run, _)| run.as_ptr() == Rc::as_ptr(document));
+    if let Some((_, history_id)) = earlier.cloned().filter(|_| !has_draft(&cx.ui) && can_save(cx)) {
+        detach(cx);
+        set_history_id(cx, history_id);
+        return open_item(cx).iter().for_each(address::show);
+    }
+    // Switching the system or resetting it leaves the work behind. A story can move to a similar system.
+    let is_replaced = if has_draft(&cx.ui) {
+        previous.system.pattern != document.system.pattern
+    } else {
+        previous.system.algorithm != document.system.algorithm
+            || (kind_in(previous).is_some() && kind_in(document).is_none())
+    };
+    let is_preview = has_draft(&cx.ui) && !cx.run.suspended.is_empty();
+    cx.run.autosave.is_edited = !is_replaced;
+    if is_replaced || is_preview {
+        detach(cx);
+    }
+    if let Some(kind) = run_kind(cx).filter(|_| !is_replaced) {
         save_run(cx, kind, json!({}));
+    }
+}
+
+/// Leaves the open run's item as it is. The next edit creates another one.
+pub(crate) fn detach(cx: &mut Context) {
+    if open_item(cx).is_some() || has_draft(&cx.ui) {
+        cx.ui.history_id = browser::new_history_id();
+        browser::replace_run_url("");
+        save_run_to_history(cx);
     }
 }
 
@@ -149,11 +180,17 @@ pub(crate) fn can_save(cx: &Context) -> bool {
     matches!(cx.ui.mode, Mode::Workbench | Mode::Story) && cx.ui.lesson.is_none()
 }
 
-/// Saves text that the user has typed but not applied to the run. A run that is not work yet becomes a `kind`.
-pub(crate) fn save_input(cx: &mut Context, kind: Kind, fields: Value) {
-    match open_item(cx).filter(|_| can_save(cx)) {
-        Some(item) => save(cx, item.kind, &fields),
-        None => save_run(cx, run_kind(cx).unwrap_or(kind), fields),
+/// Saves text that the user has typed but not applied to the run. A run that is not work yet becomes a `kind`, and an
+/// item of that kind gets the `summary`.
+pub(crate) fn save_input(cx: &mut Context, kind: Kind, mut fields: Value, summary: &str) {
+    let actual_kind = run_kind(cx).unwrap_or(kind);
+    if actual_kind == kind {
+        fields["summary"] = summary.chars().take(MAX_SUMMARY_CHARS).collect::<String>().into();
+    }
+    if open_item(cx).is_some() && can_save(cx) {
+        save(cx, actual_kind, &fields);
+    } else {
+        save_run(cx, actual_kind, fields);
     }
 }
 

@@ -26,6 +26,11 @@ pub(crate) fn is_work(key: &str) -> bool {
         || [ATTEMPT_PREFIX, SOLVED_PREFIX].iter().any(|prefix| key.starts_with(prefix))
 }
 
+/// Returns whether the browser has refused to store some work, which would be lost with the page.
+pub(crate) fn has_unsaved_work() -> bool {
+    storage::refused_keys().iter().any(|key| is_work(key))
+}
+
 /// Returns false for an item that cannot be read.
 pub(crate) fn is_intact(key: &str, text: &str) -> bool {
     Kind::split(key).is_none() || Item::parse(key, text).is_some()

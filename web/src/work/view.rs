@@ -9,28 +9,34 @@ use super::autosave::saved_key;
 use super::item::Item;
 use super::{backup, storage};
 use crate::lesson::entry::is_hosted;
+use crate::shell::mode::Mode;
 use crate::shell::model::Ui;
+use crate::story_editor::entry::has_draft;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
-
-/// Matches the [`refusal_notice`].
-pub(crate) const REFUSAL_SELECTOR: &str = ".work-refused";
 
 /// Renders the run bar's [`save_status`] for the open run or lesson.
 pub(crate) fn run_status(ui: &Ui) -> Option<El> {
     match &ui.lesson {
         Some(active) if active.attempt.next_step() == 0 || is_hosted() => None,
         Some(_) => save_status(backup::PROGRESS_KEY),
+        None if has_draft(ui) && ui.mode == Mode::Workbench => {
+            status_link(&saved_key(&ui.history_id)?, "work-saved-in-story")
+        }
         None => save_status(&saved_key(&ui.history_id)?),
     }
 }
 
 /// Renders "Saved" or "Not saved" as a link to the user's work, unless there has been nothing to save under `key`.
 pub(crate) fn save_status(key: &str) -> Option<El> {
+    status_link(key, "work-saved")
+}
+
+fn status_link(key: &str, saved_label_id: &'static str) -> Option<El> {
     storage::get(key)?;
     let (class, icon_id, label_id, hint_id) = match storage::is_refused(key) {
         true => ("work-status c-bad", "i-warn", "work-not-saved", "work-refused"),
-        false => ("work-status", "i-check", "work-saved", "work-saved-hint"),
+        false => ("work-status", "i-check", saved_label_id, "work-saved-hint"),
     };
     let link = el("a").class(class).attr("href", WORK_FRAGMENT).attr("title", raw_message(hint_id));
     Some(link.child(icon(icon_id, "i14")).child(raw_message(label_id)))
@@ -38,7 +44,7 @@ pub(crate) fn save_status(key: &str) -> Option<El> {
 
 /// Offers a download if the browser has refused to store some work.
 pub(crate) fn refusal_notice() -> Option<El> {
-    storage::refused_keys().iter().any(|key| backup::is_work(key)).then(|| {
+    backup::has_unsaved_work().then(|| {
         el("div")
             .class("notice work-refused")
             .attr("role", "alert")

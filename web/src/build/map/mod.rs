@@ -137,7 +137,14 @@ fn header(page: &Page<'_>, status: &Status, is_first_run: bool) -> El {
     let request = request_to_trace(page).filter(|_| page.ui.lesson.is_some());
     let is_pending =
         !is_first_run && page.comparison.results.as_ref().is_some_and(|results| results.is_pending);
-    let headline = if is_pending { translate("compare-catching", &[]) } else { status.headline.clone() };
+    let is_unstarted = page.run.session.as_ref().is_some_and(|it| it.now() == 0 && !it.playback.playing);
+    let headline = if is_pending {
+        translate("compare-catching", &[])
+    } else if is_unstarted {
+        translate("build-unstarted", &[])
+    } else {
+        status.headline.clone()
+    };
     let subheading = status.subheading.as_ref().filter(|_| can_edit(page.ui) && !page.run.is_comparing());
     let subheading =
         subheading.map(|text| el("p").attr("title", raw_message("build-saturates.help")).child(text));

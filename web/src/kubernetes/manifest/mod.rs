@@ -41,7 +41,7 @@ pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: ManifestMs
                 .first()
                 .filter(|_| autosave::can_save(cx))
                 .map(|item| item.text(INPUT_FIELD).to_owned());
-            let candidates = [in_tab.clone().filter(|text| has_secret(text)), saved, in_tab, of_run, latest];
+            let candidates = [storage::get_in_tab(&secret_key(cx)), saved, in_tab, of_run, latest];
             open(
                 state,
                 cx,
@@ -59,6 +59,9 @@ pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: ManifestMs
             let appends = cx.ui.dialog == Some(MANIFEST_DIALOG) && !text.trim().is_empty();
             // A text area stores line breaks as LF.
             let file = file.replace("\r\n", "\n");
+            if !appends && unapplied_text(cx).is_some_and(|text| text != file) {
+                autosave::detach(cx);
+            }
             open(state, cx, if appends { format!("{text}\n---\n{file}") } else { file });
             save_draft(cx, &state.manifest_text);
         }
@@ -113,11 +116,18 @@ fn has_secret(text: &str) -> bool {
     words().zip(words().skip(1)).any(|pair| pair == ("kind", "Secret"))
 }
 
+/// Returns the key of the open run's text with a Secret, in the tab's storage.
+fn secret_key(cx: &Context) -> String {
+    format!("secret-{}", autosave::item_id(&cx.ui.history_id))
+}
+
 /// Saves the text with the run's item if it can, and for as long as the tab is open in any case.
 fn save_draft(cx: &mut Context, text: &str) {
     storage::set_in_tab(TAB_KEY, text);
+    storage::set_in_tab(&secret_key(cx), if has_secret(text) { text } else { "" });
     if !has_secret(text) {
-        autosave::save_input(cx, Kind::Manifest, json!({ INPUT_FIELD: text }));
+        let first_name = text.lines().find_map(|line| line.trim().strip_prefix("name:")).unwrap_or_default();
+        autosave::save_input(cx, Kind::Manifest, json!({ INPUT_FIELD: text }), first_name.trim());
     }
 }
 

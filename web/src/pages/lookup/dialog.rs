@@ -56,6 +56,7 @@ pub fn Lookup(props: &Props) -> Html {
         let Some((glossary, exercises)) = files else { return Answer::default() };
         let mut answer = cached_index(glossary, exercises, is_standalone).answer(query);
         if !query.is_empty() {
+            super::work::extend(&mut answer, query);
             manual.extend(&mut answer, query, is_lookup_frame());
         }
         answer

@@ -22,6 +22,7 @@ pub enum Kind {
     Exercise,
     Term,
     Manual,
+    Work,
 }
 
 impl Kind {
@@ -33,6 +34,7 @@ impl Kind {
             Self::Exercise => "lookup-exercises",
             Self::Term => "glossary-title",
             Self::Manual => "site-manual",
+            Self::Work => "work-title",
         })
     }
 }

@@ -9,6 +9,7 @@ mod index;
 mod manual;
 #[cfg(test)]
 mod tests;
+mod work;
 
 use yew::prelude::*;
 
