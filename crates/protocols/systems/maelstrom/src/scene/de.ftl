@@ -22,7 +22,12 @@ scene-code-has-value = Hat Wert { $value } (laut Nachricht oder Lesezugriff)
 scene-code-lacks-value = Nicht gesehen
 scene-code-spreading = Wert { $value } hat { $reached } von { $count } Knoten erreicht
 scene-code-arrows = Die Pfeile zeigen, woher jeder Knoten ihn zuerst bekam.
+    .spoken = Die Knoten haben ihn weitergegeben.
 scene-code-redundant = Pfeile zeigen die erste Zustellung. Überflüssige: { $count }.
+    .spoken = { $count ->
+        [one] { $count } Zustellung war überflüssig.
+       *[other] { $count } Zustellungen waren überflüssig.
+    }
 scene-code-behind-crash =
     { $count ->
         [one] { $node } ist abgestürzt, daher ist dieser Knoten von Wert { $value } abgeschnitten

@@ -30,7 +30,12 @@ scene-code-spreading =
        *[other] Value { $value } has reached { $reached } of { $count } nodes
     }
 scene-code-arrows = The arrows show where each node first got it from.
+    .spoken = The nodes have passed it on.
 scene-code-redundant = Arrows show first deliveries. Redundant deliveries: { $count }.
+    .spoken = { $count ->
+        [one] { $count } delivery was redundant.
+       *[other] { $count } deliveries were redundant.
+    }
 scene-code-behind-crash =
     { $count ->
         [one] { $node } has crashed, so this node is cut off from value { $value }

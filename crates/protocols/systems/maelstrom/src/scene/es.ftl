@@ -30,7 +30,12 @@ scene-code-spreading =
        *[other] El valor { $value } ha llegado a { $reached } de { $count } nodos
     }
 scene-code-arrows = Las flechas muestran de dónde lo recibió primero cada nodo.
+    .spoken = Los nodos lo han reenviado.
 scene-code-redundant = Flechas: primeras entregas. Entregas redundantes: { $count }.
+    .spoken = { $count ->
+        [one] { $count } entrega fue redundante.
+       *[other] { $count } entregas fueron redundantes.
+    }
 scene-code-behind-crash =
     { $count ->
         [one] { $node } se ha caído, así que el valor { $value } no puede llegar a este nodo

@@ -69,8 +69,8 @@ fn a_value_spreads_hop_by_hop_and_rewinds() {
 #[test]
 fn sending_a_value_back_to_its_sender_counts_as_redundant() {
     let at_end = |source: &str| snapshot_at(&mut open("broadcast", source, json!([])), END);
-    assert_says(&at_end(FLOOD), &["where each node first got it from"]);
-    assert_says(&at_end(&FLOOD.replace("if (peer !== src) ", "")), &["Redundant deliveries: 2."]);
+    assert_says(&at_end(FLOOD), &["have passed it on"]);
+    assert_says(&at_end(&FLOOD.replace("if (peer !== src) ", "")), &["2 deliveries were redundant."]);
 }
 
 #[test]
