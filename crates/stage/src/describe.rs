@@ -8,7 +8,6 @@ mod table;
 mod tracks;
 mod words;
 
-use netsplit_on_demand::on_demand;
 use netsplit_sim::scene::Board;
 use netsplit_sim::text;
 
@@ -29,14 +28,14 @@ pub fn describe_board(snapshot: &Snapshot) -> Vec<String> {
         }
         lines.insert(0, words.sentence(title, &[subtitle]));
         if !scene.machines.is_empty() {
-            on_demand!("board_machines", lists::machines(&words, &mut lines));
+            lists::machines(&words, &mut lines);
         }
         if scene.stream.is_some() {
-            on_demand!("board_stream", crate::map::stream::describe(&words, &mut lines));
+            crate::map::stream::describe(&words, &mut lines);
         }
     }
     if scene.topology.is_some() {
-        on_demand!("board_topology", crate::map::topology::describe(&words, &mut lines));
+        crate::map::topology::describe(&words, &mut lines);
     }
     lines.retain(|line| !line.is_empty());
     lines
@@ -45,20 +44,20 @@ pub fn describe_board(snapshot: &Snapshot) -> Vec<String> {
 fn describe_contents(words: &Words<'_>, board: &Board, lines: &mut Vec<String>) {
     match board {
         Board::Logs(rows) | Board::Clocks(rows) | Board::KeySpace(rows) | Board::Ring(rows) => {
-            on_demand!("board_tracks", tracks::describe(words, board.kind(), rows, lines));
+            tracks::describe(words, board.kind(), rows, lines);
         }
         Board::Placement(rows) | Board::Versions(rows) | Board::Views(rows) => {
-            on_demand!("board_table", table::describe(words, board.kind(), rows, lines));
+            table::describe(words, board.kind(), rows, lines);
         }
-        Board::Inventory(board) => on_demand!("board_inventory", lists::inventory(words, board, lines)),
-        Board::Queue(board) => on_demand!("board_queue", lists::queue(words, board, lines)),
-        Board::Dataflow(board) => on_demand!("board_dataflow", lists::dataflow(words, board, lines)),
-        Board::Chain(board) => on_demand!("board_chain", chain::describe(words, board, lines)),
-        Board::Panels(board) => on_demand!("board_panels", panels::describe(words.snapshot, board, lines)),
-        Board::SpaceTime(board) => on_demand!("board_space_time", space_time::describe(words, board, lines)),
-        Board::Routing(board) => on_demand!("board_overlay", routing::describe(words, board, lines)),
+        Board::Inventory(board) => lists::inventory(words, board, lines),
+        Board::Queue(board) => lists::queue(words, board, lines),
+        Board::Dataflow(board) => lists::dataflow(words, board, lines),
+        Board::Chain(board) => chain::describe(words, board, lines),
+        Board::Panels(board) => panels::describe(words.snapshot, board, lines),
+        Board::SpaceTime(board) => space_time::describe(words, board, lines),
+        Board::Routing(board) => routing::describe(words, board, lines),
         Board::Transactions(board) => {
-            on_demand!("board_transactions", transactions::describe(words, board, lines));
+            transactions::describe(words, board, lines);
         }
         _ => {}
     }

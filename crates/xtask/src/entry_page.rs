@@ -23,7 +23,6 @@ const STYLE_SHEET: &str = "page.css";
 const LATER_STYLE_SHEET: &str = "screens.css";
 /// The style sheets that the home page and a story do not use. A split build has them only in [`LATER_STYLE_SHEET`].
 const LATER_STYLES: &[&str] = &[
-    "work",
     "build",
     "code",
     "dashboard",
@@ -35,6 +34,7 @@ const LATER_STYLES: &[&str] = &[
     "result",
     "search",
     "trace",
+    "work",
 ];
 /// The script that opens files from disk. Trunk loads it with its own tag, but here it becomes part of `boot.js`.
 const OPEN_FILE_SCRIPT: &str = "openfile.js";

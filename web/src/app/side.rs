@@ -33,7 +33,7 @@ impl App {
             Drawer::Why => ("label-analysis", self.why.view(&self.cx)?),
             Drawer::Settings => ("label-setup", once_loaded!("workbench", self.view_settings())?),
             Drawer::Details if ui.offers_details() => {
-                ("tools-details", once_loaded!("workbench", self.view_details())?)
+                ("tools-details", once_loaded!("panels", self.view_details())?)
             }
             _ => return None,
         };

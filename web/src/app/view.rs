@@ -98,7 +98,7 @@ impl App {
                     )
                 })
             }))
-            .child(ui.menu.as_ref().map(|open| on_demand!("workbench", self.view_menu(open))))
+            .child(ui.menu.as_ref().and_then(|open| once_loaded!("panels", self.view_menu(open))))
             .child(fragment().child(terms::tooltip_host()))
             // The class "sr" hides an element from everything but screen readers.
             .child(el("div").class("sr").attr("aria-live", "polite").child(&ui.announcer.text))

@@ -13,6 +13,10 @@ use crate::browser;
 pub const VIEWER_PART: &str = "viewer";
 /// The part that changes or inspects a run.
 pub const WORKBENCH_PART: &str = "workbench";
+/// The part with the menus and the Details drawer.
+pub(crate) const PANELS_PART: &str = "panels";
+/// The part that puts boards into sentences.
+pub(crate) const SPEECH_PART: &str = "speech";
 /// The part with the declarations and messages of all systems.
 pub const CATALOG_PART: &str = "catalog";
 /// The part with all texts, and with the list of scenarios and lessons.

@@ -1,10 +1,11 @@
-//! Loads what the visitor will probably need next, once the picture is moving. An embed never does.
+//! Loads what the visitor will probably need next, once the picture is moving. An embed loads only the text for
+//! screen readers.
 
 use gloo_timers::callback::Timeout;
 use web_sys::Event;
 use yew::Callback;
 
-use super::parts::{self, LIBRARY_PART, WORKBENCH_PART};
+use super::parts::{self, LIBRARY_PART, SPEECH_PART, WORKBENCH_PART};
 use super::words::part_of_document;
 use crate::browser;
 use crate::msg::Msg;
@@ -18,6 +19,9 @@ pub const PREFETCH_DELAY_MS: u32 = 300;
 
 /// Starts prefetching after a pause.
 pub fn start_prefetch(mode: Mode, dispatch: Callback<Msg>) {
+    let rerender = dispatch.reform(|success| Msg::PartsLoaded { success, deferred: None });
+    let load_speech = || parts::load_all(&[SPEECH_PART], move |success| rerender.emit(success));
+    Timeout::new(PREFETCH_DELAY_MS, load_speech).forget();
     let mut queue = vec![WORKBENCH_PART, LIBRARY_PART, PAGES_PART];
     match mode {
         _ if mode == Mode::Embed || browser::iframe::is_framed() => return,

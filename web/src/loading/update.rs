@@ -4,7 +4,7 @@ use netsplit_lab::teach::lesson::opening_scenario;
 use netsplit_on_demand::on_demand;
 
 use super::defer::{Choice, defer_until_parts_loaded};
-use super::parts::{self, CATALOG_PART, VIEWER_PART, WORKBENCH_PART};
+use super::parts::{self, CATALOG_PART, PANELS_PART, VIEWER_PART, WORKBENCH_PART};
 use super::systems::{self, TWINS_PART, cap_systems, for_request};
 use crate::code::entry::workload_parts;
 use crate::compare::model::CompareMsg;
@@ -36,7 +36,7 @@ use crate::sweep::model::SweepMsg;
 use crate::{browser, screens};
 
 /// The parts that any change to a run needs. Menus and settings offer other systems, which takes the catalog.
-const EDITING_PARTS: [&str; 3] = [WORKBENCH_PART, CATALOG_PART, TWINS_PART];
+const EDITING_PARTS: [&str; 4] = [WORKBENCH_PART, PANELS_PART, CATALOG_PART, TWINS_PART];
 
 /// Starts loading any missing parts that `msg` needs. Returns whether it deferred the message, which is
 /// then dispatched again after loading.

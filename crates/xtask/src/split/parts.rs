@@ -24,17 +24,21 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     ("styles", &[], &[]),
     // Byzantine servers.
     ("twins", &["viewer"], &["twins"]),
-    // Changes or inspects a run: menus, dialogs, drawers and lessons.
+    // The boards' sentences for screen readers.
+    ("speech", &[], &["speech"]),
+    // Changes or inspects a run: dialogs, settings and lessons.
     ("workbench", &["compare", "styles"], &["files", "lesson", "panels", "results", "work"]),
+    // The workbench's menus and its Details drawer.
+    ("panels", &["workbench"], &[]),
     // The records of all systems. A design reads them all, but needs only the messages of its own parts.
     ("declarations", &[], &[]),
     (CATALOG, &["declarations"], &[]),
     // It has no code. Its text is the whole language bundle, with the gallery.
     ("library", &[], &["offline"]),
     // The lookup, the course, the gallery, the glossary and the lower half of the home page.
-    ("pages", &["workbench", "twins", "library", CATALOG], &["lookup", "plan", "topics", "work-page"]),
-    // The data for the manual, which only the build asks for. Each board takes the sentences that its code names.
-    ("reference", &["pages"], &["speech"]),
+    ("pages", &["panels", "twins", "library", CATALOG], &["lookup", "plan", "topics", "work-page"]),
+    // The data for the manual, which only the build asks for.
+    ("reference", &["pages"], &[]),
     // A term's tooltip.
     ("glossary", &[], &[]),
     // Witnesses, CAP analyses and sweeps.
@@ -68,7 +72,7 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     ("prometheus", &["viewer"], &["promql"]),
     ("dashboard", &["prometheus", "styles"], &["dashboard"]),
     // Pictures, slides, video and the large room, and what draws a design or a dashboard for them.
-    ("lecture", &["workbench"], &["lecture"]),
+    ("lecture", &["workbench", "speech"], &["lecture"]),
     ("lecture_design", &["lecture", "build"], &[]),
     ("lecture_chart", &["lecture", "dashboard"], &[]),
     ("maelstrom", &["viewer", "checkers"], &[]),

@@ -6,6 +6,7 @@ use netsplit_lab::stage::{Picture, Snapshot, describe_board};
 use yew::prelude::*;
 
 use super::{BoardState, MAP_SHARES};
+use crate::loading::parts::if_loaded;
 use crate::msg::Msg;
 use crate::stage::counters::counters;
 use crate::stage::model::StageMsg;
@@ -116,7 +117,7 @@ fn board_chooser(snapshot: &Snapshot, board: &BoardState, dispatch: &Callback<Ms
 
 /// Renders the board as a list for screen readers. It is not a live region, because it changes all the time.
 pub fn board_text(snapshot: &Snapshot) -> Option<El> {
-    let mut lines = describe_board(snapshot).into_iter();
+    let mut lines = if_loaded!("speech", describe_board(snapshot)).into_iter();
     let title = el("p").child(lines.next()?);
     let rows = el("ul").children(lines.map(|line| el("li").child(line)));
     let text =
