@@ -21,12 +21,12 @@ before(async () => {
 });
 after(() => host?.close());
 
-/** Hears which pieces a page fetches, in order, without their versions. */
+/** Hears which pieces a page fetches, in order, without their versions. It leaves out `speech`, which loads on a timer. */
 function hear(page) {
   const pieces = [];
   page.on('request', (request) => {
     const name = /netsplit-web_([a-z_]+)\.wasm\?v=[0-9a-f]+$/.exec(request.url())?.[1];
-    if (name) pieces.push(name);
+    if (name && name !== 'speech') pieces.push(name);
   });
   return pieces;
 }
@@ -72,7 +72,7 @@ test('another system and a sheet fetch their parts, each once', async () => {
   const { page, pieces, errors } = await open('');
   await moves(page);
   assert.deepEqual(took(pieces), ['bg', 'board_tracks', 'compare', 'raft', 'viewer', 'workbench']);
-  for (const [system, ...parts] of [['ring', 'board_table', 'declarations', 'ring', 'twins'], ['single_leader', 'single_leader'], ['ring'], ['raft']]) {
+  for (const [system, ...parts] of [['ring', 'board_table', 'declarations', 'panels', 'ring', 'twins'], ['single_leader', 'single_leader'], ['ring'], ['raft']]) {
     await switchTo(page, system);
     await moves(page);
     assert.deepEqual(took(pieces), parts, system);
@@ -117,12 +117,13 @@ test('an embedded story fetches only its own code and texts, until the reader do
   const [pieces, texts] = [hear(page), []];
   page.on('request', (request) => texts.push(.../words.*(?=\.txt)/.exec(request.url()) ?? []));
   await watch(page, 'search-failover', 'de');
+  await page.locator('.board-text').waitFor({ state: 'attached' });
   await page.waitForTimeout(500);
   assert.deepEqual(took(pieces), ['bg', 'board_dataflow', 'search', 'viewer']);
-  assert.deepEqual(took(texts), ['words/de/main', 'words/de/search', 'words/de/viewer']);
+  assert.deepEqual(took(texts), ['words/de/main', 'words/de/search', 'words/de/speech', 'words/de/viewer']);
   await page.locator('.top [aria-expanded]').last().click();
   await page.locator('.tool-row').waitFor();
-  assert.deepEqual(took(pieces), ['compare', 'declarations', 'twins', 'workbench']);
+  assert.deepEqual(took(pieces), ['compare', 'declarations', 'panels', 'twins', 'workbench']);
   errors.none();
 });
 

@@ -115,6 +115,7 @@ for (const [order, system] of sample([...systems.entries()], 15)) {
     assert.deepEqual(await page.evaluate(findClippedText), []);
 
     assert.notEqual(report.board, '', 'the board is drawn');
+    await stage.locator('.board-text').waitFor({ state: 'attached' });
     const rows = await stage.locator('.board-text').getByRole('listitem').allTextContents();
     assert.ok(rows.length > 0, 'the board is available as text');
     assert.doesNotMatch(rows.join('\n'), /scene-|\{ ?\$/, 'the text of the board is translated');
