@@ -16,10 +16,11 @@ pub fn is_isolate_mark(character: char) -> bool {
 }
 
 /// Returns whether a character is the right-to-left mark, or in a block that Unicode reserves for such scripts.
+/// That excludes the noncharacters from U+FDD0 on, which netsplit's texts use as markers.
 fn is_rtl_character(character: char) -> bool {
     matches!(
         u32::from(character),
-        0x590..=0x8ff | 0x200f | 0xfb1d..=0xfdff | 0xfe70..=0xfefc | 0x10800..=0x10fff | 0x1e800..=0x1efff
+        0x590..=0x8ff | 0x200f | 0xfb1d..=0xfdcf | 0xfdf0..=0xfdff | 0xfe70..=0xfefc | 0x10800..=0x10fff | 0x1e800..=0x1efff
     )
 }
 
@@ -96,6 +97,11 @@ mod tests {
         {
             assert!(!is_right_to_left(text), "{text}");
         }
+    }
+
+    #[test]
+    fn the_marks_in_a_formatted_number_have_no_direction() {
+        assert_eq!(opening_mark("1\u{fdd3}000\u{fdd2}5 ms"), None);
     }
 
     #[test]
