@@ -69,7 +69,6 @@ scene-fill-pending = ausstehend
 scene-fill-partial = zu { $percent } % fertig
 scene-fill-waiting = in Arbeit
 scene-fill-missing = fehlt
-scene-fill-lost = verloren oder unerreichbar
 scene-tone-good = in Ordnung
 scene-tone-waiting = wartet
 scene-tone-warning = gefährdet

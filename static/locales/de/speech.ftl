@@ -6,11 +6,15 @@ speech-status = Der Status von { $who } ist „{ $what }“.
 speech-remark = Der Status ist „{ $what }“.
 speech-items = { $who } hat { $what }.
 speech-problem = problematisch
+speech-lost = verloren oder unerreichbar
+speech-alike = { $who } (alle { $count }: { $what })
+speech-same-subject = { $who }
 speech-more = { $count } weitere
 speech-number = Wert { $number }
 
 ## Logs, key spaces and clocks
 
+speech-leader = { "" }
 speech-log = { $state ->
     [missing] { $who } hat { $place } nicht.
     [lost] { $who } hat { $place } verloren.

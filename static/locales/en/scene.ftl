@@ -73,7 +73,6 @@ scene-fill-pending = pending
 scene-fill-partial = { $percent }% done
 scene-fill-waiting = in progress
 scene-fill-missing = missing
-scene-fill-lost = lost or unreachable
 scene-tone-good = OK
 scene-tone-waiting = waiting
 scene-tone-warning = at risk

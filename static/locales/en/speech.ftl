@@ -3,6 +3,7 @@
 # A system words a sentence its own way with an attribute on one of its texts: `.log` replaces `speech-log`. The text may be
 # an element's label or column, its legend entry, its row, or the board's title, subtitle or axis, and the first of these
 # wins. The attribute gets the arguments of both messages; `crates/stage/src/describe` passes more than are used here.
+# A row's remark can word itself (`.status` if the row is empty, otherwise `.remark`) and the row's lost spans.
 # `.spoken` replaces a text that refers to the drawing. An empty attribute says nothing.
 
 ## Any board
@@ -13,11 +14,20 @@ speech-status = The status of { $who } is “{ $what }”.
 speech-remark = Its status is “{ $what }”.
 speech-items = { $who } has { $what }.
 speech-problem = problematic
+speech-lost = lost or unreachable
+speech-alike = { $who } (all { $count }: { $what })
+# Replaces a repeated subject. A language whose pronouns have a gender keeps the name.
+# The selector is here because a translation may use only the arguments that English uses.
+speech-same-subject = { $who ->
+   *[other] It
+}
 speech-more = { $count } more
 speech-number = value { $number }
 
 ## Logs, key spaces and clocks
 
+# For a node with a crown. Only its system knows what the crown means.
+speech-leader = { "" }
 speech-log = { $state ->
     [missing] { $who } lacks { $place }.
     [lost] { $who } has lost { $place }.

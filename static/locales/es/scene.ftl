@@ -69,7 +69,6 @@ scene-fill-pending = pendiente
 scene-fill-partial = { $percent } % completado
 scene-fill-waiting = en curso
 scene-fill-missing = falta
-scene-fill-lost = perdido o inaccesible
 scene-tone-good = correcto
 scene-tone-waiting = en espera
 scene-tone-warning = en riesgo

@@ -6,11 +6,15 @@ speech-status = El estado de { $who } es «{ $what }».
 speech-remark = Su estado es «{ $what }».
 speech-items = { $who } tiene { $what }.
 speech-problem = problemático
+speech-lost = perdido o inaccesible
+speech-alike = { $who } (en los { $count } casos: { $what })
+speech-same-subject = { $who }
 speech-more = { $count } más
 speech-number = valor { $number }
 
 ## Logs, key spaces and clocks
 
+speech-leader = { "" }
 speech-log = { $state ->
     [missing] { $who } no tiene { $place }.
     [lost] { $who } ha perdido { $place }.

@@ -3,7 +3,7 @@
 use netsplit_lab::stage::{Snapshot, describe_board};
 use netsplit_sim::scene::{Board, Chip, Fill, Header, Span, Track, Tracks};
 use netsplit_sim::text;
-use netsplit_testkit::documents;
+use netsplit_testkit::{documents, stories};
 use serde_json::json;
 
 /// Describes a log with one row, in English.
@@ -22,7 +22,7 @@ fn a_log_with_no_entry_one_entry_or_many_is_a_sentence() {
     let describe = |spans| describe_log(Tracks::new("Log".to_owned(), 0, 40), spans);
     assert_eq!(describe(vec![]), "There is nothing to report for n1.");
     let behind = vec![Span::cells(0, 1), Span::cells(1, 9).fill(Fill::Missing)];
-    assert_eq!(describe(behind), "n1 has entry 1. n1 lacks entries 2 to 9.");
+    assert_eq!(describe(behind), "n1 has entry 1. It lacks entries 2 to 9.");
 }
 
 #[test]
@@ -32,6 +32,21 @@ fn a_system_words_its_own_units_and_leaves_out_colors() {
     assert_eq!(describe_log(writes, spans), "n1 has writes 21 to 36 (epoch 1).");
     let offsets = Tracks::new("Log".to_owned(), 0, 40).axis(text!("scene-kafka-offset"));
     assert_eq!(describe_log(offsets, vec![Span::cells(0, 24)]), "n1 has offsets 0 to 23.");
+}
+
+#[test]
+fn boards_use_the_terms_of_their_systems() {
+    for (story, seconds, phrase) in [
+        ("minority-leader", 9, "Server n4 (term 2) acts as the leader. It has entries"),
+        ("slow-backend", 19, "requests (failed or abandoned)"),
+        ("rabbitmq-redelivery", 7, "Consumers have acknowledged"),
+        ("kubernetes-bad-image", 35, "a7 and a8 (all 8: Ready)"),
+        ("flink-backpressure", 5, "Source 1 has read"),
+    ] {
+        let run = stories::run_until(&stories::story(story), seconds);
+        let board = describe_board(&run.stage_snapshot(&run.frame(), None, &[])).join("\n");
+        assert!(board.contains(phrase), "{story}: {board}");
+    }
 }
 
 #[test]

@@ -44,6 +44,7 @@ scene-bully-board = Wer ist Koordinator?
 scene-bully-seen-by = Laut
 scene-bully-coordinator = Koordinator
 scene-bully-follows = folgt { $node }
+    .remark = { $who } { $what }.
 scene-bully-electing = hält eine Wahl ab
 scene-bully-outranked = wurde überboten
 scene-bully-unreachable = hört { $node } nicht

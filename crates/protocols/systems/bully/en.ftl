@@ -41,6 +41,7 @@ scene-bully-board = Who is the coordinator?
 scene-bully-seen-by = According to
 scene-bully-coordinator = coordinator
 scene-bully-follows = follows { $node }
+    .remark = { $who } { $what }.
 scene-bully-electing = holds an election
 scene-bully-outranked = was outranked
 scene-bully-unreachable = cannot hear { $node }

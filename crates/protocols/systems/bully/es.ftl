@@ -44,6 +44,7 @@ scene-bully-board = ¿Quién es el coordinador?
 scene-bully-seen-by = Según
 scene-bully-coordinator = coordinador
 scene-bully-follows = sigue a { $node }
+    .remark = { $who } { $what }.
 scene-bully-electing = convoca elección
 scene-bully-outranked = ha sido superado
 scene-bully-unreachable = no oye a { $node }

@@ -807,3 +807,4 @@ scene-design-legend-reread = Nach einem Neustart erneut gelesen
 scene-design-legend-duplicate = Doppelt erhalten
 scene-design-duplicates = Duplikate
 scene-design-missing = Nie erhalten
+    .log = { $who } hat { $place } verpasst.

@@ -817,3 +817,4 @@ scene-design-legend-reread = Read again after a restart
 scene-design-legend-duplicate = Received twice
 scene-design-duplicates = Duplicates
 scene-design-missing = Never received
+    .log = { $who } has missed { $place }.

@@ -804,3 +804,4 @@ scene-design-legend-reread = Releído tras un reinicio
 scene-design-legend-duplicate = Recibido dos veces
 scene-design-duplicates = Duplicados
 scene-design-missing = Nunca recibidos
+    .log = { $who } no ha recibido { $place }.

@@ -166,6 +166,7 @@ scene-dynamo-carts =
     }
 scene-dynamo-not-member = nicht im Ring
 scene-dynamo-hint-for = Hint für { $node }
+    .remark = Das ist ein Hint für { $node }.
 scene-dynamo-siblings =
     { $count ->
         [one] { $count } Sibling
@@ -191,6 +192,7 @@ scene-dynamo-overwritten = Überschrieben
     .version = { $who } hat { $what } verworfen.
 scene-dynamo-merkle-root = Merkle-Wurzel
 scene-dynamo-next-in-line = springt ein, wenn ein Replikat fehlt
+    .status = { $who } springt ein, wenn ein Replikat unerreichbar ist.
 scene-dynamo-item-back = { $items } ist zurück
 scene-dynamo-item-lost = { $items } ist verloren
 scene-dynamo-diverged = weicht ab

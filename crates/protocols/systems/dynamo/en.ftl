@@ -154,6 +154,7 @@ scene-dynamo-carts =
     }
 scene-dynamo-not-member = not in the ring
 scene-dynamo-hint-for = hint for { $node }
+    .remark = It holds a hint for { $node }.
 scene-dynamo-siblings =
     { $count ->
         [one] { $count } sibling
@@ -179,6 +180,7 @@ scene-dynamo-overwritten = Overwritten
     .version = { $who } has discarded { $what }.
 scene-dynamo-merkle-root = Merkle root
 scene-dynamo-next-in-line = stands in if a replica is unreachable
+    .status = { $who } stands in if a replica is unreachable.
 scene-dynamo-item-back = deleted { $items } is back
 scene-dynamo-item-lost = { $items } is lost
 scene-dynamo-diverged = diverged

@@ -170,6 +170,7 @@ scene-dynamo-carts =
     }
 scene-dynamo-not-member = fuera del anillo
 scene-dynamo-hint-for = hint para { $node }
+    .remark = Guarda un hint para { $node }.
 scene-dynamo-siblings =
     { $count ->
         [one] { $count } sibling
@@ -195,6 +196,7 @@ scene-dynamo-overwritten = Sobrescrito
     .version = { $who } ha descartado { $what }.
 scene-dynamo-merkle-root = Raíz de Merkle
 scene-dynamo-next-in-line = sustituye a una réplica inaccesible
+    .status = { $who } sustituye a una réplica si esta es inaccesible.
 scene-dynamo-item-back = { $items } ha vuelto
 scene-dynamo-item-lost = { $items } se perdió
 scene-dynamo-diverged = diverge

@@ -150,6 +150,7 @@ scene-etcd-behind =
 scene-etcd-legend-applied = Angewendet
 scene-etcd-legend-pending = Vorgeschlagen
 scene-etcd-legend-gap = Nie zugestellt
+    .log = { $who } hat { $place } verpasst.
 scene-etcd-leases = Wer den Lock hält
 scene-etcd-leader = Letzte Verlängerung
 scene-etcd-now = jetzt

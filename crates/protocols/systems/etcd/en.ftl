@@ -142,6 +142,7 @@ scene-etcd-behind =
 scene-etcd-legend-applied = Applied
 scene-etcd-legend-pending = Proposed
 scene-etcd-legend-gap = Never delivered
+    .log = { $who } has missed { $place }.
 scene-etcd-leases = Who holds the lock
 scene-etcd-leader = Latest renewal
 scene-etcd-now = now

@@ -150,6 +150,7 @@ scene-etcd-behind =
 scene-etcd-legend-applied = Aplicada
 scene-etcd-legend-pending = Propuesta
 scene-etcd-legend-gap = Nunca entregada
+    .log = { $who } no ha recibido { $place }.
 scene-etcd-leases = Quién tiene el lock
 scene-etcd-leader = Última renovación
 scene-etcd-now = ahora

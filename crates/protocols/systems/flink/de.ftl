@@ -344,7 +344,9 @@ scene-flink-store-duplicates =
     }
 scene-flink-store-lost = { $lost } verloren, Transaktion abgelaufen
 scene-flink-busy = Ausgelastet
+    .load = Der Task ist { $percent } % der Zeit ausgelastet.
 scene-flink-backpressured = Backpressure
+    .load = Der Task steht { $percent } % der Zeit unter Backpressure.
 scene-flink-failed-channel =
     { $operator ->
         [source] Fehler, Quelle { $number } ist weg
@@ -359,9 +361,25 @@ scene-flink-aligning = wartet, { $arrived } von { $all } Barrieren
 scene-flink-snapshot-saved = Snapshot gesichert
 scene-flink-restored = geladen, Checkpoint { $number }
 scene-flink-dropped = { $records } verworfen
+    .status = { $records ->
+        [one] { $who } hat { $records } Datensatz verworfen.
+       *[other] { $who } hat { $records } Datensätze verworfen.
+    }
 scene-flink-counted = { $records } gezählt
+    .status = { $records ->
+        [one] { $who } hat { $records } Datensatz gezählt.
+       *[other] { $who } hat { $records } Datensätze gezählt.
+    }
 scene-flink-written = { $records } geschrieben
+    .status = { $records ->
+        [one] { $who } hat { $records } Datensatz geschrieben.
+       *[other] { $who } hat { $records } Datensätze geschrieben.
+    }
 scene-flink-read = { $records } gelesen
+    .status = { $records ->
+        [one] { $who } hat { $records } Datensatz gelesen.
+       *[other] { $who } hat { $records } Datensätze gelesen.
+    }
 scene-flink-idle = inaktiv
 scene-flink-no-partition = keine Partition
 scene-flink-silent = Partition { $partition } still (seit { $time })
@@ -409,6 +427,7 @@ scene-flink-expired = nach { $timeout } abgelaufen
 scene-flink-checkpoint-aborted = abgebrochen
 scene-flink-no-snapshot = kein Snapshot
 scene-flink-awaits-barrier = keine Barriere
+    .status = { $who } hat noch keine Barriere erhalten.
 scene-flink-aligning-for = wartet seit { $time }
 scene-flink-uploading = sichert Snapshot
 scene-flink-event-time = Event-Time bei Zähler { $number }
@@ -419,7 +438,9 @@ scene-flink-state-gone = der Task läuft nicht
 scene-flink-windows = Fenster
 scene-flink-open-window = Offenes Fenster
 scene-flink-watermark-at = Watermark { $time }
+    .status = Die Watermark von { $who } steht bei { $time }.
 scene-flink-lowest = Watermark { $time }, die niedrigste
+    .status = Die Watermark von { $who } steht bei { $time } und ist die niedrigste.
 scene-flink-no-watermark = Noch keine Watermark
 scene-flink-ignored = Inaktiv, wird ignoriert
 scene-flink-open = Offen

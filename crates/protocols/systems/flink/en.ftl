@@ -344,7 +344,9 @@ scene-flink-store-duplicates =
     }
 scene-flink-store-lost = { $lost } lost, their transaction timed out
 scene-flink-busy = Busy
+    .load = It is busy { $percent }% of the time.
 scene-flink-backpressured = Backpressured
+    .load = It is backpressured { $percent }% of the time.
 scene-flink-failed-channel =
     { $operator ->
         [source] failed, cannot reach Source { $number }
@@ -359,9 +361,25 @@ scene-flink-aligning = aligning, { $arrived } of { $all } barriers
 scene-flink-snapshot-saved = snapshot saved
 scene-flink-restored = restored, checkpoint { $number }
 scene-flink-dropped = { $records } dropped
+    .status = { $records ->
+        [one] { $who } has dropped { $records } record.
+       *[other] { $who } has dropped { $records } records.
+    }
 scene-flink-counted = { $records } counted
+    .status = { $records ->
+        [one] { $who } has counted { $records } record.
+       *[other] { $who } has counted { $records } records.
+    }
 scene-flink-written = { $records } written
+    .status = { $records ->
+        [one] { $who } has written { $records } record.
+       *[other] { $who } has written { $records } records.
+    }
 scene-flink-read = { $records } read
+    .status = { $records ->
+        [one] { $who } has read { $records } record.
+       *[other] { $who } has read { $records } records.
+    }
 scene-flink-idle = idle
 scene-flink-no-partition = no partition
 scene-flink-silent = partition { $partition } silent (for { $time })
@@ -409,6 +427,7 @@ scene-flink-expired = expired after { $timeout }
 scene-flink-checkpoint-aborted = aborted
 scene-flink-no-snapshot = no snapshot
 scene-flink-awaits-barrier = no barrier yet
+    .status = { $who } has not received a barrier yet.
 scene-flink-aligning-for = aligning for { $time }
 scene-flink-uploading = saving snapshot
 scene-flink-event-time = Event time at Counter { $number }
@@ -419,7 +438,9 @@ scene-flink-state-gone = the task is not running
 scene-flink-windows = Windows
 scene-flink-open-window = Open window
 scene-flink-watermark-at = Watermark { $time }
+    .status = The watermark from { $who } is { $time }.
 scene-flink-lowest = Watermark { $time }, the lowest
+    .status = The watermark from { $who } is { $time }, which is the lowest.
 scene-flink-no-watermark = No watermark yet
 scene-flink-ignored = Idle, so it is ignored
 scene-flink-open = Open

@@ -344,7 +344,9 @@ scene-flink-store-duplicates =
     }
 scene-flink-store-lost = perdidos: { $lost }, su transacción caducó
 scene-flink-busy = Ocupado
+    .load = Pasa el { $percent } % del tiempo trabajando.
 scene-flink-backpressured = Contrapresión
+    .load = Sufre contrapresión el { $percent } % del tiempo.
 scene-flink-failed-channel =
     { $operator ->
         [source] falló, no alcanza a Fuente { $number }
@@ -359,9 +361,25 @@ scene-flink-aligning = alineando, { $arrived } de { $all } barreras
 scene-flink-snapshot-saved = snapshot guardado
 scene-flink-restored = restaurado, checkpoint { $number }
 scene-flink-dropped = descartados: { $records }
+    .status = { $records ->
+        [one] { $who } ha descartado { $records } registro.
+       *[other] { $who } ha descartado { $records } registros.
+    }
 scene-flink-counted = contados: { $records }
+    .status = { $records ->
+        [one] { $who } ha contado { $records } registro.
+       *[other] { $who } ha contado { $records } registros.
+    }
 scene-flink-written = escritos: { $records }
+    .status = { $records ->
+        [one] { $who } ha escrito { $records } registro.
+       *[other] { $who } ha escrito { $records } registros.
+    }
 scene-flink-read = leídos: { $records }
+    .status = { $records ->
+        [one] { $who } ha leído { $records } registro.
+       *[other] { $who } ha leído { $records } registros.
+    }
 scene-flink-idle = inactivo
 scene-flink-no-partition = sin partición
 scene-flink-silent = partición { $partition } muda (desde hace { $time })
@@ -409,6 +427,7 @@ scene-flink-expired = caducó tras { $timeout }
 scene-flink-checkpoint-aborted = abortado
 scene-flink-no-snapshot = sin snapshot
 scene-flink-awaits-barrier = aún sin barrera
+    .status = { $who } aún no ha recibido ninguna barrera.
 scene-flink-aligning-for = alineando { $time }
 scene-flink-uploading = guarda snapshot
 scene-flink-event-time = Tiempo de evento en Contador { $number }
@@ -419,7 +438,9 @@ scene-flink-state-gone = la tarea no está en marcha
 scene-flink-windows = Ventanas
 scene-flink-open-window = Ventana abierta
 scene-flink-watermark-at = Watermark { $time }
+    .status = El watermark de { $who } es { $time }.
 scene-flink-lowest = Watermark { $time }, el más bajo
+    .status = El watermark de { $who } es { $time }, el más bajo.
 scene-flink-no-watermark = Aún sin watermark
 scene-flink-ignored = Inactiva, se ignora
 scene-flink-open = Abierta

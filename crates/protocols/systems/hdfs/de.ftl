@@ -138,6 +138,7 @@ scene-hdfs-missing = Fehlende Blöcke
 scene-hdfs-edit-log = Edit-Log
 scene-hdfs-edit = Edit
 scene-hdfs-rejected = Abgelehnt
+    .log = Der Versuch von { $who }, { $place } zu schreiben, wurde abgelehnt.
 scene-hdfs-old-epoch = abgelehnt: Epoche { $epoch } ist veraltet
 scene-hdfs-active-namenodes = Aktive NameNodes
 scene-hdfs-edits-committed = Bestätigte Edits

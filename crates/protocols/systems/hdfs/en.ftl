@@ -119,6 +119,7 @@ scene-hdfs-missing = Missing blocks
 scene-hdfs-edit-log = Edit log
 scene-hdfs-edit = Edit
 scene-hdfs-rejected = Rejected
+    .log = The attempt of { $who } to write { $place } was rejected.
 scene-hdfs-old-epoch = rejected: epoch { $epoch } is too old
 scene-hdfs-active-namenodes = Active NameNodes
 scene-hdfs-edits-committed = Edits committed

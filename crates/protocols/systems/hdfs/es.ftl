@@ -138,6 +138,7 @@ scene-hdfs-missing = Bloques perdidos
 scene-hdfs-edit-log = Registro de ediciones
 scene-hdfs-edit = Edición
 scene-hdfs-rejected = Rechazada
+    .log = Se rechazó el intento de { $who } de escribir { $place }.
 scene-hdfs-old-epoch = rechazada: época { $epoch } obsoleta
 scene-hdfs-active-namenodes = NameNodes activos
 scene-hdfs-edits-committed = Ediciones confirmadas

@@ -335,6 +335,7 @@ scene-kafka-diverged = weicht ab
 scene-kafka-truncated = { $count } verworfen
 scene-kafka-lost-row = Verloren
     .log = Die Partition hat { $place } verloren.
+    .lost = { "" }
 scene-kafka-lost-note =
     { $count ->
         [one] { $count } Record
@@ -358,6 +359,8 @@ scene-kafka-twice-note = { $count } doppelt verarbeitet
 scene-kafka-reads-here = { $consumer } liest hier
     .marker = { $consumer } liest bei { $place }.
 scene-kafka-skipped-note = { $count } ausgelassen
+    .log = Die Gruppe hat { $place } übersprungen.
+    .lost = { "" }
 scene-kafka-assigned = Gelesene Partitionen
 scene-kafka-lag = Consumer Lag
 scene-kafka-largest-lag = Größter Consumer Lag
@@ -378,6 +381,7 @@ scene-kafka-duplicates = Duplikate
 scene-kafka-legend-readable = Lesbar
 scene-kafka-legend-held-back = Hinter offener Transaktion
 scene-kafka-legend-aborted = Abgebrochene Transaktion
+    .log = Eine abgebrochene Transaktion schrieb { $place }.
 scene-kafka-acks-all = acks=all wartet nur auf die Replikate in der ISR
 
 # A topic that Flink reads or writes in a design.

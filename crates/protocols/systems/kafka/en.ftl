@@ -312,6 +312,7 @@ scene-kafka-diverged = diverged
 scene-kafka-truncated = { $count } truncated
 scene-kafka-lost-row = Lost
     .log = The partition has lost { $place }.
+    .lost = { "" }
 scene-kafka-lost-note =
     { $count ->
         [one] { $count } record
@@ -335,6 +336,8 @@ scene-kafka-twice-note = { $count } processed twice
 scene-kafka-reads-here = { $consumer } reads here
     .marker = { $consumer } reads at { $place }.
 scene-kafka-skipped-note = { $count } skipped
+    .log = The group has skipped { $place }.
+    .lost = { "" }
 scene-kafka-assigned = Partitions being read
 scene-kafka-lag = Consumer lag
 scene-kafka-largest-lag = Largest consumer lag
@@ -355,6 +358,7 @@ scene-kafka-duplicates = Duplicates
 scene-kafka-legend-readable = Readable
 scene-kafka-legend-held-back = Behind an open transaction
 scene-kafka-legend-aborted = Aborted transaction
+    .log = An aborted transaction wrote { $place }.
 scene-kafka-acks-all = acks=all waits only for the replicas in the ISR
 
 # A topic that Flink reads or writes in a design.

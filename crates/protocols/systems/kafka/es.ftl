@@ -339,6 +339,7 @@ scene-kafka-diverged = diverge
 scene-kafka-truncated = { $count } truncados
 scene-kafka-lost-row = Perdidos
     .log = La partición ha perdido { $place }.
+    .lost = { "" }
 scene-kafka-lost-note =
     { $count ->
         [one] { $count } registro
@@ -362,6 +363,8 @@ scene-kafka-twice-note = { $count } procesados dos veces
 scene-kafka-reads-here = { $consumer } lee aquí
     .marker = { $consumer } lee en { $place }.
 scene-kafka-skipped-note = { $count } omitidos
+    .log = El grupo ha omitido { $place }.
+    .lost = { "" }
 scene-kafka-assigned = Particiones atendidas
 scene-kafka-lag = Lag del grupo
 scene-kafka-largest-lag = Mayor lag de un grupo
@@ -382,6 +385,7 @@ scene-kafka-duplicates = Duplicados
 scene-kafka-legend-readable = Legible
 scene-kafka-legend-held-back = Tras una transacción abierta
 scene-kafka-legend-aborted = Transacción abortada
+    .log = Una transacción abortada escribió { $place }.
 scene-kafka-acks-all = acks=all solo espera a las réplicas del ISR
 
 # A topic that Flink reads or writes in a design.

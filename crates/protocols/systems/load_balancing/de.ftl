@@ -361,6 +361,7 @@ scene-lb-front-tier = Front-Tier
 scene-lb-balancers = Load-Balancer
 scene-lb-pool = Backend-Pool
 scene-lb-backends = Backends
+    .tray = { $who } hat { $what }.
 scene-lb-router = Router
 scene-lb-balancer = Balancer
 scene-lb-backend = Backend
@@ -381,9 +382,12 @@ scene-lb-full = Queue voll, { $count } warten
 scene-lb-cold = kalter Cache, { $count } in der Queue
 scene-lb-blocked = wartet auf db1, { $count } in der Queue
 scene-lb-queued = { $count } in der Queue
+    .remark = { "" }
 scene-lb-slow-request = langsame Anfrage, { $time }
 scene-lb-serving = bearbeitet { $count }
+    .remark = { "" }
 scene-lb-idle = frei
+    .status = Derzeit ist { $who } im Leerlauf.
 scene-lb-panic = Panikmodus
 scene-lb-no-backend = kein Backend übrig
 scene-lb-parts = hat { $count } von { $total } Teilen
@@ -403,6 +407,7 @@ scene-lb-queues = Wo die Anfragen sind
         [one] { $count } Anfrage
        *[other] { $count } Anfragen
     }
+    .lost = fehlgeschlagen oder aufgegeben
 scene-lb-with-shares = mit ihrem Anteil am Traffic
 scene-lb-scale =
     { $count ->

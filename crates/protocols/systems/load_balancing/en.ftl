@@ -358,6 +358,7 @@ scene-lb-front-tier = Front tier
 scene-lb-balancers = Load balancers
 scene-lb-pool = Backend pool
 scene-lb-backends = Backends
+    .tray = { $who } has { $what }.
 scene-lb-router = Router
 scene-lb-balancer = Balancer
 scene-lb-backend = Backend
@@ -378,9 +379,12 @@ scene-lb-full = queue full, { $count } queued
 scene-lb-cold = cold cache, { $count } queued
 scene-lb-blocked = waiting for db1, { $count } queued
 scene-lb-queued = { $count } queued
+    .remark = { "" }
 scene-lb-slow-request = slow request, { $time }
 scene-lb-serving = serving { $count }
+    .remark = { "" }
 scene-lb-idle = idle
+    .status = Right now, { $who } is idle.
 scene-lb-panic = panic mode
 scene-lb-no-backend = no backend left
 scene-lb-parts = has { $count } of { $total } parts
@@ -400,6 +404,7 @@ scene-lb-queues = Where the requests are
         [one] { $count } request
        *[other] { $count } requests
     }
+    .lost = failed or abandoned
 scene-lb-with-shares = with their share of the traffic
 scene-lb-scale =
     { $count ->

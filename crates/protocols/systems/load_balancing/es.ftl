@@ -364,6 +364,7 @@ scene-lb-front-tier = Capa frontal
 scene-lb-balancers = Balanceadores
 scene-lb-pool = Pool de backends
 scene-lb-backends = Backends
+    .tray = { $who } tiene { $what }.
 scene-lb-router = Router
 scene-lb-balancer = Balanceador
 scene-lb-backend = Backend
@@ -384,9 +385,12 @@ scene-lb-full = cola llena, { $count } en cola
 scene-lb-cold = caché fría, { $count } en cola
 scene-lb-blocked = espera a db1, { $count } en cola
 scene-lb-queued = { $count } en cola
+    .remark = { "" }
 scene-lb-slow-request = petición lenta, { $time }
 scene-lb-serving = atiende { $count }
+    .remark = { "" }
 scene-lb-idle = libre
+    .status = Ahora, { $who } no tiene trabajo.
 scene-lb-panic = modo pánico
 scene-lb-no-backend = sin backends
 scene-lb-parts = { $count } de { $total } partes
@@ -406,6 +410,7 @@ scene-lb-queues = Dónde están las peticiones
         [one] { $count } petición
        *[other] { $count } peticiones
     }
+    .lost = con error o abandono
 scene-lb-with-shares = con su parte del tráfico
 scene-lb-scale =
     { $count ->

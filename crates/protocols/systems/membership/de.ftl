@@ -114,6 +114,7 @@ scene-membership-alive = Lebt
 scene-membership-suspect = Verdächtigt
 scene-membership-dead = Für tot erklärt
 scene-membership-suspects = verdächtigt { $names }
+    .remark = { $who } { $what }.
 scene-membership-marks-dead = hält { $names } für tot
 scene-membership-ping-for = Ping für { $node }
 scene-membership-relayed = Ack von { $target } weitergeleitet

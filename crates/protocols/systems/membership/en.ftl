@@ -111,6 +111,7 @@ scene-membership-alive = Alive
 scene-membership-suspect = Suspected
 scene-membership-dead = Declared dead
 scene-membership-suspects = suspects { $names }
+    .remark = { $who } { $what }.
 scene-membership-marks-dead = lists { $names } as dead
 scene-membership-ping-for = ping for { $node }
 scene-membership-relayed = { $target }’s ack was relayed

@@ -114,6 +114,7 @@ scene-membership-alive = Vivo
 scene-membership-suspect = Sospechoso
 scene-membership-dead = Dado por muerto
 scene-membership-suspects = sospecha de { $names }
+    .remark = { $who } { $what }.
 scene-membership-marks-dead = da de baja a { $names }
 scene-membership-ping-for = ping por { $node }
 scene-membership-relayed = ack de { $target } reenviado

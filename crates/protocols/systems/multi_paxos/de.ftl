@@ -35,6 +35,7 @@ scene-multi-paxos-scale =
        *[other] eine Zelle sind { $count } Slots
     }
 scene-multi-paxos-slot = Slot
+    .leader = { $who } tritt als Leader auf.
 scene-multi-paxos-read = lies { $key }
 scene-multi-paxos-missing =
     { $count ->

@@ -35,6 +35,7 @@ scene-multi-paxos-scale =
        *[other] one cell is { $count } slots
     }
 scene-multi-paxos-slot = Slot
+    .leader = { $who } acts as the leader.
 scene-multi-paxos-read = read { $key }
 scene-multi-paxos-missing =
     { $count ->

@@ -35,6 +35,7 @@ scene-multi-paxos-scale =
        *[other] una celda son { $count } slots
     }
 scene-multi-paxos-slot = Slot
+    .leader = { $who } actúa como líder.
 scene-multi-paxos-read = leer { $key }
 scene-multi-paxos-missing =
     { $count ->

@@ -218,9 +218,16 @@ scene-rabbitmq-scale =
        *[other] ein Quadrat sind { $count } Nachrichten
     }
 scene-rabbitmq-unconfirmed = Unbestätigt
+    .tray = Die Publisher warten darauf, dass der Broker { $what } bestätigt.
 scene-rabbitmq-ready = Bereit
+    .tray = Die Queue hält { $what } zur Zustellung bereit.
+    .status = Die Queue ist { $what }.
 scene-rabbitmq-delivered = Zugestellt, noch ohne Ack
 scene-rabbitmq-acknowledged = Mit Ack
+    .tray = { $total ->
+        [one] Die Consumer haben { $total } Nachricht bestätigt.
+       *[other] Die Consumer haben { $total } Nachrichten bestätigt.
+    }
 scene-rabbitmq-empty = leer
 scene-rabbitmq-unavailable = nicht verfügbar
 scene-rabbitmq-failures =
@@ -228,16 +235,36 @@ scene-rabbitmq-failures =
         [one] einmal gescheitert
        *[other] { $count }-mal gescheitert
     }
+    .remark = Die erste Nachricht ist { $count }-mal fehlgeschlagen.
 scene-rabbitmq-delivered-again = #{ $message } erneut zugestellt
 scene-rabbitmq-holds = hält { $count }, braucht je { $time }
+    .remark = Jede Nachricht dauert { $time }.
 scene-rabbitmq-holds-nothing = hält nichts, braucht { $time } pro Nachricht
+    .status = { $who } hält nichts und braucht { $time } pro Nachricht.
 scene-rabbitmq-lost = { $count } verloren
+    .status = { $count ->
+        [one] { $count } Nachricht ging verloren.
+       *[other] { $count } Nachrichten gingen verloren.
+    }
 scene-rabbitmq-dropped = { $count } verworfen
+    .status = { $count ->
+        [one] { $count } Nachricht wurde verworfen.
+       *[other] { $count } Nachrichten wurden verworfen.
+    }
 scene-rabbitmq-dead-lettered = { $count } Dead Letters
+    .status = { $count ->
+        [one] { $count } Nachricht wurde als Dead Letter aussortiert.
+       *[other] { $count } Nachrichten wurden als Dead Letter aussortiert.
+    }
 scene-rabbitmq-ready-total = Bereit in der Queue
 scene-rabbitmq-held-by = Bei { $consumer }
 scene-rabbitmq-left = Aus der Queue entfernt
+    .tray = { "" }
 scene-rabbitmq-done = { $count } mit Ack
+    .status = { $count ->
+        [one] { $count } Nachricht wurde bestätigt.
+       *[other] { $count } Nachrichten wurden bestätigt.
+    }
 scene-rabbitmq-lost-total = Verloren
 scene-rabbitmq-dropped-total = Verworfen
 scene-rabbitmq-blocked-total = Blockierte Verbindungen
@@ -246,7 +273,12 @@ scene-rabbitmq-redelivered = Erneut zugestellt
 scene-rabbitmq-legend-message = Nachricht
     .spoken = { "" }
 scene-rabbitmq-legend-requeued = Zurückgelegte Nachricht
+    .amount = { $count ->
+        [one] { $count } zurückgelegte Nachricht
+       *[other] { $count } zurückgelegte Nachrichten
+    }
 scene-rabbitmq-log = Raft-Log der Queue
+    .leader = { $who } tritt als Leader auf.
 scene-rabbitmq-index = Index
 scene-rabbitmq-cannot-commit = kann nicht committen
 scene-rabbitmq-legend-publish = Gesendete Nachricht

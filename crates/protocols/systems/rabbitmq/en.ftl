@@ -212,9 +212,16 @@ scene-rabbitmq-scale =
        *[other] one square is { $count } messages
     }
 scene-rabbitmq-unconfirmed = Unconfirmed
+    .tray = Publishers are waiting for the broker to confirm { $what }.
 scene-rabbitmq-ready = Ready
+    .tray = The queue has { $what } ready for delivery.
+    .status = The queue is { $what }.
 scene-rabbitmq-delivered = Delivered, not yet acknowledged
 scene-rabbitmq-acknowledged = Acknowledged
+    .tray = { $total ->
+        [one] Consumers have acknowledged { $total } message.
+       *[other] Consumers have acknowledged { $total } messages.
+    }
 scene-rabbitmq-empty = empty
 scene-rabbitmq-unavailable = unavailable
 scene-rabbitmq-failures =
@@ -222,16 +229,39 @@ scene-rabbitmq-failures =
         [one] failed once
        *[other] failed { $count } times
     }
+    .remark = { $count ->
+        [one] The first message has failed { $count } time.
+       *[other] The first message has failed { $count } times.
+    }
 scene-rabbitmq-delivered-again = #{ $message } delivered again
 scene-rabbitmq-holds = holds { $count }, needs { $time } for each
+    .remark = It needs { $time } per message.
 scene-rabbitmq-holds-nothing = holds nothing, needs { $time } per message
+    .status = { $who } holds nothing, and needs { $time } per message.
 scene-rabbitmq-lost = { $count } lost
+    .status = { $count ->
+        [one] { $count } message has been lost.
+       *[other] { $count } messages have been lost.
+    }
 scene-rabbitmq-dropped = { $count } dropped
+    .status = { $count ->
+        [one] { $count } message has been dropped.
+       *[other] { $count } messages have been dropped.
+    }
 scene-rabbitmq-dead-lettered = { $count } dead-lettered
+    .status = { $count ->
+        [one] { $count } message has been dead-lettered.
+       *[other] { $count } messages have been dead-lettered.
+    }
 scene-rabbitmq-ready-total = Ready in the queue
 scene-rabbitmq-held-by = Held by { $consumer }
 scene-rabbitmq-left = Left the queue
+    .tray = { "" }
 scene-rabbitmq-done = { $count } acknowledged
+    .status = { $count ->
+        [one] { $count } message has been acknowledged.
+       *[other] { $count } messages have been acknowledged.
+    }
 scene-rabbitmq-lost-total = Messages lost
 scene-rabbitmq-dropped-total = Messages dropped
 scene-rabbitmq-blocked-total = Blocked connections
@@ -240,7 +270,12 @@ scene-rabbitmq-redelivered = Redeliveries
 scene-rabbitmq-legend-message = Message
     .spoken = { "" }
 scene-rabbitmq-legend-requeued = Requeued message
+    .amount = { $count ->
+        [one] { $count } requeued message
+       *[other] { $count } requeued messages
+    }
 scene-rabbitmq-log = Raft log of the queue
+    .leader = { $who } acts as the leader.
 scene-rabbitmq-index = Index
 scene-rabbitmq-cannot-commit = cannot commit
 scene-rabbitmq-legend-publish = Published message

@@ -218,9 +218,16 @@ scene-rabbitmq-scale =
        *[other] un cuadro son { $count } mensajes
     }
 scene-rabbitmq-unconfirmed = Sin confirmar
+    .tray = Los publicadores esperan que el broker confirme { $what }.
 scene-rabbitmq-ready = Listos
+    .tray = La cola tiene { $what } por entregar.
+    .status = El estado de la cola es «{ $what }».
 scene-rabbitmq-delivered = Entregados, aún sin ack
 scene-rabbitmq-acknowledged = Con ack
+    .tray = { $total ->
+        [one] Los consumidores han confirmado { $total } mensaje.
+       *[other] Los consumidores han confirmado { $total } mensajes.
+    }
 scene-rabbitmq-empty = vacía
 scene-rabbitmq-unavailable = no disponible
 scene-rabbitmq-failures =
@@ -228,16 +235,39 @@ scene-rabbitmq-failures =
         [one] un fallo
        *[other] { $count } fallos
     }
+    .remark = { $count ->
+        [one] El primer mensaje ha fallado { $count } vez.
+       *[other] El primer mensaje ha fallado { $count } veces.
+    }
 scene-rabbitmq-delivered-again = #{ $message } entregado otra vez
 scene-rabbitmq-holds = tiene { $count }, tarda { $time } en cada uno
+    .remark = Necesita { $time } por mensaje.
 scene-rabbitmq-holds-nothing = no tiene nada, tarda { $time } por mensaje
+    .status = { $who } no tiene nada y necesita { $time } por mensaje.
 scene-rabbitmq-lost = { $count } perdidos
+    .status = { $count ->
+        [one] Se ha perdido { $count } mensaje.
+       *[other] Se han perdido { $count } mensajes.
+    }
 scene-rabbitmq-dropped = { $count } descartados
+    .status = { $count ->
+        [one] Se ha descartado { $count } mensaje.
+       *[other] Se han descartado { $count } mensajes.
+    }
 scene-rabbitmq-dead-lettered = { $count } dead letters
+    .status = { $count ->
+        [one] Se ha apartado como dead letter { $count } mensaje.
+       *[other] Se han apartado como dead letter { $count } mensajes.
+    }
 scene-rabbitmq-ready-total = Listos en la cola
 scene-rabbitmq-held-by = En manos de { $consumer }
 scene-rabbitmq-left = Fuera de la cola
+    .tray = { "" }
 scene-rabbitmq-done = { $count } con ack
+    .status = { $count ->
+        [one] Se ha confirmado { $count } mensaje.
+       *[other] Se han confirmado { $count } mensajes.
+    }
 scene-rabbitmq-lost-total = Mensajes perdidos
 scene-rabbitmq-dropped-total = Descartados
 scene-rabbitmq-blocked-total = Conexiones bloqueadas
@@ -246,7 +276,12 @@ scene-rabbitmq-redelivered = Reentregas
 scene-rabbitmq-legend-message = Mensaje
     .spoken = { "" }
 scene-rabbitmq-legend-requeued = Mensaje reencolado
+    .amount = { $count ->
+        [one] { $count } mensaje reencolado
+       *[other] { $count } mensajes reencolados
+    }
 scene-rabbitmq-log = Log Raft de la cola
+    .leader = { $who } actúa como líder.
 scene-rabbitmq-index = Índice
 scene-rabbitmq-cannot-commit = no puede confirmar
 scene-rabbitmq-legend-publish = Mensaje publicado

@@ -54,6 +54,7 @@ scene-ring-board-scale = ein Knoten leitet nur höhere IDs weiter
 scene-ring-sent-by = Gesendet von
 scene-ring-coordinator = Koordinator
 scene-ring-follows = folgt { $node }
+    .remark = { $who } { $what }.
 scene-ring-electing = wählt
 scene-ring-no-coordinator = kein Koordinator
 scene-ring-coordinators = Koordinatoren

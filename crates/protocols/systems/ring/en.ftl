@@ -51,6 +51,7 @@ scene-ring-board-scale = a node forwards only IDs higher than its own
 scene-ring-sent-by = Sent by
 scene-ring-coordinator = coordinator
 scene-ring-follows = follows { $node }
+    .remark = { $who } { $what }.
 scene-ring-electing = electing
 scene-ring-no-coordinator = no coordinator
 scene-ring-coordinators = Coordinators

@@ -54,6 +54,7 @@ scene-ring-board-scale = un nodo solo reenvía los ID mayores que el suyo
 scene-ring-sent-by = Enviado por
 scene-ring-coordinator = coordinador
 scene-ring-follows = sigue a { $node }
+    .remark = { $who } { $what }.
 scene-ring-electing = en elección
 scene-ring-no-coordinator = sin coordinador
 scene-ring-coordinators = Coordinadores

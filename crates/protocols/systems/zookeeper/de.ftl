@@ -174,6 +174,7 @@ scene-zk-logs = Transaktionslogs
         [one] Transaktion { $names }
        *[other] die Transaktionen { $names }
     }
+    .leader = { $who } tritt als Leader auf.
 scene-zk-scale =
     { $count ->
         [one] eine Zelle ist eine Transaktion, gefärbt nach Epoche
@@ -182,6 +183,7 @@ scene-zk-scale =
 scene-zk-proposed = Nur vorgeschlagen
 scene-zk-in-snapshot = Im Snapshot
 scene-zk-legend-discarded = Verworfen
+    .log = { $who } hat { $place } verworfen.
 scene-zk-stale = hat noch { $key } = { $value }
 scene-zk-discarded = verworfen: { $changes }
 scene-zk-only-on = nur auf { $node }

@@ -168,6 +168,7 @@ scene-zk-logs = Transaction logs
         [one] transaction { $names }
        *[other] transactions { $names }
     }
+    .leader = { $who } acts as the leader.
 scene-zk-scale =
     { $count ->
         [one] one cell is one transaction, colored by epoch
@@ -176,6 +177,7 @@ scene-zk-scale =
 scene-zk-proposed = Only proposed
 scene-zk-in-snapshot = In a snapshot
 scene-zk-legend-discarded = Discarded
+    .log = { $who } has discarded { $place }.
 scene-zk-stale = still has { $key } = { $value }
 scene-zk-discarded = discarded: { $changes }
 scene-zk-only-on = only on { $node }

@@ -174,6 +174,7 @@ scene-zk-logs = Logs de transacciones
         [one] la transacción { $names }
        *[other] las transacciones { $names }
     }
+    .leader = { $who } actúa como líder.
 scene-zk-scale =
     { $count ->
         [one] una celda es una transacción, con el color de su época
@@ -182,6 +183,7 @@ scene-zk-scale =
 scene-zk-proposed = Solo propuesta
 scene-zk-in-snapshot = En un snapshot
 scene-zk-legend-discarded = Descartada
+    .log = { $who } ha descartado { $place }.
 scene-zk-stale = aún tiene { $key } = { $value }
 scene-zk-discarded = descartado: { $changes }
 scene-zk-only-on = solo en { $node }

@@ -28,7 +28,7 @@ pub(super) fn machines(words: &Words<'_>, lines: &mut Vec<String>) {
     for machine in &words.snapshot.scene.machines {
         let name =
             |Process { chip, state, .. }: &Process| words.item(&[&chip.label, &chip.detail, &state.text]);
-        let processes = words.list(&Vec::from_iter(machine.processes.iter().map(name)));
+        let processes = words.list_phrases(&Vec::from_iter(machine.processes.iter().map(name)));
         lines.push(words.fact("speech-machine", &words.name(&Header::node(machine.node)), &processes));
     }
 }
@@ -36,7 +36,7 @@ pub(super) fn machines(words: &Words<'_>, lines: &mut Vec<String>) {
 /// Adds a line for each tray. One without a name goes by that of its phase.
 pub(super) fn queue(words: &Words<'_>, queue: &Queue, lines: &mut Vec<String>) {
     for phase in &queue.phases {
-        let stage = words.name(&phase.header);
+        let (stage, words) = (words.name(&phase.header), words.about(&[&phase.header.label]));
         let mut names: Vec<String> = phase.items.iter().map(|tray| words.name(&tray.header)).collect();
         names.retain(|name| !name.is_empty());
         lines.push(words.fact("speech-stage", &stage, &words.list(&names)));
@@ -48,8 +48,10 @@ pub(super) fn queue(words: &Words<'_>, queue: &Queue, lines: &mut Vec<String>) {
                 });
             let who = Some(words.name(&tray.header)).filter(|name| !name.is_empty());
             let who = who.unwrap_or_else(|| words.text(&text!("speech-stage-name", name = stage)));
-            let contents = words.fact("speech-tray", &who, &words.list(&Vec::from_iter(amounts)));
-            lines.push(words.row(&who, vec![contents], &tray.note));
+            let what = words.list(&Vec::from_iter(amounts));
+            let message = text!("speech-tray", who = who, what = what, total = phase.header.note.text);
+            let contents = (!what.is_empty()).then(|| words.text(&message));
+            lines.push(words.row(&who, Vec::from_iter(contents), &tray.note));
         }
     }
 }

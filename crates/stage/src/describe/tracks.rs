@@ -4,6 +4,7 @@ use netsplit_sim::scene::{BoardKind, Chip, Fill, SpanForm, Tone, Track, Tracks, 
 use netsplit_sim::text;
 
 use super::words::{Words, add_to_group};
+use crate::snapshot::Status;
 
 /// The earlier spans of a log or a clock are only counted.
 const MAX_SPANS: usize = 12;
@@ -51,6 +52,9 @@ impl Axis<'_> {
     fn row(&self, track: &Track) -> String {
         let words = self.words.about(&[&track.header.label]);
         let (who, mut sentences, mut groups) = (words.name(&track.header), Vec::new(), Vec::new());
+        let actor = track.header.node.and_then(|node| words.snapshot.actor(node));
+        let leader = actor.filter(|actor| actor.status == Status::Up && actor.has_crown());
+        sentences.extend(leader.map(|_| words.text(&text!("speech-leader", who = who))));
         let skipped =
             if self.kind == BoardKind::KeySpace { 0 } else { track.spans.len().saturating_sub(MAX_SPANS) };
         let mut spans = Vec::from_iter(&track.spans[skipped..]);
@@ -92,7 +96,8 @@ impl Axis<'_> {
             );
             // The sentence's verb already says that something is missing.
             let meaning = if *meaning == text!("scene-fill-missing") { "" } else { meaning.as_str() };
-            sentences.push(words.sentence(&message, &[label, meaning]));
+            let cause = if *state == "lost" { track.note.text.as_str() } else { "" };
+            sentences.push(words.about(&[cause]).sentence(&message, &[label, meaning]));
         }
         let omitted = skipped + groups.len().saturating_sub(MAX_SPANS);
         sentences.extend((omitted > 0).then(|| words.text(&text!("speech-omitted", count = omitted))));

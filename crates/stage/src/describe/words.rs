@@ -92,6 +92,22 @@ impl<'a> Words<'a> {
         self.text(&text!("summary-list", first = first.join(", "), last = last))
     }
 
+    /// Joins rendered [phrases](Self::phrase). Three or more in a row that have the same details state them once.
+    pub fn list_phrases(&self, phrases: &[String]) -> String {
+        let split = Vec::from_iter(phrases.iter().map(|it| it.split_at(it.find(" (").unwrap_or(it.len()))));
+        let mut parts = Vec::new();
+        for run in split.chunk_by(|a, b| a.1 == b.1) {
+            if let Some(details) = run.get(2).and_then(|it| it.1.strip_prefix(" (")?.strip_suffix(')')) {
+                let who = self.list(&Vec::from_iter(run.iter().map(|(name, _)| (*name).to_owned())));
+                parts.push(self.text(&text!("speech-alike", who = who, count = run.len(), what = details)));
+            } else {
+                parts.extend(run.iter().map(|&(name, details)| name.to_owned() + details));
+            }
+        }
+        // A shortened list must count phrases, not groups.
+        self.list(if parts.len() > MAX_ITEMS { phrases } else { &parts })
+    }
+
     /// Names a row or a column, with its remark and whether its node has crashed.
     pub fn name(&self, header: &Header) -> String {
         let actor = header.node.and_then(|node| self.snapshot.actor(node));
@@ -101,7 +117,7 @@ impl<'a> Words<'a> {
         self.phrase(&route.unwrap_or(name), &[&header.note.text, &crashed.unwrap_or_default()])
     }
 
-    /// Joins the sentences about a row, and adds one for its remark.
+    /// Joins the sentences about a row, and adds one for its remark. Only the first has the name in full.
     pub fn row(&self, who: &str, mut sentences: Vec<String>, note: &Note) -> String {
         sentences.retain(|sentence| !sentence.is_empty());
         let what = self.phrase(&note.text, &[]);
@@ -112,10 +128,16 @@ impl<'a> Words<'a> {
                 text!("speech-status", who = who, what = what, is_good = note.tone == Tone::Good)
             }
             (false, false) => text!("speech-remark", who = who, what = what),
-            (false, true) => return sentences.join(" "),
+            (false, true) => String::new(),
         };
         sentences.push(self.sentence(&last, &[&note.text]));
-        sentences.join(" ")
+        let (name, subject) = (who.split(" (").next().unwrap_or(who), format!("{who} "));
+        let pronoun = self.text(&text!("speech-same-subject", who = name));
+        let rest = sentences.windows(2).map(|pair| {
+            let has_same_subject = pair.iter().all(|sentence| sentence.starts_with(&subject));
+            pair[1].replacen(who, if has_same_subject { &pronoun } else { name }, 1)
+        });
+        rest.fold(sentences[0].clone(), |all, next| all + " " + &next).trim_end().to_owned()
     }
 
     /// Returns the legend's text for a chip's style. Otherwise a general term stands in, unless the label says enough.
@@ -140,7 +162,7 @@ impl<'a> Words<'a> {
             (_, Fill::Partial(percent)) => text!("scene-fill-partial", percent = percent),
             (_, Fill::Hatched) => text!("scene-fill-waiting"),
             (_, Fill::Missing) => text!("scene-fill-missing"),
-            (_, Fill::Lost) => text!("scene-fill-lost"),
+            (_, Fill::Lost) => text!("speech-lost"),
             _ => String::new(),
         }
     }
@@ -158,7 +180,7 @@ impl<'a> Words<'a> {
     pub fn chips(&self, chips: &mut dyn Iterator<Item = &Chip>) -> String {
         let items =
             chips.map(|chip| self.or_present(self.item(&[&chip.label, &chip.detail, &self.meaning(chip)])));
-        self.list(&Vec::from_iter(items))
+        self.list_phrases(&Vec::from_iter(items))
     }
 
     /// Supplies a word for something that has neither a label nor a meaning.

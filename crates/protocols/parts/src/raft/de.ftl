@@ -93,6 +93,7 @@ scene-raft-stale-value = veraltet: { $key } = { $value }
 scene-raft-log-subtitle = Zahl und Farbe zeigen den Term
     .spoken = { "" }
     .number = Term { $number }
+    .leader = { $who } tritt als Leader auf.
 scene-raft-index = Index
 scene-raft-term = Term { $term }
 scene-raft-commit-index = Commit-Index { $index }
@@ -103,10 +104,12 @@ scene-raft-missing =
         [one] { $count } Eintrag fehlt
        *[other] { $count } Einträge fehlen
     }
+    .log = { $who } hat { $place } nicht.
 scene-raft-overwritten = { $write } überschrieben
 scene-raft-truncated = { $count } verworfen
 scene-raft-votes = Stimmen: { $votes }, nötig: { $needed }
 scene-raft-diverged = Log weicht ab
+    .remark = Das Log weicht ab.
 scene-raft-acks-lost = Acks gehen verloren
 scene-raft-copies = { $write } liegt auf { $copies } von { $total } Servern
 scene-raft-no-live-copy = kein laufender Server hat { $write }
@@ -114,3 +117,4 @@ scene-raft-conflict = auf { $holder }, nicht auf { $node }
 scene-raft-stalled = wartet auf eine Mehrheit
 scene-raft-legend-missing = Fehlt
 scene-raft-legend-truncated = Verworfen
+    .log = { $who } hat { $place } verworfen.

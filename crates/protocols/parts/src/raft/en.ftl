@@ -93,6 +93,7 @@ scene-raft-stale-value = stale: { $key } = { $value }
 scene-raft-log-subtitle = numbers and colors are terms
     .spoken = { "" }
     .number = term { $number }
+    .leader = { $who } acts as the leader.
 scene-raft-index = Index
 scene-raft-term = term { $term }
 scene-raft-commit-index = Commit index { $index }
@@ -103,10 +104,12 @@ scene-raft-missing =
         [one] { $count } entry missing
        *[other] { $count } entries missing
     }
+    .log = { $who } lacks { $place }.
 scene-raft-overwritten = { $write } overwritten
 scene-raft-truncated = { $count } truncated
 scene-raft-votes = votes: { $votes }, needs { $needed }
 scene-raft-diverged = log diverges
+    .remark = Its log diverges.
 scene-raft-acks-lost = acks are lost
 scene-raft-copies = { $write } is on { $copies } of { $total } servers
 scene-raft-no-live-copy = no running server has { $write }
@@ -114,3 +117,4 @@ scene-raft-conflict = on { $holder }, not on { $node }
 scene-raft-stalled = waiting for a majority
 scene-raft-legend-missing = Missing
 scene-raft-legend-truncated = Truncated
+    .log = { $who } has discarded { $place }.

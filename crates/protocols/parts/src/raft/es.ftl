@@ -93,6 +93,7 @@ scene-raft-stale-value = obsoleto: { $key } = { $value }
 scene-raft-log-subtitle = número y color indican el mandato
     .spoken = { "" }
     .number = mandato { $number }
+    .leader = { $who } actúa como líder.
 scene-raft-index = Índice
 scene-raft-term = mand. { $term }
 scene-raft-commit-index = Índice de commit { $index }
@@ -103,10 +104,12 @@ scene-raft-missing =
         [one] falta { $count } entrada
        *[other] faltan { $count } entradas
     }
+    .log = { $who } no tiene { $place }.
 scene-raft-overwritten = { $write } sobrescrito
 scene-raft-truncated = { $count } truncadas
 scene-raft-votes = votos: { $votes }, necesita { $needed }
 scene-raft-diverged = log divergente
+    .remark = Su log diverge.
 scene-raft-acks-lost = acks perdidos
 scene-raft-copies = { $write } está en { $copies } de { $total } servidores
 scene-raft-no-live-copy = ningún servidor activo tiene { $write }
@@ -114,3 +117,4 @@ scene-raft-conflict = en { $holder }, no en { $node }
 scene-raft-stalled = a la espera de una mayoría
 scene-raft-legend-missing = Falta
 scene-raft-legend-truncated = Truncada
+    .log = { $who } ha descartado { $place }.

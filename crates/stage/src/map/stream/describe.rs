@@ -12,6 +12,10 @@ pub(crate) fn describe(words: &Words<'_>, lines: &mut Vec<String>) {
     for task in tasks() {
         let state = words.snapshot.actor(task.node).map_or("", |actor| &actor.state.text);
         let (who, load) = (words.text(&task.title), words.text(&task.load.text));
+        // The label can word the state, unless a fault has changed it.
+        let label = words.snapshot.scene.labels.iter().find(|label| label.node == task.node);
+        let topic = label.map(|label| label.state.text.as_str()).filter(|text| words.text(text) == state);
+        let words = words.about(&[topic.unwrap_or_default(), &task.load.text]);
         let status = words.fact("speech-status", &who, &words.text(state));
         let load =
             (!load.is_empty()).then(|| text!("speech-load", who = who, what = load, percent = task.percent));
