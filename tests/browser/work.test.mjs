@@ -171,6 +171,24 @@ for (let seed = 1; seed <= (SOAK ? 40 : 4); seed++) {
   slowTest(`random steps in two tabs lose nothing, with seed ${seed}`, () => wander(seed * 7919, 24, Object.keys(EDITORS)));
 }
 
+slowTest('a version survives a tab that saves before the news of it has arrived', async () => {
+  const { page, context } = await site.open(SHOP);
+  await Designs.write(page, 'Base');
+  const other = await context.newPage();
+  await visit(other, new URL(page.url()).hash);
+  await other.evaluate(() => {
+    const stale = { ...localStorage };
+    Storage.prototype.getItem = (key) => stale[key] ?? null;
+  });
+  for (const [tab, mark] of [[page, 'First'], [other, 'Second']]) {
+    await tab.bringToFront();
+    await Designs.write(tab, mark);
+  }
+  await other.close();
+  await showWork(page);
+  assert.deepEqual(await titles(page), ['Second', 'First']);
+});
+
 slowTest('undo, another system and another file leave saved work as it is, and the search finds it', async () => {
   const { page, errors } = await site.open(SHOP);
   await Designs.write(page, 'Zebra');

@@ -5,6 +5,7 @@
 //! | `title`, `default_title` | The user's title, and the one to show without it |
 //! | `summary` | A few words that tell untitled items apart |
 //! | `changed` | The time of the last edit, in milliseconds since 1970 |
+//! | `based_on` | That time of the version which this one replaced |
 //! | `origin` | `tab` or `import`, if the item was kept beside another version |
 //! | `history_id` | The history entry in which code was last edited, so that a reload finds the same version |
 //! | `link` | The run, as a URL fragment |
@@ -18,8 +19,17 @@ use serde_json::Value;
 use super::{migrate, storage};
 
 /// The fields that describe an item, as opposed to those that contain the work.
-const METADATA: [&str; 8] =
-    ["title", "default_title", "summary", "changed", "origin", "last_run", "algorithm", "history_id"];
+const METADATA: [&str; 9] = [
+    "title",
+    "default_title",
+    "summary",
+    "changed",
+    "based_on",
+    "origin",
+    "last_run",
+    "algorithm",
+    "history_id",
+];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {

@@ -57,12 +57,16 @@ pub(crate) fn set(key: &str, text: &str) {
     });
 }
 
+/// Returns the key that the browser stores under this name.
+pub(super) fn key_of(name: &str) -> Option<&str> {
+    name.strip_prefix(EMBED_PREFIX).filter(|_| is_embedded()).or(name.strip_prefix(PREFIX))
+}
+
 pub(crate) fn keys() -> Vec<String> {
     let mut keys = refused_keys();
     let Some(storage) = local_storage() else { return keys };
     for name in (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?) {
-        let key = name.strip_prefix(EMBED_PREFIX).filter(|_| is_embedded()).or(name.strip_prefix(PREFIX));
-        keys.extend(key.map(str::to_owned).filter(|key| !keys.contains(key)));
+        keys.extend(key_of(&name).map(str::to_owned).filter(|key| !keys.contains(key)));
     }
     keys
 }

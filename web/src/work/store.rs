@@ -8,10 +8,12 @@ use serde_json::{Value, json};
 
 use super::item::{Item, Kind};
 use super::{bookmark, migrate, storage};
+use crate::browser::{self, Listener};
 
 thread_local! {
     /// The items as this tab last opened or saved them.
     static SEEN: RefCell<Vec<Item>> = const { RefCell::new(Vec::new()) };
+    static RACE_LISTENER: Listener = Listener::new(&browser::window(), "storage", |event| _ = keep_overwritten(&event));
 }
 
 /// Lists the items of a kind, with the most recently changed one first.
@@ -61,6 +63,8 @@ pub(crate) fn save(kind: Kind, id: &str, fields: &Value) -> Item {
     if is_edited {
         item.mark_changed();
     }
+    item.fields["based_on"] = stored.as_ref().and_then(Item::changed).into();
+    RACE_LISTENER.with(|_| ());
     // Later comparisons are with a parsed text, in which a number may have been rounded.
     Item::parse(&item.key(), &json::compact(&item.fields)).iter().for_each(open);
     // The item may have been renamed elsewhere.
@@ -73,6 +77,21 @@ pub(crate) fn save(kind: Kind, id: &str, fields: &Value) -> Item {
         bookmark::set_last_edit(&item);
     }
     item
+}
+
+/// Saves this tab's version as a copy, if another tab has replaced it without having seen it. That can happen because
+/// a write takes a moment to reach the other tabs.
+fn keep_overwritten(event: &web_sys::Event) -> Option<()> {
+    let field = |name: &str| js_sys::Reflect::get(event, &name.into()).ok()?.as_string();
+    let key = storage::key_of(&field("key")?)?.to_owned();
+    let (mut old, new) = (Item::parse(&key, &field("oldValue")?)?, Item::parse(&key, &field("newValue")?)?);
+    let was_unseen = new.fields["based_on"] != old.fields["changed"] && !new.has_same_content(&old);
+    if was_unseen && seen(&key)?.has_same_content(&old) {
+        old.assign_new_id();
+        old.fields["origin"] = "tab".into();
+        old.write();
+    }
+    Some(())
 }
 
 pub(crate) fn delete(item: &Item) {
