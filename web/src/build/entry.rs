@@ -138,6 +138,14 @@ pub fn design_guarantees(experiment: &netsplit_lab::Experiment) -> Option<Guaran
     })
 }
 
+/// Lists the labels of a design's parts.
+pub(crate) fn part_labels(scenario: &Scenario) -> String {
+    on_demand!("build", {
+        let parts = scenario.design().unwrap_or_default().parts;
+        parts.iter().map(Part::label).collect::<Vec<_>>().join(", ")
+    })
+}
+
 /// Returns whether a document that has not been validated yet may contain a design.
 pub fn mentions_design(document: &str) -> bool {
     document.contains("\"systems\"") || document.contains("\"architecture\"")

@@ -55,6 +55,7 @@ impl Screen for CodeScreen {
         if scenario.system.runs_code() {
             layout.workload_params = Some(&CODE_WORKLOAD_PARAMS);
             layout.destination = Destination::Code;
+            layout.saves_work = true;
             layout.refuses_monitoring = true;
             layout.grades_requirements = true;
             layout.keeps_crashed_state = true;

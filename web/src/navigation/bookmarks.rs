@@ -30,7 +30,7 @@ pub fn save(cx: &Context, link: &str) {
     }
     if let Some(active) = cx.ui.lesson.as_deref() {
         save_lesson(active);
-    } else if is_edited_experiment(cx) && !cx.run.scenario.system.runs_code() {
+    } else if is_edited_experiment(cx) && !cx.run.screen_layout.saves_work {
         let (title, position) = (run_title(&cx.run).title, Position::Run { time: session.now() });
         let gallery_id = cx.run.scenario.view.story.clone().unwrap_or_default();
         Bookmark { link: link.to_owned(), title, gallery_id, position }.save();

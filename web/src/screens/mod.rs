@@ -22,6 +22,7 @@ use crate::stage::model::StageState;
 use crate::surfaces::Surfaces;
 use crate::widgets::dom::El;
 
+pub(crate) use self::table::work_in;
 pub use self::table::{
     add_prometheus_button, declared_params, has_dashboard, is_typing, parts_for_msg, parts_for_scenario,
 };

@@ -35,6 +35,8 @@ pub struct ScreenLayout {
     pub reopens_at_end: bool,
     /// Whether the console is open, so that a run which has ended can still grow.
     pub accepts_statements: bool,
+    /// Whether a screen saves the work in the run, so that the run needs no bookmark.
+    pub(crate) saves_work: bool,
     /// Whether a screen hides the whole run, whose shortcuts then do not apply.
     pub replaces_page: bool,
     /// Whether the story on display is being written. Its timeline then shows simulated time.

@@ -2,6 +2,7 @@
 //!
 //! Everything here runs before a screen's part has loaded.
 
+use netsplit_lab::capabilities_of;
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::catalogue::ParamDecl;
@@ -26,6 +27,7 @@ use crate::story_editor::entry::{Edit, EditorMsg, STORY_EDITOR_PART, has_draft, 
 use crate::trace_import::entry::{IMPORT_PAGE_PART, new_import_screen};
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
+use crate::work::item;
 
 #[derive(Clone, Copy)]
 pub(super) enum Kind {
@@ -162,6 +164,16 @@ pub fn is_typing(msg: &Msg) -> bool {
 /// Returns the settings that a screen declares for a scenario, in place of those in the catalog.
 pub fn declared_params(scenario: &Scenario) -> Option<Vec<ParamDecl>> {
     Kind::Build.is_required_by(scenario).then(|| design_params(scenario))
+}
+
+/// Returns the kind of work that a scenario contains, if it is saved with the whole run.
+pub(crate) fn work_in(scenario: &Scenario) -> Option<item::Kind> {
+    let has_script = || capabilities_of(scenario).script.is_some() && !scenario.actions.is_empty();
+    match () {
+        () if Kind::Build.is_required_by(scenario) => Some(item::Kind::Design),
+        () if Kind::Kubernetes.is_required_by(scenario) => Some(item::Kind::Manifest),
+        () => has_script().then_some(item::Kind::Script),
+    }
 }
 
 pub fn has_dashboard(scenario: &Scenario) -> bool {

@@ -22,7 +22,7 @@ pub(crate) const LAST_DESIGN_FRAGMENT: &str = "#build&last=1";
 
 /// Returns the key in an item's address.
 pub(crate) fn requested_key(url: &str) -> Option<String> {
-    parameter(url, "work").filter(|key| !key.is_empty())
+    parameter(&url[url.find("#work=")?..], "work").filter(|key| !key.is_empty())
 }
 
 /// Puts an item's address into the address bar.

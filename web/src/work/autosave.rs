@@ -6,19 +6,19 @@
 use std::mem::{replace, take};
 use std::rc::{Rc, Weak};
 
-use netsplit_lab::capabilities_of;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::Scenario;
-use netsplit_on_demand::on_demand;
 use serde_json::{Value, json};
 
 use super::item::{Item, Kind};
 use super::{address, storage, store};
 use crate::browser;
+use crate::build::entry::part_labels;
 use crate::context::Context;
 use crate::navigation::history::{save_run_to_history, share_link};
 use crate::run::session::document::LinkTarget;
 use crate::run::title::run_title;
+use crate::screens::work_in;
 use crate::shell::mode::Mode;
 use crate::shell::model::Toast;
 use crate::story_editor::entry::has_draft;
@@ -59,19 +59,9 @@ pub(crate) fn open_item(cx: &Context) -> Option<Item> {
     Kind::ALL.into_iter().find_map(|kind| store::seen(&kind.key(item_id(&cx.ui.history_id))))
 }
 
-/// Returns the kind of work that a scenario contains.
-fn kind_in(scenario: &Scenario) -> Option<Kind> {
-    match () {
-        () if scenario.is_design() => Some(Kind::Design),
-        () if scenario.has_manifest() => Some(Kind::Manifest),
-        () => (capabilities_of(scenario).script.is_some() && !scenario.actions.is_empty())
-            .then_some(Kind::Script),
-    }
-}
-
 /// Returns the kind of item that the open run is saved as, if it is work.
 fn run_kind(cx: &Context) -> Option<Kind> {
-    let of_run = || kind_in(cx.run.history.current()?);
+    let of_run = || work_in(cx.run.history.current()?);
     if has_draft(&cx.ui) { Some(Kind::Story) } else { open_item(cx).map(|item| item.kind).or_else(of_run) }
 }
 
@@ -121,7 +111,7 @@ fn on_edit(cx: &mut Context, previous: &Scenario, document: &Rc<Scenario>) {
         previous.system.pattern != document.system.pattern
     } else {
         previous.system.algorithm != document.system.algorithm
-            || (kind_in(previous).is_some() && kind_in(document).is_none())
+            || (work_in(previous).is_some() && work_in(document).is_none())
     };
     let is_preview = has_draft(&cx.ui) && !cx.run.suspended.is_empty();
     cx.run.autosave.is_edited = !is_replaced;
@@ -163,10 +153,7 @@ fn save_run(cx: &mut Context, kind: Kind, mut fields: Value) {
         fields["default_title"] = run_title(&cx.run).title.into();
     }
     if kind == Kind::Design {
-        let summary = on_demand!("build", {
-            let parts = document.design().unwrap_or_default().parts;
-            parts.iter().map(|part| part.label()).collect::<Vec<_>>().join(", ")
-        });
+        let summary = part_labels(document);
         if summary.is_empty() && document.title.is_empty() && open_item(cx).is_none() {
             return;
         }
@@ -202,7 +189,7 @@ pub(crate) fn save(cx: &mut Context, kind: Kind, fields: &Value) {
     if is_copy || is_refused != cx.ui.history_id.ends_with(REFUSED_SUFFIX) {
         set_history_id(cx, [item.id.as_str(), if is_refused { REFUSED_SUFFIX } else { "" }].concat());
     }
-    if is_copy {
+    if is_copy && !is_refused {
         cx.show_toast(Toast::notice(translate("work-both-kept", &[]), 12_000.0));
     }
     address::show(&item);
