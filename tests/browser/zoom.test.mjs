@@ -44,7 +44,7 @@ const TOURS = {
   'the course': ['#course', '.coursehead'],
   'the gallery': ['#gallery', '.scenes'],
   'the glossary': ['#glossary/quorum', '.termcard'],
-  'Your work': ['#work', '.pages h1'],
+  'saved work': ['#build', button('Add Users'), '.work-status', click('.work-status'), '.work li'],
   'the manual': ['manual/page/', '.doc', button('Menu'), '.menu'],
   'a story': [story('kafka-three-copies'), '.caption', press('a'), '.presenting', close, seekToEnd, '.endcard'],
   'a story about a design': [story('orders-double-charge'), '.build-card', seekToEnd, '.endcard'],
@@ -84,6 +84,9 @@ function findProblems() {
 
   for (const picture of all('.stage, .build-viewport, .spacetime')) {
     if (picture.clientHeight < (isEmbed ? 100 : 200)) report(picture, `is ${picture.clientHeight} px high`);
+  }
+  for (const title of all('.title:has(~.work-status)')) {
+    if (title.clientWidth < 120) report(title, 'is squeezed');
   }
   for (const element of isEmbed ? [] : all('*')) {
     const { overflowX, overflowY, position } = getComputedStyle(element);
