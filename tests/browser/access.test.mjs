@@ -252,6 +252,7 @@ slowTest('nothing jolts while it loads, the policy holds, and then the network i
     await ready(page);
     // The home page downloads its lower half once the cluster is moving.
     if (options.first) await page.locator('.home-footer').waitFor();
+    await page.locator('.board-text').waitFor({ state: 'attached' });
     await page.waitForFunction(() => !document.querySelector('[aria-busy=true]'));
     await drawn(page);
     const requests = [];

@@ -242,7 +242,7 @@ slowTest('a card and a wire have their faults, and All settings has the traffic'
   await page.locator('[data-wire="users>shop"]').click({ force: true });
   await menuItem(page, 'Cut link').click();
   await cutWires.first().waitFor({ state: 'attached' });
-  await page.locator('.status-faults').getByText(/Users . Checkout/).waitFor();
+  await page.locator('.status-faults').getByText(/Users (to|and) Checkout/).waitFor();
   await choose(page, 'shop', 'More faults', 'Cut link', 'Checkout to Payments');
   await cutWires.nth(1).waitFor({ state: 'attached' });
 

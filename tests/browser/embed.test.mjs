@@ -187,6 +187,7 @@ slowTest('in the smallest frame, the map has room, a node\'s menu fits, and the 
 
 slowTest('while the reader only watches, it asks the network for nothing', async () => {
   const { page, frame } = await open('/plays');
+  await frame.locator('.board-text').waitFor({ state: 'attached' });
   const requests = [];
   page.on('request', (request) => requests.push(request.url()));
   await frame.locator('.play').click();
