@@ -189,6 +189,17 @@ slowTest('a version survives a tab that saves before the news of it has arrived'
   assert.deepEqual(await titles(page), ['Second', 'First']);
 });
 
+slowTest('a reloaded story without questions is still the same item', async () => {
+  const { page } = await site.open('?scenario=leader-crash&autoplay=0', { story: true });
+  await Stories.start(page);
+  await Stories.write(page, 'Before');
+  await page.waitForFunction(() => history.state.endsWith('&story=1'));
+  await page.reload();
+  await Stories.write(page, 'After');
+  await showWork(page);
+  assert.deepEqual(await page.locator('.work-link span').allTextContents(), ['After']);
+});
+
 slowTest('undo, another system and another file leave saved work as it is, and the search finds it', async () => {
   const { page, errors } = await site.open(SHOP);
   await Designs.write(page, 'Zebra');

@@ -14,6 +14,7 @@ use crate::loading::systems;
 use crate::open_file::recording;
 use crate::pages::entry::PAGES_PART;
 use crate::shell::mode::{Mode, UrlOptions};
+use crate::work::autosave::saved_key;
 
 /// Returns the scenario request from the URL or the history entry, and the mode to show it in.
 pub fn initial_request() -> (OpenRequest, Mode) {
@@ -50,7 +51,9 @@ pub fn initial_parts(request: &OpenRequest, mode: Mode) -> Vec<&'static str> {
         OpenRequest::Invalid(_) => true,
         _ => mode == Mode::Workbench,
     };
-    required.extend(has_workbench.then_some(WORKBENCH_PART));
+    // Saved work opens from the store, even if its history entry has a link to a story.
+    let is_saved = browser::saved_run().is_some_and(|entry| saved_key(&entry.history_id).is_some());
+    required.extend((has_workbench || is_saved).then_some(WORKBENCH_PART));
     if mode != Mode::Embed && Route::parse(&browser::url_fragment()).is_some() {
         required.push(PAGES_PART);
     }
