@@ -114,7 +114,7 @@ slowTest('the line of a partition is drawn, and one end of it dragged elsewhere'
   const smallerSide = ([x0, y0], [x1, y1]) => {
     const isLeft = (name) => (x1 - x0) * (now[name][1] - y0) > (y1 - y0) * (now[name][0] - x0);
     const sides = [true, false].map((side) => Object.keys(now).filter((name) => isLeft(name) === side));
-    return `Partition ${sides.sort((a, b) => a.length - b.length)[0].join(' ')},`;
+    return `Partition (${new Intl.ListFormat('en-GB').format(sides.sort((a, b) => a.length - b.length)[0])} are cut off`;
   };
   // Between n1 and the other servers, from the top of the map to its bottom.
   const x = (now.n1[0] + now.n2[0]) / 2;

@@ -178,7 +178,7 @@ slowTest('a version survives a tab that saves before the news of it has arrived'
   await visit(other, new URL(page.url()).hash);
   await other.evaluate(() => {
     const stale = { ...localStorage };
-    Storage.prototype.getItem = (key) => stale[key] ?? null;
+    Storage.prototype.getItem = function (key) { return (this === localStorage ? stale : this)[key] ?? null; };
   });
   for (const [tab, mark] of [[page, 'First'], [other, 'Second']]) {
     await tab.bringToFront();
