@@ -394,6 +394,7 @@ scene-flink-scale =
        *[other] Ein Quadrat: bis zu { $count } Datensätze
     }
 scene-flink-blocked = Blockiert (bis die anderen Barrieren da sind)
+    .spoken = blockiert, bis die anderen Barrieren da sind
 scene-flink-saved = { $records } Datensätze überholt, im Checkpoint gesichert
 scene-flink-waits-behind = { $records } Datensätze vor der Barriere
 scene-flink-full = Voll, der Sender muss warten
@@ -429,6 +430,7 @@ scene-flink-no-snapshot = kein Snapshot
 scene-flink-awaits-barrier = keine Barriere
     .status = { $who } hat noch keine Barriere erhalten.
 scene-flink-aligning-for = wartet seit { $time }
+    .spoken = ein Barrieren-Alignment, das seit { $time } läuft
 scene-flink-uploading = sichert Snapshot
 scene-flink-event-time = Event-Time bei Zähler { $number }
 scene-flink-window-rule = ein Fenster schließt, sobald die niedrigste Watermark sein Ende passiert

@@ -394,6 +394,7 @@ scene-flink-scale =
        *[other] One square is up to { $count } records
     }
 scene-flink-blocked = Blocked (until the other barriers arrive)
+    .spoken = blocked until the other barriers arrive
 scene-flink-saved = { $records } records overtaken, saved in the checkpoint
 scene-flink-waits-behind = { $records } records ahead of the barrier
 scene-flink-full = Full, so the sender has to wait
@@ -429,6 +430,7 @@ scene-flink-no-snapshot = no snapshot
 scene-flink-awaits-barrier = no barrier yet
     .status = { $who } has not received a barrier yet.
 scene-flink-aligning-for = aligning for { $time }
+    .spoken = a barrier alignment that has lasted { $time }
 scene-flink-uploading = saving snapshot
 scene-flink-event-time = Event time at Counter { $number }
 scene-flink-window-rule = a window closes when the lowest watermark passes its end

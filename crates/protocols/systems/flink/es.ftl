@@ -394,6 +394,7 @@ scene-flink-scale =
        *[other] Un cuadrado: hasta { $count } registros
     }
 scene-flink-blocked = Bloqueada (hasta que lleguen las demás barreras)
+    .spoken = bloqueada hasta que lleguen las demás barreras
 scene-flink-saved = { $records } registros adelantados, guardados en el checkpoint
 scene-flink-waits-behind = { $records } registros antes de la barrera
 scene-flink-full = Lleno, el emisor debe esperar
@@ -429,6 +430,7 @@ scene-flink-no-snapshot = sin snapshot
 scene-flink-awaits-barrier = aún sin barrera
     .status = { $who } aún no ha recibido ninguna barrera.
 scene-flink-aligning-for = alineando { $time }
+    .spoken = una alineación de barreras que ya dura { $time }
 scene-flink-uploading = guarda snapshot
 scene-flink-event-time = Tiempo de evento en Contador { $number }
 scene-flink-window-rule = una ventana se cierra cuando el watermark más bajo supera su final

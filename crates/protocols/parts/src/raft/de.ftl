@@ -117,4 +117,4 @@ scene-raft-conflict = auf { $holder }, nicht auf { $node }
 scene-raft-stalled = wartet auf eine Mehrheit
 scene-raft-legend-missing = Fehlt
 scene-raft-legend-truncated = Verworfen
-    .log = { $who } hat { $place } verworfen.
+    .log = { $who } hat { $place } in der alten Fassung verworfen.

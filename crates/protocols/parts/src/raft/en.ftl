@@ -117,4 +117,4 @@ scene-raft-conflict = on { $holder }, not on { $node }
 scene-raft-stalled = waiting for a majority
 scene-raft-legend-missing = Missing
 scene-raft-legend-truncated = Truncated
-    .log = { $who } has discarded { $place }.
+    .log = { $who } has discarded its old version of { $place }.

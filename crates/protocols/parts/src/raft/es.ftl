@@ -117,4 +117,4 @@ scene-raft-conflict = en { $holder }, no en { $node }
 scene-raft-stalled = a la espera de una mayoría
 scene-raft-legend-missing = Falta
 scene-raft-legend-truncated = Truncada
-    .log = { $who } ha descartado { $place }.
+    .log = { $who } ha descartado { $place } en su versión anterior.
