@@ -200,6 +200,30 @@ slowTest('a reloaded story without questions is still the same item', async () =
   assert.deepEqual(await page.locator('.work-link span').allTextContents(), ['After']);
 });
 
+slowTest('a copy of code can become the version that its exercise opens with', async () => {
+  const { page } = await site.open('?autoplay=0#code');
+  await Code.write(page, 'original');
+  await showWork(page);
+  await button(page, 'Duplicate').click();
+  await openRow(page, rows(page, 'Code').filter({ hasText: '(copy)' }));
+  await Code.write(page, 'better');
+  await button(page, 'Use this version').click();
+  await page.waitForURL(/exercise=echo$/);
+  await visit(page, '#code');
+  assert.equal(await Code.read(page), 'better');
+  await showWork(page);
+  assert.deepEqual(await titles(page), ['Echo (copy)', 'Echo']);
+});
+
+slowTest('a link opens although the story editor saves during its download', async () => {
+  const { page } = await site.open(Stories.address);
+  await Stories.start(page);
+  await page.route(/_code\.wasm/, (route) => setTimeout(() => route.continue(), 1500));
+  await Stories.write(page, 'Mine');
+  await page.evaluate(() => { location.hash = '#code'; });
+  await page.locator('.cm-content').waitFor();
+});
+
 slowTest('undo, another system and another file leave saved work as it is, and the search finds it', async () => {
   const { page, errors } = await site.open(SHOP);
   await Designs.write(page, 'Zebra');

@@ -15,6 +15,7 @@ use crate::playback::model::PlayState;
 use crate::run::model::error_toast;
 use crate::screens::Stages;
 use crate::shell::model::{Dialog, Drawer, Selection};
+use crate::work::address::requested_key;
 
 pub fn update(screen: &mut CodeScreen, cx: &mut Context, msg: CodeMsg) {
     if let CodeMsg::OpenFile(file) = &msg {
@@ -49,6 +50,10 @@ pub fn update(screen: &mut CodeScreen, cx: &mut Context, msg: CodeMsg) {
         CodeMsg::ResolveConflict { keep_draft } => {
             layout.offers_undo = keep_draft;
             workspace.draft.iter_mut().for_each(|draft| draft.resolve(keep_draft));
+            // The address may be that of the copy.
+            if requested_key(&browser::url_fragment()).is_some() {
+                browser::replace_run_url(&workspace.task.url());
+            }
             workspace.reload_editor();
             if !keep_draft {
                 run(screen, cx);

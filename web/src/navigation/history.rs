@@ -23,6 +23,10 @@ pub const SEEK_BUDGET_MS: f64 = 40.0;
 /// or under a page such as the gallery, which has its own entry.
 pub fn save_link_to_history(cx: &Context, link: &str) {
     if_loaded!("workbench", bookmarks::save(cx, link));
+    // While a link waits for its download, the current entry is already that link's.
+    if !cx.ui.awaited_parts.is_empty() && browser::url_suffix() != browser::run_url_suffix() {
+        return;
+    }
     if matches!(cx.ui.mode, Mode::Workbench | Mode::Story) && Route::parse(&browser::url_fragment()).is_none()
     {
         browser::save_run(&cx.ui.history_id, link);
