@@ -90,7 +90,11 @@ pub fn run_title(run: &Run) -> RunTitle {
 /// Returns the names of the nodes on each side of a partition.
 pub fn side_names<'a>(frame: &'a Frame, sides: &[Vec<u32>]) -> Vec<Vec<&'a str>> {
     let names = |side: &Vec<u32>| {
-        let nodes = frame.nodes.iter().filter(|node| node.is_present() && side.contains(&node.id));
+        // A side can have thousands of nodes.
+        let mut ids = side.clone();
+        netsplit_lab::small::sort_by_key(&mut ids, |id| u64::from(*id));
+        let nodes =
+            frame.nodes.iter().filter(|node| node.is_present() && ids.binary_search(&node.id).is_ok());
         nodes.map(|node| node.name.as_str()).collect()
     };
     sides.iter().map(names).collect()

@@ -3,7 +3,7 @@
 use netsplit_sim::scene::{Chip, Dataflow, Header, Inventory, Process, Queue, count};
 use netsplit_sim::text;
 
-use super::Words;
+use super::words::{MAX_ROWS, Words};
 
 /// Adds a line for each row, and for the title of each list except the first.
 pub(super) fn inventory(words: &Words<'_>, lists: &[Inventory], lines: &mut Vec<String>) {
@@ -37,10 +37,13 @@ pub(super) fn machines(words: &Words<'_>, lines: &mut Vec<String>) {
 pub(super) fn queue(words: &Words<'_>, queue: &Queue, lines: &mut Vec<String>) {
     for phase in &queue.phases {
         let (stage, words) = (words.name(&phase.header), words.about(&[&phase.header.label]));
-        let mut names: Vec<String> = phase.items.iter().map(|tray| words.name(&tray.header)).collect();
+        let trays = || phase.items.iter().take(MAX_ROWS);
+        let mut names: Vec<String> = trays().map(|tray| words.name(&tray.header)).collect();
         names.retain(|name| !name.is_empty());
+        // The list only counts the other trays, so they need no names.
+        names.resize(names.len() + phase.items.len().saturating_sub(MAX_ROWS), String::new());
         lines.push(words.fact("speech-stage", &stage, &words.list(&names)));
-        for tray in &phase.items {
+        for tray in trays() {
             let amounts =
                 tray.contents.iter().filter(|(amount, ..)| *amount > 0).map(|&(amount, hue, fill)| {
                     let meaning = words.meaning(&Chip::default().hue(hue).fill(fill));
@@ -53,6 +56,7 @@ pub(super) fn queue(words: &Words<'_>, queue: &Queue, lines: &mut Vec<String>) {
             let contents = (!what.is_empty()).then(|| words.text(&message));
             lines.push(words.row(&who, Vec::from_iter(contents), &tray.note));
         }
+        lines.extend(words.omitted_rows(phase.items.len()));
     }
 }
 

@@ -3,7 +3,7 @@
 use netsplit_sim::scene::{BoardKind, Table};
 use netsplit_sim::text;
 
-use super::words::{Words, add_to_group};
+use super::words::{MAX_ROWS, Words, add_to_group};
 
 /// Adds a line for each row. The columns of nodes share a sentence if their cells say the same.
 pub(super) fn describe(words: &Words<'_>, kind: BoardKind, table: &Table, lines: &mut Vec<String>) {
@@ -12,7 +12,7 @@ pub(super) fn describe(words: &Words<'_>, kind: BoardKind, table: &Table, lines:
         BoardKind::Versions => "speech-version",
         _ => "speech-view",
     };
-    for row in &table.rows {
+    for row in table.rows.iter().take(MAX_ROWS) {
         let words = words.about(&[&row.header.label]);
         let (who, mut sentences, mut groups) = (words.name(&row.header), Vec::new(), Vec::new());
         for (column, chips) in table.columns.iter().zip(&row.cells) {
@@ -42,4 +42,5 @@ pub(super) fn describe(words: &Words<'_>, kind: BoardKind, table: &Table, lines:
         }
         lines.push(words.row(&who, sentences, &row.note));
     }
+    lines.extend(words.omitted_rows(table.rows.len()));
 }

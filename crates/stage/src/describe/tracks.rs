@@ -3,7 +3,7 @@
 use netsplit_sim::scene::{BoardKind, Chip, Fill, SpanForm, Tone, Track, Tracks, count, decimal, time};
 use netsplit_sim::text;
 
-use super::words::{Words, add_to_group};
+use super::words::{MAX_ROWS, Words, add_to_group};
 use crate::snapshot::Status;
 
 /// The earlier spans of a log or a clock are only counted.
@@ -18,7 +18,8 @@ pub(super) fn describe(words: &Words<'_>, kind: BoardKind, tracks: &Tracks, line
     for curve in tracks.graphs.iter().flat_map(|graph| &graph.curves).filter(|it| !it.label.is_empty()) {
         lines.push(words.sentence(&text!("speech-curve", what = words.text(&curve.label)), &[&curve.label]));
     }
-    lines.extend(tracks.rows.iter().map(|track| axis.row(track)));
+    lines.extend(tracks.rows.iter().take(MAX_ROWS).map(|track| axis.row(track)));
+    lines.extend(words.omitted_rows(tracks.rows.len()));
     for marker in tracks.markers.iter().filter(|marker| !marker.label.is_empty()) {
         // In a log, a marker follows the entry that it refers to.
         let at = marker.at.wrapping_sub(u64::from(kind == BoardKind::Logs));

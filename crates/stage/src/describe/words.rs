@@ -11,6 +11,8 @@ use crate::snapshot::{Snapshot, Status};
 
 /// Further items of a list are only counted.
 const MAX_ITEMS: usize = 16;
+/// The same for rows, of which a large cluster has thousands.
+pub(super) const MAX_ROWS: usize = 64;
 
 pub(crate) struct Words<'a> {
     pub snapshot: &'a Snapshot,
@@ -80,6 +82,11 @@ impl<'a> Words<'a> {
         } else {
             self.sentence(&text!(id, who = who, what = what), &[])
         }
+    }
+
+    /// Counts the rows beyond [`MAX_ROWS`], if there are any.
+    pub fn omitted_rows(&self, total: usize) -> Option<String> {
+        (total > MAX_ROWS).then(|| self.text(&text!("speech-omitted", count = total - MAX_ROWS)))
     }
 
     /// Joins rendered items, as in "a, b and c".
