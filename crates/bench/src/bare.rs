@@ -16,7 +16,6 @@ use crate::workload::{
 };
 
 /// Starts a workload.
-#[must_use]
 pub fn start(workload: Workload) -> Box<dyn Run> {
     let mut queue = EventQueue::default();
     match workload {

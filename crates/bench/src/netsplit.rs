@@ -22,7 +22,6 @@ const NEXT_ARRIVAL: Purpose = Purpose::named("bench.next");
 const DEMAND: Purpose = Purpose::named("bench.demand");
 
 /// Starts a workload.
-#[must_use]
 pub fn start(workload: Workload) -> Box<dyn Run> {
     match workload {
         Workload::PingPong => {

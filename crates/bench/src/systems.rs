@@ -67,7 +67,6 @@ fn gossip(seed: u64, mode: &'static str) -> Box<dyn Simulation> {
 
 impl System {
     /// Returns the best speed of `runs` runs with different seeds, in millions of events per CPU second.
-    #[must_use]
     pub fn speed(&self, runs: u32) -> f64 {
         let measure = |seed| {
             let mut simulation = (self.start)(u64::from(seed));

@@ -38,7 +38,6 @@ impl Workload {
     pub const ALL: [Self; 3] = [Self::PingPong, Self::Random, Self::Queue];
 
     /// Returns the heading of the workload's column.
-    #[must_use]
     pub const fn title(self) -> &'static str {
         match self {
             Self::PingPong => "ping-pong",

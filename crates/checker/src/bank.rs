@@ -39,13 +39,11 @@ pub struct Bank {
 
 impl Bank {
     /// Creates a checker that has seen no reads.
-    #[must_use]
     pub fn new(rules: Rules) -> Self {
         Self { rules, accounts: None, total: rules.total }
     }
 
     /// The total that every read must see, once it is known.
-    #[must_use]
     pub fn total(&self) -> Option<i128> {
         self.total
     }

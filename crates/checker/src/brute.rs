@@ -14,7 +14,6 @@ enum State {
 }
 
 /// Returns whether the operations on one key are linearizable.
-#[must_use]
 pub fn linearizable(ops: &Ops, model: Model) -> bool {
     // Failed operations had no effect, and a read without a response constrains nothing.
     let ops: Vec<&Op> =
@@ -27,7 +26,6 @@ pub fn linearizable(ops: &Ops, model: Model) -> bool {
 }
 
 /// Returns the operation whose completion ends the shortest non-linearizable prefix.
-#[must_use]
 pub fn first_violation(ops: &Ops, model: Model) -> Option<usize> {
     let ends =
         ops.endpoints().iter().filter(|endpoint| endpoint.is_completion()).map(|endpoint| endpoint.op());

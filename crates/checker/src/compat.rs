@@ -24,7 +24,6 @@ pub mod history {
     impl Record {
         #[doc(hidden)]
         #[deprecated = "use `succeeded`"]
-        #[must_use]
         pub fn ended(&self) -> Option<bool> {
             self.succeeded()
         }
@@ -33,7 +32,6 @@ pub mod history {
     impl crate::history::History {
         #[doc(hidden)]
         #[deprecated = "use `is_workload`"]
-        #[must_use]
         pub fn is_load(&self, record: &Record) -> bool {
             self.is_workload(record)
         }
@@ -46,7 +44,6 @@ mod linear {
     impl crate::linear::End {
         #[doc(hidden)]
         #[deprecated = "use `position`"]
-        #[must_use]
         pub fn at(self) -> Option<u32> {
             self.position()
         }
@@ -55,7 +52,6 @@ mod linear {
     impl Op {
         #[doc(hidden)]
         #[deprecated = "use `is_relevant`"]
-        #[must_use]
         pub fn counts(&self) -> bool {
             self.is_relevant()
         }
@@ -84,7 +80,6 @@ pub mod live {
     impl crate::live::LiveChecker {
         #[doc(hidden)]
         #[deprecated = "use `records_fed`"]
-        #[must_use]
         pub fn fed(&self) -> usize {
             self.records_fed()
         }
@@ -105,7 +100,6 @@ pub mod session {
     impl crate::session::Report {
         #[doc(hidden)]
         #[deprecated = "use `verdict`"]
-        #[must_use]
         pub fn answer(&self, guarantee: Guarantee) -> Verdict {
             self.verdict(guarantee)
         }
@@ -133,7 +127,6 @@ pub mod spec {
 
     #[doc(hidden)]
     #[deprecated = "use `prefix`"]
-    #[must_use]
     pub fn known<S: Specification>(
         spec: &S,
         calls: &[Call<S::Action>],
@@ -148,7 +141,6 @@ pub mod spec_brute {
 
     #[doc(hidden)]
     #[deprecated = "use `linearization`"]
-    #[must_use]
     pub fn order<S: Specification>(spec: &S, calls: &[PrefixCall<S::Action>]) -> Option<Vec<usize>> {
         crate::spec::brute::linearization(spec, calls)
     }
@@ -169,14 +161,12 @@ pub mod spec_live {
     impl<S: Specification> LiveChecker<S> {
         #[doc(hidden)]
         #[deprecated = "use `action`"]
-        #[must_use]
         pub fn asked(&self, id: CallId) -> &S::Action {
             self.action(id)
         }
 
         #[doc(hidden)]
         #[deprecated = "use `violations`"]
-        #[must_use]
         pub fn found(&self) -> &[Violation] {
             self.violations()
         }
@@ -201,7 +191,6 @@ pub mod staleness {
 
     #[doc(hidden)]
     #[deprecated = "use `lower_bound`"]
-    #[must_use]
     pub fn at_least(records: &[Record]) -> Option<Staleness> {
         crate::staleness::lower_bound(records)
     }
@@ -209,14 +198,12 @@ pub mod staleness {
     impl Staleness {
         #[doc(hidden)]
         #[deprecated = "use `max_versions`"]
-        #[must_use]
         pub fn most_versions(&self) -> u32 {
             self.max_versions()
         }
 
         #[doc(hidden)]
         #[deprecated = "use `max_time`"]
-        #[must_use]
         pub fn longest(&self) -> u64 {
             self.max_time()
         }
@@ -248,14 +235,12 @@ pub mod stream {
     impl crate::stream::Stream {
         #[doc(hidden)]
         #[deprecated = "use `discarded`"]
-        #[must_use]
         pub fn forgotten(&self) -> u64 {
             self.discarded()
         }
 
         #[doc(hidden)]
         #[deprecated = "use `retained`"]
-        #[must_use]
         pub fn kept(&self) -> usize {
             self.retained()
         }
@@ -305,7 +290,6 @@ pub mod transactions {
 
     #[doc(hidden)]
     #[deprecated = "use `check`"]
-    #[must_use]
     pub fn judge(history: &Transactions, assumption: KeyAssumption, budget: u64) -> Report {
         crate::transactions::check(history, assumption, budget)
     }
@@ -320,14 +304,12 @@ pub mod transactions {
 
         #[doc(hidden)]
         #[deprecated = "use `key_count`"]
-        #[must_use]
         pub fn keys(&self) -> usize {
             self.key_count()
         }
 
         #[doc(hidden)]
         #[deprecated = "use `info`"]
-        #[must_use]
         pub fn told(&self, txn: u32) -> TransactionInfo {
             self.info(txn)
         }
@@ -348,7 +330,6 @@ pub mod transactions {
     impl crate::transactions::RuledOut {
         #[doc(hidden)]
         #[deprecated = "use `from_levels`"]
-        #[must_use]
         pub fn by(levels: &[Level]) -> Self {
             Self::from_levels(levels)
         }
@@ -374,14 +355,12 @@ pub mod witness {
 
     #[doc(hidden)]
     #[deprecated = "use `linearize_without`"]
-    #[must_use]
     pub fn order(ops: &Ops, model: Model, without: usize, budget: u64) -> Option<Vec<LinearizedOp>> {
         crate::witness::linearize_without(ops, model, without, budget)
     }
 
     #[doc(hidden)]
     #[deprecated = "use `is_removable`"]
-    #[must_use]
     pub fn may_go(ops: &Ops, op: usize, model: Model) -> bool {
         crate::witness::is_removable(ops, op, model)
     }

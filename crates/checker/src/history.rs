@@ -58,7 +58,6 @@ impl Call {
     pub const NOTHING: u64 = u64::MAX;
 
     /// The key of the register that the call accesses, if any.
-    #[must_use]
     pub fn key(&self) -> Option<u64> {
         match self {
             Self::Read { key } | Self::Write { key, .. } | Self::Cas { key, .. } => Some(*key),
@@ -90,7 +89,6 @@ impl Cause {
         [Self::Timeout, Self::Refused, Self::Error, Self::Unavailable, Self::Overload, Self::ClientCrash];
 
     /// The identifier used in reports.
-    #[must_use]
     pub fn id(self) -> &'static str {
         match self {
             Self::Timeout => "timeout",
@@ -144,7 +142,6 @@ pub struct Record {
 
 impl Record {
     /// For a completion, returns whether the operation succeeded. Returns `None` for an invocation.
-    #[must_use]
     pub fn succeeded(&self) -> Option<bool> {
         match &self.what {
             Event::Invoke(_) => None,
@@ -163,19 +160,16 @@ pub struct History {
 
 impl History {
     /// Creates an empty history.
-    #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
     /// All records, in real-time order.
-    #[must_use]
     pub fn records(&self) -> &[Record] {
         &self.records
     }
 
     /// The records up to and including the given simulation event.
-    #[must_use]
     pub fn prefix(&self, event: u64) -> &[Record] {
         &self.records[..self.records.partition_point(|record| record.event <= event)]
     }
@@ -198,7 +192,6 @@ impl History {
     }
 
     /// The list attached to the record at this index, or an empty slice.
-    #[must_use]
     pub fn list(&self, record: usize) -> &[u64] {
         let found = self.lists.binary_search_by_key(&record, |(record, _)| *record);
         found.map_or(&[], |index| &self.lists[index].1)
@@ -211,13 +204,11 @@ impl History {
     }
 
     /// Returns whether a record belongs to the regular workload. See [`ObjectCall::aside`].
-    #[must_use]
     pub fn is_workload(&self, record: &Record) -> bool {
         !matches!(self.call(record), Some(Call::Other(ObjectCall { aside: true, .. })))
     }
 
     /// The call that a record invokes or completes.
-    #[must_use]
     pub fn call<'a>(&'a self, record: &'a Record) -> Option<&'a Call> {
         match &record.what {
             Event::Invoke(call) => Some(call),

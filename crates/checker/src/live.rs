@@ -92,7 +92,6 @@ pub struct LiveChecker {
 
 impl LiveChecker {
     /// Creates a checker that has seen no records.
-    #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
@@ -133,20 +132,17 @@ impl LiveChecker {
     }
 
     /// The number of records processed so far.
-    #[must_use]
     pub fn records_fed(&self) -> usize {
         self.records_fed
     }
 
     /// All violations found so far, in record order.
-    #[must_use]
     pub fn violations(&self) -> &[Violation] {
         &self.violations
     }
 
     /// Returns the operations on the violation's key, up to the violation, with record indexes as positions.
     /// The completions of earlier violations are ignored, as they were when this one was found.
-    #[must_use]
     pub fn operations(&self, records: &[Record], violation: &Violation) -> Ops {
         let Some(key) = self.key_indexes.get(violation.key).and_then(|index| self.keys.get(index as usize))
         else {
@@ -160,7 +156,6 @@ impl LiveChecker {
     }
 
     /// Summarizes the history up to and including the given simulation event.
-    #[must_use]
     pub fn as_of(&self, event: u64) -> PrefixSummary {
         let violations = self.violations.partition_point(|violation| violation.event <= event);
         let undecided = |key: &&KeyState| key.undecided_since.is_some_and(|from| from <= event);

@@ -25,7 +25,6 @@ pub enum Action {
 impl Action {
     /// Returns whether the action is read-only. Such an action can be dropped if its result is unknown, and
     /// can be linearized at any point where its result matches the state.
-    #[must_use]
     pub fn observes(self) -> bool {
         matches!(self, Self::Read(_) | Self::Differs(_))
     }
@@ -56,7 +55,6 @@ impl Default for Interner {
 
 impl Interner {
     /// Creates an interner that holds only ID 0.
-    #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
@@ -76,7 +74,6 @@ impl Interner {
     }
 
     /// Returns the ID of a [`Model::Kv`] string without interning it.
-    #[must_use]
     pub fn find(&self, text: &str) -> Option<u32> {
         if text.is_empty() { Some(0) } else { self.lookup(text).1 }
     }
@@ -95,7 +92,6 @@ impl Interner {
     }
 
     /// Returns the string with this ID. ID 0 and unassigned IDs give the empty string.
-    #[must_use]
     pub fn text(&self, id: u32) -> &str {
         self.texts.get(id as usize).map_or("", String::as_str)
     }

@@ -74,7 +74,6 @@ pub struct Operations {
 
 impl Operations {
     /// Pairs each invocation with its completion.
-    #[must_use]
     pub fn from_records(records: &[Record]) -> Self {
         let mut completions: Vec<Option<(usize, Outcome)>> = vec![None; records.len()];
         let mut busy = IntMap::default();
@@ -151,7 +150,6 @@ impl Operations {
     }
 
     /// Whether all values written to a key are distinct, so that each read identifies one write.
-    #[must_use]
     pub fn has_unique_values(&self) -> bool {
         self.writers.is_some()
     }
@@ -163,7 +161,6 @@ impl Operations {
     /// - Each CAS comes directly after the version that it replaced.
     ///
     /// If so, [`crate::staleness`] finds no stale read and no lost update.
-    #[must_use]
     pub fn follow(&self, order: &Order) -> bool {
         if !self.has_unique_values() {
             return false;

@@ -13,7 +13,6 @@ pub struct Order {
 
 impl Order {
     /// Builds an order from `(key, values)` pairs. Returns `None` if a key appears twice or repeats a value.
-    #[must_use]
     pub fn new(keys: impl IntoIterator<Item = (u64, Vec<u64>)>) -> Option<Self> {
         let mut order = Self::default();
         for (key, values) in keys {
@@ -32,14 +31,12 @@ impl Order {
     }
 
     /// The values of a key, oldest first.
-    #[must_use]
     pub fn values(&self, key: u64) -> &[u64] {
         self.keys.get(key).map_or(&[], |(values, _)| values)
     }
 
     /// The position of a version in its key's order, where the initial value (`None`) has rank 0. Returns
     /// `None` if the value is not a version of the key.
-    #[must_use]
     pub fn rank(&self, key: u64, value: Option<u64>) -> Option<u32> {
         match value {
             None => Some(0),
@@ -63,7 +60,6 @@ impl VersionSet {
     }
 
     /// Whether the set has this version.
-    #[must_use]
     pub fn contains(&self, key: u64, value: u64) -> bool {
         self.keys.get(key).is_some_and(|values| values.get(value).is_some())
     }

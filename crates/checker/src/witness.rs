@@ -55,7 +55,6 @@ const MAX_POSSIBLE_VALUES_WORK: usize = 10_000_000;
 ///
 /// `budget` applies to each of the many checks that shrinking runs. Returns `None` if it is too small or if
 /// there is no such violation.
-#[must_use]
 pub fn witness(ops: &Ops, model: Model, violated: usize, budget: u64) -> Option<Witness> {
     let position = ops.list().get(violated)?.end.position()?;
     // Failed operations had no effect, and pending reads constrain nothing.
@@ -112,7 +111,6 @@ pub fn witness(ops: &Ops, model: Model, violated: usize, budget: u64) -> Option<
 
 /// Linearizes `ops` with the operation `without` treated as pending, so that it appears only if others
 /// observed its effect. Returns `None` if no linearization is found within the budget.
-#[must_use]
 pub fn linearize_without(ops: &Ops, model: Model, without: usize, budget: u64) -> Option<Vec<LinearizedOp>> {
     let make_pending = |op, original: &Op| {
         Some(if op == without { Op { end: End::Unknown, ..*original } } else { *original })
@@ -121,7 +119,6 @@ pub fn linearize_without(ops: &Ops, model: Model, without: usize, budget: u64) -
 }
 
 /// Returns whether `op` can be removed without creating a violation that the full history does not have.
-#[must_use]
 pub fn is_removable(ops: &Ops, op: usize, model: Model) -> bool {
     let rest =
         || ops.list().iter().enumerate().filter(|(other, _)| *other != op).map(|(_, other)| other.action);

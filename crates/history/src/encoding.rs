@@ -45,7 +45,6 @@ pub struct DecodedText<'a> {
 impl<'a> DecodedText<'a> {
     /// Returns a reader for the whole text. Input that was not UTF-16 is passed through without validation, so
     /// the reader can yield invalid UTF-8.
-    #[must_use]
     pub fn into_reader(self) -> impl BufRead + 'a {
         self.reader
     }
@@ -86,7 +85,6 @@ pub fn decode<'a>(input: impl Read + 'a) -> Result<DecodedText<'a>, Error> {
 
 /// Describes an error from the reader of a [`DecodedText`] for the user. Truncated or corrupt gzip data gets its
 /// own message.
-#[must_use]
 pub fn describe_read_error(error: &io::Error) -> String {
     match error.kind() {
         io::ErrorKind::UnexpectedEof => {

@@ -19,13 +19,11 @@ impl Error {
     }
 
     /// The line on which the problem was found, counting from 1, or `None` if it concerns the whole input.
-    #[must_use]
     pub fn line(&self) -> Option<u64> {
         self.line
     }
 
     /// A description of the problem, without the line number.
-    #[must_use]
     pub fn message(&self) -> &str {
         &self.message
     }

@@ -46,7 +46,6 @@ impl Options {
     pub const DEFAULT_MAX_STEPS: u64 = 100_000_000;
 
     /// Returns the default options for `model`.
-    #[must_use]
     pub fn new(model: Model) -> Self {
         Self {
             model,
@@ -105,7 +104,6 @@ impl Model {
     ];
 
     /// The name used in reports and in a record's `object` field, such as `list-append`.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Register => "register",
@@ -122,7 +120,6 @@ impl Model {
     }
 
     /// Looks up a model by its [name](Self::name).
-    #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|model| model.name() == name)
     }

@@ -34,26 +34,22 @@ impl Report {
     }
 
     /// Whether the history satisfies its model.
-    #[must_use]
     pub fn verdict(&self) -> Verdict {
         self.0.verdict()
     }
 
     /// Renders the report as plain text. The first line is a summary.
-    #[must_use]
     pub fn to_text(&self) -> String {
         self.0.to_text()
     }
 
     /// Renders the report as a JSON object. `docs/histories.md` and its subpage list the fields for each model.
-    #[must_use]
     pub fn to_json(&self) -> serde_json::Value {
         self.0.to_json()
     }
 
     /// Renders the report as a self-contained HTML page that illustrates each witness. `history_name`, usually
     /// the file name, is shown below the title.
-    #[must_use]
     pub fn to_html(&self, history_name: &str) -> String {
         self.0.to_html(history_name)
     }

@@ -86,7 +86,6 @@ pub struct Crash {
 
 impl Crash {
     /// Creates a crash without a position.
-    #[must_use]
     pub fn new(kind: CrashKind, message: impl Into<String>) -> Self {
         Self { kind, message: message.into(), location: None, stack: String::new() }
     }

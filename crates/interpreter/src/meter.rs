@@ -16,7 +16,6 @@ pub(crate) fn add(fuel: u64) {
 /// Estimates the microseconds that a browser would need for all the JavaScript that this thread has run.
 ///
 /// Use differences to decide when to yield or to take a snapshot. A run's outcome must not depend on them.
-#[must_use]
 pub fn work_done() -> u64 {
     WORK_DONE.get()
 }

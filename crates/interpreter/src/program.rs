@@ -29,7 +29,6 @@ impl Program {
     }
 
     /// Creates a program with one file, `main.js`.
-    #[must_use]
     pub fn single(source: &str) -> Self {
         Self::new("main.js", [("main.js", source)])
     }

@@ -63,7 +63,6 @@ struct Process {
 
 impl Runtime {
     /// Runs the top level of the program's main file. If that fails, the last effect is a crash.
-    #[must_use]
     pub fn start(program: &Program, start: Start) -> (Self, Vec<Effect>) {
         let mut runtime = Self { process: None, is_disk_full: false, fuel_used: 0 };
         let effects = match Image::of(program) {
@@ -97,13 +96,11 @@ impl Runtime {
     }
 
     /// The computation that this process has done so far. It is the same on every platform.
-    #[must_use]
     pub fn fuel_used(&self) -> u64 {
         self.fuel_used
     }
 
     /// Estimates the memory that a clone occupies.
-    #[must_use]
     pub fn heap_bytes(&self) -> usize {
         self.process.as_ref().map_or(0, |process| process.vm.heap_bytes() + process.limits.heap_bytes())
     }

@@ -79,7 +79,6 @@ pub struct Error {
 
 impl Error {
     /// Creates an error without a position.
-    #[must_use]
     pub fn new(kind: ErrorKind) -> Self {
         Self {
             kind,
@@ -112,7 +111,6 @@ impl Error {
     }
 
     /// Returns whether the query uses a feature of Prometheus that this crate lacks.
-    #[must_use]
     pub fn is_unsupported(&self) -> bool {
         matches!(
             self.kind,
@@ -121,20 +119,17 @@ impl Error {
     }
 
     /// Returns whether Prometheus may accept the query, because it exceeds only this crate's features or limits.
-    #[must_use]
     pub fn is_limitation(&self) -> bool {
         self.is_unsupported()
             || matches!(self.kind, ErrorKind::TooLong | ErrorKind::TooDeep | ErrorKind::RegexTooLarge)
     }
 
     /// Returns whether Prometheus refuses to load a rule file that has the query which caused this parse error.
-    #[must_use]
     pub fn prevents_loading(&self) -> bool {
         !self.is_limitation() && !self.is_in_evaluation
     }
 
     /// Returns the id of the error's Fluent message, whose arguments are `subject` and `expected`.
-    #[must_use]
     pub fn message_id(&self) -> &'static str {
         MESSAGE_IDS[self.kind as usize]
     }

@@ -38,7 +38,6 @@ pub enum Mismatch {
 
 impl Query {
     /// Returns the query's selectors, from left to right.
-    #[must_use]
     pub fn selectors(&self) -> Vec<Selector<'_>> {
         let mut selectors = Vec::new();
         collect(&self.0, false, &mut selectors);
@@ -90,13 +89,11 @@ impl Matcher {
 
 impl<'a> Selector<'a> {
     /// Returns the metric name, unless the selector allows several.
-    #[must_use]
     pub fn metric(&self) -> Option<&'a str> {
         Matcher::exact_metric(self.matchers)
     }
 
     /// Returns the length of the range if its function needs two samples, as `rate` does.
-    #[must_use]
     pub fn rate_range(&self) -> Option<i64> {
         self.rate_range
     }
@@ -104,7 +101,6 @@ impl<'a> Selector<'a> {
     /// Returns the first part of the selector that fits no series. Only the values of `checked_labels` are compared.
     ///
     /// A negative matcher on a missing label also counts, because it excludes nothing.
-    #[must_use]
     pub fn mismatch(&self, store: &Store, checked_labels: &[&str]) -> Option<Mismatch> {
         let Some(metric) = self.metric() else {
             let is_unmatched = |matcher: &&Matcher| {

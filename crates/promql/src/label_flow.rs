@@ -24,7 +24,6 @@ pub enum LabelConflict {
 
 impl Query {
     /// Returns the first conflict. `labels_of` returns the labels of a metric, if all of its series have the same ones.
-    #[must_use]
     pub fn label_conflict(
         &self,
         labels_of: &dyn Fn(&str) -> Option<BTreeSet<String>>,

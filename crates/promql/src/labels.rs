@@ -17,7 +17,6 @@ impl Labels {
     }
 
     /// Returns a label's value, or `""` if it is absent.
-    #[must_use]
     pub fn get(&self, name: &str) -> &str {
         self.iter().find(|(other, _)| *other == name).map_or("", |(_, value)| value)
     }

@@ -64,7 +64,6 @@ impl Query {
     }
 
     /// Returns the type of the query's result.
-    #[must_use]
     pub fn value_type(&self) -> ValueType {
         self.0.value_type
     }

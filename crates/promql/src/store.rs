@@ -152,13 +152,11 @@ impl Store {
     }
 
     /// Returns the number of samples, including staleness markers.
-    #[must_use]
     pub fn sample_count(&self) -> usize {
         self.sample_count
     }
 
     /// Estimates the heap bytes that a clone stops sharing once every series has a new sample.
-    #[must_use]
     pub fn heap(&self) -> usize {
         self.series.len() * CHUNK_LEN * size_of::<(i64, u64)>()
             + self.sample_count / CHUNK_LEN * size_of::<Chunk>()

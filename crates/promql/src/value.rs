@@ -47,7 +47,6 @@ pub enum ValueType {
 }
 
 /// Formats a value as Prometheus does: with the fewest digits that identify it, or as `+Inf`, `-Inf` or `NaN`.
-#[must_use]
 pub fn format_value(value: f64) -> String {
     match value {
         f64::INFINITY => "+Inf".to_owned(),
@@ -57,7 +56,6 @@ pub fn format_value(value: f64) -> String {
 }
 
 /// Formats the value of the label `le` or `quantile` as Prometheus 3 stores it, which is `1.0` for 1.
-#[must_use]
 pub fn format_bound(value: f64) -> String {
     let text = format_general(value, None);
     if value.is_finite() && !text.contains(['.', 'e']) { text + ".0" } else { text }

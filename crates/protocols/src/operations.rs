@@ -7,7 +7,6 @@ use crate::systems::SYSTEMS;
 /// Whether any system offers objects of this model, ignoring the model's parameters.
 ///
 /// This is a `const fn` so that the page can leave out the checkers that no system needs.
-#[must_use]
 pub const fn is_offered(model: Model) -> bool {
     let mut system = 0;
     while system < SYSTEMS.len() {

@@ -22,13 +22,11 @@ pub struct IndexEntry {
 
 impl IndexEntry {
     /// The algorithm's record.
-    #[must_use]
     pub fn record(&self) -> &'static Algorithm {
         self.declarations().records[self.record]
     }
 
     /// The folder name of the algorithm's system.
-    #[must_use]
     pub fn folder(&self) -> &'static str {
         FOLDERS[self.system]
     }
@@ -60,32 +58,27 @@ pub fn algorithms_of(pattern: &Pattern) -> impl Iterator<Item = &'static Algorit
 }
 
 /// Finds an algorithm by the ids that a scenario document uses.
-#[must_use]
 pub fn find(pattern: &str, algorithm: &str) -> Option<&'static Algorithm> {
     entry(pattern, algorithm).map(IndexEntry::record)
 }
 
 /// The folder name of the system that implements an algorithm.
-#[must_use]
 pub fn folder(pattern: &str, algorithm: &str) -> Option<&'static str> {
     entry(pattern, algorithm).map(IndexEntry::folder)
 }
 
 /// The fault model of the system that implements an algorithm, or the default one if the table lacks it.
-#[must_use]
 pub fn fault_model(algorithm: &Algorithm) -> &'static FaultModel {
     entry(algorithm.pattern.id, algorithm.id)
         .map_or(&FaultModel::DEFAULT, |entry| entry.declarations().fault_model)
 }
 
 /// The capabilities of the system that implements an algorithm, or the default ones if the table lacks it.
-#[must_use]
 pub fn capabilities(pattern: &str, algorithm: &str) -> &'static Capabilities {
     entry(pattern, algorithm).map_or(&Capabilities::DEFAULT, |entry| entry.declarations().capabilities)
 }
 
 /// The vocabulary of the system that implements an algorithm, or an empty one if the table lacks it.
-#[must_use]
 pub fn vocabulary(algorithm: &Algorithm) -> &'static Vocabulary {
     entry(algorithm.pattern.id, algorithm.id)
         .map_or(&Vocabulary::EMPTY, |entry| entry.declarations().vocabulary)

@@ -29,7 +29,6 @@ impl Route {
     ///
     /// The route keeps a distance of `gap` from both discs, but at most a third of the space between them. It
     /// is shifted by `side_offset` to the right of the direction of travel.
-    #[must_use]
     #[inline(never)]
     pub fn new(source: Disc, target: Disc, gap: f64, side_offset: f64) -> Option<Self> {
         Self::new_inlined(source, target, gap, side_offset)
@@ -56,7 +55,6 @@ impl Route {
     }
 
     /// Returns the point at `fraction` of the route, where 0 is the start and 1 is the end.
-    #[must_use]
     pub fn point_at(&self, fraction: f64) -> (f64, f64) {
         let lerp = |start: f64, end: f64| start + (end - start) * fraction;
         (lerp(self.from.0, self.to.0), lerp(self.from.1, self.to.1))

@@ -227,7 +227,6 @@ impl Raster {
     }
 
     /// Returns `(width, height)` in pixels.
-    #[must_use]
     pub fn size(&self) -> (usize, usize) {
         (self.width, self.height)
     }

@@ -40,7 +40,6 @@ impl OcclusionMask {
     }
 
     /// Returns whether the point is covered. Points outside the mask are not.
-    #[must_use]
     pub fn covers(&self, x: f64, y: f64) -> bool {
         let index = (y / CELL_SIZE) as usize * self.columns + (x / CELL_SIZE) as usize;
         x >= 0.0

@@ -54,7 +54,6 @@ pub const MAX_FAULTS: usize = 10_000;
 const MEAN_DURATION: Nanos = 1500 * MILLISECOND;
 
 /// Generates random faults on `nodes`, in order of their start times.
-#[must_use]
 pub fn expand(seed: u64, chaos: &Chaos, nodes: &[NodeId]) -> Vec<Fault> {
     let describe = |id: &'static str| {
         let aim = match id {

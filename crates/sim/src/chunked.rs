@@ -20,25 +20,21 @@ impl<T> Default for Chunked<T> {
 
 impl<T: Copy> Chunked<T> {
     /// Returns the number of items.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.full_chunks.len() * CHUNK_LEN + self.tail.len()
     }
 
     /// Returns whether the list has no items.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
     /// Estimates the heap bytes that a clone allocates. Shared chunks do not count.
-    #[must_use]
     pub fn heap(&self) -> usize {
         self.full_chunks.len() * size_of::<Arc<[T]>>() + self.tail.len() * size_of::<T>()
     }
 
     /// Returns the item at `index`, or `None` if it is out of bounds.
-    #[must_use]
     pub fn get(&self, index: usize) -> Option<&T> {
         match self.full_chunks.get(index / CHUNK_LEN) {
             Some(chunk) => chunk.get(index % CHUNK_LEN),
@@ -47,7 +43,6 @@ impl<T: Copy> Chunked<T> {
     }
 
     /// Copies the items in `start..end`, ignoring any part of the range that is out of bounds.
-    #[must_use]
     pub fn slice(&self, start: usize, end: usize) -> Vec<T> {
         let end = end.min(self.len());
         let mut items = Vec::with_capacity(end.saturating_sub(start));

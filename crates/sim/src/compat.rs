@@ -21,7 +21,6 @@ pub mod core {
     impl LinkEffect {
         #[doc(hidden)]
         #[deprecated = "use `applies_to`"]
-        #[must_use]
         pub fn concerns(&self, from: usize, to: usize) -> bool {
             self.applies_to(from, to)
         }
@@ -30,21 +29,18 @@ pub mod core {
     impl Core {
         #[doc(hidden)]
         #[deprecated = "use `median_latency`"]
-        #[must_use]
         pub fn usual(&self, from: NodeId, to: NodeId) -> Nanos {
             self.median_latency(from, to)
         }
 
         #[doc(hidden)]
         #[deprecated = "use `cut_effect`"]
-        #[must_use]
         pub fn cut(&self, fault: &Fault) -> Option<LinkEffect> {
             self.cut_effect(fault)
         }
 
         #[doc(hidden)]
         #[deprecated = "use `write_counts`"]
-        #[must_use]
         pub fn writes(&self, node: NodeId) -> (u64, u64) {
             self.write_counts(node)
         }
@@ -62,7 +58,6 @@ pub mod declare {
     impl Settings {
         #[doc(hidden)]
         #[deprecated = "use `distribution`"]
-        #[must_use]
         pub fn law(&self, id: &str) -> Distribution {
             self.distribution(id)
         }
@@ -81,7 +76,6 @@ pub mod declare {
 pub mod draw {
     #[doc(hidden)]
     #[deprecated = "use `keyed`"]
-    #[must_use]
     #[inline]
     pub const fn word(key: u64, occasion: u64) -> u64 {
         crate::draw::keyed(key, occasion)
@@ -105,7 +99,6 @@ pub mod history {
 
         #[doc(hidden)]
         #[deprecated = "use `open_count`"]
-        #[must_use]
         pub fn open(&self) -> u64 {
             self.open_count()
         }
@@ -118,14 +111,12 @@ pub mod history {
 
         #[doc(hidden)]
         #[deprecated = "use `overdue_count`"]
-        #[must_use]
         pub fn waiting(&self, now: Nanos) -> u64 {
             self.overdue_count(now)
         }
 
         #[doc(hidden)]
         #[deprecated = "use `last_second`"]
-        #[must_use]
         pub fn recent(&self, now: Nanos) -> (u64, u64) {
             self.last_second(now)
         }
@@ -134,14 +125,12 @@ pub mod history {
     impl Function {
         #[doc(hidden)]
         #[deprecated = "use `may_write`"]
-        #[must_use]
         pub const fn changes(self) -> bool {
             self.may_write()
         }
 
         #[doc(hidden)]
         #[deprecated = "use `returns_list`"]
-        #[must_use]
         pub const fn lists(self) -> bool {
             self.returns_list()
         }
@@ -162,21 +151,18 @@ pub mod history {
 
         #[doc(hidden)]
         #[deprecated = "use `encode`"]
-        #[must_use]
         pub fn list(steps: &[Self]) -> Vec<u64> {
             Self::encode(steps)
         }
 
         #[doc(hidden)]
         #[deprecated = "use `encode_reads`"]
-        #[must_use]
         pub fn answer(reads: &[&[u64]]) -> Vec<u64> {
             Self::encode_reads(reads)
         }
 
         #[doc(hidden)]
         #[deprecated = "use `decode_reads`"]
-        #[must_use]
         pub fn seen(encoded: &[u64]) -> Vec<&[u64]> {
             Self::decode_reads(encoded)
         }
@@ -208,7 +194,6 @@ pub mod node {
 
         #[doc(hidden)]
         #[deprecated = "use `incarnation`"]
-        #[must_use]
         pub fn life(&self) -> u32 {
             self.incarnation()
         }
@@ -221,7 +206,6 @@ pub mod node {
 
         #[doc(hidden)]
         #[deprecated = "use `list`"]
-        #[must_use]
         pub fn kept(&self, handle: u64) -> Arc<[u64]> {
             self.list(handle)
         }
@@ -253,14 +237,12 @@ pub mod trace {
     impl Ring {
         #[doc(hidden)]
         #[deprecated = "use `find_event`"]
-        #[must_use]
         pub fn of(&self, event: u64) -> Option<&Record> {
             self.find_event(event)
         }
 
         #[doc(hidden)]
         #[deprecated = "use `max_bytes`"]
-        #[must_use]
         pub fn most(&self) -> usize {
             self.max_bytes()
         }
@@ -332,7 +314,6 @@ pub mod view {
     impl StoredData {
         #[doc(hidden)]
         #[deprecated = "use `from_writes`"]
-        #[must_use]
         pub fn of_writes(writes: Vec<(u64, u64)>) -> Self {
             Self::from_writes(writes)
         }

@@ -40,14 +40,12 @@ macro_rules! conditions {
             pub const ALL: &'static [Self] = &[$(Self::$name),*];
 
             /// Returns the id that the locale files use.
-            #[must_use]
             pub const fn id(self) -> &'static str {
                 match self { $(Self::$name => $id,)* }
             }
 
             /// Returns the ids of the [faults](crate::fault::FAULTS) that can invalidate this condition. The
             /// list is empty if only the workload, a setting or an operator can do so.
-            #[must_use]
             pub const fn broken_by(self) -> &'static [&'static str] {
                 match self { $(Self::$name => $kinds,)* }
             }
@@ -164,7 +162,6 @@ conditions! {
 
 impl Condition {
     /// Returns the ids of the operator actions that invalidate this condition.
-    #[must_use]
     pub const fn broken_by_actions(self) -> &'static [&'static str] {
         match self {
             Self::NoForcedPromotion => &["promote"],
@@ -174,7 +171,6 @@ impl Condition {
     }
 
     /// Returns true if a `crash` fault invalidates this condition only when it cuts the power (`host`).
-    #[must_use]
     pub const fn survives_process_kill(self) -> bool {
         matches!(self, Self::NoPowerLoss)
     }

@@ -45,7 +45,6 @@ pub enum DefaultDistribution {
 
 impl DefaultDistribution {
     /// Converts to a distribution that can be sampled.
-    #[must_use]
     pub fn distribution(self) -> Distribution {
         match self {
             Self::Constant(duration) => Distribution::Constant(duration),
@@ -93,7 +92,6 @@ pub enum Value {
 
 impl Kind {
     /// Returns the default value.
-    #[must_use]
     pub fn default(&self) -> Value {
         match self {
             Self::Bool(value) => Value::Bool(*value),
@@ -118,7 +116,6 @@ pub struct Settings {
 
 impl Settings {
     /// Creates settings in which every parameter has its default value.
-    #[must_use]
     pub fn defaults(table: &[Param]) -> Self {
         let values = table.iter().map(|param| (param.id, param.kind.default())).collect();
         Self { values, attachment: Vec::new() }
@@ -130,7 +127,6 @@ impl Settings {
     }
 
     /// Returns the attached configuration, which is empty unless it was set.
-    #[must_use]
     pub fn attachment(&self) -> &[u64] {
         &self.attachment
     }
@@ -147,43 +143,36 @@ impl Settings {
     }
 
     /// Returns a parameter's value, or `None` if the id is unknown.
-    #[must_use]
     pub fn get(&self, id: &str) -> Option<&Value> {
         self.values.iter().find(|(name, _)| *name == id).map(|(_, value)| value)
     }
 
     /// Returns a boolean parameter, or false.
-    #[must_use]
     pub fn bool(&self, id: &str) -> bool {
         matches!(self.get(id), Some(Value::Bool(true)))
     }
 
     /// Returns an integer parameter, or 0.
-    #[must_use]
     pub fn int(&self, id: &str) -> i64 {
         if let Some(Value::Int(value)) = self.get(id) { *value } else { 0 }
     }
 
     /// Returns a real parameter, or 0.
-    #[must_use]
     pub fn real(&self, id: &str) -> f64 {
         if let Some(Value::Real(value)) = self.get(id) { *value } else { 0.0 }
     }
 
     /// Returns a duration parameter, or 0.
-    #[must_use]
     pub fn duration(&self, id: &str) -> Nanos {
         if let Some(Value::Duration(value)) = self.get(id) { *value } else { 0 }
     }
 
     /// Returns the id of the selected option, or an empty string.
-    #[must_use]
     pub fn choice(&self, id: &str) -> &'static str {
         if let Some(Value::Choice(value)) = self.get(id) { value } else { "" }
     }
 
     /// Returns a distribution parameter, or a constant 0.
-    #[must_use]
     pub fn distribution(&self, id: &str) -> Distribution {
         if let Some(Value::Law(value)) = self.get(id) { value.clone() } else { Distribution::Constant(0) }
     }

@@ -27,7 +27,6 @@ impl Default for Digest {
 
 impl Digest {
     /// Starts a digest of the empty sequence.
-    #[must_use]
     #[inline]
     pub const fn new() -> Self {
         // The constants here and in `add` come from SplitMix64.
@@ -51,7 +50,6 @@ impl Digest {
     }
 
     /// Returns the finished digest.
-    #[must_use]
     #[inline]
     pub const fn end(self) -> u64 {
         draw::mix(self.0)
@@ -98,7 +96,6 @@ impl Hasher for DigestHasher {
 ///
 /// The value must not contain a slice, array or vector of `usize` or `isize`; see the [module
 /// documentation](self).
-#[must_use]
 pub fn hashed(value: &impl Hash) -> u64 {
     let mut hasher = DigestHasher(Digest::new());
     value.hash(&mut hasher);
@@ -106,7 +103,6 @@ pub fn hashed(value: &impl Hash) -> u64 {
 }
 
 /// Returns the digest of a few values. Unlike [`Digest::all`], it does not append their count.
-#[must_use]
 #[inline]
 pub fn of(values: &[u64]) -> u64 {
     values.iter().fold(Digest::new(), |digest, value| digest.add(*value)).end()

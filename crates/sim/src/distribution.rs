@@ -90,7 +90,6 @@ fn exact_exponential(mean: Nanos, bits: u64) -> Nanos {
 
 impl Distribution {
     /// Converts a draw to a duration.
-    #[must_use]
     #[inline]
     pub fn sample(&self, bits: u64) -> Nanos {
         match self {
@@ -150,7 +149,6 @@ impl Distribution {
     }
 
     /// Returns the mean in nanoseconds. It is infinite for a Pareto distribution with a shape of 1 or less.
-    #[must_use]
     pub fn mean(&self) -> f64 {
         match self {
             Self::Constant(duration) => *duration as f64,

@@ -19,14 +19,12 @@ pub struct Purpose(pub u64);
 
 impl Purpose {
     /// Derives a purpose from a name, as in `const ELECTION: Purpose = Purpose::named("raft.election")`.
-    #[must_use]
     pub const fn named(name: &str) -> Self {
         Self(hash_bytes(name.as_bytes()))
     }
 }
 
 /// Hashes a name with 64-bit FNV-1a, followed by [`mix`].
-#[must_use]
 pub const fn hash_bytes(bytes: &[u8]) -> u64 {
     const FNV_OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
     const FNV_PRIME: u64 = 0x0000_0100_0000_01b3;
@@ -41,7 +39,6 @@ pub const fn hash_bytes(bytes: &[u8]) -> u64 {
 
 /// Applies the SplitMix64 finalizer (Steele, Lea and Flood, 2014), a bijection in which every input bit
 /// affects every output bit.
-#[must_use]
 #[inline]
 pub const fn mix(mut bits: u64) -> u64 {
     bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -50,21 +47,18 @@ pub const fn mix(mut bits: u64) -> u64 {
 }
 
 /// Returns the draw at index `occasion` of the pseudorandom sequence that `key` selects.
-#[must_use]
 #[inline]
 pub const fn keyed(key: u64, occasion: u64) -> u64 {
     mix(key ^ occasion.wrapping_mul(GOLDEN_GAMMA).rotate_left(23).wrapping_add(GOLDEN_GAMMA))
 }
 
 /// Combines two keys into one. The order of the arguments matters.
-#[must_use]
 #[inline]
 pub const fn join(a: u64, b: u64) -> u64 {
     mix(a.rotate_left(29) ^ b.wrapping_mul(0xd6e8_feb8_6659_fd93))
 }
 
 /// Converts a draw to a uniform number in the open unit interval (0, 1).
-#[must_use]
 #[inline]
 pub fn unit(bits: u64) -> f64 {
     // Use the top 52 bits. Adding a half keeps the result away from 0 and 1.
@@ -73,14 +67,12 @@ pub fn unit(bits: u64) -> f64 {
 
 /// Converts a draw to a uniform integer in `0..bound`, or to 0 if `bound` is 0. The bias is below `bound /
 /// 2^32`.
-#[must_use]
 #[inline]
 pub const fn below(bits: u64, bound: u32) -> u32 {
     (((bits >> 32) * bound as u64) >> 32) as u32
 }
 
 /// Converts a draw to a `bool` that is true with the given probability, from 0 to 1.
-#[must_use]
 #[inline]
 pub fn chance(bits: u64, probability: f64) -> bool {
     unit(bits) < probability

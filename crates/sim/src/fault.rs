@@ -97,7 +97,6 @@ pub enum FaultKind {
 
 impl FaultKind {
     /// Returns true if this kind of fault happens at a single point in time and has no duration.
-    #[must_use]
     pub fn is_instant(&self) -> bool {
         matches!(
             self,

@@ -152,7 +152,6 @@ impl Tally {
     }
 
     /// Returns the number of operations that have started but not ended.
-    #[must_use]
     pub fn open_count(&self) -> u64 {
         self.open_start_times().count() as u64
     }
@@ -166,7 +165,6 @@ impl Tally {
     }
 
     /// Returns the number of [overdue](Self::overdue_start_times) operations.
-    #[must_use]
     pub fn overdue_count(&self, now: Nanos) -> u64 {
         self.overdue_start_times(now).count() as u64
     }
@@ -179,7 +177,6 @@ impl Tally {
     }
 
     /// Returns the `(ok, failed)` counts for the second before `now`, at a resolution of 50 ms.
-    #[must_use]
     pub fn last_second(&self, now: Nanos) -> (u64, u64) {
         let current = now / BUCKET_WIDTH;
         let first = (current + 1).saturating_sub(BUCKETS as u64);

@@ -30,7 +30,6 @@ pub struct NestedObservation {
 
 impl NestedObservation {
     /// Places an observation in the run.
-    #[must_use]
     pub fn new(instance: u32, after: u64, observation: Observation) -> Self {
         Self { instance, after, observation }
     }

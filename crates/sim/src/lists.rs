@@ -34,7 +34,6 @@ impl Lists {
     }
 
     /// Returns the list with this handle, or an empty list if the handle is unknown.
-    #[must_use]
     pub fn get(&self, handle: u64) -> Arc<[u64]> {
         let list = (handle & POSITION_MASK).checked_sub(1).and_then(|index| {
             let index = index as usize;

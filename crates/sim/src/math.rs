@@ -4,7 +4,6 @@
 //! instead. They call a pinned version of `libm`.
 
 /// Returns the natural logarithm of `x`.
-#[must_use]
 pub fn ln(x: f64) -> f64 {
     libm::log(x)
 }
@@ -35,7 +34,6 @@ static MIDPOINTS: [(f64, f64); 128] = {
 /// Approximates the natural logarithm to within [`QUICK_LN_ERROR`], for `x` from 2^-53 to 1.
 ///
 /// It uses a lookup table and a short series, and needs no division.
-#[must_use]
 #[inline]
 pub fn quick_ln(x: f64) -> f64 {
     // Split `x` into 2^exponent * mantissa. The mantissa's top 7 bits select the table entry.
@@ -52,31 +50,26 @@ pub fn quick_ln(x: f64) -> f64 {
 }
 
 /// Returns e to the power `x`.
-#[must_use]
 pub fn exp(x: f64) -> f64 {
     libm::exp(x)
 }
 
 /// Returns `x` to the power `y`.
-#[must_use]
 pub fn pow(x: f64, y: f64) -> f64 {
     libm::pow(x, y)
 }
 
 /// Returns the square root of `x`. IEEE 754 defines the result exactly, so it is the same on every target.
-#[must_use]
 pub fn sqrt(x: f64) -> f64 {
     x.sqrt()
 }
 
 /// Returns the sine of an angle in radians.
-#[must_use]
 pub fn sin(x: f64) -> f64 {
     libm::sin(x)
 }
 
 /// Returns the cosine of an angle in radians.
-#[must_use]
 pub fn cos(x: f64) -> f64 {
     libm::cos(x)
 }
@@ -84,7 +77,6 @@ pub fn cos(x: f64) -> f64 {
 /// Returns the `p`-quantile of the standard normal distribution (Wichura 1988, algorithm AS 241, PPND16).
 ///
 /// `p` must be in the open interval (0, 1). The relative error is about 1e-16.
-#[must_use]
 pub fn normal_quantile(p: f64) -> f64 {
     // The paper gives one rational approximation for the center and two for the tails. The names follow it.
     let q = p - 0.5;

@@ -70,7 +70,6 @@ pub struct Profile {
 
 impl Profile {
     /// Creates a lossless link with unlimited bandwidth.
-    #[must_use]
     pub fn new(latency: Distribution, transport: Transport) -> Self {
         Self {
             latency,
@@ -123,7 +122,6 @@ pub struct Network {
 
 impl Network {
     /// Creates a network with one zone, in which every link has the same profile.
-    #[must_use]
     pub fn uniform(profile: Profile) -> Self {
         Self {
             profiles: vec![profile],
@@ -159,7 +157,6 @@ impl Network {
     }
 
     /// Returns the profile of the link from node `from` to node `to`, given their zones.
-    #[must_use]
     #[inline]
     pub fn profile(&self, from: u32, to: u32, from_zone: u16, to_zone: u16) -> &Profile {
         let mut index = 0;

@@ -86,7 +86,6 @@ impl Function {
     ];
 
     /// Returns the function's name in scenario documents.
-    #[must_use]
     pub const fn id(self) -> &'static str {
         const IDS: [&str; Function::ALL.len()] = [
             "read", "write", "cas", "call", "acquire", "release", "enqueue", "dequeue", "append", "poll",
@@ -98,13 +97,11 @@ impl Function {
 
     /// Returns true if the function can change the system's state, so that a missing reply leaves its effect
     /// unknown.
-    #[must_use]
     pub const fn may_write(self) -> bool {
         !matches!(self, Self::Read | Self::Call | Self::Poll | Self::Balances | Self::Deliver | Self::Search)
     }
 
     /// Returns true if the result is the handle of a list.
-    #[must_use]
     pub const fn returns_list(self) -> bool {
         matches!(self, Self::Poll | Self::Balances | Self::Transact | Self::Search)
     }
@@ -151,19 +148,16 @@ impl Step {
     }
 
     /// Encodes steps as a flat list of alternating `key` and `append` values.
-    #[must_use]
     pub fn encode(steps: &[Self]) -> Vec<u64> {
         steps.iter().flat_map(|step| [step.key, step.append]).collect()
     }
 
     /// Encodes the results of a transaction's reads, each as its length followed by its elements.
-    #[must_use]
     pub fn encode_reads(reads: &[&[u64]]) -> Vec<u64> {
         reads.iter().flat_map(|read| [read.len() as u64].into_iter().chain(read.iter().copied())).collect()
     }
 
     /// Decodes the output of [`Step::encode_reads`]. If the input is truncated, the last read is cut short.
-    #[must_use]
     pub fn decode_reads(mut encoded: &[u64]) -> Vec<&[u64]> {
         let mut reads = Vec::new();
         while let [length, rest @ ..] = encoded {

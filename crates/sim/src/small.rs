@@ -51,19 +51,16 @@ impl<K, V> Default for Map<K, V> {
 
 impl<K, V> Map<K, V> {
     /// Creates an empty map.
-    #[must_use]
     pub const fn new() -> Self {
         Self { pairs: Vec::new() }
     }
 
     /// Returns the number of entries.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.pairs.len()
     }
 
     /// Returns true if the map has no entries.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.pairs.is_empty()
     }
@@ -114,7 +111,6 @@ impl<K: Ord + Copy, V> Map<K, V> {
     }
 
     /// Returns the value for a key.
-    #[must_use]
     pub fn get(&self, key: &K) -> Option<&V> {
         self.search(key).ok().map(|index| &self.pairs[index].1)
     }
@@ -125,7 +121,6 @@ impl<K: Ord + Copy, V> Map<K, V> {
     }
 
     /// Returns true if the map contains the key.
-    #[must_use]
     pub fn contains_key(&self, key: &K) -> bool {
         self.search(key).is_ok()
     }
@@ -174,7 +169,6 @@ impl<K: Ord + Copy, V> Map<K, V> {
 
 impl<K: Ord + Copy> Set<K> {
     /// Returns true if the set contains the key.
-    #[must_use]
     pub fn contains(&self, key: &K) -> bool {
         self.contains_key(key)
     }
@@ -232,13 +226,11 @@ impl<V> Window<V> {
     }
 
     /// Returns the number of items.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.pairs.len()
     }
 
     /// Returns true if there are no items.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.pairs.is_empty()
     }
@@ -253,7 +245,6 @@ impl<V> Window<V> {
     }
 
     /// Returns the item with this number.
-    #[must_use]
     pub fn get(&self, number: u64) -> Option<&V> {
         self.search(number).map(|index| &self.pairs[index].1)
     }

@@ -50,7 +50,6 @@ pub struct Measurement {
 }
 
 /// Returns the HTTP status that corresponds to a failure.
-#[must_use]
 pub const fn status_of(cause: Cause) -> u16 {
     match cause {
         Cause::Error | Cause::ClientCrash => 500,
@@ -98,7 +97,6 @@ impl Core {
     }
 
     /// Returns the observations after event number `event` that have not been drained yet.
-    #[must_use]
     pub fn observations_after(&self, event: u64) -> &[Observation] {
         &self.observations[self.observations.partition_point(|observation| observation.event <= event)..]
     }

@@ -12,7 +12,6 @@ pub const SECOND: Nanos = 1_000_000_000;
 
 /// Rounds to the nearest nanosecond. Negative values and NaN become 0, and values that are too large
 /// saturate.
-#[must_use]
 pub fn nanos_from_f64(value: f64) -> Nanos {
     (value + 0.5) as Nanos
 }

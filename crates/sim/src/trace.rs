@@ -70,7 +70,6 @@ impl Record {
     }
 
     /// Returns the number of the event that caused this one, or 0 if there is none.
-    #[must_use]
     pub fn cause(&self) -> u64 {
         if self.cause == 0 {
             return 0;
@@ -95,7 +94,6 @@ pub struct Ring {
 
 impl Ring {
     /// Creates a buffer for the last `1 << bits` records.
-    #[must_use]
     pub fn new(bits: u32) -> Self {
         Self { records: vec![Record::BLANK], capacity: 1 << bits, write_index: 0, wrapped: false }
     }
@@ -136,7 +134,6 @@ impl Ring {
     }
 
     /// Returns the first buffered record with this event number.
-    #[must_use]
     pub fn find_event(&self, event: u64) -> Option<&Record> {
         let (newer, older) = self.as_slices();
         let records = if older.last().is_some_and(|last| last.event >= event) { older } else { newer };
@@ -145,13 +142,11 @@ impl Ring {
     }
 
     /// Returns the size of the buffer in bytes once it is full.
-    #[must_use]
     pub fn max_bytes(&self) -> usize {
         self.capacity * size_of::<Record>()
     }
 
     /// Returns the newest record.
-    #[must_use]
     pub fn last(&self) -> Option<&Record> {
         self.iter().next_back()
     }
@@ -197,7 +192,6 @@ impl Hash {
     }
 
     /// Returns the hash of everything added so far.
-    #[must_use]
     pub fn value(&self) -> u128 {
         let high = crate::draw::mix(self.a ^ self.b.rotate_left(32));
         let low = crate::draw::mix(self.b.wrapping_add(self.a.rotate_left(7)));

@@ -26,7 +26,6 @@ pub fn reserve(simulation: &mut dyn Simulation, original: NodeId, name: String) 
 }
 
 /// Returns the action that starts a reserved twin, which makes its original Byzantine for the rest of the run.
-#[must_use]
 pub fn start_action(twin: NodeId) -> Action {
     Action { id: "add_node".to_owned(), node: Some(twin), args: Vec::new() }
 }

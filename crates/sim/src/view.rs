@@ -36,7 +36,6 @@ impl Text {
     pub const LABEL: &'static str = "note-label";
 
     /// Creates a text without arguments.
-    #[must_use]
     pub fn new(id: &'static str) -> Self {
         Self { id, args: Vec::new() }
     }
@@ -172,13 +171,11 @@ pub struct UnsafeWrites {
 
 impl UnsafeWrites {
     /// Returns the number of acknowledged writes that exist only on this node.
-    #[must_use]
     pub fn unreplicated(&self) -> u64 {
         self.alone
     }
 
     /// Returns the most recently discarded writes.
-    #[must_use]
     pub fn recently_lost(&self) -> &[Cell] {
         &self.gone
     }
@@ -322,7 +319,6 @@ pub struct NodeView {
 
 impl NodeView {
     /// Creates a view with a neutral color and no marker, caption or items.
-    #[must_use]
     pub fn new(body: Body, role: &'static str) -> Self {
         Self {
             body,
@@ -391,19 +387,16 @@ pub struct KeyLocation {
 
 impl KeyLocation {
     /// Returns the key's position on [`ClusterView::ring`], out of 2^32.
-    #[must_use]
     pub fn ring_position(&self) -> Option<u32> {
         self.at
     }
 
     /// Returns the future owner, while the key is being moved.
-    #[must_use]
     pub fn next_owner(&self) -> Option<u32> {
         self.heir
     }
 
     /// Returns the steps by which a request reaches the owner.
-    #[must_use]
     pub fn route(&self) -> &[Text] {
         &self.way
     }
@@ -471,7 +464,6 @@ impl StoredData {
     ///
     /// Written values are unique, so a repeated value is a retry that was applied again. Only its last
     /// occurrence is kept.
-    #[must_use]
     pub fn from_writes(writes: Vec<(u64, u64)>) -> Self {
         let mut versions: Map<u64, Vec<u64>> = Map::new();
         for (key, value) in writes {

@@ -28,7 +28,6 @@ pub struct Violation {
 
 impl Violation {
     /// Creates a violation that involves the nodes at these indices.
-    #[must_use]
     pub fn new(invariant: &'static str, nodes: &[usize], text: Text) -> Self {
         Self { invariant, nodes: nodes.iter().map(|node| NodeId(*node as u32)).collect(), text }
     }
@@ -41,7 +40,6 @@ impl Violation {
     }
 
     /// Returns whether the watch has [excused](Self::excused) the violation.
-    #[must_use]
     pub fn is_excused(&self) -> bool {
         self.text.args.iter().any(|(name, _)| *name == EXCUSED)
     }

@@ -10,7 +10,6 @@ const RIGHT_TO_LEFT_ISOLATE: char = '\u{2067}';
 const END_OF_ISOLATE: char = '\u{2069}';
 
 /// Returns whether a character starts or ends an isolate.
-#[must_use]
 pub fn is_isolate_mark(character: char) -> bool {
     (LEFT_TO_RIGHT_ISOLATE..=END_OF_ISOLATE).contains(&character)
 }
@@ -36,7 +35,6 @@ fn track_isolates(open: &mut String, character: char) {
 /// Returns whether the first word, or at least half of the words, are right-to-left. Isolated names do not count.
 ///
 /// The first letter alone, which `dir="auto"` goes by, would misjudge a caption that starts with `n1` or `Kafka`.
-#[must_use]
 pub fn is_right_to_left(text: &str) -> bool {
     if !text.contains(is_rtl_character) {
         return false;
@@ -56,14 +54,12 @@ pub fn is_right_to_left(text: &str) -> bool {
 }
 
 /// Returns the mark that starts an isolate in the text's direction, if the text needs one.
-#[must_use]
 pub fn opening_mark(text: &str) -> Option<char> {
     let mark = || if is_right_to_left(text) { RIGHT_TO_LEFT_ISOLATE } else { LEFT_TO_RIGHT_ISOLATE };
     text.contains(is_rtl_character).then(mark)
 }
 
 /// Makes text keep its own direction, without affecting the words and numbers around it.
-#[must_use]
 pub fn isolate(text: &str) -> Cow<'_, str> {
     opening_mark(text).map_or(text.into(), |mark| format!("{mark}{text}{END_OF_ISOLATE}").into())
 }

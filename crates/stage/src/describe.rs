@@ -17,7 +17,6 @@ use crate::snapshot::Snapshot;
 
 /// Describes the board: first its title, and then one line for each row, marker or phase, and for each machine
 /// on the map. A topology's description follows. Returns nothing if there is neither a board nor a topology.
-#[must_use]
 pub fn describe_board(snapshot: &Snapshot) -> Vec<String> {
     let (words, scene, mut lines) = (Words::new(snapshot), &snapshot.scene, Vec::new());
     if let Some(board) = &scene.board {

@@ -17,7 +17,6 @@ pub(crate) const fn point(x: f64, y: f64) -> Point {
 
 impl Point {
     /// Returns the distance to another point.
-    #[must_use]
     pub fn distance(self, other: Self) -> f64 {
         let (dx, dy) = (other.x - self.x, other.y - self.y);
         sqrt(dx * dx + dy * dy)
@@ -80,31 +79,26 @@ impl Rect {
     }
 
     /// Returns the right edge.
-    #[must_use]
     pub fn right(self) -> f64 {
         self.x + self.width
     }
 
     /// Returns the bottom edge.
-    #[must_use]
     pub fn bottom(self) -> f64 {
         self.y + self.height
     }
 
     /// Returns the center.
-    #[must_use]
     pub fn center(self) -> Point {
         point(self.x + self.width / 2.0, self.y + self.height / 2.0)
     }
 
     /// Returns whether a point is inside or on the edge.
-    #[must_use]
     pub fn contains(self, at: Point) -> bool {
         (self.x..=self.right()).contains(&at.x) && (self.y..=self.bottom()).contains(&at.y)
     }
 
     /// Returns the point of the rectangle that is closest to `at`.
-    #[must_use]
     pub fn nearest(self, at: Point) -> Point {
         point(at.x.max(self.x).min(self.right()), at.y.max(self.y).min(self.bottom()))
     }
@@ -127,7 +121,6 @@ impl Rect {
     }
 
     /// Returns whether the two share more than an edge, allowing for rounding errors.
-    #[must_use]
     pub fn overlaps(self, other: Self) -> bool {
         let overlap_x = self.right().min(other.right()) - self.x.max(other.x);
         let overlap_y = self.bottom().min(other.bottom()) - self.y.max(other.y);

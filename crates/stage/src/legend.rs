@@ -28,7 +28,6 @@ pub struct LegendItem {
 
 /// Returns the legend, most important entries first. It does not cover messages, or the states that the map has in
 /// words.
-#[must_use]
 pub fn legend(snapshot: &Snapshot) -> Vec<LegendItem> {
     let spotlight = Spotlight::default();
     let center = point(SWATCH_SIZE / 2.0, SWATCH_SIZE / 2.0);

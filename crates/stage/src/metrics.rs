@@ -38,7 +38,6 @@ pub(crate) const fn bold(size: f64) -> Font {
 
 impl Font {
     /// Estimates the width of a line of text.
-    #[must_use]
     pub fn width(self, text: &str) -> f64 {
         let width_of = |character: char| match character {
             '→' | '←' | '…' | '—' => 1000,
@@ -50,7 +49,6 @@ impl Font {
     }
 
     /// Returns the y coordinate of the baseline for text with these bounds.
-    #[must_use]
     pub fn baseline(self, bounds: crate::Rect) -> f64 {
         bounds.center().y + self.size * 0.35
     }

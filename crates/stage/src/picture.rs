@@ -54,7 +54,6 @@ pub struct Options {
 
 impl Options {
     /// Creates the default options for a picture of this size.
-    #[must_use]
     pub fn new(width: f64, height: f64) -> Self {
         Self { width, height, ..Self::default() }
     }
@@ -119,7 +118,6 @@ pub struct Target {
 
 impl Target {
     /// Returns the button and the node that it acts on, unless the target is for selecting.
-    #[must_use]
     pub fn button<'a>(&self, snapshot: &'a Snapshot) -> Option<(&'a Button, &'a Actor)> {
         let Some(Board::SpaceTime(diagram)) = &snapshot.scene.board else { return None };
         let (lane, index) = self.button?;
@@ -168,7 +166,6 @@ pub struct Picture {
 
 impl Picture {
     /// Lays out a snapshot.
-    #[must_use]
     pub fn new(snapshot: &Snapshot, options: &Options) -> Self {
         let mut picture =
             crate::compose::compose(snapshot, options, rect(0.0, 0.0, options.width, options.height));
@@ -184,13 +181,11 @@ impl Picture {
     }
 
     /// Returns the place of a node, unless it is absent.
-    #[must_use]
     pub fn node(&self, id: u32) -> Option<&NodePlace> {
         self.nodes.iter().find(|node| node.id == id)
     }
 
     /// Returns the path between two nodes. This searches for obstacles, so cache the result while animating.
-    #[must_use]
     pub fn route(&self, from: u32, to: u32) -> Option<Route> {
         if self.is_board_only {
             return None;
@@ -200,7 +195,6 @@ impl Picture {
     }
 
     /// Describes each place where something overlaps or is cut off.
-    #[must_use]
     pub fn problems(&self) -> Vec<String> {
         let mut problems = Vec::new();
         let texts: Vec<(Rect, &str)> = self

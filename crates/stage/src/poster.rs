@@ -27,7 +27,6 @@ pub struct Poster {
 }
 
 /// Draws the messages in flight on a picture, except those that would cover text.
-#[must_use]
 pub fn message_shapes(snapshot: &Snapshot, picture: &Picture, messages: &[InFlight]) -> Vec<Shape> {
     let spotlight = Default::default();
     let mut painter = Painter::new(snapshot, &spotlight);
@@ -45,7 +44,6 @@ pub fn message_shapes(snapshot: &Snapshot, picture: &Picture, messages: &[InFlig
 }
 
 /// Returns the [`legend`], followed by as many kinds of these messages as it has room for.
-#[must_use]
 pub fn legend_with_messages(snapshot: &Snapshot, messages: &[InFlight]) -> Vec<LegendItem> {
     let spotlight = Default::default();
     let mut items = legend(snapshot);
@@ -65,7 +63,6 @@ pub fn legend_with_messages(snapshot: &Snapshot, messages: &[InFlight]) -> Vec<L
 
 impl Poster {
     /// Lays out a poster whose picture has the size in `options`. The caption may be empty.
-    #[must_use]
     pub fn new(snapshot: &Snapshot, options: &Options, messages: &[InFlight], caption: &str) -> Self {
         let mut painter = Painter::new(snapshot, &options.spotlight);
         let top = draw_header(&mut painter, options.width, caption);

@@ -55,7 +55,6 @@ impl Route {
     }
 
     /// Returns the position at a `fraction` of the route, from 0 to 1.
-    #[must_use]
     pub fn point_at(&self, fraction: f64) -> Point {
         match self.control {
             Some(control) => self.start.mix(control, fraction).mix(control.mix(self.end, fraction), fraction),
@@ -64,13 +63,11 @@ impl Route {
     }
 
     /// Returns the unit vector in the direction of travel at a `fraction` of the route.
-    #[must_use]
     pub fn direction_at(&self, fraction: f64) -> Point {
         self.point_at(fraction - 0.01).direction(self.point_at(fraction + 0.01))
     }
 
     /// Approximates the route by a polyline.
-    #[must_use]
     pub fn points(&self) -> Vec<Point> {
         let steps = if self.control.is_some() { CURVE_STEPS } else { 1 };
         (0..=steps).map(|step| self.point_at(f64::from(step) / f64::from(steps))).collect()

@@ -27,7 +27,6 @@ impl Color {
     const YELLOW_SHARD: Self = Self("shard-6");
 
     /// Returns the name of the CSS custom property in `tokens.css`, without its leading dashes.
-    #[must_use]
     pub fn token(self) -> &'static str {
         self.0
     }
@@ -134,7 +133,6 @@ pub enum Align {
 
 impl Align {
     /// Returns the position of text with these bounds, at half its height.
-    #[must_use]
     pub fn position(self, bounds: Rect) -> Point {
         let x = match self {
             Self::Left => bounds.x,

@@ -57,13 +57,11 @@ impl PartialEq for Snapshot {
 
 impl Snapshot {
     /// Returns the node with this id, unless it is absent.
-    #[must_use]
     pub fn actor(&self, id: u32) -> Option<&Actor> {
         self.actors.binary_search_by_key(&id, |actor| actor.id).ok().map(|index| &self.actors[index])
     }
 
     /// Renders a text from the scene in the user's language.
-    #[must_use]
     pub fn text(&self, text: &str) -> String {
         (self.translate)(text)
     }
@@ -88,13 +86,11 @@ impl Snapshot {
     }
 
     /// Returns whether another node's card stands for this one.
-    #[must_use]
     pub fn is_stacked(&self, node: u32) -> bool {
         stand_in(&self.stand_ins, node) != node
     }
 
     /// Returns the ring of identifiers, if the map is one.
-    #[must_use]
     pub fn ring_overlay(&self) -> Option<&RingOverlay> {
         self.scene.topology.as_ref()?.ring.as_deref()
     }
@@ -173,7 +169,6 @@ pub struct Actor {
 
 impl Actor {
     /// Creates a running server without a kind or a state.
-    #[must_use]
     pub fn new(id: u32, name: String) -> Self {
         Self {
             id,
@@ -195,7 +190,6 @@ impl Actor {
     }
 
     /// Returns the kind and the name, such as "Broker b1".
-    #[must_use]
     pub fn title(&self) -> String {
         format!("{} {}", self.kind, self.name).trim_start().to_owned()
     }
@@ -236,7 +230,6 @@ pub struct Link {
 
 impl Link {
     /// Returns whether the link connects these two nodes.
-    #[must_use]
     pub fn joins(&self, a: u32, b: u32) -> bool {
         self.ends == (a, b) || self.ends == (b, a)
     }
@@ -253,7 +246,6 @@ pub struct Partition {
 
 impl Partition {
     /// Returns whether two nodes are on different sides. A node that is on no side reaches all of them.
-    #[must_use]
     pub fn separates(&self, a: u32, b: u32) -> bool {
         self.side_of(a).zip(self.side_of(b)).is_some_and(|(a, b)| a != b)
     }

@@ -6,7 +6,6 @@ use crate::geometry::{Point, Rect};
 use crate::shape::{Align, Color, Figure, Shape};
 
 /// Escapes text for an element or an attribute, and drops the characters that XML forbids.
-#[must_use]
 pub fn escape(text: &str) -> String {
     let allowed =
         text.replace(|character: char| character < ' ' || matches!(character, '\u{fffe}' | '\u{ffff}'), " ");
@@ -14,7 +13,6 @@ pub fn escape(text: &str) -> String {
 }
 
 /// Formats a number with at most one decimal.
-#[must_use]
 pub fn coordinate(value: f64) -> String {
     let tenths = (value * 10.0).round() as i64;
     let sign = if tenths < 0 { "-" } else { "" };
@@ -50,7 +48,6 @@ fn write_polyline(data: &mut String, points: &[Point]) {
 }
 
 /// Returns a figure as the data of an SVG path, which is empty for text.
-#[must_use]
 pub fn path_data(figure: &Figure) -> String {
     let mut data = String::new();
     match figure {
@@ -62,7 +59,6 @@ pub fn path_data(figure: &Figure) -> String {
 }
 
 /// Returns a shape's presentation attributes. `css_color` returns the CSS value of a color.
-#[must_use]
 pub fn attributes(shape: &Shape, css_color: &dyn Fn(Color) -> String) -> Vec<(&'static str, String)> {
     let mut attributes = vec![("fill", shape.fill.map_or("none".to_owned(), |fill| css_color(fill.color)))];
     let percent = |opacity: f64| format!("{}%", coordinate(opacity * 100.0));
@@ -81,7 +77,6 @@ pub fn attributes(shape: &Shape, css_color: &dyn Fn(Color) -> String) -> Vec<(&'
 }
 
 /// Returns a group with one element per shape. Text inherits its font family, unless its shape has one.
-#[must_use]
 pub fn group(shapes: &[Shape], css_color: &dyn Fn(Color) -> String) -> String {
     let mut out = String::from("<g stroke-linejoin=\"round\">");
     for shape in shapes {

@@ -147,21 +147,18 @@ impl SetupBuilder {
     }
 
     /// Returns the finished setup.
-    #[must_use]
     pub fn build(self) -> Setup {
         self.setup
     }
 }
 
 /// Changes one parameter of a finished setup. Nodes that already have overrides keep their values.
-#[must_use]
 pub fn with_param(mut setup: Setup, id: &str, value: Value) -> Setup {
     set(&mut setup.settings, id, value);
     setup
 }
 
 /// Overrides one parameter for the node with this name, and keeps its other overrides.
-#[must_use]
 pub fn with_node_param(mut setup: Setup, node: &str, id: &str, value: Value) -> Setup {
     let mut settings = setup.settings_of(node).clone();
     set(&mut settings, id, value);

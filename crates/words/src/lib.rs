@@ -43,13 +43,11 @@ pub struct Language {
 
 impl Language {
     /// Returns the compiled text of a message (see [`messages::compile`]), or `None` if the id is unknown.
-    #[must_use]
     pub fn message(&self, id: &str) -> Option<&str> {
         self.messages.lines().find_map(|line| line.strip_prefix(id)?.strip_prefix('\0'))
     }
 
     /// Returns the bundle that the page loads: the messages, a blank line, and the gallery.
-    #[must_use]
     pub fn bundle(&self) -> String {
         format!("{}\n{}", self.messages, self.gallery)
     }

@@ -117,7 +117,6 @@ fn may_be_node_label(id: &str, english: &str) -> bool {
 /// is replaced by the attribute's text. No other references are supported.
 ///
 /// A table of parsed pieces would be three times as large, because of its pointers.
-#[must_use]
 pub fn compile(table: &BTreeMap<String, String>) -> String {
     table.iter().map(|(id, text)| format!("{id}\0{text}\n")).collect()
 }

@@ -31,7 +31,6 @@ pub struct System {
 }
 
 /// Every system that the benchmark measures.
-#[must_use]
 pub fn systems() -> Vec<System> {
     let mut systems = Vec::new();
     for pattern in ALL_PATTERNS {
@@ -49,7 +48,6 @@ pub fn systems() -> Vec<System> {
 
 impl System {
     /// Whether this is a design, whose work is counted in requests instead of events.
-    #[must_use]
     pub fn is_design(self) -> bool {
         self.pattern.is_none()
     }
@@ -58,7 +56,6 @@ impl System {
     ///
     /// # Panics
     /// Panics if the system rejects the workload, or if the run ends early.
-    #[must_use]
     pub fn run(self, seconds: u32) -> u64 {
         let duration = Duration(u64::from(seconds) * 1_000_000_000);
         match self.pattern {
@@ -102,7 +99,6 @@ impl System {
 /// Calls [`System::run`] on the system at this index of [`systems`]. `runners/runs.mjs` calls it.
 #[cfg(target_family = "wasm")]
 #[wasm_bindgen::prelude::wasm_bindgen]
-#[must_use]
 pub fn run_system(index: usize, seconds: u32) -> f64 {
     systems()[index].run(seconds) as f64
 }

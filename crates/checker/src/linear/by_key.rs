@@ -10,7 +10,6 @@ use crate::table::IntTable;
 ///
 /// A CAS becomes two operations: an [`Action::Cas`] and an [`Action::Differs`]. If the comparison fails, the
 /// first is marked as failed and the second as done. Otherwise the second stays pending and has no effect.
-#[must_use]
 pub fn registers(records: &[Record]) -> Vec<(u64, Ops)> {
     let mut keys: Vec<(u64, RegisterBuilder)> = Vec::new();
     let mut key_indexes = IntTable::default();

@@ -50,7 +50,6 @@ pub enum Verdict {
 }
 
 /// Checks whether the operations on one key are linearizable, using at most `budget` search steps.
-#[must_use]
 pub fn check(ops: &Ops, model: Model, budget: u64) -> Verdict {
     if let (Model::Register, Some(verdict)) = (model, check_with_zones(ops)) {
         return verdict;

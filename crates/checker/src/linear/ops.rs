@@ -18,7 +18,6 @@ pub enum End {
 
 impl End {
     /// The position of the completion, unless the operation is pending.
-    #[must_use]
     pub fn position(self) -> Option<u32> {
         match self {
             Self::Done(position) | Self::Failed(position) => Some(position),
@@ -43,7 +42,6 @@ pub struct Op {
 
 impl Op {
     /// Returns whether the operation can affect the verdict: it succeeded, or it is not read-only.
-    #[must_use]
     pub fn is_relevant(&self) -> bool {
         let is_read_only = self.action.observes();
         matches!(self.end, End::Done(_)) || !is_read_only
@@ -84,13 +82,11 @@ pub struct Ops {
 
 impl Ops {
     /// Creates an empty list.
-    #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
     /// All operations, in invocation order.
-    #[must_use]
     pub fn list(&self) -> &[Op] {
         &self.list
     }

@@ -49,13 +49,11 @@ pub enum Verdict {
 ///
 /// A violation in a prefix is not final, because sequential consistency allows a read to return a value that
 /// is written later in real time.
-#[must_use]
 pub fn check(records: &[Record], budget: u64) -> Verdict {
     check_operations(&Operations::from_records(records), budget)
 }
 
 /// Like [`check`], for a history that is already prepared.
-#[must_use]
 pub fn check_operations(operations: &Operations, mut budget: u64) -> Verdict {
     if operations.has_overlapping_process {
         return Verdict::Undecided;
@@ -100,13 +98,11 @@ fn values_read(ops: &[Operation]) -> VersionSet {
 ///
 /// Only reads, and writes whose value no remaining operation may have seen, are removed. If the budget
 /// suffices, removing any further such operation would make the rest consistent.
-#[must_use]
 pub fn witness(records: &[Record], budget: u64) -> Option<Vec<usize>> {
     witness_of(&Operations::from_records(records), budget)
 }
 
 /// Like [`witness`], for a history that is already prepared.
-#[must_use]
 pub fn witness_of(operations: &Operations, mut budget: u64) -> Option<Vec<usize>> {
     let is_violated =
         |ops: &[Operation], budget: &mut u64| Problem::new(ops).solve(budget) == Verdict::Violated;

@@ -70,7 +70,6 @@ impl Guarantee {
         [Self::ReadYourWrites, Self::MonotonicReads, Self::MonotonicWrites, Self::WritesFollowReads];
 
     /// The identifier used in reports.
-    #[must_use]
     pub fn id(self) -> &'static str {
         match self {
             Self::ReadYourWrites => "read_your_writes",
@@ -147,14 +146,12 @@ pub struct Report {
 
 impl Report {
     /// Returns the result for one guarantee.
-    #[must_use]
     pub fn verdict(&self, guarantee: Guarantee) -> Verdict {
         self.verdicts[guarantee as usize]
     }
 }
 
 /// Checks all four guarantees, using at most `budget` steps.
-#[must_use]
 pub fn check(records: &[Record], versions: Versions, budget: u64) -> Report {
     check_operations(&Operations::from_records(records), versions, budget)
 }
@@ -163,14 +160,12 @@ pub fn check(records: &[Record], versions: Versions, budget: u64) -> Report {
 /// cheaper than [`check`].
 ///
 /// A linearization may order the writes differently from `order`, so the operations must also agree with `order`.
-#[must_use]
 pub fn hold_if_linearizable(operations: &Operations, order: Option<&Order>) -> bool {
     !operations.has_overlapping_process
         && order.map_or(operations.has_unique_values(), |order| operations.follow(order))
 }
 
 /// Like [`check`], for a history that is already prepared.
-#[must_use]
 pub fn check_operations(operations: &Operations, versions: Versions, mut budget: u64) -> Report {
     let mut report = Report { verdicts: [Verdict::Kept; 4], breaches: Vec::new(), why: None };
     report.why = find_violations(operations, versions, &mut budget, &mut report.breaches).err();

@@ -8,7 +8,6 @@ use super::{Call, OPEN, PrefixCall, Specification, prefix};
 pub use crate::compat::spec_brute::*;
 
 /// Returns a linearization as indexes into `calls`, if one exists. It may omit pending operations.
-#[must_use]
 pub fn linearization<S: Specification>(spec: &S, calls: &[PrefixCall<S::Action>]) -> Option<Vec<usize>> {
     let mut order = Vec::new();
     let all: Vec<usize> = (0..calls.len()).collect();
@@ -16,7 +15,6 @@ pub fn linearization<S: Specification>(spec: &S, calls: &[PrefixCall<S::Action>]
 }
 
 /// Returns the operation whose completion ends the shortest non-linearizable prefix.
-#[must_use]
 pub fn first_violation<S: Specification>(spec: &S, calls: &[Call<S::Action>]) -> Option<usize> {
     let ends = calls.iter().enumerate().filter_map(|(op, call)| Some((call.end.position()?, op)));
     let mut ends: Vec<(u32, usize)> = ends.collect();

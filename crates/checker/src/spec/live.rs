@@ -62,7 +62,6 @@ pub struct LiveChecker<S: Specification> {
 
 impl<S: Specification> LiveChecker<S> {
     /// Creates a checker that has seen no operations.
-    #[must_use]
     pub fn new(spec: S) -> Self {
         Self {
             spec,
@@ -87,7 +86,6 @@ impl<S: Specification> LiveChecker<S> {
     }
 
     /// The action that was last recorded for an operation.
-    #[must_use]
     pub fn action(&self, id: CallId) -> &S::Action {
         &self.objects[id.object as usize].calls[id.call as usize].action
     }
@@ -137,20 +135,17 @@ impl<S: Specification> LiveChecker<S> {
     }
 
     /// All violations found so far, in order of completion.
-    #[must_use]
     pub fn violations(&self) -> &[Violation] {
         &self.violations
     }
 
     /// Returns whether some object was undecided as of position `at`.
-    #[must_use]
     pub fn undecided(&self, at: u32) -> bool {
         self.objects.iter().any(|object| object.undecided.is_some_and(|since| since <= at))
     }
 
     /// Returns the operations on the violation's object, with the real outcome of the violating operation,
     /// and with those of other violations pending.
-    #[must_use]
     pub fn calls(&self, violation: &Violation) -> Vec<Call<S::Action>> {
         let object =
             self.object_indexes.get(violation.key).and_then(|index| self.objects.get(index as usize));
@@ -163,7 +158,6 @@ impl<S: Specification> LiveChecker<S> {
     }
 
     /// The specification that the objects follow.
-    #[must_use]
     pub fn spec(&self) -> &S {
         &self.spec
     }

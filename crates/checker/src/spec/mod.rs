@@ -168,7 +168,6 @@ pub enum RemovalGroup {
 
 /// Returns the history up to and including `position`. Failed calls are dropped, and calls that complete
 /// later become pending.
-#[must_use]
 pub fn prefix<S: Specification>(
     spec: &S,
     calls: &[Call<S::Action>],
@@ -205,7 +204,6 @@ fn linearizable<S: Specification>(
 
 /// Checks whether the calls on one object are linearizable. `budget` limits the steps of each search, and
 /// locating a violation takes a logarithmic number of searches.
-#[must_use]
 pub fn check<S: Specification>(spec: &S, calls: &[Call<S::Action>], budget: u64) -> Verdict {
     let check_prefix = |position| linearizable(spec, &prefix(spec, calls, position), budget);
     // `OPEN - 1` is the last possible position, so this prefix is the whole history.

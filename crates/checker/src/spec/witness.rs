@@ -38,7 +38,6 @@ pub struct Witness {
 /// Builds a witness for the call that [`super::check`] reported as `violated`.
 ///
 /// `budget` applies to each search. Returns `None` if it is too small or if the witness would be too large.
-#[must_use]
 pub fn witness<S: Specification>(
     spec: &S,
     calls: &[Call<S::Action>],

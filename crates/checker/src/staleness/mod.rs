@@ -42,13 +42,11 @@ pub struct Staleness {
 
 impl Staleness {
     /// The largest number of versions that any read was behind.
-    #[must_use]
     pub fn max_versions(&self) -> u32 {
         self.stale.iter().map(|read| read.versions).max().unwrap_or(0)
     }
 
     /// The longest time that any read was behind, in nanoseconds.
-    #[must_use]
     pub fn max_time(&self) -> u64 {
         self.stale.iter().map(|read| read.time).max().unwrap_or(0)
     }
@@ -70,13 +68,11 @@ struct AckedVersion {
 /// Concurrent writes therefore never make a read stale.
 ///
 /// Returns `None` if two operations wrote the same value to a key, because reads are then ambiguous.
-#[must_use]
 pub fn staleness(records: &[Record], order: &Order) -> Option<Staleness> {
     staleness_of(&Operations::from_records(records), order)
 }
 
 /// Like [`staleness`], for a history that is already prepared.
-#[must_use]
 pub fn staleness_of(operations: &Operations, order: &Order) -> Option<Staleness> {
     if !operations.has_unique_values() {
         return None;
@@ -128,13 +124,11 @@ pub fn staleness_of(operations: &Operations, order: &Order) -> Option<Staleness>
 /// the order that clients perceive, although a store that orders writes by timestamp may disagree.
 ///
 /// Returns `None` if two operations wrote the same value to a key.
-#[must_use]
 pub fn lower_bound(records: &[Record]) -> Option<Staleness> {
     lower_bound_of(&Operations::from_records(records))
 }
 
 /// Like [`lower_bound`], for a history that is already prepared.
-#[must_use]
 pub fn lower_bound_of(operations: &Operations) -> Option<Staleness> {
     let ops = &operations.list;
     let writers = operations.writers.as_ref()?;
@@ -211,7 +205,6 @@ pub struct LostUpdate {
 pub type Replica = BTreeMap<u64, u64>;
 
 /// Builds a [`Replica`] from `(key, value)` pairs.
-#[must_use]
 pub fn replica(entries: &[(u64, u64)]) -> Replica {
     let mut replica = Replica::new();
     for (key, value) in entries {
@@ -235,7 +228,6 @@ pub enum UpdateScope {
 /// is [`Loss::Gone`] only if it is missing from `order`.
 ///
 /// Returns `None` if two operations wrote the same value to a key.
-#[must_use]
 pub fn lost_updates(
     records: &[Record],
     order: &Order,
@@ -246,7 +238,6 @@ pub fn lost_updates(
 }
 
 /// Like [`lost_updates`], for a history that is already prepared.
-#[must_use]
 pub fn lost_updates_of(
     operations: &Operations,
     order: &Order,
@@ -344,7 +335,6 @@ pub struct Divergence {
 
 /// Returns the keys on which the replicas disagree, in ascending order. An empty result means that they have
 /// converged, though not necessarily on the right values.
-#[must_use]
 pub fn divergences(replicas: &[Replica]) -> Vec<Divergence> {
     let mut entries: Vec<(u64, u64)> = replicas.iter().flatten().map(|(key, value)| (*key, *value)).collect();
     // The sort is stable, so these two passes order by key and then by value.

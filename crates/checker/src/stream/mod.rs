@@ -172,7 +172,6 @@ pub struct Stream {
 
 impl Stream {
     /// Creates a checker that has seen no operations.
-    #[must_use]
     pub fn new(kind: Kind, limits: Limits) -> Self {
         Self {
             kind,
@@ -470,20 +469,17 @@ impl Stream {
     }
 
     /// The number of operations that have been checked and discarded.
-    #[must_use]
     pub fn discarded(&self) -> u64 {
         self.discarded
     }
 
     /// The number of operations still in memory or, in online mode, the number of values.
-    #[must_use]
     pub fn retained(&self) -> usize {
         self.online.as_ref().map_or(self.ops.list().len(), |online| online.value_count())
     }
 
     /// Returns the verdict at the end of the history. If `explain` is set, a violation includes a witness and
     /// hints.
-    #[must_use]
     pub fn finish(self, explain: bool) -> Finding {
         if let Some(reason) = self.gave_up {
             return Finding::Undecided(reason);

@@ -67,7 +67,6 @@ impl Anomaly {
     }
 
     /// The name that Elle uses, such as `G-single-realtime`.
-    #[must_use]
     pub fn id(self) -> String {
         let kind = match self.kind {
             Kind::DuplicateElements => "duplicate-elements",
@@ -95,7 +94,6 @@ impl Anomaly {
     }
 
     /// The weakest levels that forbid this anomaly.
-    #[must_use]
     pub fn rules_out(self) -> &'static [Level] {
         use Kind::{
             CyclicVersions, DirtyUpdate, DuplicateElements, FutureRead, G0, G1a, G1b, G1c, G2Item,

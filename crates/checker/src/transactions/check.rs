@@ -136,7 +136,6 @@ impl VersionOrder<'_> {
 /// Finds the anomalies in a history, in time linear in its size.
 ///
 /// `assumption` only matters for registers. `budget` limits the steps spent on finding the shortest cycles.
-#[must_use]
 pub fn check(history: &Transactions, assumption: KeyAssumption, mut budget: u64) -> Report {
     let mut report = Report::default();
     let transaction_count = history.len();

@@ -210,7 +210,6 @@ pub struct Transactions {
 
 impl Transactions {
     /// Creates an empty history in which every key holds an `object`.
-    #[must_use]
     pub fn new(object: Object) -> Self {
         Self {
             object,
@@ -236,19 +235,16 @@ impl Transactions {
     }
 
     /// The number of transactions. They are numbered from 0 in invocation order.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.txns.len()
     }
 
     /// Returns whether the history has no transactions.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.txns.is_empty()
     }
 
     /// The number of distinct keys.
-    #[must_use]
     pub fn key_count(&self) -> usize {
         self.keys.len()
     }
@@ -318,7 +314,6 @@ impl Transactions {
     }
 
     /// Returns the process, input lines and outcome of a transaction.
-    #[must_use]
     pub fn info(&self, txn: u32) -> TransactionInfo {
         let Txn { process, begin_line, end_line, outcome, .. } = self.txns[txn as usize];
         let line = |line: u32| (line > 0).then_some(u64::from(line));
@@ -331,7 +326,6 @@ impl Transactions {
     }
 
     /// Returns the real-time positions of a transaction's invocation and commit, where they were recorded.
-    #[must_use]
     pub fn span(&self, txn: u32) -> (Option<u32>, Option<u32>) {
         let Txn { begin, end, .. } = self.txns[txn as usize];
         ((begin > 0).then_some(begin), (end != NONE).then_some(end))

@@ -86,7 +86,6 @@ impl Level {
     }
 
     /// The name that Elle uses, such as `snapshot-isolation`.
-    #[must_use]
     pub fn id(self) -> &'static str {
         let (_, id, _) = ALL[self as usize];
         id
@@ -115,7 +114,6 @@ impl RuledOut {
     }
 
     /// Returns the set of `levels` and every level that implies one of them.
-    #[must_use]
     pub fn from_levels(levels: &[Level]) -> Self {
         let mut ruled = Self::default();
         levels.iter().for_each(|level| ruled.rule_out(*level));
@@ -123,13 +121,11 @@ impl RuledOut {
     }
 
     /// Returns whether `level` has not been ruled out.
-    #[must_use]
     pub fn allows(self, level: Level) -> bool {
         self.0 >> level as u32 & 1 == 0
     }
 
     /// The strongest levels that are still allowed.
-    #[must_use]
     pub fn strongest(self) -> Vec<Level> {
         let covered = |level| {
             ALL.iter().any(|(stronger, _, implies)| self.allows(*stronger) && implies.contains(&level))
@@ -138,7 +134,6 @@ impl RuledOut {
     }
 
     /// The weakest levels that are ruled out.
-    #[must_use]
     pub fn weakest(self) -> Vec<Level> {
         let lowest =
             |level: &Level| !self.allows(*level) && level.implies().iter().all(|weaker| self.allows(*weaker));

@@ -58,7 +58,6 @@ pub struct LiveChecker {
 
 impl LiveChecker {
     /// Creates a checker with an empty history. `assumption` and `budget` are passed to [`check`].
-    #[must_use]
     pub fn new(object: Object, assumption: KeyAssumption, budget: u64) -> Self {
         Self {
             history: Transactions::new(object),
@@ -76,13 +75,11 @@ impl LiveChecker {
     }
 
     /// The history recorded so far.
-    #[must_use]
     pub fn history(&self) -> &Transactions {
         &self.history
     }
 
     /// Returns whether [`Self::report`] would have to check the whole history. Otherwise it takes constant time.
-    #[must_use]
     pub fn needs_full_check(&self) -> bool {
         self.dirty && !self.consistent
     }

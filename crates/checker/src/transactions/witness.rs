@@ -152,7 +152,6 @@ pub enum Witness {
 
 impl Witness {
     /// The transactions that the witness mentions, in the order in which it mentions them.
-    #[must_use]
     pub fn transactions(&self) -> Vec<u32> {
         match self {
             Self::Cycle(links) => links.iter().map(|link| link.from).collect(),

@@ -41,7 +41,6 @@ pub(super) fn declare(param: &ActionParam) -> ParamDecl {
 }
 
 /// Returns whether this kind of action is a `kubectl` command. No other system uses these kinds.
-#[must_use]
 pub fn is_kubectl_kind(kind: &str) -> bool {
     ACTIONS.iter().any(|action| action.id == kind)
 }
@@ -56,7 +55,6 @@ pub(crate) fn uses_kubectl(scenario: &Scenario) -> bool {
 
 /// Returns whether an action that takes a node accepts those with this role. For example, only a NameNode can leave
 /// safe mode.
-#[must_use]
 pub fn accepts_role(scenario: &Scenario, kind: &str, role: &str) -> bool {
     let algorithm = registry::find(&scenario.system.pattern, &scenario.system.algorithm);
     algorithm.is_some_and(|algorithm| {

@@ -19,7 +19,6 @@ pub struct Advice {
 }
 
 /// The warnings about a scenario's settings. Empty if the algorithm is unknown.
-#[must_use]
 pub fn advice(scenario: &Scenario) -> Vec<Advice> {
     let Some(algorithm) = registry::find(&scenario.system.pattern, &scenario.system.algorithm) else {
         return Vec::new();

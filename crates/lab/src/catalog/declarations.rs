@@ -53,7 +53,6 @@ pub(crate) fn runs_as_current_engine(engine: u32, scenario: &Scenario) -> bool {
 }
 
 /// Returns the capabilities of the scenario's system.
-#[must_use]
 pub fn capabilities_of(scenario: &Scenario) -> &'static Capabilities {
     registry::capabilities(&scenario.system.pattern, &scenario.system.algorithm)
 }
@@ -62,13 +61,11 @@ pub fn capabilities_of(scenario: &Scenario) -> &'static Capabilities {
 pub(crate) const ADD_NODE: &str = "add_node";
 
 /// An owned copy of [`catalog`].
-#[must_use]
 pub fn owned_catalog() -> Catalogue {
     catalog().clone()
 }
 
 /// The catalog, which is built on first use. Each algorithm's details are built only when they are needed.
-#[must_use]
 pub fn catalog() -> &'static Catalogue {
     static CATALOG: OnceLock<Catalogue> = OnceLock::new();
     CATALOG.get_or_init(|| {

@@ -22,7 +22,6 @@ fn start_of(pattern: &str, algorithm: &str) -> Start {
 }
 
 /// A starter scenario for an algorithm, with its default settings and a workload that shows it in action.
-#[must_use]
 pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
     let mut scenario = Scenario::new(pattern, algorithm);
     // A design starts empty, and its traffic comes from the users that it is given.
@@ -70,7 +69,6 @@ fn add_start_actions(capabilities: &Capabilities, actions: &mut Vec<Action>) {
 /// fails. For example, the clients wait for the first election.
 ///
 /// An algorithm declares that workload among its starting parameters, with ids such as `workload.start`.
-#[must_use]
 pub fn workbench_scenario(pattern: &str, algorithm: &str) -> Scenario {
     let mut scenario = default_scenario(pattern, algorithm);
     let mut workload = to_value(&scenario.workload);
@@ -84,7 +82,6 @@ pub fn workbench_scenario(pattern: &str, algorithm: &str) -> Scenario {
 }
 
 /// The mean time between the steps of a system that takes minutes for each (ns), or 0 for any other system.
-#[must_use]
 pub fn step_interval(scenario: &Scenario) -> u64 {
     let system = &scenario.system;
     let Some(param) = capabilities_of(scenario).step_interval_param else { return 0 };
@@ -93,7 +90,6 @@ pub fn step_interval(scenario: &Scenario) -> u64 {
 }
 
 /// The transport that `auto` means for an algorithm.
-#[must_use]
 pub fn default_transport(algorithm: &Algorithm) -> Transport {
     match algorithm.transport {
         network::Transport::Datagram => Transport::Datagram,
@@ -102,7 +98,6 @@ pub fn default_transport(algorithm: &Algorithm) -> Transport {
 }
 
 /// Whether node colors identify shards in this scenario, instead of terms.
-#[must_use]
 pub fn hues_are_shards(scenario: &Scenario) -> bool {
     let system = &scenario.system;
     registry::find(&system.pattern, &system.algorithm).is_some_and(|algorithm| algorithm.hues == Hues::Shards)

@@ -17,7 +17,6 @@ use crate::catalog::params::declare_param;
 use crate::i18n::{labels, text};
 
 /// The declarations for designs, which are built on first use.
-#[must_use]
 pub fn designs() -> &'static DesignCatalog {
     static DESIGNS: OnceLock<DesignCatalog> = OnceLock::new();
     DESIGNS.get_or_init(|| {

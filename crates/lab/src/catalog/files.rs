@@ -11,7 +11,6 @@ pub(super) const OWN_FIELDS: [&str; 4] = ["system", "systems", "preset", "exerci
 const OTHER_FIELDS: [&str; 6] = ["apiVersion", "kind", "groups", "services", "scrape_configs", "version"];
 
 /// Returns whether the text is a link, a shortcut or a message with a link, and not a document that mentions a URL.
-#[must_use]
 pub fn is_link(text: &str) -> bool {
     let text = text.trim();
     if text.starts_with("[InternetShortcut]") {
@@ -32,7 +31,6 @@ pub fn is_link(text: &str) -> bool {
 }
 
 /// Returns whether the text is anything but one of netsplit's own JSON documents.
-#[must_use]
 pub fn needs_import(text: &str) -> bool {
     let document = json::parse(text.trim_start_matches('\u{feff}'));
     !document.is_ok_and(|document| OWN_FIELDS.iter().any(|field| document.get(field).is_some()))

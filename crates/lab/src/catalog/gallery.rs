@@ -113,7 +113,6 @@ fn parse_entry(line: &'static str) -> Option<GalleryEntry> {
 }
 
 /// All gallery scenarios, ordered by pattern. They are parsed on first use.
-#[must_use]
 pub fn gallery() -> &'static [GalleryEntry] {
     let text = gallery_text();
     // Do not cache an empty list, because a bundle may be installed later.
@@ -133,13 +132,11 @@ pub fn gallery() -> &'static [GalleryEntry] {
 }
 
 /// Whether this is the id of a lesson or a challenge, or a line that begins with one.
-#[must_use]
 pub fn is_lesson(id: &str) -> bool {
     LESSON_PREFIXES.iter().any(|prefix| id.starts_with(prefix))
 }
 
 /// All lessons and challenges, ordered by id.
-#[must_use]
 pub fn lessons() -> &'static [GalleryEntry] {
     let text = gallery_text();
     if text.is_empty() {
@@ -149,13 +146,11 @@ pub fn lessons() -> &'static [GalleryEntry] {
 }
 
 /// The JSON document with this id. Unlike [`find`], this parses no entries.
-#[must_use]
 pub fn document(id: &str) -> Option<&'static str> {
     documents().find(|(line_id, _)| *line_id == id).map(|(_, json)| json)
 }
 
 /// The JSON document of the scenario with this title. Like [`document`], this also reads excerpts.
-#[must_use]
 pub fn document_with_title(title: &str) -> Option<&'static str> {
     let field = format!("\"title\":{}", json::compact(&title.into()));
     let candidates = documents().filter(|(id, text)| !is_lesson(id) && text.contains(&field));
@@ -211,7 +206,6 @@ pub(crate) fn has_gallery_texts(scenario: &Scenario) -> bool {
 }
 
 /// The scenario, lesson or challenge with this id.
-#[must_use]
 pub fn find(id: &str) -> Option<&'static GalleryEntry> {
     gallery().iter().chain(lessons()).find(|entry| entry.id == id)
 }

@@ -41,7 +41,6 @@ pub struct Guarantee {
 }
 
 /// Returns the guarantees of an algorithm, or nothing if it is unknown.
-#[must_use]
 pub fn guarantees(pattern: &str, algorithm: &str) -> Vec<Guarantee> {
     let Some(algorithm) = registry::find(pattern, algorithm) else { return Vec::new() };
     let space = Space::new(algorithm);

@@ -12,7 +12,6 @@ use crate::i18n::text;
 
 /// A translated explanation of why a fault of this kind has no effect in the scenario, or `None` if it can
 /// have one.
-#[must_use]
 pub fn no_op_reason(scenario: &Scenario, kind: &str) -> Option<String> {
     let system = &scenario.system;
     let algorithm = registry::find(&system.pattern, &system.algorithm)?;

@@ -63,7 +63,6 @@ pub(crate) fn value_to_json(value: &Value) -> Json {
 
 /// The settings for `params`: their defaults, overridden by each of `layers` in turn. Ignores values that
 /// cannot be read.
-#[must_use]
 pub fn resolve_settings(params: &[Param], layers: &[&netsplit_scenario::Params]) -> Settings {
     let mut settings = Settings::defaults(params);
     for param in params {
@@ -115,7 +114,6 @@ fn distribution_to_json(distribution: &SimDistribution) -> Json {
 }
 
 /// Converts a document's distribution to the simulator's.
-#[must_use]
 pub fn to_sim_distribution(distribution: &Distribution) -> SimDistribution {
     match distribution {
         Distribution::Constant(duration) => SimDistribution::Constant(duration.0),
@@ -137,7 +135,6 @@ pub fn to_sim_distribution(distribution: &Distribution) -> SimDistribution {
 
 /// Returns 1,000 durations (ns) that represent a distribution, taken at equal steps of probability and
 /// sorted in ascending order.
-#[must_use]
 pub fn quantiles(distribution: &Distribution) -> Vec<u64> {
     const STEPS: u64 = 1000;
     let distribution = to_sim_distribution(distribution);

@@ -11,7 +11,6 @@ use crate::catalog::params::resolve_settings;
 use crate::i18n::text::translate;
 
 /// Declares the fault for a frontend's menus. Returns `None` if the scenario's system does not allow it.
-#[must_use]
 pub fn byzantine_fault(scenario: &Scenario) -> Option<FaultDecl> {
     capabilities_of(scenario).allows_twins.then(|| FaultDecl {
         kind: BYZANTINE.to_owned(),

@@ -27,7 +27,6 @@ pub struct Checks<'a> {
 
 impl Experiment {
     /// The grades of the promises, and the violations of consistency and of invariants.
-    #[must_use]
     pub fn checks(&self) -> Checks<'_> {
         Checks { experiment: self }
     }
@@ -36,32 +35,27 @@ impl Experiment {
 /// Promises.
 impl Checks<'_> {
     /// Grades every consistency model, promise and violated invariant. See [`check_all`].
-    #[must_use]
     pub fn results(&self, step_budget: u64) -> Vec<CheckResult> {
         check_all(self.experiment, step_budget)
     }
 
     /// The time (ns) at which the run first breaks one of a safety promise's conditions. It can be after the cursor.
-    #[must_use]
     pub fn assumptions_broken_since(&self, conditions: &[Condition]) -> Option<u64> {
         broken_since(self.experiment, conditions)
     }
 
     /// The assumption that the system's watch checks, if the run has broken it by `time` (ns).
-    #[must_use]
     pub fn unmet_watched_assumption(&self, time: u64) -> Option<String> {
         watched::unmet_by(self.experiment, time).map(|(_, name)| name)
     }
 
     /// The assumption about Byzantine servers, such as "no server is Byzantine", if the run has broken it by `time` (ns).
-    #[must_use]
     pub fn unmet_byzantine_assumption(&self, time: u64) -> Option<String> {
         byzantine::unmet_by(self.experiment, time).map(|(_, name)| name)
     }
 
     /// The grade that the liveness promise gets if requests are going unanswered at the cursor. Returns
     /// `None` if the system declares nothing about liveness.
-    #[must_use]
     pub fn unanswered_grade(&self) -> Option<Grade> {
         self.experiment.grader().unanswered_grade(self.experiment)
     }
@@ -71,19 +65,16 @@ impl Checks<'_> {
 impl Checks<'_> {
     /// The online checker's verdict at the cursor. Returns `None` if the system declares nothing about
     /// consistency.
-    #[must_use]
     pub fn consistency(&self) -> Option<Consistency> {
         self.experiment.grader().consistency(self.experiment)
     }
 
     /// The consistency violations up to the frontier, as `(event number, time in ns)`.
-    #[must_use]
     pub fn violations(&self) -> Vec<(u64, u64)> {
         self.checker().violations().iter().map(|mark| (mark.event, mark.time)).collect()
     }
 
     /// The grade of each violation, in the order of [`Self::violations`].
-    #[must_use]
     pub fn violation_grades(&self) -> Vec<Grade> {
         if self.checker().violations().is_empty() {
             return Vec::new();
@@ -92,7 +83,6 @@ impl Checks<'_> {
     }
 
     /// The [`Finding::kind`] of a violation. For registers, this is much cheaper than [`Self::finding`].
-    #[must_use]
     pub fn finding_kind(&self, index: usize) -> Option<&'static str> {
         let mark = self.violation_mark(index)?;
         Some(match self.checker().register_violation(mark) {
@@ -102,13 +92,11 @@ impl Checks<'_> {
     }
 
     /// Explains a violation.
-    #[must_use]
     pub fn finding(&self, index: usize) -> Option<Finding> {
         Some(self.experiment.grader().finding(self.experiment, self.violation_mark(index)?))
     }
 
     /// The operations surrounding a violation, laid out for a diagram.
-    #[must_use]
     pub fn witness_context(&self, index: usize) -> Option<WitnessContext> {
         witness_context(self.experiment, self.checker(), self.violation_mark(index)?)
     }
@@ -126,7 +114,6 @@ impl Checks<'_> {
 impl Checks<'_> {
     /// The invariant violations up to the frontier, in order. After the first 1,000, only those that report lost
     /// writes are recorded.
-    #[must_use]
     pub fn invariant_violations(&self) -> Vec<InvariantViolation> {
         self.invariant_records()
             .iter()
@@ -135,31 +122,26 @@ impl Checks<'_> {
     }
 
     /// When each invariant violation occurred, as `(event number, time in ns)`.
-    #[must_use]
     pub fn invariant_violation_marks(&self) -> Vec<(u64, u64)> {
         self.invariant_records().iter().map(|record| (record.event, record.time)).collect()
     }
 
     /// The grade of each invariant violation.
-    #[must_use]
     pub fn invariant_violation_grades(&self) -> Vec<Grade> {
         invariants::violation_grades(self.experiment)
     }
 
     /// The id of the invariant that a violation concerns.
-    #[must_use]
     pub fn violated_invariant(&self, index: usize) -> Option<&'static str> {
         self.invariant_records().get(index).map(|record| record.violation.invariant)
     }
 
     /// Grades and describes one invariant violation.
-    #[must_use]
     pub fn invariant_violation(&self, index: usize) -> Option<InvariantViolation> {
         self.invariant_records().get(index).map(|record| InvariantViolation::new(self.experiment, record))
     }
 
     /// The description of an invariant violation, as a headline and a detail.
-    #[must_use]
     pub fn invariant_violation_text(&self, index: usize) -> Option<ViolationText> {
         self.invariant_records().get(index).map(|record| ViolationText::new(self.experiment, record))
     }

@@ -75,7 +75,6 @@ pub struct ClientImpact {
 }
 
 /// Formats a waiting time with low precision, such as "40 ms", "0.9 s" or "12 s".
-#[must_use]
 pub fn format_wait(nanos: u64) -> String {
     match nanos {
         0..100_000_000 => format!("{} ms", format_decimal(nanos as f64 / 1e6, 0)),
@@ -86,7 +85,6 @@ pub fn format_wait(nanos: u64) -> String {
 
 /// Measures the clients' experience from the end of the warm-up to the cursor. Call [`Experiment::record_calls`] before
 /// the run starts.
-#[must_use]
 pub fn impact_after_warm_up(experiment: &Experiment) -> ClientImpact {
     let document = experiment.document();
     client_impact(experiment, default_opening_time(document).max(document.workload.warm_up.0))

@@ -44,7 +44,6 @@ pub struct FirstFailure {
 
 impl Experiment {
     /// The time (ns) of the latest failure that the event log has for this client, up to the cursor.
-    #[must_use]
     pub fn last_failure_of(&self, client: u32) -> Option<u64> {
         let past = self.recorder.log.iter().take_while(|record| record.time <= self.now());
         past.filter(|it| it.node == client && matches!(it.kind, LogEvent::Failed(..))).map(|it| it.time).max()
@@ -52,7 +51,6 @@ impl Experiment {
 
     /// The requests that failed during the first election, up to the frontier. It is `None` if none did, if they do not
     /// need the leader, if the failures outlast the election, or if a fault or a failure to start could explain them.
-    #[must_use]
     pub fn startup(&self) -> Option<Startup> {
         startup(self, self.recorder.metrics())
     }

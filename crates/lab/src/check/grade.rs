@@ -23,7 +23,6 @@ pub enum Grade {
 
 impl Grade {
     /// The id used in reports, such as `"never_promised"`.
-    #[must_use]
     pub fn id(self) -> &'static str {
         StringId::id(self)
     }

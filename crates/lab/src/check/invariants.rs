@@ -60,7 +60,6 @@ impl InvariantViolation {
     }
 
     /// Whether the violation is the loss of acknowledged writes.
-    #[must_use]
     pub fn is_lost_write(&self) -> bool {
         self.invariant == ACKED_WRITES_SURVIVE
     }

@@ -63,7 +63,6 @@ pub struct CheckResult {
 
 impl CheckResult {
     /// The `aspect` field as an enum. Returns `None` for the result of an invariant or an objective.
-    #[must_use]
     pub fn aspect(&self) -> Option<Aspect> {
         Aspect::from_id(self.aspect)
     }
@@ -119,19 +118,16 @@ const IMPLIED_BY: [(&str, &[&str]); 7] = [
 /// Each check may take `step_budget` search steps.
 ///
 /// In a design, the results of its parts follow, with ids such as `db.durable`.
-#[must_use]
 pub fn check_all(experiment: &Experiment, step_budget: u64) -> Vec<CheckResult> {
     run_checks(experiment, CheckRequest { step_budget, scope: Scope::AllModels, only_id: None })
 }
 
 /// Like [`check_all`], but skips the models that the system does not mention in its promises.
-#[must_use]
 pub fn check_declared(experiment: &Experiment, step_budget: u64) -> Vec<CheckResult> {
     run_checks(experiment, CheckRequest { step_budget, scope: Scope::Declared, only_id: None })
 }
 
 /// Returns the result of [`check_all`] that has this id, without running unrelated checks.
-#[must_use]
 pub fn check_one(experiment: &Experiment, id: &str, step_budget: u64) -> Option<CheckResult> {
     let request = CheckRequest { step_budget, scope: Scope::AllModels, only_id: Some(id) };
     run_checks(experiment, request).into_iter().find(|result| result.id == id)

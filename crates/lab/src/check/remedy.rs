@@ -21,7 +21,6 @@ pub struct Remedy {
 
 impl Remedy {
     /// The action, ready for [`Experiment::inject_action`].
-    #[must_use]
     pub fn to_action(&self) -> Action {
         Action { kind: self.action.clone(), node: self.node.clone(), ..Action::default() }
     }
@@ -29,7 +28,6 @@ impl Remedy {
 
 impl Experiment {
     /// The step that an operator has to take at the cursor, if the system cannot recover on its own.
-    #[must_use]
     pub fn remedy(&self) -> Option<Remedy> {
         self.grader().remedy(self)
     }

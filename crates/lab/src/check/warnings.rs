@@ -24,7 +24,6 @@ pub struct Diagnostics<'a> {
 
 impl Experiment {
     /// Warnings about likely mistakes in the scenario.
-    #[must_use]
     pub fn diagnostics(&self) -> Diagnostics<'_> {
         Diagnostics { experiment: self }
     }
@@ -33,7 +32,6 @@ impl Experiment {
 impl Diagnostics<'_> {
     /// The warnings that need no simulation: conflicting or ignored settings, entries scheduled after the end of the
     /// run, actions without effect, queries that cannot work, and faults on the leader of a system that has none.
-    #[must_use]
     pub fn document_warnings(&self) -> Vec<String> {
         let mut warnings = self.setting_warnings();
         warnings.extend(semantics_warning(self.experiment));
@@ -54,13 +52,11 @@ impl Diagnostics<'_> {
     }
 
     /// The warnings that only the run so far can reveal, such as pods that use more CPU than their node has.
-    #[must_use]
     pub fn run_warnings(&self) -> Vec<String> {
         self.experiment.grader().run_warnings(self.experiment)
     }
 
     /// One sentence for each combination of settings that the system warns about, and one for a run that is too short.
-    #[must_use]
     pub fn setting_warnings(&self) -> Vec<String> {
         self.experiment.grader().setting_warnings(self.experiment)
     }
@@ -90,7 +86,6 @@ fn semantics_warning(experiment: &Experiment) -> Option<String> {
 
 /// One sentence for each setting, step or connected part of a design that has no effect. Unlike
 /// [`Diagnostics::setting_warnings`], these cannot explain a violation.
-#[must_use]
 pub fn ignored_settings(scenario: &Scenario) -> Vec<String> {
     if scenario.is_design() { on_demand!("design", ignored::warnings(scenario)) } else { Vec::new() }
 }

@@ -7,7 +7,6 @@ use crate::catalog::action_params::accepts_target;
 /// Returns whether any system that has this action accepts the node.
 #[deprecated = "use `accepts_role`"]
 #[doc(hidden)]
-#[must_use]
 pub fn accepts_node(kind: &str, node: &str) -> bool {
     let mut algorithms =
         registry::records().filter(|algorithm| algorithm.actions.iter().any(|action| action.id == kind));

@@ -3,14 +3,12 @@
 impl crate::run::branches::Branches {
     #[deprecated = "use `from_experiment`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn of(experiment: crate::Experiment) -> Self {
         Self::from_experiment(experiment)
     }
 
     #[deprecated = "use `current_id`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn shown(&self) -> u32 {
         self.current_id()
     }
@@ -32,14 +30,12 @@ impl crate::run::branches::Branches {
 
     #[deprecated = "use `document`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn timeless(&self) -> netsplit_scenario::Scenario {
         self.document()
     }
 
     #[deprecated = "use `memory_bytes`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn memory(&self) -> usize {
         self.memory_bytes()
     }
@@ -63,14 +59,12 @@ impl crate::run::experiment::Experiment {
 
     #[deprecated = "use `stop_conditions().goal_met_at`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn came(&self) -> Option<u64> {
         self.stop_conditions().goal_met_at()
     }
 
     #[deprecated = "use `stop_conditions().goal_progress`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn waits(&self) -> Vec<bool> {
         self.stop_conditions().goal_progress()
     }
@@ -104,98 +98,84 @@ impl crate::run::experiment::Experiment {
 
     #[deprecated = "use `checks().consistency`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn consistency(&self) -> Option<crate::check::consistency::Consistency> {
         self.checks().consistency()
     }
 
     #[deprecated = "use `checks().violations`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn violations(&self) -> Vec<(u64, u64)> {
         self.checks().violations()
     }
 
     #[deprecated = "use `checks().finding_kind`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn finding_kind(&self, index: usize) -> Option<&'static str> {
         self.checks().finding_kind(index)
     }
 
     #[deprecated = "use `checks().finding`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn finding(&self, index: usize) -> Option<crate::run::checker::Finding> {
         self.checks().finding(index)
     }
 
     #[deprecated = "use `checks().witness_context`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn around(&self, index: usize) -> Option<crate::check::explain::WitnessContext> {
         self.checks().witness_context(index)
     }
 
     #[deprecated = "use `checks().unanswered_grade`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn unanswered(&self) -> Option<crate::check::grade::Grade> {
         self.checks().unanswered_grade()
     }
 
     #[deprecated = "use `checks().results`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn judged(&self, steps: u64) -> Vec<crate::check::promises::CheckResult> {
         self.checks().results(steps)
     }
 
     #[deprecated = "use `checks().invariant_violation_marks`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn breach_marks(&self) -> Vec<(u64, u64)> {
         self.checks().invariant_violation_marks()
     }
 
     #[deprecated = "use `checks().violated_invariant`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn breach_kind(&self, index: usize) -> Option<&'static str> {
         self.checks().violated_invariant(index)
     }
 
     #[deprecated = "use `checks().invariant_violation_grades`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn breach_grades(&self) -> Vec<crate::check::grade::Grade> {
         self.checks().invariant_violation_grades()
     }
 
     #[deprecated = "use `checks().violation_grades`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn violation_grades(&self) -> Vec<crate::check::grade::Grade> {
         self.checks().violation_grades()
     }
 
     #[deprecated = "use `checks().invariant_violation`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn breach(&self, index: usize) -> Option<crate::check::invariants::InvariantViolation> {
         self.checks().invariant_violation(index)
     }
 
     #[deprecated = "use `checks().invariant_violations`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn breaches(&self) -> Vec<crate::check::invariants::InvariantViolation> {
         self.checks().invariant_violations()
     }
 
     #[deprecated = "use `open_with_algorithm`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn of_system(
         algorithm: &'static netsplit_protocols::registry::Algorithm,
         scenario: netsplit_scenario::Scenario,
@@ -211,14 +191,12 @@ impl crate::run::experiment::Experiment {
 
     #[deprecated = "use `matches_saved_hash`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn agrees(&self) -> Option<bool> {
         self.matches_saved_hash()
     }
 
     #[deprecated = "use `stop_conditions().breakpoints`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn breakpoints(&self) -> &[crate::run::breakpoints::Breakpoint] {
         self.stop_conditions().breakpoints()
     }
@@ -255,28 +233,24 @@ impl crate::run::experiment::Experiment {
 
     #[deprecated = "use `locate_key`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn find(&self, key: &str) -> Option<crate::present::frame::KeyFrame> {
         self.locate_key(key)
     }
 
     #[deprecated = "use `instance().legend`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn legend(&self) -> Vec<crate::present::frame::LegendEntry> {
         self.instance().legend()
     }
 
     #[deprecated = "use `event_log().entries`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn log(&self, from_event: u64, limit: usize) -> Vec<crate::present::event_log::LogEntry> {
         self.event_log().entries(from_event, limit)
     }
 
     #[deprecated = "use `event_log().page`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn log_around(
         &self,
         kind: Option<&str>,
@@ -288,91 +262,78 @@ impl crate::run::experiment::Experiment {
 
     #[deprecated = "use `event_log().landmarks`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn landmarks(&self) -> Vec<u64> {
         self.event_log().landmarks()
     }
 
     #[deprecated = "use `time_series().charts`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn charts(&self) -> Vec<crate::present::charts::Chart> {
         self.time_series().charts()
     }
 
     #[deprecated = "use `time_series().bands`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn bands(&self) -> Vec<crate::present::charts::Band> {
         self.time_series().bands()
     }
 
     #[deprecated = "use `time_series().amounts`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn amounts(&self) -> Vec<crate::present::charts::AmountLane> {
         self.time_series().amounts()
     }
 
     #[deprecated = "use `time_series().plots`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn plots(&self) -> Vec<crate::present::charts::Plot> {
         self.time_series().plots()
     }
 
     #[deprecated = "use `instance().lanes`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn lanes(&self) -> Vec<(String, String)> {
         self.instance().lanes()
     }
 
     #[deprecated = "use `memory_bytes`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn memory(&self) -> usize {
         self.memory_bytes()
     }
 
     #[deprecated = "use `snapshot_bytes`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn copy_bytes(&self) -> usize {
         self.snapshot_bytes()
     }
 
     #[deprecated = "use `operation_counts`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn answered(&self) -> (u64, u64, u64) {
         self.operation_counts()
     }
 
     #[deprecated = "use `share_answered_within`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn answered_within(&self, span: u64) -> Option<f64> {
         self.share_answered_within(span)
     }
 
     #[deprecated = "use `instance().history`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn history(&self) -> &netsplit_checker::History {
         self.instance().history()
     }
 
     #[deprecated = "use `node_name`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn name(&self, node: u32) -> String {
         self.node_name(node)
     }
 
     #[deprecated = "use `expanded_scenario`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn expanded(&self) -> netsplit_scenario::Scenario {
         self.expanded_scenario()
     }
@@ -385,35 +346,30 @@ impl crate::run::experiment::Experiment {
 
     #[deprecated = "use `time_series().recent_values`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn recent(&self, number: &str, most: usize) -> Vec<f64> {
         self.time_series().recent_values(number, most)
     }
 
     #[deprecated = "use `diagnostics().setting_warnings`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn setting_warnings(&self) -> Vec<String> {
         self.diagnostics().setting_warnings()
     }
 
     #[deprecated = "use `diagnostics().condition_warnings`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn condition_warnings(&self) -> Vec<String> {
         self.diagnostics().condition_warnings()
     }
 
     #[deprecated = "use `diagnostics().document_warnings`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn warnings(&self) -> Vec<String> {
         self.diagnostics().document_warnings()
     }
 
     #[deprecated = "use `diagnostics().all_warnings`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn all_warnings(&self) -> Vec<String> {
         self.diagnostics().all_warnings()
     }
@@ -422,7 +378,6 @@ impl crate::run::experiment::Experiment {
 impl crate::batch::cap::PartitionCost {
     #[deprecated = "use `request_counts`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn answered(&self) -> (u64, u64) {
         self.request_counts()
     }
@@ -437,7 +392,6 @@ impl crate::batch::cap::CapAnalysis {
 
     #[deprecated = "use `measurements`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn measured(&self) -> Vec<crate::batch::cap::Measurement> {
         self.measurements()
     }
@@ -446,14 +400,12 @@ impl crate::batch::cap::CapAnalysis {
 impl crate::batch::compare::Pair {
     #[deprecated = "use `new`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn of(a: crate::Experiment, b: crate::Experiment) -> Self {
         Self::new(a, b)
     }
 
     #[deprecated = "use `comparison`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn both(&self) -> crate::batch::compare::Comparison<'_> {
         self.comparison()
     }
@@ -462,7 +414,6 @@ impl crate::batch::compare::Pair {
 impl crate::batch::compare::Comparison<'_> {
     #[deprecated = "use `divergence`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn diverges(&self) -> Option<crate::batch::compare::Divergence> {
         self.divergence()
     }
@@ -471,7 +422,6 @@ impl crate::batch::compare::Comparison<'_> {
 impl crate::teach::first_screen::FirstScreen {
     #[deprecated = "use `from_scenario`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn of(scenario: &netsplit_scenario::Scenario) -> Option<Self> {
         Self::from_scenario(scenario)
     }
@@ -480,7 +430,6 @@ impl crate::teach::first_screen::FirstScreen {
 impl crate::present::frame::MessageFrame {
     #[deprecated = "use `is_same_message`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn same(&self, other: &Self) -> bool {
         self.is_same_message(other)
     }
@@ -489,7 +438,6 @@ impl crate::present::frame::MessageFrame {
 impl crate::present::spacetime::intervals::ClockReading {
     #[deprecated = "use `is_surely_past`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn past(&self) -> bool {
         self.is_surely_past()
     }
@@ -498,14 +446,12 @@ impl crate::present::spacetime::intervals::ClockReading {
 impl crate::teach::lesson::LearnerEdits {
     #[deprecated = "use `fault_count`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn faults(&self) -> usize {
         self.fault_count()
     }
 
     #[deprecated = "use `rule_violation`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn objection(&self, tools: &[&str], goal: &netsplit_scenario::lesson::Goal) -> Option<String> {
         self.rule_violation(tools, goal)
     }
@@ -531,21 +477,18 @@ impl crate::present::event_log::FilteredLog {
 
     #[deprecated = "use `count_after_cursor`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn later(&self, x: &crate::Experiment) -> usize {
         self.count_after_cursor(x)
     }
 
     #[deprecated = "use `position_of`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn place(&self, line: u64) -> Option<usize> {
         self.position_of(line)
     }
 
     #[deprecated = "use `line_of_event`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn of_event(&self, x: &crate::Experiment, event: u64) -> Option<u64> {
         self.line_of_event(x, event)
     }
@@ -554,7 +497,6 @@ impl crate::present::event_log::FilteredLog {
 impl crate::present::report::Verdict {
     #[deprecated = "use `is_violated`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn speaks_against(&self) -> bool {
         self.is_violated()
     }
@@ -563,7 +505,6 @@ impl crate::present::report::Verdict {
 impl crate::present::spacetime::MessageArrow {
     #[deprecated = "use `path`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn way(&self, x: impl Fn(u64) -> f64, y: impl Fn(u32) -> f64) -> (Vec<(f64, f64)>, bool) {
         self.path(x, y)
     }
@@ -578,7 +519,6 @@ impl crate::present::spacetime::SpaceTimeBuilder {
 
     #[deprecated = "use `finish`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn done(self, x: &crate::Experiment) -> crate::present::spacetime::SpaceTime {
         self.finish(x)
     }
@@ -587,7 +527,6 @@ impl crate::present::spacetime::SpaceTimeBuilder {
 impl crate::present::spacetime::SpaceTime {
     #[deprecated = "use `logical_time`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn logical(&self, event: u64) -> Option<crate::present::spacetime::LogicalTime> {
         self.logical_time(event)
     }
@@ -609,14 +548,12 @@ impl crate::teach::story::Lookahead {
 
     #[deprecated = "use `opening_time`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn begins(&self) -> Option<u64> {
         self.opening_time()
     }
 
     #[deprecated = "use `client_impact`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn ending(&self) -> Option<&crate::check::client_impact::ClientImpact> {
         self.client_impact()
     }
@@ -625,42 +562,36 @@ impl crate::teach::story::Lookahead {
 impl crate::teach::story::PlaybackPlan {
     #[deprecated = "use `segments`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn stretches(&self) -> &[crate::teach::story::Segment] {
         self.segments()
     }
 
     #[deprecated = "use `segment_at`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn at(&self, now: u64) -> Option<&crate::teach::story::Segment> {
         self.segment_at(now)
     }
 
     #[deprecated = "use `viewing_seconds`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn watched(&self, from: u64, to: u64) -> f64 {
         self.viewing_seconds(from, to)
     }
 
     #[deprecated = "use `time_before`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn before(&self, to: u64, seconds_more: f64) -> u64 {
         self.time_before(to, seconds_more)
     }
 
     #[deprecated = "use `next_still`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn step(&self, now: u64) -> u64 {
         self.next_still(now)
     }
 
     #[deprecated = "use `time_after`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn after(&self, from: u64, seconds_more: f64) -> u64 {
         self.time_after(from, seconds_more)
     }

@@ -21,7 +21,6 @@ pub mod branches {
 
     #[deprecated = "use `branch_scenario`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn branch_of(
         scenario: &netsplit_scenario::Scenario,
         name: &str,
@@ -48,7 +47,6 @@ pub mod breakpoints {
 
     #[deprecated = "use `to_spec`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn spec(
         x: &crate::Experiment,
         point: &crate::run::breakpoints::Breakpoint,
@@ -58,7 +56,6 @@ pub mod breakpoints {
 
     #[deprecated = "use `from_specs`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn of_specs(
         x: &crate::Experiment,
         all: &[netsplit_scenario::BreakpointSpec],
@@ -68,35 +65,30 @@ pub mod breakpoints {
 
     #[deprecated = "use `metric_choices`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn metrics(x: &crate::Experiment) -> Vec<(String, String)> {
         crate::present::breakpoint_choices::metric_choices(x)
     }
 
     #[deprecated = "use `promise_outcome_label`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn outcome(x: &crate::Experiment, promise: &str, grade: &str) -> String {
         crate::present::breakpoint_choices::promise_outcome_label(x, promise, grade)
     }
 
     #[deprecated = "use `promise_choices`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn promises(x: &crate::Experiment) -> Vec<(String, String)> {
         crate::present::breakpoint_choices::promise_choices(x)
     }
 
     #[deprecated = "use `fact_label`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn fact_name(label: &str) -> String {
         crate::present::breakpoint_choices::fact_label(label)
     }
 
     #[deprecated = "use `fact_choices`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn facts(x: &crate::Experiment, node: u32) -> Vec<(String, String)> {
         crate::present::breakpoint_choices::fact_choices(x, node)
     }
@@ -109,21 +101,18 @@ pub mod called {
 
     #[deprecated = "use `system_name`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn name(algorithm: &netsplit_protocols::registry::Algorithm) -> String {
         crate::i18n::labels::system_name(algorithm)
     }
 
     #[deprecated = "use `system_summary`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn summary(algorithm: &netsplit_protocols::registry::Algorithm) -> String {
         crate::i18n::labels::system_summary(algorithm)
     }
 
     #[deprecated = "use `param_help`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn help(
         algorithm: &netsplit_protocols::registry::Algorithm,
         param: &netsplit_sim::declare::Param,
@@ -133,7 +122,6 @@ pub mod called {
 
     #[deprecated = "use `param_unit`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn unit(
         algorithm: &netsplit_protocols::registry::Algorithm,
         param: &netsplit_sim::declare::Param,
@@ -143,7 +131,6 @@ pub mod called {
 
     #[deprecated = "use `param_group`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn group(
         algorithm: &netsplit_protocols::registry::Algorithm,
         param: &netsplit_sim::declare::Param,
@@ -153,7 +140,6 @@ pub mod called {
 
     #[deprecated = "use `param_option`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn option(
         algorithm: &netsplit_protocols::registry::Algorithm,
         param: &netsplit_sim::declare::Param,
@@ -164,14 +150,12 @@ pub mod called {
 
     #[deprecated = "use `message_by_index`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn message_at(algorithm: &netsplit_protocols::registry::Algorithm, kind: u8) -> String {
         crate::i18n::labels::message_by_index(algorithm, kind)
     }
 
     #[deprecated = "use `promise_outcome`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn outcome(
         algorithm: &netsplit_protocols::registry::Algorithm,
         promise: &str,
@@ -226,7 +210,6 @@ pub mod causes {
 
     #[deprecated = "use `causal_past`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn past(
         x: &crate::Experiment,
         event: u64,
@@ -237,7 +220,6 @@ pub mod causes {
 
     #[deprecated = "use `causal_chain`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn chain(
         x: &crate::Experiment,
         event: u64,
@@ -299,14 +281,12 @@ pub mod compare {
 
     #[deprecated = "use `default_titles`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn titles(a: &crate::Experiment, b: &crate::Experiment) -> (String, String) {
         crate::batch::compare::default_titles(a, b)
     }
 
     #[deprecated = "use `describe_divergence`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn sentence(divergence: &crate::batch::compare::Divergence) -> String {
         crate::batch::compare::describe_divergence(divergence)
     }
@@ -325,28 +305,24 @@ pub mod declared {
 
     #[deprecated = "use `owned_catalog`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn catalogue() -> netsplit_scenario::catalogue::Catalogue {
         crate::catalog::declarations::owned_catalog()
     }
 
     #[deprecated = "use `catalog`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn shared() -> &'static netsplit_scenario::catalogue::Catalogue {
         crate::catalog::declarations::catalog()
     }
 
     #[deprecated = "use `default_transport`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn transport(algorithm: &netsplit_protocols::registry::Algorithm) -> netsplit_scenario::Transport {
         crate::catalog::defaults::default_transport(algorithm)
     }
 
     #[deprecated = "use `resolve_settings`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn settings(
         table: &[netsplit_sim::declare::Param],
         layers: &[&netsplit_scenario::Params],
@@ -356,7 +332,6 @@ pub mod declared {
 
     #[deprecated = "use `to_sim_distribution`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn distribution(law: &netsplit_scenario::Distribution) -> netsplit_sim::distribution::Distribution {
         crate::catalog::params::to_sim_distribution(law)
     }
@@ -369,7 +344,6 @@ pub mod differs {
 
     #[deprecated = "use `describe_edit`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn step(before: &netsplit_scenario::Scenario, after: &netsplit_scenario::Scenario) -> String {
         crate::run::branches::diff::describe_edit(before, after)
     }
@@ -438,7 +412,6 @@ pub mod idle {
 
     #[deprecated = "use `no_op_reason`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn idle(scenario: &netsplit_scenario::Scenario, kind: &str) -> Option<String> {
         crate::catalog::no_op_faults::no_op_reason(scenario, kind)
     }
@@ -470,21 +443,18 @@ pub mod judges {
 
     #[deprecated = "use `check_all`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn rows(x: &crate::Experiment, steps: u64) -> Vec<crate::check::promises::CheckResult> {
         crate::check::promises::check_all(x, steps)
     }
 
     #[deprecated = "use `check_declared`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn declared(x: &crate::Experiment, steps: u64) -> Vec<crate::check::promises::CheckResult> {
         crate::check::promises::check_declared(x, steps)
     }
 
     #[deprecated = "use `check_one`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn row(x: &crate::Experiment, id: &str, steps: u64) -> Option<crate::check::promises::CheckResult> {
         crate::check::promises::check_one(x, id, steps)
     }
@@ -530,7 +500,6 @@ pub mod lasting {
 
         #[deprecated = "use `lay_out`"]
         #[doc(hidden)]
-        #[must_use]
         pub fn place(
             lanes: &[crate::present::spacetime::Lane],
             ground: &crate::present::spacetime::interval_layout::Viewport<'_>,
@@ -547,7 +516,6 @@ pub mod lesson {
 
     #[deprecated = "use `opening_scenario`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn opens(
         file: &netsplit_scenario::Scenario,
         lesson: &netsplit_scenario::lesson::Lesson,
@@ -558,7 +526,6 @@ pub mod lesson {
 
     #[deprecated = "use `opening_step`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn begins(lesson: &netsplit_scenario::lesson::Lesson, step: usize) -> usize {
         crate::teach::lesson::opening_step(lesson, step)
     }
@@ -569,7 +536,6 @@ pub mod lesson {
 
     #[deprecated = "use `validate_lesson`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn check(
         file: &netsplit_scenario::Scenario,
         lesson: &netsplit_scenario::lesson::Lesson,
@@ -579,7 +545,6 @@ pub mod lesson {
 
     #[deprecated = "use `scenario_at_step`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn arrives(
         file: &netsplit_scenario::Scenario,
         lesson: &netsplit_scenario::lesson::Lesson,
@@ -603,7 +568,6 @@ pub mod lesson {
 
         #[deprecated = "use `learner_edits`"]
         #[doc(hidden)]
-        #[must_use]
         pub fn deeds(
             begun: &netsplit_scenario::Scenario,
             now: &netsplit_scenario::Scenario,
@@ -646,7 +610,6 @@ pub mod numbers {
 
     #[deprecated = "use `normalize_input`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn typed(text: &str) -> String {
         crate::i18n::numbers::normalize_input(text)
     }
@@ -663,7 +626,6 @@ pub mod objects {
 
         #[deprecated = "use `model_name`"]
         #[doc(hidden)]
-        #[must_use]
         pub fn model(model: netsplit_protocols::operations::Model) -> &'static str {
             crate::present::export::history::model_name(model)
         }
@@ -683,7 +645,6 @@ pub mod phrase {
     /// anything else. "n1, term 3" becomes `phrase-x-term-x`.
     #[deprecated = "message ids are no longer derived from English text"]
     #[doc(hidden)]
-    #[must_use]
     pub fn id(caption: &str) -> String {
         let mut id = "phrase".to_owned();
         let mut in_argument = false;
@@ -709,7 +670,6 @@ pub mod report {
 
     #[deprecated = "use `all_verdicts`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn verdicts(x: &crate::Experiment, steps: u64) -> Vec<crate::present::report::Verdict> {
         crate::present::report::all_verdicts(x, steps)
     }
@@ -738,7 +698,6 @@ pub mod spacetime {
 
     #[deprecated = "use `lane_index`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn row(lanes: &[crate::present::spacetime::Lane], node: u32) -> usize {
         crate::present::spacetime::lane_index(lanes, node)
     }
@@ -776,7 +735,6 @@ pub mod story {
 
     #[deprecated = "use `format_wait`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn span(nanos: u64) -> String {
         crate::check::client_impact::format_wait(nanos)
     }
@@ -808,7 +766,6 @@ pub mod sweep {
 
     #[deprecated = "use `without_seed`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn bare(scenario: &netsplit_scenario::Scenario) -> netsplit_scenario::Scenario {
         crate::batch::sweep::without_seed(scenario)
     }
@@ -819,28 +776,24 @@ pub mod sweep {
 
     #[deprecated = "use `metric_names`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn metrics(results: &[crate::batch::sweep::SeedResult]) -> Vec<String> {
         crate::batch::sweep::metric_names(results)
     }
 
     #[deprecated = "use `seeds_by_verdict`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn verdicts(results: &[crate::batch::sweep::SeedResult], promise: &str) -> Vec<(String, Vec<u64>)> {
         crate::batch::sweep::seeds_by_verdict(results, promise)
     }
 
     #[deprecated = "use `check_title`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn title(x: &crate::Experiment, id: &str) -> String {
         crate::batch::sweep::check_title(x, id)
     }
 
     #[deprecated = "use `aggregate`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn join(seeds: Vec<crate::batch::sweep::SeedResult>) -> crate::batch::sweep::Sweep {
         crate::batch::sweep::aggregate(seeds)
     }
@@ -856,119 +809,102 @@ pub mod text {
 
     #[deprecated = "use `lookup`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn known(id: &str) -> Option<String> {
         crate::i18n::text::lookup(id)
     }
 
     #[deprecated = "use `has_message`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn has(id: &str) -> bool {
         crate::i18n::text::has_message(id)
     }
 
     #[deprecated = "use `translate`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn say(id: &str, args: &[(&str, String)]) -> String {
         crate::i18n::text::translate(id, args)
     }
 
     #[deprecated = "use `raw_message`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn plain(id: &'static str) -> &'static str {
         crate::i18n::text::raw_message(id)
     }
 
     #[deprecated = "use `translate_count`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn counted(id: &str, count: u64) -> String {
         crate::i18n::text::translate_count(id, count)
     }
 
     #[deprecated = "use `translate_label`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn label(label: &str) -> String {
         crate::i18n::text::translate_label(label)
     }
 
     #[deprecated = "use `english_label`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn in_english(id: &str) -> String {
         crate::i18n::text::english_label(id)
     }
 
     #[deprecated = "use `problem_sentence`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn problem(said: &netsplit_scenario::Sentence) -> String {
         crate::i18n::text::problem_sentence(said)
     }
 
     #[deprecated = "use `condition_name`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn condition(condition: netsplit_sim::declare::Condition) -> String {
         crate::i18n::text::condition_name(condition)
     }
 
     #[deprecated = "use `invariant_name`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn invariant(id: &str) -> String {
         crate::i18n::text::invariant_name(id)
     }
 
     #[deprecated = "use `render_text`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn sentence(text: &netsplit_sim::view::Text, name: impl Fn(u32) -> String) -> String {
         crate::i18n::text::render_text(text, name)
     }
 
     #[deprecated = "use `format_duration`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn span(nanos: u64) -> String {
         crate::i18n::numbers::format_duration(nanos)
     }
 
     #[deprecated = "use `format_time`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn instant(nanos: u64) -> String {
         crate::i18n::numbers::format_time(nanos)
     }
 
     #[deprecated = "use `decimal_separator`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn point() -> char {
         crate::i18n::numbers::decimal_separator()
     }
 
     #[deprecated = "use `format_count`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn count(value: u64) -> String {
         crate::i18n::numbers::format_count(value)
     }
 
     #[deprecated = "use `group_digits`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn group(digits: &str) -> String {
         crate::i18n::numbers::group_digits(digits)
     }
 
     #[deprecated = "use `format_decimal`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn decimal(value: f64, digits: u32) -> String {
         crate::i18n::numbers::format_decimal(value, digits)
     }
@@ -1009,7 +945,6 @@ pub mod words {
 
     #[deprecated = "use `contents`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn all() -> &'static str {
         crate::i18n::bundle::contents()
     }

@@ -22,7 +22,6 @@ pub type Measured = crate::batch::cap::Measurement;
 
 #[deprecated = "use `owned_catalog`"]
 #[doc(hidden)]
-#[must_use]
 pub fn catalogue() -> netsplit_scenario::catalogue::Catalogue {
     crate::catalog::declarations::owned_catalog()
 }
@@ -53,7 +52,6 @@ pub type ToldFrame = crate::present::frame::UnsafeWritesFrame;
 
 #[deprecated = "use `no_op_reason`"]
 #[doc(hidden)]
-#[must_use]
 pub fn idle(scenario: &netsplit_scenario::Scenario, kind: &str) -> Option<String> {
     crate::catalog::no_op_faults::no_op_reason(scenario, kind)
 }

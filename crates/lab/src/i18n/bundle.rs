@@ -74,7 +74,6 @@ pub fn excerpts() -> impl Iterator<Item = &'static str> {
 }
 
 /// Returns the active bundle. It is empty if none is installed or embedded.
-#[must_use]
 pub fn contents() -> &'static str {
     INSTALLED.get().map_or(EMBEDDED, |bundle| bundle.contents)
 }

@@ -35,13 +35,11 @@ fn literal_or_message(literal: &str, algorithm: &Algorithm, id: &str) -> String 
 }
 
 /// Returns the name of a pattern (a family of systems), or its message id if it has none.
-#[must_use]
 pub fn pattern(id: &str) -> String {
     translate(&format!("pattern-{}", slug(id)), &[])
 }
 
 /// Returns the name of a fault type, or its id with spaces if it has none.
-#[must_use]
 pub fn fault(kind: &str) -> String {
     lookup(&format!("fault-{}", slug(kind))).unwrap_or_else(|| kind.replace('_', " "))
 }
@@ -59,50 +57,42 @@ pub(crate) fn localize_common_param(section: &str, mut decl: ParamDecl) -> Param
 }
 
 /// Returns a system's name, or its message id if it has none.
-#[must_use]
 pub fn system_name(algorithm: &Algorithm) -> String {
     translate(&slug(algorithm.id), &[])
 }
 
 /// Returns a system's short description, or its message id if it has none.
-#[must_use]
 pub fn system_summary(algorithm: &Algorithm) -> String {
     translate(&format!("{}.summary", slug(algorithm.id)), &[])
 }
 
 /// Returns the word for a parameter's value 0, if that has a special meaning, such as "off".
-#[must_use]
 pub fn param_zero(algorithm: &Algorithm, id: &str) -> Option<String> {
     find(algorithm, &format!("param-{}.zero", slug(id)))
 }
 
 /// Returns a parameter's name.
-#[must_use]
 pub fn param(algorithm: &Algorithm, param: &Param) -> String {
     literal_or_message(param.label, algorithm, &format!("param-{}", slug(param.id)))
 }
 
 /// Returns a parameter's help text.
-#[must_use]
 pub fn param_help(algorithm: &Algorithm, param: &Param) -> String {
     literal_or_message(param.help, algorithm, &format!("param-{}.help", slug(param.id)))
 }
 
 /// Returns a parameter's unit.
-#[must_use]
 pub fn param_unit(algorithm: &Algorithm, param: &Param) -> String {
     literal_or_message(param.unit, algorithm, &format!("param-{}.unit", slug(param.id)))
 }
 
 /// Returns the heading of a parameter's group, or the group's id if it has none.
-#[must_use]
 pub fn param_group(algorithm: &Algorithm, param: &Param) -> String {
     let heading = find(algorithm, &format!("group-{}", slug(param.group)));
     heading.unwrap_or_else(|| param.group.to_owned())
 }
 
 /// Returns the name of an option of a choice parameter. An unlabeled numeric option is formatted as a number.
-#[must_use]
 pub fn param_option(algorithm: &Algorithm, param: &Param, (id, label): (&str, &str)) -> String {
     if label.is_empty() && id.bytes().all(|digit| digit.is_ascii_digit()) {
         return group_digits(id);
@@ -111,7 +101,6 @@ pub fn param_option(algorithm: &Algorithm, param: &Param, (id, label): (&str, &s
 }
 
 /// Returns the name of a message kind: its translation if there is one, and otherwise the declared name.
-#[must_use]
 pub fn message(algorithm: &Algorithm, kind: &MessageKind) -> String {
     if registry::capabilities(algorithm.pattern.id, algorithm.id).has_verbatim_messages {
         return if algorithm.messages.first().is_some_and(|first| first.label == kind.label) {
@@ -124,7 +113,6 @@ pub fn message(algorithm: &Algorithm, kind: &MessageKind) -> String {
 }
 
 /// Returns whether nodes send this kind of message all the time, just to show that they are alive.
-#[must_use]
 pub fn is_periodic(kind: &MessageKind) -> bool {
     let label = kind.label.to_ascii_lowercase();
     let terms = ["heartbeat", "gossip", "ping", "pong", "keep-alive", "keep alive", "beacon"];
@@ -139,7 +127,6 @@ pub(crate) fn watched_assumption(algorithm: &Algorithm) -> Option<String> {
 
 /// Like [`message`], but replaces an identifier from the product's source, such as `GossipDigestAck2`, with the
 /// message's purpose.
-#[must_use]
 pub fn plain_message(algorithm: &Algorithm, kind: &MessageKind) -> String {
     let is_plain = kind.label.starts_with(|first: char| first.is_ascii_uppercase())
         && kind.label.chars().skip(1).all(|next| next.is_ascii_lowercase() || " -?'".contains(next));
@@ -161,40 +148,34 @@ pub fn plain_message(algorithm: &Algorithm, kind: &MessageKind) -> String {
 }
 
 /// Like [`message`], but takes the kind's index. Returns "message" if that is out of range.
-#[must_use]
 pub fn message_by_index(algorithm: &Algorithm, kind: u8) -> String {
     let declared = algorithm.messages.get(usize::from(kind));
     declared.map_or_else(|| "message".to_owned(), |kind| message(algorithm, kind))
 }
 
 /// Returns the name of a time series.
-#[must_use]
 pub fn series(algorithm: &Algorithm, series: &Series) -> String {
     find(algorithm, &format!("series-{}", slug(series.id))).unwrap_or_default()
 }
 
 /// Returns the unit of a time series.
-#[must_use]
 pub fn series_unit(algorithm: &Algorithm, series: &Series) -> String {
     find(algorithm, &format!("series-{}.unit", slug(series.id))).unwrap_or_default()
 }
 
 /// Returns the name of a timeline lane, falling back to the name of the series with the same id.
-#[must_use]
 pub fn lane(algorithm: &Algorithm, (id, label): (&str, &str)) -> String {
     let name = literal_or_message(label, algorithm, &format!("lane-{}", slug(id)));
     if name.is_empty() { find(algorithm, &format!("series-{}", slug(id))).unwrap_or_default() } else { name }
 }
 
 /// Returns a plot's labels: the y axis, the x axis, and the theoretical curve.
-#[must_use]
 pub fn plot(algorithm: &Algorithm, id: &str) -> [String; 3] {
     ["", ".along", ".theory"]
         .map(|attribute| find(algorithm, &format!("plot-{}{attribute}", slug(id))).unwrap_or_default())
 }
 
 /// Returns the name of an operator action.
-#[must_use]
 pub fn action(algorithm: &Algorithm, action: &ActionKind) -> String {
     literal_or_message(action.label, algorithm, &format!("action-{}", slug(action.id)))
 }
@@ -213,34 +194,29 @@ pub(crate) fn action_entry(algorithm: &Algorithm, action: &netsplit_scenario::Ac
 
 /// Returns the one-word name of a system's operator action, for a small button. This is the message's
 /// `.short` attribute, which most actions do not have.
-#[must_use]
 pub fn short_action(algorithm_id: &str, action_id: &str) -> Option<String> {
     let algorithm = registry::index().find(|entry| entry.id == algorithm_id)?.record();
     find(algorithm, &format!("action-{}.short", slug(action_id)))
 }
 
 /// Returns a preset's name.
-#[must_use]
 pub fn preset(algorithm: &Algorithm, preset: &Preset) -> String {
     find(algorithm, &format!("preset-{}", slug(preset.id))).unwrap_or_default()
 }
 
 /// Returns a preset's one-sentence description.
-#[must_use]
 pub fn preset_summary(algorithm: &Algorithm, preset: &Preset) -> String {
     find(algorithm, &format!("preset-{}.summary", slug(preset.id))).unwrap_or_default()
 }
 
 /// Returns a plain-language sentence stating that a promise or consistency model holds, or that it does not.
 /// Returns `None` if there is no such message.
-#[must_use]
 pub fn promise_outcome(algorithm: &Algorithm, promise: &str, holds: bool) -> Option<String> {
     find(algorithm, &format!("outcome-{}{}", slug(promise), if holds { "" } else { ".not" }))
 }
 
 /// Returns the sentence that states a promise. Its message is named by [`Promise::sentence`], or by the
 /// promise's id if that is empty.
-#[must_use]
 pub fn promise(algorithm: &Algorithm, promise: &Promise) -> String {
     let id = if promise.sentence.is_empty() { promise.id } else { promise.sentence };
     find(algorithm, &format!("promise-{}", slug(id))).unwrap_or_else(|| promise.sentence.to_owned())
@@ -248,7 +224,6 @@ pub fn promise(algorithm: &Algorithm, promise: &Promise) -> String {
 
 /// Returns the name of one of a system's own metrics, for use outside its chart. A series whose label needs the chart's
 /// title has a `.name` attribute. A metric that is not a series uses the message `value-ID`.
-#[must_use]
 pub fn metric(algorithm: &Algorithm, id: &str) -> String {
     let id = slug(id);
     find(algorithm, &format!("series-{id}.name"))

@@ -6,7 +6,6 @@ use super::text::{translate, translate_count};
 pub const MAX_NAMES: usize = 12;
 
 /// Lists nodes by name, or counts them if there are more than `max_names`.
-#[must_use]
 pub fn list(names: &[&str], max_names: usize) -> String {
     match names {
         _ if names.len() > max_names => translate_count("count-nodes", names.len() as u64),
@@ -18,7 +17,6 @@ pub fn list(names: &[&str], max_names: usize) -> String {
 }
 
 /// Says who is cut off from whom, without a final period. A single side is cut off from all other nodes.
-#[must_use]
 pub fn partition(sides: &[Vec<&str>], max_names: usize) -> String {
     let sides: Vec<&Vec<&str>> = sides.iter().filter(|side| !side.is_empty()).collect();
     let (few, others) = match sides[..] {
@@ -37,7 +35,6 @@ pub fn partition(sides: &[Vec<&str>], max_names: usize) -> String {
 }
 
 /// Words a link as "between n1 and n2", or as "from n1 to n2".
-#[must_use]
 pub fn link(from: &str, to: &str, is_two_way: bool) -> String {
     let id = if is_two_way { "summary-between" } else { "summary-from-to" };
     translate(id, &[("from", from.to_owned()), ("to", to.to_owned())])

@@ -47,7 +47,6 @@ pub(crate) fn active_format() -> &'static NumberFormat {
 ///
 /// Both the active format and the English one are accepted. If the input is valid in both, the active format
 /// wins. Other input is only trimmed.
-#[must_use]
 pub fn normalize_input(text: &str) -> String {
     active_format().normalize(text)
 }
@@ -109,7 +108,6 @@ impl NumberFormat {
 
 /// Formats a duration with up to three decimals, such as "250 µs", "1.5 ms" or "12.48 s". Beyond an hour, it
 /// has two units, as in "3 h 20 min" or "14 d 6 h".
-#[must_use]
 pub fn format_duration(nanos: u64) -> String {
     let (unit, symbol) = match nanos {
         0..1_000 => return format!("{nanos} ns"),
@@ -142,7 +140,6 @@ fn format_long_duration(nanos: u64) -> String {
 }
 
 /// Formats a time to the millisecond: "12.480 s", or "3:40:02.480" from one hour on.
-#[must_use]
 pub fn format_time(nanos: u64) -> String {
     let (separator, millis) = (decimal_separator(), nanos / 1_000_000 % 1000);
     if nanos < HOUR {
@@ -153,7 +150,6 @@ pub fn format_time(nanos: u64) -> String {
 }
 
 /// Formats a time to the second: "3:40:02", or "12 d 3:40:02" from two days on.
-#[must_use]
 pub fn format_long_time(nanos: u64) -> String {
     let (days, rest) =
         if nanos < 2 * DAY { (String::new(), nanos) } else { (format!("{} d ", nanos / DAY), nanos % DAY) };
@@ -161,25 +157,21 @@ pub fn format_long_time(nanos: u64) -> String {
 }
 
 /// Returns the active language's decimal separator.
-#[must_use]
 pub fn decimal_separator() -> char {
     active_format().point
 }
 
 /// Formats an integer with thousands separators.
-#[must_use]
 pub fn format_count(value: u64) -> String {
     group_digits(&value.to_string())
 }
 
 /// Inserts thousands separators into an integer, which may be negative.
-#[must_use]
 pub fn group_digits(digits: &str) -> String {
     active_format().group_digits(digits)
 }
 
 /// Formats a non-negative number, rounded to `digits` decimals.
-#[must_use]
 pub fn format_decimal(value: f64, digits: u32) -> String {
     let scale = 10u64.pow(digits);
     let scaled = (value * scale as f64).round() as u64;

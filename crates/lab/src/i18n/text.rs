@@ -30,7 +30,6 @@ const SELECT_END: char = '\u{6}';
 pub(crate) const PHRASE_PREFIX: &str = "phrase-";
 
 /// Renders a message that has no arguments. Returns `None` if the id is unknown.
-#[must_use]
 pub fn lookup(id: &str) -> Option<String> {
     find(id).map(|text| {
         let mut out = String::with_capacity(text.len());
@@ -40,7 +39,6 @@ pub fn lookup(id: &str) -> Option<String> {
 }
 
 /// Returns whether the active bundle has a message with this id.
-#[must_use]
 pub fn has_message(id: &str) -> bool {
     find(id).is_some()
 }
@@ -54,7 +52,6 @@ const COUNT_ARGS: [&str; 14] = [
 /// Renders a message with `(name, value)` arguments. If the id is unknown, returns the id and the arguments.
 ///
 /// An argument with right-to-left letters is [isolated](isolate), so that it cannot reorder the sentence.
-#[must_use]
 pub fn translate(id: &str, args: &[(&str, String)]) -> String {
     let mut out = String::new();
     if let Some(text) = find(id) {
@@ -78,14 +75,12 @@ pub fn translate(id: &str, args: &[(&str, String)]) -> String {
 
 /// Renders a caption, value or label from a view in the active language. Plain text, which
 /// [`localized`](netsplit_sim::view::localized) did not build, is returned unchanged.
-#[must_use]
 pub fn render_localized(text: String) -> String {
     let Some(message) = Localized::parse(&text) else { return text };
     render_message(message, find(message.id()), active_format())
 }
 
 /// Like [`render_localized`], but always in English, which is how documents refer to captions and values.
-#[must_use]
 pub fn render_localized_in_english(text: String) -> String {
     let Some(message) = Localized::parse(&text) else { return text };
     let english = find(&format!("{}.en", message.id())).or_else(|| find(message.id()));
@@ -112,31 +107,26 @@ fn render_message(message: Localized, compiled: Option<&str>, format: &NumberFor
 }
 
 /// Returns a message that has no arguments, without allocating. If the id is unknown, returns the id.
-#[must_use]
 pub fn raw_message(id: &'static str) -> &'static str {
     find(id).unwrap_or(id)
 }
 
 /// Renders a message whose only argument is `count`.
-#[must_use]
 pub fn translate_count(id: &str, count: u64) -> String {
     translate(id, &[("count", count.to_string())])
 }
 
 /// Renders `label` if it is a message id, and otherwise returns it unchanged.
-#[must_use]
 pub fn translate_label(label: &str) -> String {
     lookup(label).unwrap_or_else(|| label.to_owned())
 }
 
 /// Returns the active language's code, such as "de".
-#[must_use]
 pub fn language() -> String {
     translate("language", &[])
 }
 
 /// Like [`translate_label`], but always in English, which is how documents refer to states and facts.
-#[must_use]
 pub fn english_label(id: &str) -> String {
     lookup(&format!("{id}.en")).unwrap_or_else(|| translate_label(id))
 }
@@ -160,21 +150,18 @@ fn label_translations() -> impl Iterator<Item = &'static (&'static str, String)>
 }
 
 /// Translates the English label of a state or fact, such as "Leader". Other text is returned unchanged.
-#[must_use]
 pub fn from_english(label: &str) -> String {
     let entry = label_translations().find(|(english, _)| *english == label);
     entry.map_or(label, |(_, translated)| translated).to_owned()
 }
 
 /// The inverse of [`from_english`].
-#[must_use]
 pub fn to_english(label: &str) -> String {
     let entry = label_translations().find(|(_, translated)| translated == label);
     entry.map_or(label, |(english, _)| english).to_owned()
 }
 
 /// Renders the description of a problem with a document or with a request to a run.
-#[must_use]
 pub fn problem_sentence(sentence: &ProblemMessage) -> String {
     // The argument `NOUN_ARG` may itself be a message id.
     let render_arg =
@@ -185,27 +172,23 @@ pub fn problem_sentence(sentence: &ProblemMessage) -> String {
 }
 
 /// Returns a short description of an assumption that a promise depends on.
-#[must_use]
 pub fn condition_name(condition: Condition) -> String {
     translate(&format!("condition-{}", condition.id()), &[])
 }
 
 /// Returns an invariant's display name, or its id with spaces if it has none.
-#[must_use]
 pub fn invariant_name(id: &str) -> String {
     let label = format!("invariant-{}", id.replace('_', "-"));
     lookup(&label).unwrap_or_else(|| id.replace('_', " "))
 }
 
 /// Renders a [`Text`] from a system. `node_name` returns the name of a node, given its number.
-#[must_use]
 pub fn render_text(text: &Text, node_name: impl Fn(u32) -> String) -> String {
     render_with_id(text.id, text, node_name)
 }
 
 /// Like [`render_text`], but renders an attribute of the message. Returns `None` if the message lacks that
 /// attribute.
-#[must_use]
 pub fn render_attribute(text: &Text, attribute: &str, node_name: impl Fn(u32) -> String) -> Option<String> {
     let id = format!("{}.{attribute}", text.id);
     has_message(&id).then(|| render_with_id(&id, text, node_name))

@@ -23,7 +23,6 @@ fn with_instance_name(instance: &Instance, label: String) -> String {
 }
 
 /// Returns the id and label of each metric that a breakpoint can watch: the common ones, then each instance's.
-#[must_use]
 pub fn metric_choices(experiment: &Experiment) -> Vec<(String, String)> {
     let mut choices =
         COMMON_METRICS.map(|id| (id.to_owned(), text::translate(&format!("metric-{id}"), &[]))).to_vec();
@@ -49,7 +48,6 @@ pub fn metric_choices(experiment: &Experiment) -> Vec<(String, String)> {
 
 /// Returns the index and label of each kind of message that a breakpoint can watch. For the user's own program,
 /// these are the types that it has sent so far.
-#[must_use]
 pub fn message_choices(experiment: &Experiment) -> Vec<(usize, String)> {
     let counts = presenter(experiment).message_counts(experiment);
     let mut choices: Vec<(usize, String)> = Vec::new();
@@ -66,7 +64,6 @@ pub fn message_choices(experiment: &Experiment) -> Vec<(usize, String)> {
 
 /// Describes a promise's outcome in a sentence, such as "Clients are answered". Any grade other than "kept"
 /// or "violated" is named in the sentence too.
-#[must_use]
 pub fn promise_outcome_label(experiment: &Experiment, promise: &str, grade: &str) -> String {
     if let Some((part, own_id)) = experiment.part_of_check(promise, 0) {
         let label = promise_outcome_label(&part, own_id, grade);
@@ -82,7 +79,6 @@ pub fn promise_outcome_label(experiment: &Experiment, promise: &str, grade: &str
 }
 
 /// Returns the id of each promise that a breakpoint can watch, with a sentence that is true while it holds.
-#[must_use]
 pub fn promise_choices(experiment: &Experiment) -> Vec<(String, String)> {
     let is_graded = |instance: &&Instance| {
         !instance.numbering.is_nested() || experiment.graded_members().any(|name| name == instance.name())
@@ -99,7 +95,6 @@ pub fn promise_choices(experiment: &Experiment) -> Vec<(String, String)> {
 }
 
 /// Translates a label from [`fact_choices`] for display.
-#[must_use]
 pub fn fact_label(label: &str) -> String {
     match label {
         "state" | "caption" => text::translate(&format!("fact-{label}"), &[]),
@@ -109,7 +104,6 @@ pub fn fact_label(label: &str) -> String {
 
 /// Returns the label and current value of each fact that a breakpoint can watch on `node`: "state",
 /// "caption", and the facts in the node's view. Both are in English, because breakpoints store them.
-#[must_use]
 pub fn fact_choices(experiment: &Experiment, node: u32) -> Vec<(String, String)> {
     if node as usize >= experiment.node_names.len() {
         return Vec::new();

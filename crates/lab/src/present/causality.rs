@@ -55,7 +55,6 @@ pub struct CausalStep {
 
 impl CausalStep {
     /// Returns whether two steps are the same apart from numbers, such as terms and log indices.
-    #[must_use]
     pub fn is_repetition_of(&self, other: &Self) -> bool {
         let without_digits = |step: &Self| step.sentence.replace(|c: char| c.is_ascii_digit(), "");
         self.node == other.node
@@ -65,7 +64,6 @@ impl CausalStep {
     }
 
     /// The `kind` field as an enum.
-    #[must_use]
     pub fn event_kind(&self) -> Option<EventKind> {
         EventKind::from_id(self.kind)
     }
@@ -90,7 +88,6 @@ pub struct CausalPast {
 
 /// Computes the causal past of `event` among the events from `from` on. Returns `None` if the run
 /// has not reached `event`.
-#[must_use]
 pub fn causal_past(experiment: &Experiment, event: u64, from: u64) -> Option<CausalPast> {
     let window = TraceWindow::replay(experiment, from.max(1), event);
     let record = *window.event(event)?;
@@ -127,7 +124,6 @@ fn is_event(record: &TraceRecord) -> bool {
 
 /// Follows causes back from `event` and returns up to `max_steps` steps, oldest first. Replays earlier parts
 /// of the run as needed, and returns fewer steps if user-written code makes that slow.
-#[must_use]
 pub fn causal_chain(experiment: &Experiment, event: u64, max_steps: usize) -> Vec<CausalStep> {
     let mut steps = Vec::new();
     let mut window = TraceWindow::default();
@@ -151,7 +147,6 @@ pub fn causal_chain(experiment: &Experiment, event: u64, max_steps: usize) -> Ve
 
 /// Describes events, which must be in the order in which they happened. Returns nothing if user-written code makes the
 /// replay slow.
-#[must_use]
 pub fn describe_events(experiment: &Experiment, events: &[u64]) -> Vec<CausalStep> {
     let (Some(&first), Some(&last)) = (events.first(), events.last()) else { return Vec::new() };
     if TraceWindow::work(experiment, last) > MAX_CHAIN_WORK {
@@ -164,7 +159,6 @@ pub fn describe_events(experiment: &Experiment, events: &[u64]) -> Vec<CausalSte
 /// Finds the event up to the cursor that is most worth explaining, with a sentence that says why. That is the
 /// acknowledgment of a lost write, or else the latest violation. Failing that, it is a recent important decision or
 /// failure, or else the latest response, and the sentence is empty.
-#[must_use]
 pub fn key_event(experiment: &Experiment) -> Option<(u64, String)> {
     let (checks, now) = (experiment.checks(), experiment.events());
     let completions = || {
@@ -200,7 +194,6 @@ pub fn key_event(experiment: &Experiment) -> Option<(u64, String)> {
 }
 
 /// Finds the last event that a node of any instance has at this time (ns).
-#[must_use]
 pub fn event_at(experiment: &Experiment, node: u32, time: u64) -> Option<u64> {
     let mut replay = Replay::before_time(experiment, time.max(1));
     if time > 0 {

@@ -69,7 +69,6 @@ impl Experiment {
     }
 
     /// The last `count` lines that one node or all nodes printed, oldest first. The console keeps about a megabyte.
-    #[must_use]
     pub fn console(&self, node: Option<u32>, count: usize) -> Vec<ConsoleLine> {
         let convert = |line: &LogLine| ConsoleLine {
             time: line.time,
@@ -89,19 +88,16 @@ impl Experiment {
     }
 
     /// The number of lines printed, including those that the console no longer keeps.
-    #[must_use]
     pub fn console_len(&self) -> u64 {
         self.journal().map_or(0, Journal::lines_printed)
     }
 
     /// The messages that programs read and wrote during the last event.
-    #[must_use]
     pub fn latest_messages(&self) -> &[Transfer] {
         self.journal().map_or(&[], |journal| journal.transfers(self.events()))
     }
 
     /// The program's failures, oldest first.
-    #[must_use]
     pub fn crashes(&self) -> Vec<CodeCrash> {
         let convert = |NodeCrash { time, event, node, failure, .. }: &NodeCrash| CodeCrash {
             time: *time,
@@ -119,21 +115,18 @@ impl Experiment {
     }
 
     /// The length of [`Self::crashes`].
-    #[must_use]
     pub fn crash_count(&self) -> usize {
         self.journal().map_or(0, |journal| journal.crashes().len())
     }
 }
 
 /// Returns whether faults spare a node, because it is a client or a service of the user's program.
-#[must_use]
 pub fn is_immune(experiment: &Experiment, node: u32) -> bool {
     experiment.testbed().is_some_and(|testbed| node >= testbed.directory().server_count)
 }
 
 /// Returns the fields of a message's body, each with its value as JSON. The list is empty unless the message is in
 /// flight in a run of the user's code.
-#[must_use]
 pub fn message_body(experiment: &Experiment, message: &MessageFrame) -> Vec<(String, String)> {
     experiment
         .testbed()

@@ -25,7 +25,6 @@ pub struct NodeDiff {
 
 impl NodeDiff {
     /// Returns the sentence with `node_name`, the name of the changed node, as its subject.
-    #[must_use]
     pub fn sentence_parts(&self, node_name: &str) -> SentenceParts {
         SentenceParts::new(node_name, &self.sentence)
     }

@@ -60,14 +60,12 @@ pub(super) fn presenter(run: &Experiment) -> &'static dyn Presenter {
 
 impl Experiment {
     /// Returns `faults` with the titles of a design's parts in their labels, as in "Crash PostgreSQL n1".
-    #[must_use]
     pub fn with_titles(&self, mut faults: Vec<FaultBlock>) -> Vec<FaultBlock> {
         faults.iter_mut().for_each(|fault| presenter(self).relabel(self, fault));
         faults
     }
 
     /// Describes each of the [faults](Self::faults) with such titles, and in words where its label has symbols.
-    #[must_use]
     pub fn fault_descriptions(&self) -> Vec<String> {
         let generated = self.chaos_faults();
         let written = self.scenario.faults.iter().zip((0..).map(Origin::Fault));
@@ -83,7 +81,6 @@ impl Experiment {
     }
 
     /// Returns the frame with such titles as its nodes' names, or `None` if this kind of run has no titles.
-    #[must_use]
     pub fn titled_frame(&self) -> Option<Frame> {
         presenter(self).titled_frame(self)
     }

@@ -149,14 +149,12 @@ pub struct Verdict {
 
 impl Verdict {
     /// The `verdict` field as an enum.
-    #[must_use]
     pub fn grade(&self) -> Grade {
         Grade::from_id(&self.verdict).unwrap_or_default()
     }
 
     /// Returns true if the run violated the property, whether or not it was promised. A violation does not
     /// count if one of the promise's assumptions was broken.
-    #[must_use]
     pub fn is_violated(&self) -> bool {
         self.number > 0 && ["broken", "never_promised"].contains(&self.verdict.as_str())
     }
@@ -285,20 +283,17 @@ pub(super) fn verdicts(
 
 /// Runs every applicable check up to the cursor, with a search budget of `steps`. This is slower than
 /// [`Experiment::report`], which checks only the declared promises.
-#[must_use]
 pub fn all_verdicts(experiment: &Experiment, steps: u64) -> Vec<Verdict> {
     verdicts(experiment, steps, Scope::AllModels, &mut Vec::new())
 }
 
 impl Experiment {
     /// Summarizes the run up to the cursor.
-    #[must_use]
     pub fn report(&self) -> Report {
         build_report(self, Scope::Declared).0
     }
 
     /// Like [`Self::report`], but with the verdicts of [`all_verdicts`].
-    #[must_use]
     pub fn full_report(&self) -> Report {
         self.full_report_with_outcomes().0
     }
@@ -307,7 +302,6 @@ impl Experiment {
     ///
     /// The two differ for a property that is not promised. Its verdict is always "never_promised", but its outcome is
     /// [`Grade::Kept`] or [`Grade::Undecided`] unless the run violated it.
-    #[must_use]
     pub fn full_report_with_outcomes(&self) -> (Report, Vec<Grade>) {
         build_report(self, Scope::AllModels)
     }

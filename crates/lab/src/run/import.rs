@@ -18,7 +18,6 @@ pub fn read(source: &str, converted: &str) -> Result<Scenario, Problems> {
 
 /// Adds the errors in PromQL, which other problems hide, and gives each problem its line and its path in `source`.
 /// `converted` is the result of [`import::to_json`].
-#[must_use]
 pub fn explain(source: &str, converted: &str, mut problems: Problems) -> Problems {
     // A list that is already cut short counts its other problems, so they must not be added again.
     if let Ok(document) = json::parse(converted)

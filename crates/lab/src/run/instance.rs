@@ -94,7 +94,6 @@ impl Instance {
     }
 
     /// The name of the instance: that of a design's part, or else the algorithm's id.
-    #[must_use]
     pub fn name(&self) -> &str {
         &self.name
     }
@@ -111,39 +110,33 @@ impl Instance {
     }
 
     /// The algorithm that the instance runs.
-    #[must_use]
     pub fn algorithm(&self) -> &'static Algorithm {
         self.algorithm
     }
 
     /// Whether the system serves requests. A batch job, for example, does not.
-    #[must_use]
     pub fn has_clients(&self) -> bool {
         !self.algorithm.operations.is_empty()
     }
 
     /// The values of the algorithm's parameters, without the overrides for single nodes.
-    #[must_use]
     pub fn settings(&self) -> &Settings {
         &self.settings
     }
 
     /// The indices of the instance's nodes in the run, including its spare nodes. Those of the main instance include its
     /// clients, and in a design the nodes of all parts.
-    #[must_use]
     pub fn nodes(&self) -> Range<u32> {
         self.nodes.clone()
     }
 
     /// The promises that the algorithm declares under these settings.
-    #[must_use]
     pub fn promises(&self) -> Vec<Promise> {
         self.promises.clone()
     }
 
     /// The operations of the instance's clients, up to the furthest point simulated so far. Only the main instance
     /// keeps them here. Those of a design's part are in [`Experiment::part`](crate::Experiment::part).
-    #[must_use]
     pub fn history(&self) -> &History {
         &self.history
     }

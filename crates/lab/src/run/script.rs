@@ -24,7 +24,6 @@ pub struct Statement {
 
 impl Statement {
     /// Creates a statement for the session on `node`.
-    #[must_use]
     pub fn new(node: String, text: String) -> Self {
         Self { node, text }
     }
@@ -40,7 +39,6 @@ pub struct ScriptFormat {
 
 impl ScriptFormat {
     /// Returns `None` unless a script drives the scenario's system.
-    #[must_use]
     pub fn of(scenario: &Scenario) -> Option<Self> {
         let capabilities = capabilities_of(scenario);
         Some(Self { script: capabilities.script?(), capabilities })
@@ -52,7 +50,6 @@ impl ScriptFormat {
     }
 
     /// Returns the statements with their times (ns), in chronological order.
-    #[must_use]
     pub fn statements(self, scenario: &Scenario) -> Vec<(u64, Statement)> {
         let read = |action: &Action| {
             (
@@ -104,7 +101,6 @@ impl ScriptFormat {
     }
 
     /// Returns the initial data.
-    #[must_use]
     pub fn setup(self, scenario: &Scenario) -> &str {
         let action = scenario.actions.iter().rfind(|action| self.is_setup(action));
         action.map_or(self.script.default_setup(), |action| self.text(action))
@@ -173,7 +169,6 @@ pub struct SessionState {
 
 impl Experiment {
     /// Describes the sessions at the cursor. There are none unless a script drives the system.
-    #[must_use]
     pub fn script_sessions(&self) -> Vec<SessionState> {
         let describe = |Session { node, label, in_transaction, statements, .. }: Session| {
             let last = statements.len().saturating_sub(1);

@@ -33,7 +33,6 @@ pub struct FirstScreen {
 
 impl FirstScreen {
     /// Reads a scenario's first screen. Returns `None` if it has no valid one.
-    #[must_use]
     pub fn from_scenario(scenario: &Scenario) -> Option<Self> {
         let fields = scenario.lesson.as_ref()?.get("first")?;
         let algorithm = registry::find(&scenario.system.pattern, &scenario.system.algorithm)?;
@@ -57,7 +56,6 @@ impl FirstScreen {
 
     /// The node that the button's fault targets, or the first node if it targets groups. Returns `None` for
     /// an action, because its node may not exist yet.
-    #[must_use]
     pub fn node(&self) -> Option<&str> {
         let is_fault = FAULTS.iter().any(|declared| declared.id == self.fault.kind);
         match &self.fault.target {
@@ -101,7 +99,6 @@ pub struct Fix {
 
 impl Outcome {
     /// Reads the outcome of a scenario's first screen. Returns `None` if it has no valid one.
-    #[must_use]
     pub fn from_scenario(scenario: &Scenario) -> Option<Self> {
         let fields = scenario.lesson.as_ref()?.get("first")?.get("outcome")?;
         let fix = fields.get("fix").map(|fix| {

@@ -36,7 +36,6 @@ pub struct Report<'a> {
 }
 
 /// Runs a test file. Returns a report for each `eval`, and for each other command that is malformed.
-#[must_use]
 pub fn run(script: &str) -> Vec<Report<'_>> {
     let is_blank = |line: &str| line.is_empty() || line.starts_with('#');
     let mut lines = (1..).zip(script.lines().map(str::trim)).peekable();

@@ -42,13 +42,11 @@ impl Template {
     }
 
     /// Returns a template that always expands to `text`.
-    #[must_use]
     pub fn verbatim(text: &str) -> Self {
         Self { source: text.to_owned(), nodes: vec![Node::Text(text.to_owned())] }
     }
 
     /// Returns the text from which the template was made.
-    #[must_use]
     pub fn source(&self) -> &str {
         &self.source
     }

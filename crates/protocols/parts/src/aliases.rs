@@ -25,7 +25,6 @@ pub struct Alias {
 }
 
 /// Creates an alias that accepts the same values as the parameter.
-#[must_use]
 pub const fn alias(name: &'static str, param: &'static str) -> Alias {
     Alias { name, param, unit: "", values: &[], nonzero: false }
 }

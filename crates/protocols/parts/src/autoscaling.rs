@@ -39,7 +39,6 @@ fn utilization(pods: &[PodMetric], usage: impl Fn(&PodMetric) -> Option<u64>) ->
 /// Recommends a number of replicas for a `target` utilization in percent.
 ///
 /// Returns `None` if no ready pod has a metric, or if a pod requests no CPU.
-#[must_use]
 pub fn recommend(current: u32, target: u32, pods: &[PodMetric]) -> Option<Recommendation> {
     if target == 0 || pods.iter().any(|pod| pod.request == 0) {
         return None;

@@ -305,7 +305,6 @@ impl Capabilities {
     }
 
     /// Returns whether an action that takes a node accepts those with this role. No action applies to a client.
-    #[must_use]
     pub fn action_accepts(&self, action: &str, role: &NodeRole) -> bool {
         let mut restrictions = self.actions.iter().filter(|rules| rules.ids.contains(&action));
         !role.client && restrictions.all(|rules| rules.roles.is_empty() || rules.roles.contains(&role.id))
@@ -327,7 +326,6 @@ pub struct FeaturedAction {
 
 impl FeaturedAction {
     /// Features the action `id`.
-    #[must_use]
     pub const fn new(id: &'static str) -> Self {
         Self { id, offered_by: &[], only_as_remedy: false }
     }

@@ -34,7 +34,6 @@ impl Model {
     /// Whether any system offers objects of this model. A test in `netsplit-protocols` keeps the answer up to
     /// date.
     #[deprecated = "use `netsplit_protocols::operations::is_offered`"]
-    #[must_use]
     pub const fn is_offered(self) -> bool {
         !matches!(self, Self::Queue | Self::Log | Self::Counter)
     }

@@ -116,7 +116,6 @@ fn header(words: &Words) -> (u8, u32) {
 
 impl Request {
     /// Encodes a client's request.
-    #[must_use]
     pub fn encode(self, client: u64) -> Signal {
         match self {
             Self::Fetch { partition, offset } => signal(client, 0, partition, [offset, 0, 0], 0),
@@ -133,7 +132,6 @@ impl Request {
     }
 
     /// Decodes a request, and returns it with its client.
-    #[must_use]
     pub fn decode(Signal { words, token }: Signal) -> (u64, Self) {
         let ((tag, small), [_, client, a, b, c]) = (header(&words), words);
         let request = match tag {
@@ -154,7 +152,6 @@ impl Request {
 
 impl Response {
     /// Encodes a response to a client.
-    #[must_use]
     pub fn encode(self, client: u64) -> Signal {
         match self {
             Self::Record(partition, Record { offset, key, time, token }) => {
@@ -170,7 +167,6 @@ impl Response {
     }
 
     /// Decodes a response, and returns it with its client.
-    #[must_use]
     pub fn decode(Signal { words, token }: Signal) -> (u64, Self) {
         let ((tag, small), [_, client, a, b, c]) = (header(&words), words);
         let response = match tag {
@@ -197,13 +193,11 @@ pub struct Topics {
 
 impl Topics {
     /// Encodes it for [`Settings::set_attachment`].
-    #[must_use]
     pub fn attachment(self) -> Vec<u64> {
         vec![self.partitions.into(), self.job.into()]
     }
 
     /// Returns the topics of a stream processor, or `None` if it runs alone.
-    #[must_use]
     pub fn of(settings: &Settings) -> Option<Self> {
         let &[partitions, job] = settings.attachment() else { return None };
         Some(Self { partitions: partitions as u32, job: job as u8 })
@@ -226,13 +220,11 @@ impl Connectors {
     pub const SINK_PREFIX: &str = "sink";
 
     /// Encodes it for [`Settings::set_attachment`].
-    #[must_use]
     pub fn attachment(self) -> Vec<u64> {
         vec![self.sources.into(), self.sinks.into()]
     }
 
     /// Returns the connectors of a message broker. It has none if it runs alone.
-    #[must_use]
     pub fn of(settings: &Settings) -> Self {
         let &[sources, sinks, ..] = settings.attachment() else { return Self::default() };
         Self { sources: sources as u32, sinks: sinks as u32 }
@@ -252,7 +244,6 @@ pub struct ConsumerGroup {
 
 impl ConsumerGroup {
     /// Creates a group.
-    #[must_use]
     pub fn new(name: &str, consumers: u32) -> Self {
         Self { name: name.to_owned(), consumers }
     }
@@ -264,7 +255,6 @@ impl ConsumerGroup {
     }
 
     /// Returns the groups that a design has asked a message broker for.
-    #[must_use]
     pub fn all_of(settings: &Settings) -> Vec<Self> {
         let decode = |words: &[u64]| {
             let (consumers, name) = words.split_first()?;

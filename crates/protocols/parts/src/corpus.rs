@@ -25,7 +25,6 @@ const MAX_DOCUMENT_WORDS: u32 = 20;
 /// Returns a document's words in order, as indices into [`WORDS`].
 ///
 /// Frequencies follow Zipf's law: the nth word of the vocabulary is about n times rarer than the first.
-#[must_use]
 pub fn document_words(document: u32) -> Vec<u8> {
     let seed = draw::join(TEXT.0, u64::from(document));
     let extra_words = draw::below(draw::keyed(seed, 0), MAX_DOCUMENT_WORDS - MIN_DOCUMENT_WORDS + 1);
@@ -40,7 +39,6 @@ pub fn document_words(document: u32) -> Vec<u8> {
 
 /// Returns the query with this number as a packed name: one word, or two joined by `+`. A number that is
 /// already a packed name is returned unchanged.
-#[must_use]
 pub fn query(number: u64) -> u64 {
     if names::is_name(number) {
         return number;
@@ -57,7 +55,6 @@ pub fn query(number: u64) -> u64 {
 
 /// Returns a query's words as indices into [`WORDS`]. Other words are dropped, because no document contains
 /// them.
-#[must_use]
 pub fn query_words(query: u64) -> Vec<u8> {
     let index_of = |word: &str| WORDS.iter().position(|entry| *entry == word).map(|index| index as u8);
     names::format_key(query).split('+').filter_map(index_of).collect()

@@ -25,7 +25,6 @@ pub struct Deadlines {
 
 impl Deadlines {
     /// Estimates the heap bytes that a clone allocates.
-    #[must_use]
     pub fn heap(&self) -> usize {
         self.queue.len() * size_of::<Deadline>()
     }

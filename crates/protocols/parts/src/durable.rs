@@ -49,7 +49,6 @@ impl<E, W> Default for Durable<E, W> {
 impl<E, W: Clone> Durable<E, W> {
     /// Creates one of several queues on the same node. Each `group` has its own range of tickets, so the node
     /// can pass every completed sync to all of its queues.
-    #[must_use]
     pub fn in_group(group: u32) -> Self {
         let base_ticket = u64::from(group) << TICKET_GROUP_SHIFT;
         Self { requested_ticket: base_ticket, synced_ticket: base_ticket, ..Self::default() }
@@ -62,7 +61,6 @@ impl<E, W: Clone> Durable<E, W> {
     }
 
     /// Returns the number of writes that are waiting for space on a full disk.
-    #[must_use]
     pub fn refused_writes(&self) -> usize {
         self.refused_writes.len()
     }

@@ -40,7 +40,6 @@ pub const LIVE: Promise = Promise {
 
 /// Returns the safety and liveness promises of an election that assumes a synchronous network. `sentence` is
 /// the id of the text that explains which node wins.
-#[must_use]
 pub const fn synchronous_promises(sentence: &'static str) -> [Promise; 2] {
     let assuming = &[Condition::DelaysBounded, Condition::NoMessageLost, Condition::OnlyCrashes];
     [
@@ -57,7 +56,6 @@ pub const fn synchronous_promises(sentence: &'static str) -> [Promise; 2] {
 
 /// Returns warnings if heartbeats are too slow for the election timeout, or if the timeout's range is
 /// reversed.
-#[must_use]
 pub fn timing_warnings(heartbeat: Nanos, election_min: Nanos, election_max: Nanos) -> Vec<Text> {
     let warning =
         |id, other| Text::new(id).with("min", Arg::Time(election_min)).with("other", Arg::Time(other));

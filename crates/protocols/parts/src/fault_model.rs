@@ -131,14 +131,12 @@ pub struct Dependency {
 
 impl Dependency {
     /// Declares that `conditions` are about the nodes with these roles.
-    #[must_use]
     pub const fn of(conditions: &'static [Condition], roles: &'static [&'static str]) -> Self {
         Self { conditions, roles, tolerated: |_, _| 0, extra_recovery: |_| 0 }
     }
 
     /// Declares the roles that store what the promises need. It covers every condition about lost disks or lost
     /// writes.
-    #[must_use]
     pub const fn disks(roles: &'static [&'static str]) -> Self {
         use Condition::{BackupsAcknowledge, FewDisksLost, NoDiskLost, NoPowerLoss, SyncedInTime};
         Self::of(&[NoDiskLost, FewDisksLost, NoPowerLoss, SyncedInTime, BackupsAcknowledge], roles)
@@ -146,7 +144,6 @@ impl Dependency {
 
     /// Declares roles that take part in answering requests. Clients need no entry: a fault that pauses, slows or
     /// disconnects one always counts.
-    #[must_use]
     pub const fn liveness(roles: &'static [&'static str]) -> Self {
         Self::of(&[], roles)
     }
@@ -165,7 +162,6 @@ impl Dependency {
 }
 
 /// The most nodes that can fail and leave a majority. For [`Dependency::tolerating`].
-#[must_use]
 pub fn minority(_: &Settings, nodes: u32) -> u32 {
     nodes.saturating_sub(1) / 2
 }
@@ -184,7 +180,6 @@ pub struct HarmfulAction {
 
 impl HarmfulAction {
     /// Declares that the action `id` always does this harm.
-    #[must_use]
     pub const fn new(id: &'static str, harm: Harm) -> Self {
         Self { id, harm, applies: |_| true }
     }

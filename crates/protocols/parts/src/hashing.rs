@@ -6,7 +6,6 @@ pub use crate::compat::hashing::*;
 
 /// Computes a key's token as Cassandra's `Murmur3Partitioner` does: the first half of Appleby's MurmurHash3
 /// x64 128, except that the trailing bytes are treated as signed.
-#[must_use]
 pub fn cassandra_murmur3_token(key: &[u8]) -> i64 {
     const C1: u64 = 0x87c3_7b91_1142_53d5;
     const C2: u64 = 0x4cf5_ad43_2745_937f;
@@ -50,7 +49,6 @@ const fn fmix64(mut h: u64) -> u64 {
 }
 
 /// Hashes `text` to a position on the ring: its Cassandra token, shifted so that the minimum token is 0.
-#[must_use]
 pub fn ring_position(text: &str) -> u64 {
     (cassandra_murmur3_token(text.as_bytes()) as u64) ^ (1 << 63)
 }
@@ -64,7 +62,6 @@ pub struct Ring {
 
 impl Ring {
     /// Builds a ring whose points are hashes of each node's `name`.
-    #[must_use]
     pub fn new(nodes: impl Iterator<Item = u32>, points_per_node: u32, name: impl Fn(u32) -> String) -> Self {
         let mut points: Vec<(u64, u32)> = nodes
             .flat_map(|node| {
@@ -79,21 +76,18 @@ impl Ring {
     }
 
     /// Returns the node with the next point clockwise from `position`, or 0 if the ring is empty.
-    #[must_use]
     pub fn owner(&self, position: u64) -> u32 {
         self.points.get(self.successor_index(position)).map_or(0, |(_, node)| *node)
     }
 
     /// Returns the index in [`Self::points`] of the next point clockwise from `position`, or 0 if the ring is
     /// empty.
-    #[must_use]
     pub fn successor_index(&self, position: u64) -> usize {
         let index = self.points.partition_point(|(point, _)| *point < position);
         if index < self.points.len() { index } else { 0 }
     }
 
     /// Returns all `(position, node)` pairs, sorted by position. A node owns the arc that ends at its point.
-    #[must_use]
     pub fn points(&self) -> &[(u64, u32)] {
         &self.points
     }

@@ -40,7 +40,6 @@ pub enum Envelope<M> {
 
 impl<M> Envelope<M> {
     /// Returns the client's request, or `None` for any other message.
-    #[must_use]
     pub fn request(&self) -> Option<&Request> {
         match self {
             Self::Client(ClientMessage::Request(request)) => Some(request),
@@ -143,7 +142,6 @@ pub trait Overview: Sized {
 
     /// Returns the message with which a client asks a server for the owners of all slots, for [`Route::Map`].
     /// Without one, clients learn one slot from each redirect.
-    #[must_use]
     fn slot_map_request() -> Option<Self::Message>
     where
         Self: Node,
@@ -217,7 +215,6 @@ impl<S> AsServer<S> for Hosted<S> {
 
 impl<S> Hosted<S> {
     /// Returns the server or the client's library, or `None` if this node is a plain client.
-    #[must_use]
     pub fn server(&self) -> Option<&S> {
         match self {
             Self::Server(server) => Some(server),
@@ -227,7 +224,6 @@ impl<S> Hosted<S> {
     }
 
     /// Returns the client, or `None` if this node is a server.
-    #[must_use]
     pub fn client(&self) -> Option<&Client> {
         match self {
             Self::Server(_) => None,

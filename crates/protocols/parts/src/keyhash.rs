@@ -4,7 +4,6 @@
 pub use crate::compat::keyhash::*;
 
 /// Computes Kafka's `Utils.murmur2`, which is Appleby's MurmurHash2 with a fixed seed.
-#[must_use]
 pub fn kafka_murmur2(key: &[u8]) -> i32 {
     const M: u32 = 0x5bd1_e995;
     let mut hash = 0x9747_b28c ^ key.len() as u32;
@@ -24,13 +23,11 @@ pub fn kafka_murmur2(key: &[u8]) -> i32 {
 }
 
 /// Returns the partition to which Kafka's producer sends a record with this key.
-#[must_use]
 pub fn kafka_partition(key: &[u8], partitions: u32) -> u32 {
     (kafka_murmur2(key) as u32 & 0x7fff_ffff) % partitions.max(1)
 }
 
 /// Computes CRC-16/XMODEM, the checksum that Redis Cluster uses.
-#[must_use]
 pub fn crc16(bytes: &[u8]) -> u16 {
     bytes.iter().fold(0, |crc, byte| {
         (0..8).fold(crc ^ (u16::from(*byte) << 8), |crc, _| {
@@ -45,7 +42,6 @@ pub const REDIS_SLOTS: u16 = 16_384;
 
 /// Returns the part of a key that Redis Cluster hashes. That is the hash tag between the first `{` and the
 /// next `}`, or the whole key if the tag is missing or empty.
-#[must_use]
 pub fn redis_tag(key: &[u8]) -> &[u8] {
     let tag = || {
         let open = key.iter().position(|byte| *byte == b'{')? + 1;
@@ -56,13 +52,11 @@ pub fn redis_tag(key: &[u8]) -> &[u8] {
 }
 
 /// Returns a key's hash slot in a Redis Cluster.
-#[must_use]
 pub fn redis_slot(key: &[u8]) -> u16 {
     crc16(redis_tag(key)) % REDIS_SLOTS
 }
 
 /// Maps a key to `0..buckets` with jump consistent hashing (Lamping and Veach, 2014).
-#[must_use]
 pub fn jump(mut key: u64, buckets: u32) -> u32 {
     let (mut bucket, mut next) = (0, 0);
     while next < i64::from(buckets) {
@@ -89,7 +83,6 @@ pub enum Bson<'a> {
 
 /// Computes a value's key in a MongoDB hashed index (`BSONElementHasher::hash64`): the first half of the MD5
 /// of a seed, the type and the value.
-#[must_use]
 pub fn mongodb_hashed(value: Bson<'_>) -> i64 {
     // The numbers are MongoDB's canonical type codes.
     let (canonical_type, bytes) = match value {
@@ -108,7 +101,6 @@ pub fn mongodb_hashed(value: Bson<'_>) -> i64 {
 }
 
 /// Returns a key's position on the ring of Amazon's Dynamo, using the first 64 bits of its MD5.
-#[must_use]
 pub fn md5_position(key: &[u8]) -> u64 {
     let [a, b, ..] = md5(key);
     u64::from(a.swap_bytes()) << 32 | u64::from(b.swap_bytes())

@@ -21,7 +21,6 @@ struct Cursor {
 ///
 /// `backends` lists `(number, weight)` in turn order. `size` must be a prime greater than the number of
 /// backends. The table is empty if no backend has a positive weight.
-#[must_use]
 pub fn table(backends: &[(u32, u64)], name: impl Fn(u32) -> String, size: u32) -> Vec<u32> {
     const FREE: u32 = u32::MAX;
     let max_weight = backends.iter().map(|(_, weight)| *weight).max().unwrap_or(0);

@@ -18,14 +18,12 @@ pub const DEPTH: u8 = LEAVES.trailing_zeros() as u8;
 pub type RingRange = (u64, u64);
 
 /// Returns whether `position` lies in `range`.
-#[must_use]
 pub fn contains(range: &RingRange, position: u64) -> bool {
     let (start, end) = *range;
     if start < end { start < position && position <= end } else { position > start || position <= end }
 }
 
 /// Returns the number of positions in `range`.
-#[must_use]
 pub fn size(range: &RingRange) -> u128 {
     let (start, end) = *range;
     match end.wrapping_sub(start) {
@@ -35,7 +33,6 @@ pub fn size(range: &RingRange) -> u128 {
 }
 
 /// Returns the leaf that covers `position` in the tree of `range`.
-#[must_use]
 pub fn leaf_index(range: &RingRange, position: u64) -> usize {
     let (start, _) = *range;
     // The range excludes `start`, so its first position has offset 0.
@@ -44,7 +41,6 @@ pub fn leaf_index(range: &RingRange, position: u64) -> usize {
 }
 
 /// Returns the part of `range` that a leaf covers.
-#[must_use]
 pub fn leaf_range(range: &RingRange, leaf: usize) -> RingRange {
     let (start, _) = *range;
     let boundary = |leaf: usize| start.wrapping_add((size(range) * leaf as u128 / LEAVES as u128) as u64);
@@ -71,7 +67,6 @@ pub fn diff_trees(range: RingRange, depth: u8, trees: [&[u64]; 2], rows: &mut Ve
 
 /// Returns the hash of the tree node at `index` on `level`, counting the root as level 0. An empty subtree
 /// hashes to 0.
-#[must_use]
 pub fn node_hash(tree: &[u64; LEAVES], level: u8, index: u8) -> u64 {
     let width = LEAVES >> level.min(DEPTH);
     let first_leaf = (usize::from(index) * width).min(LEAVES - width);

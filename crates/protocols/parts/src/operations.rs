@@ -159,13 +159,11 @@ impl Object {
         Self { model: Model::Index, functions: &[(Function::Search, 1)], promise: "complete", aside: false };
 
     /// Returns whether the model is anything other than [`Model::Work`] or [`Model::Registers`].
-    #[must_use]
     pub fn is_special(&self) -> bool {
         !matches!(self.model, Model::Work | Model::Registers)
     }
 
     /// Returns whether a client can invoke `function`, either in the workload or manually.
-    #[must_use]
     pub fn offers(&self, function: Function) -> bool {
         let is_for_clients = !self.aside;
         is_for_clients && self.functions.iter().any(|(listed, _)| *listed == function)
@@ -173,7 +171,6 @@ impl Object {
 }
 
 /// Returns the first of `objects` that lists `function`.
-#[must_use]
 pub fn object_for(objects: &'static [Object], function: Function) -> Option<&'static Object> {
     objects.iter().find(|object| object.functions.iter().any(|(listed, _)| *listed == function))
 }

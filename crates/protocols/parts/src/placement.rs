@@ -41,7 +41,6 @@ pub struct Placement {
 impl Placement {
     /// Places keys on `servers`, which are hashed by their `name`. Only [`Strategy::Ring`] uses
     /// `points_per_server`.
-    #[must_use]
     pub fn new(
         strategy: Strategy,
         servers: &[u32],
@@ -57,7 +56,6 @@ impl Placement {
     }
 
     /// Returns up to `replicas` distinct servers for the key with this hash, in order of preference.
-    #[must_use]
     pub fn servers(&self, hash: u64, replicas: usize) -> Vec<u32> {
         let count = self.servers.len();
         let replicas = replicas.min(count);
@@ -92,13 +90,11 @@ impl Placement {
     }
 
     /// Returns the ring, which is empty unless the strategy is [`Strategy::Ring`].
-    #[must_use]
     pub fn ring(&self) -> &Ring {
         &self.ring
     }
 
     /// Returns the fraction of `hashes` whose first server is different in `other`.
-    #[must_use]
     pub fn moved_fraction(&self, other: &Self, hashes: impl Iterator<Item = u64>) -> f64 {
         let (mut moved, mut total) = (0u32, 0u32);
         for hash in hashes {
@@ -110,7 +106,6 @@ impl Placement {
 }
 
 /// Returns the fraction of keys that [`Strategy::Modulo`] moves when the number of servers changes.
-#[must_use]
 pub fn modulo_moved_fraction(old_count: usize, new_count: usize) -> f64 {
     let (old, new) = (old_count.max(1), new_count.max(1));
     // The assignment repeats every lcm(old, new) = old * new / gcd(old, new) hashes. In each period, only the

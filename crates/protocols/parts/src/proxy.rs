@@ -20,19 +20,16 @@ pub struct Header {
 
 impl Header {
     /// Creates a header.
-    #[must_use]
     pub const fn new(key: u64, is_write: bool) -> Self {
         Self { key, is_write }
     }
 
     /// Returns the header as the [key of a call](netsplit_sim::composite::Call::key). It is never 0.
-    #[must_use]
     pub fn encode(self) -> u64 {
         self.key << 2 | u64::from(self.is_write) << 1 | 1
     }
 
     /// Returns the header of a call. A call that a workload has generated has only a key.
-    #[must_use]
     pub fn of(operation: &Operation) -> Self {
         match operation.expected {
             0 => Self::new(operation.key, false),
@@ -59,7 +56,6 @@ pub enum Notice {
 
 impl Notice {
     /// Returns the contents of the notice's signal.
-    #[must_use]
     pub const fn encode(self) -> Words {
         match self {
             Self::Cancel => [0; 5],
@@ -71,7 +67,6 @@ impl Notice {
     }
 
     /// Reverses [`Self::encode`].
-    #[must_use]
     pub const fn decode([tag, number, time, ..]: Words) -> Self {
         match tag {
             0 => Self::Cancel,

@@ -21,7 +21,6 @@ impl Rate {
     }
 
     /// Sums the buckets of the last second, without the one that is still filling.
-    #[must_use]
     pub fn per_second(&self, now: Nanos) -> u64 {
         let current = now / BUCKET_WIDTH;
         let recent = current.saturating_sub(BUCKETS)..current;

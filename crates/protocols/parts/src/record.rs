@@ -251,13 +251,11 @@ pub struct Invariant {
 
 impl Invariant {
     /// Declares that the invariant `id` follows from `promise`.
-    #[must_use]
     pub const fn implied_by(promise: &'static str, id: &'static str) -> Self {
         Self { id, promise, whole: false }
     }
 
     /// Declares that `promise` holds exactly if the invariant `id` does.
-    #[must_use]
     pub const fn equivalent_to(promise: &'static str, id: &'static str) -> Self {
         Self { id, promise, whole: true }
     }
@@ -325,14 +323,12 @@ pub struct Setup {
 
 impl Setup {
     /// Returns the named node's override, or the common settings if it has none.
-    #[must_use]
     pub fn settings_of(&self, name: &str) -> &Settings {
         self.overrides.iter().find(|(node, _)| node == name).map_or(&self.settings, |(_, settings)| settings)
     }
 
     /// Returns metadata for a node with its assigned zone and the default CPU and disk. `role` is an index
     /// into [`Algorithm::roles`].
-    #[must_use]
     pub fn meta(&self, name: String, role: u8) -> NodeMeta {
         let zone = self.zones.iter().find(|(node, _)| *node == name).map_or(0, |(_, zone)| *zone);
         NodeMeta { zone, ..NodeMeta::new(name, role) }

@@ -44,7 +44,6 @@
 use netsplit_sim::view::RingArc;
 
 /// Returns where `slot` starts on a ring of `slot_count` equal slots, in units of 2^-32 of a full turn.
-#[must_use]
 pub fn slot_start(slot: usize, slot_count: usize) -> u32 {
     (((slot as u64) << 32) / slot_count.max(1) as u64) as u32
 }
@@ -53,7 +52,6 @@ pub fn slot_start(slot: usize, slot_count: usize) -> u32 {
 ///
 /// Each slot is `Some((owner, moving_from))`, or `None` if it is unassigned. `moving_from` is the previous
 /// owner of a slot that is migrating.
-#[must_use]
 pub fn arcs(slots: &[Option<(u32, Option<u32>)>]) -> Vec<RingArc> {
     let mut arcs: Vec<RingArc> = Vec::new();
     let mut previous_slot = None;

@@ -29,13 +29,11 @@ impl<V> Default for Slab<V> {
 
 impl<V> Slab<V> {
     /// Returns the number of values.
-    #[must_use]
     pub fn len(&self) -> u32 {
         self.len
     }
 
     /// Returns whether the slab has no values.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
@@ -62,7 +60,6 @@ impl<V> Slab<V> {
     }
 
     /// Returns the value with this id, unless it has been removed.
-    #[must_use]
     pub fn get(&self, id: u64) -> Option<&V> {
         self.slots.get(Self::slot_index(id)).filter(|slot| slot.tag == id + 1)?.value.as_ref()
     }
@@ -83,7 +80,6 @@ impl<V> Slab<V> {
     }
 
     /// Estimates the heap bytes that a clone allocates.
-    #[must_use]
     pub fn heap(&self) -> usize {
         size_of_val(&self.slots[..]) + size_of_val(&self.free_indices[..])
     }

@@ -132,14 +132,12 @@ impl Store {
 
     /// Returns a command's answer if the command has been applied and the answer is still cached.
     /// The inner `Option` is the answer itself, which is `None` for a write, for example.
-    #[must_use]
     pub fn cached_answer(&self, client: u32, number: u64) -> Option<Option<u64>> {
         self.sessions.get(&session_id(client, number))?.answers.get(number).copied()
     }
 
     /// Whether a command is older than all that its session remembers, so that [`Store::apply`] would ignore
     /// it.
-    #[must_use]
     pub fn is_expired(&self, client: u32, number: u64) -> bool {
         self.sessions.get(&session_id(client, number)).is_some_and(|session| session.is_expired(number))
     }
@@ -150,7 +148,6 @@ impl Store {
     }
 
     /// Returns the value of `key`.
-    #[must_use]
     pub fn get(&self, key: u64) -> Option<u64> {
         self.values.get(&key).copied()
     }
@@ -161,20 +158,17 @@ impl Store {
     }
 
     /// Returns the number of sessions.
-    #[must_use]
     pub fn session_count(&self) -> usize {
         self.sessions.len()
     }
 
     /// Returns the simulated size of a snapshot: 16 bytes per key, session and cached answer.
-    #[must_use]
     pub fn bytes(&self) -> u32 {
         let answers: usize = self.sessions.values().map(|session| session.answers.len() + 1).sum();
         16 * (self.values.len() + answers) as u32
     }
 
     /// Estimates the heap bytes that a clone allocates.
-    #[must_use]
     pub fn heap(&self) -> usize {
         // About 24 bytes per cached answer, 64 per session and 16 per key or bitmap.
         let size = |session: &Session| 24 * session.answers.len() + 16 * session.evicted.len() + 64;
@@ -182,7 +176,6 @@ impl Store {
     }
 
     /// Hashes the data and the number of applied commands.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         Digest::new()
             .add(self.applied_count)

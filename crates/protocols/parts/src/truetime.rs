@@ -28,13 +28,11 @@ pub struct Interval {
 
 impl Interval {
     /// Returns whether `time` has definitely arrived, like the paper's `TT.after`.
-    #[must_use]
     pub fn after(self, time: Nanos) -> bool {
         self.earliest >= time
     }
 
     /// Returns whether `time` has definitely not arrived, like the paper's `TT.before`.
-    #[must_use]
     pub fn before(self, time: Nanos) -> bool {
         self.latest < time
     }
@@ -93,14 +91,12 @@ impl TrueTime {
     }
 
     /// Returns the uncertainty at its peak, just before a poll.
-    #[must_use]
     pub fn max_uncertainty(&self) -> Nanos {
         self.uncertainty(self.poll)
     }
 
     /// Reads this node's clock without correcting faults. Random draws depend on the context's scope, so a
     /// node must always read from the same scope.
-    #[must_use]
     pub fn now<M: Message, T: Copy, W>(&self, ctx: &Context<'_, M, T, W>) -> Interval {
         self.interval_around(ctx.clock(), ctx)
     }
@@ -120,7 +116,6 @@ impl TrueTime {
 
     /// Returns how long a node must wait for an end of the interval to advance by `distance`. This can exceed
     /// `distance`, because drift and growing uncertainty can each slow that end down.
-    #[must_use]
     pub fn wait_time(&self, distance: Nanos) -> Nanos {
         // The last term adds 1 ns, because `max_drift` rounds down.
         distance + self.max_drift(2 * distance) + Nanos::from(self.drift > 0)

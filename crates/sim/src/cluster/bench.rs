@@ -91,7 +91,6 @@ pub struct StepOutput<M, T> {
 
 impl<M, T> StepOutput<M, T> {
     /// Returns the timers that the node set and did not cancel, each as `(delay, timer)`.
-    #[must_use]
     pub fn timers(&self) -> &[(Nanos, T)] {
         &self.set
     }
@@ -100,7 +99,6 @@ impl<M, T> StepOutput<M, T> {
 impl<N: Node> Bench<N> {
     /// Starts a clone of `node` as node `me` in a cluster of `node_count`. Returns the bench and the output
     /// of [`Node::start`].
-    #[must_use]
     pub fn new(node: &N, me: NodeId, node_count: u32) -> (Self, StepOutput<N::Message, N::Timer>) {
         let network = Network::uniform(Profile::new(Distribution::Constant(0), Transport::Datagram));
         // Absent nodes get no start event, so the queue contains only what the node under test schedules.
@@ -200,13 +198,11 @@ impl<N: Node> Bench<N> {
     }
 
     /// Returns the node's state.
-    #[must_use]
     pub fn node(&self) -> &N {
         &self.cluster.nodes()[self.me.index()]
     }
 
     /// Returns the durable contents of the node's disk.
-    #[must_use]
     pub fn disk(&self) -> &N::Disk
     where
         N::Disk: Storage,

@@ -185,7 +185,6 @@ fn clone_core(core: &Core) -> Core {
 impl<N: Node> Cluster<N> {
     /// Creates a simulation at time 0, in which all nodes that are not [absent](NodeMeta::absent) are about
     /// to start.
-    #[must_use]
     pub fn new(seed: u64, network: Network, nodes: Vec<(NodeMeta, N)>) -> Self {
         let (meta, nodes): (Vec<NodeMeta>, Vec<N>) = nodes.into_iter().unzip();
         let mut core = Core::new(seed, network, meta);
@@ -203,7 +202,6 @@ impl<N: Node> Cluster<N> {
     }
 
     /// Returns the current state of each node.
-    #[must_use]
     pub fn nodes(&self) -> &[N] {
         &self.nodes.states
     }
@@ -223,13 +221,11 @@ impl<N: Node> Cluster<N> {
     }
 
     /// Returns the contents of a node's disk, without the writes that are only in the page cache.
-    #[must_use]
     pub fn disk(&self, node: NodeId) -> &N::Disk {
         &self.nodes.disks[node.index()].durable
     }
 
     /// Returns the contents of a message from [`Core::in_flight`].
-    #[must_use]
     pub fn message(&self, in_flight: &InFlight) -> Option<&N::Message> {
         match self.nodes.payloads.get(in_flight.slot as usize)? {
             Payload::Message(message) => Some(message),

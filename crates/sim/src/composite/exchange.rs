@@ -41,7 +41,6 @@ pub struct JobId {
 
 impl JobId {
     /// Returns the key of the container that must process the job, if the member [named one](Context::delegate_to).
-    #[must_use]
     pub fn container(&self) -> Option<u64> {
         self.container
     }
@@ -94,7 +93,6 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
 
     /// In a member's client: returns the time of the [query](Self::query) that it is starting, which it must
     /// send to the server. Returns `None` unless the servers have [cores](super::set_cores).
-    #[must_use]
     pub fn query_time(&self) -> Option<Nanos> {
         self.core.has_processors().then_some(self.core.port.query_time)
     }
@@ -112,7 +110,6 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
 
     /// In a member: returns true if this node is part of a process of the front. Such a node should
     /// [delegate](Self::delegate) the application's work instead of simulating it.
-    #[must_use]
     pub fn is_attached(&self) -> bool {
         self.core.port.attached.get(self.me.index()).is_some_and(|attached| *attached)
     }
@@ -140,7 +137,6 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
 
     /// In a member: returns the result, if the timer being handled belongs to a [delegated](Self::delegate)
     /// job.
-    #[must_use]
     pub fn finished_job(&self) -> Option<Finished> {
         self.core.finished_job()
     }

@@ -111,7 +111,6 @@ impl Member {
     }
 
     /// Returns the member's simulation. It has run all events before the composite's current time.
-    #[must_use]
     pub fn simulation(&self) -> &dyn Simulation {
         self.simulation.as_ref()
     }
@@ -129,13 +128,11 @@ impl Member {
     }
 
     /// Returns how the member's nodes are connected to the front.
-    #[must_use]
     pub fn wiring(&self) -> &Wiring {
         &self.wiring
     }
 
     /// Returns the recent load of the member's nodes.
-    #[must_use]
     pub fn utilization(&self) -> &Utilization {
         &self.utilization
     }
@@ -146,7 +143,6 @@ impl Member {
     }
 
     /// Returns the body that a written or published value stands for.
-    #[must_use]
     pub fn body(&self, token: u64) -> Option<Body> {
         self.timed_body(token).map(|(body, _)| body)
     }
@@ -167,7 +163,6 @@ impl Member {
     /// If it is given the same faults and actions, it repeats the member's run exactly. A frontend can
     /// therefore record, check and rewind it like any single system. It must not run past the time at which
     /// the feed was last [filled](Self::fill).
-    #[must_use]
     pub fn replay(&self, feed: Feed) -> Box<dyn Simulation> {
         Box::new(Replay::new(self.initial.fork(), feed))
     }

@@ -96,7 +96,6 @@ impl<N: Host> Composite<N> {
     ///
     /// # Panics
     /// If a member is not a [`Cluster`].
-    #[must_use]
     pub fn new(front: Cluster<N>, members: Vec<(Box<dyn Simulation>, Wiring)>, journal: N::Journal) -> Self {
         let member = |(index, (simulation, wiring))| Member::new(index, simulation, wiring, front.core());
         let members = (0..).zip(members).map(member).collect();
@@ -104,13 +103,11 @@ impl<N: Host> Composite<N> {
     }
 
     /// Returns the current state of each node of the front.
-    #[must_use]
     pub fn nodes(&self) -> &[N] {
         self.front.nodes()
     }
 
     /// Returns the state that a node of the front would restore from its disk, if it persists any.
-    #[must_use]
     pub fn recalled_state(&self, node: NodeId) -> Option<N> {
         self.front.recalled_state(node)
     }
@@ -125,7 +122,6 @@ impl<N: Host> Composite<N> {
     }
 
     /// Returns the journal.
-    #[must_use]
     pub fn journal(&self) -> &N::Journal {
         &self.journal
     }
@@ -136,7 +132,6 @@ impl<N: Host> Composite<N> {
     }
 
     /// Returns the recent load of the front's nodes.
-    #[must_use]
     pub fn utilization(&self) -> &Utilization {
         &self.utilization
     }

@@ -25,7 +25,6 @@ pub struct Signal {
 
 impl Signal {
     /// Returns the signal that [`Node::act`](crate::Node::act) has received, or `None` for any other action.
-    #[must_use]
     pub fn from_action(action: &Action) -> Option<Self> {
         let (token, words) = action.args.split_last().filter(|_| action.id == SIGNAL_ACTION)?;
         Some(Self { words: words.try_into().ok()?, token: *token })

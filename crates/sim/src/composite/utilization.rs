@@ -51,13 +51,11 @@ impl Utilization {
     }
 
     /// Returns the node's average number of busy workers. During the first second, it covers the time so far.
-    #[must_use]
     pub fn busy_workers(&self, node: usize) -> f64 {
         self.average(self.slices.iter().map(|slices| slices[node].workers).sum())
     }
 
     /// Returns the fraction of the time in which the node's disk was writing or syncing, like `%util` in iostat.
-    #[must_use]
     pub fn disk_load(&self, node: usize) -> f64 {
         self.average(self.slices.iter().map(|slices| slices[node].disk).sum())
     }

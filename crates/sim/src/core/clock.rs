@@ -68,7 +68,6 @@ impl Core {
     }
 
     /// Returns the reading of a node's wall clock, which saturates at 0.
-    #[must_use]
     pub fn clock(&self, node: NodeId) -> Nanos {
         if self.nodes[node.index()].nominal {
             return self.now;
@@ -78,7 +77,6 @@ impl Core {
     }
 
     /// Returns the time since a node's current incarnation started, on its monotonic clock.
-    #[must_use]
     pub fn elapsed(&self, node: NodeId) -> Nanos {
         let state = &self.nodes[node.index()];
         let local =

@@ -49,7 +49,6 @@ impl Disk {
 
 impl Core {
     /// Returns how long a node's disk needs for the writes and syncs that are queued, unless it stalls.
-    #[must_use]
     pub fn disk_backlog(&self, node: NodeId) -> Nanos {
         self.machines[node.index()].disk.free_at.saturating_sub(self.now)
     }
@@ -134,7 +133,6 @@ impl Core {
 
     /// Returns `(total, at_risk)`: how many writes a node has made, and how many of them a power failure
     /// would lose now.
-    #[must_use]
     pub fn write_counts(&self, node: NodeId) -> (u64, u64) {
         let disk = &self.machines[node.index()].disk;
         (disk.written, if self.is_written_back(node) { 0 } else { disk.written - disk.settled })
@@ -142,7 +140,6 @@ impl Core {
 
     /// Returns the time at which a node's next sync completes, or `None` if there is none or its disk is
     /// stalled.
-    #[must_use]
     pub fn next_sync(&self, node: NodeId) -> Option<Nanos> {
         let state = &self.nodes[node.index()];
         let is_pending_sync = |event: &&Event| {

@@ -39,7 +39,6 @@ pub(super) enum EffectKind {
 
 impl LinkEffect {
     /// Returns true if the effect applies to messages from node `from` to node `to`.
-    #[must_use]
     pub fn applies_to(&self, from: usize, to: usize) -> bool {
         let (sender, receiver) = (self.sides[from], self.sides[to]);
         if matches!(self.kind, EffectKind::Partition) {
@@ -79,7 +78,6 @@ impl NodeEffects {
 
 impl Core {
     /// Returns the nodes that match any of the selectors, in ascending order.
-    #[must_use]
     pub fn selected(&self, selectors: &[Selector]) -> Vec<NodeId> {
         let matches = |index: usize| {
             selectors.iter().any(|selector| match *selector {
@@ -93,7 +91,6 @@ impl Core {
     }
 
     /// Returns true if a fault currently blocks messages from `from` to `to`.
-    #[must_use]
     pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         self.link_effects.iter().any(|effect| {
             let blocks = match effect.kind {
@@ -110,7 +107,6 @@ impl Core {
 
     /// Returns the time of the first message that was cut off or lost after each change of the link faults. A fault
     /// has blocked nothing if none of these times falls within it.
-    #[must_use]
     pub fn first_blocked_times(&self) -> &[Nanos] {
         &self.first_blocked_times
     }
@@ -124,7 +120,6 @@ impl Core {
     }
 
     /// Returns the effect that a fault has while active, if it is a kind that cuts links.
-    #[must_use]
     pub fn cut_effect(&self, fault: &Fault) -> Option<LinkEffect> {
         let kind = match &fault.kind {
             FaultKind::Partition(groups) => {

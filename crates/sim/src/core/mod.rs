@@ -207,25 +207,21 @@ impl Core {
 
     /// Returns the longest restart delay that any node has passed to [`Context::exit`](crate::Context::exit)
     /// so far.
-    #[must_use]
     pub fn longest_supervisor_delay(&self) -> Nanos {
         self.machines.iter().map(|machine| machine.max_supervisor_delay).max().unwrap_or(0)
     }
 
     /// Returns the time by which links with limited bandwidth have transmitted everything that was sent so far.
-    #[must_use]
     pub fn links_drained_at(&self) -> Nanos {
         self.link_free_at.values().copied().max().unwrap_or(0)
     }
 
     /// Returns the time at which a restarting node will be running again, or `None` if it is not restarting.
-    #[must_use]
     pub fn starts_at(&self, node: NodeId) -> Option<Nanos> {
         self.machines[node.index()].starts_at
     }
 
     /// Returns how long a node's process takes to restart.
-    #[must_use]
     pub fn restart_time(&self, node: NodeId) -> Nanos {
         self.machines[node.index()].restart_time
     }
@@ -301,13 +297,11 @@ impl Core {
     }
 
     /// Returns whether a node is down because it called [`Context::halt`](crate::Context::halt).
-    #[must_use]
     pub fn has_halted(&self, node: NodeId) -> bool {
         self.machines[node.index()].has_halted
     }
 
     /// Describes the limit that stopped the run, if it has reached one.
-    #[must_use]
     pub fn limit_reached(&self) -> Option<&'static str> {
         self.overflowed.then_some("more than 16,777,214 events pending at once")
     }

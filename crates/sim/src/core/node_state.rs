@@ -48,7 +48,6 @@ pub struct NodeMeta {
 
 impl NodeMeta {
     /// Creates a node in zone 0 with unlimited processing capacity, instant writes and 1 ms syncs.
-    #[must_use]
     pub fn new(name: String, role: u8) -> Self {
         Self {
             name,
@@ -65,7 +64,6 @@ impl NodeMeta {
     }
 
     /// Returns this node's keepalive timeout for connections to peers with the given role.
-    #[must_use]
     pub fn keepalive_timeout(&self, peer_role: u8) -> Option<Nanos> {
         self.patience.iter().find(|(role, _)| *role == peer_role).map(|(_, timeout)| *timeout)
     }
@@ -145,13 +143,11 @@ impl NodeState {
     }
 
     /// Returns true if a pause fault is active on the node.
-    #[must_use]
     pub fn paused(&self) -> bool {
         self.pauses > 0
     }
 
     /// Returns the incarnation number: 0 at first, and one more each time the process ends.
-    #[must_use]
     #[inline]
     pub fn incarnation(&self) -> u32 {
         self.life

@@ -142,7 +142,6 @@ impl Core {
     }
 
     /// Returns the event in another instance that caused this one. Only the inputs at the latest time are remembered.
-    #[must_use]
     pub fn source_of(&self, event: u64) -> Option<InstanceEvent> {
         self.port.sources.get(&event).copied()
     }

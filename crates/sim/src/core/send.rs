@@ -107,7 +107,6 @@ impl Core {
 
     /// Returns the median one-way latency of a link, ignoring faults. For a mixture or an Erlang distribution, the
     /// result is just a fixed sample.
-    #[must_use]
     pub fn median_latency(&self, from: NodeId, to: NodeId) -> Nanos {
         // Sampling inverts the distribution function, so the middle draw gives the median.
         self.link_profile(from, to).latency.sample(1 << 63)

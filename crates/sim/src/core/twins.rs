@@ -23,21 +23,18 @@ pub(crate) struct Twins {
 
 impl Core {
     /// Returns each [pair of twins](crate::twins) as `(original, twin)`, including twins that have not started.
-    #[must_use]
     #[inline]
     pub fn twin_pairs(&self) -> &[(NodeId, NodeId)] {
         self.twins.as_ref().map_or(&[], |twins| &twins.pairs)
     }
 
     /// Returns the id under which other nodes know this one. It differs only for a [twin](crate::twins).
-    #[must_use]
     #[inline]
     pub fn identity(&self, node: NodeId) -> NodeId {
         self.twin_pairs().iter().find(|(_, twin)| *twin == node).map_or(node, |(original, _)| *original)
     }
 
     /// Returns a node's [twin](crate::twins), once that has started.
-    #[must_use]
     #[inline]
     pub fn twin_of(&self, node: NodeId) -> Option<NodeId> {
         let (_, twin) = self.twin_pairs().iter().find(|(original, _)| *original == node)?;
@@ -45,7 +42,6 @@ impl Core {
     }
 
     /// Returns whether a node is one of two copies that currently share an identity.
-    #[must_use]
     #[inline]
     pub fn is_byzantine(&self, node: NodeId) -> bool {
         self.twin_of(self.identity(node)).is_some()

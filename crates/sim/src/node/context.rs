@@ -59,20 +59,17 @@ pub struct Context<'a, M, T, W> {
 
 impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     /// Returns this node's id. [Twins](crate::twins) share one.
-    #[must_use]
     #[expect(clippy::misnamed_getters, reason = "a protocol must not be able to tell twins apart")]
     pub fn me(&self) -> NodeId {
         self.identity
     }
 
     /// Like [`Context::me`], but tells [twins](crate::twins) apart. Use it only for display.
-    #[must_use]
     pub fn physical_node(&self) -> NodeId {
         self.me
     }
 
     /// In [`Node::receive`], returns which of two [twins](crate::twins) sent the message. Use it only for display.
-    #[must_use]
     pub fn physical_sender(&self) -> NodeId {
         self.core.trace.find_event(self.core.events).map_or(self.me, |record| NodeId(record.peer))
     }
@@ -173,13 +170,11 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     }
 
     /// Returns this node's wall clock, which can be offset, drift and jump.
-    #[must_use]
     pub fn clock(&self) -> Nanos {
         self.core.clock(self.me)
     }
 
     /// Returns the true time, for a history that the scene draws.
-    #[must_use]
     pub fn true_time(&self) -> crate::scene::DisplayOnly<Nanos> {
         crate::scene::DisplayOnly(self.core.now)
     }
@@ -187,27 +182,23 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     /// Returns how many nanoseconds jumps and drift have moved the wall clock ahead. This is the error that a
     /// time daemon would measure and correct. It excludes `clock_offset` faults, which model an error that
     /// synchronization cannot remove.
-    #[must_use]
     pub fn clock_error(&self) -> i64 {
         self.core.clock_error(self.me)
     }
 
     /// Returns the time since this incarnation started, on the node's monotonic clock. That clock can drift
     /// but never jumps.
-    #[must_use]
     pub fn elapsed(&self) -> Nanos {
         self.core.elapsed(self.me)
     }
 
     /// Returns 64 pseudorandom bits. Within an incarnation, the same arguments always give the same bits, so
     /// use a new `occasion` for each decision. See [`draw`].
-    #[must_use]
     pub fn draw(&self, purpose: Purpose, occasion: u64) -> u64 {
         draw::keyed(draw::join(self.core.draw_key(self.me), purpose.0 ^ self.scope), occasion)
     }
 
     /// Returns the number of the current incarnation: 0 at first, and one more after each restart.
-    #[must_use]
     pub fn incarnation(&self) -> u32 {
         self.core.nodes[self.me.index()].life
     }
@@ -231,7 +222,6 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     }
 
     /// Returns true if the disk is full, so that writes fail.
-    #[must_use]
     pub fn disk_is_full(&self) -> bool {
         self.core.nodes[self.me.index()].full
     }
@@ -276,21 +266,18 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     ///
     /// This models drivers that maintain connections in the background, and so know about a dead peer before
     /// they send.
-    #[must_use]
     pub fn is_refused_by(&self, peer: NodeId) -> bool {
         self.core.refuses_connections(self.me, peer)
     }
 
     /// Returns the `(in_service, waiting)` job counts: those of the node's workers, or those last passed to
     /// [`Context::report_load`].
-    #[must_use]
     pub fn load(&self) -> (u32, u32) {
         let node = &self.core.nodes[self.me.index()];
         (node.busy, node.queued)
     }
 
     /// Returns the combined effect of the active traffic faults.
-    #[must_use]
     pub fn traffic(&self) -> Traffic {
         self.core.traffic
     }
@@ -314,7 +301,6 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     }
 
     /// Returns the list for a handle from [`Context::store_list`], or an empty list if the handle is unknown.
-    #[must_use]
     pub fn list(&self, handle: u64) -> Arc<[u64]> {
         self.core.lists.get(handle)
     }

@@ -22,7 +22,6 @@ pub struct NodeId(pub u32);
 
 impl NodeId {
     /// Returns the id as an index into a slice of nodes.
-    #[must_use]
     pub const fn index(self) -> usize {
         self.0 as usize
     }

@@ -83,7 +83,6 @@ impl BoardKind {
     ];
 
     /// Returns the kind with this name in documents.
-    #[must_use]
     pub fn from_id(id: &str) -> Option<Self> {
         Self::ALL.iter().find(|(_, name)| *name == id).map(|(kind, _)| *kind)
     }
@@ -91,7 +90,6 @@ impl BoardKind {
 
 impl Board {
     /// Returns the board's kind.
-    #[must_use]
     pub fn kind(&self) -> BoardKind {
         match self {
             Self::Logs(_) => BoardKind::Logs,
@@ -111,7 +109,6 @@ impl Board {
     }
 
     /// Returns the board's title and the remark that follows it.
-    #[must_use]
     pub fn heading(&self) -> (&str, &str) {
         match self {
             Self::Logs(tracks) | Self::KeySpace(tracks) | Self::Ring(tracks) | Self::Clocks(tracks) => {
@@ -151,13 +148,11 @@ pub struct Header {
 
 impl Header {
     /// Creates a header with a name.
-    #[must_use]
     pub fn new(label: impl Into<String>) -> Self {
         Self { label: label.into(), ..Self::default() }
     }
 
     /// Creates the header for a node.
-    #[must_use]
     pub fn node(node: u32) -> Self {
         Self { node: Some(node), ..Self::default() }
     }

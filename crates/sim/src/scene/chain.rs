@@ -18,7 +18,6 @@ pub struct Chain {
 
 impl Chain {
     /// Creates a board.
-    #[must_use]
     pub fn new(title: String, blocks: Vec<Block>) -> Self {
         Self { title, blocks, ..Self::default() }
     }
@@ -52,7 +51,6 @@ pub struct Block {
 
 impl Block {
     /// Creates a centered block without remarks.
-    #[must_use]
     pub fn new(chip: Chip, height: u64, parent: Option<usize>) -> Self {
         Self { chip, height, parent, ..Self::default() }
     }
@@ -78,7 +76,6 @@ pub struct Reorganization {
 
 impl Reorganization {
     /// Creates an arrow.
-    #[must_use]
     pub fn new(from: usize, to: usize, label: String) -> Self {
         Self { from, to, label, ..Self::default() }
     }

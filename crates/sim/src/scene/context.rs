@@ -31,7 +31,6 @@ pub struct SceneContext<'a> {
 
 impl<'a> SceneContext<'a> {
     /// Creates a context for the system's usual board, without a spotlight.
-    #[must_use]
     pub fn new(core: &'a Core) -> Self {
         Self {
             core,
@@ -45,56 +44,47 @@ impl<'a> SceneContext<'a> {
     }
 
     /// Returns the true time.
-    #[must_use]
     pub fn now(&self) -> Nanos {
         self.core.now
     }
 
     /// Returns a node's name, such as "n1".
-    #[must_use]
     pub fn name(&self, node: u32) -> &'a str {
         &self.core.meta[node as usize].name
     }
 
     /// Returns a node's clocks and load.
-    #[must_use]
     pub fn status(&self, node: u32) -> NodeStatus {
         self.core.status(NodeId(node))
     }
 
     /// Returns whether a node is part of the cluster, running or not.
-    #[must_use]
     pub fn is_present(&self, node: u32) -> bool {
         !self.core.nodes[node as usize].absent
     }
 
     /// Returns whether a node's process exists, although it may be paused.
-    #[must_use]
     pub fn is_up(&self, node: u32) -> bool {
         self.core.nodes[node as usize].up
     }
 
     /// Returns whether a node is up and not paused.
-    #[must_use]
     pub fn is_running(&self, node: u32) -> bool {
         self.is_up(node) && !self.core.nodes[node as usize].paused()
     }
 
     /// Returns whether both nodes are running and the link from one to the other is not cut.
-    #[must_use]
     pub fn can_reach(&self, from: u32, to: u32) -> bool {
         self.is_running(from) && self.is_running(to) && !self.core.is_cut(NodeId(from), NodeId(to))
     }
 
     /// Returns how often any node has [counted](crate::node::Context::count_for_scene) this name during the run.
-    #[must_use]
     pub fn total(&self, name: &'static str) -> u64 {
         self.core.scene_totals.get(&name).copied().unwrap_or(0)
     }
 
     /// Creates a counter such as "1 of 3, 2 down" from each replica's node and whether its data is current. A replica
     /// that is down cannot serve its data, so it does not count as current.
-    #[must_use]
     pub fn replica_counter(&self, label: String, replicas: impl Iterator<Item = (u32, bool)>) -> Counter {
         let (mut current, mut down, mut total) = (0, 0, 0);
         for (node, is_current) in replicas {
@@ -111,13 +101,11 @@ impl<'a> SceneContext<'a> {
     }
 
     /// Returns whether the story asks for this board.
-    #[must_use]
     pub fn wants(&self, board: BoardKind) -> bool {
         self.board == Some(board)
     }
 
     /// Returns whether the spotlight is on this id.
-    #[must_use]
     pub fn is_subject(&self, id: &str) -> bool {
         self.subjects.iter().any(|subject| subject == id)
     }

@@ -21,7 +21,6 @@ macro_rules! text {
 }
 
 /// Formats an integer with thousands separators.
-#[must_use]
 pub fn count(value: u64) -> String {
     match value {
         0..1000 => value.to_string(),
@@ -30,7 +29,6 @@ pub fn count(value: u64) -> String {
 }
 
 /// Formats a non-negative number with exactly `digits` decimals.
-#[must_use]
 pub fn decimal(value: f64, digits: u32) -> String {
     let scale = 10u64.pow(digits);
     let scaled = (value * scale as f64).round() as u64;
@@ -41,7 +39,6 @@ pub fn decimal(value: f64, digits: u32) -> String {
 }
 
 /// Formats a duration with two or three significant digits, such as "40 ms" or "1.5 s".
-#[must_use]
 pub fn duration(nanos: Nanos) -> String {
     let (unit, symbol) = if nanos < SECOND { (MILLISECOND, "ms") } else { (SECOND, "s") };
     let tenths = (nanos + unit / 20) / (unit / 10);
@@ -50,7 +47,6 @@ pub fn duration(nanos: Nanos) -> String {
 }
 
 /// Formats a point in time to the millisecond, such as "2.025 s". It rounds down, as a clock does.
-#[must_use]
 pub fn time(nanos: Nanos) -> String {
     format!("{} s", decimal((nanos / MILLISECOND) as f64 / 1e3, 3))
 }

@@ -28,7 +28,6 @@ pub struct Curve {
 
 impl Curve {
     /// Creates a line of true values.
-    #[must_use]
     pub fn new(id: impl Into<String>, label: String, segments: Vec<Vec<(u64, f64)>>) -> Self {
         Self { id: id.into(), label, segments, ..Self::default() }
     }

@@ -20,7 +20,6 @@ pub struct Inventory {
 
 impl Inventory {
     /// Creates a list without totals.
-    #[must_use]
     pub fn new(id: impl Into<String>, title: String, rows: Vec<InventoryRow>) -> Self {
         Self { id: id.into(), title, rows, ..Self::default() }
     }
@@ -45,7 +44,6 @@ pub struct InventoryRow {
 
 impl InventoryRow {
     /// Creates a row.
-    #[must_use]
     pub fn new(header: Header, items: Vec<Option<Chip>>) -> Self {
         Self { header, items, ..Self::default() }
     }

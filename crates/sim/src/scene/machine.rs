@@ -21,7 +21,6 @@ pub struct Machine {
 
 impl Machine {
     /// Creates a machine that keeps no spare room.
-    #[must_use]
     pub fn new(node: u32, processes: Vec<Process>) -> Self {
         Self { node, processes, slots: 0 }
     }
@@ -42,7 +41,6 @@ pub struct Process {
 
 impl Process {
     /// Creates a process.
-    #[must_use]
     pub fn new(chip: Chip, state: impl Into<Note>) -> Self {
         Self { chip, state: state.into() }
     }

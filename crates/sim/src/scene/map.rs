@@ -48,7 +48,6 @@ pub struct Group {
 
 impl Group {
     /// Creates a group with a box.
-    #[must_use]
     pub fn boxed(id: impl Into<String>, label: String) -> Self {
         Self { id: id.into(), label, ..Self::default() }
     }
@@ -92,7 +91,6 @@ impl Group {
     }
 
     /// Returns the nodes of this group and of its subgroups.
-    #[must_use]
     pub fn all_nodes(&self) -> Vec<u32> {
         let mut nodes = self.nodes.clone();
         for group in &self.groups {
@@ -135,7 +133,6 @@ pub struct NodeLabel {
 
 impl NodeLabel {
     /// Creates a label without a state.
-    #[must_use]
     pub fn new(node: u32, kind: String) -> Self {
         Self { node, kind, ..Self::default() }
     }
@@ -169,7 +166,6 @@ pub struct Outline {
 
 impl Outline {
     /// Creates an outline.
-    #[must_use]
     pub fn new(id: impl Into<String>, label: String, nodes: Vec<u32>) -> Self {
         Self { id: id.into(), label, hue: 0, tone: Tone::Normal, nodes }
     }
@@ -193,7 +189,6 @@ pub struct Stripe {
 
 impl Stripe {
     /// Creates a stripe.
-    #[must_use]
     pub fn new(id: impl Into<String>, label: String, hue: u32, cells: Vec<StripeCell>) -> Self {
         Self { id: id.into(), label, hue, cells }
     }
@@ -215,7 +210,6 @@ pub struct StripeCell {
 
 impl StripeCell {
     /// Creates a cell without a chip.
-    #[must_use]
     pub fn new(node: u32, leads: bool, state: impl Into<Note>) -> Self {
         Self { node, leads, state: state.into(), chip: None }
     }
@@ -260,7 +254,6 @@ pub struct Flow {
 
 impl Flow {
     /// Creates an arrow without a label.
-    #[must_use]
     pub fn new(from: u32, to: u32) -> Self {
         Self { from, to, ..Self::default() }
     }

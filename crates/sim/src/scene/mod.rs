@@ -122,7 +122,6 @@ pub struct Scene {
 
 impl Scene {
     /// Returns the label that the system has declared for a node.
-    #[must_use]
     pub fn label_of(&self, node: u32) -> Option<&NodeLabel> {
         self.labels.iter().find(|label| label.node == node)
     }
@@ -157,19 +156,16 @@ pub struct Counter {
 
 impl Counter {
     /// Creates a counter whose value is already formatted.
-    #[must_use]
     pub fn new(label: String, value: String) -> Self {
         Self { label, value, ..Self::default() }
     }
 
     /// Creates a counter with an integer value.
-    #[must_use]
     pub fn count(label: String, value: u64) -> Self {
         Self::new(label, count(value))
     }
 
     /// Creates a counter that reads "`part` of `total`", with a warning unless the two are equal.
-    #[must_use]
     pub fn part(label: String, part: u64, total: u64) -> Self {
         let tone = match (part, total) {
             (0, 0) => Tone::Normal,
@@ -180,7 +176,6 @@ impl Counter {
     }
 
     /// Creates a counter of something undesirable, which has this tone unless it is zero.
-    #[must_use]
     pub fn problem(label: String, value: u64, tone: Tone) -> Self {
         Self::count(label, value).tone(if value == 0 { Tone::Good } else { tone })
     }

@@ -57,7 +57,6 @@ pub struct Link {
 
 impl Link {
     /// Creates a neutral link.
-    #[must_use]
     pub fn new(kind: LinkKind, from: u32, to: u32) -> Self {
         Self { kind, from, to, ..Self::default() }
     }
@@ -95,7 +94,6 @@ pub struct Step {
 
 impl Step {
     /// Creates a step.
-    #[must_use]
     pub fn new(badge: Chip, text: String, reason: String) -> Self {
         Self { badge, text, reason }
     }

@@ -24,7 +24,6 @@ pub struct Panel {
 
 impl Panel {
     /// Creates a panel of bars.
-    #[must_use]
     pub fn new(id: impl Into<String>, kind: BoardKind, title: String, bars: Vec<Bar>) -> Self {
         Self { id: id.into(), kind, title, subtitle: String::new(), bars, event_time: None }
     }
@@ -46,7 +45,6 @@ pub struct Bar {
 
 impl Bar {
     /// Creates a row without a remark.
-    #[must_use]
     pub fn new(header: Header, segments: Vec<(u64, Chip)>) -> Self {
         Self { header, segments, note: Note::default() }
     }
@@ -84,7 +82,6 @@ pub struct TimeWindow {
 
 impl TimeWindow {
     /// Creates a window without events.
-    #[must_use]
     pub fn new(chip: Chip) -> Self {
         Self { chip, ..Self::default() }
     }

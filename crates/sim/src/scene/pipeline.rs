@@ -18,7 +18,6 @@ pub struct Phase<T> {
 
 impl<T> Phase<T> {
     /// Creates a phase with a weight of 1.
-    #[must_use]
     pub fn new(header: Header, items: Vec<T>) -> Self {
         Self { header, weight: 1, items, input: String::new() }
     }
@@ -42,7 +41,6 @@ pub struct Queue {
 
 impl Queue {
     /// Creates a board.
-    #[must_use]
     pub fn new(title: String, scale: &'static str, phases: Vec<Phase<Tray>>) -> Self {
         Self { title, subtitle: String::new(), scale, phases }
     }
@@ -64,7 +62,6 @@ pub struct Tray {
 
 impl Tray {
     /// Creates an empty tray.
-    #[must_use]
     pub fn new(header: Header) -> Self {
         Self { header, ..Self::default() }
     }
@@ -95,7 +92,6 @@ pub struct Dataflow {
 
 impl Dataflow {
     /// Creates a board.
-    #[must_use]
     pub fn new(title: String, phases: Vec<Phase<Chip>>, edges: Vec<Edge>) -> Self {
         Self { title, subtitle: String::new(), phases, edges }
     }
@@ -117,7 +113,6 @@ pub struct Edge {
 
 impl Edge {
     /// Creates an edge.
-    #[must_use]
     pub fn new(from: (usize, usize), to: (usize, usize), delivered: bool) -> Self {
         Self { from, to, delivered }
     }

@@ -44,7 +44,6 @@ pub struct SpaceTime {
 
 impl SpaceTime {
     /// Creates a diagram without lanes.
-    #[must_use]
     pub fn new(title: String, from: u64, to: u64) -> Self {
         Self { title, from, to, ..Self::default() }
     }
@@ -70,7 +69,6 @@ pub struct Lane {
 
 impl Lane {
     /// Creates a lane.
-    #[must_use]
     pub fn new(header: Header) -> Self {
         Self { header, ..Self::default() }
     }
@@ -94,7 +92,6 @@ pub struct Button {
 
 impl Button {
     /// Creates a button for an action with its default parameters.
-    #[must_use]
     pub fn new(label: String, description: String, action: &'static str) -> Self {
         Self { label, description, action, params: Vec::new() }
     }
@@ -153,7 +150,6 @@ pub struct Event {
 
 impl Event {
     /// Creates a neutral dot without a label.
-    #[must_use]
     pub fn new(lane: usize, at: u64) -> Self {
         Self { lane, at, ..Self::default() }
     }
@@ -216,7 +212,6 @@ pub struct Arrow {
 
 impl Arrow {
     /// Creates a neutral arrow for a message that has arrived.
-    #[must_use]
     pub fn new(from: (usize, u64), to: (usize, u64)) -> Self {
         Self { from, to, ..Self::default() }
     }
@@ -246,7 +241,6 @@ pub struct Wait {
 
 impl Wait {
     /// Creates a neutral bar without a label.
-    #[must_use]
     pub fn new(lane: usize, from: u64, to: u64) -> Self {
         Self { lane, from, to, ..Self::default() }
     }
@@ -272,7 +266,6 @@ pub struct Region {
 
 impl Region {
     /// Creates a neutral region.
-    #[must_use]
     pub fn new(label: String, spans: Vec<(u64, u64)>) -> Self {
         Self { label, spans, ..Self::default() }
     }
@@ -296,7 +289,6 @@ pub struct Phase {
 
 impl Phase {
     /// Creates a column.
-    #[must_use]
     pub fn new(label: impl Into<String>, from: u64, to: u64) -> Self {
         Self { id: String::new(), label: label.into(), from, to }
     }
@@ -320,7 +312,6 @@ pub struct Outline {
 
 impl Outline {
     /// Creates an outline.
-    #[must_use]
     pub fn new(first: usize, last: usize, tone: Tone) -> Self {
         Self { id: String::new(), first, last, tone }
     }
@@ -346,7 +337,6 @@ pub struct SideTable {
 
 impl SideTable {
     /// Creates a table without a total.
-    #[must_use]
     pub fn new(title: String, rows: Vec<Chip>) -> Self {
         Self { title, rows, ..Self::default() }
     }

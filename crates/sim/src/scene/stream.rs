@@ -37,7 +37,6 @@ pub struct Operator {
 
 impl Operator {
     /// Creates an operator.
-    #[must_use]
     pub fn new(header: Header, tasks: Vec<StreamTask>) -> Self {
         Self { header, exchange: String::new(), tasks }
     }
@@ -61,7 +60,6 @@ pub struct StreamTask {
 
 impl StreamTask {
     /// Creates a task without a bar.
-    #[must_use]
     pub fn new(node: u32, title: String) -> Self {
         Self { node, title, ..Self::default() }
     }
@@ -89,7 +87,6 @@ pub struct Channel {
 
 impl Channel {
     /// Creates an empty channel.
-    #[must_use]
     pub fn new(id: String, from: u32, to: u32) -> Self {
         Self { id, from, to, ..Self::default() }
     }

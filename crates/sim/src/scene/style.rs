@@ -52,7 +52,6 @@ pub struct Note {
 
 impl Note {
     /// Creates a note.
-    #[must_use]
     pub fn new(text: String, tone: Tone) -> Self {
         Self { text, tone }
     }
@@ -84,7 +83,6 @@ pub struct Chip {
 
 impl Chip {
     /// Creates a solid, neutral chip.
-    #[must_use]
     pub fn new(label: impl Into<String>) -> Self {
         Self { label: label.into(), ..Self::default() }
     }

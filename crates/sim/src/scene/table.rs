@@ -25,7 +25,6 @@ pub struct Table {
 
 impl Table {
     /// Creates a table without rows.
-    #[must_use]
     pub fn new(title: String, columns: Vec<Column>) -> Self {
         Self { title, columns, ..Self::default() }
     }
@@ -46,7 +45,6 @@ pub struct Column {
 
 impl Column {
     /// Creates a column outside of any group.
-    #[must_use]
     pub fn new(header: Header) -> Self {
         Self { header, group: Note::default() }
     }
@@ -70,7 +68,6 @@ pub struct Row {
 
 impl Row {
     /// Creates a row.
-    #[must_use]
     pub fn new(header: Header, cells: Vec<Vec<Chip>>) -> Self {
         Self { header, cells, ..Self::default() }
     }
@@ -94,7 +91,6 @@ pub struct Arrow {
 
 impl Arrow {
     /// Creates an arrow without a label.
-    #[must_use]
     pub fn new(from: (usize, usize), to: (usize, usize)) -> Self {
         Self { from, to, ..Self::default() }
     }

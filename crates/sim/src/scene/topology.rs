@@ -60,7 +60,6 @@ pub struct Annotation {
 
 impl Annotation {
     /// Creates an annotation with one line.
-    #[must_use]
     pub fn new(nodes: Vec<u32>, title: String) -> Self {
         Self { nodes, title, ..Self::default() }
     }

@@ -38,7 +38,6 @@ pub struct Tracks {
 
 impl Tracks {
     /// Creates a board without rows.
-    #[must_use]
     pub fn new(title: String, from: u64, to: u64) -> Self {
         Self { title, from, to, ..Self::default() }
     }
@@ -60,7 +59,6 @@ pub struct Track {
 
 impl Track {
     /// Creates an empty row.
-    #[must_use]
     pub fn new(header: Header) -> Self {
         Self { header, ..Self::default() }
     }
@@ -131,25 +129,21 @@ pub struct Span {
 
 impl Span {
     /// Creates a run of cells.
-    #[must_use]
     pub fn cells(from: u64, to: u64) -> Self {
         Self { from, to, ..Self::default() }
     }
 
     /// Creates a bar.
-    #[must_use]
     pub fn bar(from: u64, to: u64) -> Self {
         Self { form: SpanForm::Bar, ..Self::cells(from, to) }
     }
 
     /// Creates an uncertainty interval around a true value.
-    #[must_use]
     pub fn interval(from: u64, to: u64, actual: u64) -> Self {
         Self { form: SpanForm::Interval(actual), ..Self::cells(from, to) }
     }
 
     /// Creates a single event.
-    #[must_use]
     pub fn point(at: u64) -> Self {
         Self { form: SpanForm::Point, ..Self::cells(at, at) }
     }
@@ -177,13 +171,11 @@ pub struct Marker {
 
 impl Marker {
     /// Creates a line across all rows.
-    #[must_use]
     pub fn line(at: u64, label: String) -> Self {
         Self { has_line: true, ..Self::pointer(at, label) }
     }
 
     /// Creates a pointer above the rows.
-    #[must_use]
     pub fn pointer(at: u64, label: String) -> Self {
         Self { at, label, ..Self::default() }
     }
@@ -207,7 +199,6 @@ pub struct Bracket {
 
 impl Bracket {
     /// Creates a bracket. An empty one is not drawn.
-    #[must_use]
     pub fn new(id: impl Into<String>, from: u64, to: u64, note: impl Into<Note>) -> Self {
         Self { id: id.into(), from, to, note: note.into() }
     }
@@ -231,7 +222,6 @@ pub struct Transfer {
 
 impl Transfer {
     /// Creates a transfer without a remark.
-    #[must_use]
     pub fn new(rows: (usize, usize), from: u64, to: u64) -> Self {
         Self { rows, from, to, ..Self::default() }
     }

@@ -52,20 +52,17 @@ pub struct Page {
 
 impl Page {
     /// Creates a page. The arguments are in the order of the fields.
-    #[must_use]
     pub fn new(number: usize, is_forward: bool) -> Self {
         Self { number, is_forward }
     }
 
     /// Returns the id by which the user selects this page.
-    #[must_use]
     pub fn id(self, transcript: &Transcript) -> String {
         let direction = if self.is_forward { "later" } else { "earlier" };
         format!("{direction}={}/{}", self.number, transcript.past_count)
     }
 
     /// Parses such an id. It expires when another statement runs, so that the transcript returns to the present.
-    #[must_use]
     pub fn from_id(id: &str, transcript: &Transcript) -> Option<Self> {
         let page = Self::new(id.split(['=', '/']).nth(1)?.parse().ok()?, id.starts_with("later"));
         (page.id(transcript) == id && (1..=transcript.step_count).contains(&page.number)).then_some(page)

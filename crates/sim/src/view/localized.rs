@@ -27,7 +27,6 @@ const SEPARATOR: char = '\u{fdd1}';
 /// assert_eq!((message.id(), message.arg("needed")), ("phrase-votes", Some("5")));
 /// assert_eq!(Localized::parse("n3"), None);
 /// ```
-#[must_use]
 pub fn localized(id: &'static str, args: &[(&str, &dyn Display)]) -> String {
     const TYPICAL_ARG_BYTES: usize = 24;
     let mut encoded = String::with_capacity(MARKER.len_utf8() + id.len() + args.len() * TYPICAL_ARG_BYTES);
@@ -60,7 +59,6 @@ pub struct Localized<'a> {
 
 impl<'a> Localized<'a> {
     /// Decodes a string that [`localized`] built. Returns `None` for plain text.
-    #[must_use]
     pub fn parse(text: &'a str) -> Option<Self> {
         let fields = text.strip_prefix(MARKER)?;
         let (id, args) = fields.split_once(SEPARATOR).unwrap_or((fields, ""));
@@ -68,7 +66,6 @@ impl<'a> Localized<'a> {
     }
 
     /// Returns the message id.
-    #[must_use]
     pub fn id(self) -> &'a str {
         self.id
     }
@@ -80,7 +77,6 @@ impl<'a> Localized<'a> {
     }
 
     /// Returns the value of the argument called `name`.
-    #[must_use]
     pub fn arg(self, name: &str) -> Option<&'a str> {
         self.args().find(|(candidate, _)| *candidate == name).map(|(_, value)| value)
     }

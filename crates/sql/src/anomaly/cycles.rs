@@ -7,7 +7,6 @@ type Cost = (usize, usize, usize);
 
 impl Graph {
     /// Returns the anomalies, without those that another one [covers](Anomaly::covers).
-    #[must_use]
     pub fn anomalies(&self) -> Vec<Anomaly> {
         let dirty_reads =
             self.dirty_reads.iter().map(|edge| Anomaly { kind: Kind::DirtyRead, cycle: vec![*edge] });

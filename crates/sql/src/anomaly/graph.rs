@@ -119,7 +119,6 @@ impl<'a> Read<'a> {
 impl Graph {
     /// Builds the graph from the history's entry `since` onward. No transaction may be open at that point; no cycle can
     /// span such a point.
-    #[must_use]
     pub fn new(database: &Database, since: usize, scope: Scope) -> Self {
         let history = database.history().get(since..).unwrap_or_default();
         let mut graph = Self::default();
@@ -143,7 +142,6 @@ impl Graph {
     }
 
     /// Returns the edges. There may be several from one transaction to another.
-    #[must_use]
     pub fn dependencies(&self) -> &[Dependency] {
         &self.edges
     }

@@ -17,7 +17,6 @@ use crate::{Database, Level, Product, TxnId};
 pub use graph::{Graph, Scope};
 
 /// Returns the dirty reads in the whole history, and the anomalies among its committed transactions.
-#[must_use]
 pub fn find(database: &Database) -> Vec<Anomaly> {
     Graph::new(database, 0, Scope::Committed).anomalies()
 }
@@ -55,7 +54,6 @@ impl Kind {
     ];
 
     /// Returns the name in `snake_case`.
-    #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
             Self::DirtyRead => "dirty_read",
@@ -69,7 +67,6 @@ impl Kind {
     }
 
     /// Returns whether a correct server can show this anomaly at a level.
-    #[must_use]
     pub fn is_allowed(self, product: Product, level: Level) -> bool {
         let prevented_from = match (self, product) {
             (Self::DirtyRead, Product::Postgres) => Level::ReadUncommitted,
@@ -131,7 +128,6 @@ pub struct Anomaly {
 
 impl Anomaly {
     /// Returns Adya's name for it, such as `G2-item`.
-    #[must_use]
     pub fn phenomenon(&self) -> &'static str {
         let has_item = self.cycle.iter().any(|edge| edge.reason == Reason::ReadWrite);
         match self.kind {
@@ -143,14 +139,12 @@ impl Anomaly {
     }
 
     /// Returns whether a transaction takes part in it.
-    #[must_use]
     pub fn involves(&self, txn: TxnId) -> bool {
         self.cycle.iter().any(|edge| edge.from == txn || edge.to == txn)
     }
 
     /// Returns whether `other` adds nothing to this anomaly: it involves all of the same transactions, and its name is
     /// the same or less specific.
-    #[must_use]
     pub fn covers(&self, other: &Self) -> bool {
         let is_vaguer =
             other.kind >= Kind::ReadSkew && other.kind > self.kind && self.kind != Kind::DirtyRead;

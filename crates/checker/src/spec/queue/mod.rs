@@ -39,7 +39,6 @@ pub enum Action {
 
 impl Action {
     /// The element that is enqueued or dequeued, if it is known.
-    #[must_use]
     pub fn element(self) -> Option<u32> {
         match self {
             Self::Enqueue(element) | Self::Took(element) | Self::Drained(element) => Some(element),

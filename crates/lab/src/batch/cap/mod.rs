@@ -81,7 +81,6 @@ pub struct PartitionCost {
 
 impl PartitionCost {
     /// The totals over all sides, as `(requests sent, requests that succeeded)`.
-    #[must_use]
     pub fn request_counts(&self) -> (u64, u64) {
         (self.sides.iter().map(|side| side.asked).sum(), self.sides.iter().map(|side| side.answered).sum())
     }
@@ -134,14 +133,12 @@ pub struct CapAnalysis {
 
 impl CapAnalysis {
     /// The scenarios that [`Self::new`] would compare, without running them.
-    #[must_use]
     pub fn scenarios(experiment: &Experiment) -> Vec<Scenario> {
         scenarios_to_compare(experiment).into_iter().flatten().map(|candidate| candidate.scenario).collect()
     }
 
     /// Starts analyzing the partitions that `experiment` has reached so far. Returns `None` if
     /// linearizability does not apply to its system.
-    #[must_use]
     pub fn new(experiment: &Experiment) -> Option<Self> {
         let runs: Vec<MeasuredRun> = scenarios_to_compare(experiment)?
             .into_iter()
@@ -162,13 +159,11 @@ impl CapAnalysis {
     }
 
     /// The progress, from 0 to 1,000.
-    #[must_use]
     pub fn progress(&self) -> u64 {
         self.runs.iter().map(MeasuredRun::progress).sum::<u64>() / self.runs.len().max(1) as u64
     }
 
     /// The results of the runs that have finished, starting with the experiment's own configuration.
-    #[must_use]
     pub fn measurements(&self) -> Vec<Measurement> {
         self.runs.iter().filter(|run| run.is_done()).map(MeasuredRun::measurement).collect()
     }

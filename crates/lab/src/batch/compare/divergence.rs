@@ -36,7 +36,6 @@ pub struct Divergence {
 impl Comparison<'_> {
     /// The first event at which the runs differ, or `None` if they are identical as far as they were
     /// simulated.
-    #[must_use]
     pub fn divergence(&self) -> Option<Divergence> {
         let Self { a, b, .. } = *self;
         let (event, only_contents_differ) = if a.scenario.system == b.scenario.system {
@@ -136,7 +135,6 @@ fn first_different_event(a: &Experiment, b: &Experiment) -> Option<u64> {
 }
 
 /// Describes a divergence in one sentence.
-#[must_use]
 pub fn describe_divergence(divergence: &Divergence) -> String {
     let args = [
         ("event", divergence.event.to_string()),

@@ -24,7 +24,6 @@ pub struct SettingDifference {
 
 impl Comparison<'_> {
     /// The differences between the two scenarios, apart from their titles, stories and views.
-    #[must_use]
     pub fn settings(&self) -> Vec<SettingDifference> {
         let mut differences = Vec::new();
         // Writing a design folds its overrides into its parts.

@@ -96,7 +96,6 @@ impl Pair {
     }
 
     /// Pairs two runs whose cursors are at the same time, and gives them their [`default_titles`].
-    #[must_use]
     pub fn new(a: Experiment, b: Experiment) -> Self {
         let titles = default_titles(&a, &b);
         Self { a, b, titles }
@@ -122,20 +121,17 @@ impl Pair {
     }
 
     /// The time that both runs have reached (ns).
-    #[must_use]
     pub fn now(&self) -> u64 {
         self.a.now().min(self.b.now())
     }
 
     /// Borrows both runs to compare them.
-    #[must_use]
     pub fn comparison(&self) -> Comparison<'_> {
         Comparison { a: &self.a, b: &self.b, titles: (&self.titles.0, &self.titles.1) }
     }
 }
 
 /// The names of the two systems if they differ, and otherwise "A" and "B".
-#[must_use]
 pub fn default_titles(a: &Experiment, b: &Experiment) -> (String, String) {
     let a_algorithm = a.instance().algorithm();
     let b_algorithm = b.instance().algorithm();
@@ -181,7 +177,6 @@ impl ChartSpec {
 impl Comparison<'_> {
     /// Charts of p99 latency, successful operations and unsuccessful operations, with one line for each run.
     /// For a system without clients, they show its first few series instead.
-    #[must_use]
     pub fn charts(&self) -> Vec<Chart> {
         let a_charts = self.a.time_series().charts();
         let b_charts = self.b.time_series().charts();
@@ -213,7 +208,6 @@ impl Comparison<'_> {
 
     /// The values of both runs at their cursors, for each of the [`Self::charts`]. Rates and percentiles cover the
     /// [last second](Experiment::last_second).
-    #[must_use]
     pub fn current_values(&self, charts: &[Chart]) -> Vec<Vec<Option<f64>>> {
         let runs = [self.a, self.b].map(CurrentValues::new);
         let value = |run: &CurrentValues<'_>, id: &str| {
@@ -226,7 +220,6 @@ impl Comparison<'_> {
     }
 
     /// The latency distributions of `a` and `b`.
-    #[must_use]
     pub fn curves(&self) -> (LatencyCurve, LatencyCurve) {
         let curve = |run: &Experiment| run.metrics().latency_curve(run.overdue_count());
         (curve(self.a), curve(self.b))
@@ -234,7 +227,6 @@ impl Comparison<'_> {
 
     /// The metrics of both runs up to their cursors: first the common ones, then the system-specific ones
     /// that both runs have, then those of each endpoint.
-    #[must_use]
     pub fn rows(&self) -> Vec<MetricComparison> {
         let (a, b) = (self.a.report(), self.b.report());
         let by_outcome = [self.a, self.b].map(Experiment::latency_by_outcome);
@@ -247,14 +239,12 @@ impl Comparison<'_> {
     }
 
     /// The grades of every promise that either run has.
-    #[must_use]
     pub fn verdicts(&self) -> Vec<VerdictComparison> {
         compare_verdicts(&self.a.report(), &self.b.report())
     }
 
     /// Like [`Self::verdicts`], but also says whether each run violated the property. The grade of a property that is
     /// not promised is the same either way.
-    #[must_use]
     pub fn verdicts_with_violations(&self) -> Vec<(VerdictComparison, [bool; 2])> {
         let is_violated = |outcome: Option<Grade>| outcome.is_some_and(Grade::is_violation);
         let rows = self.verdicts_with_outcomes().into_iter();
@@ -263,7 +253,6 @@ impl Comparison<'_> {
 
     /// Like [`Self::verdicts`], with each run's [outcome](Experiment::full_report_with_outcomes). That is `None` if the
     /// run has no such property.
-    #[must_use]
     pub fn verdicts_with_outcomes(&self) -> Vec<(VerdictComparison, [Option<Grade>; 2])> {
         let runs = [build_report(self.a, Scope::Declared), build_report(self.b, Scope::Declared)];
         let with_outcomes = |row: VerdictComparison| {

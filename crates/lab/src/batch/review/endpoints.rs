@@ -81,7 +81,6 @@ impl EndpointPoint {
     ];
 
     /// Formats it as a row of a table, starting with its name.
-    #[must_use]
     pub fn cells(&self) -> Vec<String> {
         let rate = |value| format!("{}/s", number(value));
         let figures = [self.error_percent.map(percent), self.p50_ms.map(millis), self.p99_ms.map(millis)];

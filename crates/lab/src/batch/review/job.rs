@@ -97,7 +97,6 @@ pub struct Job {
 
 impl Job {
     /// Returns the scenario. The job stops before its end if the result is clear by then.
-    #[must_use]
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }

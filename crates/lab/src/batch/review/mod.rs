@@ -122,7 +122,6 @@ impl Review {
     }
 
     /// Returns the scenario's objectives, followed by the defaults that the review has added.
-    #[must_use]
     pub fn objectives(&self) -> &[Objective] {
         &self.subject.objectives
     }
@@ -161,25 +160,21 @@ impl Review {
     }
 
     /// Returns what the results so far show.
-    #[must_use]
     pub fn report(&self) -> Report {
         self.evaluate().0
     }
 
     /// Returns the scenario that replays one of the report's runs. [`link`](crate::link) turns it into a link.
-    #[must_use]
     pub fn scenario(&self, run: &RunId) -> Scenario {
         self.subject.scenario(&run.key, run.seconds)
     }
 
     /// Draws a report's p99 latency and goodput against load.
-    #[must_use]
     pub fn charts(&self, report: &Report) -> [Chart; 2] {
         charts::draw(report, self.objectives())
     }
 
     /// Writes the report as a document. Its links start with `app_url`, the address of the web app.
-    #[must_use]
     pub fn export(&self, format: Format, app_url: &str) -> String {
         export::write(self, format, app_url)
     }

@@ -253,7 +253,6 @@ pub struct FailureCell {
 
 impl FailureCell {
     /// Returns how good the result is, for the objectives and the guarantees together.
-    #[must_use]
     pub fn tone(&self) -> Tone {
         match self.outcome.tone() {
             tone if tone == Tone::Bad || self.violated_guarantees.is_empty() => tone,
@@ -324,7 +323,6 @@ pub enum Outcome {
 
 impl Outcome {
     /// Returns how good the outcome is.
-    #[must_use]
     pub const fn tone(self) -> Tone {
         match self {
             Self::Skipped | Self::Pending | Self::Inconclusive => Tone::Neutral,

@@ -50,7 +50,6 @@ pub struct Coverage {
 
 impl Coverage {
     /// The seed from which on the search has no new runs to try.
-    #[must_use]
     pub fn seed_limit(&self) -> u64 {
         self.interleavings.and_then(|interleavings| interleavings.count).unwrap_or(u64::MAX)
     }

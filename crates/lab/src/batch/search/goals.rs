@@ -94,7 +94,6 @@ pub fn goals(scenario: &Scenario) -> Result<Vec<Goal>, SearchError> {
 }
 
 /// The kinds of fault that a search can inject with some effect on this scenario.
-#[must_use]
 pub fn fault_kinds(scenario: &Scenario) -> Vec<&'static str> {
     // A crash includes its restart, so `restart` is not a fault of its own here.
     let is_useful = |kind: &&str| *kind != "restart" && no_op_reason(scenario, kind).is_none();

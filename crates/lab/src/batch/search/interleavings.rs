@@ -33,13 +33,11 @@ pub struct Interleavings {
 
 impl Interleavings {
     /// Counts those of a whole script. Returns `None` unless a script drives the scenario's system.
-    #[must_use]
     pub fn of(scenario: &Scenario) -> Option<Self> {
         Interleaver::new(scenario, 0).map(|interleaver| interleaver.interleavings())
     }
 
     /// Says, in the active language, what it means that `runs` seeds had no violation.
-    #[must_use]
     pub fn conclusion(&self, runs: u64) -> String {
         let id = match self.count {
             Some(count) if runs >= count => "interleavings-all",

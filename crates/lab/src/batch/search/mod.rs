@@ -183,7 +183,6 @@ impl Search {
     }
 
     /// Tries one run. Seed 0 is the scenario itself, without any added faults.
-    #[must_use]
     pub fn attempt(&self, seed: u64) -> Option<Violation> {
         if seed >= self.coverage.seed_limit() {
             return None;
@@ -203,13 +202,11 @@ impl Search {
     }
 
     /// The scenario that [`Self::attempt`] runs for this seed, whether or not it fails.
-    #[must_use]
     pub fn scenario(&self, seed: u64) -> Scenario {
         scenario_as_run(&self.run(seed, Options::LIGHTWEIGHT))
     }
 
     /// The promises and faults that the search tries, and those that it leaves out.
-    #[must_use]
     pub fn coverage(&self) -> Coverage {
         self.coverage.clone()
     }

@@ -24,32 +24,27 @@ pub struct EndpointMetric<'a> {
 
 impl<'a> EndpointMetric<'a> {
     /// An endpoint's goodput, its percentage of errors, and the p50 and p99 latency of its successes.
-    #[must_use]
     pub fn all(endpoint: &'a str) -> [Self; 4] {
         std::array::from_fn(|kind| Self { endpoint, kind })
     }
 
     /// Returns `None` if `id` belongs to another kind of metric.
-    #[must_use]
     pub fn from_id(id: &'a str) -> Option<Self> {
         let (endpoint, suffix) = id.strip_prefix("endpoints.")?.rsplit_once('.')?;
         Some(Self { endpoint, kind: KINDS.iter().position(|kind| kind.0 == suffix)? })
     }
 
     /// The metric's id in sweeps and comparisons.
-    #[must_use]
     pub fn id(self) -> String {
         format!("endpoints.{}.{}", self.endpoint, KINDS[self.kind].0)
     }
 
     /// The display name, without the unit.
-    #[must_use]
     pub fn label(self) -> String {
         translate(KINDS[self.kind].1, &[("endpoint", self.endpoint.to_owned())])
     }
 
     /// `"/s"`, `"%"` or `"ms"`.
-    #[must_use]
     pub fn unit(self) -> &'static str {
         KINDS[self.kind].2
     }

@@ -62,20 +62,17 @@ pub struct SeedResult {
 impl SeedResult {
     /// A property's [outcome](Experiment::full_report_with_outcomes). Returns `None` if the run has no such property,
     /// or if the result only says that it is not promised and that no violation was found.
-    #[must_use]
     pub fn outcome(&self, id: &str) -> Option<Grade> {
         let grade = Grade::from_id(self.verdicts.get(id)?).unwrap_or_default();
         (grade != Grade::NeverPromised || self.against.iter().any(|other| other == id)).then_some(grade)
     }
 
     /// Whether the run violated a property. Unlike `against`, this includes violations after an assumption broke.
-    #[must_use]
     pub fn violates(&self, id: &str) -> bool {
         self.outcome(id).is_some_and(Grade::is_violation)
     }
 
     /// Whether the run [violates](Self::violates) any property.
-    #[must_use]
     pub fn has_violation(&self) -> bool {
         self.verdicts.keys().any(|id| self.violates(id))
     }
@@ -125,7 +122,6 @@ fn open_seed(scenario: &Scenario, seed: u64) -> Result<Experiment, Problems> {
 }
 
 /// The scenario that a sweep runs for this seed. Opening it reproduces that run exactly.
-#[must_use]
 pub fn with_seed(scenario: &Scenario, seed: u64) -> Scenario {
     let mut scenario = Scenario { seed: Seed::from_value(seed), ..scenario.clone() };
     scenario.view.clear_cursor();
@@ -133,7 +129,6 @@ pub fn with_seed(scenario: &Scenario, seed: u64) -> Scenario {
 }
 
 /// Resets the seed and the view. If two scenarios are equal after that, their sweeps can be combined.
-#[must_use]
 pub fn without_seed(scenario: &Scenario) -> Scenario {
     Scenario { view: View::default(), ..with_seed(scenario, 0) }
 }
@@ -268,7 +263,6 @@ impl SweepRunner {
     }
 
     /// The progress, as `(seeds done, total seeds)`.
-    #[must_use]
     pub fn progress(&self) -> (u64, u64) {
         let done = self.results.len() as u64;
         let pending = self.pending_seeds.end.saturating_sub(self.pending_seeds.start);
@@ -276,7 +270,6 @@ impl SweepRunner {
     }
 
     /// The results so far, in seed order.
-    #[must_use]
     pub fn results(&self) -> &[SeedResult] {
         &self.results
     }
@@ -284,7 +277,6 @@ impl SweepRunner {
 
 /// The display name for an id in [`SeedResult::verdicts`]. Invariants are labeled as such, because an
 /// invariant and a promise can have similar names.
-#[must_use]
 pub fn check_title(experiment: &Experiment, id: &str) -> String {
     if Objective::is_id(id) {
         return check_one(experiment, id, 0).map_or_else(|| id.to_owned(), |result| result.title);
@@ -308,7 +300,6 @@ pub fn check_title(experiment: &Experiment, id: &str) -> String {
 }
 
 /// Combines the results of individual seeds, which may be in any order.
-#[must_use]
 pub fn aggregate(mut seeds: Vec<SeedResult>) -> Sweep {
     seeds.sort_by_key(|result| result.seed);
     let spread = |name: String| spread_of(&seeds, &name).map(|spread| (name, spread));

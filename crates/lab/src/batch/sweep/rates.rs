@@ -22,7 +22,6 @@ pub struct Rate {
 }
 
 /// Pools a metric over the seeds. Returns `None` if it is not a rate, or if there were no trials.
-#[must_use]
 pub fn rate_of(results: &[SeedResult], metric: &str) -> Option<Rate> {
     let samples_name = format!("{metric}{SAMPLES_SUFFIX}");
     let runs =
@@ -40,7 +39,6 @@ pub fn rate_of(results: &[SeedResult], metric: &str) -> Option<Rate> {
 }
 
 /// Returns whether a metric only counts the trials of a rate.
-#[must_use]
 pub fn is_sample_count(results: &[SeedResult], metric: &str) -> bool {
     metric.strip_suffix(SAMPLES_SUFFIX).is_some_and(|rate| rate_of(results, rate).is_some())
 }

@@ -42,7 +42,6 @@ pub struct Histogram {
 }
 
 /// The names of all metrics in the results, in order of first appearance.
-#[must_use]
 pub fn metric_names(results: &[SeedResult]) -> Vec<String> {
     let mut names: Vec<String> = Vec::new();
     for name in results.iter().flat_map(|result| result.values.keys()) {
@@ -82,7 +81,6 @@ impl Samples {
 
 /// Divides the range of a metric into at most `max_bars` bars. The histogram is empty if no seed has the
 /// metric.
-#[must_use]
 pub fn histogram(results: &[SeedResult], metric: &str, max_bars: usize) -> Histogram {
     let Some(samples) = Samples::collect(results, metric).filter(|_| max_bars > 0) else {
         return Histogram::default();
@@ -93,7 +91,6 @@ pub fn histogram(results: &[SeedResult], metric: &str, max_bars: usize) -> Histo
 /// Like [`histogram`], but with the edges at round numbers, which can take one bar more than `max_bars`.
 ///
 /// The width is 1, 2 or 5 times a power of ten, and at least 1 if all values are integers.
-#[must_use]
 pub fn round_histogram(results: &[SeedResult], metric: &str, max_bars: usize) -> Histogram {
     let Some(samples) = Samples::collect(results, metric).filter(|_| max_bars > 0) else {
         return Histogram::default();
@@ -126,7 +123,6 @@ fn round_bar_width(range: f64, bar_count: f64) -> f64 {
 }
 
 /// The distribution of a metric, or `None` if no seed has it.
-#[must_use]
 pub fn spread_of(results: &[SeedResult], metric: &str) -> Option<Spread> {
     let values: Vec<f64> = results.iter().filter_map(|result| result.values.get(metric).copied()).collect();
     let spread = (!values.is_empty()).then(|| compute_spread(values))?;
@@ -134,14 +130,12 @@ pub fn spread_of(results: &[SeedResult], metric: &str) -> Option<Spread> {
 }
 
 /// Groups the seeds by the grade of one promise, as `(grade id, seeds)` in order of first appearance.
-#[must_use]
 pub fn seeds_by_verdict(results: &[SeedResult], promise: &str) -> Vec<(String, Vec<u64>)> {
     group_seeds(results, |result| result.verdicts.get(promise).cloned())
 }
 
 /// Like [`seeds_by_verdict`], but groups by [`SeedResult::outcome`], which sets apart the runs that violated a property
 /// that is not promised.
-#[must_use]
 pub fn seeds_by_outcome(results: &[SeedResult], promise: &str) -> Vec<(Option<Grade>, Vec<u64>)> {
     group_seeds(results, |result| result.verdicts.contains_key(promise).then(|| result.outcome(promise)))
 }

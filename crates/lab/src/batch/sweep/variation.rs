@@ -40,7 +40,6 @@ pub fn variant(scenario: &Scenario, name: &str, value: Value) -> Result<Scenario
 }
 
 /// Splits a list of values at each `separator` outside of brackets and double quotes. Omits empty items.
-#[must_use]
 pub fn split_values(text: &str, separator: char) -> Vec<&str> {
     let (mut depth, mut is_quoted, mut is_escaped) = (0_u32, false, false);
     let is_boundary = |character: char| {
@@ -58,7 +57,6 @@ pub fn split_values(text: &str, separator: char) -> Vec<&str> {
 }
 
 /// Reads a value as JSON, or else as a string.
-#[must_use]
 pub fn parse_value(text: &str) -> Value {
     json::parse(text).unwrap_or_else(|_| text.into())
 }

@@ -66,7 +66,6 @@ impl EndpointRow {
     }
 
     /// Returns the whole percentages by which the simulated p50 and p99 exceed the measured ones.
-    #[must_use]
     pub fn differences(&self) -> Option<[i32; 2]> {
         // Traces have a resolution of a microsecond.
         let percent =
@@ -76,7 +75,6 @@ impl EndpointRow {
     }
 
     /// Returns whether both differences are within [`Origin::TOLERANCE_PERCENT`].
-    #[must_use]
     pub fn is_match(&self) -> bool {
         self.mismatch().is_none()
     }

@@ -114,7 +114,6 @@ impl Import {
     }
 
     /// Returns the report so far.
-    #[must_use]
     pub fn report(&self) -> &Report {
         &self.report
     }

@@ -94,7 +94,6 @@ pub fn to_json(text: &str, title: &str) -> Result<String, ImportError> {
 }
 
 /// Returns whether the text is meant to be a Kubernetes manifest, although it may have errors or no workload.
-#[must_use]
 pub fn is_manifest(text: &str) -> bool {
     match parse(text) {
         Ok(documents) => documents.iter().any(is_kubernetes_object) && rules::groups(&documents).is_none(),

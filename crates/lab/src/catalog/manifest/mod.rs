@@ -340,14 +340,12 @@ impl Manifest {
     }
 
     /// Returns the details of each of [`Self::objects`].
-    #[must_use]
     pub fn details(&self) -> Vec<Details> {
         self.sources.iter().map(|source| source.details.clone()).collect()
     }
 
     /// Returns [`Self::ignored`] with one note for each field or kind: first those that can change the outcome of a
     /// run, and then the others.
-    #[must_use]
     pub fn ignored_summary(&self) -> [Vec<Note>; 2] {
         let (consequential, routine) = self.ignored.split_at(self.consequential.min(self.ignored.len()));
         [consequential, routine].map(ignored::summarize)
@@ -397,7 +395,6 @@ impl Manifest {
     }
 
     /// Returns how many workers the pods need with the settings of `system`. That is never fewer than it has.
-    #[must_use]
     pub fn capacity(&self, system: &System) -> Capacity {
         let definitions = self.definitions(self.objects.clone(), self.details(), system);
         let settings = resolve_settings(KUBERNETES.params, &[&system.params]);
@@ -405,7 +402,6 @@ impl Manifest {
     }
 
     /// Says which pods have no room in `system`. Each sentence comes with the field of `system` that it is about.
-    #[must_use]
     pub fn capacity_warnings(&self, system: &System) -> Vec<(&'static str, String)> {
         // Workers with their own settings may have more room.
         let is_worker = |node: &String| role_of(&KUBERNETES, node).is_some_and(|role| role.id == "worker");
@@ -458,7 +454,6 @@ impl Manifest {
 
     /// Warns about what the real API would reject, about fields and objects that are misspelled or repeated, and
     /// about Prometheus rules, which a cluster does not load.
-    #[must_use]
     pub fn own_warnings(&self) -> Vec<Note> {
         let rejected =
             |note: &Note| Note::new(note.line, "manifest-rejected", &[("reason", note.text.clone())]);
@@ -470,7 +465,6 @@ impl Manifest {
     }
 
     /// Warns about likely mistakes, including each Service, budget or autoscaler that matches no workload here.
-    #[must_use]
     pub fn warnings(&self) -> Vec<Note> {
         let mut notes = self.own_warnings();
         notes.extend(self.items().filter_map(|(object, source)| self.unmatched(object, source)));

@@ -200,13 +200,11 @@ impl Manifest {
     }
 
     /// Returns the names of the Services. Users call the first, unless the scenario chooses another.
-    #[must_use]
     pub fn services(&self) -> Vec<String> {
         self.choices().into_iter().map(|choice| choice.name).collect()
     }
 
     /// Says which Service users call by default and why, if there is more than one.
-    #[must_use]
     pub fn entry_explanation(&self) -> Option<String> {
         let [Choice { name, exposure, .. }, _, ..] = &self.choices()[..] else { return None };
         if let Some(AddedService { workload, .. }) = self.added_service() {
@@ -223,7 +221,6 @@ impl Manifest {
     }
 
     /// Warns if the Service that users call in `system` starts without pods.
-    #[must_use]
     pub fn entry_warning(&self, system: &System) -> Option<String> {
         let name = match self.entry(system) {
             Some(choice) => (!choice.has_pods).then_some(choice.name),

@@ -129,7 +129,6 @@ pub struct Quantiles {
 
 impl Experiment {
     /// The results of the user's code up to the cursor. Returns `None` for any other system.
-    #[must_use]
     pub fn code_results(&self) -> Option<CodeResults> {
         self.testbed().and_then(|_| on_demand!("maelstrom", results(self)))
     }

@@ -12,7 +12,6 @@ use crate::run::monitors::survivors::{acknowledged_write, written_version};
 impl Experiment {
     /// The successful requests whose writes or messages a part has lost, ordered by the time of the loss. It covers
     /// each part as far as that has been [advanced](Self::advance_part).
-    #[must_use]
     pub fn lost_requests(&self) -> Vec<LostRequest> {
         self.design().map_or_else(Vec::new, |_| on_demand!("design", lost_requests(self, Effort::Quick)))
     }

@@ -81,13 +81,11 @@ impl Sample {
 }
 
 /// Measures each of the scenario's objectives.
-#[must_use]
 pub fn measure_all(experiment: &Experiment) -> Vec<Measurement> {
     experiment.document().objectives().iter().map(|objective| measure(experiment, objective)).collect()
 }
 
 /// Measures any objective, even one that the scenario lacks. It needs no request traces.
-#[must_use]
 pub fn measure(experiment: &Experiment, objective: &Objective) -> Measurement {
     let limit = to_nanos(objective.threshold());
     let Sample { successes, failed, hung } = match objective.endpoint.as_ref().zip(experiment.design()) {
@@ -138,7 +136,6 @@ pub fn measure(experiment: &Experiment, objective: &Objective) -> Measurement {
 
 impl Measurement {
     /// States the measured value, or the reason that there is no verdict yet.
-    #[must_use]
     pub fn sentence(&self) -> String {
         let Objective { metric, limit, .. } = self.objective;
         let threshold = self.objective.threshold();
@@ -177,7 +174,6 @@ fn to_nanos(millis: f64) -> u64 {
 }
 
 /// Formats a limit or a measured value with its unit.
-#[must_use]
 pub fn format_value(metric: Metric, value: f64) -> String {
     if metric != Metric::Errors {
         return format_duration(to_nanos(value));
@@ -188,13 +184,11 @@ pub fn format_value(metric: Metric, value: f64) -> String {
 }
 
 /// The display name of a metric, such as "p99".
-#[must_use]
 pub fn metric_label(metric: Metric) -> String {
     if metric == Metric::Errors { translate("objective-metric-errors", &[]) } else { metric.to_string() }
 }
 
 /// The display name of an objective, such as "GET /product: p99 < 300 ms".
-#[must_use]
 pub fn label(objective: &Objective) -> String {
     let Objective { endpoint, metric, limit, .. } = objective;
     let prefix = endpoint.as_ref().map(|name| format!("{name}: ")).unwrap_or_default();

@@ -88,7 +88,6 @@ pub(crate) fn amounts(experiment: &Experiment) -> Vec<AmountLane> {
 
 impl Instance {
     /// The timeline lanes that the system draws bands on, as (id, label).
-    #[must_use]
     pub fn lanes(&self) -> Vec<(String, String)> {
         let algorithm = self.algorithm();
         algorithm.lanes.iter().map(|lane| (lane.0.to_owned(), labels::lane(algorithm, *lane))).collect()
@@ -97,7 +96,6 @@ impl Instance {
 
 impl AmountLane {
     /// Whether this lane counts failed operations.
-    #[must_use]
     pub fn is_failures(&self) -> bool {
         self.lane == FAILURES_LANE
     }

@@ -37,7 +37,6 @@ pub struct Chart {
 
 impl Chart {
     /// Returns whether the line with this index is about operations that failed or timed out.
-    #[must_use]
     pub fn is_failure_line(&self, index: usize) -> bool {
         // The throughput chart's lines are the successful, failed and timed-out operations, in that order.
         // Those of the other chart are the successes and the failures.
@@ -101,7 +100,6 @@ pub struct TimeSeries<'a> {
 
 impl Experiment {
     /// The charts, plots and timeline lanes of the run.
-    #[must_use]
     pub fn time_series(&self) -> TimeSeries<'_> {
         TimeSeries { experiment: self }
     }
@@ -109,32 +107,27 @@ impl Experiment {
 
 impl TimeSeries<'_> {
     /// Returns the charts, up to the frontier.
-    #[must_use]
     pub fn charts(&self) -> Vec<Chart> {
         series::charts(self.experiment)
     }
 
     /// Returns the value of each line of each of the run's `charts` at the cursor. Rates and percentiles cover the
     /// [last second](Experiment::last_second). The chart of queue lengths has no values.
-    #[must_use]
     pub fn current_values(&self, charts: &[Chart]) -> Vec<Vec<Option<f64>>> {
         CurrentValues::new(self.experiment).of_charts(charts)
     }
 
     /// Returns the bands of all timeline lanes, up to the frontier.
-    #[must_use]
     pub fn bands(&self) -> Vec<Band> {
         lanes::bands(self.experiment)
     }
 
     /// Returns the lanes that show counts and levels, up to the frontier.
-    #[must_use]
     pub fn amounts(&self) -> Vec<AmountLane> {
         lanes::amounts(self.experiment)
     }
 
     /// Returns the algorithm's plots against theory, up to the cursor.
-    #[must_use]
     pub fn plots(&self) -> Vec<Plot> {
         series::plots(self.experiment)
     }
@@ -144,7 +137,6 @@ impl TimeSeries<'_> {
     ///
     /// `metric` is the id of one of the algorithm's series, or "ok" for successful operations per second.
     /// Any other id selects the p99 latency (ms).
-    #[must_use]
     pub fn recent_values(&self, metric: &str, max_buckets: usize) -> Vec<f64> {
         let metrics = self.experiment.recorder.metrics();
         let series =

@@ -34,7 +34,6 @@ pub struct EndpointReport {
 
 impl Experiment {
     /// Like [`Self::part_stats`], for each endpoint of the part with this index.
-    #[must_use]
     pub fn endpoint_stats(&self, part: usize) -> Vec<(&str, PartStats)> {
         let Some(run) = self.design() else { return Vec::new() };
         let stats_of = |name| {

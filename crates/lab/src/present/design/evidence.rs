@@ -13,7 +13,6 @@ const MAX_OF_EACH: usize = 3;
 impl Experiment {
     /// Lists the steps toward a violation as `(time in ns, sentence)`: the first operations that demonstrate it, and the
     /// faults and the part's notable events from then on. `result` comes from checking [`Self::part`].
-    #[must_use]
     pub fn part_evidence(&self, name: &str, result: &CheckResult) -> Vec<(u64, String)> {
         let Some((_, first_time)) = result.first else { return Vec::new() };
         // For durability, that is the time of the first write. The loss happens later.

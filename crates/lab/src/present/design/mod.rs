@@ -136,7 +136,6 @@ pub struct PartReport {
 
 impl Experiment {
     /// Adds the results of a design at the cursor to one of this experiment's reports.
-    #[must_use]
     pub fn extend_report(&self, report: Report) -> RunReport {
         let monitoring =
             self.scenario.has_monitoring().then(|| on_demand!("prometheus", monitoring::report(self)));
@@ -152,7 +151,6 @@ impl Experiment {
 
     /// The state of a design at the cursor, or `None` for a single system. It includes the
     /// [lost requests](Self::lost_requests) that have been found so far.
-    #[must_use]
     pub fn design_report(&self) -> Option<DesignReport> {
         self.design().map(|run| design_report(self, run))
     }

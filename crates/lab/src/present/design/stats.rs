@@ -15,7 +15,6 @@ impl Experiment {
     ///
     /// Unlike in [`Run::stats`], the p99 includes waiting calls, and the users' figures are those of
     /// [`Self::last_second`].
-    #[must_use]
     pub fn part_stats(&self) -> Vec<PartStats> {
         let Some(run) = self.design() else { return Vec::new() };
         (0..run.design().parts.len()).map(|part| part_stats(self, run, part)).collect()

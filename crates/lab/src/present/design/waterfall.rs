@@ -60,7 +60,6 @@ pub struct WaterfallSpan {
 impl Experiment {
     /// The trace of a design's request up to the cursor. Requests are numbered from 1. Returns `None` if the request
     /// has not started, or if the run is not a design.
-    #[must_use]
     pub fn waterfall(&self, request: u32) -> Option<Waterfall> {
         let run = self.design()?;
         let trace = run.trace(request)?;

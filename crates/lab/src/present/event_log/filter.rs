@@ -94,19 +94,16 @@ impl FilteredLog {
     }
 
     /// Returns the number of matching lines.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.matching_lines.len()
     }
 
     /// Returns true if no line matches.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.matching_lines.is_empty()
     }
 
     /// Returns the number of matching lines after the cursor.
-    #[must_use]
     pub fn count_after_cursor(&self, experiment: &Experiment) -> usize {
         let is_past =
             |record: &LogRecord| record.event <= experiment.events() && record.time <= experiment.now();
@@ -116,7 +113,6 @@ impl FilteredLog {
     }
 
     /// Returns up to `count` matching entries with their line numbers, newest first, after skipping `skip`.
-    #[must_use]
     pub fn rows(&self, experiment: &Experiment, skip: usize, count: usize) -> Vec<(u64, LogEntry)> {
         let visible = self.matching_lines.iter().rev().skip(skip).take(count);
         visible
@@ -125,21 +121,18 @@ impl FilteredLog {
     }
 
     /// Returns whether a line reports the violation of an invariant.
-    #[must_use]
     pub fn is_violation(experiment: &Experiment, line: u64) -> bool {
         record_at(experiment, line)
             .is_some_and(|record| matches!(record.kind, LogEvent::InvariantViolation(_)))
     }
 
     /// Returns the row of a line, counting from the newest, or `None` if the line does not match.
-    #[must_use]
     pub fn position_of(&self, line: u64) -> Option<usize> {
         let index = self.matching_lines.partition_point(|number| *number < line);
         (self.matching_lines.get(index) == Some(&line)).then(|| self.matching_lines.len() - 1 - index)
     }
 
     /// Returns the number of the first matching line that `event` wrote.
-    #[must_use]
     pub fn line_of_event(&self, experiment: &Experiment, event: u64) -> Option<u64> {
         let is_from_event =
             |line: &u64| record_at(experiment, *line).is_some_and(|record| record.source == event);
@@ -147,7 +140,6 @@ impl FilteredLog {
     }
 
     /// Returns the event that wrote a line. Unlike [`LogEntry::event`], it may belong to any instance.
-    #[must_use]
     pub fn event_of_line(experiment: &Experiment, line: u64) -> Option<u64> {
         record_at(experiment, line).map(|record| record.source)
     }

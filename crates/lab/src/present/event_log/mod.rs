@@ -38,14 +38,12 @@ pub struct LogEntry {
 
 impl LogEntry {
     /// The `kind` field as an enum.
-    #[must_use]
     pub fn kind(&self) -> LogKind {
         LogKind::from_id(&self.kind).unwrap_or(LogKind::Note)
     }
 
     /// Returns the sentence with the node's name as its subject. The subject is empty for a fault or action, and
     /// for a lost message, whose sentence already names the sender and the receiver.
-    #[must_use]
     pub fn sentence_parts(&self) -> SentenceParts {
         let node = if self.kind() == LogKind::Lost { "" } else { self.node.as_str() };
         SentenceParts::new(node, &self.sentence)
@@ -53,7 +51,6 @@ impl LogEntry {
 
     /// Returns whether both entries come from the same node and have the same long text before their first
     /// digit. A frontend can collapse such entries into one line.
-    #[must_use]
     pub fn is_similar_to(&self, other: &Self) -> bool {
         /// Shorter prefixes, such as a node's letter, are shared by unrelated sentences.
         const MIN_PREFIX_BYTES: usize = 13;
@@ -181,7 +178,6 @@ pub struct EventLog<'a> {
 
 impl Experiment {
     /// The log of what nodes, clients and faults did.
-    #[must_use]
     pub fn event_log(&self) -> EventLog<'_> {
         EventLog { experiment: self }
     }
@@ -189,21 +185,18 @@ impl Experiment {
 
 impl EventLog<'_> {
     /// Returns up to `limit` entries between event `from_event` and the cursor.
-    #[must_use]
     pub fn entries(&self, from_event: u64, limit: usize) -> Vec<LogEntry> {
         entries_from(self.experiment, from_event, limit)
     }
 
     /// Returns the last `before` entries up to the cursor and the first `after` entries beyond it. `kind`
     /// restricts them to one [`LogKind`] id.
-    #[must_use]
     pub fn page(&self, kind: Option<&str>, before: usize, after: usize) -> LogPage {
         page_at_cursor(self.experiment, kind, before, after)
     }
 
     /// Returns the sorted times (ns) worth jumping to in the run so far: notable decisions, violations, the
     /// start and end of each fault, and the first failure of each burst of failed operations.
-    #[must_use]
     pub fn landmarks(&self) -> Vec<u64> {
         landmarks(self.experiment)
     }

@@ -20,7 +20,6 @@ const MARGIN: f64 = 3.0;
 const MAX_MESSAGES: usize = 9;
 
 /// Returns the contents of an `<svg>` element of size [`WIDTH`] by [`HEIGHT`].
-#[must_use]
 pub fn thumbnail(snapshot: &Snapshot, messages: &[InFlight]) -> String {
     let snapshot = &without_words(snapshot);
     let picture = Picture::new(snapshot, &Options::new(WIDTH / SCALE, (HEIGHT - MARGIN * 2.0) / SCALE));
@@ -47,7 +46,6 @@ fn without_words(original: &Snapshot) -> Snapshot {
 
 /// Like [`thumbnail`], but from a frame alone, which has no board. Hues identify shards if `shards` is true,
 /// and terms otherwise.
-#[must_use]
 pub fn card(frame: &Frame, legend: &[LegendEntry], shards: bool) -> String {
     let mut snapshot = plain_snapshot(frame);
     snapshot.hues_are_shards = shards;

@@ -16,7 +16,6 @@ use crate::run::checker::objects::function_of;
 use crate::run::experiment::Experiment;
 
 /// Returns the name of the `netsplit check-history` model for an object. "text" and "search" have no checker.
-#[must_use]
 pub fn model_name(model: Model) -> &'static str {
     match model {
         Model::Work | Model::Registers | Model::Topic => "register",
@@ -127,7 +126,6 @@ fn object_operation(experiment: &Experiment, record: &Record, call: &ObjectCall)
 }
 
 /// Formats a history record as one line of JSON, following the conventions of Jepsen and Maelstrom.
-#[must_use]
 pub fn history_line(experiment: &Experiment, record: &Record) -> String {
     let Some(call) = experiment.instance().history().call(record) else { return String::new() };
     let (mut kind, outcome) = match &record.what {

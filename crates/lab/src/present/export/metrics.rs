@@ -32,7 +32,6 @@ fn csv_field(text: &str) -> String {
 
 /// Exports all charts as far as the run has been simulated, with a header row, a row per time bucket and a
 /// column per line. Missing values are empty. The charts of a design's parts come last, and end at the cursor.
-#[must_use]
 pub fn csv(experiment: &Experiment) -> String {
     let mut charts = experiment.time_series().charts();
     for name in experiment.member_names() {
@@ -103,7 +102,6 @@ impl PrometheusWriter {
 
 /// Exports the metrics up to the cursor in Prometheus' text format. Names follow its conventions: values are
 /// in base units, and counters end in `_total`.
-#[must_use]
 pub fn prometheus(experiment: &Experiment) -> String {
     let report = experiment.report();
     let (metrics, operations) = (&report.metrics, &report.metrics.operations);

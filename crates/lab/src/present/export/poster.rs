@@ -13,7 +13,6 @@ pub const DEFAULT_SIZE: (f64, f64) = (1280.0, 520.0);
 
 /// Returns the value of a CSS custom property in the light theme. Programs other than browsers do not support
 /// custom properties, so the file must contain the values.
-#[must_use]
 pub fn light_theme_value(name: &str) -> &'static str {
     // The light theme and the aliases come after the dark theme.
     let declaration = TOKENS.rsplit_once(&format!("--{name}:")).map_or("", |(_, rest)| rest);
@@ -22,7 +21,6 @@ pub fn light_theme_value(name: &str) -> &'static str {
 }
 
 /// Renders the map and the board, with a caption and the counters above them and the legend below.
-#[must_use]
 pub fn svg(
     snapshot: &Snapshot,
     options: &Options,

@@ -32,7 +32,6 @@ const MAX_NODES_WITH_CARDS: usize = 64;
 
 impl Instance {
     /// The message kinds of all instances in the run, indexed by [`MessageFrame::kind`].
-    #[must_use]
     pub fn legend(&self) -> Vec<LegendEntry> {
         let entries = self.numbering.run_kinds.iter().map(|ListedKind { algorithm, kind, .. }| LegendEntry {
             label: labels::message(algorithm, kind),
@@ -257,7 +256,6 @@ fn partitions(experiment: &Experiment) -> Vec<PartitionFrame> {
 
 impl Experiment {
     /// Returns the frame at the cursor.
-    #[must_use]
     pub fn frame(&self) -> Frame {
         let mut frame = Frame::default();
         update_frame(self, &mut frame, FrameUpdate { messages_only: false, message_ids: true });
@@ -271,14 +269,12 @@ impl Experiment {
     }
 
     /// Returns a node's state at the cursor in full detail, or a default frame if there is no such node.
-    #[must_use]
     pub fn inspect(&self, node: u32) -> NodeFrame {
         inspect_node(self, node)
     }
 
     /// Looks up where the key named `key` is stored. Returns `None` if the name is blank or the system does
     /// not shard its keys.
-    #[must_use]
     pub fn locate_key(&self, key: &str) -> Option<KeyFrame> {
         key_frame(self, key)
     }

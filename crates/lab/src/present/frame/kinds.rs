@@ -21,7 +21,6 @@ string_id_enum! {
 
 impl Frame {
     /// The `layout` field as an enum.
-    #[must_use]
     pub fn layout(&self) -> Layout {
         Layout::from_id(&self.layout).unwrap_or(Layout::Circle)
     }
@@ -29,25 +28,21 @@ impl Frame {
 
 impl NodeFrame {
     /// The `status` field as an enum.
-    #[must_use]
     pub fn status(&self) -> NodeStatus {
         NodeStatus::from_id(&self.status).unwrap_or(NodeStatus::Up)
     }
 
     /// Whether the node is part of the cluster, running or not.
-    #[must_use]
     pub fn is_present(&self) -> bool {
         self.status() != NodeStatus::Absent
     }
 
     /// The `body` field as an enum.
-    #[must_use]
     pub fn body(&self) -> Body {
         Body::from_id(&self.body).unwrap_or(Body::Ring)
     }
 
     /// The `mark` field as an enum. [`Mark::Joining`] carries the progress in thousandths.
-    #[must_use]
     pub fn mark(&self) -> Mark {
         match Mark::from_id(&self.mark) {
             Some(Mark::Joining(_)) => Mark::Joining((self.progress * 1000.0).round() as u16),
@@ -56,7 +51,6 @@ impl NodeFrame {
     }
 
     /// The `dot` field as an enum.
-    #[must_use]
     pub fn dot(&self) -> Dot {
         Dot::from_id(&self.dot).unwrap_or_default()
     }
@@ -65,13 +59,11 @@ impl NodeFrame {
 impl LinkFrame {
     /// The fault that affects the link. Each direction of a link has its own frame, so a one-way cut is a
     /// [`FaultType::Cut`].
-    #[must_use]
     pub fn fault_type(&self) -> Option<FaultType> {
         FaultType::from_id(&self.state)
     }
 
     /// Whether the link delivers nothing in this direction.
-    #[must_use]
     pub fn is_cut(&self) -> bool {
         self.state == FaultType::Cut.id()
     }
@@ -79,13 +71,11 @@ impl LinkFrame {
 
 impl LegendEntry {
     /// The `role` field as an enum.
-    #[must_use]
     pub fn role(&self) -> Role {
         Role::from_id(&self.role).unwrap_or(Role::Data)
     }
 
     /// The `shape` field as an enum.
-    #[must_use]
     pub fn shape(&self) -> Shape {
         Shape::from_id(&self.shape).unwrap_or(Shape::Circle)
     }

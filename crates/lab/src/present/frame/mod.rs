@@ -264,7 +264,6 @@ pub struct MessageFrame {
 
 impl MessageFrame {
     /// Returns whether both describe the same message, possibly in different frames.
-    #[must_use]
     pub fn is_same_message(&self, other: &Self) -> bool {
         let identity = |message: &Self| (message.from, message.to, message.sent, message.kind);
         // The due time tells apart messages that were sent together, but a loss or retransmission changes it.

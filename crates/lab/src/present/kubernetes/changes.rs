@@ -13,7 +13,6 @@ const OUT_OF_SERVICE_TAINT: &str = "node.kubernetes.io/out-of-service";
 
 impl Kubectl<'_> {
     /// Returns the action that applies a manifest to this cluster.
-    #[must_use]
     pub fn apply(&self, manifest: &str) -> Action {
         self.action("apply", &[(initial_manifest::FIELD, manifest.into())])
     }

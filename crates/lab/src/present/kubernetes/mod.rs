@@ -77,14 +77,12 @@ pub struct Kubectl<'a> {
 
 impl Experiment {
     /// The names of a design's Kubernetes clusters, or one empty name if the system itself is Kubernetes.
-    #[must_use]
     pub fn kubernetes_clusters(&self) -> Vec<&str> {
         let clusters = self.instances().iter().filter(|instance| instance.algorithm().id == KUBERNETES);
         clusters.map(cluster_name).collect()
     }
 
     /// The console for one of the [`Self::kubernetes_clusters`].
-    #[must_use]
     pub fn kubectl<'a>(&'a self, part: &'a str) -> Option<Kubectl<'a>> {
         let instance = self.instances().iter().find(|instance| cluster_name(instance) == part)?;
         let simulation = instance.numbering.simulation_in(self.simulation.as_ref());

@@ -28,13 +28,11 @@ pub struct Dashboard<'a> {
 
 impl Experiment {
     /// Returns the dashboard, or `None` if the scenario has no monitoring.
-    #[must_use]
     pub fn monitoring(&self) -> Option<Dashboard<'_>> {
         Some(Dashboard { experiment: self, monitor: Monitor::of(self.simulation.as_ref())? })
     }
 
     /// Returns monitoring settings that suit the run's length and its network's latency.
-    #[must_use]
     pub fn suggested_monitoring(&self) -> Monitoring {
         let core = self.simulation.core();
         // The first node stands in for Prometheus, which the run does not have yet.
@@ -54,19 +52,16 @@ impl<'a> Deref for Dashboard<'a> {
 
 impl Dashboard<'_> {
     /// Returns the scenario's monitoring settings.
-    #[must_use]
     pub fn config(&self) -> Monitoring {
         self.experiment.scenario.monitoring().unwrap_or_default()
     }
 
     /// Returns the step for a panel that does not set one.
-    #[must_use]
     pub fn auto_step(&self, from: u64, to: u64) -> u64 {
         self.settings().auto_step(from, to)
     }
 
     /// Returns the value of `$__rate_interval` for a step.
-    #[must_use]
     pub fn rate_interval(&self, step: u64) -> u64 {
         self.settings().rate_interval(step)
     }

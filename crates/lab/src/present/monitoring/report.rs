@@ -46,7 +46,6 @@ pub struct AlertEvent {
 
 impl Dashboard<'_> {
     /// Summarizes the run up to the cursor.
-    #[must_use]
     pub fn report(&self) -> MonitoringReport {
         let mut alerts: Vec<_> = self.alerts().iter().flat_map(events).collect();
         alerts.extend(self.notifications().into_iter().map(|notification| AlertEvent {
@@ -66,19 +65,16 @@ impl Dashboard<'_> {
     }
 
     /// Returns every reason why a rule may not work as intended, such as a failure or a metric that does not exist.
-    #[must_use]
     pub fn rule_warnings(&self) -> Vec<RuleWarning> {
         Inspector::new(self, true).rule_warnings(self.experiment.scenario.duration.0)
     }
 
     /// Returns the likely mistake in a panel's query, such as a label that its metric does not have.
-    #[must_use]
     pub fn query_warning(&self, query: &str, step: u64, range: u64) -> Option<String> {
         Inspector::new(self, true).check_panel_query(query, step, range)
     }
 
     /// Returns a short summary of [`Self::rule_warnings`], and a sentence if a limit has caused data to be dropped.
-    #[must_use]
     pub fn warnings(&self) -> Vec<String> {
         let mut warnings = Inspector::new(self, true).summarize(&self.rule_warnings());
         let limit = self.reached_limits().map(|(targets, samples)| {

@@ -16,14 +16,12 @@ const MAX_WINDOW: u64 = 6_000_000_000;
 
 impl Dashboard<'_> {
     /// Returns the time between two points of a true series (ns).
-    #[must_use]
     pub fn truth_step(&self) -> u64 {
         self.board_truth_step().unwrap_or(self.experiment.recorder.metrics().bucket_width)
     }
 
     /// Returns one of the [`TRUTHS`](netsplit_scenario::monitoring::TRUTHS) from the time `from` (ns) to the cursor.
     /// Rates are per second and latencies are in seconds. A ratio or a latency has a gap where no request ended.
-    #[must_use]
     pub fn truth(&self, id: &str, from: u64) -> Vec<(u64, f64)> {
         // A board that draws the truth is on the same screen, so its series is used.
         if let Some(series) = self.board_truth(id, from) {
@@ -35,7 +33,6 @@ impl Dashboard<'_> {
     }
 
     /// Returns the value of a true series in the [last second](crate::Experiment::last_second), if it has one.
-    #[must_use]
     pub fn current_truth(&self, id: &str) -> Option<f64> {
         let second = self.experiment.last_second();
         let (total, failed) = (second.ok + second.unsuccessful(), second.unsuccessful());

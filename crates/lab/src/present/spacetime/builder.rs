@@ -20,7 +20,6 @@ use crate::run::trace::{NO_NODE, TraceRecord};
 const CLOCK_INTERVALS: u64 = 8;
 
 /// Builds the diagram for the window from `from` to `to` (ns), truncated after `max_events` events.
-#[must_use]
 pub fn space_time(experiment: &Experiment, from: u64, to: u64, max_events: usize) -> SpaceTime {
     let mut builder = SpaceTimeBuilder::new(experiment, from, to, max_events);
     let unlimited_budget = u64::MAX;
@@ -47,7 +46,6 @@ pub struct SpaceTimeBuilder {
 
 impl SpaceTimeBuilder {
     /// Prepares to build the window from `from` to `to` (ns), truncated after `max_events` events.
-    #[must_use]
     pub fn new(experiment: &Experiment, from: u64, to: u64, max_events: usize) -> Self {
         let to = to.min(experiment.frontier()).max(from);
         let clocks = vec![Vec::new(); experiment.node_names.len()];
@@ -135,7 +133,6 @@ impl SpaceTimeBuilder {
     }
 
     /// Returns the diagram for the part of the window replayed so far.
-    #[must_use]
     pub fn finish(self, experiment: &Experiment) -> SpaceTime {
         let is_truncated = self.event_limit.is_some_and(|limit| self.events(experiment) >= limit);
         let simulation = &*self.replay.simulation;

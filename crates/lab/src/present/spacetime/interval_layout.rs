@@ -69,7 +69,6 @@ pub struct IntervalBar {
 
 impl IntervalBar {
     /// The `form` field as an enum.
-    #[must_use]
     pub fn form(&self) -> IntervalStyle {
         IntervalStyle::from_id(self.form).unwrap_or(IntervalStyle::Lease)
     }
@@ -198,7 +197,6 @@ fn format_rounded_duration(nanos: u64) -> String {
 }
 
 /// Lays out the intervals and clock readings of all lanes.
-#[must_use]
 pub fn lay_out(lanes: &[Lane], viewport: &Viewport<'_>) -> IntervalLayout {
     let mut layout = IntervalLayout::default();
     let mut pending = Vec::new();

@@ -42,7 +42,6 @@ pub struct Interval {
 
 impl Interval {
     /// The `form` field as an enum.
-    #[must_use]
     pub fn form(&self) -> IntervalStyle {
         IntervalStyle::from_id(self.form).unwrap_or(IntervalStyle::Lease)
     }
@@ -65,7 +64,6 @@ pub struct ClockReading {
 
 impl ClockReading {
     /// Returns true if the clock guarantees that the awaited timestamp has passed.
-    #[must_use]
     pub fn is_surely_past(&self) -> bool {
         self.earliest >= self.date
     }

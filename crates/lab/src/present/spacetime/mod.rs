@@ -75,7 +75,6 @@ pub struct EventDot {
 
 impl EventDot {
     /// The `kind` field as an enum.
-    #[must_use]
     pub fn event_kind(&self) -> Option<EventKind> {
         EventKind::from_id(self.kind)
     }
@@ -111,7 +110,6 @@ impl MessageArrow {
     ///
     /// `x` maps a time to a horizontal position, and `y` maps a node to a vertical one. A held message runs
     /// horizontally between two lanes while it waits.
-    #[must_use]
     pub fn path(&self, x: impl Fn(u64) -> f64, y: impl Fn(u32) -> f64) -> (Vec<(f64, f64)>, bool) {
         let (from, to) = ((x(self.sent), y(self.from)), (x(self.at), y(self.to)));
         let Some((since, until)) = self.held else { return (vec![from, to], true) };
@@ -129,7 +127,6 @@ impl MessageArrow {
 }
 
 /// Returns the index of a node's lane in `lanes`, which must be in the order of [`SpaceTime::lanes`].
-#[must_use]
 pub fn lane_index(lanes: &[Lane], node: u32) -> usize {
     // A twin's lane is out of order, which can mislead the binary search.
     lanes
@@ -139,7 +136,6 @@ pub fn lane_index(lanes: &[Lane], node: u32) -> usize {
 
 impl SpaceTime {
     /// Returns the first and the last of the main instance's events, by which a range of the trace is chosen.
-    #[must_use]
     pub fn main_events(&self) -> Option<(u64, u64)> {
         let mut events = self.events.iter().map(|dot| dot.event).filter(|event| *event < EVENTS_PER_INSTANCE);
         let first = events.next()?;
@@ -147,14 +143,12 @@ impl SpaceTime {
     }
 
     /// Estimates the width that the longest name of a lane needs in bold 12-pixel type, with its padding (px).
-    #[must_use]
     pub fn name_column_width(&self) -> f64 {
         let longest = self.lanes.iter().map(|lane| lane.name.len()).max().unwrap_or(0);
         16.0 + 8.0 * longest as f64
     }
 
     /// Returns the logical clocks of `event`, or `None` if it is not in the diagram.
-    #[must_use]
     pub fn logical_time(&self, event: u64) -> Option<LogicalTime> {
         let last = self.events.iter().position(|dot| dot.event == event)?;
         let mut clocks = LogicalClocks::default();

@@ -34,13 +34,11 @@ const MAX_STILL_MESSAGES: usize = 40;
 impl Experiment {
     /// Returns the map and the board at the cursor. `frame` must be up to date. `board` names one of the
     /// system's boards, as in a story, and `subjects` are the ids in the spotlight.
-    #[must_use]
     pub fn stage_snapshot(&self, frame: &Frame, board: Option<&str>, subjects: &[String]) -> Snapshot {
         self.stage_snapshot_with_selection(frame, board, subjects, None)
     }
 
     /// Like [`Self::stage_snapshot`], after the user has selected the [target](crate::stage::Target) with this id.
-    #[must_use]
     pub fn stage_snapshot_with_selection(
         &self,
         frame: &Frame,
@@ -94,13 +92,11 @@ impl Experiment {
     }
 
     /// Returns the messages of a frame that a still picture shows.
-    #[must_use]
     pub fn still_messages(&self, frame: &Frame) -> Vec<InFlight> {
         still_messages(frame, &self.plain_legend())
     }
 
     /// Returns the legend of the main instance's messages, with plain words as labels.
-    #[must_use]
     pub fn plain_legend(&self) -> Vec<LegendEntry> {
         let (mut legend, algorithm) = (self.instance().legend(), self.instance().algorithm());
         for (entry, kind) in legend.iter_mut().zip(algorithm.messages) {

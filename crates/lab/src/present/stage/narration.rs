@@ -17,7 +17,6 @@ const MIN_STACK: usize = 4;
 impl Experiment {
     /// Returns the legend indices of the messages that a story hides while it shows this caption: heartbeats, gossip and
     /// acknowledgments between servers, unless the caption mentions them.
-    #[must_use]
     pub fn background_kinds(&self, caption: &str) -> Vec<u8> {
         let is_mentioned = |list_id| mentions(caption, list_id);
         let is_ack = |kind: &MessageKind| (kind.role, kind.shape) == (Role::Append, Shape::TickSquare);
@@ -37,7 +36,6 @@ impl Experiment {
     }
 
     /// Returns counters for the last second's median and p99 latency, if `text` is about latency.
-    #[must_use]
     pub fn latency_counters(&self, text: &str) -> Vec<Counter> {
         let Some(second) = mentions(text, "scene-words-latency").then(|| self.last_second()) else {
             return Vec::new();

@@ -119,7 +119,6 @@ pub(crate) fn first_difference(a: &Scenario, b: &Scenario) -> Option<u64> {
 }
 
 /// The earliest time at which the runs of two scenarios can differ (ns), or `None` if they are the same.
-#[must_use]
 pub fn earliest_difference(a: &Scenario, b: &Scenario) -> Option<u64> {
     if !same_setup(a, &Scenario { duration: a.duration, ..b.clone() }) {
         return Some(0);
@@ -181,7 +180,6 @@ pub(crate) fn describe_difference(parent: &Scenario, child: &Scenario) -> String
 
 /// A short label for an edit in the undo history, such as "crash n2 (1.200 s)". Empty if no relevant
 /// difference is found.
-#[must_use]
 pub fn describe_edit(before: &Scenario, after: &Scenario) -> String {
     // Editing a script also moves its later statements and the end of the run.
     if before.system == after.system

@@ -127,7 +127,6 @@ impl Branches {
     }
 
     /// Wraps an experiment as the main branch.
-    #[must_use]
     pub fn from_experiment(experiment: Experiment) -> Self {
         let mut tree = Self { branches: Vec::new(), current: 0, next_id: 0, use_counter: 0, compare: None };
         tree.add(String::new(), None, 0, experiment.document().clone(), Some(experiment));
@@ -167,7 +166,6 @@ impl Branches {
     }
 
     /// The experiment of the current branch.
-    #[must_use]
     pub fn current(&self) -> &Experiment {
         self.branches[self.current].experiment.as_ref().unwrap_or_else(|| unreachable!())
     }
@@ -179,13 +177,11 @@ impl Branches {
     }
 
     /// The id of the current branch.
-    #[must_use]
     pub fn current_id(&self) -> u32 {
         self.branches[self.current].id
     }
 
     /// A summary of each branch, starting with the main one.
-    #[must_use]
     pub fn list(&self) -> Vec<BranchFrame> {
         let frame = |(index, branch): (usize, &BranchState)| BranchFrame {
             id: branch.id,
@@ -408,13 +404,11 @@ impl Branches {
     }
 
     /// The document with all branches and the current cursor, like [`Experiment::scenario`].
-    #[must_use]
     pub fn scenario(&self) -> Scenario {
         self.document_with_view(&self.current().scenario())
     }
 
     /// The document with all branches but without the current cursor, like [`Experiment::document`].
-    #[must_use]
     pub fn document(&self) -> Scenario {
         self.document_with_view(self.current().document())
     }
@@ -444,7 +438,6 @@ impl Branches {
     }
 
     /// The approximate memory use of all branches, counting shared data once.
-    #[must_use]
     pub fn memory_bytes(&self) -> usize {
         (0..self.branches.len()).map(|index| self.unshared_bytes(index)).sum()
     }
@@ -523,7 +516,6 @@ impl Branches {
     }
 
     /// The comparison for the current branch, if one is set.
-    #[must_use]
     pub fn compare(&self) -> Option<&Compare> {
         self.compare.as_ref()
     }
@@ -548,7 +540,6 @@ fn truncate_name(name: &str) -> String {
 
 /// A document's branch as a standalone scenario. Returns `None` if the branch or one of its ancestors does
 /// not exist.
-#[must_use]
 pub fn branch_scenario(scenario: &Scenario, name: &str) -> Option<Scenario> {
     let find_branch = |name: &str| scenario.branches.iter().find(|branch| branch.name == name);
     // Walk up to the main branch. The length check stops at a cycle.

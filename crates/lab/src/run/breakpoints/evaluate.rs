@@ -117,7 +117,6 @@ fn metric_value(experiment: &Experiment, id: &str) -> Option<f64> {
 
 impl Experiment {
     /// The value at the cursor of a metric that a breakpoint or a goal can name.
-    #[must_use]
     pub fn condition_metric(&self, id: &str) -> Option<f64> {
         metric_value(self, id)
     }

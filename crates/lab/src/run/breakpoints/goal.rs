@@ -83,7 +83,6 @@ impl GoalTracker {
 }
 
 /// The id of the metric whose increase a condition is about.
-#[must_use]
 pub fn increasing_metric(condition: &BreakpointSpec) -> Option<&str> {
     condition.metric.as_deref()?.strip_prefix("increase(")?.strip_suffix(')')
 }

@@ -66,7 +66,6 @@ pub struct Breakpoint {
 
 impl Breakpoint {
     /// Creates an enabled breakpoint.
-    #[must_use]
     pub fn new(at: StopCondition) -> Self {
         Self { at, on: true, was_true: false }
     }
@@ -89,7 +88,6 @@ pub struct StopConditions {
 
 impl StopConditions {
     /// The breakpoints, including disabled ones.
-    #[must_use]
     pub fn breakpoints(&self) -> &[Breakpoint] {
         &self.breakpoints
     }
@@ -107,13 +105,11 @@ impl StopConditions {
     }
 
     /// The time at which all conditions of the goal first held together (ns).
-    #[must_use]
     pub fn goal_met_at(&self) -> Option<u64> {
         self.goal.as_ref().and_then(|goal| goal.met_at)
     }
 
     /// Whether each condition of the goal holds now. Empty if there is no goal.
-    #[must_use]
     pub fn goal_progress(&self) -> Vec<bool> {
         self.goal.iter().flat_map(GoalTracker::progress).collect()
     }

@@ -13,7 +13,6 @@ use crate::run::experiment::Experiment;
 ///
 /// Returns `None` if it refers to a node or message that the run does not have, or exceeds the limits for
 /// documents.
-#[must_use]
 pub fn to_spec(experiment: &Experiment, breakpoint: &Breakpoint) -> Option<BreakpointSpec> {
     let checked_text = |text: &String, max_chars: usize| {
         let fits = !text.is_empty() && text.chars().count() <= max_chars;
@@ -63,7 +62,6 @@ pub fn to_spec(experiment: &Experiment, breakpoint: &Breakpoint) -> Option<Break
 }
 
 /// Converts a document's breakpoints. Skips those that refer to a node or message that the run does not have.
-#[must_use]
 pub fn from_specs(experiment: &Experiment, specs: &[BreakpointSpec]) -> Vec<Breakpoint> {
     specs.iter().filter_map(|spec| from_spec(experiment, spec)).collect()
 }

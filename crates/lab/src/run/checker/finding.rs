@@ -38,7 +38,6 @@ pub struct Finding {
 
 impl Finding {
     /// The `kind` field as an enum.
-    #[must_use]
     pub fn kind(&self) -> FindingKind {
         FindingKind::from_id(self.kind).unwrap_or(FindingKind::NoOrder)
     }
@@ -59,7 +58,6 @@ pub struct Dependency {
 
 impl Dependency {
     /// The `kind` field as an enum.
-    #[must_use]
     pub fn kind(&self) -> Option<DependencyKind> {
         DependencyKind::from_id(self.kind)
     }

@@ -100,7 +100,6 @@ fn has_checker(object: &Object) -> bool {
 }
 
 /// Returns whether checking an algorithm's runs needs the checkers for objects other than registers.
-#[must_use]
 pub fn needs_object_checkers(pattern: &str, algorithm: &str) -> bool {
     registry::find(pattern, algorithm).is_some_and(|algorithm| algorithm.operations.iter().any(has_checker))
 }

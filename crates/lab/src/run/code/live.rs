@@ -41,7 +41,6 @@ impl LiveRun {
     }
 
     /// Whether the scenario has a power failure. A real process keeps its unsynced writes through one.
-    #[must_use]
     pub fn has_power_failure(&self) -> bool {
         self.scenario.faults.iter().any(|fault| {
             fault.kind == FaultType::UnsyncedLost.id()
@@ -74,7 +73,6 @@ impl LiveRun {
     }
 
     /// Returns the simulated time.
-    #[must_use]
     pub fn now(&self) -> u64 {
         self.testbed.now()
     }
@@ -88,37 +86,31 @@ impl LiveRun {
     }
 
     /// Returns the number of nodes that run the program.
-    #[must_use]
     pub fn node_count(&self) -> usize {
         self.testbed.directory().server_names().len()
     }
 
     /// Returns a node's name, such as `n0`.
-    #[must_use]
     pub fn node_name(&self, node: usize) -> &str {
         self.testbed.directory().name(NodeId(node as u32))
     }
 
     /// Returns whether a node's process should exist.
-    #[must_use]
     pub fn is_up(&self, node: usize) -> bool {
         self.testbed.core().nodes[node].up
     }
 
     /// Returns whether a node's process should be paused.
-    #[must_use]
     pub fn is_paused(&self, node: usize) -> bool {
         self.testbed.core().nodes[node].paused()
     }
 
     /// Returns whether a program has failed, which makes the run invalid.
-    #[must_use]
     pub fn has_failed(&self) -> bool {
         !self.testbed.journal().crashes().is_empty()
     }
 
     /// Returns whether the time is up, a program has failed, or the simulation has reached a limit.
-    #[must_use]
     pub fn has_ended(&self) -> bool {
         self.now() >= self.scenario.duration.0 || self.has_failed() || self.has_hit_limit
     }

@@ -40,7 +40,6 @@ impl Experiment {
 }
 
 /// Converts a document's code to the interpreter's type.
-#[must_use]
 pub fn program(code: &Code) -> Program {
     Program::new(&code.main, code.files.iter().map(|(path, source)| (path.as_str(), source.as_str())))
 }

@@ -136,7 +136,6 @@ pub(super) fn seconds(value: f64) -> Duration {
 
 impl TestPlan {
     /// Creates a plan with the defaults.
-    #[must_use]
     pub fn new(workload: Workload) -> Self {
         Self {
             workload,
@@ -183,7 +182,6 @@ impl TestPlan {
     }
 
     /// Returns the scenario that tests `code`. The plan must be [valid](Self::validate).
-    #[must_use]
     pub fn scenario(&self, code: &Code) -> Scenario {
         let mut scenario = self.scenario_without_code();
         scenario.system.set_code(Some(code));
@@ -191,7 +189,6 @@ impl TestPlan {
     }
 
     /// Like [`Self::scenario`], for nodes that run outside netsplit.
-    #[must_use]
     pub fn scenario_without_code(&self) -> Scenario {
         let mut scenario = Scenario::new(code::PATTERN, self.workload.algorithm_id());
         let stop = seconds(self.time_limit);
@@ -255,7 +252,6 @@ impl TestPlan {
     ///
     /// Its receiver sleeps for the remaining time, rounded down to whole milliseconds (`recv!` in `net.clj`). Some
     /// time has always passed by then, so 10 ms become 9 ms. Latencies of up to 1 ms are left as they are.
-    #[must_use]
     pub fn maelstrom_delay(latency: f64) -> f64 {
         if latency > 1.0 { latency.ceil() - 1.0 } else { latency }
     }

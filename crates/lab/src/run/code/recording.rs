@@ -116,7 +116,6 @@ impl Recording {
     }
 
     /// Makes the recording available on this thread, and returns the scenario that replays it.
-    #[must_use]
     pub fn load(self) -> Scenario {
         let scenario = self.scenario.clone();
         LOADED.with_borrow_mut(|loaded| {
@@ -134,7 +133,6 @@ impl Recording {
 
 /// Returns whether a scenario replays a recording whose simulator this release cannot imitate: one with another
 /// engine, or with later workloads. The messages between the nodes may then differ from the real ones.
-#[must_use]
 pub fn is_from_other_simulator(scenario: &Scenario) -> bool {
     let numbers = scenario.system.recording().and(scenario.semantics).zip(current_semantics(scenario).ok());
     numbers.is_some_and(|(recorded, current)| {

@@ -90,7 +90,6 @@ pub struct LostRequest {
 /// Designs.
 impl Experiment {
     /// The statistics, request traces and findings of a design at the cursor. `None` for a single system.
-    #[must_use]
     pub fn design(&self) -> Option<Run<'_>> {
         Run::of(self.simulation.as_ref())
     }
@@ -104,7 +103,6 @@ impl Experiment {
     /// [`Self::run_checker`] has brought it, and never past the cursor.
     ///
     /// Its nodes have their usual names, such as `n1`, and its timeline has only the faults that touch it.
-    #[must_use]
     pub fn part(&self, name: &str) -> Option<Ref<'_, Self>> {
         self.part_after(name, 0)
     }
@@ -135,7 +133,6 @@ impl Experiment {
     }
 
     /// The node that a fault on `NAME.leader` would hit if it began now, such as `db.n2`.
-    #[must_use]
     pub fn part_leader(&self, name: &str) -> Option<String> {
         let leader = named_leader(&self.instances()[1..], self.simulation.as_ref(), name, self.now() + 1)?;
         Some(self.node_name(leader.0))

@@ -58,7 +58,6 @@ impl Experiment {
 
     /// The scenario for saving or sharing this position: [`Self::document`] plus the cursor, the frontier,
     /// the semantics versions and a short trace hash.
-    #[must_use]
     pub fn scenario(&self) -> Scenario {
         let mut scenario = self.scenario.clone();
         scenario.semantics =
@@ -71,7 +70,6 @@ impl Experiment {
     }
 
     /// The time of the cursor that was saved in the scenario, if any (ns).
-    #[must_use]
     pub fn saved_cursor(&self) -> Option<u64> {
         self.scenario.view.cursor.map(|cursor| cursor.time.0)
     }
@@ -85,7 +83,6 @@ impl Experiment {
     /// [`Self::seek_to_opening`].
     ///
     /// Returns `None` if the scenario has no hash, or if its cursor was saved at a different time.
-    #[must_use]
     pub fn matches_saved_hash(&self) -> Option<bool> {
         let saved_hash = self.scenario.view.trace_hash?;
         let is_comparable = self.saved_cursor().is_none_or(|time| time == self.now());

@@ -8,7 +8,6 @@ use crate::run::experiment::Experiment;
 impl Experiment {
     /// The approximate size of everything kept about the run: snapshots, trace, samples, event log and
     /// history.
-    #[must_use]
     pub fn memory_bytes(&self) -> usize {
         let parts = self.instances.iter().filter_map(|instance| instance.standalone.as_ref());
         let parts: usize = parts.map(Standalone::memory_bytes).sum();
@@ -16,7 +15,6 @@ impl Experiment {
     }
 
     /// The approximate size of a snapshot taken at the cursor.
-    #[must_use]
     pub fn snapshot_bytes(&self) -> usize {
         self.simulation.footprint()
     }

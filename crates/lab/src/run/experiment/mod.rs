@@ -133,7 +133,6 @@ impl Experiment {
 
     /// Starts a scenario with an algorithm that need not be registered, such as one in a test. Skips
     /// validation.
-    #[must_use]
     pub fn open_with_algorithm(algorithm: &'static Algorithm, scenario: Scenario) -> Self {
         Self::open_unchecked(scenario, algorithm, Options::FULL)
     }
@@ -245,7 +244,6 @@ impl Experiment {
 
     /// The systems in the run: the [main one](Self::instance), then the databases, queues and load balancers of a design,
     /// and then Prometheus if it monitors the run.
-    #[must_use]
     pub fn instances(&self) -> &[Instance] {
         &self.instances
     }
@@ -255,13 +253,11 @@ impl Experiment {
     }
 
     /// The main instance: the scenario's `system`, or the users and services of its design.
-    #[must_use]
     pub fn instance(&self) -> &Instance {
         &self.instances[0]
     }
 
     /// The breakpoints and the goal at which [`Self::advance`] stops.
-    #[must_use]
     pub fn stop_conditions(&self) -> &StopConditions {
         &self.stop_conditions
     }
@@ -278,7 +274,6 @@ impl Experiment {
 
     /// The scenario as opened, plus any edits. Unlike [`Self::scenario`], it does not record the current
     /// cursor.
-    #[must_use]
     pub fn document(&self) -> &Scenario {
         &self.scenario
     }
@@ -291,7 +286,6 @@ impl Experiment {
     }
 
     /// A one-line description of the last event. It is deterministic, so it can be used to compare runs.
-    #[must_use]
     pub fn last_event(&self) -> Option<String> {
         let record = self.simulation.core().trace.last()?;
         let name = |node| self.node_names.get(node as usize).map_or("-", String::as_str);
@@ -323,56 +317,47 @@ impl Experiment {
     }
 
     /// The cursor's time (ns).
-    #[must_use]
     pub fn now(&self) -> u64 {
         self.simulation.now()
     }
 
     /// The furthest time that has been simulated (ns).
-    #[must_use]
     pub fn frontier(&self) -> u64 {
         self.time_travel.frontier.now
     }
 
     /// The run's length (ns).
-    #[must_use]
     pub fn duration(&self) -> u64 {
         self.scenario.duration.0
     }
 
     /// The number of events that the main instance has processed up to the cursor.
-    #[must_use]
     pub fn events(&self) -> u64 {
         self.simulation.events()
     }
 
     /// The trace hash at the cursor: 32 hexadecimal digits.
-    #[must_use]
     pub fn trace_hash(&self) -> String {
         format!("{:032x}", self.simulation.trace_hash())
     }
 
     /// Whether the cursor is at the end of the run.
-    #[must_use]
     pub fn finished(&self) -> bool {
         self.now() >= self.duration() || (self.time_travel.limit.is_some() && self.is_at_frontier())
     }
 
     /// A description of the resource limit that ended the run early, if any.
-    #[must_use]
     pub fn limit(&self) -> Option<&'static str> {
         self.time_travel.limit
     }
 
     /// The name of the client that owns a process in the history. Empty if the process is unknown.
-    #[must_use]
     pub fn process_name(&self, process: u64) -> String {
         let client = self.recorder.process_owners.get(process as usize);
         client.map_or_else(String::new, |client| self.node_name(*client))
     }
 
     /// The name of the node with this index, or `#` and the index if there is no such node.
-    #[must_use]
     pub fn node_name(&self, node: u32) -> String {
         self.node_names.get(node as usize).cloned().unwrap_or_else(|| format!("#{node}"))
     }

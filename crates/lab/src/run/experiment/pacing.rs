@@ -69,7 +69,6 @@ impl Experiment {
 
     /// The event number and time (ns) to which [`Self::step_back`] would move from `event`, so that a caller can
     /// seek there in slices. Only runs of user-written code know this, and only for their recent events.
-    #[must_use]
     pub fn position_before(&self, event: u64) -> Option<(u64, u64)> {
         self.time_travel.step_log.step_before(event).map(|step| (step.end.events, step.end.now))
     }

@@ -17,7 +17,6 @@ use crate::run::time_travel::replay::Replay;
 
 impl Experiment {
     /// The simulator's running counts of client operations at the cursor.
-    #[must_use]
     pub fn tally(&self) -> &Tally {
         &self.simulation.core().tally
     }
@@ -58,7 +57,6 @@ impl Experiment {
     }
 
     /// The clients' requests in the second up to the cursor.
-    #[must_use]
     pub fn last_second(&self) -> LastSecond {
         let open_starts: Vec<u64> = self.tally().open_start_times().collect();
         self.last_second_of(0..u32::MAX, &open_starts)
@@ -85,7 +83,6 @@ impl Experiment {
     /// warm-up.
     ///
     /// An operation is overdue if it is still open and has waited longer than usual.
-    #[must_use]
     pub fn operation_counts(&self) -> (u64, u64, u64) {
         // The tally needs no replay behind the frontier, but it includes the warm-up.
         if self.scenario.workload.warm_up.0 == 0 {
@@ -96,13 +93,11 @@ impl Experiment {
     }
 
     /// The latency of all operations up to the cursor, as in the report. It is `None` if none has ended or is overdue.
-    #[must_use]
     pub fn overall_latency(&self) -> Option<Latency> {
         self.metrics().latency(self.tally(), self.now(), self.overdue_count()).0
     }
 
     /// The latency of the successful and of the unsuccessful operations up to the cursor, excluding the warm-up.
-    #[must_use]
     pub fn latency_by_outcome(&self) -> LatencyByOutcome {
         self.metrics().latency_by_outcome()
     }
@@ -111,7 +106,6 @@ impl Experiment {
     /// requests.
     ///
     /// As in the report, overdue requests count as unanswered, and requests from the warm-up are excluded.
-    #[must_use]
     pub fn share_answered_within(&self, max_latency: u64) -> Option<f64> {
         self.metrics().share_within(max_latency, self.overdue_count())
     }

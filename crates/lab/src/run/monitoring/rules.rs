@@ -24,7 +24,6 @@ pub(crate) fn error_reason(error: &Error) -> String {
 }
 
 /// Describes an error in a query, and where it is.
-#[must_use]
 pub fn explain_query_error(query: &str, error: &Error) -> String {
     let Some(position) = error.position else { return error_reason(error) };
     let before: String = query.chars().take(position).skip(position.saturating_sub(QUOTED_CHARS)).collect();

@@ -58,13 +58,11 @@ impl LastSecond {
     }
 
     /// The number of requests that failed or timed out.
-    #[must_use]
     pub fn unsuccessful(&self) -> u64 {
         self.failed + self.timed_out
     }
 
     /// Converts one of the counts into a rate per second.
-    #[must_use]
     pub fn rate(&self, count: u64) -> f64 {
         count as f64 * 1e9 / self.length.max(1) as f64
     }

@@ -22,7 +22,6 @@ const MILLISECOND: u64 = 1_000_000;
 ///
 /// It is a round number that gives at most about 200 buckets. It is at least 100 ms unless the run is too
 /// short for that.
-#[must_use]
 pub fn bucket_width(duration: u64) -> u64 {
     // Rounds up to 1, 2 or 5 times a power of ten.
     let round_up = |min: u64| {

@@ -37,19 +37,16 @@ pub struct FaultBlock {
 
 impl FaultBlock {
     /// The `kind` field as an enum. Returns `None` for a chaos entry, which only generates other faults.
-    #[must_use]
     pub fn fault_type(&self) -> Option<FaultType> {
         FaultType::from_id(&self.kind)
     }
 
     /// Whether healing can end the fault. A Byzantine server stays Byzantine.
-    #[must_use]
     pub fn can_heal(&self) -> bool {
         self.kind != netsplit_scenario::twins::BYZANTINE
     }
 
     /// The label without the target, such as "Crash" or "Power cut".
-    #[must_use]
     pub fn name(&self) -> String {
         fault_name(&self.kind, self.label.starts_with(&fault_name(&self.kind, true)))
     }
@@ -95,7 +92,6 @@ fn pauses_later(experiment: &Experiment, span: &FaultSpan) -> bool {
 
 impl Experiment {
     /// The scenario's faults in document order, followed by those that its chaos entries generate.
-    #[must_use]
     pub fn faults(&self) -> Vec<FaultBlock> {
         let mut blocks = fault_blocks(self, &self.fault_spans());
         blocks.iter_mut().for_each(|block| self.clip_to_run(block));
@@ -104,7 +100,6 @@ impl Experiment {
 
     /// The [faults](Self::faults) that have an effect at the cursor. A label leaves out the nodes that have been
     /// restarted.
-    #[must_use]
     pub fn active_faults(&self) -> Vec<FaultBlock> {
         let (now, spans) = (self.now(), self.fault_spans());
         let mut blocks = fault_blocks(self, &spans);
@@ -138,7 +133,6 @@ impl Experiment {
     }
 
     /// The scenario with its chaos entries replaced by the faults that they generate.
-    #[must_use]
     pub fn expanded_scenario(&self) -> Scenario {
         let mut scenario = self.scenario.clone();
         scenario.faults.retain(|fault| fault.chaos().is_none());

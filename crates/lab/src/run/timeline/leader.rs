@@ -139,13 +139,11 @@ pub(crate) fn engine_fault(
 
 impl Experiment {
     /// Whether the system has a leader when it is healthy.
-    #[must_use]
     pub fn elects_leader(&self) -> bool {
         self.instance().algorithm().leader != Leader::None
     }
 
     /// The node that a fault on `"leader"` would hit if it began now.
-    #[must_use]
     pub fn leader(&self) -> Option<String> {
         current_leader(self.simulation.as_ref(), self.instance().algorithm())
             .map(|node| self.node_name(node.0))

@@ -24,7 +24,6 @@ const TRIAL_EVENT_BUDGET: u64 = 1_000_000;
 impl Diagnostics<'_> {
     /// The warnings about the conditions of moments, breakpoints and lesson goals. A suspect condition is
     /// simulated before it is reported, so this can take as long as a run.
-    #[must_use]
     pub fn condition_warnings(&self) -> Vec<String> {
         let scenario = &self.experiment.scenario;
         let moments = scenario.moments.iter().enumerate();
@@ -42,7 +41,6 @@ impl Diagnostics<'_> {
     }
 
     /// [`Self::document_warnings`] followed by [`Self::condition_warnings`].
-    #[must_use]
     pub fn all_warnings(&self) -> Vec<String> {
         [self.document_warnings(), self.condition_warnings()].concat()
     }

@@ -46,7 +46,6 @@ pub struct SearchReport {
 
 impl SearchReport {
     /// The report of a search that has not tried any seeds yet.
-    #[must_use]
     pub fn new(scenario: &Scenario, query: &Query, coverage: Coverage, seeds: Seeds) -> Self {
         let inputs = serde_json::json!([SEARCH_VERSION, scenario, query]);
         Self {
@@ -84,7 +83,6 @@ pub struct Seeds {
 impl Seeds {
     /// The first `runs` seeds of `range`. Without a range, they start at 0 and `runs` defaults to
     /// [`DEFAULT_RUNS`].
-    #[must_use]
     pub fn new(range: Option<Range<u64>>, runs: Option<u64>) -> Self {
         let range = range.unwrap_or(0..runs.unwrap_or(DEFAULT_RUNS));
         Self { from: range.start, to: range.end.min(range.start.saturating_add(runs.unwrap_or(u64::MAX))) }
@@ -97,7 +95,6 @@ impl Seeds {
     }
 
     /// The number of seeds.
-    #[must_use]
     pub fn count(self) -> u64 {
         self.to.saturating_sub(self.from)
     }

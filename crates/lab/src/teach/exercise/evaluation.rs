@@ -74,13 +74,11 @@ pub struct RunResult {
 impl RunResult {
     /// Whether the program failed before it got a request, or needs something that the interpreter lacks. Such a run
     /// does not show whether the algorithm is correct.
-    #[must_use]
     pub fn could_not_run(&self) -> bool {
         self.could_not_run
     }
 
     /// Says why this computer could not finish the run, if it could not. Such a result must not become a grade.
-    #[must_use]
     pub fn host_failure(&self) -> Option<&RunFailure> {
         self.failure.as_ref().filter(|failure| failure.id == HOST_FAILURE)
     }
@@ -158,7 +156,6 @@ pub struct Evaluation {
 
 impl Evaluation {
     /// Opens the scenario of a [`Run`](super::Run).
-    #[must_use]
     pub fn new(scenario: &Scenario) -> Self {
         let experiment = Experiment::open_for_sweep(scenario).map_err(|problems| problems.to_string());
         Self {
@@ -223,7 +220,6 @@ fn event_limit(scenario: &Scenario) -> u64 {
 }
 
 /// Simulates the scenario of a [`Run`](super::Run) until its result is known.
-#[must_use]
 pub fn evaluate(scenario: &Scenario) -> RunResult {
     let mut evaluation = Evaluation::new(scenario);
     loop {

@@ -89,7 +89,6 @@ impl Measure {
     ];
 
     /// The measure's name in an exercise file.
-    #[must_use]
     pub fn id(self) -> &'static str {
         match self {
             Self::Availability => "availability",
@@ -102,7 +101,6 @@ impl Measure {
     }
 
     /// The unit of [`Self::format`]'s result. May be empty.
-    #[must_use]
     pub fn unit(self) -> &'static str {
         match self {
             Self::Availability => "%",
@@ -112,7 +110,6 @@ impl Measure {
     }
 
     /// Formats a value without its unit. Rounds down, so that 399.7 does not seem to miss "under 400".
-    #[must_use]
     pub fn format(self, value: f64) -> String {
         // The small addend keeps 0.57, which is slightly less than that in binary, from becoming 56.9%.
         let tenths = match self {
@@ -124,7 +121,6 @@ impl Measure {
     }
 
     /// Formats a value with its unit.
-    #[must_use]
     pub fn format_with_unit(self, value: f64) -> String {
         match self {
             Self::Availability => translate("exercise-percent", &[("value", self.format(value))]),

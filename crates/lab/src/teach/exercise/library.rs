@@ -69,13 +69,11 @@ impl Library {
     }
 
     /// Finds an exercise by its id.
-    #[must_use]
     pub fn exercise(&self, id: &str) -> Option<&Exercise> {
         self.exercises.iter().find(|exercise| exercise.id == id)
     }
 
     /// Finds a workload's guide by its name.
-    #[must_use]
     pub fn workload(&self, name: &str) -> Option<&Guide> {
         self.workloads.iter().find(|guide| guide.name == name)
     }

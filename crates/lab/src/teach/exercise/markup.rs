@@ -38,7 +38,6 @@ pub enum SpanKind<'a> {
 
 impl<'a> Span<'a> {
     /// Splits a paragraph into spans. Anything that is not valid markup is text.
-    #[must_use]
     pub fn parse(paragraph: &'a str) -> Vec<Self> {
         parse(paragraph, true)
     }

@@ -50,14 +50,12 @@ pub struct Exercise {
 
 impl Exercise {
     /// The name of the workload that all runs use.
-    #[must_use]
     pub fn workload(&self) -> &str {
         self.runs[0].plan.workload.name()
     }
 
     /// Returns a result for each goal. `results` has an entry for each run, which is `None` until the run has been
     /// evaluated.
-    #[must_use]
     pub fn grade(&self, results: &[Option<RunResult>]) -> Vec<GoalResult> {
         self.goals.iter().map(|goal| goal.grade(results, self)).collect()
     }
@@ -83,14 +81,12 @@ pub struct Run {
 
 impl Run {
     /// Orders runs by how hard their failures are to understand: by their faults, and then by their size.
-    #[must_use]
     pub fn complexity(&self) -> u64 {
         let scenario = self.scenario(&Code::single(""));
         ((scenario.faults.len() as u64) << 32) + u64::from(scenario.system.nodes.unwrap_or(0))
     }
 
     /// Returns the scenario that tests `code`.
-    #[must_use]
     pub fn scenario(&self, code: &Code) -> Scenario {
         let mut scenario = self.scenario_without_code();
         scenario.system.set_code(Some(code));
@@ -98,7 +94,6 @@ impl Run {
     }
 
     /// Like [`Self::scenario`], for nodes that run as real processes.
-    #[must_use]
     pub fn scenario_without_code(&self) -> Scenario {
         let mut scenario = self.plan.scenario_without_code();
         scenario.title.clone_from(&self.title);

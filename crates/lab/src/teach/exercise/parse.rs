@@ -17,7 +17,6 @@ const VERSION: u64 = 1;
 pub(super) const MAX_ITEMS: usize = 32;
 
 /// Whether `text` is meant to be an exercise, although it may be an invalid one.
-#[must_use]
 pub fn is_exercise(text: &str) -> bool {
     parse_json(text).is_ok_and(|document| document.get(VERSION_FIELD).is_some())
 }

@@ -87,13 +87,11 @@ pub struct Step {
 
 impl Explanation {
     /// Returns `scenario` with the settings of [`Self::fix`].
-    #[must_use]
     pub fn fixed(&self, scenario: &Scenario) -> Option<Scenario> {
         fixes::apply(scenario, self.fix.as_ref()?)
     }
 
     /// Says how the claims were checked. Empty if there was nothing to check.
-    #[must_use]
     pub fn method(&self) -> String {
         let args = [("count", self.replays.to_string()), ("time", format_time(self.replayed_until_ns))];
         if self.replays == 0 { String::new() } else { translate("explain-method", &args) }
@@ -172,7 +170,6 @@ impl Explainer {
     }
 
     /// The explanation so far. The headline is known first, then the steps and the cause, and then the prevention.
-    #[must_use]
     pub fn explanation(&self) -> &Explanation {
         &self.explanation
     }

@@ -29,7 +29,6 @@ struct Nodes {
 /// nodes. Changes to the settings are not tried.
 ///
 /// Returns nothing if the step has no goal, or if its goal only asks the learner to watch.
-#[must_use]
 pub fn alternative_solutions(document: &Scenario, lesson: &Lesson, step_index: usize) -> Vec<String> {
     let goal = lesson.steps.get(step_index).and_then(|step| step.goal.as_ref());
     let Some(goal) = goal.filter(|goal| goal.solution != Solution::default()) else { return Vec::new() };

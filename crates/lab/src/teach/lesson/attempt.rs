@@ -41,7 +41,6 @@ impl Record for StepRecord {
 
 impl StepRecord {
     /// Whether the first answer to the question of `step` was right, or `None` if there is no answer.
-    #[must_use]
     pub fn was_right(&self, step: &Step) -> Option<bool> {
         Some(step.question.as_ref()?.answers.get(self.first_answer? as usize)?.right)
     }
@@ -66,26 +65,22 @@ impl Record for Attempt {
 
 impl Attempt {
     /// Creates an attempt in which nothing has been done yet.
-    #[must_use]
     pub fn new(document: &Scenario, lesson: &Lesson) -> Self {
         let steps = lesson.steps.iter().map(|_| StepRecord::default()).collect();
         Self { rules: rules_hash(document, lesson), steps }
     }
 
     /// Whether both attempts belong to lessons with the same rules.
-    #[must_use]
     pub fn has_same_rules(&self, other: &Self) -> bool {
         self.rules == other.rules && self.steps.len() == other.steps.len()
     }
 
     /// The index of the step after the last completed one.
-    #[must_use]
     pub fn next_step(&self) -> usize {
         self.steps.iter().rposition(|step| step.done).map_or(0, |index| index + 1)
     }
 
     /// The number of questions whose first answer was right, and the number of questions in the lesson.
-    #[must_use]
     pub fn first_try_score(&self, lesson: &Lesson) -> (usize, usize) {
         let records = self.steps.iter().zip(&lesson.steps);
         let right = records.filter(|(record, step)| record.was_right(step) == Some(true)).count();
@@ -93,14 +88,12 @@ impl Attempt {
     }
 
     /// Encodes the attempt as URL-safe text with a checksum.
-    #[must_use]
     pub fn encode(&self) -> String {
         encode_json(&json::compact(&to_value(self)))
     }
 
     /// Like [`Self::encode`], but omits the runs of as many steps as it takes to fit in `max_chars`. Answers
     /// and completed steps are always kept.
-    #[must_use]
     pub fn encode_within(&self, max_chars: usize) -> String {
         let mut attempt = self.clone();
         let mut text = attempt.encode();
@@ -115,7 +108,6 @@ impl Attempt {
     }
 
     /// Decodes the output of [`Self::encode`]. Returns `None` for any other text.
-    #[must_use]
     pub fn decode(text: &str) -> Option<Self> {
         from_value(&json::parse(&extract_json(text).ok()??).ok()?).ok()
     }

@@ -8,7 +8,6 @@ use crate::run::experiment::Experiment;
 
 /// The goal's conditions with totals in place of increases, for [`Experiment::set_goal`]. `start` is the run at the start
 /// of the step, and `current` is the learner's run, whose settings also apply to the time before the step.
-#[must_use]
 pub fn absolute_conditions(goal: &Goal, start: &Scenario, current: &Scenario) -> Vec<BreakpointSpec> {
     let open = || Experiment::open(&Scenario { system: current.system.clone(), ..start.clone() }).ok();
     let has_increase = goal.when.iter().any(|condition| increasing_metric(condition).is_some());

@@ -39,7 +39,6 @@ pub struct LearnerEdits {
 }
 
 /// Compares the scenario at the start of a step with the current one.
-#[must_use]
 pub fn learner_edits(initial: &Scenario, current: &Scenario) -> LearnerEdits {
     let mut edits = LearnerEdits::default();
 
@@ -79,7 +78,6 @@ pub fn learner_edits(initial: &Scenario, current: &Scenario) -> LearnerEdits {
 
 impl LearnerEdits {
     /// The number of faults that the learner injected, not counting restarts.
-    #[must_use]
     pub fn fault_count(&self) -> usize {
         let is_fault =
             |kind: &&String| !REPAIR_KINDS.contains(&kind.as_str()) && FaultType::from_id(kind).is_some();
@@ -88,7 +86,6 @@ impl LearnerEdits {
 
     /// Explains to the learner why these edits break the rules, given the unlocked `tools` and the goal's
     /// limit on faults. Returns `None` if the edits are allowed.
-    #[must_use]
     pub fn rule_violation(&self, tools: &[&str], goal: &Goal) -> Option<String> {
         let is_unlocked = |tool: &str| tools.contains(&tool);
         if self.removed {

@@ -35,7 +35,6 @@ pub enum StepGrade {
 }
 
 /// Replays `attempt` in the lesson, and returns a grade for each of the lesson's steps.
-#[must_use]
 pub fn grade(document: &Scenario, lesson: &Lesson, attempt: &Attempt) -> Vec<StepGrade> {
     let grade_step = |index: usize| {
         let Some(record) = attempt.steps.get(index).filter(|record| record.done) else {

@@ -21,7 +21,6 @@ const RESTATED_RULES: [(u32, u32); 6] = [
 
 /// The 32-bit FNV-1a hash of a text. Saved progress and result links contain these hashes, so the function
 /// must never change.
-#[must_use]
 pub const fn text_hash(text: &str) -> u32 {
     let mut hash: u32 = 0x811c_9dc5;
     let mut index = 0;
@@ -34,7 +33,6 @@ pub const fn text_hash(text: &str) -> u32 {
 
 /// A hash of everything that affects grading: the runs, tools, goals and the positions of the right answers.
 /// Translating or rewording a lesson does not change it.
-#[must_use]
 pub fn rules_hash(document: &Scenario, lesson: &Lesson) -> u32 {
     let mut rules = Vec::new();
     for (index, step) in lesson.steps.iter().enumerate() {
@@ -58,7 +56,6 @@ pub fn rules_hash(document: &Scenario, lesson: &Lesson) -> u32 {
 }
 
 /// A hash of a lesson's title, rules and tasks. It survives corrections to explanations and hints.
-#[must_use]
 pub fn content_hash(document: &Scenario, lesson: &Lesson) -> u32 {
     let mut content = format!("{} {}", rules_hash(document, lesson), document.title);
     for step in &lesson.steps {
@@ -77,7 +74,6 @@ fn task_text(step: &Step) -> &str {
 }
 
 /// The built-in lesson or challenge with this id, and the document that contains it.
-#[must_use]
 pub fn built_in(id: &str) -> Option<(Scenario, Lesson)> {
     let document = read(gallery::document(id).filter(|_| gallery::is_lesson(id))?, catalog()).ok()?;
     let lesson = from_scenario(&document)?;
@@ -85,7 +81,6 @@ pub fn built_in(id: &str) -> Option<(Scenario, Lesson)> {
 }
 
 /// The id of the built-in lesson that `document` was opened from, unless it has been modified since.
-#[must_use]
 pub fn built_in_id<'a>(document: &'a Scenario, lesson: &Lesson) -> Option<&'a str> {
     let id = document.view.story.as_deref()?;
     let (original_document, original) = built_in(id)?;

@@ -47,7 +47,6 @@ pub use submission::{RESULT_PARAMETER, Submission};
 pub use validate::{StepReport, step_warnings, validate_lesson};
 
 /// The scenario that a step opens. Returns `None` if the step continues the run of the previous step.
-#[must_use]
 pub fn opening_scenario(document: &Scenario, lesson: &Lesson, step_index: usize) -> Option<Scenario> {
     let step = lesson.steps.get(step_index)?;
     if step_index > 0 && !opens_run(step) {
@@ -72,7 +71,6 @@ fn run_as_json(run: &Scenario) -> Map<String, Value> {
 }
 
 /// The index of the step that opened the run used by `step_index`, which may be that step itself.
-#[must_use]
 pub fn opening_step(lesson: &Lesson, step_index: usize) -> usize {
     lesson.steps.iter().take(step_index + 1).rposition(opens_run).unwrap_or(0)
 }
@@ -84,7 +82,6 @@ fn opens_run(step: &Step) -> bool {
 
 /// The tools that the learner may use in a step, as `(all unlocked so far, newly unlocked by this step)`. In
 /// a lesson with a single step, no tool counts as new.
-#[must_use]
 pub fn tools(lesson: &Lesson, step_index: usize) -> (Vec<&str>, Vec<&str>) {
     let mut unlocked: Vec<&str> = Vec::new();
     let mut newly_unlocked: Vec<&str> = Vec::new();

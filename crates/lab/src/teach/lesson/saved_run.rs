@@ -25,7 +25,6 @@ impl Record for SavedRun {
 
 impl SavedRun {
     /// Saves `run` and its cursor. `opening` is the lesson's unmodified run.
-    #[must_use]
     pub fn new(opening: &Scenario, run: &Scenario) -> Self {
         let (before, after) = (run_as_json(opening), run_as_json(run));
         let mut changes = Params::new();
@@ -38,7 +37,6 @@ impl SavedRun {
     }
 
     /// Rebuilds the run from the lesson's unmodified one. Returns `None` if the result is not a valid scenario.
-    #[must_use]
     pub fn restore(&self, opening: &Scenario) -> Option<Scenario> {
         let Value::Object(fields) = to_value(opening) else { return None };
         let changes = run_fields().into_iter().filter_map(|name| self.changes.get_key_value(name));
@@ -58,7 +56,6 @@ impl SavedRun {
 /// That is the start of the step, or the learner's earliest edit if they rewound further. Otherwise, rewinding
 /// alone would reach a goal such as "there is a leader". A change of settings affects the whole run, and a
 /// goal that is reached by watching counts at any time.
-#[must_use]
 pub fn earliest_goal_time(start: &Scenario, current: &Scenario, goal: &Goal) -> u64 {
     if start.system != current.system || goal.solution == Solution::default() {
         return 0;

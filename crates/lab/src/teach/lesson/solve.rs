@@ -79,7 +79,6 @@ fn run_until(experiment: &mut Experiment, time: u64) {
 
 /// The scenario at the start of a step. If the step continues an earlier run, this applies the solutions of
 /// the steps in between, and returns `None` if one of them does not reach its goal.
-#[must_use]
 pub fn scenario_at_step(document: &Scenario, lesson: &Lesson, step_index: usize) -> Option<Scenario> {
     let opening_index = opening_step(lesson, step_index);
     let scenario = opening_scenario(document, lesson, opening_index)?;

@@ -40,20 +40,17 @@ impl Record for Submission {
 
 impl Submission {
     /// Creates the submission of an attempt at the lesson in `document`.
-    #[must_use]
     pub fn new(name: &str, document: &Scenario, lesson: &Lesson, attempt: Attempt) -> Self {
         let lesson_id = built_in_id(document, lesson).map(str::to_owned);
         Self { name: name.trim().to_owned(), lesson_id, title: document.title.clone(), attempt }
     }
 
     /// Encodes the submission as the URL parameter `result=…`.
-    #[must_use]
     pub fn to_parameter(&self) -> String {
         format!("{RESULT_PARAMETER}={}", encode_json(&json::compact(&to_value(self))))
     }
 
     /// The result link, from its `?` or `#` on. It contains the lesson, unless that is built in.
-    #[must_use]
     pub fn link(&self, document: &Scenario) -> String {
         let parameter = self.to_parameter();
         match &self.lesson_id {

@@ -26,14 +26,12 @@ pub struct StepReport {
 }
 
 /// Plays every step with its reference solution, and returns one report for each.
-#[must_use]
 pub fn validate_lesson(document: &Scenario, lesson: &Lesson) -> Vec<StepReport> {
     (0..lesson.steps.len()).map(|step_index| validate_step(document, lesson, step_index)).collect()
 }
 
 /// Returns a warning for each of a step's conditions that already holds when the step begins. That is no error, because
 /// the learner may have to keep it true.
-#[must_use]
 pub fn step_warnings(document: &Scenario, lesson: &Lesson, step_index: usize) -> Vec<String> {
     let goal = lesson.steps.get(step_index).and_then(|step| step.goal.as_ref());
     let start = goal.and_then(|_| Experiment::open(&scenario_at_step(document, lesson, step_index)?).ok());

@@ -113,26 +113,22 @@ impl Lookahead {
     }
 
     /// The hidden run's position, as `(time in ns, events)`. Returns `None` once the plan is final.
-    #[must_use]
     pub fn reached(&self) -> Option<(u64, u64)> {
         self.experiment.as_ref().map(|experiment| (experiment.now(), experiment.events()))
     }
 
     /// The time of each of the scenario's moments, as far as it is known.
-    #[must_use]
     pub fn moments(&self) -> &[MomentTime] {
         &self.moment_search.times
     }
 
     /// The time at which playback should start (ns), shortly before the first moment. Returns `None` until
     /// that moment is found.
-    #[must_use]
     pub fn opening_time(&self) -> Option<u64> {
         self.moment_search.first_time().map(opening_time)
     }
 
     /// The playback plan, based on what has been simulated so far.
-    #[must_use]
     pub fn plan(&self) -> PlaybackPlan {
         match &self.experiment {
             Some(experiment) => {
@@ -145,7 +141,6 @@ impl Lookahead {
 
     /// The clients' experience from the opening time to the end of the run, once the lookahead has reached
     /// it.
-    #[must_use]
     pub fn client_impact(&self) -> Option<&ClientImpact> {
         self.client_impact.as_ref()
     }

@@ -27,7 +27,6 @@ pub enum MomentTime {
 
 impl MomentTime {
     /// The time (ns), if the moment is known to occur.
-    #[must_use]
     pub fn at(self) -> Option<u64> {
         match self {
             Self::At(time) => Some(time),

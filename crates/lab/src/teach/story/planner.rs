@@ -96,7 +96,6 @@ pub(super) struct PlanInput<'a> {
 }
 
 /// The time at which a story opens, given the time of its first moment.
-#[must_use]
 pub fn opening_time(first_moment: u64) -> u64 {
     first_moment.saturating_sub(OPENING_LEAD)
 }

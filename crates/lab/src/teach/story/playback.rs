@@ -179,13 +179,11 @@ impl PlaybackPlan {
     }
 
     /// The segments, in time order and without gaps.
-    #[must_use]
     pub fn segments(&self) -> &[Segment] {
         &self.segments
     }
 
     /// The segment that contains `time`, or the last segment if `time` is past the end.
-    #[must_use]
     pub fn segment_at(&self, time: u64) -> Option<&Segment> {
         let index = self.segments.partition_point(|segment| segment.to <= time);
         self.segments.get(index).or(self.segments.last())
@@ -199,13 +197,11 @@ impl PlaybackPlan {
     }
 
     /// The speed at `time`, in simulated seconds per real second. Returns `None` outside the plan.
-    #[must_use]
     pub fn speed(&self, time: u64) -> Option<f64> {
         self.ramp_from(time).map(|ramp| ramp.start.speed)
     }
 
     /// The real seconds that playback takes between two simulated times.
-    #[must_use]
     pub fn viewing_seconds(&self, from: u64, to: u64) -> f64 {
         let mut time = from;
         let mut total = 0.0;
@@ -221,7 +217,6 @@ impl PlaybackPlan {
 
     /// The simulated time from which playback takes `seconds` to reach `to`, accurate to 1 µs. Returns 0 if
     /// playback from the start takes less than that.
-    #[must_use]
     pub fn time_before(&self, to: u64, seconds: f64) -> u64 {
         let mut low = 0;
         let mut high = to;
@@ -233,7 +228,6 @@ impl PlaybackPlan {
     }
 
     /// The simulated time that playback reaches `seconds` after `from`. It stops at the end of the plan.
-    #[must_use]
     pub fn time_after(&self, from: u64, seconds: f64) -> u64 {
         let mut time = from;
         let mut remaining_seconds = seconds;
@@ -252,7 +246,6 @@ impl PlaybackPlan {
 
     /// The time of the next still frame, for viewers who prefer reduced motion. A slow segment takes five
     /// frames, and any other segment is skipped in one.
-    #[must_use]
     pub fn next_still(&self, now: u64) -> u64 {
         let next = match self.segment_at(now) {
             Some(segment) if segment.slow => {

@@ -96,7 +96,6 @@ fn moment_times(scenario: &Scenario) -> Result<Vec<(usize, u64)>, Problems> {
 
 impl Still {
     /// Captures the stage at the cursor, with the caption and the spotlight of one of the scenario's moments.
-    #[must_use]
     pub fn new(experiment: &Experiment, moment: Option<usize>) -> Self {
         let (scenario, mut frame) = (experiment.document(), experiment.frame());
         let spotlight = moment.map(|index| scenario.spotlight(index)).unwrap_or_default();
@@ -125,20 +124,17 @@ impl Still {
     }
 
     /// Lays out the map and the board.
-    #[must_use]
     pub fn picture(&self, width: f64, height: f64) -> Picture {
         Picture::new(&self.snapshot, &self.options(width, height))
     }
 
     /// Renders the moment as an SVG file, in which the map and the board have this size.
-    #[must_use]
     pub fn svg(&self, (width, height): (f64, f64), title: &str) -> String {
         poster::svg(&self.snapshot, &self.options(width, height), &self.messages, title, &self.caption)
     }
 
     /// Describes what is wrong with the picture at any of the [`STAGE_SIZES`]: overlaps, a missing subject or
     /// callout, and untranslated text. A smaller stage only has to show the subject of the callout.
-    #[must_use]
     pub fn problems(&self) -> Vec<String> {
         let mut problems = Vec::new();
         for (order, (size, width, height)) in STAGE_SIZES.into_iter().enumerate() {

@@ -14,13 +14,11 @@ pub struct ActionRules {
 
 impl ActionRules {
     /// Restricts the actions `ids` to the nodes with one of these roles.
-    #[must_use]
     pub const fn on_roles(ids: &'static [&'static str], roles: &'static [&'static str]) -> Self {
         Self { ids, roles, params: &[] }
     }
 
     /// Gives the actions `ids` these parameters.
-    #[must_use]
     pub const fn with_params(ids: &'static [&'static str], params: &'static [ActionParam]) -> Self {
         Self { ids, roles: &[], params }
     }
@@ -46,7 +44,6 @@ pub struct ActionParam {
 
 impl ActionParam {
     /// Declares a parameter.
-    #[must_use]
     pub const fn new(id: &'static str, label: &'static str, kind: ActionParamKind) -> Self {
         Self { id, label, kind, suggestion: None }
     }
@@ -95,7 +92,6 @@ pub struct OneTimeAction {
 
 impl OneTimeAction {
     /// Declares such an action. The arguments are in the order of the fields.
-    #[must_use]
     pub const fn new(
         id: &'static str,
         repeat_warning: &'static str,
@@ -123,7 +119,6 @@ pub struct StartAction {
 
 impl StartAction {
     /// Declares such an action. The arguments are in the order of the fields.
-    #[must_use]
     pub const fn new(at: Nanos, id: &'static str, node: &'static str, argument: &'static str) -> Self {
         Self { at, id, node, argument }
     }

@@ -59,7 +59,6 @@ pub struct Session {
 
 impl Session {
     /// Describes a session. The arguments are in the order of the fields.
-    #[must_use]
     pub fn new(node: NodeId, label: String, in_transaction: bool, statements: Vec<Execution>) -> Self {
         Self { node, label, in_transaction, statements }
     }
@@ -79,7 +78,6 @@ pub struct Execution {
 
 impl Execution {
     /// Describes a statement. The arguments are in the order of the fields.
-    #[must_use]
     pub fn new(at: Nanos, status: Status, result: Option<Text>) -> Self {
         Self { at, status, result }
     }

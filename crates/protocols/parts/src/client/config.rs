@@ -95,7 +95,6 @@ pub struct ClientConfig {
 
 impl ClientConfig {
     /// Creates a configuration for reading and writing registers over streams.
-    #[must_use]
     pub fn new(workload: Workload, targets: Vec<NodeId>, route: Route) -> Self {
         let key_cdf = if workload.skew > 0.0 { zipf_cdf(workload.keys, workload.skew) } else { Vec::new() };
         let route = match route {
@@ -155,7 +154,6 @@ impl ClientConfig {
     }
 
     /// Maps a random `u64` to a key, following the workload's key distribution. Key 0 is the most popular.
-    #[must_use]
     pub fn sample_key(&self, random: u64) -> u64 {
         if self.key_cdf.is_empty() {
             return u64::from(draw::below(random, u32::try_from(self.workload.keys).unwrap_or(u32::MAX)));

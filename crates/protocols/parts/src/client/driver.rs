@@ -161,7 +161,6 @@ pub struct Client {
 
 impl Client {
     /// Creates the client with this zero-based index, so c1 has index 0.
-    #[must_use]
     pub fn new(index: u32, config: Arc<ClientConfig>) -> Self {
         // Clients spread over the targets. Clients that read from followers all start at the first target,
         // which is the initial leader.
@@ -195,26 +194,22 @@ impl Client {
     }
 
     /// Returns the configuration that all clients share.
-    #[must_use]
     pub fn config(&self) -> &ClientConfig {
         &self.config
     }
 
     /// Returns the numbers of `(successful, unsuccessful)` operations since the client started. An unknown
     /// outcome counts as unsuccessful.
-    #[must_use]
     pub fn counts(&self) -> (u64, u64) {
         (self.ok_count, self.failed_count + self.unknown_count)
     }
 
     /// Returns the number of operations in flight.
-    #[must_use]
     pub fn in_flight(&self) -> usize {
         self.pending.len()
     }
 
     /// Returns whether the operation with this number is in flight.
-    #[must_use]
     pub fn is_in_flight(&self, number: u64) -> bool {
         self.pending.get(number).is_some()
     }

@@ -73,7 +73,6 @@ pub(super) fn sequence_of(number: u64) -> u64 {
 }
 
 /// Returns whether the user or a scenario specified the operation with this number.
-#[must_use]
 pub fn is_manual(number: u64) -> bool {
     number >> SOURCE_SHIFT == Source::Manual as u64
 }

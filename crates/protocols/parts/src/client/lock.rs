@@ -32,7 +32,6 @@ pub struct Lock {
 
 impl Lock {
     /// Returns the node's current belief.
-    #[must_use]
     pub fn state(&self) -> LockState {
         self.state
     }

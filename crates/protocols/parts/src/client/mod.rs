@@ -76,7 +76,6 @@ pub struct SlotRange {
 
 impl SlotRange {
     /// Creates the range from `first` to `last`, inclusive.
-    #[must_use]
     pub fn new(first: u64, last: u64, owner: NodeId) -> Self {
         Self { first, last, owner }
     }
@@ -101,7 +100,6 @@ pub enum Answer {
 
 impl Answer {
     /// Returns the HTTP status under which monitoring counts this answer.
-    #[must_use]
     pub fn status(self) -> u16 {
         match self {
             Self::Ok(_) => 200,
@@ -217,14 +215,12 @@ impl Message for ClientMessage {
 ///
 /// The high 32 bits are the node's incarnation, and the low 32 count its requests from 1. So after a restart,
 /// servers do not mistake a new request for a duplicate, and a late reply matches no new request.
-#[must_use]
 pub fn next_number(last: u64, incarnation: u32) -> u64 {
     let incarnation_start = u64::from(incarnation) << 32;
     last.max(incarnation_start) + 1
 }
 
 /// Returns the number that represents `function` in digests.
-#[must_use]
 pub fn function_code(function: Function) -> u64 {
     function as u64
 }

@@ -41,7 +41,6 @@ impl NearestServers {
     ///
     /// `first_client` is the node number of c1. `include_writer` allows reads from the server that takes
     /// writes. A server is eligible if its round trip is at most `latency_window` longer than the shortest.
-    #[must_use]
     pub fn new(
         setup: &Setup,
         first_client: u32,

@@ -3,13 +3,11 @@
 use netsplit_sim::declare::Series;
 
 /// Declares a series whose current value is charted.
-#[must_use]
 pub const fn gauge() -> Series {
     Series { id: "", chart: "", counts: false }
 }
 
 /// Declares a running total since the start of the run, which is charted as a rate per second.
-#[must_use]
 pub const fn total() -> Series {
     Series { counts: true, ..gauge() }
 }
@@ -53,7 +51,6 @@ macro_rules! measures {
                 &[$(::netsplit_sim::declare::Series { id: stringify!($field), ..$series }),*];
 
             /// Returns `(series id, value)` for each field that is not NaN.
-            #[must_use]
             pub fn values(&self) -> Vec<(&'static str, f64)> {
                 let all = [$((stringify!($field), self.$field)),*];
                 all.into_iter().filter(|(_, value)| !value.is_nan()).collect()

@@ -6,13 +6,11 @@ use netsplit_sim::declare::{MessageKind, Role, Shape};
 use super::concat;
 
 /// Describes one kind of message: its display name, color and shape.
-#[must_use]
 pub const fn message_kind(label: &'static str, role: Role, shape: Shape) -> MessageKind {
     MessageKind { label, role, shape }
 }
 
 /// Returns the total number of kinds in `tables`.
-#[must_use]
 pub const fn kind_count(tables: &[&[MessageKind]]) -> usize {
     let mut count = 0;
     let mut table = 0;
@@ -28,7 +26,6 @@ pub const fn kind_count(tables: &[&[MessageKind]]) -> usize {
 ///
 /// # Panics
 /// If `N` differs from [`kind_count`] or is 0. In a constant, this is a compile error.
-#[must_use]
 pub const fn concat_kinds<const N: usize>(tables: &[&[MessageKind]]) -> [MessageKind; N] {
     concat(tables)
 }
@@ -118,7 +115,6 @@ macro_rules! messages {
                 &$crate::declare::concat_kinds::<{ $crate::declare::kind_count($name::TABLES) }>($name::TABLES);
 
             /// Returns this message's index in [`Self::KINDS`].
-            #[must_use]
             pub fn place(&self) -> u8 {
                 // A fieldless copy of the enum, whose discriminants number the variants.
                 enum Variant { $($variant),* }
@@ -147,7 +143,6 @@ macro_rules! messages {
 }
 
 /// Returns the index at which each table starts in the result of [`concat_kinds`].
-#[must_use]
 pub const fn kind_offsets<const N: usize>(tables: &[&[MessageKind]]) -> [u8; N] {
     let mut offsets = [0; N];
     let mut table = 1;

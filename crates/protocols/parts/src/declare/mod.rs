@@ -27,7 +27,6 @@ pub use crate::compat::declare::*;
 ///
 /// # Panics
 /// If `N` is not their total length, or if all of them are empty. In a constant, this is a compile error.
-#[must_use]
 pub const fn concat<T: Copy, const N: usize>(tables: &[&[T]]) -> [T; N] {
     let mut table = 0;
     while tables[table].is_empty() {

@@ -91,7 +91,6 @@ impl<T: Setting> Parameter<T> {
     }
 
     /// Returns the untyped declaration that frontends read.
-    #[must_use]
     pub const fn param(&self, id: &'static str) -> Param {
         // The label and help text come from the system's Fluent file.
         Param { id, label: "", unit: self.unit, group: self.group, kind: self.kind, help: "" }
@@ -101,7 +100,6 @@ impl<T: Setting> Parameter<T> {
     ///
     /// # Panics
     /// If the default is not a `T`, which requires passing the wrong options to [`choice`].
-    #[must_use]
     pub fn value(&self, configured: Option<&Value>) -> T {
         let value = configured.and_then(T::read).or_else(|| T::read(&self.kind.default()));
         value.expect("a default has its parameter's type")
@@ -109,44 +107,37 @@ impl<T: Setting> Parameter<T> {
 }
 
 /// Declares a duration in nanoseconds.
-#[must_use]
 pub const fn duration(default: Nanos, min: Nanos, max: Nanos) -> Parameter<Nanos> {
     Parameter::new(Kind::Duration(default, min, max))
 }
 
 /// Declares a nonnegative integer.
-#[must_use]
 pub const fn count<T: Unsigned>(default: u64, min: u64, max: u64) -> Parameter<T> {
     Parameter::new(Kind::Int(default as i64, min as i64, max as i64))
 }
 
 /// Declares an integer that may be negative.
-#[must_use]
 pub const fn integer(default: i64, min: i64, max: i64) -> Parameter<i64> {
     Parameter::new(Kind::Int(default, min, max))
 }
 
 /// Declares a floating-point number.
-#[must_use]
 pub const fn real(default: f64, min: f64, max: f64) -> Parameter<f64> {
     Parameter::new(Kind::Real(default, min, max))
 }
 
 /// Declares an on/off switch.
-#[must_use]
 pub const fn switch(default: bool) -> Parameter<bool> {
     Parameter::new(Kind::Bool(default))
 }
 
 /// Declares a distribution of durations. `max` limits each of the distribution's own parameters.
-#[must_use]
 pub const fn distribution(default: DefaultDistribution, max: Nanos) -> Parameter<Distribution> {
     Parameter::new(Kind::Law(default, max))
 }
 
 /// Declares a choice among `(id, label)` options of a [`choices!`](crate::choices) enum. The first is the
 /// default.
-#[must_use]
 pub const fn choice<T: Setting>(options: &'static [(&'static str, &'static str)]) -> Parameter<T> {
     Parameter::new(Kind::Choice(options))
 }
@@ -198,7 +189,6 @@ macro_rules! parameters {
             }),*];
 
             /// Reads the parameters from `settings`, using the default for any that are missing.
-            #[must_use]
             pub fn of(settings: &::netsplit_sim::declare::Settings) -> Self {
                 Self {
                     $($field: {
@@ -245,7 +235,6 @@ macro_rules! choices {
             pub const OPTION: $crate::declare::Parameter<Self> = $crate::declare::choice(&[$(($id, "")),*]);
 
             /// Returns the option that documents call `id`.
-            #[must_use]
             pub fn named(id: &str) -> Option<Self> {
                 match id {
                     $($id => Some(Self::$option),)*

@@ -135,7 +135,6 @@ macro_rules! roles {
         impl $name {
             $(
                 /// Returns the inner node if it is of this kind.
-                #[must_use]
                 pub fn $getter(&self) -> Option<&$type> {
                     match self {
                         Self::$role(node) => Some(node),

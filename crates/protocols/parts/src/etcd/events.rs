@@ -115,13 +115,11 @@ impl Server {
     }
 
     /// Returns the CPU time that a message needs.
-    #[must_use]
     pub fn demand(&self) -> Nanos {
         self.config.service
     }
 
     /// Estimates the heap bytes that a clone allocates.
-    #[must_use]
     pub fn heap(&self) -> usize {
         // The log is in memory and on disk.
         let maps = 120 * (self.waiting.len() + self.watchers.len());
@@ -129,7 +127,6 @@ impl Server {
     }
 
     /// Hashes the member's state.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         Digest::new()
             .add(self.replica.digest())

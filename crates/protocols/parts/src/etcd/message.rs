@@ -48,7 +48,6 @@ impl Talk {
     pub const KINDS: &'static [MessageKind] = TalkKind::KINDS;
 
     /// Returns the message's index in [`Self::KINDS`].
-    #[must_use]
     pub fn place(&self) -> u8 {
         let kind = match self {
             Self::Ask(..) => TalkKind::Ask,

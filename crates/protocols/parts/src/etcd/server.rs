@@ -147,7 +147,6 @@ pub(super) fn reply(request: &Request, answer: Answer, ctx: &mut EtcdCtx<'_>) {
 
 impl Server {
     /// Creates a member with the initial cluster configuration.
-    #[must_use]
     pub fn new(me: NodeId, config: Arc<Config>, initial: Members) -> Self {
         Self {
             replica: Replica::new(me, Arc::new(config.rules()), initial),
@@ -190,7 +189,6 @@ impl Server {
 
     /// Returns the cluster's revision for display. It includes what members had applied before they crashed, unless the
     /// logs have lost those entries.
-    #[must_use]
     pub fn displayed_revision<'a>(members: impl Iterator<Item = &'a Self> + Clone) -> u64 {
         let group: Vec<_> = members.clone().map(|member| &member.replica).collect();
         let commit = group.iter().map(|replica| replica.displayed_commit(&group)).max().unwrap_or(0);
@@ -199,13 +197,11 @@ impl Server {
     }
 
     /// Returns the number of open watches.
-    #[must_use]
     pub fn watch_count(&self) -> usize {
         self.watchers.len()
     }
 
     /// Returns the number of linearizable reads that have not been answered yet.
-    #[must_use]
     pub fn pending_reads(&self) -> usize {
         self.reads.len()
     }

@@ -18,7 +18,6 @@ use crate::raft::Command;
 pub const LOCK: u64 = 1 << 51;
 
 /// Whether `key` has the `lock/` prefix.
-#[must_use]
 pub const fn locks(key: u64) -> bool {
     key >> 51 == 1
 }
@@ -57,7 +56,6 @@ pub struct Event {
 
 impl Event {
     /// Returns the event's digest.
-    #[must_use]
     pub fn word(&self) -> u64 {
         let position_and_kind = u64::from(self.sub) << 1 | u64::from(self.put);
         digest::of(&[self.revision, position_and_kind, self.key, self.value, self.lease])
@@ -90,7 +88,6 @@ const KINDS: [Kind; 7] =
 
 impl Kind {
     /// The kind of a command.
-    #[must_use]
     pub fn of(command: &Command) -> Self {
         KINDS.get((command.tag & 0xff) as usize).copied().unwrap_or(Self::Client)
     }
@@ -109,7 +106,6 @@ pub struct Done {
 
 impl Done {
     /// Returns the result's digest.
-    #[must_use]
     pub fn word(&self) -> u64 {
         digest::of(&[u64::from(self.ok), self.found.map_or(0, |found| 1 + found), self.ttl])
     }
@@ -251,25 +247,21 @@ impl Store {
     }
 
     /// Returns a key's value.
-    #[must_use]
     pub fn get(&self, key: u64) -> Option<u64> {
         self.keys.get(&key).map(|entry| entry.value)
     }
 
     /// Size of a snapshot.
-    #[must_use]
     pub fn bytes(&self) -> u32 {
         (40 * self.history.len() + 48 * self.keys.len() + 16 * self.leases.len()) as u32
     }
 
     /// Returns the heap bytes that a clone does not share.
-    #[must_use]
     pub fn heap(&self) -> usize {
         self.history.heap() + 56 * self.keys.len() + 16 * self.leases.len()
     }
 
     /// Digest of the whole state.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         let leases = self.leases.iter().flat_map(|(lease, ttl)| [*lease, *ttl]);
         Digest::new().add(self.revision).add(self.compacted).add(self.chain).all(leases).end()

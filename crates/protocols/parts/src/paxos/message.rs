@@ -21,7 +21,6 @@ pub type Ballot = u64;
 pub const CHOSEN: Ballot = Ballot::MAX;
 
 /// Returns the ballot of `proposer` in `round`.
-#[must_use]
 pub fn ballot(round: u64, proposer: NodeId) -> Ballot {
     round << 8 | u64::from(proposer.0)
 }
@@ -31,7 +30,6 @@ pub(super) fn round_of(ballot: Ballot) -> u64 {
 }
 
 /// Formats a ballot as round and proposer, such as "3.2" for round 3 of n2.
-#[must_use]
 pub fn ballot_name(ballot: Ballot) -> String {
     if ballot == 0 { "none".to_owned() } else { format!("{}.{}", round_of(ballot), (ballot & 0xff) + 1) }
 }
@@ -60,7 +58,6 @@ pub struct Value {
 
 impl Value {
     /// Hashes the value.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         match &self.command {
             Command::Noop => digest::of(&[self.origin]),

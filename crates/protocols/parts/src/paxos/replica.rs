@@ -142,7 +142,6 @@ pub struct Replica {
 
 impl Replica {
     /// Creates a voting replica. `peers` lists the other voters.
-    #[must_use]
     pub fn new(config: Arc<Config>, me: NodeId, peers: Arc<[NodeId]>) -> Self {
         Self {
             config,
@@ -186,26 +185,22 @@ impl Replica {
     }
 
     /// Returns the last slot of the gap-free prefix that this replica knows to be decided.
-    #[must_use]
     pub fn decided(&self) -> u64 {
         self.chosen.len() as u64
     }
 
     /// Returns the last slot in which this leader has proposed a value.
-    #[must_use]
     pub fn proposed(&self) -> u64 {
         self.next_slot - 1
     }
 
     /// Returns the last slot that a leader reports as decided; see [`Self::hushed`].
-    #[must_use]
     pub fn announced(&self) -> u64 {
         let first_withheld_slot = self.hushed;
         self.decided().min(first_withheld_slot - 1)
     }
 
     /// Returns the number of voting members.
-    #[must_use]
     pub fn member_count(&self) -> usize {
         self.peers.len() + usize::from(self.is_member)
     }
@@ -621,13 +616,11 @@ impl Replica {
     }
 
     /// Returns the number of writes that are waiting for space on a full disk.
-    #[must_use]
     pub fn refused_writes(&self) -> usize {
         self.durable.refused_writes()
     }
 
     /// Hashes the replica's state, including only the last 64 decided values.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         Digest::new()
             .add(self.promised)

@@ -15,19 +15,16 @@ use crate::store::{Applied, Store};
 const VISIBLE_SLOTS: u64 = 8;
 
 /// Returns a fact with the number of writes that a full disk is blocking, or `None` if there are none.
-#[must_use]
 pub fn refused_writes_fact(count: usize) -> Option<Item> {
     (count > 0).then(|| Item::Fact("paxos-refused-writes", count.to_string()))
 }
 
 /// Formats a ballot as the value of a fact. Unlike [`ballot_name`], it localizes the "none" of ballot 0.
-#[must_use]
 pub fn ballot_label(ballot: Ballot) -> String {
     if ballot == 0 { localized("phrase-none", &[]) } else { ballot_name(ballot) }
 }
 
 /// Describes a replica's role, election timer and most recent slots.
-#[must_use]
 pub fn log_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeView {
     let (role, mark) = match replica.role {
         Role::Follower => ("role-acceptor", Mark::None),
@@ -94,7 +91,6 @@ pub fn log_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeV
 
 /// Returns the ballot and value that a replica has in `slot`. The ballot is [`CHOSEN`] if the slot is
 /// decided.
-#[must_use]
 pub fn slot_value(replica: &Replica, slot: u64) -> Option<(u64, Value)> {
     match replica.chosen.get(slot as usize - 1) {
         Some(value) => Some((CHOSEN, *value)),

@@ -233,7 +233,6 @@ impl Watch {
     }
 
     /// Estimates the heap bytes that a clone allocates.
-    #[must_use]
     pub fn heap(&self) -> usize {
         let value_size = size_of::<Value>();
         // Each decided value also has a node number, and each slot has a proposal, a chosen value and bookkeeping.

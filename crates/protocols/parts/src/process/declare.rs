@@ -19,31 +19,26 @@ pub const DEFAULTS: Algorithm = Algorithm {
 };
 
 /// Declares an action that the user performs on a node.
-#[must_use]
 pub const fn action(id: &'static str) -> ActionKind {
     ActionKind { id, label: "", on_node: true }
 }
 
 /// Declares the invariant that decides the promise with the same id.
-#[must_use]
 pub const fn invariant(id: &'static str) -> Invariant {
     Invariant::equivalent_to(id, id)
 }
 
 /// Declares a promise that holds under every fault.
-#[must_use]
 pub const fn promise(id: &'static str) -> Promise {
     Promise { id, aspect: Aspect::Consistency, promised: true, assuming: &[], sentence: "" }
 }
 
 /// Declares a promise that depends on the settings. `denial` names the sentence for when it is not made.
-#[must_use]
 pub const fn promise_if(id: &'static str, promised: bool, denial: &'static str) -> Promise {
     Promise { promised, sentence: if promised { "" } else { denial }, ..promise(id) }
 }
 
 /// Warns about settings for individual nodes, in a system whose nodes all use the common ones.
-#[must_use]
 pub fn warnings(setup: &Setup) -> Vec<Text> {
     let nodes = setup.overrides.iter();
     nodes.map(|(node, _)| Text::new("process-warning-override").with("node", node.as_str())).collect()

@@ -80,7 +80,6 @@ fn transmissions<P: Process>(
 }
 
 /// Returns the arrow of a message that has not arrived. It is lost unless the network still has it.
-#[must_use]
 pub fn pending_arrow(from: NodeId, to: NodeId, sent: Nanos, kind: u8, context: &SceneContext<'_>) -> Arrow {
     let arrow = |end| Arrow::new((from.index(), sent), (to.index(), end));
     match context.core.in_flight().find(|it| (it.from, it.to, it.sent, it.kind) == (from, to, sent, kind)) {
@@ -94,14 +93,12 @@ pub fn pending_arrow(from: NodeId, to: NodeId, sent: Nanos, kind: u8, context: &
 }
 
 /// Builds a legend from entries of the form `(is needed, sample, message id)`.
-#[must_use]
 pub fn legend(entries: &[(bool, Sample, &'static str)]) -> Vec<(Sample, String)> {
     entries.iter().filter(|entry| entry.0).map(|&(_, sample, label)| (sample, text!(label))).collect()
 }
 
 /// Like [`board_scene`], but spaces the positions evenly, ends the lanes of crashed nodes with a cross, and extends the axis
 /// to the last element.
-#[must_use]
 pub fn scene(mut diagram: SpaceTime, context: &SceneContext<'_>) -> Scene {
     let nodes = 0..diagram.lanes.len() as u32;
     let mut points: Vec<(usize, Nanos)> = diagram.events.iter().map(|event| (event.lane, event.at)).collect();
@@ -122,7 +119,6 @@ pub fn scene(mut diagram: SpaceTime, context: &SceneContext<'_>) -> Scene {
 }
 
 /// Builds a scene that consists of a diagram. Only the nodes that are running keep their buttons.
-#[must_use]
 pub fn board_scene(mut diagram: SpaceTime, context: &SceneContext<'_>) -> Scene {
     let nodes = 0..diagram.lanes.len() as u32;
     for node in nodes.clone().filter(|node| !context.is_running(*node)) {

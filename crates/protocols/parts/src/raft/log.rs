@@ -13,37 +13,31 @@ pub struct Log {
 
 impl Log {
     /// Returns the index of the last compacted entry, or 0 if there is none.
-    #[must_use]
     pub fn base_index(&self) -> u64 {
         self.base
     }
 
     /// Returns the index of the last entry, even if it has been compacted, or 0 if there is none.
-    #[must_use]
     pub fn last_index(&self) -> u64 {
         self.base + self.entries.len() as u64
     }
 
     /// Returns the term of the last entry.
-    #[must_use]
     pub fn last_term(&self) -> u64 {
         self.term_at(self.last_index())
     }
 
     /// Returns the term of the entry at `index`, or 0 if `index` is before the base or after the end.
-    #[must_use]
     pub fn term_at(&self, index: u64) -> u64 {
         if index == self.base { self.base_term } else { self.get(index).map_or(0, |entry| entry.term) }
     }
 
     /// Returns the entry at `index`, unless it is compacted or does not exist.
-    #[must_use]
     pub fn get(&self, index: u64) -> Option<&Entry> {
         self.entries.get(index.checked_sub(self.base + 1)? as usize)
     }
 
     /// Copies the available entries with indices in `after + 1..=through`.
-    #[must_use]
     pub fn slice(&self, after: u64, through: u64) -> Vec<Entry> {
         let offset = |index: u64| index.saturating_sub(self.base) as usize;
         self.entries.slice(offset(after), offset(through))
@@ -56,7 +50,6 @@ impl Log {
     }
 
     /// Estimates the heap bytes that a clone allocates.
-    #[must_use]
     pub fn heap(&self) -> usize {
         self.entries.heap()
     }

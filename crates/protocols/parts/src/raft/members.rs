@@ -27,14 +27,12 @@ impl Roster {
     ///
     /// # Panics
     /// If there are more than 128 nodes.
-    #[must_use]
     pub fn of(nodes: &[NodeId]) -> Self {
         assert!(nodes.len() <= 128, "a group has at most 128 members");
         Self(Some(nodes.into()))
     }
 
     /// Returns the set that contains only `node`, or the empty set if `node` is not on the roster.
-    #[must_use]
     pub fn bit(&self, node: NodeId) -> u128 {
         // Position 128 is out of range, so the shift below turns it into the empty set.
         let position = match &self.0 {
@@ -53,7 +51,6 @@ impl Roster {
     }
 
     /// Creates a configuration with these voters.
-    #[must_use]
     pub fn members(&self, voters: impl IntoIterator<Item = NodeId>) -> Members {
         Members { new: voters.into_iter().fold(0, |set, node| set | self.bit(node)), old: 0 }
     }
@@ -66,38 +63,32 @@ pub(super) fn majority(set: u128) -> u32 {
 
 impl Members {
     /// Creates a configuration with these voters, using the default [`Roster`].
-    #[must_use]
     pub fn of(voters: impl IntoIterator<Item = NodeId>) -> Self {
         Roster::default().members(voters)
     }
 
     /// Returns whether this is a joint configuration.
-    #[must_use]
     pub fn is_joint(&self) -> bool {
         self.old != 0
     }
 
     /// Returns the set of all old and new voters.
-    #[must_use]
     pub fn voters(&self) -> u128 {
         self.new | self.old
     }
 
     /// Returns whether `node` is a voter, using the default [`Roster`].
-    #[must_use]
     pub fn contains(&self, node: NodeId) -> bool {
         self.voters() & Roster::default().bit(node) != 0
     }
 
     /// Returns whether the nodes in `set` form a quorum.
-    #[must_use]
     pub fn is_quorum(&self, set: u128) -> bool {
         let has_majority = |voters: u128| (set & voters).count_ones() >= majority(voters);
         has_majority(self.new) && (self.old == 0 || has_majority(self.old))
     }
 
     /// Returns whether every quorum of this configuration shares a node with every quorum of `other`.
-    #[must_use]
     pub fn quorums_intersect(&self, other: &Self) -> bool {
         let voter_sets =
             |members: &Self| [members.new, if members.is_joint() { members.old } else { members.new }];

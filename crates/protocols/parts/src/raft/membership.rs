@@ -54,7 +54,6 @@ impl Replica {
     }
 
     /// Returns the latest configuration that this replica knows to be committed.
-    #[must_use]
     pub fn committed_members(&self) -> Members {
         self.members_at(self.commit)
     }

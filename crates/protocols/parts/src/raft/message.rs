@@ -48,7 +48,6 @@ pub struct Entry {
 
 impl Entry {
     /// Hashes the entry.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         match &self.payload {
             Payload::Noop => digest::of(&[self.term]),
@@ -67,7 +66,6 @@ impl Entry {
     }
 
     /// Returns whether the entry is a read command.
-    #[must_use]
     pub fn is_read(&self) -> bool {
         matches!(&self.payload, Payload::Command(command) if command.operation.function == Function::Read)
     }
@@ -75,7 +73,6 @@ impl Entry {
 
 impl Members {
     /// Hashes the configuration.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         let halves = |set: u128| [set as u64, (set >> 64) as u64];
         digest::Digest::new().all(halves(self.new)).all(halves(self.old)).end()
@@ -244,7 +241,6 @@ impl Raft {
 
     /// Returns this message's index in [`Self::KINDS`]. Heartbeats, pre-votes and denied votes have their own
     /// kinds.
-    #[must_use]
     pub fn place(&self) -> u8 {
         let kind = match self {
             Self::Append(append) if append.entries.is_empty() => Kind::Heartbeat,

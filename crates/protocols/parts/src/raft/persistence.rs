@@ -27,19 +27,16 @@ pub enum Effect {
 
 impl Replica {
     /// Returns whether a disk sync is in progress.
-    #[must_use]
     pub fn is_syncing(&self) -> bool {
         self.synced_ticket < self.requested_ticket
     }
 
     /// Returns whether the term, the vote, entries or a snapshot still have to be written.
-    #[must_use]
     pub fn has_unwritten_state(&self) -> bool {
         self.term_dirty || self.log_dirty_after != LOG_CLEAN || self.unwritten_snapshot.is_some()
     }
 
     /// Returns whether `ticket` belongs to the most recently requested sync.
-    #[must_use]
     pub fn is_latest_sync(&self, ticket: u64) -> bool {
         ticket == self.requested_ticket
     }

@@ -47,7 +47,6 @@ impl Replica {
     }
 
     /// Returns whether the leader holds a lease, so that no other leader can have been elected.
-    #[must_use]
     pub fn has_lease(&self, ctx: &RaftCtx<'_>) -> bool {
         self.config.lease > 0 && self.has_committed_in_term() && ctx.elapsed() < self.lease_until
     }

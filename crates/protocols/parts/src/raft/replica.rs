@@ -207,7 +207,6 @@ pub struct Replica {
 impl Replica {
     /// Creates a follower with an empty log. If `initial_members` does not include it, it asks to join when
     /// it starts.
-    #[must_use]
     pub fn new(me: NodeId, config: Arc<RaftConfig>, initial_members: Members) -> Self {
         Self {
             config,
@@ -285,7 +284,6 @@ impl Replica {
     }
 
     /// Returns whether `node` is a voter in the current configuration.
-    #[must_use]
     pub fn is_voter(&self, node: NodeId) -> bool {
         self.members.voters() & self.roster.bit(node) != 0
     }
@@ -311,7 +309,6 @@ impl Replica {
 
     /// Returns the commit index for a scene. It includes the entries of this log that a replica in `group` had committed
     /// before it crashed, because they stay committed although no replica may know it.
-    #[must_use]
     pub fn displayed_commit(&self, group: &[&Self]) -> u64 {
         let forgotten = group.iter().map(|replica| replica.commit_before_crash.0);
         let in_log = forgotten.filter(|(index, term)| self.log.term_at(*index) == *term);
@@ -466,7 +463,6 @@ impl Replica {
     }
 
     /// Returns the replicas that a leader replicates to. For any other role, returns the other voters.
-    #[must_use]
     pub fn peers(&self) -> Vec<NodeId> {
         if self.role == Role::Leader {
             self.progress.keys().map(|peer| NodeId(*peer)).collect()
@@ -493,31 +489,26 @@ impl Replica {
 
     /// Returns whether this is a leader that has committed an entry in its own term, so that its commit index
     /// is current.
-    #[must_use]
     pub fn has_committed_in_term(&self) -> bool {
         self.role == Role::Leader && self.log.term_at(self.commit) == self.term
     }
 
     /// Returns whether this replica is not a voter, or has been told that it was removed.
-    #[must_use]
     pub fn is_excluded(&self) -> bool {
         self.removed || !self.is_voter(self.me)
     }
 
     /// Returns this replica's node id.
-    #[must_use]
     pub fn me(&self) -> NodeId {
         self.me
     }
 
     /// Returns the configured lease duration, or 0 if leases are disabled.
-    #[must_use]
     pub fn lease(&self) -> Nanos {
         self.config.lease
     }
 
     /// Returns the target of the leadership transfer in progress.
-    #[must_use]
     pub fn transfer_target(&self) -> Option<NodeId> {
         self.transfer.map(|(to, _)| to)
     }
@@ -528,7 +519,6 @@ impl Replica {
     }
 
     /// Hashes the replica's state, including only the last 64 log entries.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         Digest::new()
             .add(self.term)

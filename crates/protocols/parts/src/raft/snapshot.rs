@@ -29,7 +29,6 @@ pub(super) struct PartialSnapshot {
 impl Replica {
     /// Returns whether the host, which has applied the log up to index `applied`, should call
     /// [`Self::compact`].
-    #[must_use]
     pub fn wants_snapshot(&self, applied: u64) -> bool {
         let snapshot_index = self.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
         let interval = self.config.compact;

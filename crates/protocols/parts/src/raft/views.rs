@@ -15,7 +15,6 @@ use super::{Members, Replica, Role};
 const VISIBLE_ENTRIES: u64 = 8;
 
 /// Returns a server's name, such as "n1" for node 0.
-#[must_use]
 pub fn node_name(node: NodeId) -> String {
     format!("n{}", node.0 + 1)
 }
@@ -29,14 +28,12 @@ fn format_node_set(set: u128) -> String {
 }
 
 /// Lists a configuration's voters. A joint configuration appears as "OLD and NEW".
-#[must_use]
 pub fn format_members(members: &Members) -> String {
     let new = format_node_set(members.new);
     if members.is_joint() { format!("{} and {new}", format_node_set(members.old)) } else { new }
 }
 
 /// Like [`format_members`], but localized, for use in a view.
-#[must_use]
 pub fn members_label(members: &Members) -> String {
     let new = format_node_set(members.new);
     if members.is_joint() {
@@ -53,7 +50,6 @@ pub fn visible_entries(replica: &Replica) -> impl Iterator<Item = (u64, &Entry)>
 }
 
 /// Describes a replica's role, timers and log. For a node that is down, it shows the state on disk.
-#[must_use]
 pub fn node_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeView {
     let is_member = replica.members.contains(replica.me());
     let (role, mark) = match replica.role {
@@ -155,7 +151,6 @@ pub struct ClusterMetrics {
 
 /// Returns a view with one timeline band per running leader, and the cluster's metrics. `replicas` pairs each
 /// replica with its node index.
-#[must_use]
 pub fn cluster_view(replicas: &[(usize, &Replica)], up: &[bool]) -> (ClusterView, ClusterMetrics) {
     let mut view = ClusterView::default();
     for (index, replica) in

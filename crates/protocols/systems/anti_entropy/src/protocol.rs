@@ -122,7 +122,6 @@ impl Replica {
     }
 
     /// The stored items, by key.
-    #[must_use]
     pub fn items(&self) -> &Map<u64, VersionedValue> {
         &self.items
     }

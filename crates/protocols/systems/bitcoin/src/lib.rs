@@ -88,7 +88,6 @@ pub static BITCOIN: Algorithm = Algorithm {
 };
 
 /// Returns whether Alice's strategy makes her pay the shop at the start of the run.
-#[must_use]
 pub fn pays_at_start(settings: &Settings) -> bool {
     Config::of(settings).attack.targets_shop()
 }

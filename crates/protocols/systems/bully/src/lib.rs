@@ -101,7 +101,6 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 static PROMISES: [Promise; 2] = synchronous_promises("");
 
 /// Builds the cluster with its concrete node type, so that tests can inspect the servers.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
     let nodes = servers.iter().map(|me| {

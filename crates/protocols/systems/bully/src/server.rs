@@ -86,7 +86,6 @@ impl Server {
     }
 
     /// Whether the node believes that it is the coordinator.
-    #[must_use]
     pub fn coordinates(&self) -> bool {
         self.coordinator == Some(self.me)
     }

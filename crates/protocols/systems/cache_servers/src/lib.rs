@@ -189,7 +189,6 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect nodes.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);
     let caches: Vec<NodeId> = (1..=setup.nodes + setup.spares).map(NodeId).collect();

@@ -23,7 +23,6 @@ pub struct Cell {
 
 impl Cell {
     /// The value that a client reads, or `None` for a tombstone.
-    #[must_use]
     pub fn live_value(&self) -> Option<u64> {
         (!self.deleted).then_some(self.value)
     }
@@ -121,13 +120,11 @@ impl Store {
     }
 
     /// The total number of stored hints.
-    #[must_use]
     pub fn hint_count(&self) -> usize {
         self.hints.values().map(Map::len).sum()
     }
 
     /// Digest of the whole state.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         let cells = self.cells.iter().map(|row| digest::hashed(&row));
         let hints = self.hints.values().flat_map(Map::iter).map(|hint| digest::hashed(&hint));
@@ -136,7 +133,6 @@ impl Store {
     }
 
     /// The approximate size of a clone, in bytes.
-    #[must_use]
     pub fn heap(&self) -> usize {
         self.cells.len() * size_of::<(u64, Cell)>()
             + self.hint_count() * size_of::<(u64, Hint)>()

@@ -19,7 +19,6 @@ pub use crate::ring_position as place;
 impl crate::Cell {
     #[deprecated = "use `live_value`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn seen(&self) -> Option<u64> {
         self.live_value()
     }
@@ -28,7 +27,6 @@ impl crate::Cell {
 impl crate::Store {
     #[deprecated = "use `hint_count`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn waiting(&self) -> usize {
         self.hint_count()
     }
@@ -37,7 +35,6 @@ impl crate::Store {
 impl crate::Plan {
     #[deprecated = "use `block_for`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn needs(&self, level: crate::Level) -> usize {
         self.block_for(level)
     }

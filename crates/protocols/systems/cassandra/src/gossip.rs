@@ -118,7 +118,6 @@ impl Peer {
 
 impl Server {
     /// Whether a node is marked as up.
-    #[must_use]
     pub fn is_up(&self, node: NodeId) -> bool {
         node == self.me || self.peers.get(&node.0).is_some_and(|peer| peer.alive)
     }
@@ -132,7 +131,6 @@ impl Server {
     }
 
     /// The known states of all nodes, including this one.
-    #[must_use]
     pub fn states(&self) -> Vec<(u32, State)> {
         let peers = self.peers.iter().map(|(node, peer)| (*node, peer.state));
         peers.chain([(self.me.0, self.own)]).collect()

@@ -167,7 +167,6 @@ fn warnings(setup: &Setup) -> Vec<Text> {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect nodes.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let name = |node: u32| format!("n{}", node + 1);
     let node_ids = 0..setup.nodes + setup.spares;

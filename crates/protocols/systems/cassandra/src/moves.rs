@@ -89,7 +89,6 @@ pub struct Moves {
 
 impl Moves {
     /// The share of source nodes whose streams are complete, in thousandths.
-    #[must_use]
     pub fn progress(&self) -> u16 {
         ((self.source_count - self.incoming.len()) * 1_000 / self.source_count.max(1)) as u16
     }

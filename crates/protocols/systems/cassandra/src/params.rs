@@ -156,7 +156,6 @@ impl Config {
     }
 
     /// Whether read quorums overlap with write quorums, and whether they overlap with each other.
-    #[must_use]
     pub fn quorums(&self) -> (bool, bool) {
         let (r, w) = (self.promised_responses(self.read), self.promised_responses(self.write));
         (r + w > self.promised_replicas(), 2 * r > self.promised_replicas())

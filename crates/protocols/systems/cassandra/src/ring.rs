@@ -13,7 +13,6 @@ use netsplit_parts::names;
 const TOKEN: Purpose = Purpose::named("cassandra.token");
 
 /// A row's position on the ring: its key's token, shifted so that the lowest token is 0.
-#[must_use]
 pub fn ring_position(key: u64) -> u64 {
     hashing::ring_position(&names::format_key(key))
 }
@@ -35,7 +34,6 @@ pub struct Plan {
 
 impl Plan {
     /// Assigns tokens to nodes in the given zones. The first `members` nodes form the initial ring.
-    #[must_use]
     pub fn new(config: Config, members: u32, zones: Vec<u16>, seed: u64) -> Self {
         let count = config.num_tokens as usize;
         let mut points: Vec<(u64, u32)> = Vec::new();
@@ -64,14 +62,12 @@ impl Plan {
     }
 
     /// A node's datacenter and rack.
-    #[must_use]
     pub fn location(&self, node: NodeId) -> (u16, u16) {
         let zone = self.zones.get(node.index()).copied().unwrap_or_default();
         if self.config.zones == Zones::Racks { (0, zone) } else { (zone, 0) }
     }
 
     /// The total number of replicas of a row.
-    #[must_use]
     pub fn copies(&self) -> u32 {
         match self.config.strategy {
             Strategy::Network => self.config.replication * self.datacenters,
@@ -80,7 +76,6 @@ impl Plan {
     }
 
     /// The number of responses that a consistency level requires.
-    #[must_use]
     pub fn block_for(&self, level: Level) -> usize {
         let required = match level {
             Level::Any | Level::One => 1,
@@ -138,7 +133,6 @@ const NO_NODE: u32 = u32::MAX;
 
 impl Tokens {
     /// Builds the ring from pairs of a node and the node whose tokens it holds.
-    #[must_use]
     pub fn of(plan: &Plan, owners: &[(u32, u32)]) -> Self {
         let points = owners.iter().flat_map(|(node, token_owner)| {
             plan.tokens.get(*token_owner as usize).into_iter().flatten().map(|position| (*position, *node))
@@ -179,13 +173,11 @@ impl Tokens {
     }
 
     /// The number of tokens.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.points.len()
     }
 
     /// Whether the ring has no tokens.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.points.is_empty()
     }
@@ -274,7 +266,6 @@ pub struct Ring {
 
 impl Ring {
     /// Builds the rings from the gossiped states.
-    #[must_use]
     pub fn of(plan: &Plan, states: &[(u32, State)]) -> Self {
         let owners = |leaving: bool| -> Vec<(u32, u32)> {
             let is_owner = |state: &State| match state.status {
@@ -309,7 +300,6 @@ impl Ring {
     }
 
     /// The pending replicas of a position: nodes that will become replicas, and already receive writes.
-    #[must_use]
     pub fn pending(&self, position: u64) -> Vec<NodeId> {
         let mut pending: Vec<NodeId> = Vec::new();
         let is_replica = |node: &NodeId| self.now.replicas(position).any(|other| other == *node);

@@ -183,7 +183,6 @@ pub struct Server {
 
 impl Server {
     /// Creates a node with an empty store.
-    #[must_use]
     pub fn new(plan: Arc<Plan>, config: Arc<Config>, ring: Arc<Ring>, me: NodeId) -> Self {
         Self {
             plan,
@@ -480,7 +479,6 @@ impl Server {
     }
 
     /// The stage of its bootstrap or decommission.
-    #[must_use]
     pub fn stage(&self) -> Stage {
         self.moves.stage
     }

@@ -23,14 +23,12 @@ pub use crate::PgMessage as Peer;
 impl crate::Pg {
     #[deprecated = "use `primary`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn lead(&self) -> Option<&crate::primary::PrimaryState> {
         self.primary()
     }
 
     #[deprecated = "use `is_replica`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn follows(&self) -> bool {
         self.is_replica()
     }

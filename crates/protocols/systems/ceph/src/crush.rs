@@ -42,7 +42,6 @@ pub struct Crush {
 impl Crush {
     /// Builds the tree from each disk's host, rack and weight. Hosts and racks must be numbered consecutively
     /// from 0.
-    #[must_use]
     pub fn new(disks: &[(u32, u32, u32)]) -> Self {
         let hosts = disks.iter().map(|(host, ..)| *host).max().map_or(0, |last| last + 1);
         let racks = disks.iter().map(|(_, rack, _)| *rack).max().map_or(0, |last| last + 1);
@@ -106,7 +105,6 @@ impl Crush {
     /// Chooses up to `copies` disks, each in a different bucket at the level `failure_domain`
     /// (`chooseleaf firstn`). `reweights` holds each disk's probability of being accepted: 0 if it is out, and
     /// otherwise `ONE`.
-    #[must_use]
     pub fn place(&self, x: u32, copies: u32, failure_domain: Level, reweights: &[u32]) -> Vec<u32> {
         let root = -(self.buckets.len() as i32);
         let (mut items, mut disks) = (Vec::new(), Vec::new());

@@ -49,13 +49,11 @@ impl Pg {
     }
 
     /// The primary's state, if this OSD is the primary.
-    #[must_use]
     pub fn primary(&self) -> Option<&PrimaryState> {
         if let PgRole::Primary(primary_state) = &self.part { Some(primary_state) } else { None }
     }
 
     /// Whether it follows a primary.
-    #[must_use]
     pub fn is_replica(&self) -> bool {
         matches!(self.part, PgRole::Replica)
     }

@@ -15,7 +15,6 @@ const X: u32 = 231_232;
 const Y: u32 = 1_232;
 
 /// `crush_hash32_2`.
-#[must_use]
 pub fn hash32_2(a: u32, b: u32) -> u32 {
     let (a, b, hash) = mix(a, b, SEED ^ a ^ b);
     let (_, _, hash) = mix(X, a, hash);
@@ -23,7 +22,6 @@ pub fn hash32_2(a: u32, b: u32) -> u32 {
 }
 
 /// `crush_hash32_3`.
-#[must_use]
 pub fn hash32_3(a: u32, b: u32, c: u32) -> u32 {
     let (a, b, hash) = mix(a, b, SEED ^ a ^ b ^ c);
     let (c, x, hash) = mix(c, X, hash);
@@ -33,7 +31,6 @@ pub fn hash32_3(a: u32, b: u32, c: u32) -> u32 {
 }
 
 /// `ceph_str_hash_rjenkins`: the hash of an object's name.
-#[must_use]
 pub fn object_hash(text: &[u8]) -> u32 {
     let word = |bytes: &[u8]| bytes.iter().rev().fold(0, |word, byte| word << 8 | u32::from(*byte));
     let (mut a, mut b, mut c) = (0x9e37_79b9_u32, 0x9e37_79b9_u32, 0_u32);
@@ -51,7 +48,6 @@ pub fn object_hash(text: &[u8]) -> u32 {
 
 /// `ceph_stable_mod`: maps a hash to one of `groups` placement groups. Raising the count splits existing
 /// groups.
-#[must_use]
 pub fn stable_mod(hash: u32, groups: u32) -> u32 {
     let mask = groups.next_power_of_two() - 1;
     if hash & mask < groups { hash & mask } else { hash & (mask >> 1) }
@@ -139,7 +135,6 @@ static FINE: [u64; 256] = {
 };
 
 /// `crush_ln`: approximates 2^44 log2(x + 1) with two lookup tables.
-#[must_use]
 pub fn crush_ln(x: u16) -> i64 {
     let x = u64::from(x) + 1;
     let exponent = x.ilog2().min(15);

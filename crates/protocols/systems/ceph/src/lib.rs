@@ -207,7 +207,6 @@ impl Plan {
     }
 
     /// The placement group of an object.
-    #[must_use]
     pub fn group(&self, key: u64) -> u32 {
         hash::stable_mod(hash::object_hash(names::format_key(key).as_bytes()), self.config.pgs)
     }
@@ -267,7 +266,6 @@ fn warnings(setup: &Setup) -> Vec<Text> {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect the nodes.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let plan = Arc::new(Plan::new(setup));
     let mut nodes = Vec::new();

@@ -25,7 +25,6 @@ pub enum Fullness {
 
 impl Fullness {
     /// The level of a disk that holds `objects` out of `capacity`.
-    #[must_use]
     pub fn of(objects: u64, capacity: u64) -> Self {
         match objects * 100 / capacity.max(1) {
             95.. => Self::Full,
@@ -122,7 +121,6 @@ impl OsdMap {
     }
 
     /// Whether an OSD is up.
-    #[must_use]
     pub fn is_up(&self, osd: u32) -> bool {
         self.osds.get(osd as usize).is_some_and(|osd| osd.up)
     }
@@ -132,13 +130,11 @@ impl OsdMap {
     }
 
     /// The up set: the running OSDs that CRUSH assigns to a PG, primary first.
-    #[must_use]
     pub fn up(&self, pg: u32) -> Vec<u32> {
         self.crush_result.get(pg as usize).map_or_else(Vec::new, |placed| self.running(placed))
     }
 
     /// The acting set: the OSDs that serve a PG, primary first.
-    #[must_use]
     pub fn acting(&self, pg: u32) -> Vec<u32> {
         let temp = self.temp.get(&pg).map_or_else(Vec::new, |temp| self.running(temp));
         if temp.is_empty() { self.up(pg) } else { temp }
@@ -180,13 +176,11 @@ impl Maps {
     }
 
     /// The latest map.
-    #[must_use]
     pub fn last(&self) -> &OsdMap {
         &self.0[self.0.len() - 1]
     }
 
     /// The latest epoch.
-    #[must_use]
     pub fn epoch(&self) -> u32 {
         self.last().epoch
     }

@@ -245,7 +245,6 @@ impl Osd {
     }
 
     /// How full its disk is.
-    #[must_use]
     pub fn fullness(&self) -> Fullness {
         let objects: usize = self.groups.values().map(|pg| pg.held.objects.len()).sum();
         let full = Fullness::of(objects as u64, self.plan.room[self.me as usize]);

@@ -74,7 +74,6 @@ choices! {
 
 impl Config {
     /// The pool's `min_size`, as in `md_config_t::get_osd_pool_default_min_size`.
-    #[must_use]
     pub fn required_copies(&self) -> u32 {
         if self.min_size == 0 { self.size - self.size / 2 } else { self.min_size.min(self.size) }
     }
@@ -83,7 +82,6 @@ impl Config {
 /// Ceph's default intervals and timeouts, divided by `scale`.
 impl Config {
     /// Divides a duration (ns) by `scale`.
-    #[must_use]
     pub fn scaled(&self, duration: Nanos) -> Nanos {
         (duration / self.scale.max(1)).max(1)
     }

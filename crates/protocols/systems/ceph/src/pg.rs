@@ -93,7 +93,6 @@ pub struct PgCopy {
 
 impl PgCopy {
     /// The newest write.
-    #[must_use]
     pub fn last(&self) -> Version {
         self.log
             .len()
@@ -103,7 +102,6 @@ impl PgCopy {
     }
 
     /// The version just before the oldest entry, if the log were trimmed to `limit` entries.
-    #[must_use]
     pub fn tail(&self, limit: u32) -> Version {
         let before = self.log.len().checked_sub(limit as usize + 1);
         before.and_then(|index| self.log.get(index)).map_or(self.base, |entry| entry.at)
@@ -124,13 +122,11 @@ impl PgCopy {
     }
 
     /// Whether its log has this write, or began after it.
-    #[must_use]
     pub fn has(&self, version: Version) -> bool {
         version <= self.base || self.floor(version) == version
     }
 
     /// The newest write that is no newer than this.
-    #[must_use]
     pub fn floor(&self, version: Version) -> Version {
         self.count_up_to(version)
             .checked_sub(1)
@@ -139,7 +135,6 @@ impl PgCopy {
     }
 
     /// Writes after this one.
-    #[must_use]
     pub fn after(&self, version: Version) -> Vec<Entry> {
         self.log.slice(self.count_up_to(version), self.log.len())
     }
@@ -186,7 +181,6 @@ impl PgCopy {
 
     /// Computes the objects that a replica will be missing once it adopts this log, from the end of its own
     /// log and its current missing set (`proc_replica_log`).
-    #[must_use]
     pub fn lacking(
         &self,
         last: Version,
@@ -210,7 +204,6 @@ impl PgCopy {
     }
 
     /// Summarizes this copy for peering.
-    #[must_use]
     pub fn info(&self, limit: u32, readable: Nanos) -> Info {
         Info {
             exists: self.exists,

@@ -102,7 +102,6 @@ pub struct PrimaryState {
 
 impl PrimaryState {
     /// Creates the state for the start of an interval.
-    #[must_use]
     pub fn new(prior_lease_end: Nanos) -> Self {
         Self {
             step: PeeringState::Info,
@@ -127,7 +126,6 @@ impl PrimaryState {
     }
 
     /// Creates the state of an active, healthy PG that holds a lease.
-    #[must_use]
     pub fn created(copy: &PgCopy, others: &[u32], log: u32, lease: Nanos) -> Self {
         let infos = others.iter().map(|osd| (*osd, copy.info(log, 0))).collect();
         Self {
@@ -141,26 +139,22 @@ impl PrimaryState {
     }
 
     /// Returns the unanswered requests in order, so that the next interval can retry them.
-    #[must_use]
     pub fn unanswered(self) -> Vec<(NodeId, Op)> {
         let in_flight = self.writes.into_iter().map(|write| (write.client, Op { again: true, ..write.op }));
         in_flight.chain(self.waits).collect()
     }
 
     /// Whether clients are served.
-    #[must_use]
     pub fn is_active(&self) -> bool {
         self.step == PeeringState::Active
     }
 
     /// Whether peering is complete.
-    #[must_use]
     pub fn has_peered(&self) -> bool {
         matches!(self.step, PeeringState::Active | PeeringState::Peered)
     }
 
     /// Whether this object is missing on a replica or is being copied.
-    #[must_use]
     pub fn lacks(&self, key: u64) -> bool {
         self.flying.contains_key(&key) || self.lacks.values().any(|missing| missing.contains_key(&key))
     }

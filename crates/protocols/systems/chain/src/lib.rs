@@ -154,7 +154,6 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect the servers.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
     let (master, plan) = (NodeId(setup.nodes), Arc::new(Plan::first(&servers)));

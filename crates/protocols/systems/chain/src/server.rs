@@ -96,13 +96,11 @@ impl Server {
     }
 
     /// The server's position in the chain, where 0 is the head.
-    #[must_use]
     pub fn place(&self) -> Option<usize> {
         self.plan.seats.iter().position(|seat| seat.node == self.me && seat.life == self.incarnation)
     }
 
     /// Whether the server believes that it is the tail.
-    #[must_use]
     pub fn is_tail(&self) -> bool {
         self.place().is_some_and(|index| index + 1 == self.plan.seats.len())
     }

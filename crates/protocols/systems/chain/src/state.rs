@@ -74,7 +74,6 @@ pub struct Plan {
 
 impl Plan {
     /// The initial configuration, which contains all servers.
-    #[must_use]
     pub fn first(servers: &[NodeId]) -> Self {
         let seat = |node: &NodeId| Seat { node: *node, life: 0, since: 1, whole: true };
         Self { epoch: 1, seats: servers.iter().map(seat).collect() }

@@ -143,7 +143,6 @@ fn build(setup: &Setup) -> Box<dyn Simulation> {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect nodes.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Shard>> {
     let shared = Config::of(&setup.settings);
     let name = |node: u32| format!("n{}", node + 1);

@@ -34,7 +34,6 @@ pub struct Broadcast {
 
 impl Broadcast {
     /// Creates the state after a restart, with `update_count` local updates on disk.
-    #[must_use]
     pub fn after_restart(update_count: u64) -> Self {
         Self { last_durable: update_count, ..Self::default() }
     }
@@ -75,13 +74,11 @@ impl Broadcast {
     }
 
     /// The last local update that a site has acknowledged.
-    #[must_use]
     pub fn acked_by(&self, site: u32) -> u64 {
         self.links[site as usize].acked
     }
 
     /// The last local update that all peers have acknowledged.
-    #[must_use]
     pub fn acked_by_all(&self) -> u64 {
         self.acked_by_all
     }
@@ -100,7 +97,6 @@ impl Broadcast {
     }
 
     /// The buffered updates.
-    #[must_use]
     pub fn buffered(&self) -> &[Arc<Update>] {
         &self.buffered
     }

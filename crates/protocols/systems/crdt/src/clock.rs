@@ -22,19 +22,16 @@ pub struct Dot {
 
 impl Dot {
     /// The dot for the next update of a site with the version vector `seen`.
-    #[must_use]
     pub fn next(site: u32, seen: &Vector) -> Self {
         Self { sum: seen.iter().sum::<u64>() + 1, site, number: seen[site as usize] + 1 }
     }
 
     /// Whether the version vector includes this update.
-    #[must_use]
     pub fn is_in(&self, seen: &Vector) -> bool {
         self.number <= seen[self.site as usize]
     }
 
     /// An integer sort key with the same order as the dots.
-    #[must_use]
     pub fn place(&self) -> u64 {
         self.sum << 3 | u64::from(self.site)
     }
@@ -51,19 +48,16 @@ pub struct Context {
 
 impl Context {
     /// The contiguous part of the context.
-    #[must_use]
     pub fn vector(&self) -> &Vector {
         &self.vector
     }
 
     /// Whether the context includes an update.
-    #[must_use]
     pub fn has(&self, dot: &Dot) -> bool {
         dot.is_in(&self.vector) || self.dot_cloud.contains(&(dot.site, dot.number))
     }
 
     /// Whether this context is a superset of `other`.
-    #[must_use]
     pub fn covers(&self, other: &Self) -> bool {
         let has = |site: u32, number: u64| {
             number <= self.vector[site as usize] || self.dot_cloud.contains(&(site, number))
@@ -113,7 +107,6 @@ impl Context {
     }
 
     /// The number of dots beyond the vector.
-    #[must_use]
     pub fn loose(&self) -> usize {
         self.dot_cloud.len()
     }

@@ -13,7 +13,6 @@ fn to_signed(sum: u64) -> i64 {
 
 impl Counter {
     /// One site's net contribution.
-    #[must_use]
     pub fn of(&self, site: u32) -> i64 {
         let (increments, decrements) = self.0[site as usize];
         to_signed(increments).saturating_sub(to_signed(decrements))
@@ -25,7 +24,6 @@ impl Counter {
     }
 
     /// The value of the counter.
-    #[must_use]
     pub fn value(&self) -> i64 {
         (0..SITES as u32).fold(0, |sum, site| sum.saturating_add(self.of(site)))
     }

@@ -22,7 +22,6 @@ pub struct Deltas {
 
 impl Deltas {
     /// Creates an empty buffer after a restart. The next delta has the number `count`.
-    #[must_use]
     pub fn after_restart(count: u64) -> Self {
         Self { first: count, ..Self::default() }
     }
@@ -33,13 +32,11 @@ impl Deltas {
     }
 
     /// The number of buffered deltas.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.buffer.len()
     }
 
     /// The first delta that a site has not acknowledged.
-    #[must_use]
     pub fn acked_by(&self, site: u32) -> u64 {
         self.acks[site as usize]
     }
@@ -51,7 +48,6 @@ impl Deltas {
     }
 
     /// The joined deltas or full state that a site needs, or `None` if it is up to date.
-    #[must_use]
     pub fn missing_deltas(&self, site: u32, kept: &Kept, rules: Rules) -> Option<Arc<State>> {
         let from = self.acks[site as usize];
         if from >= kept.count {

@@ -196,7 +196,6 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect replicas.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Replica>> {
     let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
     let replicas = nodes.iter().map(|me| {

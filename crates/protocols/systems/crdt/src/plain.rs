@@ -20,7 +20,6 @@ pub enum Plain {
 
 impl Plain {
     /// Creates the initial value of a type.
-    #[must_use]
     pub fn new(kind: Kind) -> Self {
         match kind {
             Kind::Arrival => Self::One(None),

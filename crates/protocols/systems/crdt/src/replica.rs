@@ -109,7 +109,6 @@ impl Replica {
     }
 
     /// The value that clients see for a key.
-    #[must_use]
     pub fn value(&self, key: u64) -> Value {
         self.kept.state.value(key, self.rules.kind)
     }

@@ -91,7 +91,6 @@ pub enum Data {
 
 impl Kind {
     /// The abstract data type that this type implements.
-    #[must_use]
     pub const fn data(self) -> Data {
         match self {
             Self::UpDown | Self::Grows | Self::Largest | Self::Added => Data::Counter,
@@ -102,7 +101,6 @@ impl Kind {
     }
 
     /// Whether this is a naive type instead of a CRDT.
-    #[must_use]
     pub const fn is_plain(self) -> bool {
         matches!(self, Self::Largest | Self::Added | Self::Arrival | Self::PlainSet | Self::Index)
     }
@@ -119,7 +117,6 @@ pub struct Rules {
 
 impl Rules {
     /// Reads the rules from the settings.
-    #[must_use]
     pub fn of(settings: &Settings) -> Self {
         let kind = settings.get("type").and_then(Kind::read).unwrap_or(Kind::UpDown);
         let bug = settings.get("broken").and_then(PlantedBug::read).unwrap_or(PlantedBug::Nothing);
@@ -127,7 +124,6 @@ impl Rules {
     }
 
     /// Whether merging a state with no new updates is guaranteed to be a no-op.
-    #[must_use]
     pub fn is_sound(self) -> bool {
         !self.kind.is_plain() && self.broken == PlantedBug::Nothing
     }

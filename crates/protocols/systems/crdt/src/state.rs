@@ -26,7 +26,6 @@ pub enum Object {
 
 impl Object {
     /// Creates an empty object.
-    #[must_use]
     pub fn new(kind: Kind) -> Self {
         match kind.data() {
             _ if kind.is_plain() => Self::Plain(Plain::new(kind)),
@@ -37,7 +36,6 @@ impl Object {
     }
 
     /// The value that clients see.
-    #[must_use]
     pub fn value(&self, kind: Kind) -> Value {
         match self {
             Self::Counter(counter) => Value::Number(counter.value()),
@@ -55,7 +53,6 @@ impl Object {
 
     /// Turns a client's edit into an effect (the prepare phase). Returns `None` if there is nothing to
     /// remove.
-    #[must_use]
     pub fn prepare(&self, edit: Edit, kind: Kind) -> Option<Effect> {
         Some(match (self, edit) {
             (_, Edit::Add(amount)) => Effect::Add(amount),
@@ -150,7 +147,6 @@ impl Object {
     }
 
     /// The size in bytes.
-    #[must_use]
     pub fn bytes(&self) -> usize {
         match self {
             Self::Counter(_) => 16 * SITES,
@@ -174,13 +170,11 @@ pub struct State {
 
 impl State {
     /// The value that clients see for a key.
-    #[must_use]
     pub fn value(&self, key: u64, kind: Kind) -> Value {
         self.objects.get(&key).map_or_else(|| Object::new(kind).value(kind), |object| object.value(kind))
     }
 
     /// Whether clients see the same value for a key in both states.
-    #[must_use]
     pub fn agrees_with(&self, other: &Self, key: u64, kind: Kind) -> bool {
         match (self.objects.get(&key), other.objects.get(&key)) {
             (Some(Object::Text(ours)), Some(Object::Text(theirs))) => ours.reads_like(theirs),
@@ -189,7 +183,6 @@ impl State {
     }
 
     /// Turns a client's edit into an update. Returns `None` if there is nothing to remove.
-    #[must_use]
     pub fn prepare(&self, site: u32, key: u64, edit: Edit, kind: Kind) -> Option<Update> {
         let empty = Object::new(kind);
         let effect = self.objects.get(&key).unwrap_or(&empty).prepare(edit, kind)?;
@@ -226,7 +219,6 @@ impl State {
     }
 
     /// The size in bytes.
-    #[must_use]
     pub fn bytes(&self) -> usize {
         let objects: usize = self.objects.values().map(|object| 8 + object.bytes()).sum();
         8 * SITES + 12 * self.seen.loose() + objects

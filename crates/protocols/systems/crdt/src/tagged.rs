@@ -16,7 +16,6 @@ pub struct Tagged(Map<Dot, u64>);
 
 impl Tagged {
     /// Creates a map with a single value.
-    #[must_use]
     pub fn one(dot: Dot, value: u64) -> Self {
         Self(std::iter::once((dot, value)).collect())
     }
@@ -27,14 +26,12 @@ impl Tagged {
     }
 
     /// The distinct values, sorted.
-    #[must_use]
     pub fn values(&self) -> Vec<u64> {
         let values: Set<u64> = self.0.values().map(|value| (*value, ())).collect();
         values.keys().copied().collect()
     }
 
     /// The dots of the value `wanted`, or of all values if it is `None`.
-    #[must_use]
     pub fn names(&self, wanted: Option<u64>) -> Vec<Dot> {
         let matching = self.0.iter().filter(|(_, value)| wanted.is_none_or(|wanted| wanted == **value));
         matching.map(|(dot, _)| *dot).collect()

@@ -40,7 +40,6 @@ impl Hash for Text {
 
 impl Text {
     /// Creates a delta with one character.
-    #[must_use]
     pub fn part(letter: Letter) -> Self {
         let mut text = Self::default();
         text.insert_at(0, letter);
@@ -71,13 +70,11 @@ impl Text {
     }
 
     /// All characters, including tombstones.
-    #[must_use]
     pub fn letters(&self) -> &[Letter] {
         &self.letters
     }
 
     /// The visible text.
-    #[must_use]
     pub fn read(&self) -> String {
         self.characters().collect()
     }
@@ -88,13 +85,11 @@ impl Text {
     }
 
     /// The visible character at index `position`.
-    #[must_use]
     pub fn at(&self, position: usize) -> Option<&Letter> {
         self.letters.iter().filter(|letter| !letter.gone).nth(position)
     }
 
     /// The visible character just before the cursor position `position`.
-    #[must_use]
     pub fn before(&self, position: usize) -> Option<Dot> {
         let visible = self.letters.iter().filter(|letter| !letter.gone);
         visible.take(position).last().map(|letter| letter.dot)

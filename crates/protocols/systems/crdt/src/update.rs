@@ -55,13 +55,11 @@ impl Update {
     pub(crate) const BASE_BYTES: u32 = 88;
 
     /// Whether `seen` includes all of the update's causal dependencies.
-    #[must_use]
     pub fn may_follow(&self, seen: &Vector) -> bool {
         self.after.iter().zip(seen).all(|(needed, seen)| needed <= seen)
     }
 
     /// The size in bytes.
-    #[must_use]
     pub fn bytes(&self) -> u32 {
         let dots =
             if let Effect::Put(_, dots) | Effect::Take(_, dots) = &self.effect { dots.len() } else { 0 };

@@ -24,7 +24,6 @@ pub enum Value {
 
 impl Value {
     /// Formats the value in English.
-    #[must_use]
     pub fn words(&self) -> String {
         let format_all =
             |values: &[u64]| values.iter().map(|value| names::format_value(*value)).collect::<Vec<String>>();
@@ -41,7 +40,6 @@ impl Value {
     }
 
     /// Reduces the value to a `u64`. Equal values give the same result.
-    #[must_use]
     pub fn word(&self) -> u64 {
         match self {
             Self::Number(sum) => *sum as u64,
@@ -52,7 +50,6 @@ impl Value {
     }
 
     /// The display hue. Equal values share a hue, and consecutive numbers differ.
-    #[must_use]
     pub fn hue(&self) -> u32 {
         let index = if let Self::Number(sum) = self {
             sum.rem_euclid(HUES as i64) as u64

@@ -46,7 +46,6 @@ pub struct BuiltMember {
 
 impl BuiltMember {
     /// Pairs a simulation with its record.
-    #[must_use]
     pub fn new(algorithm: &'static Algorithm, simulation: Box<dyn Simulation>) -> Self {
         Self { algorithm, simulation }
     }
@@ -71,7 +70,6 @@ pub(crate) struct Layout {
 ///
 /// # Panics
 /// If the members do not match the design.
-#[must_use]
 pub fn build(design: &Design, setup: &Setup, members: Vec<BuiltMember>) -> Box<dyn Simulation> {
     let (layout, metas) = lay_out(design, setup, &members);
     let keys = design.parts.iter().map(key_distribution).collect();

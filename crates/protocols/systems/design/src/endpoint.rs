@@ -19,7 +19,6 @@ pub struct Endpoint {
 
 impl Endpoint {
     /// Creates an endpoint.
-    #[must_use]
     pub fn new(name: &str, config: EndpointConfig, flow: Vec<Flow>) -> Self {
         Self { name: name.to_owned(), config, flow }
     }
@@ -104,7 +103,6 @@ impl Part {
 impl Design {
     /// Returns the names of a service's endpoints. For users, a CDN, a balancer or a cluster, these are the endpoints
     /// that its requests can reach.
-    #[must_use]
     pub fn endpoints_of(&self, part: usize) -> Vec<&str> {
         let (mut names, mut stack, mut is_seen) = (Vec::new(), vec![part], vec![false; self.parts.len()]);
         while let Some(index) = stack.pop() {

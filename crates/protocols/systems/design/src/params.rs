@@ -276,7 +276,6 @@ impl StepConfig {
     /// Returns true if `key` belongs to the step's shard.
     ///
     /// A cache hashes its keys instead, so the keys of one cache server are spread over all shards.
-    #[must_use]
     pub fn owns_key(&self, key: u64) -> bool {
         key % u64::from(self.shards) + 1 == u64::from(self.shard)
     }

@@ -66,7 +66,6 @@ impl Part {
 
 impl Design {
     /// Returns the job that reads a topic.
-    #[must_use]
     pub fn job_reading(&self, topic: usize) -> Option<usize> {
         self.parts.iter().position(|part| part.reads_from == Some(topic))
     }
@@ -99,7 +98,6 @@ impl Design {
     }
 
     /// Returns warnings about jobs that cannot work. They are not errors, because the editor connects parts one at a time.
-    #[must_use]
     pub fn job_warnings(&self) -> Vec<Text> {
         let mut warnings = Vec::new();
         for job in self.parts.iter().filter(|part| part.category == Category::Processor) {

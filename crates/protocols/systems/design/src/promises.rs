@@ -31,7 +31,6 @@ pub(crate) const ALL: [Promise; 5] = [
 
 impl Design {
     /// Returns the end-to-end guarantees that the design's parts could violate.
-    #[must_use]
     pub fn promises(&self) -> Vec<Promise> {
         let has_step = |verbs: &[Verb]| self.steps().any(|step| verbs.contains(&step.verb));
         let applies = |promise: &Promise| match promise.id {
@@ -60,7 +59,6 @@ impl Design {
     }
 
     /// Returns the side effect of a part, if it is an external API.
-    #[must_use]
     pub fn effect_of(&self, part: usize) -> Option<Effect> {
         let part = &self.parts[part];
         (part.category == Category::Api).then(|| ApiConfig::of(&part.settings).effect)

@@ -16,7 +16,6 @@ use crate::{Measured, record_board};
 
 impl Design {
     /// Returns each part's column in a picture: the length of the longest chain of calls and messages to it.
-    #[must_use]
     pub fn columns(&self) -> Vec<usize> {
         let mut columns = vec![0; self.parts.len()];
         // The longest chain has fewer links than there are parts, and each round settles one more of them.
@@ -71,7 +70,6 @@ fn percent(fraction: f64) -> String {
 
 impl Run<'_> {
     /// Returns the design's picture, with the statistics that `stats` gives for each part.
-    #[must_use]
     pub fn scene(&self, stats: &dyn Fn(usize) -> PartStats) -> Scene {
         build(self, stats)
     }

@@ -85,7 +85,6 @@ pub struct Step {
 
 impl Step {
     /// Creates a step with default parameters.
-    #[must_use]
     pub fn new(verb: Verb, to: usize) -> Self {
         Self {
             verb,
@@ -148,7 +147,6 @@ pub struct Part {
 
 impl Part {
     /// Creates an unconnected part with default settings, titled with its name.
-    #[must_use]
     pub fn new(name: &str, category: Category) -> Self {
         let kind = PART_KINDS.iter().find(|kind| kind.category == category);
         Self {
@@ -168,7 +166,6 @@ impl Part {
     }
 
     /// Returns the part's kind, or `None` if it is an existing system.
-    #[must_use]
     pub fn kind(&self) -> Option<&'static PartKind> {
         PART_KINDS.iter().find(|kind| kind.category == self.category)
     }
@@ -180,7 +177,6 @@ impl Part {
     }
 
     /// Returns what follows the word "step" in a sentence about one of its steps.
-    #[must_use]
     pub fn step_label(&self, step: usize) -> String {
         self.steps[step].label.clone().unwrap_or_else(|| (step + 1).to_string())
     }
@@ -191,7 +187,6 @@ impl Part {
     }
 
     /// Returns the queue from which a service takes its requests.
-    #[must_use]
     pub fn consumes(&self) -> Option<usize> {
         self.steps.iter().find(|step| step.verb == Verb::Consume).map(|step| step.to)
     }
@@ -252,13 +247,11 @@ pub struct MemberNeeds {
 
 impl Design {
     /// Creates a design from its parts.
-    #[must_use]
     pub fn new(parts: Vec<Part>) -> Self {
         Self { parts, warm_up: 0 }
     }
 
     /// Returns the cluster on which a service is deployed.
-    #[must_use]
     pub fn cluster_of(&self, service: usize) -> Option<usize> {
         self.parts.iter().position(|part| part.category == Category::Cluster && part.calls == Some(service))
     }
@@ -291,7 +284,6 @@ impl Design {
     }
 
     /// Returns how to build the existing system `algorithm` as the part with this index.
-    #[must_use]
     pub fn member_needs(&self, index: usize, algorithm: &Algorithm) -> MemberNeeds {
         let callers = || (0..).zip(&self.parts).filter_map(|(at, part)| Some((at, part.timeout_for(index)?)));
         let named = |prefix: &str, hosts: Vec<String>| -> Vec<(String, String)> {

@@ -63,14 +63,12 @@ pub use crate::ring_position as place;
 impl crate::Server {
     #[deprecated = "use `local_versions`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn known(&self, key: u64) -> crate::Versions {
         self.local_versions(key)
     }
 
     #[deprecated = "use `is_healthy`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn is_well(&self, node: u32) -> bool {
         self.is_healthy(node)
     }
@@ -79,7 +77,6 @@ impl crate::Server {
 impl crate::Config {
     #[deprecated = "use `quorum`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn needs(&self, configured: u32, members: usize) -> usize {
         self.quorum(configured, members)
     }

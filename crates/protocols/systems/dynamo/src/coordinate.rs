@@ -75,7 +75,6 @@ pub enum RequestState {
 
 impl Server {
     /// An object's current replicas: the first N healthy nodes of its preference list.
-    #[must_use]
     pub fn holders(&self, key: u64) -> Vec<Holder> {
         let partition = self.partition(key);
         let (list, homes) = (self.ring.list(partition), self.ring.homes(partition));

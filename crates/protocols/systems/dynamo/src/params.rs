@@ -102,7 +102,6 @@ choices! {
 
 impl Config {
     /// The effective quorum: the configured size, capped at N and at the number of members.
-    #[must_use]
     pub fn quorum(&self, configured: u32, members: usize) -> usize {
         configured.min(self.copies).min(members as u32).max(1) as usize
     }

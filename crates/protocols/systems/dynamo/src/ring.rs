@@ -26,7 +26,6 @@ pub struct MembershipChange {
 }
 
 /// An object's position on the ring, from the MD5 hash of its key.
-#[must_use]
 pub fn ring_position(key: u64) -> u64 {
     keyhash::md5_position(names::format_key(key).as_bytes())
 }
@@ -58,7 +57,6 @@ pub struct Ring {
 
 impl Ring {
     /// Builds the ring that results from a membership history.
-    #[must_use]
     pub fn of(plan: &Plan, history: &[MembershipChange]) -> Self {
         let count = plan.config.partitions;
         let key = draw::join(draw::mix(plan.seed), TOKEN.0);
@@ -89,7 +87,6 @@ impl Ring {
     }
 
     /// How many tokens a node has.
-    #[must_use]
     pub fn tokens(&self, node: u32) -> usize {
         self.owners.iter().filter(|owner| **owner == node).count()
     }
@@ -156,27 +153,23 @@ impl Ring {
     }
 
     /// The partition that contains a ring position.
-    #[must_use]
     pub fn partition(&self, position: u64) -> u32 {
         ((u128::from(position) * self.owners.len() as u128) >> 64) as u32
     }
 
     /// A partition's preference list: all members.
-    #[must_use]
     pub fn list(&self, partition: u32) -> &[u32] {
         let first = partition as usize * self.members.len();
         self.lists.get(first..first + self.members.len()).unwrap_or_default()
     }
 
     /// A partition's home replicas: the first N nodes of its preference list.
-    #[must_use]
     pub fn homes(&self, partition: u32) -> &[u32] {
         let list = self.list(partition);
         &list[..self.copies.min(list.len())]
     }
 
     /// Whether a node is a home replica of a partition.
-    #[must_use]
     pub fn is_home(&self, node: u32, partition: u32) -> bool {
         self.homes(partition).contains(&node)
     }

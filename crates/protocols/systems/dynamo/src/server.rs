@@ -147,7 +147,6 @@ pub struct Server {
 
 impl Server {
     /// Creates a node with an empty store, or a client library if `client_index` is set.
-    #[must_use]
     pub fn new(
         plan: Arc<Plan>,
         config: Arc<Config>,
@@ -188,7 +187,6 @@ impl Server {
     }
 
     /// All local versions of an object, including hinted replicas.
-    #[must_use]
     pub fn local_versions(&self, key: u64) -> Versions {
         let hints = self.store.hints.iter().filter(|((_, hinted), _)| *hinted == key);
         let versioning = self.plan.config.versioning;
@@ -286,7 +284,6 @@ impl Server {
     }
 
     /// Whether a node is considered healthy.
-    #[must_use]
     pub fn is_healthy(&self, node: u32) -> bool {
         !self.suspects.contains(&node)
     }

@@ -85,13 +85,11 @@ impl Storage for Store {
 
 impl Store {
     /// An object's versions, excluding hinted replicas.
-    #[must_use]
     pub fn versions(&self, key: u64) -> Versions {
         self.objects.get(&key).map_or_else(Versions::default, |object| Arc::clone(&object.versions))
     }
 
     /// Digest of the whole state.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         let objects =
             self.objects.iter().map(|(key, object)| digest::of(&[*key, digest_of(&object.versions)]));
@@ -102,7 +100,6 @@ impl Store {
     }
 
     /// The approximate size of a clone, in bytes. Versions are shared, so they don't count.
-    #[must_use]
     pub fn heap(&self) -> usize {
         self.objects.len() * size_of::<(u64, StoredObject)>()
             + self.hints.len() * size_of::<((u32, u64), Versions)>()

@@ -48,14 +48,12 @@ pub struct Version {
 pub type Versions = Arc<[Version]>;
 
 /// A node's counter in a clock.
-#[must_use]
 pub fn counter_of(clock: &[ClockEntry], writer: WriterId) -> u32 {
     clock.iter().find(|entry| entry.name == writer).map_or(0, |entry| entry.counter)
 }
 
 impl Version {
     /// Whether `entry` identifies this version or one of its ancestors.
-    #[must_use]
     pub fn knows(&self, entry: &ClockEntry) -> bool {
         let is_own_dot = self.own.name == entry.name && self.own.counter == entry.counter;
         is_own_dot || counter_of(&self.past, entry.name) >= entry.counter
@@ -68,7 +66,6 @@ impl Version {
     }
 
     /// Whether this version equals or supersedes `old`.
-    #[must_use]
     pub fn covers(&self, old: &Self, versioning: Versioning) -> bool {
         match versioning {
             Versioning::Dots => self.knows(&old.own),
@@ -85,13 +82,11 @@ impl Version {
 }
 
 /// Whether any version in `others` equals or supersedes this one.
-#[must_use]
 pub fn covered(version: &Version, others: &[Version], versioning: Versioning) -> bool {
     others.iter().any(|other| other.covers(version, versioning))
 }
 
 /// Merges two sets of versions and drops the superseded ones (syntactic reconciliation).
-#[must_use]
 pub fn merged(a: &Versions, b: &Versions, versioning: Versioning) -> Versions {
     if b.is_empty() || a == b {
         return Arc::clone(a);
@@ -116,7 +111,6 @@ pub fn merged(a: &Versions, b: &Versions, versioning: Versioning) -> Versions {
 }
 
 /// The clock that subsumes these versions: the context of a put that replaces them.
-#[must_use]
 pub fn context(versions: &[Version]) -> Clock {
     let mut all: Vec<ClockEntry> = Vec::new();
     for entry in versions.iter().flat_map(Version::clock) {
@@ -132,7 +126,6 @@ pub fn context(versions: &[Version]) -> Clock {
 
 /// Truncates a context by dropping its oldest pairs, so that it has at most `limit` pairs including this
 /// node's.
-#[must_use]
 pub fn truncate_clock(context: &Clock, writer: WriterId, limit: u32) -> Clock {
     let others = |all: &[ClockEntry]| all.iter().filter(|entry| entry.name != writer).count();
     if others(context) < limit as usize {
@@ -148,7 +141,6 @@ pub fn truncate_clock(context: &Clock, writer: WriterId, limit: u32) -> Clock {
 }
 
 /// A digest of a set of versions. Versions are immutable, so hashing their pairs is enough.
-#[must_use]
 pub fn digest_of(versions: &[Version]) -> u64 {
     if versions.is_empty() {
         return 0;
@@ -158,7 +150,6 @@ pub fn digest_of(versions: &[Version]) -> u64 {
 }
 
 /// The sorted union of the items of all versions.
-#[must_use]
 pub fn union(versions: &[Version]) -> Vec<u64> {
     let mut all: Vec<u64> = versions.iter().flat_map(|version| version.items.iter().copied()).collect();
     sort_by_key(&mut all, |item| *item);
@@ -186,7 +177,6 @@ pub fn delete(cart: &mut Vec<u64>, item: u64, keeps_tombstone: bool) {
 }
 
 /// The items of a cart that are not deleted.
-#[must_use]
 pub fn visible_items(cart: &[u64]) -> Vec<u64> {
     let is_visible = |item: &&u64| **item < DELETED && !cart.contains(&(**item | DELETED));
     cart.iter().filter(is_visible).copied().collect()
@@ -198,7 +188,6 @@ pub(crate) fn tombstones(cart: &[u64]) -> Vec<u64> {
 }
 
 /// Formats a version's clock, such as "n1:2 n3:1".
-#[must_use]
 pub fn format_clock(version: &Version) -> String {
     let mut entries: Vec<ClockEntry> = version.clock().collect();
     sort_by_key(&mut entries, |entry| u64::from(entry.name.node) << 32 | u64::from(entry.name.birth));

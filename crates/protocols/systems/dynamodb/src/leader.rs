@@ -115,7 +115,6 @@ impl Replica {
 
     /// When the lease that a majority has granted expires (ns of elapsed time). It runs from when the
     /// heartbeat was sent.
-    #[must_use]
     pub fn lease_end(&self, layout: &Layout) -> Nanos {
         let Some(leader_state) = &self.reign else { return 0 };
         let Some(needed) = (self.core.member_count() / 2).checked_sub(1) else { return Nanos::MAX };
@@ -127,7 +126,6 @@ impl Replica {
     }
 
     /// Whether it is serving as leader under a valid lease.
-    #[must_use]
     pub fn leads(&self, layout: &Layout, now: Nanos) -> bool {
         self.reign.as_ref().is_some_and(|leader_state| leader_state.serves) && now < self.lease_end(layout)
     }

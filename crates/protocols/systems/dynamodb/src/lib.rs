@@ -135,7 +135,6 @@ pub static DYNAMODB: Algorithm = Algorithm {
 const RETRY_PERIOD: Nanos = 25 * SECOND;
 
 /// Builds the concrete cluster, so that tests can inspect its nodes.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let layout = Arc::new(Layout::new(setup));
     let mut nodes: Vec<(NodeMeta, Member)> = Vec::new();

@@ -75,7 +75,6 @@ pub const PARTITION_LIMITS: [u64; 2] = [3_000, 1_000];
 impl Config {
     /// An operation's cost in half units. A write takes one unit per KB, a strong read one unit per 4 KB, and
     /// an eventual read half of that.
-    #[must_use]
     pub fn cost(&self, is_write: bool, is_strong: bool) -> u64 {
         match (is_write, is_strong) {
             (true, _) => 2 * self.item,
@@ -85,7 +84,6 @@ impl Config {
     }
 
     /// How long a leader relies on its lease, by its own clock (ns). It subtracts a margin for clock drift.
-    #[must_use]
     pub fn leads_for(&self) -> Nanos {
         self.lease - self.lease * (2 * self.drift) / 1_000_000
     }
@@ -176,7 +174,6 @@ impl Layout {
     }
 
     /// The region of a node.
-    #[must_use]
     pub fn region_of(&self, node: NodeId) -> u32 {
         let contains_node = |region: &Region| {
             region.directory == node
@@ -186,7 +183,6 @@ impl Layout {
     }
 
     /// The index's partition number within a region, if there is an index.
-    #[must_use]
     pub fn index(&self) -> Option<u32> {
         let has_index = self.config.index
             || self.client_reads.contains(&Reads::Index)
@@ -195,25 +191,21 @@ impl Layout {
     }
 
     /// The number of partitions in a region, including the index.
-    #[must_use]
     pub fn groups(&self) -> u32 {
         self.config.partitions + u32::from(self.index().is_some())
     }
 
     /// A partition's global number, which is unique across regions.
-    #[must_use]
     pub fn global(&self, region: u32, partition: u32) -> u32 {
         region * self.groups() + partition
     }
 
     /// Splits a global partition number into (region, partition).
-    #[must_use]
     pub fn local(&self, global: u32) -> (u32, u32) {
         (global / self.groups(), global % self.groups())
     }
 
     /// A partition's three initial storage nodes, one per zone. The first is the initial leader.
-    #[must_use]
     pub fn home(&self, region: u32, partition: u32) -> Vec<NodeId> {
         let Some(region) = self.regions.get(region as usize) else { return Vec::new() };
         let zones = region.storage.len().min(3);
@@ -226,26 +218,22 @@ impl Layout {
     }
 
     /// A storage node's zone within its region.
-    #[must_use]
     pub fn zone(&self, node: NodeId) -> Option<usize> {
         let index = |region: &Region| region.storage.iter().position(|other| *other == node);
         self.regions.iter().find_map(index).map(|index| index % 3)
     }
 
     /// The hash of a key's name.
-    #[must_use]
     pub fn hash(key: u64) -> u64 {
         hashing::ring_position(&names::format_key(key))
     }
 
     /// The partition of a key. Each partition owns an equal range of hashes.
-    #[must_use]
     pub fn partition(&self, key: u64) -> u32 {
         ((u128::from(Self::hash(key)) * u128::from(self.config.partitions)) >> 64) as u32
     }
 
     /// A partition's name: A, B …, and "index".
-    #[must_use]
     pub fn name(&self, partition: u32) -> String {
         if Some(partition) == self.index() {
             return "index".to_owned();

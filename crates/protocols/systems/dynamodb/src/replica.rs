@@ -336,7 +336,6 @@ impl Replica {
     }
 
     /// The remaining and the total time of a copy in progress (ns).
-    #[must_use]
     pub fn copies(&self, layout: &Layout, now: Nanos) -> Option<(Nanos, Nanos)> {
         let copy_duration = if self.log_only { layout.config.log_copy } else { layout.config.full_copy };
         let since = self.copy_started_at.filter(|_| self.standing == MemberStatus::Copies)?;

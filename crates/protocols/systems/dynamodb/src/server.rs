@@ -171,7 +171,6 @@ impl Server {
     }
 
     /// Its replica of a partition.
-    #[must_use]
     pub fn replica(&self, partition: u32) -> Option<&Replica> {
         self.replicas.iter().find(|replica| replica.group == partition)
     }

@@ -57,7 +57,6 @@ impl Link {
     }
 
     /// Whether the receiver needs a change. Other regions get only the changes made in this one.
-    #[must_use]
     pub fn wants(&self, change: &Change, layout: &Layout, region: u32) -> bool {
         layout.local(self.to).0 == region || table::region(change.stamp) == region
     }

@@ -13,19 +13,16 @@ use netsplit_parts::paxos::{Command, Value};
 pub type Stamp = u64;
 
 /// Combines a time and a region into a stamp.
-#[must_use]
 pub fn stamp(time: Nanos, region: u32) -> Stamp {
     time << 2 | u64::from(region & 3)
 }
 
 /// A stamp's time (ns).
-#[must_use]
 pub fn time(stamp: Stamp) -> Nanos {
     stamp >> 2
 }
 
 /// A stamp's region.
-#[must_use]
 pub fn region(stamp: Stamp) -> u32 {
     (stamp & 3) as u32
 }
@@ -57,7 +54,6 @@ pub enum Record {
 
 impl Record {
     /// Encodes the record as a Paxos command.
-    #[must_use]
     pub fn command(self) -> Command {
         match self {
             Self::Own(operation) => Command::Client(NodeId(0), operation),
@@ -74,7 +70,6 @@ impl Record {
     }
 
     /// Decodes a Paxos value. Returns `None` if it carries no data.
-    #[must_use]
     pub fn of(value: &Value) -> Option<Self> {
         let Command::Client(from, operation) = value.command else { return None };
         if from.0 & COPIED == 0 {
@@ -125,19 +120,16 @@ pub struct Table {
 
 impl Table {
     /// Creates an empty table.
-    #[must_use]
     pub fn new(region: u32) -> Self {
         Self { region, ..Self::default() }
     }
 
     /// A key's current value.
-    #[must_use]
     pub fn read(&self, key: u64) -> Option<u64> {
         self.items.get(&key)?.value
     }
 
     /// The stamp for a write at `now`. It is higher than `before` and than every stamp in the table.
-    #[must_use]
     pub fn next(&self, now: Nanos, before: Stamp) -> Stamp {
         let last = self.last.max(before);
         stamp(if last == 0 { now } else { now.max(time(last) + 1) }, self.region)
@@ -187,13 +179,11 @@ impl Table {
     }
 
     /// The approximate size of a clone, in bytes.
-    #[must_use]
     pub fn heap(&self) -> usize {
         32 * self.items.len() + self.stream.heap()
     }
 
     /// Digest of the state.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         let items = self.items.iter().flat_map(|(key, item)| [*key, item.value.unwrap_or(0), item.stamp]);
         Digest::new().all(items).add(self.stream.len() as u64).add(self.dropped).end()

@@ -46,13 +46,11 @@ impl Meter {
     }
 
     /// The usage in the second before the last update.
-    #[must_use]
     pub fn busy(&self) -> u64 {
         self.previous
     }
 
     /// The usage in the last full second.
-    #[must_use]
     pub fn last(mut self, now: Nanos) -> u64 {
         self.roll_over(now);
         self.previous

@@ -51,13 +51,11 @@ impl Items {
     }
 
     /// Hashes the items and whether each is a hot rumor.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         self.summary().digest
     }
 
     /// Whether any item is a hot rumor.
-    #[must_use]
     pub fn has_hot_rumors(&self) -> bool {
         self.summary().has_hot_rumors
     }

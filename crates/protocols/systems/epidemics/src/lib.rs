@@ -199,7 +199,6 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect sites.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Site>> {
     let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
     let shared_config = Arc::new(Config::of(&setup.settings));

@@ -112,13 +112,11 @@ impl Site {
     }
 
     /// The stored items, by key.
-    #[must_use]
     pub fn items(&self) -> &Map<u64, Item> {
         &self.items
     }
 
     /// How many copies of updates it has sent, as rumors or by mail.
-    #[must_use]
     pub fn sent(&self) -> u64 {
         self.sent
     }

@@ -93,7 +93,6 @@ pub static ETCD: Algorithm = Algorithm {
 };
 
 /// Builds the cluster with its concrete node type, so that tests can inspect the members.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
     let initial = Members::of(servers.iter().copied());

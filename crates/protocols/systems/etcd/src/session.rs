@@ -157,7 +157,6 @@ pub struct Session {
 
 impl Session {
     /// Creates a lock contender if `is_contender` is true, and otherwise a watcher of all keys.
-    #[must_use]
     pub fn new(index: usize, is_contender: bool, config: Arc<Config>) -> Self {
         Self {
             server_index: index % config.servers.len(),
@@ -189,7 +188,6 @@ impl Session {
     }
 
     /// Returns the member that the client is connected or connecting to.
-    #[must_use]
     pub fn server(&self) -> NodeId {
         self.config.servers[self.server_index]
     }

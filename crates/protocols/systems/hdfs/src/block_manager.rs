@@ -311,13 +311,11 @@ impl NameNode {
     }
 
     /// Whether a DataNode has been silent for long enough to be called stale.
-    #[must_use]
     pub fn is_stale(&self, descriptor: &DatanodeDescriptor, now: Nanos) -> bool {
         descriptor.known && now.saturating_sub(descriptor.at) > self.plan.config.stale_interval()
     }
 
     /// How many replicas a block should have.
-    #[must_use]
     pub fn replication_factor(&self) -> usize {
         self.plan.config.replication as usize
     }

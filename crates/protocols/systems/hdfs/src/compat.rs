@@ -19,7 +19,6 @@ pub use crate::Namespace as Space;
 impl crate::DataNode {
     #[deprecated = "use `finalized_replica`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn whole(&self, block: crate::Block) -> Option<&crate::Replica> {
         self.finalized_replica(block)
     }
@@ -28,7 +27,6 @@ impl crate::DataNode {
 impl crate::NameNode {
     #[deprecated = "use `replication_factor`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn goal(&self) -> usize {
         self.replication_factor()
     }
@@ -37,7 +35,6 @@ impl crate::NameNode {
 impl crate::Plan {
     #[deprecated = "use `local_datanode`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn beside(&self, client: netsplit_sim::NodeId) -> Option<netsplit_sim::NodeId> {
         self.local_datanode(client)
     }

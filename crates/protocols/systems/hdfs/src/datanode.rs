@@ -87,7 +87,6 @@ impl DataNode {
     }
 
     /// Returns the finalized replica of this generation of a block, if there is one.
-    #[must_use]
     pub fn finalized_replica(&self, block: Block) -> Option<&Replica> {
         self.held.replicas.get(&block.id).filter(|replica| replica.whole && replica.stamp == block.stamp)
     }

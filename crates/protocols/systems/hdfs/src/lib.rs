@@ -218,7 +218,6 @@ pub struct Plan {
 
 impl Plan {
     /// The DataNode on the client's machine, if clients run on DataNodes.
-    #[must_use]
     pub fn local_datanode(&self, client: NodeId) -> Option<NodeId> {
         let server_count = self.datanodes.len() + self.namenodes.len() + self.journals.len();
         let index = client.index().checked_sub(server_count)? % self.datanodes.len();
@@ -288,7 +287,6 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect the nodes.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);
     let (sync, counts) = (config.sync.clone(), [setup.nodes, config.namenodes, config.journalnodes]);

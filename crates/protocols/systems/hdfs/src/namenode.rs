@@ -144,7 +144,6 @@ impl NameNode {
     }
 
     /// Whether it answers clients.
-    #[must_use]
     pub fn is_active(&self) -> bool {
         matches!(self.state, State::Active)
     }

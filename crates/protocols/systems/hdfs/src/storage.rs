@@ -72,7 +72,6 @@ impl Namespace {
     }
 
     /// Returns the block with this ID and its current generation stamp.
-    #[must_use]
     pub fn block(&self, id: u64) -> Option<Block> {
         self.blocks.get(&id).map(|info| Block { id, stamp: info.stamp })
     }

@@ -167,7 +167,6 @@ impl Broker {
     }
 
     /// Whether this broker leads the partition.
-    #[must_use]
     pub fn leads(&self, partition: u32) -> bool {
         self.replicas.get(&partition).is_some_and(|replica| replica.lead.is_some())
     }

@@ -86,7 +86,6 @@ impl crate::Transactions {
 impl crate::Config {
     /// A heartbeat interval in the same proportion to the session timeout as Kafka's defaults.
     #[deprecated = "brokers use the setting `broker_heartbeat`"]
-    #[must_use]
     pub fn heartbeat(&self) -> netsplit_sim::time::Nanos {
         self.session * 2 / 9
     }

@@ -19,13 +19,11 @@ use super::{Member, Timer, envelope};
 pub(super) const TRANSACTION_CLEANUP_INTERVAL: Nanos = 10 * SECOND;
 
 /// The producer id that a consumer uses for its transactions.
-#[must_use]
 pub fn producer_of(node: NodeId) -> u64 {
     TRANSACTIONAL | u64::from(node.0)
 }
 
 /// The consumer that owns a transactional producer id.
-#[must_use]
 pub fn node_of(producer: u64) -> NodeId {
     NodeId((producer & !TRANSACTIONAL) as u32)
 }

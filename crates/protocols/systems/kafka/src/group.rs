@@ -81,7 +81,6 @@ pub struct Group {
 }
 
 /// Assigns contiguous ranges of partitions, as evenly as possible (`RangeAssignor`).
-#[must_use]
 pub fn assign_ranges(members: &[MemberPartitions], partitions: u32) -> Vec<MemberPartitions> {
     let count = members.len().max(1) as u32;
     let range_start = |index: u32| index * (partitions / count) + index.min(partitions % count);
@@ -94,7 +93,6 @@ pub fn assign_ranges(members: &[MemberPartitions], partitions: u32) -> Vec<Membe
 /// Lets each member keep its partitions up to a fair share, and gives the rest to the members with the
 /// fewest. A partition that another member still owns stays unassigned in this round
 /// (`CooperativeStickyAssignor`).
-#[must_use]
 pub fn assign_sticky(members: &[MemberPartitions], partitions: u32) -> Vec<MemberPartitions> {
     let count = members.len().max(1);
     let (min_quota, mut extra_partitions) = (partitions as usize / count, partitions as usize % count);

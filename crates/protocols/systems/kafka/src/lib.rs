@@ -186,13 +186,11 @@ pub struct Plan {
 
 impl Plan {
     /// The partition that stores the groups' offsets (`__consumer_offsets`).
-    #[must_use]
     pub fn offsets_partition(&self) -> u32 {
         self.config.partitions
     }
 
     /// The partition of the transaction log, which exists only if consumers write results or connectors write records.
-    #[must_use]
     pub fn transaction_partition(&self) -> u32 {
         self.config.partitions + 1
     }
@@ -209,19 +207,16 @@ impl Plan {
 
     /// The output partition for the results of an input partition. Each further group has its own results topic, for
     /// which the numbers of the input partitions continue.
-    #[must_use]
     pub fn result_partition(&self, source: u32) -> u32 {
         self.config.partitions + 2 + source
     }
 
     /// The input partition of an output partition, or `None` for any other partition.
-    #[must_use]
     pub fn input_partition(&self, partition: u32) -> Option<u32> {
         partition.checked_sub(self.config.partitions + 2)
     }
 
     /// The partition of a key's records.
-    #[must_use]
     pub fn partition(&self, key: u64) -> u32 {
         let precomputed = self.partition_of_key.get(key as usize).copied();
         precomputed
@@ -229,7 +224,6 @@ impl Plan {
     }
 
     /// A partition's display name.
-    #[must_use]
     pub fn name(&self, partition: u32) -> String {
         match partition.checked_sub(self.config.partitions) {
             None => format!("p{partition}"),
@@ -240,13 +234,11 @@ impl Plan {
     }
 
     /// The election rules of the main topic.
-    #[must_use]
     pub fn rules(&self) -> Rules {
         Rules { min: self.min_isr(), elr: self.config.elr, unclean: self.config.unclean }
     }
 
     /// The main topic's min.insync.replicas, capped at its number of replicas.
-    #[must_use]
     pub fn min_isr(&self) -> usize {
         self.config.min_insync.min(self.config.replication).min(self.brokers) as usize
     }
@@ -362,7 +354,6 @@ roles! {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect the nodes.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);
     let (brokers, first_consumer_id) = (setup.nodes, setup.nodes + config.controllers);

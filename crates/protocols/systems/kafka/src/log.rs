@@ -34,26 +34,22 @@ pub struct Batch {
 
 impl Batch {
     /// The offset after the last record.
-    #[must_use]
     pub fn end(&self) -> u64 {
         self.base + u64::from(self.count)
     }
 
     /// A marker that commits or aborts a producer's transaction and starts `producer_epoch`.
-    #[must_use]
     pub fn new_marker(producer: u64, producer_epoch: u32, commit: bool) -> Self {
         let sequence = if commit { COMMIT_MARKER } else { ABORT_MARKER };
         Self { count: 1, producer, life: producer_epoch, sequence, ..Self::default() }
     }
 
     /// Whether it belongs to a transaction.
-    #[must_use]
     pub fn transactional(&self) -> bool {
         self.producer & TRANSACTIONAL != 0
     }
 
     /// `Some(true)` for a commit marker, `Some(false)` for an abort marker, and `None` for data.
-    #[must_use]
     pub fn marker(&self) -> Option<bool> {
         match self.sequence {
             COMMIT_MARKER => Some(true),
@@ -105,32 +101,27 @@ pub struct Log {
 
 impl Log {
     /// The log end offset, which the next record will get.
-    #[must_use]
     pub fn end(&self) -> u64 {
         self.end
     }
 
     /// The leader epoch of its last record.
-    #[must_use]
     pub fn last_epoch(&self) -> Option<u32> {
         self.epochs.iter().rev().find(|(_, start)| *start < self.end).map(|(epoch, _)| *epoch)
     }
 
     /// Epochs with the offsets at which their records begin.
-    #[must_use]
     pub fn epochs(&self) -> &[(u32, u64)] {
         &self.epochs
     }
 
     /// The leader epoch of the record at an offset.
-    #[must_use]
     pub fn epoch_at(&self, offset: u64) -> Option<u32> {
         let entry = self.epochs.iter().rev().find(|(_, start)| *start <= offset);
         entry.filter(|_| offset < self.end).map(|(epoch, _)| *epoch)
     }
 
     /// The latest epoch that is not newer than `epoch`, and its end offset.
-    #[must_use]
     pub fn end_of_epoch(&self, epoch: u32) -> (Option<u32>, u64) {
         let after = self.epochs.partition_point(|(other, _)| *other <= epoch);
         let end = self.epochs.get(after).map_or(self.end, |(_, start)| *start);
@@ -202,14 +193,12 @@ impl Log {
     }
 
     /// The last stable offset: all transactions below are decided, and their markers committed.
-    #[must_use]
     pub fn last_stable_offset(&self) -> u64 {
         self.transactions.last_stable_offset(self.high)
     }
 
     /// Checks a batch against its producer's epoch and sequence number (`ProducerAppendInfo.checkSequence`). Only a
     /// batch that the log has is a duplicate (`ProducerStateEntry.findDuplicateBatch`).
-    #[must_use]
     pub fn check_sequence(&self, batch: &Batch) -> SequenceCheck {
         match self.producers.get(&batch.producer) {
             None => SequenceCheck::Next,
@@ -266,7 +255,6 @@ impl Log {
     }
 
     /// The approximate size of a clone, in bytes.
-    #[must_use]
     pub fn heap(&self) -> usize {
         self.batches.heap() + 16 * self.epochs.len() + 32 * self.producers.len() + self.transactions.heap()
     }

@@ -75,7 +75,6 @@ pub struct Image {
 
 impl Image {
     /// The initial metadata, with `replication` replicas of each partition placed round-robin on the brokers.
-    #[must_use]
     pub fn new(brokers: u32, partitions: u32, replication: u32) -> Self {
         let partition = |number: u32| {
             let replicas: Vec<u32> =
@@ -123,7 +122,6 @@ impl Rules {
     ///
     /// Only brokers that satisfy `can_lead` can lead, and an unclean election also requires
     /// `can_lead_unclean`. `crashed` is a broker that may have lost unflushed records, so it leaves the ELR.
-    #[must_use]
     pub fn change(
         &self,
         old: &Partition,

@@ -197,7 +197,6 @@ impl Broker {
 
 impl Code {
     /// Whether the request succeeded.
-    #[must_use]
     pub fn is_done(self) -> bool {
         self == Self::Done
     }

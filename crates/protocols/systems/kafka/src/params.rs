@@ -179,19 +179,16 @@ pub(crate) const PARAMS: &[Param] =
 
 impl Config {
     /// Whether leaders check sequence numbers, which requires acks=all.
-    #[must_use]
     pub fn idempotent(&self) -> bool {
         self.idempotence && self.acks == Acks::All
     }
 
     /// Whether consumers write a result for each record.
-    #[must_use]
     pub fn results(&self) -> bool {
         self.readers > 0 || self.transactional()
     }
 
     /// Whether consumers write their results in transactions.
-    #[must_use]
     pub fn transactional(&self) -> bool {
         self.commits == Commits::Transaction
     }

@@ -50,7 +50,6 @@ impl Transactions {
 
     /// Whether a producer's transaction of this epoch has records here that are still hidden from
     /// `read_committed` readers.
-    #[must_use]
     pub fn withholds(&self, producer: u64, epoch: u32, high: u64) -> bool {
         let mut recent = self.ended.iter().rev().take_while(|ended| ended.marker >= high);
         self.open.get(&producer).is_some_and(|(_, open_epoch)| *open_epoch == epoch)
@@ -64,7 +63,6 @@ impl Transactions {
 
     /// Whether a batch's transaction committed, or `None` while it is open. A batch outside any transaction
     /// counts as committed.
-    #[must_use]
     pub fn is_committed(&self, batch: &Batch) -> Option<bool> {
         if !batch.transactional() {
             return Some(true);

@@ -151,7 +151,6 @@ pub struct Capacity {
 /// If the pods fit on `initial_workers` nodes, that is the result. Otherwise the cluster grows in steps of
 /// 25% until they fit, and then by one more step to leave room for rollouts. It never grows beyond the
 /// maximum cluster size.
-#[must_use]
 pub fn capacity(manifests: &[Definition], settings: &Settings, initial_workers: u32) -> Capacity {
     let config = Config::of(settings);
     let (mut pods, mut oversized) = (Vec::new(), Vec::new());

@@ -116,14 +116,12 @@ pub const ACTIONS: &[ActionKind] = &[
 impl Command {
     /// Encodes the command. The action has no target even if the command names a node, because the operator
     /// runs it, and that node may be down.
-    #[must_use]
     pub fn to_action(&self) -> Action {
         let args = encode(self);
         Action { id: ACTIONS[args[0] as usize].id.to_owned(), node: None, args }
     }
 
     /// Like [`Command::to_action`], with options.
-    #[must_use]
     pub fn to_action_with(&self, options: &Options) -> Action {
         let mut action = self.to_action();
         action.args.extend(encode(options));
@@ -136,7 +134,6 @@ impl Command {
     }
 
     /// Decodes the result of [`Command::to_action`]. Returns `None` for any other action.
-    #[must_use]
     pub fn from_action(action: &Action) -> Option<Self> {
         ACTIONS.iter().any(|kind| kind.id == action.id).then(|| decode(&action.args))?
     }
@@ -160,7 +157,6 @@ pub(crate) fn initial_definitions(settings: &Settings) -> Option<Vec<Definition>
 }
 
 /// Returns the objects that the cluster starts with, or `None` if its parameters describe them.
-#[must_use]
 pub fn initial_objects(settings: &Settings) -> Option<Vec<Object>> {
     decode(settings.attachment())
 }

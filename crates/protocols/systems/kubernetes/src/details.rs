@@ -14,14 +14,12 @@ pub type Definition = (Object, Details);
 
 /// Returns whether two namespaces can be the same. An empty one is the namespace that `kubectl` is set to, which
 /// may be any.
-#[must_use]
 pub fn shares_namespace(first: &str, second: &str) -> bool {
     first.is_empty() || second.is_empty() || first == second
 }
 
 /// Returns whether a Service's selector matches the pod called `name`, or a pod of the workload called `name`.
 /// Besides `labels`, a StatefulSet's pods have their own name as a label.
-#[must_use]
 pub fn selects_pod(selector: &Labels, name: &str, labels: &Labels) -> bool {
     let is_own_name = |(key, pod): &(String, String)| {
         key == "statefulset.kubernetes.io/pod-name"
@@ -241,7 +239,6 @@ impl Selector {
     }
 
     /// Returns whether the labels meet every requirement.
-    #[must_use]
     pub fn matches(&self, labels: &Labels) -> bool {
         self.requirements.iter().all(|Requirement { key, values, is_negated }| {
             let is_match = |label: &(String, String)| {

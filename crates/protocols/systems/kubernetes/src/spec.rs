@@ -14,13 +14,11 @@ pub const MAX_REPLICAS: u32 = 1_000;
 pub type Labels = Vec<(String, String)>;
 
 /// Returns true if `labels` contains every label of `selector`.
-#[must_use]
 pub fn selects(selector: &Labels, labels: &Labels) -> bool {
     selector.iter().all(|label| labels.contains(label))
 }
 
 /// Returns the single label `app: name`.
-#[must_use]
 pub fn app_label(name: &str) -> Labels {
     vec![("app".to_owned(), name.to_owned())]
 }
@@ -42,7 +40,6 @@ pub enum Object {
 
 impl Object {
     /// Returns the manifest's `kind`.
-    #[must_use]
     pub fn kind(&self) -> &'static str {
         match self {
             Self::Deployment(_) => "Deployment",
@@ -54,7 +51,6 @@ impl Object {
     }
 
     /// Returns the pod template of a workload.
-    #[must_use]
     pub fn template(&self) -> Option<&PodTemplate> {
         match self {
             Self::Deployment(Deployment { template, .. })
@@ -64,7 +60,6 @@ impl Object {
     }
 
     /// Returns the manifest's `metadata.name`.
-    #[must_use]
     pub fn name(&self) -> &str {
         match self {
             Self::Deployment(Deployment { name, .. })
@@ -87,7 +82,6 @@ pub enum Amount {
 
 impl Amount {
     /// Returns the number of pods, rounding a percentage up.
-    #[must_use]
     pub fn round_up(self, replicas: u32) -> u32 {
         match self {
             Self::Pods(pods) => pods,
@@ -96,7 +90,6 @@ impl Amount {
     }
 
     /// Returns the number of pods, rounding a percentage down.
-    #[must_use]
     pub fn round_down(self, replicas: u32) -> u32 {
         match self {
             Self::Pods(pods) => pods,
@@ -124,7 +117,6 @@ pub struct Deployment {
 
 impl Deployment {
     /// Creates a Deployment with the API's defaults.
-    #[must_use]
     pub fn new(name: &str, template: PodTemplate) -> Self {
         Self {
             name: name.to_owned(),
@@ -204,7 +196,6 @@ pub struct PodTemplate {
 
 impl PodTemplate {
     /// Creates a template with the API's defaults.
-    #[must_use]
     pub fn new(labels: Labels, image: &str) -> Self {
         Self {
             labels,
@@ -235,7 +226,6 @@ pub enum ImageBehavior {
 
 impl ImageBehavior {
     /// Returns the behavior of an image such as `web:v2-broken`.
-    #[must_use]
     pub fn of(image: &str) -> Self {
         match split_image(image).1.rsplit(['-', '.', '_']).next() {
             Some("bad" | "broken") => Self::Crashes,
@@ -246,14 +236,12 @@ impl ImageBehavior {
 }
 
 /// Splits an image into its repository and its tag, which defaults to `latest`. A digest is dropped.
-#[must_use]
 pub fn split_image(image: &str) -> (&str, &str) {
     let image = image.split('@').next().unwrap_or(image);
     image.rsplit_once(':').filter(|(_, tag)| !tag.contains('/')).unwrap_or((image, "latest"))
 }
 
 /// Returns the next version of an image: `web:v2` after `web:v1`, or `nginx:1.28` after `nginx:1.27-alpine`.
-#[must_use]
 pub fn next_image(image: &str) -> String {
     let (repository, tag) = split_image(image);
     let (version, variant) = tag.split_at(tag.find('-').unwrap_or(tag.len()));
@@ -324,7 +312,6 @@ pub struct Autoscaler {
 
 impl Autoscaler {
     /// Creates an autoscaler that is named after its workload and has the API's defaults.
-    #[must_use]
     pub fn new(workload: &str, max_replicas: u32) -> Self {
         Self {
             name: workload.to_owned(),
@@ -359,7 +346,6 @@ pub enum BudgetLimit {
 
 impl BudgetLimit {
     /// Returns how many of the desired replicas must stay healthy. Both kinds of percentage round up.
-    #[must_use]
     pub fn desired_healthy(self, replicas: u32) -> u32 {
         match self {
             Self::MinAvailable(amount) => amount.round_up(replicas),

@@ -41,7 +41,6 @@ impl Resource {
     ];
 
     /// Returns the singular name and the short name.
-    #[must_use]
     pub fn names(self) -> (&'static str, &'static str) {
         match self {
             Self::Pods => ("pod", "po"),
@@ -57,7 +56,6 @@ impl Resource {
     }
 
     /// Returns the headings of [`Row::cells`].
-    #[must_use]
     pub fn columns(self) -> &'static [&'static str] {
         match self {
             Self::Pods => &["READY", "STATUS", "RESTARTS", "NODE", "IMAGE"],
@@ -134,7 +132,6 @@ pub struct RevisionStatus {
 
 impl WorkloadStatus {
     /// Returns the containers of the current template.
-    #[must_use]
     pub fn containers(&self) -> &[Container] {
         self.history.last().map_or(&[], |revision| &revision.containers)
     }
@@ -152,7 +149,6 @@ pub struct Status<'a> {
 
 impl<'a> Status<'a> {
     /// Returns `None` if the simulation is not a Kubernetes cluster.
-    #[must_use]
     pub fn of(simulation: &'a dyn Simulation) -> Option<Self> {
         let nodes = simulation.as_cluster()?.downcast_ref::<Cluster<Hosted<Member>>>()?.nodes();
         let members: Vec<(usize, &Member)> = nodes.iter().filter_map(AsServer::server).enumerate().collect();
@@ -172,7 +168,6 @@ impl<'a> Status<'a> {
     }
 
     /// Returns the names of the Services that the run began with, and the one that users call.
-    #[must_use]
     pub fn entry_choices(&self) -> (Vec<&'a str>, &'a str) {
         let mut services: Vec<_> = self.initial.services.values().collect();
         small::sort_by_key(&mut services, |service| service.meta.uid);
@@ -181,7 +176,6 @@ impl<'a> Status<'a> {
     }
 
     /// Returns the Deployments and StatefulSets, oldest first.
-    #[must_use]
     pub fn workloads(&self) -> Vec<WorkloadStatus> {
         let mut workloads: Vec<_> = self.objects.workloads.values().collect();
         small::sort_by_key(&mut workloads, |workload| workload.meta.uid);
@@ -189,7 +183,6 @@ impl<'a> Status<'a> {
     }
 
     /// Lists the objects of one type, oldest first. Pods are grouped by owner, in the order of their numbers.
-    #[must_use]
     pub fn rows(&self, resource: Resource) -> Vec<Row> {
         let objects = self.objects;
         let mut rows = Vec::new();

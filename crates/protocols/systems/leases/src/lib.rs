@@ -215,7 +215,6 @@ const LOG: paxos::Config = paxos::Config {
 
 /// Builds the concrete cluster, so that tests can inspect its nodes. Their order is workers, lock servers,
 /// the store, clients.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Node>> {
     let shared = Arc::new(Config::of(&setup.settings));
     let workers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();

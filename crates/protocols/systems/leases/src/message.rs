@@ -50,7 +50,6 @@ impl Document {
     }
 
     /// A digest of the document.
-    #[must_use]
     pub fn word(&self) -> u64 {
         let pairs = self.values.iter().flat_map(|(key, value)| [*key, *value]);
         let floors = self.floors.values().copied();

@@ -29,7 +29,6 @@ pub struct Watch {
 
 impl Watch {
     /// The number of leader changes in the lock service.
-    #[must_use]
     pub fn leaders(&self) -> u64 {
         self.log.ballots
     }

@@ -42,7 +42,6 @@ parameters! {
 }
 
 /// Creates the consistent hashing rule.
-#[must_use]
 pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     let config = Config::of(settings);
     Box::new(BoundedHash { config, ring: Vec::new(), generation: Nanos::MAX, last_pick: None })
@@ -50,7 +49,6 @@ pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
 
 /// The load bound of a backend with this `weight`, given `open` active requests overall. `total` is the sum
 /// of all weights.
-#[must_use]
 pub fn bound(percent: u64, open: u64, weight: u64, total: u64) -> u64 {
     (percent * open * weight).div_ceil(100 * total.max(1))
 }

@@ -24,7 +24,6 @@ pub static ALGORITHM: Algorithm = Algorithm {
 };
 
 /// Creates the Join-Idle-Queue rule.
-#[must_use]
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(JoinIdleQueue { idle: VecDeque::new(), last_pick: None })
 }

@@ -50,7 +50,6 @@ choices! {
 }
 
 /// Creates the least connections rule.
-#[must_use]
 pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
     let ranking = match Config::of(settings).ranking {
         Product::Nginx => {

@@ -24,7 +24,6 @@ pub static ALGORITHM: Algorithm = Algorithm {
 };
 
 /// Creates the least response time rule.
-#[must_use]
 pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
     let times = vec![Average::default(); backends as usize];
     Box::new(LeastResponseTime { times, decay: Config::of(settings).ewma_decay, turn: 0, last_pick: None })

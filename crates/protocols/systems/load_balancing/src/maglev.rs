@@ -45,7 +45,6 @@ choices! {
 }
 
 /// Creates the Maglev rule.
-#[must_use]
 pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     let Config { hash_on, table_size } = Config::of(settings);
     let size = match table_size {

@@ -28,7 +28,6 @@ pub static ALGORITHM: Algorithm = Algorithm {
 const PENALTY: f64 = (i64::MAX >> 16) as f64;
 
 /// Creates the Peak EWMA rule.
-#[must_use]
 pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
     let times = vec![Average::default(); backends as usize];
     Box::new(PeakEwma { times, decay: Config::of(settings).ewma_decay, drawn: Vec::new(), last_pick: None })

@@ -14,7 +14,6 @@ pub static ALGORITHM: Algorithm =
     Algorithm { id: "random", build: build_on_demand!(|setup| declare::build(setup, make)), ..declare::BASE };
 
 /// Creates the random rule.
-#[must_use]
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(Random { last_pick: None })
 }

@@ -17,7 +17,6 @@ pub static ALGORITHM: Algorithm = Algorithm {
 };
 
 /// Creates the round robin rule.
-#[must_use]
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(RoundRobin { turn: 0, last_pick: None })
 }

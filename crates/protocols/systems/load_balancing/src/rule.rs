@@ -38,7 +38,6 @@ choices! {
 
 impl HashOn {
     /// Returns the hash of the selected property.
-    #[must_use]
     pub fn of(self, request: &RequestInfo) -> u64 {
         match self {
             Self::Key => request.key,
@@ -47,7 +46,6 @@ impl HashOn {
     }
 
     /// The workload features that the rule needs. Keys matter only if they are hashed.
-    #[must_use]
     pub fn uses(self) -> Uses {
         Uses { keys: self == Self::Key, ..Uses::WORK }
     }
@@ -80,13 +78,11 @@ pub struct View<'a> {
 
 impl View<'_> {
     /// The active requests at a backend: this balancer's own, plus those that other balancers reported.
-    #[must_use]
     pub fn open(&self, backend: u32) -> u32 {
         self.load[backend as usize]
     }
 
     /// A backend's weight in thousandths, reduced during slow start. It is at least 1.
-    #[must_use]
     pub fn weight(&self, backend: u32) -> u64 {
         let peer = &self.peers[backend as usize];
         let full = u64::from(peer.weight) * 1000;
@@ -101,20 +97,17 @@ impl View<'_> {
     }
 
     /// Whether `a` has fewer active requests per unit of weight than `b`.
-    #[must_use]
     pub fn lighter(&self, a: u32, b: u32) -> bool {
         let load = |backend| u64::from(self.open(backend));
         if self.even { load(a) < load(b) } else { load(a) * self.weight(b) < load(b) * self.weight(a) }
     }
 
     /// Whether this backend is eligible for the request.
-    #[must_use]
     pub fn is_ready(&self, backend: u32) -> bool {
         self.ready.binary_search(&backend).is_ok()
     }
 
     /// Returns the best eligible backend. Ties go to the first one at or after `turn`.
-    #[must_use]
     pub fn best(&self, turn: u32, better: impl Fn(u32, u32) -> bool) -> Option<u32> {
         let index = self.ready.partition_point(|index| *index < turn);
         let (before, after) = self.ready.split_at(index);
@@ -123,19 +116,16 @@ impl View<'_> {
     }
 
     /// Returns the first eligible backend at or after `turn`, wrapping around.
-    #[must_use]
     pub fn in_turn(&self, turn: u32) -> Option<u32> {
         self.best(turn, |_, _| false)
     }
 
     /// Picks an eligible backend uniformly, using the random draw `random`.
-    #[must_use]
     pub fn any(&self, random: u64) -> Option<u32> {
         self.ready.get(draw::below(random, self.ready.len() as u32) as usize).copied()
     }
 
     /// The node id of a backend, for use in texts.
-    #[must_use]
     pub fn node(&self, backend: u32) -> NodeId {
         NodeId(self.first + backend)
     }
@@ -169,7 +159,6 @@ impl Clone for Box<dyn Rule> {
 pub type Make = fn(&Settings, u32) -> Box<dyn Rule>;
 
 /// Returns `<`, `>` or `=`, depending on how `a` compares with `b`.
-#[must_use]
 pub fn sign<T: PartialOrd>(a: T, b: T) -> &'static str {
     if a < b {
         "<"

@@ -25,7 +25,6 @@ pub static ALGORITHM: Algorithm = Algorithm {
 };
 
 /// Creates the smooth weighted round robin rule.
-#[must_use]
 pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
     let weights = vec![Weight::default(); backends as usize];
     Box::new(SmoothWeighted {

@@ -22,7 +22,6 @@ pub static ALGORITHM: Algorithm = Algorithm {
 };
 
 /// Creates the source hashing rule.
-#[must_use]
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(SourceHash { last_pick: None })
 }

@@ -37,7 +37,6 @@ parameters! {
 pub(super) const MAX_CHOICES: usize = 16;
 
 /// Creates the power of two choices rule.
-#[must_use]
 pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(Choices { choices: Config::of(settings).choices, drawn: Vec::new(), last_pick: None })
 }

@@ -18,7 +18,6 @@ pub static ALGORITHM: Algorithm = Algorithm {
 };
 
 /// Creates the weighted random rule.
-#[must_use]
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(WeightedRandom { last_pick: None })
 }

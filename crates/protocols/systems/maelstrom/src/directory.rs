@@ -46,7 +46,6 @@ impl Directory {
     }
 
     /// Returns a node's name, such as `n0`, `lin-kv` or `c1`.
-    #[must_use]
     pub fn name(&self, node: NodeId) -> &str {
         self.names.get(node.index()).map_or(SETUP_CLIENT_NAME, String::as_str)
     }
@@ -57,7 +56,6 @@ impl Directory {
     }
 
     /// Returns the names of the servers.
-    #[must_use]
     pub fn server_names(&self) -> &[String] {
         &self.names[..self.server_count as usize]
     }
@@ -67,19 +65,16 @@ impl Directory {
     }
 
     /// Returns whether a node runs the program.
-    #[must_use]
     pub fn is_server(&self, node: NodeId) -> bool {
         node.0 < self.server_count
     }
 
     /// Returns whether a node is a service, such as `lin-kv`.
-    #[must_use]
     pub fn is_service(&self, node: NodeId) -> bool {
         !self.is_server(node) && !self.is_client(node)
     }
 
     /// Returns whether a node is a client.
-    #[must_use]
     pub fn is_client(&self, node: NodeId) -> bool {
         node.0 >= self.server_count + Service::ALL_NAMES.len() as u32
     }
@@ -94,7 +89,6 @@ impl Directory {
     }
 
     /// Returns the run's kinds of message.
-    #[must_use]
     pub fn message_kinds(&self) -> &'static [MessageKind] {
         self.kinds.record.messages
     }

@@ -34,7 +34,6 @@ pub enum OutputKind {
 
 impl OutputKind {
     /// Returns the kind's name in a recording.
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Self::Stdout => "stdout",
@@ -44,7 +43,6 @@ impl OutputKind {
     }
 
     /// Returns the kind with this [name](Self::name).
-    #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         let failures =
             [FailureKind::Crashed, FailureKind::MalformedOutput, FailureKind::NoInit].map(Self::Failure);
@@ -86,13 +84,11 @@ pub struct Tape {
 
 impl Tape {
     /// Creates an empty tape for a live run.
-    #[must_use]
     pub fn live() -> Self {
         Self { inputs: Some(RefCell::default()), ..Self::default() }
     }
 
     /// Creates a tape to replay. The times must increase strictly.
-    #[must_use]
     pub fn recorded(outputs: Vec<Output>) -> Self {
         Self { outputs: outputs.into(), ..Self::default() }
     }

@@ -42,7 +42,6 @@ pub enum FailureKind {
 
 impl FailureKind {
     /// Returns the id of the invariant that the failure violates.
-    #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
             Self::Crashed => "node_crashed",
@@ -243,43 +242,36 @@ impl Journal {
     }
 
     /// Returns the messages that programs read and wrote during `event`, which must be the latest event.
-    #[must_use]
     pub fn transfers(&self, event: u64) -> &[Transfer] {
         if self.latest_transfers.0 == event { &self.latest_transfers.1 } else { &[] }
     }
 
     /// Returns the number of lines printed, including those that the console has dropped.
-    #[must_use]
     pub fn lines_printed(&self) -> u64 {
         self.lines_printed
     }
 
     /// Returns the first 1,000 failures, oldest first.
-    #[must_use]
     pub fn crashes(&self) -> &[Arc<NodeCrash>] {
         &self.crashes
     }
 
     /// Returns a node's latest failure.
-    #[must_use]
     pub fn last_crash(&self, node: NodeId) -> Option<&NodeCrash> {
         self.crashes.iter().rev().find(|crash| crash.node == node).map(Arc::as_ref)
     }
 
     /// Returns the number of messages of each kind. The list ends with the last kind that has been sent.
-    #[must_use]
     pub fn sent_by_kind(&self) -> &[u64] {
         &self.sent_by_kind
     }
 
     /// Returns the number of messages that had no client at either end.
-    #[must_use]
     pub fn server_messages(&self) -> u64 {
         self.server_messages
     }
 
     /// Returns the loop of errors, if programs keep answering errors with errors.
-    #[must_use]
     pub fn error_loop(&self) -> Option<&ErrorLoop> {
         self.error_loop.as_ref().filter(|error_loop| error_loop.count >= MIN_LOOP_ERRORS)
     }

@@ -36,19 +36,16 @@ pub enum Timer {
 
 impl Member {
     /// Returns the node if it is a server.
-    #[must_use]
     pub fn server(&self) -> Option<&Server> {
         if let Self::Server(server) = self { Some(server) } else { None }
     }
 
     /// Returns the node if it is a service.
-    #[must_use]
     pub fn service(&self) -> Option<&Service> {
         if let Self::Service(service) = self { Some(service) } else { None }
     }
 
     /// Returns the node if it is a client.
-    #[must_use]
     pub fn client(&self) -> Option<&Client> {
         if let Self::Client(client) = self { Some(client) } else { None }
     }

@@ -32,13 +32,11 @@ impl Packet {
     }
 
     /// Returns the whole message as one line of JSON.
-    #[must_use]
     pub fn line(&self) -> &str {
         &self.line
     }
 
     /// Parses the message's body.
-    #[must_use]
     pub fn body(&self) -> Value {
         serde_json::from_str::<Value>(&self.line).map_or(Value::Null, |mut message| message["body"].take())
     }

@@ -97,7 +97,6 @@ pub static RECORDS: &[&Algorithm] = &[
 ];
 
 /// Returns a workload's record.
-#[must_use]
 pub fn record_of(workload: Workload) -> &'static Algorithm {
     RECORDS[workload as usize]
 }

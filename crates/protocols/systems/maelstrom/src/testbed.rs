@@ -39,7 +39,6 @@ pub struct Testbed {
 
 impl Testbed {
     /// Creates a run at time 0. No program has started yet.
-    #[must_use]
     pub fn new(setup: &Setup, workload: Workload, source: Source) -> Self {
         let topology = BroadcastConfig::of(&setup.settings).topology;
         let kinds = Kinds::new(workload, &source.message_types());
@@ -67,43 +66,36 @@ impl Testbed {
     }
 
     /// Returns the simulation as a testbed, if it is one.
-    #[must_use]
     pub fn of(simulation: &dyn Simulation) -> Option<&Self> {
         simulation.as_cluster()?.downcast_ref()
     }
 
     /// Returns the workload's record, with this run's kinds of message.
-    #[must_use]
     pub fn record(&self) -> &'static Algorithm {
         self.directory.kinds().record
     }
 
     /// Returns the nodes. A server that is down has lost its state.
-    #[must_use]
     pub fn members(&self) -> &[Member] {
         self.cluster.nodes()
     }
 
     /// Returns the names and roles of the nodes.
-    #[must_use]
     pub fn directory(&self) -> &Directory {
         &self.directory
     }
 
     /// Returns the console, the crashes and the message counts so far.
-    #[must_use]
     pub fn journal(&self) -> &Journal {
         &self.journal
     }
 
     /// Returns the contents of a message in flight.
-    #[must_use]
     pub fn packet(&self, in_flight: &InFlight) -> Option<&Packet> {
         self.cluster.message(in_flight)
     }
 
     /// Returns the faults to schedule in place of `fault`, which spare the clients and the services.
-    #[must_use]
     pub fn confine(&self, fault: Fault) -> Vec<Fault> {
         network::confine(fault, &self.directory, self.core())
     }

@@ -4,7 +4,6 @@
 ///
 /// Line breaks and tabs are kept. Other control characters, which a terminal would obey, are replaced. So are the
 /// noncharacters that mark a [localized](netsplit_sim::view::localized) string or that XML forbids.
-#[must_use]
 pub fn displayable(text: &str, max_chars: usize) -> String {
     let is_unsafe = |c: char| {
         (c.is_control() && !matches!(c, '\n' | '\t'))
@@ -19,7 +18,6 @@ pub fn displayable(text: &str, max_chars: usize) -> String {
 }
 
 /// Like [`displayable`], on a single line.
-#[must_use]
 pub fn excerpt(text: &str, max_chars: usize) -> String {
     displayable(text, max_chars).replace(['\n', '\t'], " ")
 }

@@ -199,7 +199,6 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 }
 
 /// Builds the cluster with its concrete node type, so that tests can inspect the members.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Member> {
     let shared_config = Arc::new(Config::of(&setup.settings));
     let member = |index: u32| {

@@ -116,13 +116,11 @@ impl Member {
     }
 
     /// Returns this member's view of every member, including itself.
-    #[must_use]
     pub fn opinions(&self) -> &[Opinion] {
         &self.opinions
     }
 
     /// Returns the number of messages sent in this incarnation.
-    #[must_use]
     pub fn sent(&self) -> u64 {
         self.sent
     }

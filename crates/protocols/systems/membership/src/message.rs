@@ -32,7 +32,6 @@ pub struct Update {
 impl Update {
     /// Whether this update supersedes the known state: it has a higher incarnation, or a worse state in the
     /// same one. Death is final within an incarnation.
-    #[must_use]
     pub fn overrides(&self, state: State, incarnation: u32) -> bool {
         self.incarnation > incarnation || self.incarnation == incarnation && self.state > state
     }

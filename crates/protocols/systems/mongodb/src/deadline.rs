@@ -30,13 +30,11 @@ impl Deadline {
     }
 
     /// Whether the deadline is set.
-    #[must_use]
     pub fn is_set(&self) -> bool {
         self.due.is_some()
     }
 
     /// The deadline, if it is set.
-    #[must_use]
     pub fn due(&self) -> Option<Nanos> {
         self.due
     }

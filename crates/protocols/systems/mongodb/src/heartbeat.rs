@@ -51,7 +51,6 @@ pub struct Peer {
 
 impl Peer {
     /// Creates the view of a member that has not been contacted yet.
-    #[must_use]
     pub fn new(node: NodeId) -> Self {
         Self {
             node,
@@ -89,7 +88,6 @@ impl Server {
     }
 
     /// This member's view of `node`.
-    #[must_use]
     pub fn peer(&self, node: NodeId) -> Option<&Peer> {
         self.peers.iter().find(|peer| peer.node == node)
     }

@@ -162,7 +162,6 @@ fn members(setup: &Setup) -> Vec<(NodeMeta, Server)> {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect the members.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let servers = members(setup);
     let data_members = servers.iter().filter(|(_, server)| !server.arbiter()).map(|(_, server)| server.id);

@@ -31,7 +31,6 @@ pub enum State {
 
 impl State {
     /// Whether clients and other members may read its data.
-    #[must_use]
     pub fn readable(self) -> bool {
         matches!(self, Self::Primary | Self::Secondary)
     }

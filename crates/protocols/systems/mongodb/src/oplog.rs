@@ -70,56 +70,47 @@ pub struct Oplog {
 
 impl Oplog {
     /// Creates an empty oplog that continues after `base`.
-    #[must_use]
     pub fn after(base: OpTime) -> Self {
         Self { base, entries: Chunked::default() }
     }
 
     /// The optime of the newest entry that has been dropped.
-    #[must_use]
     pub fn base(&self) -> OpTime {
         self.base
     }
 
     /// The optime of the newest entry.
-    #[must_use]
     pub fn last(&self) -> OpTime {
         let at = self.base.at + self.entries.len() as u64;
         self.optime_at(at).unwrap_or(self.base)
     }
 
     /// The number of entries.
-    #[must_use]
     pub fn len(&self) -> u64 {
         self.entries.len() as u64
     }
 
     /// Whether the oplog has no entries.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 
     /// The entry at position `at`.
-    #[must_use]
     pub fn get(&self, at: u64) -> Option<&Entry> {
         self.entries.get(at.checked_sub(self.base.at + 1)? as usize)
     }
 
     /// The optime of the entry at position `at`, if it is known.
-    #[must_use]
     pub fn optime_at(&self, at: u64) -> Option<OpTime> {
         if at == self.base.at { Some(self.base) } else { Some(OpTime { term: self.get(at)?.term, at }) }
     }
 
     /// Whether the oplog contains this optime.
-    #[must_use]
     pub fn contains(&self, time: OpTime) -> bool {
         self.optime_at(time.at) == Some(time)
     }
 
     /// Up to `count` entries after position `after`.
-    #[must_use]
     pub fn slice(&self, after: u64, count: u64) -> Vec<Entry> {
         let from = after.saturating_sub(self.base.at) as usize;
         self.entries.slice(from, from + count as usize)
@@ -150,7 +141,6 @@ impl Oplog {
     }
 
     /// The approximate size of a clone in bytes, excluding shared chunks.
-    #[must_use]
     pub fn heap(&self) -> usize {
         self.entries.heap()
     }

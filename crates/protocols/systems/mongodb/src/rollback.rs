@@ -202,7 +202,6 @@ impl Server {
     }
 
     /// The data that results from replaying the oplog onto the committed snapshot. Used by tests.
-    #[must_use]
     pub fn replayed(&self) -> Store {
         let mut data = self.stable.clone();
         for at in self.stable_at + 1..=self.oplog.last().at {

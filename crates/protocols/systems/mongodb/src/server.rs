@@ -173,7 +173,6 @@ pub struct Server {
 
 impl Server {
     /// Creates member `id` of `set`.
-    #[must_use]
     pub fn new(id: NodeId, config: Arc<Config>, set: Arc<ReplicaSet>) -> Self {
         let others = set.0.iter().filter(|member| member.node != id);
         Self {
@@ -238,7 +237,6 @@ impl Server {
     }
 
     /// Whether this member is an arbiter.
-    #[must_use]
     pub fn arbiter(&self) -> bool {
         self.member_config().arbiter
     }

@@ -18,7 +18,6 @@ pub struct MemberConfig {
 
 impl MemberConfig {
     /// Whether the member can ever become primary.
-    #[must_use]
     pub fn electable(&self) -> bool {
         self.priority > 0 && self.votes && !self.arbiter
     }
@@ -30,7 +29,6 @@ pub struct ReplicaSet(pub Vec<MemberConfig>);
 
 impl ReplicaSet {
     /// The configuration entry of `node`.
-    #[must_use]
     pub fn member(&self, node: NodeId) -> Option<&MemberConfig> {
         self.0.iter().find(|member| member.node == node)
     }
@@ -40,31 +38,26 @@ impl ReplicaSet {
     }
 
     /// The number of members that hold data.
-    #[must_use]
     pub fn data_members(&self) -> usize {
         self.count(|member| !member.arbiter)
     }
 
     /// The number of votes needed to elect a primary.
-    #[must_use]
     pub fn majority(&self) -> usize {
         self.count(|member| member.votes) / 2 + 1
     }
 
     /// The number of data-bearing voting members that a majority write needs.
-    #[must_use]
     pub fn write_majority(&self) -> usize {
         self.majority().min(self.count(|member| member.votes && !member.arbiter))
     }
 
     /// The number of members with a priority above `priority`.
-    #[must_use]
     pub fn rank(&self, priority: u64) -> u64 {
         self.count(|member| member.priority > priority) as u64
     }
 
     /// The primary at the start of a run: the first electable member with the highest priority.
-    #[must_use]
     pub fn initial_primary(&self) -> Option<NodeId> {
         let mut best: Option<&MemberConfig> = None;
         for member in self.0.iter().filter(|member| member.electable()) {

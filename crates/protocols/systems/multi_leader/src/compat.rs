@@ -15,7 +15,6 @@ pub use crate::SiteState as State;
 impl crate::SiteState {
     #[deprecated = "use `visible_version`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn shown(&self, key: u64) -> Option<&crate::Change> {
         self.visible_version(key)
     }

@@ -33,7 +33,6 @@ pub struct Change {
 
 impl Change {
     /// Whether this change is `other` or causally follows it.
-    #[must_use]
     pub fn covers(&self, other: &Self) -> bool {
         self.seen[other.site as usize] >= other.number
     }
@@ -82,7 +81,6 @@ pub struct SiteState {
 
 impl SiteState {
     /// The version that reads return.
-    #[must_use]
     pub fn visible_version(&self, key: u64) -> Option<&Change> {
         self.items.get(&key)?.first()
     }

@@ -100,7 +100,6 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 }
 
 /// Builds the concrete cluster, so that tests can inspect its nodes.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
     let nodes = servers.iter().map(|me| {

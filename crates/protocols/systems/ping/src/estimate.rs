@@ -37,7 +37,6 @@ pub struct Estimate {
 
 impl Estimate {
     /// Whether this may be the true offset.
-    #[must_use]
     pub fn allows(&self, truth: i64) -> bool {
         truth.abs_diff(self.offset) <= self.error
     }
@@ -45,13 +44,11 @@ impl Estimate {
 
 impl Exchange {
     /// The round-trip time, by the local clock.
-    #[must_use]
     pub fn round_trip(&self) -> Nanos {
         self.t4.saturating_sub(self.t1)
     }
 
     /// The network delay: the round-trip time minus the peer's processing time.
-    #[must_use]
     pub fn delay(&self) -> Nanos {
         self.round_trip().saturating_sub(self.t3.saturating_sub(self.t2))
     }
@@ -64,7 +61,6 @@ impl Exchange {
 
     /// Cristian's estimate when the reply arrives, given a minimum one-way delay `min_delay` and a maximum
     /// drift `ppm`.
-    #[must_use]
     pub fn cristian(&self, min_delay: Nanos, ppm: u64) -> Estimate {
         let half = self.round_trip() / 2;
         let offset = self.t3 as i64 + half as i64 - self.t4 as i64;
@@ -72,7 +68,6 @@ impl Exchange {
     }
 
     /// NTP's estimate, given a maximum drift `ppm`.
-    #[must_use]
     pub fn ntp(&self, ppm: u64) -> Estimate {
         let out = self.t2 as i64 - self.t1 as i64;
         let back = self.t3 as i64 - self.t4 as i64;

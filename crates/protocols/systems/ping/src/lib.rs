@@ -111,7 +111,6 @@ fn warnings(setup: &Setup) -> Vec<Text> {
 }
 
 /// Builds the concrete cluster, so that tests can inspect its nodes.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Machine> {
     let config = Arc::new(Config::of(&setup.settings));
     let machine = |index: u32| {

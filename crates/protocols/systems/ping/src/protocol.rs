@@ -115,27 +115,23 @@ impl Machine {
     }
 
     /// The samples from a peer.
-    #[must_use]
     pub fn peer(&self, node: NodeId) -> Option<&Peer> {
         self.peers.get(&node.0)
     }
 
     /// Cristian's estimate from the last exchange with a peer.
-    #[must_use]
     pub fn cristian(&self, node: NodeId) -> Option<Estimate> {
         let last = self.peer(node)?.exchanges.last()?;
         Some(last.cristian(self.config.least, self.config.drift))
     }
 
     /// NTP's estimate from the last exchange with a peer.
-    #[must_use]
     pub fn ntp(&self, node: NodeId) -> Option<Estimate> {
         self.peer(node)?.exchanges.last().map(|last| last.ntp(self.config.drift))
     }
 
     /// NTP's estimate from the exchange with the lowest delay. The error bound includes possible drift up to
     /// the local time `now`.
-    #[must_use]
     pub fn filtered(&self, node: NodeId, now: Nanos) -> Option<Estimate> {
         let best = self.peer(node)?.exchanges.iter().min_by_key(|exchange| exchange.delay())?;
         let estimate = best.ntp(self.config.drift);

@@ -53,7 +53,6 @@ impl Storage for Copies {
 
 impl Copies {
     /// Digest of the whole state.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         let hints = self.hints.keys().flat_map(|(key, home)| [*key, u64::from(home.0)]);
         let tagged = self.held.iter().flat_map(|(key, tagged)| {
@@ -63,7 +62,6 @@ impl Copies {
     }
 
     /// The approximate size of a clone, in bytes.
-    #[must_use]
     pub fn heap(&self) -> usize {
         self.held.len() * size_of::<(u64, TaggedValue)>()
             + self.hints.len() * size_of::<(u64, NodeId)>()

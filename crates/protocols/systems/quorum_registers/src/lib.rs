@@ -142,7 +142,6 @@ choices! {
 
 impl Config {
     /// The effective R and W in a cluster of this size.
-    #[must_use]
     pub fn quorums(&self, servers: u32) -> (u32, u32) {
         let copies = self.copies.min(servers);
         let size = |configured: u32| if configured == 0 { copies / 2 + 1 } else { configured.min(copies) };
@@ -214,7 +213,6 @@ fn warnings(setup: &Setup) -> Vec<Text> {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect servers.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let servers: Arc<[NodeId]> = (0..setup.nodes).map(NodeId).collect();
     let config = Arc::new(Config::of(&setup.settings));

@@ -90,7 +90,6 @@ impl Server {
     }
 
     /// The servers that are replicas.
-    #[must_use]
     pub fn homes(&self) -> &[NodeId] {
         &self.servers[..self.servers.len().min(self.config.copies as usize)]
     }

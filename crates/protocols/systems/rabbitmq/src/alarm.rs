@@ -45,7 +45,6 @@ pub struct Capacity {
 
 impl Capacity {
     /// The capacity of a broker with these settings.
-    #[must_use]
     pub fn new(config: &Config) -> Self {
         Self {
             max_messages: config.memory,
@@ -59,7 +58,6 @@ impl Capacity {
 
 impl Broker {
     /// The free disk space (MB), or `None` if the disk is unlimited.
-    #[must_use]
     pub fn free_disk_mb(&self) -> Option<u64> {
         (self.capacity.disk_size > 0).then(|| self.free_disk_bytes() / MB)
     }

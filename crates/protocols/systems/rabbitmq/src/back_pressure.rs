@@ -33,13 +33,11 @@ pub struct Gate {
 
 impl Gate {
     /// The number of messages waiting on blocked connections.
-    #[must_use]
     pub fn unread(&self) -> usize {
         self.unread.len()
     }
 
     /// The nodes whose blocked connections have messages waiting.
-    #[must_use]
     pub fn blocked_nodes(&self) -> Set<u32> {
         self.unread.iter().map(|(from, _)| (from.0, ())).collect()
     }

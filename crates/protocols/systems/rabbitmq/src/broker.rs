@@ -161,7 +161,6 @@ impl Broker {
     }
 
     /// Whether this broker leads a quorum queue, or hosts a classic one.
-    #[must_use]
     pub fn leads(&self, queue: u32) -> bool {
         if self.is_quorum_queue(queue) {
             self.queues[queue as usize].replica.role == raft::Role::Leader
@@ -342,7 +341,6 @@ impl Broker {
 }
 
 /// The node that owns a consumer session.
-#[must_use]
 pub fn node_of(session: u64) -> NodeId {
     NodeId((session >> 32) as u32)
 }

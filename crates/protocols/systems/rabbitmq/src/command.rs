@@ -64,7 +64,6 @@ pub struct Sender {
 
 impl CommandKind {
     /// Encodes the command for the log.
-    #[must_use]
     pub fn encode(self, sender: Sender) -> Command {
         let (tag, key, value) = match self {
             Self::Enqueue(key, value) => (0, key, value),
@@ -91,7 +90,6 @@ impl CommandKind {
     }
 
     /// Decodes a log command and its sender.
-    #[must_use]
     pub fn decode(command: &Command) -> (Self, Sender) {
         let Operation { number, key, value, .. } = command.operation;
         let command_kind = match command.tag & 0xff {

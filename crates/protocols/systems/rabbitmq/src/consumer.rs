@@ -89,7 +89,6 @@ impl Consumer {
     }
 
     /// The number of unacknowledged messages in the current session.
-    #[must_use]
     pub fn unacknowledged(&self) -> usize {
         self.held.len() + usize::from(self.work.is_some_and(|(session, _)| self.session == Some(session)))
     }
@@ -105,7 +104,6 @@ impl Consumer {
     }
 
     /// The effective prefetch limit.
-    #[must_use]
     pub fn prefetch_limit(&self) -> usize {
         (if self.settings.prefetch == 0 {
             self.plan.config.unlimited_prefetch()
@@ -115,7 +113,6 @@ impl Consumer {
     }
 
     /// Whether the consumer holds this message unacknowledged in its current session.
-    #[must_use]
     pub fn holds_message(&self, message_id: u64) -> bool {
         let is_processing = self
             .work

@@ -25,7 +25,6 @@ pub struct Credit {
 
 impl Credit {
     /// Whether a publisher on this node has run out of credit.
-    #[must_use]
     pub fn is_spent(&self, node: NodeId) -> bool {
         self.remaining.values().any(|(publisher_node, credit)| *publisher_node == node.0 && *credit == 0)
     }

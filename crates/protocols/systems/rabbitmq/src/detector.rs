@@ -60,13 +60,11 @@ impl Detector {
     }
 
     /// Whether the connection to a broker is up.
-    #[must_use]
     pub fn connected(&self, peer: u32) -> bool {
         self.0.get(&peer).is_some_and(|peer| peer.connected)
     }
 
     /// Whether a broker was considered alive at the last check.
-    #[must_use]
     pub fn alive(&self, peer: u32) -> bool {
         self.0.get(&peer).is_some_and(|peer| peer.alive)
     }
@@ -96,7 +94,6 @@ impl Detector {
     }
 
     /// The approximate heap size of a clone, in bytes.
-    #[must_use]
     pub fn heap(&self) -> usize {
         self.0.values().map(|peer| size_of::<Peer>() + 2 * peer.intervals.capacity()).sum()
     }

@@ -158,7 +158,6 @@ pub struct Fifo {
 
 impl Fifo {
     /// A queue that starts with `waiting` messages.
-    #[must_use]
     pub fn new(config: &Config, waiting: u32, keys: u64) -> Self {
         let message = |message_id: u64| Message {
             place: message_id,
@@ -189,19 +188,16 @@ impl Fifo {
     }
 
     /// The number of messages that are ready for delivery.
-    #[must_use]
     pub fn waiting(&self) -> usize {
         self.ready.len() + self.returned.len()
     }
 
     /// The number of delivered but unacknowledged messages.
-    #[must_use]
     pub fn unacknowledged(&self) -> usize {
         self.consumers.values().map(|consumer| consumer.held.len()).sum()
     }
 
     /// The number of stored messages: ready, unacknowledged, or waiting to be dead-lettered.
-    #[must_use]
     pub fn stored_count(&self) -> usize {
         self.waiting() + self.unacknowledged() + self.dying.len()
     }
@@ -214,7 +210,6 @@ impl Fifo {
     }
 
     /// The number of the last command applied for this incarnation of a broker.
-    #[must_use]
     pub fn last_applied_command(&self, broker: u32, incarnation: u32) -> u64 {
         self.next_command_numbers.get(&(broker, incarnation)).map_or(0, |next| next - 1)
     }
@@ -442,7 +437,6 @@ impl Fifo {
     }
 
     /// The approximate heap size of a clone, in bytes.
-    #[must_use]
     pub fn heap(&self) -> usize {
         let message = size_of::<Message>();
         let consumers = self.consumers.len() * size_of::<(u64, Consumer)>();

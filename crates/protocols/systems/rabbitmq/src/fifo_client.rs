@@ -64,7 +64,6 @@ impl FifoClient {
     }
 
     /// The number of pending commands.
-    #[must_use]
     pub fn waiting(&self) -> usize {
         self.pending.len()
     }

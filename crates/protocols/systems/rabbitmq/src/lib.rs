@@ -153,14 +153,12 @@ pub struct Plan {
 
 impl Plan {
     /// The broker that declares a queue and is its first leader.
-    #[must_use]
     pub fn declaring_broker(&self, queue: u32) -> u32 {
         queue % self.brokers
     }
 
     /// Whether a broker has a replica of a queue. A classic queue is on one broker, and the dead-letter queue exists only if dead
     /// letters are kept.
-    #[must_use]
     pub fn has_replica(&self, broker: u32, queue: u32) -> bool {
         match queue {
             MAIN => self.config.kind == Kind::Quorum || broker == self.declaring_broker(MAIN),
@@ -169,7 +167,6 @@ impl Plan {
     }
 
     /// The replicas of a queue.
-    #[must_use]
     pub fn members(&self, queue: u32) -> Members {
         Members::of((0..self.brokers).filter(|broker| self.has_replica(*broker, queue)).map(NodeId))
     }
@@ -181,7 +178,6 @@ pub struct Disk([raft::Disk; QUEUES as usize]);
 
 impl Disk {
     /// The log of a queue.
-    #[must_use]
     pub fn log(&self, queue: u32) -> &raft::Disk {
         &self.0[queue as usize]
     }
@@ -239,7 +235,6 @@ roles! {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect the nodes.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let brokers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
     let plan = Arc::new(Plan {

@@ -49,7 +49,6 @@ pub struct PartitionState {
 
 impl Broker {
     /// Whether the main queue is a classic queue.
-    #[must_use]
     pub fn is_classic(&self) -> bool {
         self.plan.config.kind == Kind::Classic
     }

@@ -75,7 +75,6 @@ pub static RAFT: Algorithm = Algorithm {
 };
 
 /// Builds the cluster with its concrete node type, so that tests can inspect the servers.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let initial_nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
     let initial = Members::of(initial_nodes.iter().copied());

@@ -67,7 +67,6 @@ fn with_raft_ctx<R>(ctx: &mut ServerCtx<'_>, run: impl FnOnce(&mut RaftCtx<'_>) 
 
 impl Server {
     /// Creates a server with the initial cluster configuration.
-    #[must_use]
     pub fn new(me: NodeId, config: Arc<Config>, rules: Arc<RaftConfig>, initial: Members) -> Self {
         Self {
             replica: Replica::new(me, rules, initial),

@@ -170,7 +170,6 @@ pub enum Timer {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect the servers.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let config = Config::of(&setup.settings);
     let masters = config.masters(setup.nodes);

@@ -206,7 +206,6 @@ impl Server {
     }
 
     /// Whether it is a master.
-    #[must_use]
     pub fn leads(&self) -> bool {
         self.myself.master.is_none()
     }

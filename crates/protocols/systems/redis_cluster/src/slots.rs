@@ -19,13 +19,11 @@ impl Span {
     pub const ALL: Self = Self { from: 0, to: SLOTS - 1 };
 
     /// The number of slots in the range.
-    #[must_use]
     pub fn width(&self) -> u32 {
         u32::from(self.to - self.from) + 1
     }
 
     /// Whether the range contains a slot.
-    #[must_use]
     pub fn contains(&self, slot: u16) -> bool {
         (self.from..=self.to).contains(&slot)
     }
@@ -40,13 +38,11 @@ pub struct Slots {
 
 impl Slots {
     /// Creates a map with every slot unassigned.
-    #[must_use]
     pub fn none() -> Self {
         Self { runs: vec![(0, None)] }
     }
 
     /// The owner of a slot.
-    #[must_use]
     pub fn owner(&self, slot: u16) -> Option<u32> {
         let after = self.runs.partition_point(|(from, _)| *from <= slot);
         self.runs[after - 1].1
@@ -65,7 +61,6 @@ impl Slots {
     }
 
     /// The runs within these slots.
-    #[must_use]
     pub fn runs_in(&self, span: Span) -> Vec<(Span, Option<u32>)> {
         let ends = self.runs.iter().skip(1).map(|(next, _)| next - 1).chain([SLOTS - 1]);
         let runs = self.runs.iter().zip(ends).map(|((from, owner), to)| (Span { from: *from, to }, *owner));
@@ -76,20 +71,17 @@ impl Slots {
     }
 
     /// The ranges that a server owns.
-    #[must_use]
     pub fn of(&self, server: u32) -> Vec<Span> {
         let runs = self.runs_in(Span::ALL).into_iter();
         runs.filter(|(_, owner)| *owner == Some(server)).map(|(span, _)| span).collect()
     }
 
     /// The number of slots that a server owns.
-    #[must_use]
     pub fn count(&self, server: u32) -> u32 {
         self.of(server).iter().map(Span::width).sum()
     }
 
     /// Whether every slot is unassigned.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.runs.len() == 1 && self.runs[0].1.is_none()
     }

@@ -139,7 +139,6 @@ fn numbers(setup: &Setup) -> Vec<u32> {
 }
 
 /// Builds the cluster with its concrete node type, so that tests can inspect the servers.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
     let numbers: Arc<[u32]> = numbers(setup).into();

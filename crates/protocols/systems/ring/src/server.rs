@@ -96,7 +96,6 @@ impl Server {
     }
 
     /// Returns the node's election ID.
-    #[must_use]
     pub fn number(&self) -> u32 {
         self.number_of(self.me)
     }
@@ -111,13 +110,11 @@ impl Server {
     }
 
     /// Whether the node believes that it is the coordinator.
-    #[must_use]
     pub fn coordinates(&self) -> bool {
         self.coordinator == Some(self.me)
     }
 
     /// Returns the node that is `steps` positions further along the ring.
-    #[must_use]
     pub fn along(&self, steps: u32) -> NodeId {
         NodeId((self.me.0 + steps) % self.count())
     }

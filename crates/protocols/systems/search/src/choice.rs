@@ -44,7 +44,6 @@ impl Quantile {
     const WARMUP_SAMPLES: u32 = 1000;
 
     /// Creates an estimator for the quantile `share`. `step` limits the relative change per sample.
-    #[must_use]
     pub const fn new(share: f64, step: f64) -> Self {
         Self { share, step, estimate: 0.0, samples: 0 }
     }
@@ -63,7 +62,6 @@ impl Quantile {
     }
 
     /// The estimate in nanoseconds, once there are enough samples.
-    #[must_use]
     pub fn get(&self) -> Option<Nanos> {
         (self.samples >= Self::MIN_SAMPLES).then(|| nanos_from_f64(self.estimate))
     }

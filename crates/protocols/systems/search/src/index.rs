@@ -28,13 +28,11 @@ pub struct Shard {
 }
 
 /// Assigns a document to a shard by a uniform hash.
-#[must_use]
 pub fn place(document: u32, shards: u32) -> u32 {
     draw::below(draw::mix(u64::from(document) + 1), shards)
 }
 
 /// Builds the shards of an index. Scores use document frequencies from the whole corpus.
-#[must_use]
 pub fn index(documents: u32, shards: u32) -> Vec<Shard> {
     let texts: Vec<Vec<u8>> = (0..documents).map(corpus::document_words).collect();
     let mean = texts.iter().map(|text| text.len() as f64).sum::<f64>() / f64::from(documents.max(1));
@@ -66,7 +64,6 @@ pub fn index(documents: u32, shards: u32) -> Vec<Shard> {
 
 impl Shard {
     /// Returns the shard's `top` best documents for these words.
-    #[must_use]
     pub fn search(&self, terms: &[u8], top: u32) -> Vec<Hit> {
         let postings = terms.iter().map(|word| &self.postings[usize::from(*word)]);
         best(&postings.fold(Vec::new(), |found, hits| merge(&found, hits)), top)
@@ -92,7 +89,6 @@ fn merge(left: &[Hit], mut right: &[Hit]) -> Vec<Hit> {
 }
 
 /// Returns the `top` best hits in rank order. Ties go to the lower document id.
-#[must_use]
 pub fn best(hits: &[Hit], top: u32) -> Vec<Hit> {
     let rank = |hit: &Hit| u64::from(u32::MAX - hit.worth) << 32 | u64::from(hit.document);
     let top = top as usize;

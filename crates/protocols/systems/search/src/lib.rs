@@ -219,7 +219,6 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect nodes.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);
     let message_delay = setup.network.profile(0, 1, 0, 0).latency.sample(1 << 63);

@@ -355,7 +355,6 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect the servers.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let nodes: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
     let servers = nodes.iter().map(|me| {

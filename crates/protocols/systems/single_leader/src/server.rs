@@ -174,13 +174,11 @@ impl Server {
     }
 
     /// How many followers have to confirm a write before it is acknowledged.
-    #[must_use]
     pub fn needed(&self) -> usize {
         self.rules.needed(self.peers.len())
     }
 
     /// Whether the server believes that it is the leader.
-    #[must_use]
     pub fn leads(&self) -> bool {
         self.leader == Some(self.me)
     }

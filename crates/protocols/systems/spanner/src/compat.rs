@@ -17,7 +17,6 @@ use crate::message::Txn;
 impl Lease {
     #[deprecated = "use `is_candidate`"]
     #[doc(hidden)]
-    #[must_use]
     pub fn wants(&self) -> bool {
         self.is_candidate()
     }

@@ -37,13 +37,11 @@ pub struct Lease {
 
 impl Lease {
     /// Whether this replica may vote for `node`.
-    #[must_use]
     pub fn is_free_for(&self, node: NodeId, now: Interval) -> bool {
         self.vote.is_none_or(|vote| vote.to == node || now.after(vote.end))
     }
 
     /// When the lease expires: the time until which a majority of `nodes` has voted for it (ns).
-    #[must_use]
     pub fn end(&self, nodes: u32) -> Nanos {
         let mut ends: Vec<Nanos> = self.vote_expiry.values().copied().collect();
         small::sort(&mut ends);
@@ -51,13 +49,11 @@ impl Lease {
     }
 
     /// Whether it has a lease that has definitely not expired.
-    #[must_use]
     pub fn holds(&self, now: Interval, nodes: u32) -> bool {
         self.start.is_some() && now.before(self.end(nodes))
     }
 
     /// Whether it is a candidate that has not won a lease yet.
-    #[must_use]
     pub fn is_candidate(&self) -> bool {
         self.requested_at.is_some() && self.start.is_none()
     }

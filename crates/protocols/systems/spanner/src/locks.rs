@@ -68,7 +68,6 @@ impl Locks {
     }
 
     /// Whether a transaction holds every lock that it has requested.
-    #[must_use]
     pub fn has_all(&self, txn: Txn) -> bool {
         !self.1.requests.contains_key(&txn)
     }
@@ -79,7 +78,6 @@ impl Locks {
     }
 
     /// Whether a transaction holds at least a read lock on this key.
-    #[must_use]
     pub fn has(&self, txn: Txn, key: u64) -> bool {
         self.0.iter().any(|lock| lock.txn == txn && lock.key == key && lock.held)
     }

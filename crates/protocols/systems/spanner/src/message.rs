@@ -27,26 +27,22 @@ pub struct Txn {
 
 impl Txn {
     /// The display name, such as "c2:17" for client 2's 17th transaction.
-    #[must_use]
     pub fn name(self) -> String {
         format!("c{}:{}", self.client, (self.number & 0xff_ffff) + 1)
     }
 
     /// The node of its client, in a cluster with `servers` servers.
-    #[must_use]
     pub fn node(self, servers: u32) -> NodeId {
         NodeId(servers + self.client - 1)
     }
 }
 
 /// A group's name: A, B …
-#[must_use]
 pub fn group_name(group: u32) -> String {
     char::from(b'A' + (group % 26) as u8).to_string()
 }
 
 /// The group that owns a key.
-#[must_use]
 pub fn group_of(key: u64, groups: u32) -> u32 {
     (key % u64::from(groups.max(1))) as u32
 }
@@ -113,7 +109,6 @@ messages! {
 
 impl Rpc {
     /// The group that the message is for or about.
-    #[must_use]
     pub fn group(&self) -> u32 {
         match self {
             Self::Read(_, group, _)

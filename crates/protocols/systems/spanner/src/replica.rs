@@ -416,7 +416,6 @@ impl Replica {
     }
 
     /// The commit record that is in commit wait, if any.
-    #[must_use]
     pub fn commit_wait(&self) -> Option<&Record> {
         let next = self.decided.front().filter(|next| next.own)?;
         next.record.as_ref().filter(|record| record.deed == RecordKind::Commit)

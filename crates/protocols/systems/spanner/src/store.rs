@@ -34,7 +34,6 @@ impl RecordKind {
     const ALL: [Self; 4] = [Self::Prepare, Self::Commit, Self::Outcome, Self::Abort];
 
     /// Its letter in the log.
-    #[must_use]
     pub fn letter(self) -> &'static str {
         ["P", "C", "O", "A"][self as usize]
     }
@@ -65,7 +64,6 @@ pub struct RecordHeader {
 }
 
 /// A value's record header, or `None` for a no-op.
-#[must_use]
 pub fn header(value: &Value) -> Option<RecordHeader> {
     let Command::Client(client, operation) = value.command else { return None };
     let kind = *RecordKind::ALL.get((operation.key & 3) as usize)?;
@@ -73,7 +71,6 @@ pub fn header(value: &Value) -> Option<RecordHeader> {
 }
 
 /// A value's timestamp (ns).
-#[must_use]
 pub fn timestamp_of(value: &Value) -> Nanos {
     if let Command::Client(_, operation) = value.command { operation.expected } else { 0 }
 }
@@ -99,7 +96,6 @@ impl StaleFilter {
 
 impl Record {
     /// Encodes the record as a Paxos command.
-    #[must_use]
     pub fn command(&self, ctx: &mut Context<'_>) -> Command {
         let request = &self.plan;
         let head = [self.txn.birth, u64::from(self.txn.client), u64::from(request.coordinator)];
@@ -124,7 +120,6 @@ impl Record {
     }
 
     /// Decodes a Paxos value. Returns `None` for a no-op.
-    #[must_use]
     pub fn of(value: &Value, ctx: &Context<'_>) -> Option<Self> {
         let Command::Client(_, operation) = value.command else { return None };
         let RecordHeader { kind, number, attempt, .. } = header(value)?;
@@ -215,7 +210,6 @@ impl Store {
     }
 
     /// The safe time: the highest timestamp at which the result of a read can no longer change (4.1.3).
-    #[must_use]
     pub fn safe(&self) -> Nanos {
         let earliest_prepare = self.prepared.values().map(|prepared| prepared.at).min();
         earliest_prepare
@@ -223,14 +217,12 @@ impl Store {
     }
 
     /// A key's list at a timestamp.
-    #[must_use]
     pub fn read(&self, key: u64, at: Nanos) -> Vec<u64> {
         let list = self.lists.get(&key).into_iter().flat_map(Chunked::iter);
         list.filter(|(committed_at, _)| *committed_at <= at).map(|(_, element)| *element).collect()
     }
 
     /// A transaction's outcome, if it has one. Searches the log if the outcome is no longer cached.
-    #[must_use]
     pub fn outcome(&self, txn: Txn, log: &Chunked<Value>) -> Option<Option<Nanos>> {
         let cached = self.outcomes.get(&txn).copied();
         if cached.is_some()
@@ -255,7 +247,6 @@ impl Store {
     }
 
     /// Digest of the state.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         let last = |list: &Chunked<(Nanos, u64)>| list.iter().next_back().map_or(0, |(_, element)| *element);
         Digest::new()
@@ -266,7 +257,6 @@ impl Store {
     }
 
     /// The approximate size of a clone, in bytes.
-    #[must_use]
     pub fn heap(&self) -> usize {
         let lists: usize = self.lists.values().map(|list| 64 + list.heap()).sum();
         lists + 48 * self.outcomes.len() + 128 * self.prepared.len()

@@ -74,19 +74,16 @@ impl Storage for Ledger {
 
 impl Ledger {
     /// An account's balance.
-    #[must_use]
     pub fn balance(&self, account: u64) -> u64 {
         self.balances.get(&account).copied().unwrap_or(INITIAL_BALANCE)
     }
 
     /// Whether this transaction's outcome may have been forgotten.
-    #[must_use]
     pub fn too_old(&self, txn: Txn) -> bool {
         self.ended.len() >= MAX_OUTCOMES && self.ended.keys().next().is_some_and(|first| txn < *first)
     }
 
     /// Digest of the whole state.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         Digest::new()
             .all(self.balances.iter().flat_map(|(account, balance)| [*account, *balance]))
@@ -97,7 +94,6 @@ impl Ledger {
     }
 
     /// The approximate size of a clone, in bytes.
-    #[must_use]
     pub fn heap(&self) -> usize {
         16 * (self.balances.len() + self.ended.len()) + 96 * (self.prepared.len() + self.committed.len())
     }

@@ -108,7 +108,6 @@ const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition
 }
 
 /// Builds the concrete cluster, so that tests can inspect its nodes.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let participants = setup.nodes.saturating_sub(1);
     let nodes = (0..setup.nodes).map(NodeId).map(|me| {

@@ -20,13 +20,11 @@ pub struct Txn {
 
 impl Txn {
     /// The part of the id that all attempts share.
-    #[must_use]
     pub fn age(self) -> (u32, u32) {
         (self.life, self.number)
     }
 
     /// The display name: "T17", or "T2.17" after the coordinator's first restart.
-    #[must_use]
     pub fn name(self) -> String {
         match self.life {
             0 => format!("T{}", self.number),
@@ -52,14 +50,12 @@ pub enum Task {
 }
 
 /// The participant that owns an account.
-#[must_use]
 pub fn owner(account: u64, participants: u32) -> NodeId {
     NodeId((account % u64::from(participants.max(1))) as u32 + 1)
 }
 
 impl Task {
     /// The participants that the task involves.
-    #[must_use]
     pub fn parts(self, participants: u32) -> Vec<NodeId> {
         match self {
             Self::Transfer { from, to, .. } => {
@@ -72,7 +68,6 @@ impl Task {
 
     /// Whether two tasks need conflicting locks at a participant whose accounts satisfy `owns_account`. A read takes
     /// shared locks on all accounts, and a transfer takes exclusive locks on its two.
-    #[must_use]
     pub fn conflicts(self, other: Self, owns_account: impl Fn(u64) -> bool) -> bool {
         match (self, other) {
             (Self::Balances, Self::Balances) => false,

@@ -63,7 +63,6 @@ impl Participant {
     }
 
     /// How many transactions wait for a lock here.
-    #[must_use]
     pub fn waits(&self) -> usize {
         self.waiting.len()
     }

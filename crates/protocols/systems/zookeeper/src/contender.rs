@@ -106,7 +106,6 @@ pub struct Contender {
 
 impl Contender {
     /// Creates a contender. `index` selects its first server.
-    #[must_use]
     pub fn new(index: usize, config: Arc<Config>) -> Self {
         Self {
             server_index: index % config.servers.len(),
@@ -133,13 +132,11 @@ impl Contender {
     }
 
     /// Returns the server that the client is connected or connecting to.
-    #[must_use]
     pub fn server(&self) -> NodeId {
         self.config.servers[self.server_index]
     }
 
     /// Whether it is connected.
-    #[must_use]
     pub fn connected(&self) -> bool {
         self.connected
     }

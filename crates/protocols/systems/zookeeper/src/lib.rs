@@ -95,7 +95,6 @@ pub static ZOOKEEPER: Algorithm = Algorithm {
 };
 
 /// Builds the cluster with its concrete node type, so that tests can inspect the servers.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let servers: Vec<NodeId> = (0..setup.nodes).map(NodeId).collect();
     let mut nodes: Vec<_> = Vec::new();

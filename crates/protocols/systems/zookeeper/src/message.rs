@@ -15,13 +15,11 @@ use netsplit_parts::messages;
 
 /// Returns a zxid's epoch, which is its upper 32 bits. The lower 32 bits number the epoch's transactions from
 /// 1, and 0 marks the start of the epoch.
-#[must_use]
 pub const fn epoch(zxid: u64) -> u64 {
     zxid >> 32
 }
 
 /// Returns a zxid's counter within its epoch.
-#[must_use]
 pub const fn counter(zxid: u64) -> u64 {
     zxid & 0xffff_ffff
 }
@@ -41,7 +39,6 @@ pub struct Txn {
 
 impl Txn {
     /// Returns the transaction's digest.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         digest::of(&[self.zxid, u64::from(self.client.0), self.number, self.change.digest()])
     }
@@ -71,7 +68,6 @@ pub struct Vote {
 
 impl Vote {
     /// Returns the key by which votes are compared: epoch, zxid and server id.
-    #[must_use]
     pub fn rank(&self) -> (u64, u64, u32) {
         (self.epoch, self.zxid, self.leader.0)
     }

@@ -100,7 +100,6 @@ pub struct Server {
 
 impl Server {
     /// Creates a server with an empty history.
-    #[must_use]
     pub fn new(config: Arc<Config>, id: NodeId, peers: Vec<NodeId>) -> Self {
         Self {
             config,
@@ -138,7 +137,6 @@ impl Server {
     }
 
     /// The last zxid in its history.
-    #[must_use]
     pub fn last_zxid(&self) -> u64 {
         let end = self.log.len();
         if end == 0 { self.base.zxid } else { self.log.get(end - 1).map_or(0, |txn| txn.zxid) }
@@ -151,19 +149,16 @@ impl Server {
     }
 
     /// Whether this server is an established leader: a quorum has acknowledged its NEWLEADER.
-    #[must_use]
     pub fn established(&self) -> bool {
         self.role == Role::Leading && self.serving
     }
 
     /// Returns the epoch that this server leads or is establishing, or 0.
-    #[must_use]
     pub fn epoch(&self) -> u64 {
         self.leading.epoch
     }
 
     /// Returns the current leader, which may be this server.
-    #[must_use]
     pub fn leader(&self) -> Option<NodeId> {
         match self.role {
             Role::Looking => None,

@@ -59,7 +59,6 @@ impl SessionMessage {
     pub const KINDS: &'static [MessageKind] = Category::KINDS;
 
     /// Returns the message's index in [`Self::KINDS`].
-    #[must_use]
     pub fn place(&self) -> u8 {
         let category = match self {
             Self::Connect(..) | Self::Connected(..) | Self::Refused(_) => Category::Connect,

@@ -54,7 +54,6 @@ pub const NO_VERSION: u32 = u32::MAX - 1;
 
 impl Change {
     /// Returns the change's digest.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         digest::of(&match *self {
             Self::Nothing => [0, 0, 0],
@@ -158,21 +157,18 @@ impl Tree {
     }
 
     /// Returns the result of a request that has already been applied.
-    #[must_use]
     pub fn cached_result(&self, client: NodeId, number: u64) -> Option<u64> {
         let results = self.recent_results.get(&request_sequence(client, number))?;
         results.iter().rev().find(|(other, _)| *other == number).map(|(_, answer)| *answer)
     }
 
     /// Whether a later request from this client has been applied, so that this one would be out of order.
-    #[must_use]
     pub fn has_later_request(&self, client: NodeId, number: u64) -> bool {
         let results = self.recent_results.get(&request_sequence(client, number));
         results.is_some_and(|results| results.iter().any(|(other, _)| *other > number))
     }
 
     /// Whether a request is too old to tell if it has been applied.
-    #[must_use]
     pub fn is_too_old(&self, client: NodeId, number: u64) -> bool {
         let results = self.recent_results.get(&request_sequence(client, number));
         results.is_some_and(|results| {
@@ -181,13 +177,11 @@ impl Tree {
     }
 
     /// Returns the data of a key's znode.
-    #[must_use]
     pub fn get(&self, key: u64) -> Option<u64> {
         self.znodes.get(&key).map(|znode| znode.value)
     }
 
     /// Returns the data and version of a key's znode, or (0, 0) if it does not exist.
-    #[must_use]
     pub fn data_and_version(&self, key: u64) -> (u64, u32) {
         self.znodes.get(&key).map_or((0, 0), |znode| (znode.value, znode.version))
     }
@@ -199,19 +193,16 @@ impl Tree {
     }
 
     /// Number of znodes and sessions.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.znodes.len() + self.children.len() + self.sessions.len()
     }
 
     /// Whether there are no znodes and no sessions.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
     /// Digest of the whole state.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         let znodes = self.znodes.iter().flat_map(|(key, znode)| [*key, znode.value, znode.changed]);
         let children = self.children.iter();

@@ -180,7 +180,6 @@ impl Shrinker {
     }
 
     /// The smallest failing scenario so far.
-    #[must_use]
     pub fn result(&self) -> Shrunk {
         Shrunk {
             promise: self.promise.clone(),

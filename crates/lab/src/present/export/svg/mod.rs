@@ -99,7 +99,6 @@ fn message_color(legend: &[LegendEntry], kind: u8) -> &'static str {
 
 /// Renders a space-time diagram. If `past`, a sorted list of event numbers, is not empty, all other events
 /// and their messages are faded.
-#[must_use]
 pub fn space_time(diagram: &SpaceTime, legend: &[LegendEntry], title: &str, past: &[u64]) -> String {
     let height = TOP_MARGIN + LANE_HEIGHT * diagram.lanes.len() as f64 + 8.0;
     let span = (diagram.to - diagram.from).max(1) as f64;
@@ -212,7 +211,6 @@ fn draw_arrow(
 }
 
 /// Renders the nodes, cut links and messages of one frame. A frame has no board; [`poster::svg`] draws that too.
-#[must_use]
 pub fn stage(frame: &Frame, legend: &[LegendEntry], title: &str) -> String {
     let options = Options::new(poster::DEFAULT_SIZE.0, poster::DEFAULT_SIZE.1);
     poster::svg(&plain_snapshot(frame), &options, &still_messages(frame, legend), title, "")

@@ -36,7 +36,6 @@ const MANIFEST_TEMPLATE: &str = r#"<?xml version="1.0" encoding="UTF-8"?>
 "#;
 
 /// Builds a SCORM 1.2 package. `site_url` is the URL of the netsplit web app that will play the lesson.
-#[must_use]
 pub fn scorm_package(scenario: &Scenario, lesson: &Lesson, site_url: &str) -> Vec<u8> {
     let title = escape_xml(&scenario.title);
     let base_url = site_url.split(['?', '#']).next().unwrap_or(site_url);

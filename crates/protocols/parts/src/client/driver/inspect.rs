@@ -9,7 +9,6 @@ use crate::client::function_code;
 
 impl Client {
     /// Estimates the heap bytes that a clone allocates.
-    #[must_use]
     pub fn heap(&self) -> usize {
         let state_size = |state: &OptionalState| {
             size_of::<OptionalState>()
@@ -21,7 +20,6 @@ impl Client {
     }
 
     /// Hashes the client's state.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         let digest = Digest::new()
             .all(self.issued)
@@ -57,7 +55,6 @@ impl Client {
     }
 
     /// Describes the client for display.
-    #[must_use]
     pub fn observe(&self, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Client, "role-client");
         if detail >= Detail::Card {

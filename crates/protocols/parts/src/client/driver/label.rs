@@ -15,20 +15,17 @@ const PATIENT_WAIT: Nanos = 150 * MILLISECOND;
 
 impl Client {
     /// Returns the operation that ended last, and its outcome.
-    #[must_use]
     pub fn latest_result(&self) -> Option<(Operation, Outcome)> {
         self.latest_result.map(|(operation, outcome, _)| (operation, outcome))
     }
 
     /// Returns the oldest operation in flight, and the number of the node that it was sent to.
-    #[must_use]
     pub fn oldest_open(&self) -> Option<(Operation, u32)> {
         self.pending.iter().next().map(|(_, pending)| (pending.operation, pending.target.0))
     }
 
     /// Returns the number of operations in flight whose first attempt has failed, or `None` if the client
     /// never retries.
-    #[must_use]
     pub fn retries_in_flight(&self) -> Option<u64> {
         let retries = self.pending.iter().filter(|(_, pending)| pending.attempt > 0);
         (self.config.workload.retries > 0).then(|| retries.count() as u64)
@@ -36,14 +33,12 @@ impl Client {
 
     /// Returns how far a paced client is behind its schedule, and an estimate of the operations that are
     /// overdue. Other clients have no such backlog.
-    #[must_use]
     pub fn schedule_backlog(&self, elapsed: Nanos) -> Option<(Nanos, u64)> {
         let lag = elapsed.min(self.stop_time).saturating_sub(self.next_arrival);
         (self.config.workload.arrivals == Arrivals::Paced).then(|| (lag, (lag as f64 / self.mean_gap) as u64))
     }
 
     /// Describes what the client is doing, given the time since it started.
-    #[must_use]
     pub fn activity(&self, elapsed: Nanos) -> Note {
         let waiting_for = self.pending.iter().map(|(_, pending)| pending).find(|pending| {
             let is_slow = pending.attempt > 0 || elapsed >= pending.attempt_started + PATIENT_WAIT;

@@ -21,7 +21,6 @@ fn bit(server: NodeId) -> u64 {
 impl Request {
     /// Returns whether the sender of this read cannot reach `server`. This applies only to reads that
     /// [fall back](crate::client::NearestServers::with_fallback).
-    #[must_use]
     pub fn reports_unreachable(&self, server: NodeId) -> bool {
         self.session & bit(server) != 0
     }

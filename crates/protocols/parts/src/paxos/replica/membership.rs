@@ -15,7 +15,6 @@ use super::{PaxosCtx, Replica, Role};
 use crate::paxos::message::{Ballot, Command, Paxos, Value};
 
 /// Converts nodes to a bit set. Node numbers must be below 32.
-#[must_use]
 pub fn set_of(nodes: impl IntoIterator<Item = NodeId>) -> u32 {
     nodes.into_iter().fold(0, |set, node| set | Replica::bit(node))
 }
@@ -33,25 +32,21 @@ impl Replica {
     }
 
     /// Returns whether this replica is a voter, according to its own log.
-    #[must_use]
     pub fn is_member(&self) -> bool {
         self.is_member
     }
 
     /// Returns all voters as a bit set.
-    #[must_use]
     pub fn members(&self) -> u32 {
         set_of(self.peers.iter().copied().chain(self.is_member.then_some(self.me)))
     }
 
     /// Returns the voters other than this replica.
-    #[must_use]
     pub fn peers(&self) -> &[NodeId] {
         &self.peers
     }
 
     /// Returns whether this leader is waiting for a membership change to be decided.
-    #[must_use]
     pub fn is_changing(&self) -> bool {
         self.change_pending
     }

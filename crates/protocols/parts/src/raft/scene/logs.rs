@@ -50,13 +50,11 @@ impl NamedWrite {
 }
 
 /// Returns the id by which a story spotlights the writes to a named key, such as `write-x`.
-#[must_use]
 pub fn write_id(key: u64) -> String {
     format!("write-{}", format_key(key))
 }
 
 /// Returns a range of a log's axis that includes `last` and, unless that makes it too long, `first`.
-#[must_use]
 pub fn log_window(first: u64, last: u64) -> (u64, u64) {
     let to = (last + 2).next_multiple_of(WINDOW_STEP);
     let from = first.saturating_sub(2) / WINDOW_STEP * WINDOW_STEP;
@@ -64,7 +62,6 @@ pub fn log_window(first: u64, last: u64) -> (u64, u64) {
 }
 
 /// Returns the legend of [`RaftScene::log_board`].
-#[must_use]
 pub fn log_legend() -> Vec<Chip> {
     vec![
         Chip::new(text!("scene-committed")).hue(1),
@@ -146,7 +143,6 @@ impl<'a> RaftScene<'a> {
     /// Stories can spotlight `commit-index`, `committed`, `uncommitted`, `conflict`, `truncated`, `missing`,
     /// `snapshot` and [the writes to a named key](write_id). A spotlight on `snapshot` or on a write widens
     /// the axis to include it.
-    #[must_use]
     pub fn log_board(&self) -> Tracks {
         let commit_of = |replica: &Replica| replica.displayed_commit(&self.replicas);
         let committer = self.replicas.iter().copied().max_by_key(|replica| commit_of(replica));
@@ -171,7 +167,6 @@ impl<'a> RaftScene<'a> {
     }
 
     /// Returns whether a write to `key` survives only in a log that contradicts the leader's.
-    #[must_use]
     pub fn has_orphaned_write(&self, key: u64) -> bool {
         let writes_key = |entry: &Entry| NamedWrite::of(entry).is_some_and(|write| write.key == key);
         self.replicas.iter().any(|replica| {

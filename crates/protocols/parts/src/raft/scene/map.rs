@@ -12,7 +12,6 @@ const MAX_REPLICAS_WITH_FLOWS: usize = 9;
 
 impl RaftScene<'_> {
     /// Creates a scene with the map of the group. `kind` is what the system calls a replica.
-    #[must_use]
     pub fn map(&self, kind: &str) -> Scene {
         let mut scene = Scene::default();
         let nodes = self.replicas.iter().map(|replica| self.node(replica));

@@ -32,7 +32,6 @@ pub struct RaftScene<'a> {
 
 impl<'a> RaftScene<'a> {
     /// Observes these replicas, except for spares that have not joined.
-    #[must_use]
     pub fn new(replicas: impl Iterator<Item = &'a Replica>, context: &'a SceneContext<'a>) -> Self {
         let replicas: Vec<&Replica> = replicas.filter(|replica| context.is_present(replica.me.0)).collect();
         let mut group = Self { context, replicas, twins: &[], leader: None };
@@ -58,13 +57,11 @@ impl<'a> RaftScene<'a> {
     }
 
     /// Returns the leader with the highest term that is up.
-    #[must_use]
     pub fn leader(&self) -> Option<&'a Replica> {
         self.leader
     }
 
     /// Counts the replicas that consider themselves the leader.
-    #[must_use]
     pub fn leaders_counter(&self) -> Counter {
         let leaders = self.in_role(Role::Leader).count() as u64;
         let tone = match leaders {
@@ -76,14 +73,12 @@ impl<'a> RaftScene<'a> {
     }
 
     /// Shows the highest term.
-    #[must_use]
     pub fn term_counter(&self) -> Counter {
         let term = self.replicas.iter().map(|replica| replica.term).max().unwrap_or(0);
         Counter::count(text!("scene-raft-highest-term"), term)
     }
 
     /// Counts the voters that are in contact with the leader, including the leader itself.
-    #[must_use]
     pub fn contact_counter(&self) -> Counter {
         let voters = self.authority().map_or(0, |replica| replica.members.voters());
         let in_contact = self.leader.map_or(0, |leader| self.in_contact(leader)) & voters;

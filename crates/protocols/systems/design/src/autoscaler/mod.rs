@@ -29,7 +29,6 @@ const FULL_LOAD: u32 = 1000;
 impl Design {
     /// Returns the most instances that a part can have, if it is a service that autoscales. Consumers do not, and
     /// Kubernetes has its own autoscaler.
-    #[must_use]
     pub fn max_instances(&self, index: usize) -> Option<u32> {
         let part = &self.parts[index];
         let can_scale = part.category == Category::Service
@@ -41,7 +40,6 @@ impl Design {
 
 impl Run<'_> {
     /// Returns a part's [nodes](Self::nodes), except for the instances that its autoscaler has not put in service.
-    #[must_use]
     pub fn nodes_in_service(&self, part: usize) -> Range<u32> {
         let (nodes, mut autoscalers) = (self.nodes(part), self.ledger().autoscalers.iter());
         nodes.start

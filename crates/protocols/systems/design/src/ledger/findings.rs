@@ -41,7 +41,6 @@ impl Finding {
         &[Self::ChargedTwice, Self::Unshipped, Self::StaleRead, Self::CountedTwice, Self::Missing];
 
     /// Returns the id of the guarantee that it violates.
-    #[must_use]
     pub const fn promise(self) -> &'static str {
         match self {
             Self::ChargedTwice => CHARGED_ONCE,

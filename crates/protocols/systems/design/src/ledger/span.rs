@@ -70,7 +70,6 @@ impl Action {
     }
 
     /// Returns the action's name in reports. Its Fluent id is `design-action-` followed by this.
-    #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
             Self::Call => "call",
@@ -143,7 +142,6 @@ impl Ending {
     }
 
     /// Returns true if the span ended without success.
-    #[must_use]
     pub const fn is_failure(self) -> bool {
         matches!(
             self,
@@ -161,7 +159,6 @@ impl Ending {
     }
 
     /// Returns the ending's name in reports. Its Fluent id is `design-ending-` followed by this.
-    #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
             Self::Open => "open",
@@ -252,7 +249,6 @@ impl Span {
     }
 
     /// Identifies the node of the users that started its request, as a rate limit by client does.
-    #[must_use]
     pub fn client(&self) -> u64 {
         self.order >> crate::node::NODE_SHIFT
     }

@@ -8,7 +8,6 @@ use crate::ledger::{EndpointMeter, Meter};
 
 impl<'a> Run<'a> {
     /// Returns the name of the endpoint that a span asks for or serves.
-    #[must_use]
     pub fn endpoint_of(&self, span: &Span) -> Option<&'a str> {
         self.ledger().layout.endpoints.name(span.endpoint)
     }
@@ -18,7 +17,6 @@ impl<'a> Run<'a> {
     }
 
     /// Like [`Self::stats`], but only for the calls to one endpoint. The load, the queue and the nodes are the part's.
-    #[must_use]
     pub fn endpoint_stats(&self, part: usize, endpoint: &str) -> PartStats {
         self.stats_of(part, self.endpoint_meter(part, endpoint).map_or(&Meter::default(), |it| &it.meter))
     }

@@ -21,7 +21,6 @@ impl<'a> Run<'a> {
     }
 
     /// Returns the number of keys in a cache server or a CDN edge, and its capacity. Pre-positioned keys do not count.
-    #[must_use]
     pub fn cached_keys(&self, node: u32) -> Option<(u32, u32)> {
         match &self.composite.nodes()[node as usize].role {
             Role::Cache(cache) => Some(cache.entries.occupancy()),
@@ -31,7 +30,6 @@ impl<'a> Run<'a> {
     }
 
     /// Returns the version that a store or a cache holds, if users ask for only one key and have written it.
-    #[must_use]
     pub fn version(&self, part: usize) -> Option<Version> {
         let writes = self.ledger().single_key_writes.as_ref()?;
         let (store, _) = writes.iter().next_back()?;
@@ -50,13 +48,11 @@ impl<'a> Run<'a> {
     }
 
     /// Returns the number of keys that prepared transactions have locked in an API.
-    #[must_use]
     pub fn locks(&self, part: usize) -> usize {
         self.roles(part).map(|role| if let Role::Api(api) = role { api.locks() } else { 0 }).sum()
     }
 
     /// Returns the number of outbox rows that a service's running processes have not published and deleted yet.
-    #[must_use]
     pub fn outbox_rows(&self, part: usize) -> u64 {
         let rows = |role: &Role| if let Role::Service(service) = role { service.outbox_rows() } else { 0 };
         self.roles(part).map(rows).sum()

@@ -26,7 +26,6 @@ pub enum Resource {
 
 impl Resource {
     /// Returns the resource's name in reports.
-    #[must_use]
     pub const fn id(self) -> &'static str {
         match self {
             Self::Workers => "workers",

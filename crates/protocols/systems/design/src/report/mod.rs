@@ -49,7 +49,6 @@ impl<'a> Run<'a> {
     }
 
     /// Returns the view of a simulation, or `None` if it is not a design.
-    #[must_use]
     pub fn of(simulation: &'a dyn Simulation) -> Option<Self> {
         simulation.as_composite()?.downcast_ref().map(Self::new)
     }
@@ -59,19 +58,16 @@ impl<'a> Run<'a> {
     }
 
     /// Returns the current time.
-    #[must_use]
     pub fn now(&self) -> Nanos {
         self.composite.now()
     }
 
     /// Returns the design.
-    #[must_use]
     pub fn design(&self) -> &'a Design {
         &self.ledger().layout.design
     }
 
     /// Returns a part's nodes in the simulation. For an existing system, they are the stand-ins of its servers.
-    #[must_use]
     pub fn nodes(&self, part: usize) -> Range<u32> {
         self.ledger().layout.nodes[part].clone()
     }
@@ -94,45 +90,38 @@ impl<'a> Run<'a> {
     }
 
     /// Returns the member that runs a part, if the part is an existing system.
-    #[must_use]
     pub fn member(&self, part: usize) -> Option<&'a Member> {
         self.composite.members().get(self.ledger().layout.members[part]? as usize)
     }
 
     /// Returns the number of requests that have started.
-    #[must_use]
     pub fn request_count(&self) -> u32 {
         self.ledger().ids.len() as u32
     }
 
     /// Returns the number of the slowest request that has ended.
-    #[must_use]
     pub fn slowest_request(&self) -> Option<u32> {
         self.ledger().slowest_request.map(|(request, _)| request)
     }
 
     /// Returns the number of the latest request to fail.
-    #[must_use]
     pub fn last_failed_request(&self) -> Option<u32> {
         self.ledger().last_failed_request
     }
 
     /// Returns the number of the request that a span belongs to, or `None` for background work.
-    #[must_use]
     pub fn request_number(&self, span: &Span) -> Option<u32> {
         Some(self.ledger().requests.get(span.order).number).filter(|number| *number > 0)
     }
 
     /// Returns the number of the request that wrote or published `value` in an existing system. Cached copies
     /// and deletions belong to no request.
-    #[must_use]
     pub fn request_of(&self, part: usize, value: u64) -> Option<u32> {
         let Stored::Order(order) = self.member(part)?.body(value)?.into() else { return None };
         Some(self.ledger().requests.get(order.id).number).filter(|number| *number > 0)
     }
 
     /// Returns true if the user has been told that the request succeeded.
-    #[must_use]
     pub fn has_succeeded(&self, request: u32) -> bool {
         self.id_of(request).is_some_and(|id| self.ledger().requests.get(id).succeeded)
     }
@@ -157,19 +146,16 @@ impl<'a> Run<'a> {
     }
 
     /// Returns the number of charges for orders that were already paid. An order that is charged three times adds two.
-    #[must_use]
     pub fn duplicate_charges(&self) -> u64 {
         self.ledger().findings.duplicate_charges.iter().map(|(_, count)| count).sum()
     }
 
     /// Returns how many of the [duplicate charges](Self::duplicate_charges) one payment provider made.
-    #[must_use]
     pub fn duplicate_charges_at(&self, part: usize) -> u64 {
         self.ledger().findings.duplicate_charges.get(&part).copied().unwrap_or(0)
     }
 
     /// Returns how many cases of a finding have come to light at one part, such as one of a job's consumers.
-    #[must_use]
     pub fn findings_at(&self, finding: Finding, part: usize) -> usize {
         if finding == Finding::Missing {
             let deliveries =

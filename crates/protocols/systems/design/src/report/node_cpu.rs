@@ -67,7 +67,6 @@ impl NodeCpu {
 
 impl Run<'_> {
     /// Returns a warning for each service without a CPU limit whose pods have used clearly more CPU than their node has.
-    #[must_use]
     pub fn cpu_warnings(&self) -> Vec<Text> {
         let warning = |&NodeCpu { service, capacity, peak: (used, node), .. }: &NodeCpu| {
             (100 * used > (100 + TOLERANCE_PERCENT) * capacity).then(|| {

@@ -24,7 +24,6 @@ impl Run<'_> {
     }
 
     /// Returns true if syncs are piling up at a disk of a database or a queue.
-    #[must_use]
     pub fn has_disk_backlog(&self, part: usize) -> bool {
         self.nodes(part).any(|node| self.disk_times(part, node).is_some_and(|disk| disk.backlog > 0))
     }

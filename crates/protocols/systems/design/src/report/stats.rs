@@ -73,7 +73,6 @@ impl PartStats {
 
 impl Run<'_> {
     /// Returns a part's statistics.
-    #[must_use]
     pub fn stats(&self, part: usize) -> PartStats {
         self.stats_of(part, &self.ledger().meters[part])
     }
@@ -128,13 +127,11 @@ impl Run<'_> {
     }
 
     /// Returns what a part's workers are doing. Users and existing systems have none.
-    #[must_use]
     pub fn workers(&self, part: usize) -> Workers {
         self.workers_of(part, self.nodes_in_service(part))
     }
 
     /// Like [`Self::workers`], but for only some of the part's nodes.
-    #[must_use]
     pub fn workers_of(&self, part: usize, nodes: Range<u32>) -> Workers {
         let mut workers =
             Workers { in_step: vec![0; self.design().parts[part].steps.len()], ..Workers::default() };
@@ -152,7 +149,6 @@ impl Run<'_> {
     }
 
     /// Returns the pool of connections to `store` in each running instance of a service, if the service has pools.
-    #[must_use]
     pub fn connection_pools(&self, service: usize, store: usize) -> Vec<Occupancy> {
         let nodes =
             self.present_nodes(service).filter(|(node, _)| self.composite.core().nodes[*node as usize].up);
@@ -162,7 +158,6 @@ impl Run<'_> {
     }
 
     /// Returns true if a running edge of a global balancer considers the region with this index unhealthy.
-    #[must_use]
     pub fn is_region_unhealthy(&self, balancer: usize, region: usize) -> bool {
         self.present_nodes(balancer).any(|(node, is_running)| {
             match &self.composite.nodes()[node as usize].role {
@@ -175,7 +170,6 @@ impl Run<'_> {
     }
 
     /// Returns a service's worker nodes with their pods, or `None` if it is not deployed on Kubernetes.
-    #[must_use]
     pub fn machines(&self, service: usize) -> Option<Vec<Machine>> {
         let member = self.member(self.design().cluster_of(service)?)?;
         let cluster = member.simulation();
@@ -187,7 +181,6 @@ impl Run<'_> {
     }
 
     /// Returns the number of a service's instances in which a step's circuit breaker is open.
-    #[must_use]
     pub fn open_breakers(&self, part: usize, step: usize) -> usize {
         let is_open = |node: &u32| match &self.composite.nodes()[*node as usize].role {
             Role::Service(service) => {

@@ -19,7 +19,6 @@ pub struct JobTotals {
 
 impl Run<'_> {
     /// Returns a job's totals. They are 0 for any other part.
-    #[must_use]
     pub fn job_totals(&self, part: usize) -> JobTotals {
         let counts = &self.ledger().streams.jobs[part];
         JobTotals { reread: counts.reread, written: counts.written }
@@ -27,7 +26,6 @@ impl Run<'_> {
 
     /// Returns the number of records in a [pipeline](crate::Design::pipelines)'s input topic, or the number that its
     /// consumer has received, including duplicates. Returns `None` for any other part.
-    #[must_use]
     pub fn pipeline_records(&self, part: usize) -> Option<u64> {
         let deliveries = || self.ledger().streams.deliveries.iter();
         let published = deliveries().find(|it| it.pipeline.input == part).map(|it| it.published.into());
@@ -36,7 +34,6 @@ impl Run<'_> {
     }
 
     /// Returns true if a part is a job that has failed, and stays down until an operator submits it again.
-    #[must_use]
     pub fn has_job_failed(&self, part: usize) -> bool {
         self.design().parts[part].category == Category::Processor
             && self.member(part).is_some_and(|job| job.simulation().overview().remedy.is_some())
@@ -44,7 +41,6 @@ impl Run<'_> {
 
     /// Returns the number of acknowledged records whose results should have reached their consumer by now. It does not
     /// include [missing](crate::Finding::Missing) records, which can no longer arrive.
-    #[must_use]
     pub fn overdue_records(&self) -> u64 {
         self.ledger().streams.deliveries.iter().map(|delivery| self.overdue_in(delivery)).sum()
     }

@@ -20,7 +20,6 @@ pub struct Tokens<'a> {
 
 impl<'a> Run<'a> {
     /// Returns the tokens in a part's running instances.
-    #[must_use]
     pub fn tokens(&self, part: usize) -> Vec<Tokens<'a>> {
         let mut sums: Vec<Tokens<'a>> = Vec::new();
         for (node, _) in self.present_nodes(part).filter(|(_, is_running)| *is_running) {

@@ -49,13 +49,11 @@ pub struct Trace {
 
 impl Trace {
     /// Returns the user's request.
-    #[must_use]
     pub fn root(&self) -> &Span {
         &self.spans[0].1
     }
 
     /// Returns the time on the critical path that was spent in this way.
-    #[must_use]
     pub fn time_spent(&self, kind: SegmentKind) -> Nanos {
         self.critical_path
             .iter()
@@ -67,7 +65,6 @@ impl Trace {
 
 impl Run<'_> {
     /// Returns the trace of a request so far, or `None` if it has not started or tracing is disabled.
-    #[must_use]
     pub fn trace(&self, request: u32) -> Option<Trace> {
         let ledger = self.ledger();
         let id = self.id_of(request).filter(|_| ledger.keeps_traces)?;

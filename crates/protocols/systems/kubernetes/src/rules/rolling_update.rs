@@ -32,32 +32,27 @@ fn resolve(max_surge: Amount, max_unavailable: Amount, replicas: u32) -> (u32, u
 
 impl Bounds {
     /// Resolves a Deployment's `maxSurge`, which rounds up, and `maxUnavailable`, which rounds down.
-    #[must_use]
     pub fn new(max_surge: Amount, max_unavailable: Amount, replicas: u32) -> Self {
         let (surge, unavailable) = resolve(max_surge, max_unavailable, replicas);
         Self { replicas, surge, unavailable: unavailable.min(replicas) }
     }
 
     /// Returns the most pods that may exist, not counting those that are terminating.
-    #[must_use]
     pub fn max_pods(self) -> u32 {
         self.replicas.saturating_add(self.surge)
     }
 
     /// Returns the fewest pods that must stay available.
-    #[must_use]
     pub fn min_available(self) -> u32 {
         self.replicas - self.unavailable
     }
 
     /// Returns the next size of the new ReplicaSet, given the total size of the old ones and its own.
-    #[must_use]
     pub fn new_set_size(self, old_total: u32, new: u32) -> u32 {
         self.max_pods().saturating_sub(old_total).max(new).min(self.replicas)
     }
 
     /// Returns the next sizes of the old ReplicaSets, which are listed oldest first.
-    #[must_use]
     pub fn old_set_sizes(self, old: &[SetSize], new: SetSize) -> Vec<u32> {
         let mut sizes: Vec<u32> = old.iter().map(|set| set.replicas).collect();
         let total = sizes.iter().sum::<u32>() + new.available.min(new.replicas);

@@ -33,13 +33,11 @@ pub(super) const DATABASE: u8 = 4;
 pub(super) const SURVIVES_BACKEND_FAILURE: &str = "survives_backend_failure";
 
 /// Builds a run with this rule.
-#[must_use]
 pub fn build(setup: &Setup, rule: Make) -> Box<dyn Simulation> {
     Box::new(cluster(setup, rule))
 }
 
 /// Builds a run with this rule, in which backends report when they are idle.
-#[must_use]
 pub fn build_with_idle_reports(setup: &Setup, rule: Make) -> Box<dyn Simulation> {
     Box::new(cluster_with(setup, rule, true))
 }

@@ -35,7 +35,6 @@ pub struct Work {
 
 impl Work {
     /// Creates the work for a deep health check, which is processed like a request.
-    #[must_use]
     pub fn probe(number: u64, random: u64) -> Self {
         let operation = Operation { number, function: Function::Call, key: 0, value: 0, expected: 0 };
         let client = NodeId(u32::MAX);

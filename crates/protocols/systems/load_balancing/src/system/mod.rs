@@ -43,13 +43,11 @@ const DATABASE_KEEPALIVE: Nanos = 30 * SECOND;
 
 /// Builds a cluster that uses this rule. The node order is balancers, backends (spares last), routers, the
 /// database and clients.
-#[must_use]
 pub fn cluster(setup: &Setup, rule: Make) -> Cluster<Hosted<Tier>> {
     cluster_with(setup, rule, false)
 }
 
 /// Like [`cluster`], but if `reports_idle` is set, backends report when they are idle.
-#[must_use]
 pub fn cluster_with(setup: &Setup, rule: Make, reports_idle: bool) -> Cluster<Hosted<Tier>> {
     let settings = &setup.settings;
     let (tiers, abandoned) = (TierSettings::of(settings), BackendSettings::of(settings).abandoned);

@@ -220,7 +220,6 @@ pub const SHARED: usize = BackendSettings::TABLE.len()
     + TierSettings::TABLE.len();
 
 /// Concatenates a rule's own parameters and the shared ones.
-#[must_use]
 pub const fn with<const ALL: usize>(rule_params: &[Param]) -> [Param; ALL] {
     concat(&[
         rule_params,

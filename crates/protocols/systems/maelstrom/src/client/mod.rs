@@ -92,25 +92,21 @@ fn set_timer(delay: Nanos, timer: Timer, ctx: &mut Ctx<'_, Member>) -> TimerId {
 
 impl Client {
     /// The server that receives this client's requests.
-    #[must_use]
     pub fn server(&self) -> NodeId {
         NodeId(self.index % self.directory.server_count)
     }
 
     /// The time from which this client's reads are final reads.
-    #[must_use]
     pub fn final_reads_at(&self) -> Nanos {
         self.final_reads_at
     }
 
     /// The request that is waiting for a reply.
-    #[must_use]
     pub fn open_request(&self) -> Option<&Request> {
         self.open.as_ref().map(|(request, _)| request)
     }
 
     /// The client's request with this number, counted from 0, if it has ended.
-    #[must_use]
     pub fn exchange(&self, number: usize) -> Option<&Arc<Exchange>> {
         self.log.get(number / CHUNK_LEN)?.get(number % CHUNK_LEN)
     }
@@ -121,7 +117,6 @@ impl Client {
     }
 
     /// Whether the client has stopped, because it has no room for more replies.
-    #[must_use]
     pub fn is_out_of_memory(&self) -> bool {
         self.reply_bytes > MAX_REPLY_BYTES / self.directory.client_count as usize
     }

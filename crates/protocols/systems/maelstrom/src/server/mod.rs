@@ -80,7 +80,6 @@ impl Server {
     }
 
     /// Returns whether the program is running and has answered `init` and, if it got one, `topology`.
-    #[must_use]
     pub fn is_ready(&self) -> bool {
         self.process.is_some() && self.handshake.is_none()
     }

@@ -57,7 +57,6 @@ impl Service {
     }
 
     /// The number of requests that the service has received.
-    #[must_use]
     pub fn request_count(&self) -> u64 {
         self.request_count
     }

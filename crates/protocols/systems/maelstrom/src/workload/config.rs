@@ -48,7 +48,6 @@ pub const CONSISTENCY_PARAMS: [Param; 2] =
 
 impl Workload {
     /// The parameters that apply to this workload.
-    #[must_use]
     pub const fn params(self) -> &'static [Param] {
         const AVAILABILITY: Param = Config::TABLE[0];
         const RECOVERY_TIME: Param = Config::TABLE[1];

@@ -122,7 +122,6 @@ pub struct Json {
 
 impl Json {
     /// Summarizes a value. The order of an object's keys does not matter.
-    #[must_use]
     pub fn new(value: &Value) -> Self {
         let mut sorted = value.clone();
         sorted.sort_all_objects();
@@ -131,7 +130,6 @@ impl Json {
     }
 
     /// The beginning of the value's text, without control characters.
-    #[must_use]
     pub fn excerpt(&self) -> &str {
         &self.excerpt
     }
@@ -152,7 +150,6 @@ pub(super) fn micro_operation(step: Step, workload: Workload) -> Value {
 
 impl Request {
     /// The `type` of the request's message.
-    #[must_use]
     pub fn message_type(&self, workload: Workload) -> &'static str {
         match self {
             Self::Echo(_) => "echo",
@@ -171,7 +168,6 @@ impl Request {
     }
 
     /// The body of the request's message, without a `msg_id`.
-    #[must_use]
     pub fn body(&self, workload: Workload) -> Value {
         let kind = self.message_type(workload);
         match self {
@@ -198,7 +194,6 @@ impl Request {
     }
 
     /// Whether the request can change the nodes' data.
-    #[must_use]
     pub fn may_write(&self) -> bool {
         self.operation(0).function.may_write()
     }
@@ -241,13 +236,11 @@ impl Reply {
 
 impl Exchange {
     /// The answer, if the request succeeded.
-    #[must_use]
     pub fn reply(&self) -> Option<&Reply> {
         if let Response::Ok(reply) = &self.response { Some(reply) } else { None }
     }
 
     /// The data in the answer, as JSON. Returns `None` if there is none.
-    #[must_use]
     pub fn result(&self, workload: Workload) -> Option<Value> {
         Some(match self.reply()? {
             Reply::Done | Reply::NoMatch => return None,
@@ -268,7 +261,6 @@ impl Exchange {
     }
 
     /// The outcome in the simulator's history. A read has no effect, so its outcome is never unknown.
-    #[must_use]
     pub fn outcome(&self) -> Outcome {
         let indefinite = if self.request.may_write() { Outcome::Unknown } else { Outcome::Fail };
         match (&self.request, &self.response) {

@@ -90,31 +90,26 @@ impl Workload {
     }
 
     /// Maelstrom's name for the workload, such as `g-set`.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         self.name_and_algorithm_id().0
     }
 
     /// The id of the workload's algorithm in documents, such as `code_g_set`.
-    #[must_use]
     pub const fn algorithm_id(self) -> &'static str {
         self.name_and_algorithm_id().1
     }
 
     /// The workload with this [name](Self::name).
-    #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|workload| workload.name() == name)
     }
 
     /// The workload with this [algorithm id](Self::algorithm_id).
-    #[must_use]
     pub fn of_algorithm(id: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|workload| workload.algorithm_id() == id)
     }
 
     /// The `type` of each request that clients send.
-    #[must_use]
     pub const fn request_types(self) -> &'static [&'static str] {
         match self {
             Self::Echo => &["echo"],
@@ -128,13 +123,11 @@ impl Workload {
     }
 
     /// Whether the clients read once more after the nodes have had time to converge.
-    #[must_use]
     pub const fn has_final_reads(self) -> bool {
         matches!(self, Self::Broadcast | Self::GSet | Self::GCounter | Self::PnCounter | Self::Kafka)
     }
 
     /// How long a run must continue after `workload.stop`, so that the last requests can be answered.
-    #[must_use]
     pub fn settle_time(self, recovery_time: Nanos, mean_latency: Nanos) -> Nanos {
         // A set is usually read locally. Waiting longer would inflate the message count of periodic gossip.
         let hops = if matches!(self, Self::Broadcast | Self::GSet) { 2 } else { 40 };
@@ -148,7 +141,6 @@ impl Workload {
     }
 
     /// The value for `Algorithm::operations`.
-    #[must_use]
     pub const fn objects(self) -> &'static [Object] {
         use Function::{Append, Commit, Poll, Read};
         use Model::{Registers, Replicated, Topic, Work};
@@ -173,13 +165,11 @@ impl Workload {
     }
 
     /// The id of the promise that is specific to this workload.
-    #[must_use]
     pub const fn main_promise(self) -> &'static str {
         self.objects()[0].promise
     }
 
     /// Returns the guarantees of a correct solution.
-    #[must_use]
     pub fn promises(self, _settings: &Settings) -> Vec<Promise> {
         let promise = |id, aspect, assuming| Promise { id, aspect, promised: true, assuming, sentence: "" };
         vec![

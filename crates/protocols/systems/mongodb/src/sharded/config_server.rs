@@ -85,7 +85,6 @@ impl ConfigServer {
     }
 
     /// This member's copy of the routing table.
-    #[must_use]
     pub fn routing_table(&self) -> RoutingTable {
         RoutingTable::read(&self.server.newest)
     }

@@ -202,7 +202,6 @@ pub struct Plan {
 
 impl Plan {
     /// The number of shards.
-    #[must_use]
     pub fn shards(&self) -> usize {
         self.sets.len() - 1
     }
@@ -223,7 +222,6 @@ impl Plan {
     }
 
     /// A key's position in the shard key space.
-    #[must_use]
     pub fn position_of(&self, key: u64) -> KeyPosition {
         match self.config.shard_key {
             ShardKey::Ranged => {
@@ -273,7 +271,6 @@ fn warnings(setup: &Setup) -> Vec<Text> {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect the nodes.
-#[must_use]
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);
     let defaults = super::Config::of(&Settings::defaults(super::Config::TABLE));

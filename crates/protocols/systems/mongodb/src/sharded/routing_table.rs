@@ -33,7 +33,6 @@ pub struct Chunk {
 
 impl Chunk {
     /// Encodes the range as a document's key and value.
-    #[must_use]
     pub fn document(&self) -> (u64, u64) {
         let version = u64::from(self.version.major) << 32 | u64::from(self.version.minor & 0xff_ffff) << 8;
         (
@@ -60,13 +59,11 @@ pub struct RoutingTable(pub Vec<Chunk>);
 
 impl RoutingTable {
     /// Reads the routing table from a config server's documents.
-    #[must_use]
     pub fn read(documents: &Store) -> Self {
         Self(documents.iter().filter_map(Chunk::read).collect())
     }
 
     /// The range that contains `position`, and its exclusive upper bound.
-    #[must_use]
     pub fn chunk_at(&self, position: KeyPosition) -> Option<(&Chunk, KeyPosition)> {
         let next = self.0.partition_point(|chunk| chunk.from <= position);
         let end = self.0.get(next).map_or(KEY_SPACE_END, |chunk| chunk.from);
@@ -74,19 +71,16 @@ impl RoutingTable {
     }
 
     /// The shard that owns `position`.
-    #[must_use]
     pub fn owner(&self, position: KeyPosition) -> Option<u8> {
         self.chunk_at(position).map(|(chunk, _)| chunk.shard)
     }
 
     /// The collection version: the highest version of any range.
-    #[must_use]
     pub fn version(&self) -> Version {
         self.0.iter().map(|chunk| chunk.version).max().unwrap_or_default()
     }
 
     /// The shard version: the highest version of the shard's ranges.
-    #[must_use]
     pub fn shard_version(&self, shard: u8) -> Version {
         let owned_chunks = self.0.iter().filter(|chunk| chunk.shard == shard);
         owned_chunks.map(|chunk| chunk.version).max().unwrap_or_default()
@@ -123,19 +117,16 @@ pub struct Move {
 
 impl Move {
     /// Whether the range contains `position`.
-    #[must_use]
     pub fn contains(&self, position: KeyPosition) -> bool {
         (self.from..self.to).contains(&position)
     }
 
     /// The key of a migration's recovery document.
-    #[must_use]
     pub fn key(id: u8, kind: RecoveryKind) -> u64 {
         FIRST_METADATA_KEY | (kind as u64) << 40 | u64::from(id)
     }
 
     /// Encodes the migration as a recovery document's value.
-    #[must_use]
     pub fn value(&self) -> u64 {
         let range = u64::from(self.from) << 40 | u64::from(self.to - 1) << 16;
         range | u64::from(self.donor & 15) << 12 | u64::from(self.recipient & 15) << 8 | u64::from(self.id)

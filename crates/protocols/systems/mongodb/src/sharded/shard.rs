@@ -118,7 +118,6 @@ impl Shard {
     }
 
     /// Whether this member would serve a read of `position`. That is true whenever it would accept a write.
-    #[must_use]
     pub fn serves(&self, position: KeyPosition) -> bool {
         let is_owner = self.chart.as_ref().is_some_and(|table| table.owner(position) == Some(self.set));
         self.server.writable && is_owner && !self.blocks(position, false)

@@ -73,7 +73,6 @@ pub struct Panel {
 
 impl Config {
     /// Returns settings without rules or buckets, in which every duration is `interval`.
-    #[must_use]
     pub fn every(interval: Nanos) -> Self {
         Self {
             scrape_interval: interval,
@@ -92,13 +91,11 @@ impl Config {
     }
 
     /// Returns Grafana's `$__rate_interval` for a step: four scrapes, or one step and one scrape if that is longer.
-    #[must_use]
     pub fn rate_interval(&self, step: Nanos) -> Nanos {
         step.saturating_add(self.scrape_interval).max(4 * self.scrape_interval)
     }
 
     /// Returns the smallest multiple of the scrape interval that gives a time range a readable number of points.
-    #[must_use]
     pub fn auto_step(&self, from: Nanos, to: Nanos) -> Nanos {
         let step = (to.saturating_sub(from) / MAX_POINTS).max(1).next_multiple_of(self.scrape_interval);
         step.next_multiple_of(MILLISECOND)

@@ -48,7 +48,6 @@ pub struct RuleFailure {
 
 impl RuleFailure {
     /// Creates a failure from its fields.
-    #[must_use]
     pub fn new(rule: &str, template: Option<&str>, error: Error) -> Self {
         Self { rule: rule.to_owned(), template: template.map(str::to_owned), error }
     }
@@ -72,7 +71,6 @@ pub struct Schedule {
 
 impl Schedule {
     /// Returns the first evaluation that is not before `time`.
-    #[must_use]
     pub fn next(self, time: Nanos) -> Nanos {
         time.saturating_sub(self.first)
             .div_ceil(self.interval)

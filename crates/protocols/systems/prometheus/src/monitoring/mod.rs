@@ -78,7 +78,6 @@ fn add_servers(
 }
 
 /// Builds the `prometheus` system: application instances, Prometheus, Alertmanager and clients, in that order.
-#[must_use]
 pub fn standalone(setup: &Setup, mut config: Config) -> Box<dyn Simulation> {
     let [app_role, server_role, client_role] = [0, 1, 3];
     config.bug = Params::of(&setup.settings).broken;

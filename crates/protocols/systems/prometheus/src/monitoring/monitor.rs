@@ -43,7 +43,6 @@ pub struct Monitor<'a> {
 
 impl<'a> Monitor<'a> {
     /// Returns `None` if the simulation is not monitored.
-    #[must_use]
     pub fn of(simulation: &'a dyn Simulation) -> Option<Self> {
         simulation.overlay().unwrap_or(simulation).as_composite()?.downcast_ref().map(Self::new)
     }
@@ -53,26 +52,22 @@ impl<'a> Monitor<'a> {
     }
 
     /// Returns the settings.
-    #[must_use]
     pub fn settings(&self) -> &'a Config {
         &self.run.journal().config
     }
 
     /// Returns the time between the points of [`Self::board_truth`], if the system's board draws a true series.
-    #[must_use]
     pub fn board_truth_step(&self) -> Option<Nanos> {
         Some(self.run.journal().reality.as_ref()?.slot_width())
     }
 
     /// Returns a true series since `from` as the system's board draws it, if it does. Each value is at the end of its step.
-    #[must_use]
     pub fn board_truth(&self, id: &str, from: Nanos) -> Option<Vec<(Nanos, f64)>> {
         let corners = self.run.journal().reality.as_ref()?.series(id, from.saturating_sub(1));
         Some(corners.into_iter().skip(1).step_by(2).collect())
     }
 
     /// Returns whether Prometheus's process is running.
-    #[must_use]
     pub fn is_server_up(&self) -> bool {
         self.run.core().nodes[self.run.journal().server.index()].up
     }
@@ -107,7 +102,6 @@ impl<'a> Monitor<'a> {
     }
 
     /// Returns the stored scrapes from `from` to `to`, oldest first.
-    #[must_use]
     pub fn scrapes(&self, from: Nanos, to: Nanos) -> Vec<Scrape> {
         let (store, mut scrapes) = (self.store(), Vec::new());
         for (series, labels) in store.series_of("up") {
@@ -126,32 +120,27 @@ impl<'a> Monitor<'a> {
     }
 
     /// Returns the number of targets that were really running at a time, whatever their scrapes said.
-    #[must_use]
     pub fn running_targets(&self, at: Nanos) -> u32 {
         self.run.journal().running.iter().rfind(|(since, _)| *since <= at).map_or(0, |(_, count)| *count)
     }
 
     /// Returns the names of the stored metrics, in alphabetical order.
-    #[must_use]
     pub fn metric_names(&self) -> Vec<String> {
         self.store().metric_names().map(str::to_owned).collect()
     }
 
     /// Returns the stored series, once the first scrape of every target has had time to finish.
-    #[must_use]
     pub fn scraped_series(&self) -> Option<&Store> {
         (self.run.now() >= self.settings().scrape_timeout).then(|| self.store())
     }
 
     /// Returns a store without samples that has every series of one imaginary target, and the metrics of rules.
-    #[must_use]
     pub fn possible_series(&self) -> Store {
         self.series_of_targets(&[Labels::new([("job", "*"), ("instance", "*")])])
     }
 
     /// Like [`Self::possible_series`], with the labels of each node that is or can become a target. It leaves out the
     /// containers that have yet to start.
-    #[must_use]
     pub fn possible_series_of_nodes(&self) -> Store {
         let (journal, core) = (self.run.journal(), self.run.core());
         let mut targets: Vec<Labels> = journal.targets.values().map(|target| target.labels.clone()).collect();
@@ -188,13 +177,11 @@ impl<'a> Monitor<'a> {
     }
 
     /// Returns the alerts so far, oldest first.
-    #[must_use]
     pub fn alerts(&self) -> Vec<AlertPeriod> {
         self.run.journal().alerts.to_vec()
     }
 
     /// Returns the notifications so far, oldest first.
-    #[must_use]
     pub fn notifications(&self) -> Vec<Notification> {
         self.run.journal().notifications.to_vec()
     }
@@ -213,7 +200,6 @@ impl<'a> Monitor<'a> {
     }
 
     /// Returns the maximum numbers of targets and of samples if one of them has been reached, so that data is missing.
-    #[must_use]
     pub fn reached_limits(&self) -> Option<(usize, usize)> {
         let is_reached =
             self.run.journal().targets.len() >= MAX_TARGETS || self.store().sample_count() >= MAX_SAMPLES;

@@ -48,7 +48,6 @@ struct Monitored {
 }
 
 /// Adds Prometheus and Alertmanager to a simulation that has not started. They get the next two node indices.
-#[must_use]
 pub fn attach(
     mut system: Box<dyn Simulation>,
     algorithm: &'static Algorithm,

@@ -81,20 +81,17 @@ pub struct Incident {
 
 impl Incident {
     /// Returns the part that caused it, or `None` if the evidence does not point to one part.
-    #[must_use]
     pub fn part(&self) -> Option<usize> {
         self.finding.culprit()
     }
 
     /// Returns the kind of its cause: `down`, `partition`, `disk`, `slow`, `overload`, `errors`, `timeouts`, `delay`,
     /// `limit`, `restarts`, `checkpoints`, `startup` or `unclear`.
-    #[must_use]
     pub fn cause(&self) -> &'static str {
         self.finding.cause.id()
     }
 
     /// Returns the sentence that says how long it lasted and how many requests failed.
-    #[must_use]
     pub fn effect(&self) -> Text {
         self.describe_effect(self.failed_requests > 0 || !self.saw_failures)
     }

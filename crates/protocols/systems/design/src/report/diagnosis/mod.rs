@@ -218,7 +218,6 @@ const NOTICEABLE_FAILURES: f64 = 0.05;
 
 impl Run<'_> {
     /// Returns the bottleneck of the last second. [`Self::diagnosis`] covers the whole run.
-    #[must_use]
     pub fn bottleneck(&self) -> Bottleneck {
         let start = self.ledger().observer.recent_mark(self.now());
         let evidence = self.evidence(start, &self.mark(), NOTICEABLE_FAILURES);

@@ -77,7 +77,6 @@ fn join_backlogs(incidents: Vec<Incident>) -> Vec<Incident> {
 
 impl Run<'_> {
     /// Returns the diagnosis of the whole run so far. [`Self::bottleneck`] covers only the last second.
-    #[must_use]
     pub fn diagnosis(&self) -> Diagnosis {
         let (observer, end) = (&self.ledger().observer, Arc::new(self.mark()));
         let mut log = observer.incidents.clone();

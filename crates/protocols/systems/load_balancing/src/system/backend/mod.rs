@@ -148,19 +148,16 @@ impl Backend {
     }
 
     /// Whether it is the shared database.
-    #[must_use]
     pub fn is_database(&self) -> bool {
         self.config.is_database
     }
 
     /// The number of requests completed since the last restart, including errors.
-    #[must_use]
     pub fn done(&self) -> u64 {
         self.served + self.errors
     }
 
     /// The numbers of queued and running requests.
-    #[must_use]
     pub fn load(&self) -> (usize, u32) {
         (self.queue.len(), self.running.len())
     }

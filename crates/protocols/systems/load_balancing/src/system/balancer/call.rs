@@ -151,13 +151,11 @@ pub struct Ledger {
 
 impl Ledger {
     /// The number of failed requests, for all causes.
-    #[must_use]
     pub fn all_failed(&self) -> u64 {
         self.failed.iter().sum()
     }
 
     /// The number of requests rejected because of overload.
-    #[must_use]
     pub fn shed(&self) -> u64 {
         self.failed[Cause::Overload as usize]
     }

@@ -176,13 +176,11 @@ impl Balancer {
     }
 
     /// Returns the balancer's counters.
-    #[must_use]
     pub fn ledger(&self) -> Ledger {
         Ledger { open: u64::from(self.calls.len()), waiting: u64::from(self.waiting_count), ..self.ledger }
     }
 
     /// Returns the balancer's state for each backend.
-    #[must_use]
     pub fn peers(&self) -> &[Peer] {
         &self.peers.all
     }
@@ -196,7 +194,6 @@ impl Balancer {
     }
 
     /// Whether a health check excludes this backend at elapsed time `now`. Panic mode excludes none.
-    #[must_use]
     pub fn leaves_out(&self, backend: u32, now: Nanos) -> bool {
         let member_count = self.peers.members().count();
         let is_excluded = |peer: &Peer| peer.is_out(now, member_count == 1, &self.config);
