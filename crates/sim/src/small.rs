@@ -29,6 +29,15 @@ pub fn sort_by_key<T>(items: &mut Vec<T>, key: impl Fn(&T) -> u64) {
     items.extend(order.iter().filter_map(|(_, index)| unsorted[*index as usize].take()));
 }
 
+/// Packs two or more fields into a key that sorts like the array, for use with [`sort_by_key`].
+///
+/// Each field must fit in `64 / N` bits. To sort by a field in descending order, subtract it from its maximum.
+#[inline]
+pub fn sort_key<const N: usize>(fields: [u32; N]) -> u64 {
+    debug_assert!(fields.iter().all(|field| u64::from(*field) < 1 << (64 / N)));
+    fields.iter().fold(0, |key, field| key << (64 / N) | u64::from(*field))
+}
+
 /// An ordered map, stored as a sorted vector. Lookups use binary search; inserting and removing shift later
 /// entries.
 ///
@@ -320,6 +329,15 @@ mod tests {
         let mut items = vec![(2, 'a'), (1, 'b'), (2, 'c'), (1, 'd')];
         super::sort_by_key(&mut items, |item| item.0);
         assert_eq!(items, [(1, 'b'), (1, 'd'), (2, 'a'), (2, 'c')]);
+    }
+
+    #[test]
+    fn sort_keys_have_the_order_of_their_fields() {
+        let pairs = [[0, 0], [0, u32::MAX], [1, 0], [u32::MAX, 0], [u32::MAX, 1]];
+        assert!(pairs.map(super::sort_key).is_sorted_by(|a, b| a < b));
+        let max = (1 << 21) - 1;
+        let triples = [[0, 0, max], [0, 1, 0], [0, max, max], [1, 0, 0], [max, 0, 0]];
+        assert!(triples.map(super::sort_key).is_sorted_by(|a, b| a < b));
     }
 
     #[test]

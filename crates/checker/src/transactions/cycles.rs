@@ -206,21 +206,18 @@ pub(super) fn find(
         |state: u32| components[(if closes_in_same_state { state } else { state / layers }) as usize];
     // A cycle with one anti-dependency can be rotated to start with it, unless `through` fixes its start.
     let may_start_with = |edge: Edge| closes_in_same_state || through.is_some() || edge.kind() == RW;
-    // Each entry packs a component and a state, so that sorting groups the states by component.
-    let mut starts: Vec<u64> = Vec::new();
+    let mut starts: Vec<u32> = Vec::new();
     for state in 0..transaction_count as u32 * layers {
         let can_start = |edge: &Edge| component(edge.to()) == component(state) && may_start_with(*edge);
         let is_marked = through.is_none_or(|through| through[(state / layers) as usize]);
         let is_start_layer = closes_in_same_state || state % layers == 0;
         if is_marked && is_start_layer && states.outgoing(state).iter().any(can_start) {
-            starts.push(u64::from(component(state)) << 32 | u64::from(state));
+            starts.push(state);
         }
     }
-    starts.sort_unstable();
-    let mut start_groups: Vec<Vec<u32>> = starts
-        .chunk_by(|a, b| a >> 32 == b >> 32)
-        .map(|group| group.iter().map(|packed| *packed as u32).collect())
-        .collect();
+    crate::sort::by_key(&mut starts, |state| component(*state).into());
+    let mut start_groups: Vec<Vec<u32>> =
+        starts.chunk_by(|a, b| component(*a) == component(*b)).map(<[u32]>::to_vec).collect();
     start_groups.sort_unstable();
     let rules = PathRules {
         may_start_with: &may_start_with,

@@ -125,7 +125,7 @@ pub fn gallery() -> &'static [GalleryEntry] {
         small::sort_by_key(&mut entries, |entry| {
             let pattern = ALL_PATTERNS.iter().position(|pattern| pattern.id == entry.pattern);
             let story = STORY_ORDER.iter().position(|id| *id == entry.id).map_or(0, |index| index + 1);
-            (pattern.unwrap_or(ALL_PATTERNS.len()) as u64) << 32 | story as u64
+            small::sort_key([pattern.unwrap_or(ALL_PATTERNS.len()) as u32, story as u32])
         });
         entries
     })

@@ -43,7 +43,9 @@ pub(crate) fn moved_apart(snapshot: &Snapshot, options: &Options, area: Rect) ->
         |side: &[u32]| side.iter().any(|id| snapshot.actor(*id).is_some_and(|actor| actor.is_client));
     // A twin follows its original, as it does on the boards.
     let is_twin = |id: u32| snapshot.actor(id).is_some_and(|actor| actor.identity != id);
-    small::sort_by_key(&mut sides, |side| 2 * u64::from(!has_clients(side)) + u64::from(is_twin(side[0])));
+    small::sort_by_key(&mut sides, |side| {
+        small::sort_key([!has_clients(side), is_twin(side[0])].map(u32::from))
+    });
     let mut columns = scene.columns.clone();
     columns.push(Group::boxed("control-plane", text!("scene-control-plane")).nodes(scene.control.clone()));
     let mut moved = snapshot.clone();

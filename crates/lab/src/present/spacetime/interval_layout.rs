@@ -127,7 +127,7 @@ struct Area {
 /// A bar that still needs a label.
 struct PendingBar<'a> {
     /// The index of the bar's style in `STYLES_BY_PRIORITY`.
-    priority: u64,
+    priority: u32,
     /// The y coordinate of the node's line.
     line_y: f64,
     bar: IntervalBar,
@@ -207,7 +207,7 @@ pub fn lay_out(lanes: &[Lane], viewport: &Viewport<'_>) -> IntervalLayout {
     for lane in lanes {
         let y = (viewport.y)(lane.node);
         let has_waits = lane.spans.iter().any(|span| span.form == "wait");
-        for (priority, form) in (0u64..).zip(STYLES_BY_PRIORITY) {
+        for (priority, form) in (0..).zip(STYLES_BY_PRIORITY) {
             let mut spans: Vec<&Interval> = lane.spans.iter().filter(|span| span.form == form).collect();
             small::sort_by_key(&mut spans, |span| span.from);
             for (bar, span) in place_bars(&spans, has_waits, y, viewport) {
@@ -221,11 +221,10 @@ pub fn lay_out(lanes: &[Lane], viewport: &Viewport<'_>) -> IntervalLayout {
             }
         }
     }
-    // Sort by priority (the high bits), then by descending width.
+    // Sort by priority, then by descending width.
     small::sort_by_key(&mut pending, |PendingBar { priority, bar, .. }| {
-        let width = (bar.x.1 - bar.x.0) as u64;
-        // Adding 2^39 keeps the subtraction from borrowing from the priority.
-        (priority << 40) + (1 << 39) - width
+        let width = (bar.x.1 - bar.x.0) as u32;
+        small::sort_key([*priority, u32::MAX - width])
     });
     // Waits have priority 0, so they are now at the front.
     let locks_and_leases = pending.split_off(pending.iter().take_while(|bar| bar.priority == 0).count());

@@ -83,7 +83,7 @@ impl Run {
     /// Orders runs by how hard their failures are to understand: by their faults, and then by their size.
     pub fn complexity(&self) -> u64 {
         let scenario = self.scenario(&Code::single(""));
-        ((scenario.faults.len() as u64) << 32) + u64::from(scenario.system.nodes.unwrap_or(0))
+        netsplit_sim::small::sort_key([scenario.faults.len() as u32, scenario.system.nodes.unwrap_or(0)])
     }
 
     /// Returns the scenario that tests `code`.

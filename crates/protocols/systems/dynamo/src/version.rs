@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::digest;
-use netsplit_sim::small::sort_by_key;
+use netsplit_sim::small::{sort_by_key, sort_key};
 use netsplit_sim::time::Nanos;
 
 use super::params::Versioning;
@@ -104,9 +104,7 @@ pub fn merged(a: &Versions, b: &Versions, versioning: Versioning) -> Versions {
         a.iter().filter(|version| !covered(version, &survivors, versioning)).cloned().collect();
     survivors.extend(orphans);
     sort_by_key(&mut survivors, |version| u64::from(version.own.counter));
-    sort_by_key(&mut survivors, |version| {
-        u64::from(version.own.name.node) << 32 | u64::from(version.own.name.birth)
-    });
+    sort_by_key(&mut survivors, |version| sort_key([version.own.name.node, version.own.name.birth]));
     survivors.into()
 }
 
@@ -120,7 +118,7 @@ pub fn context(versions: &[Version]) -> Clock {
             None => all.push(entry),
         }
     }
-    sort_by_key(&mut all, |entry| u64::from(entry.name.node) << 32 | u64::from(entry.name.birth));
+    sort_by_key(&mut all, |entry| sort_key([entry.name.node, entry.name.birth]));
     all.into()
 }
 
@@ -190,7 +188,7 @@ pub(crate) fn tombstones(cart: &[u64]) -> Vec<u64> {
 /// Formats a version's clock, such as "n1:2 n3:1".
 pub fn format_clock(version: &Version) -> String {
     let mut entries: Vec<ClockEntry> = version.clock().collect();
-    sort_by_key(&mut entries, |entry| u64::from(entry.name.node) << 32 | u64::from(entry.name.birth));
+    sort_by_key(&mut entries, |entry| sort_key([entry.name.node, entry.name.birth]));
     let format_entry = |entry: &ClockEntry| match entry.name.birth {
         0 => format!("n{}:{}", entry.name.node + 1, entry.counter),
         birth => format!("n{}/{birth}:{}", entry.name.node + 1, entry.counter),

@@ -272,7 +272,7 @@ impl<'a> Status<'a> {
             [&ready, &status, &pod.status.restarts, &node, &pod.template.images()];
         let owner = self.objects.get(pod.owner).map_or(0, |owner| owner.meta().uid);
         Row {
-            order: owner << 32 | u64::from(pod.number),
+            order: small::sort_key([owner as u32, pod.number]),
             ..Row::new(&pod.meta, &pod.template.labels, &cells)
         }
     }

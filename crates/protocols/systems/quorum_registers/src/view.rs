@@ -145,7 +145,7 @@ impl Overview for Server {
         let mut versions: Vec<(u64, TaggedValue)> = all_versions.copied().collect();
         // Each server's list is nearly sorted, which the standard library's stable sort exploits.
         versions.sort_by_key(|(_, TaggedValue { tag, .. })| {
-            (tag.time, u64::from(tag.writer) << 32 | tag.operation)
+            (tag.time, netsplit_sim::small::sort_key([tag.writer, tag.operation as u32]))
         });
         versions.dedup();
         let stored_values = |(_, node): &(usize, &Self)| {

@@ -90,7 +90,7 @@ fn merge(left: &[Hit], mut right: &[Hit]) -> Vec<Hit> {
 
 /// Returns the `top` best hits in rank order. Ties go to the lower document id.
 pub fn best(hits: &[Hit], top: u32) -> Vec<Hit> {
-    let rank = |hit: &Hit| u64::from(u32::MAX - hit.worth) << 32 | u64::from(hit.document);
+    let rank = |hit: &Hit| netsplit_sim::small::sort_key([u32::MAX - hit.worth, hit.document]);
     let top = top as usize;
     let mut best: Vec<Hit> = Vec::with_capacity(top.min(hits.len()) + 1);
     for hit in hits {

@@ -202,7 +202,8 @@ fn result_sample(store: &Store) -> Item {
     let is_wrong = |key: usize| actual.as_ref().is_some_and(|actual| actual[key] != expected[key]);
     let mut keys: Vec<usize> =
         (0..expected.len()).filter(|key| expected[*key] > 0 || is_wrong(*key)).collect();
-    small::sort_by_key(&mut keys, |key| !(u64::from(is_wrong(*key)) << 63 | expected[*key]));
+    small::sort_by_key(&mut keys, |key| u64::MAX - expected[*key]);
+    small::sort_by_key(&mut keys, |key| u64::from(!is_wrong(*key)));
     let rows = keys.into_iter().take(TOP_ROWS).map(|key| {
         let value = match &actual {
             Some(actual) => compared(actual[key], expected[key]),

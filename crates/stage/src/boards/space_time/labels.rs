@@ -137,7 +137,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, plot: &Plot<'_>, mut labels: Vec<L
     let (first_shape, mut bubbles) = (painter.shapes.len(), Vec::new());
     labels.retain(|label| !label.text.is_empty());
     netsplit_sim::small::sort_by_key(&mut labels, |label| {
-        u64::from(label.is_bubble) * 2 + u64::from(label.is_subject)
+        netsplit_sim::small::sort_key([label.is_bubble.into(), label.is_subject.into()])
     });
     while let Some(mut label) = labels.pop() {
         match label.find_area(painter, plot, lines) {

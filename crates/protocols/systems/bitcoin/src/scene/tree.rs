@@ -63,7 +63,7 @@ impl<'a> Tree<'a> {
                 leaves.iter().filter(|leaf| leaf.height >= *height).map(|leaf| leaf.at(*height)).collect();
             // The order of the miners does not change when another branch takes the lead.
             small::sort_by_key(&mut rivals, |block| {
-                u64::from(block.miner.map_or(0, |miner| miner.0)) << 32 | block.id >> 32
+                small::sort_key([block.miner.map_or(0, |miner| miner.0), (block.id >> 32) as u32])
             });
             rivals.dedup();
             blocks.extend(rivals);

@@ -51,7 +51,7 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>) {
     let mut groups: Vec<GroupStatus> = (0..cluster.plan.config.pgs).map(|id| status(cluster, id)).collect();
     scene.counters = counters(cluster, &groups);
     // Prefer the PGs that clients use.
-    small::sort_by_key(&mut groups, |group| u64::from(group.object.is_none()) << 32 | u64::from(group.id));
+    small::sort_by_key(&mut groups, |group| small::sort_key([group.object.is_none().into(), group.id]));
     groups.truncate(VISIBLE_GROUPS);
     small::sort_by_key(&mut groups, |group| u64::from(group.id));
     scene.board = Some(Board::Placement(table(cluster, &groups)));
@@ -65,7 +65,7 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>) {
 fn table(cluster: &Cluster<'_>, groups: &[GroupStatus]) -> Table {
     let (plan, config) = (cluster.plan, &cluster.plan.config);
     let mut osds = cluster.osds.clone();
-    small::sort_by_key(&mut osds, |osd| u64::from(plan.racks[osd.me as usize]) << 32 | u64::from(osd.me));
+    small::sort_by_key(&mut osds, |osd| small::sort_key([plan.racks[osd.me as usize], osd.me]));
     let column = |osd: &&Osd| {
         Column::new(Header::node(osd.me))
             .group(text!("scene-ceph-rack", number = plan.racks[osd.me as usize] + 1))

@@ -303,8 +303,9 @@ impl Objects {
         let entry = self.entry_service();
         netsplit_sim::small::sort_by_key(&mut workloads, |workload| {
             let is_entry = entry.is_some_and(|service| service.selects(&workload.meta, &workload.template));
-            let rank = [is_entry, !workload.status.is_settled, workload.meta.generation > 0, true];
-            (rank.iter().take_while(|applies| !**applies).count() as u64) << 48 | workload.meta.uid
+            let reasons = [is_entry, !workload.status.is_settled, workload.meta.generation > 0];
+            let rank = reasons.iter().take_while(|applies| !**applies).count();
+            netsplit_sim::small::sort_key([rank as u32, workload.meta.uid as u32])
         });
         workloads.truncate(MAX_FEATURED);
         netsplit_sim::small::sort_by_key(&mut workloads, |workload| workload.meta.key.0);

@@ -50,8 +50,8 @@ fn visible_members(reputations: &[Reputation], context: &SceneContext<'_>) -> Ve
     small::sort_by_key(&mut nodes, |node| {
         let reputation = reputations[*node as usize];
         let is_healthy = context.is_up(*node) && reputation.suspect + reputation.dead == 0;
-        let rank = if context.is_subject(context.name(*node)) { 0 } else { 1 + u64::from(is_healthy) };
-        rank << 32 | u64::from(*node)
+        let rank = if context.is_subject(context.name(*node)) { 0 } else { 1 + u32::from(is_healthy) };
+        small::sort_key([rank, *node])
     });
     nodes.truncate(MAX_MEMBERS);
     small::sort(&mut nodes);

@@ -36,7 +36,7 @@ struct Observer<'a> {
 pub fn build(nodes: &[Member], context: &SceneContext<'_>) -> Scene {
     let present = (0..).zip(nodes).filter(|(node, _)| context.is_present(*node));
     let mut replicas: Vec<_> = present.filter_map(|(node, member)| Some((node, member.replica()?))).collect();
-    small::sort_by_key(&mut replicas, |(node, replica)| u64::from(replica.me.0) << 32 | u64::from(*node));
+    small::sort_by_key(&mut replicas, |(node, replica)| small::sort_key([replica.me.0, *node]));
     let observer = Observer { nodes, replicas, context };
     let mut scene = observer.map();
     let disagreement = observer.disagreement();

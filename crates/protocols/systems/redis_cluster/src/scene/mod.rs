@@ -93,9 +93,7 @@ fn writes_missing_on(peer: &Server, master: &Server) -> u64 {
 pub(crate) fn build(nodes: &[(usize, &Server)], context: &SceneContext<'_>) -> Option<Scene> {
     let mut present = view::servers(nodes);
     present.retain(|(node, _)| context.is_present(*node));
-    small::sort_by_key(&mut present, |(node, server)| {
-        u64::from(server.myself.shard) << 32 | u64::from(*node)
-    });
+    small::sort_by_key(&mut present, |(node, server)| small::sort_key([server.myself.shard, *node]));
     let servers = present.iter().map(|(_, server)| *server).collect();
     let cluster = Cluster { servers, owners: view::owners(&present), context };
     let mut scene = Scene::default();
