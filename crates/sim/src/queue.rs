@@ -119,7 +119,7 @@ impl Queue {
         if self.mode == Mode::StaleRoot {
             self.replace_root(key);
         } else {
-            self.insert(key);
+            self.insert_key(key);
         }
     }
 
@@ -131,12 +131,12 @@ impl Queue {
         if is_no_key(self.fast_slot) {
             self.fast_slot = key;
         } else {
-            self.insert(key);
+            self.insert_key(key);
         }
     }
 
     #[inline(never)]
-    fn insert(&mut self, key: u128) {
+    fn insert_key(&mut self, key: u128) {
         if self.mode != Mode::Calendar {
             self.insert_into_heap(key);
         } else if !self.calendar.try_insert(key) {
@@ -176,6 +176,7 @@ impl Queue {
 
     #[inline(always)]
     fn replace_root(&mut self, key: u128) {
+        debug_assert!(self.mode == Mode::StaleRoot, "the root must have been popped");
         self.mode = Mode::Heap;
         self.heap.replace_top(key);
     }

@@ -166,6 +166,8 @@ impl Engine<'_> {
     pub(super) fn begin_incarnation(&mut self, node: u32, cause: u64) {
         let index = node as usize;
         let state = &mut self.core.nodes[index];
+        assert!(!state.up, "the previous process must have ended");
+        assert!(state.crashes == 0, "every crash must have ended");
         self.core.machines[index].starts_at = None;
         self.core.machines[index].has_halted = false;
         state.absent = false;
@@ -230,6 +232,7 @@ impl Engine<'_> {
 
     /// Reschedules the events that were parked while a node was paused.
     pub(super) fn resume(&mut self, node: u32) {
+        assert!(self.core.nodes[node as usize].pauses == 0, "every pause must have ended");
         let parked = std::mem::take(&mut self.core.machines[node as usize].parked);
         for slot in parked {
             self.core.queue.push_first(self.core.now, slot);

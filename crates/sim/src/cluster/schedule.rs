@@ -30,6 +30,7 @@ impl Engine<'_> {
 
     fn run_fault(&mut self, index: u32, fault: &Fault, edge: Edge) {
         let starts = edge == Edge::Start;
+        assert!(starts != self.core.active.contains(&index), "a fault must start once, and then end once");
         self.core.observe_if_listening(SCHEDULE_NODE, ObservationKind::Fault(index, starts));
         if starts {
             self.core.active.push(index);

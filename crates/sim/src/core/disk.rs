@@ -109,6 +109,7 @@ impl Core {
     /// Marks all writes numbered below `before` as durable.
     pub(crate) fn mark_durable(&mut self, node: NodeId, before: u64) {
         let disk = &mut self.machines[node.index()].disk;
+        assert!(before <= disk.written, "only past writes can become durable");
         if before > disk.settled {
             (disk.settled, disk.dirty_since) = (before, self.now);
         }

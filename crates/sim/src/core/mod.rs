@@ -7,6 +7,9 @@
 //!
 //! Most operations have an inlined fast path for the fault-free case, and a `_slow` function for everything
 //! else.
+//!
+//! Assertions check preconditions that only a bug in the engine can violate. They stay on in releases, except on
+//! the fast paths, which use `debug_assert!`.
 
 mod clock;
 mod disk;
@@ -128,7 +131,8 @@ pub struct Core {
     streams: Vec<Map<u32, Stream>>,
     /// The time at which each `(from, to)` link with limited bandwidth finishes sending its backlog.
     link_free_at: Map<(u32, u32), Nanos>,
-    /// Whether the message being sent is a TCP handshake packet, which travels outside any stream.
+    /// Whether the message being sent is a TCP handshake packet, which travels outside any stream. It is a field
+    /// because the call passes through the public `Sink::send`, which cannot gain an argument.
     pub(crate) sending_handshake: bool,
     /// Whether the slots have run out.
     pub(crate) overflowed: bool,
@@ -270,7 +274,7 @@ impl Core {
         }
     }
 
-    pub(crate) fn note(&mut self, node: NodeId, text: Text, importance: Importance) {
+    pub(crate) fn observe_note(&mut self, node: NodeId, text: Text, importance: Importance) {
         let text = match self.note_label {
             Some(label) => text.with(Text::LABEL, label.to_owned()),
             None => text,

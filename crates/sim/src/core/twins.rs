@@ -54,6 +54,7 @@ impl Core {
 
     /// Appends an absent node with the hardware, zone and link settings of `original`.
     pub(crate) fn add_twin(&mut self, original: NodeId, name: String, start: StartTwin) -> NodeId {
+        assert!(self.events == 0, "the run must not have started");
         let twin = NodeId(self.nodes.len() as u32);
         let endpoint = self.endpoints[original.index()];
         let node_key = draw::join(endpoint.node_key, draw::hash_bytes(name.as_bytes()));

@@ -59,6 +59,7 @@ impl Calendar {
     /// The result has roughly one key per bucket, and a horizon of about four times the typical delay or
     /// more.
     pub(super) fn reset(&mut self, now: Nanos, delay_bits: u32, count: usize) {
+        assert!(self.len == 0, "the calendar must be empty");
         let buckets = (4 * count).next_power_of_two().clamp(MIN_BUCKETS, MAX_BUCKETS);
         self.heads.resize(buckets, NO_SLOT);
         self.occupied.resize(buckets / 64, 0);

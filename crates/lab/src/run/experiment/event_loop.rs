@@ -58,6 +58,7 @@ impl Experiment {
     pub(in crate::run) fn restore_snapshot(&mut self, condition: impl Fn(&Snapshot) -> bool) -> Snapshot {
         let snapshot = self.time_travel.snapshots.latest(condition).clone();
         self.resume_from(snapshot.restore(), snapshot.scheduled);
+        assert!(self.events() == snapshot.events, "a snapshot must resume where it was taken");
         snapshot
     }
 
@@ -80,8 +81,7 @@ impl Experiment {
     }
 
     pub(super) fn is_at_frontier(&self) -> bool {
-        let frontier = self.time_travel.frontier;
-        self.events() >= frontier.events && self.now() >= frontier.now
+        self.cursor().has_reached(self.time_travel.frontier)
     }
 
     /// Runs the events that are due up to time `until`, but at most `budget` of them.
@@ -220,6 +220,7 @@ impl Experiment {
     /// Records the buffered observations, moves the frontier to the cursor, and takes a sample or a snapshot
     /// if one is due.
     fn record_batch(&mut self, stop: Stop, nested: Vec<NestedEntry>) {
+        assert!(self.events() >= self.time_travel.frontier.events, "a replay must not be recorded");
         let lists = &self.simulation.core().lists;
         let history = &mut self.instances[0].history;
         let mut observations = self.observation_buffer.drain(..);

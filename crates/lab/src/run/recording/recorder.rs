@@ -336,7 +336,7 @@ impl Recorder {
                 self.record_completion(node, number, completion, lists, history)
             }
             ObservationKind::Note(text, notable) => Some(LogEvent::Note(text, notable)),
-            ObservationKind::Fault(entry, started) => Some(LogEvent::Fault(entry, started)),
+            ObservationKind::Fault(entry, started) => Some(LogEvent::Fault { entry, started }),
             ObservationKind::NoEffect(entry) => {
                 self.no_op_entries.push((event, entry));
                 Some(LogEvent::NoOp(entry))
@@ -355,7 +355,7 @@ impl Recorder {
                 });
                 None
             }
-            ObservationKind::Lost(receiver, kind) => Some(LogEvent::Lost(receiver.0, kind)),
+            ObservationKind::Lost(receiver, kind) => Some(LogEvent::Lost { to: receiver.0, kind }),
             ObservationKind::Breach(violation) => {
                 let text = violation.text.clone();
                 if self.invariant_violations.len() < MAX_INVARIANT_VIOLATIONS
@@ -376,7 +376,7 @@ impl Recorder {
         let Observation { event, time, node, what } = observation;
         let kind = match what {
             ObservationKind::Note(text, notable) => LogEvent::Note(text, notable),
-            ObservationKind::Lost(receiver, kind) => LogEvent::Lost(receiver.0, kind),
+            ObservationKind::Lost(receiver, kind) => LogEvent::Lost { to: receiver.0, kind },
             _ => return,
         };
         self.append_to_log(LogRecord { event: after, source: event, time, node: node.0, kind });
@@ -439,7 +439,12 @@ impl Recorder {
             self.state.processes.end(client, process, &operation, outcome);
         }
         let Outcome::Ok(value) = outcome else {
-            return Some(LogEvent::Failed(operation.function, operation.key, outcome, is_manual(number)));
+            return Some(LogEvent::Failed {
+                function: operation.function,
+                key: operation.key,
+                outcome,
+                manual: is_manual(number),
+            });
         };
         if operation.function.returns_list()
             && let Some(list_id) = value
@@ -486,6 +491,10 @@ impl Recorder {
 
     /// Discards everything recorded after a checkpoint. The caller must truncate the history.
     pub(crate) fn rewind(&mut self, checkpoint: &Checkpoint) {
+        assert!(
+            checkpoint.state.log_records_written <= self.state.log_records_written,
+            "the checkpoint must be in the past"
+        );
         let newer_records = self.state.log_records_written - checkpoint.state.log_records_written;
         self.log.truncate(self.log.len().saturating_sub(newer_records as usize));
         self.state = checkpoint.state.clone();

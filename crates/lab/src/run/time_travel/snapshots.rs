@@ -162,6 +162,8 @@ impl Snapshots {
 
     /// Takes a snapshot. `scheduled` is the number of timeline entries that the simulation has received.
     pub(crate) fn capture(&mut self, simulation: &dyn Simulation, scheduled: usize, checkpoint: Checkpoint) {
+        let previous_events = self.list.last().map_or(0, |last| last.events);
+        assert!(simulation.events() >= previous_events, "snapshots must be taken in order");
         let bytes = simulation.footprint() + checkpoint.bytes();
         // Free the reserve first, so that the allocator reuses its pages for the copy.
         self.reserve = MemoryReserve::default();
@@ -210,6 +212,7 @@ impl Snapshots {
 
     /// Drops all snapshots after `last`.
     pub(crate) fn truncate(&mut self, last: &Snapshot) {
+        assert!(self.contains(last), "the snapshot must belong to this run");
         let is_kept = |snapshot: &Snapshot| snapshot.events <= last.events && snapshot.now <= last.now;
         let len = self.list.partition_point(is_kept).max(1);
         self.bytes -= self.list[len..].iter().map(|snapshot| snapshot.bytes).sum::<usize>();

@@ -43,6 +43,7 @@ impl StepLog {
         work: u64,
         observations: &[Observation],
     ) {
+        assert!(simulation.events() > events_before, "a step must contain an event");
         let newest_first =
             simulation.core().trace.iter().rev().take_while(|record| record.event > events_before);
         let mut records: Vec<_> = newest_first.copied().collect();

@@ -11,7 +11,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::small;
 
 use super::config::PlantedBug;
-use super::replica::{Progress, RaftCtx, Replica};
+use super::replica::{Progress, RaftCtx, Replica, Role};
 
 impl Replica {
     /// Returns the highest value that a quorum of voters has reached.
@@ -42,6 +42,7 @@ impl Replica {
 
     /// Commits the highest entry of the leader's term that a quorum stores.
     pub(super) fn advance_commit(&mut self, ctx: &mut RaftCtx<'_>) {
+        assert!(self.role == Role::Leader, "only a leader counts replicas");
         if !self.quorum_has_reached(self.commit + 1, self.own_match_index, |progress| progress.matched) {
             return;
         }

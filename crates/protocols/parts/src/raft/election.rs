@@ -84,6 +84,7 @@ impl Replica {
     }
 
     pub(super) fn become_candidate(&mut self, campaign: Campaign, ctx: &mut RaftCtx<'_>) {
+        assert!(self.role != Role::Leader, "a leader must not campaign");
         self.term += 1;
         self.vote = Some(self.me);
         self.role = Role::Candidate;
@@ -119,6 +120,7 @@ impl Replica {
     }
 
     pub(super) fn count_vote(&mut self, from: NodeId, ctx: &mut RaftCtx<'_>) {
+        assert!(matches!(self.role, Role::PreCandidate | Role::Candidate), "only a candidate counts votes");
         self.votes |= self.roster.bit(from);
         // A candidate must wait until its own vote is durable. Otherwise it could crash and vote again in
         // this term.
@@ -134,6 +136,7 @@ impl Replica {
     }
 
     fn become_leader(&mut self, ctx: &mut RaftCtx<'_>) {
+        assert!(self.members.is_quorum(self.votes), "a leader must have a quorum of votes");
         self.role = Role::Leader;
         self.leader = Some(self.me);
         self.own_match_index = 0;

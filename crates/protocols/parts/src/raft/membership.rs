@@ -186,6 +186,7 @@ impl Replica {
     }
 
     fn queue_change(&mut self, node: NodeId, add: bool, ctx: &mut RaftCtx<'_>) {
+        assert!(self.role == Role::Leader, "only a leader changes the membership");
         let is_member = self.members.new & self.roster.bit(node) != 0;
         let is_already_done = is_member == add;
         if is_already_done || self.pending_changes.iter().any(|change| change.node == node) {

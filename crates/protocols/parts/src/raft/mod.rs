@@ -15,6 +15,9 @@
 //!
 //! In this module, "the paper" is Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm
 //! (Extended Version)", 2014. "The dissertation" is Ongaro, "Consensus: Bridging Theory and Practice", 2014.
+//!
+//! Assertions cover only a replica's own preconditions. A planted bug, a twin or a lost disk can violate Raft's
+//! safety properties, so the host's watch reports those instead.
 
 mod commit;
 mod config;

@@ -477,6 +477,7 @@ impl Replica {
 
     /// Moves to a higher term as a follower that has not voted.
     pub(super) fn adopt_term(&mut self, term: u64, ctx: &mut RaftCtx<'_>) {
+        assert!(term > self.term, "the term must increase");
         let was_leader = self.role == Role::Leader;
         self.term = term;
         self.vote = None;

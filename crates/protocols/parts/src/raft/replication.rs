@@ -143,6 +143,7 @@ impl Replica {
     }
 
     fn send_entries(&self, to: NodeId, previous: u64, until: u64, ctx: &mut RaftCtx<'_>) {
+        assert!(previous >= self.log.base_index(), "the entries must not be compacted");
         let message = Append {
             term: self.term,
             previous,
@@ -193,6 +194,7 @@ impl Replica {
     }
 
     pub(super) fn handle_append_entries(&mut self, from: NodeId, append: &Append, ctx: &mut RaftCtx<'_>) {
+        assert!(append.term == self.term, "a follower must be in its leader's term");
         self.retry_leave_request(ctx);
         let round = append.round;
         let base = self.log.base_index();
@@ -261,6 +263,8 @@ impl Replica {
 
     /// Replaces everything after index `keep` with the leader's entries.
     fn replace_entries(&mut self, from: NodeId, keep: u64, entries: &[Entry], ctx: &mut RaftCtx<'_>) {
+        assert!(keep <= self.log.last_index(), "the log must not have a gap");
+        assert!(keep >= self.log.base_index(), "the entries must not be compacted");
         let discarded = self.log.last_index() - keep;
         if discarded > 0 {
             self.truncated += discarded;

@@ -116,6 +116,7 @@ impl Replica {
         round: u64,
         ctx: &mut RaftCtx<'_>,
     ) {
+        assert!(self.role == Role::Follower, "only a follower installs a snapshot");
         let (index, term) = (snapshot.index, snapshot.term);
         // A snapshot of entries that are already committed here adds nothing, so it is only acknowledged.
         if index > self.commit {
