@@ -61,7 +61,7 @@ impl Interner {
 
     /// Interns a register value. The ID is never 0, which means null; the empty string is an ordinary value.
     pub fn value(&mut self, text: &str) -> u32 {
-        let (digest, id) = self.lookup(text);
+        let (digest, id) = self.digest_and_id(text);
         id.unwrap_or_else(|| {
             self.texts.push(text.to_owned());
             self.ids.get_or_insert(digest, self.texts.len() as u32 - 1)
@@ -75,11 +75,11 @@ impl Interner {
 
     /// Returns the ID of a [`Model::Kv`] string without interning it.
     pub fn find(&self, text: &str) -> Option<u32> {
-        if text.is_empty() { Some(0) } else { self.lookup(text).1 }
+        if text.is_empty() { Some(0) } else { self.digest_and_id(text).1 }
     }
 
     /// Returns the digest under which `text` is or would be stored, and its ID if it has one.
-    fn lookup(&self, text: &str) -> (u64, Option<u32>) {
+    fn digest_and_id(&self, text: &str) -> (u64, Option<u32>) {
         // Seven bytes fit into a `u64` behind a leading 1, which keeps chunks of different lengths apart.
         let pack = |chunk: &[u8]| chunk.iter().fold(1, |packed, byte| packed << 8 | u64::from(*byte));
         let mut digest = text.as_bytes().chunks(7).fold(0, |digest, chunk| mix(digest ^ pack(chunk)));

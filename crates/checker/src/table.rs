@@ -115,16 +115,16 @@ impl FingerprintSet {
             let old = core::mem::replace(&mut self.slots, vec![(0, 0); capacity]);
             for slot in old {
                 if slot != (0, 0) {
-                    self.put(slot);
+                    self.insert_without_growing(slot);
                 }
             }
         }
-        let is_new = self.put(fingerprint);
+        let is_new = self.insert_without_growing(fingerprint);
         self.len += usize::from(is_new);
         is_new
     }
 
-    fn put(&mut self, fingerprint: (u64, u64)) -> bool {
+    fn insert_without_growing(&mut self, fingerprint: (u64, u64)) -> bool {
         let mask = self.slots.len() - 1;
         let mut index = fingerprint.0 as usize & mask;
         loop {

@@ -75,15 +75,15 @@ impl Store {
 
     /// Appends a sample. Rejects it and returns false unless it is newer than the series' last one.
     pub fn append(&mut self, id: SeriesId, time: i64, value: f64) -> bool {
-        self.push(id, time, Entry::Float(value))
+        self.append_entry(id, time, Entry::Float(value))
     }
 
     /// [Appends](Self::append) a staleness marker, which hides the series until its next sample.
     pub fn mark_stale(&mut self, id: SeriesId, time: i64) -> bool {
-        self.push(id, time, Entry::Stale)
+        self.append_entry(id, time, Entry::Stale)
     }
 
-    pub(crate) fn push(&mut self, id: SeriesId, time: i64, entry: Entry) -> bool {
+    pub(crate) fn append_entry(&mut self, id: SeriesId, time: i64, entry: Entry) -> bool {
         let chunks = Arc::make_mut(&mut self.series[id.0 as usize]);
         let sample = (time, entry.to_bits());
         match chunks.last_mut() {

@@ -122,7 +122,7 @@ impl Database {
         self.submit(session, Statement::parse(sql))
     }
 
-    /// Runs a statement. Its own event comes first, followed by those of statements whose waits ended.
+    /// Runs a parsed statement. Its own event comes first, followed by those of statements whose waits ended.
     pub fn run(&mut self, session: SessionId, statement: &Statement) -> Vec<Event> {
         self.submit(session, Ok(statement.clone()))
     }
@@ -214,14 +214,14 @@ impl Database {
                 Ok(Reply::RolledBack)
             }
             _ if is_failed => Err(Error::TransactionAborted),
-            Command::Begin(level) => self.begin(session, level).map(|()| Reply::Done),
+            Command::Begin(level) => self.begin_transaction(session, level).map(|()| Reply::Done),
             Command::Set(scope, level) => self.set_level(session, scope, level).map(|()| Reply::Done),
-            Command::Query(query) => return self.start(session, query),
+            Command::Query(query) => return self.start_query(session, query),
         };
         self.events.push(Event::Finished { session, result });
     }
 
-    fn begin(&mut self, session: SessionId, level: Option<Level>) -> Result<(), Error> {
+    fn begin_transaction(&mut self, session: SessionId, level: Option<Level>) -> Result<(), Error> {
         // Inside a transaction, PostgreSQL only warns, and MySQL commits first.
         if self.sessions[session].txn.is_some() {
             if self.product() == Product::Postgres {
@@ -280,7 +280,7 @@ impl Database {
         self.sessions[session].is_failed = is_explicit && self.product() == Product::Postgres;
     }
 
-    fn start(&mut self, session: SessionId, query: Arc<Query>) {
+    fn start_query(&mut self, session: SessionId, query: Arc<Query>) {
         let level = self.level(session);
         let txn = *self.sessions[session].txn.get_or_insert_with(|| self.store.begin(session, level, true));
         let mut execution = Execution::new(&self.store, txn, query);

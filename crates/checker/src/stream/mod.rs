@@ -252,8 +252,8 @@ impl Stream {
         self.ops.begin(process, self.position, action)
     }
 
-    /// Records a completion. Occasionally this call is slow, because it checks and discards the operations so
-    /// far.
+    /// Records one operation's completion; [`Self::finish`] ends the whole history. Occasionally this call is slow,
+    /// because it checks and discards the operations so far.
     pub fn complete(&mut self, op: u32, response: Response, line: u64) {
         if self.has_verdict() || op == IGNORED_HANDLE {
             return;

@@ -47,7 +47,7 @@ impl Data {
             for (labels, points) in &self.series {
                 let id = store.series_id(labels);
                 for (time, entry) in points {
-                    store.push(id, *time, *entry);
+                    store.append_entry(id, *time, *entry);
                 }
             }
             store

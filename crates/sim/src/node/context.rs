@@ -312,7 +312,7 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     /// node's state.
     pub fn note(&mut self, text: impl FnOnce() -> Text) {
         if self.core.listening {
-            self.core.note(self.me, text(), Importance::Routine);
+            self.core.observe_note(self.me, text(), Importance::Routine);
         }
     }
 
@@ -320,7 +320,7 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     /// lost write.
     pub fn notable(&mut self, text: impl FnOnce() -> Text) {
         if self.core.listening {
-            self.core.note(self.me, text(), Importance::Notable);
+            self.core.observe_note(self.me, text(), Importance::Notable);
         }
     }
 

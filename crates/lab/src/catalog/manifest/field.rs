@@ -92,18 +92,18 @@ impl<'a> Field<'a> {
     }
 
     /// Records an error that does not prevent a simulation.
-    pub fn reject(&self, note: Note) {
+    pub fn record(&self, note: Note) {
         self.rejections.borrow_mut().push(note);
     }
 
-    /// Like [`Self::reject`], with an [error](Self::error) about this field.
-    pub fn refuse(&self, message_id: &str, args: &[(&str, String)]) {
-        self.reject(self.error(message_id, args));
+    /// Like [`Self::record`], with an [error](Self::error) about this field.
+    pub fn record_invalid(&self, message_id: &str, args: &[(&str, String)]) {
+        self.record(self.error(message_id, args));
     }
 
-    /// Returns a result's value, or [rejects](Self::reject) its error.
-    pub fn tolerate<T>(&self, result: Result<T, Note>) -> Option<T> {
-        result.map_err(|note| self.reject(note)).ok()
+    /// Returns a result's value, or [records](Self::record) its error.
+    pub fn ok_or_record<T>(&self, result: Result<T, Note>) -> Option<T> {
+        result.map_err(|note| self.record(note)).ok()
     }
 
     pub fn line(&self) -> usize {
@@ -162,7 +162,7 @@ impl<'a> Field<'a> {
         Ok(Some(field))
     }
 
-    fn find(&self, path: &str) -> Option<&'a Node> {
+    fn peek_node(&self, path: &str) -> Option<&'a Node> {
         path.split('.').try_fold(self.node, |node, key| {
             node.children.iter().find(|child| child.key == key && child.shape != Shape::Null)
         })
@@ -170,12 +170,12 @@ impl<'a> Field<'a> {
 
     /// Like [`Self::get`], but marks nothing as read.
     pub fn peek(&self, path: &str) -> Option<Self> {
-        self.find(path).map(|node| Self { node, path: self.path_of(path), ..*self })
+        self.peek_node(path).map(|node| Self { node, path: self.path_of(path), ..*self })
     }
 
     /// Returns the text at `path`, which is empty if there is none.
     pub fn peek_text(&self, path: &str) -> &'a str {
-        self.find(path).map_or("", |node| node.text.trim())
+        self.peek_node(path).map_or("", |node| node.text.trim())
     }
 
     /// Returns the items or entries at `path`.
@@ -227,12 +227,12 @@ impl<'a> Field<'a> {
     }
 
     /// Reports this field as not simulated, although it has been looked at.
-    pub fn ignore(&self) {
+    pub fn mark_unread(&self) {
         self.node.is_read.set(false);
     }
 
     /// Marks the field at `path` and everything in it as read.
-    pub fn accept(&self, path: &str) {
+    pub fn mark_read(&self, path: &str) {
         fn mark(node: &Node) {
             node.is_read.set(true);
             node.children.iter().for_each(mark);
@@ -334,7 +334,7 @@ impl<'a> Field<'a> {
     pub fn share(&self) -> Result<Amount, Note> {
         let amount = self.amount()?;
         if matches!(amount, Amount::Percent(101..)) {
-            self.refuse("manifest-above-limit", &[("limit", "100%".to_owned())]);
+            self.record_invalid("manifest-above-limit", &[("limit", "100%".to_owned())]);
         }
         Ok(amount)
     }

@@ -58,7 +58,7 @@ pub(super) fn pre_stop(hook: &Field<'_>) -> Result<Nanos, Note> {
         }
     }
     if !only_sleeps {
-        hook.ignore();
+        hook.mark_unread();
     }
     Ok(total.min(limits::DURATION.0))
 }

@@ -209,7 +209,7 @@ impl Manifest {
         let (mut manifest, mut routine, rejections) =
             (Self { remarks, ..Self::default() }, Vec::new(), RefCell::default());
         for document in documents {
-            manifest.add(&Field::root(document, &rejections), ("", ""), stand_ins, &mut routine)?;
+            manifest.add_document(&Field::root(document, &rejections), ("", ""), stand_ins, &mut routine)?;
         }
         manifest.check_target_ports();
         manifest.consequential = manifest.ignored.len();
@@ -246,7 +246,7 @@ impl Manifest {
 
     /// Adds an object. `inherited` is the kind and API version of the list that it is in. What is not simulated
     /// goes to `routine`, unless it can change the outcome.
-    fn add(
+    fn add_document(
         &mut self,
         document: &Field<'_>,
         inherited: (&str, &str),
@@ -268,9 +268,9 @@ impl Manifest {
             && document.get("items")?.is_some()
         {
             let items = document.list("items")?;
-            return items
-                .iter()
-                .try_for_each(|item| self.add(&item.as_root(), (item_kind, version), stand_ins, routine));
+            return items.iter().try_for_each(|item| {
+                self.add_document(&item.as_root(), (item_kind, version), stand_ins, routine)
+            });
         }
         let line = document.line();
         if self.kinds.iter().all(|known| known != kind) {
@@ -306,14 +306,14 @@ impl Manifest {
         let pod = document.peek(if kind == "Pod" { "spec" } else { "spec.template.spec" });
         let port_numbers = pod.as_ref().map(ports::numbers).unwrap_or_default();
         let runs_on_every_worker = kind == stand_in::DAEMON_SET;
-        self.insert(
+        self.apply_object(
             object,
             Source { line, details, candidate, target_ports, port_numbers, runs_on_every_worker },
         )
     }
 
     /// Adds an object, or replaces an earlier definition of it as `kubectl apply` does.
-    fn insert(&mut self, object: Object, source: Source) -> Result<(), Note> {
+    fn apply_object(&mut self, object: Object, source: Source) -> Result<(), Note> {
         let line = source.line;
         let earlier = self.items().position(|(other, Source { details, .. })| {
             (other.name(), other.kind()) == (object.name(), object.kind())

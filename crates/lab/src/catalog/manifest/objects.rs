@@ -57,7 +57,7 @@ pub(super) fn read(
     }
     warnings.extend(validation::check(kind, document));
     let mut details = Details::default();
-    let namespace = document.tolerate(document.read("metadata.namespace", Field::text));
+    let namespace = document.ok_or_record(document.read("metadata.namespace", Field::text));
     namespace.flatten().unwrap_or_default().clone_into(&mut details.namespace);
     let annotations = document.peek_list("metadata.annotations");
     let cause = annotations.iter().find(|annotation| annotation.node.key == "kubernetes.io/change-cause");
@@ -91,9 +91,9 @@ fn name(kind: &str, document: &Field<'_>) -> Result<String, Note> {
     }
 }
 
-/// Reads a field that a simulation can do without, so that an error in it is only [rejected](Field::reject).
+/// Reads a field that a simulation can do without, so that an error in it is only [recorded](Field::record).
 fn optional<'a, T>(spec: &Field<'a>, path: &str, convert: fn(&Field<'a>) -> Result<T, Note>) -> Option<T> {
-    spec.tolerate(spec.read(path, convert)).flatten()
+    spec.ok_or_record(spec.read(path, convert)).flatten()
 }
 
 /// Reads one of `options`. An absent or empty field gives an empty result.
@@ -118,13 +118,13 @@ pub(super) fn template<'a>(
     (template, details.pod) = pod::template(&spec.require("template")?)?;
     details.history_limit = optional(spec, "revisionHistoryLimit", history_limit);
     match spec
-        .tolerate(spec.require("selector").and_then(|field| Ok((placement::selector(&field)?.0, field))))
+        .ok_or_record(spec.require("selector").and_then(|field| Ok((placement::selector(&field)?.0, field))))
     {
         Some((selector, field)) if selector == Default::default() => {
-            field.reject(field.missing("matchLabels"))
+            field.record(field.missing("matchLabels"))
         }
         Some((selector, field)) if !selector.matches(&template.labels) => {
-            field.refuse("manifest-selector", &[])
+            field.record_invalid("manifest-selector", &[])
         }
         Some((selector, _)) => details.selector = selector,
         None => {}
@@ -184,7 +184,7 @@ fn stateful_set(name: String, spec: &Field<'_>, details: &mut Details) -> Result
 fn service(name: String, spec: &Field<'_>, details: &mut Details) -> Result<Option<Object>, Note> {
     details.target_port = entry::called_port(spec).and_then(|port| TargetPort::of(&port)?.into_name());
     // These fields decide which Service users call.
-    ["type", "clusterIP", "ports"].iter().for_each(|path| spec.accept(path));
+    ["type", "clusterIP", "ports"].iter().for_each(|path| spec.mark_read(path));
     let selector = spec.read("selector", Field::labels)?.filter(|labels| !labels.is_empty());
     Ok(selector.map(|selector| Object::Service(Service { name, selector })))
 }
@@ -204,9 +204,9 @@ fn autoscaler(name: String, spec: &Field<'_>, details: &mut Details) -> Result<O
     let mut target = spec.read("targetCPUUtilizationPercentage", percentage)?;
     let metrics = spec.list("metrics")?;
     for metric in &metrics {
-        match metric.tolerate(cpu_target(metric)).flatten().filter(|_| target.is_none()) {
+        match metric.ok_or_record(cpu_target(metric)).flatten().filter(|_| target.is_none()) {
             Some((percent, basis)) => (target, details.cpu_basis) = (Some(percent), basis),
-            None => metric.ignore(),
+            None => metric.mark_unread(),
         }
     }
     let min_replicas = spec.get("minReplicas")?.map(|min| min.integer(1, max_replicas)).transpose();
@@ -215,7 +215,7 @@ fn autoscaler(name: String, spec: &Field<'_>, details: &mut Details) -> Result<O
     Ok(Some(Object::Autoscaler(Autoscaler {
         name,
         min_replicas: spec
-            .tolerate(min_replicas)
+            .ok_or_record(min_replicas)
             .flatten()
             .unwrap_or(defaults.min_replicas)
             .min(MAX_REPLICAS),

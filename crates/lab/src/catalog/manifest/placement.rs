@@ -22,7 +22,7 @@ pub(super) fn selector(field: &Field<'_>) -> Result<(Selector, Labels), Note> {
         let values: Vec<String> =
             values.iter().map(|value| value.text().map(str::to_owned)).collect::<Result<_, _>>()?;
         match (operator, &values[..]) {
-            ("In" | "NotIn", []) => expression.reject(expression.missing("values")),
+            ("In" | "NotIn", []) => expression.record(expression.missing("values")),
             ("In", [value]) => labels.push((key.to_owned(), value.clone())),
             _ => {}
         }
@@ -45,7 +45,7 @@ pub(super) fn rules(spec: &Field<'_>, labels: &Labels) -> Result<Vec<PlacementRu
         let max_skew = constraint.require("maxSkew")?.integer(1, i32::MAX as u32)?;
         match constraint.require("whenUnsatisfiable")?.one_of(&["DoNotSchedule", "ScheduleAnyway"])? {
             "DoNotSchedule" => rules.extend(rule(&constraint, PlacementKind::Spread(max_skew), labels)?),
-            _ => constraint.ignore(),
+            _ => constraint.mark_unread(),
         }
     }
     Ok(rules)
@@ -57,7 +57,7 @@ fn rule(term: &Field<'_>, kind: PlacementKind, labels: &Labels) -> Result<Option
     let is_zonal = matches!(key, "topology.kubernetes.io/zone" | "failure-domain.beta.kubernetes.io/zone");
     let Some(field) = term.get("labelSelector")?.filter(|_| is_zonal || key == "kubernetes.io/hostname")
     else {
-        term.ignore();
+        term.mark_unread();
         return Ok(None);
     };
     let mut rule = PlacementRule::default();

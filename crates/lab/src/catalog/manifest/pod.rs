@@ -22,7 +22,7 @@ pub(super) fn template(field: &Field<'_>) -> Result<(PodTemplate, PodDetails), N
     let mut fields = spec.list("containers")?;
     let position = application(field, &fields).ok_or_else(|| spec.missing("containers"))?;
     let (application, regular) = (fields[position].clone(), fields.len());
-    fields.extend(spec.tolerate(spec.list("initContainers")).unwrap_or_default());
+    fields.extend(spec.ok_or_record(spec.list("initContainers")).unwrap_or_default());
     let labels = field.read("metadata.labels", Field::labels)?.unwrap_or_default();
     let defaults = PodTemplate::new(labels, image(&application)?);
 
@@ -37,12 +37,12 @@ pub(super) fn template(field: &Field<'_>) -> Result<(PodTemplate, PodDetails), N
             _ => ContainerRole::Init,
         };
         container.name =
-            field.tolerate(field.read("name", Field::text)).flatten().unwrap_or_default().to_owned();
-        container.image = field.tolerate(image(field)).unwrap_or_default().to_owned();
+            field.ok_or_record(field.read("name", Field::text)).flatten().unwrap_or_default().to_owned();
+        container.image = field.ok_or_record(image(field)).unwrap_or_default().to_owned();
         let mut requests = [None; 2];
         for (slot, resource) in ["cpu", "memory"].into_iter().enumerate() {
             let amount = request(field, resource);
-            requests[slot] = if index < regular { amount? } else { field.tolerate(amount).flatten() };
+            requests[slot] = if index < regular { amount? } else { field.ok_or_record(amount).flatten() };
             match container.role {
                 ContainerRole::Init => peak[slot] = peak[slot].max(requests[slot].unwrap_or(0.0)),
                 _ => total[slot] += requests[slot].unwrap_or(0.0),
@@ -53,10 +53,10 @@ pub(super) fn template(field: &Field<'_>) -> Result<(PodTemplate, PodDetails), N
         let host_port = if spec.peek_text("hostNetwork") == "true" { "containerPort" } else { "hostPort" };
         let number = |port: &Field<'_>| port.peek(host_port)?.parse_integer(1, u16::MAX.into()).ok();
         details.host_ports.extend(field.peek_list("ports").iter().filter_map(number));
-        field.accept("ports");
+        field.mark_read("ports");
     }
     details.fingerprint = fingerprint(field.node, false);
-    details.placement = spec.tolerate(placement::rules(&spec, &defaults.labels)).unwrap_or_default();
+    details.placement = spec.ok_or_record(placement::rules(&spec, &defaults.labels)).unwrap_or_default();
     details.probes_skip_queue =
         PROBES.map(|name| application.peek(name).is_some_and(|probe| skips_queue(&probe)));
     details.named_ports = ports::names(&spec);
@@ -150,7 +150,7 @@ fn skips_queue(probe: &Field<'_>) -> bool {
 
 /// Reads a probe's timing. As in Kubernetes, 0 selects the default.
 fn probe(field: &Field<'_>) -> Result<Probe, Note> {
-    PROBE_HANDLERS.iter().for_each(|handler| field.accept(handler));
+    PROBE_HANDLERS.iter().for_each(|handler| field.mark_read(handler));
     let defaults = Probe::default();
     let seconds = |path, default| {
         field.read(path, Field::seconds).map(|time| time.filter(|time| *time > 0).unwrap_or(default))
@@ -180,7 +180,7 @@ fn toleration(spec: &Field<'_>, default: Option<Nanos>) -> Result<Option<Nanos>,
             let seconds = |time: &Field<'_>| if time.is_negative() { Ok(0) } else { time.seconds() };
             return toleration.read("tolerationSeconds", seconds);
         }
-        toleration.ignore();
+        toleration.mark_unread();
     }
     Ok(default)
 }

@@ -60,7 +60,7 @@ pub(super) fn read(
         "Pod" => (template, details.pod) = pod::template(document)?,
         // Its selector is optional, and is a plain map of labels.
         "ReplicationController" => {
-            spec.accept("selector");
+            spec.mark_read("selector");
             (template, details.pod) = pod::template(&spec.require("template")?)?;
         }
         _ => template = objects::template(&spec, details, Field::count)?,
@@ -77,7 +77,7 @@ pub(super) fn read(
         details.pod.placement.push(one_per_node);
         deployment.template.toleration = None;
         if spec.peek_text("updateStrategy.type") == "RollingUpdate" {
-            spec.accept("updateStrategy.type");
+            spec.mark_read("updateStrategy.type");
         }
         let bound = spec.read("updateStrategy.rollingUpdate.maxUnavailable", Field::share)?;
         let max_unavailable = bound.filter(|bound| bound.round_up(1) > 0).unwrap_or(Amount::Pods(1));

@@ -29,7 +29,7 @@ pub(super) fn check(kind: &str, object: &Field<'_>) -> Vec<Note> {
         _ => &["apps/v1"],
     };
     if let Some(version) = object.peek("apiVersion").filter(|version| !versions.contains(&version.value())) {
-        version.refuse(
+        version.record_invalid(
             "manifest-api-version",
             &[("kind", kind.to_owned()), ("version", versions[0].to_owned())],
         );
@@ -47,13 +47,13 @@ pub(super) fn check(kind: &str, object: &Field<'_>) -> Vec<Note> {
 
 fn check_number(field: &Field<'_>) {
     if field.is_quoted() {
-        field.refuse("manifest-quoted-number", &[]);
+        field.record_invalid("manifest-quoted-number", &[]);
     }
 }
 
 fn check_string(field: &Field<'_>) {
     if field.is_number_or_boolean() {
-        field.refuse("manifest-unquoted", &[]);
+        field.record_invalid("manifest-unquoted", &[]);
     }
 }
 
@@ -65,7 +65,7 @@ fn check_labels(labels: Vec<Field<'_>>) {
             || !value.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
             || value.trim_matches(['-', '_', '.']) != value
         {
-            label.refuse("manifest-expected-label", &[]);
+            label.record_invalid("manifest-expected-label", &[]);
         }
     }
 }
@@ -82,7 +82,7 @@ fn check_name(field: &Field<'_>, max_chars: usize) {
         || !name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
         || name.trim_matches('-') != name
     {
-        field.refuse("manifest-expected-short-name", &[("max", max_chars.to_string())]);
+        field.record_invalid("manifest-expected-short-name", &[("max", max_chars.to_string())]);
     }
 }
 
@@ -92,29 +92,29 @@ fn check_names(items: &[Field<'_>], is_required: bool, max_chars: usize) {
     for item in items {
         match item.peek("name").filter(|name| !name.value().is_empty()) {
             Some(name) if !names.insert(name.value()) => {
-                name.refuse("manifest-duplicate", &[("name", name.value().to_owned())]);
+                name.record_invalid("manifest-duplicate", &[("name", name.value().to_owned())]);
             }
             Some(name) => check_name(&name, max_chars),
-            None if is_required => item.reject(item.missing("name")),
+            None if is_required => item.record(item.missing("name")),
             None => {}
         }
     }
 }
 
 fn check_port(parent: &Field<'_>, key: &str) {
-    let Some(port) = parent.peek(key) else { return parent.reject(parent.missing(key)) };
-    port.tolerate(port.parse_integer(1, u16::MAX.into()));
+    let Some(port) = parent.peek(key) else { return parent.record(parent.missing(key)) };
+    port.ok_or_record(port.parse_integer(1, u16::MAX.into()));
 }
 
 fn check_service(object: &Field<'_>, spec: &Field<'_>) {
     object.peek("metadata.name").inspect(|name| check_name(name, MAX_LABEL_CHARS));
     check_labels(spec.peek_list("selector"));
     if let Some(kind) = spec.peek("type").filter(|kind| !kind.value().is_empty()) {
-        kind.tolerate(kind.one_of(&["ClusterIP", "NodePort", "LoadBalancer", "ExternalName"]));
+        kind.ok_or_record(kind.one_of(&["ClusterIP", "NodePort", "LoadBalancer", "ExternalName"]));
     }
     let ports = spec.peek_list("ports");
     if ports.is_empty() && spec.peek_text("clusterIP") != "None" && spec.peek_text("type") != "ExternalName" {
-        spec.reject(spec.missing("ports"));
+        spec.record(spec.missing("ports"));
     }
     check_names(&ports, ports.len() > 1, MAX_LABEL_CHARS);
     for port in &ports {
@@ -122,7 +122,7 @@ fn check_service(object: &Field<'_>, spec: &Field<'_>) {
         check_port(port, "port");
         let node_port = port.peek("nodePort").filter(|node_port| node_port.number() != Some(0.0));
         if let (Some(node_port), "" | "ClusterIP") = (node_port, spec.peek_text("type")) {
-            node_port.refuse("manifest-forbidden", &[("type", "ClusterIP".to_owned())]);
+            node_port.record_invalid("manifest-forbidden", &[("type", "ClusterIP".to_owned())]);
         }
     }
 }
@@ -132,7 +132,7 @@ fn check_workload(kind: &str, spec: &Field<'_>) -> Vec<Note> {
     if let Some(strategy) = spec.peek(if kind == "StatefulSet" { "updateStrategy" } else { "strategy" }) {
         let kind = strategy.peek_text("type");
         if let (Some(settings), "Recreate" | "OnDelete") = (strategy.peek("rollingUpdate"), kind) {
-            settings.refuse("manifest-forbidden", &[("type", kind.to_owned())]);
+            settings.record_invalid("manifest-forbidden", &[("type", kind.to_owned())]);
         }
     }
     let seconds = |path| spec.peek(path)?.parse_integer(0, u32::MAX).ok();
@@ -140,7 +140,7 @@ fn check_workload(kind: &str, spec: &Field<'_>) -> Vec<Note> {
         && seconds("progressDeadlineSeconds")
             .is_some_and(|time| time <= seconds("minReadySeconds").unwrap_or(0))
     {
-        deadline.refuse("manifest-deadline", &[]);
+        deadline.record_invalid("manifest-deadline", &[]);
     }
     spec.peek("template").inspect(check_metadata);
     let pod = if kind == "Pod" { Some(spec.clone()) } else { spec.peek("template.spec") };
@@ -148,7 +148,7 @@ fn check_workload(kind: &str, spec: &Field<'_>) -> Vec<Note> {
     if let Some(policy) =
         pod.peek("restartPolicy").filter(|policy| kind != "Pod" && !policy.value().is_empty())
     {
-        policy.tolerate(policy.one_of(&["Always"]));
+        policy.ok_or_record(policy.one_of(&["Always"]));
     }
     let containers = [pod.peek_list("containers"), pod.peek_list("initContainers")].concat();
     containers.iter().for_each(check_container_types);
@@ -193,35 +193,35 @@ fn check_container(container: &Field<'_>, volumes: &[&str]) {
     ports.iter().for_each(|port| check_port(port, "containerPort"));
     for name in container.peek_list("volumeMounts").iter().filter_map(|mount| mount.peek("name")) {
         if !volumes.contains(&name.value()) {
-            name.refuse("manifest-no-volume", &[]);
+            name.record_invalid("manifest-no-volume", &[]);
         }
     }
     for request in container.peek_list("resources.requests") {
         let limits = container.peek_list("resources.limits");
         let limit = limits.iter().find(|limit| limit.node.key == request.node.key);
-        let amount = |field: &Field<'_>| field.tolerate(field.parse_quantity());
+        let amount = |field: &Field<'_>| field.ok_or_record(field.parse_quantity());
         // The API rounds up to thousandths. The margin covers equal quantities that are written differently.
         if let (Some(wanted), Some(allowed)) = (amount(&request), limit.and_then(amount))
             && wanted > (allowed * 1e3 * (1.0 - 1e-12)).ceil() / 1e3 * (1.0 + 1e-11)
         {
             let limit = limit.filter(|limit| !limit.lacks_digits()).map_or("0", Field::value);
-            request.refuse("manifest-above-limit", &[("limit", limit.to_owned())]);
+            request.record_invalid("manifest-above-limit", &[("limit", limit.to_owned())]);
         }
     }
     for probe in PROBES.iter().filter_map(|path| container.peek(path)) {
         if PROBE_HANDLERS.iter().filter(|handler| probe.peek(handler).is_some()).count() != 1 {
-            probe.refuse("manifest-probe-handler", &[]);
+            probe.record_invalid("manifest-probe-handler", &[]);
         }
         for handler in ["httpGet", "tcpSocket", "grpc"].iter().filter_map(|handler| probe.peek(handler)) {
             if handler.peek("port").is_none() {
-                handler.reject(handler.missing("port"));
+                handler.record(handler.missing("port"));
             }
         }
         if let Some(threshold) = probe.peek("successThreshold")
             && probe.node.key != "readinessProbe"
             && threshold.parse_integer(0, 1).is_err()
         {
-            threshold.refuse("manifest-success-threshold", &[]);
+            threshold.record_invalid("manifest-success-threshold", &[]);
         }
     }
 }

@@ -46,11 +46,11 @@ impl Server {
         if self.replica.is_syncing() {
             self.raft_loop.queued_input.push(input);
         } else {
-            self.process(input, ctx);
+            self.process_input(input, ctx);
         }
     }
 
-    fn process(&mut self, input: Input, ctx: &mut EtcdCtx<'_>) {
+    fn process_input(&mut self, input: Input, ctx: &mut EtcdCtx<'_>) {
         match input {
             Input::Message(from, message) => {
                 with_raft_ctx(ctx, |ctx| self.replica.receive(from, message, ctx))
@@ -113,7 +113,7 @@ impl Server {
             self.replica.begin_batch();
         });
         for input in std::mem::take(&mut self.raft_loop.queued_input) {
-            self.process(input, ctx);
+            self.process_input(input, ctx);
         }
         with_raft_ctx(ctx, |ctx| self.replica.finish_batch(ctx));
     }

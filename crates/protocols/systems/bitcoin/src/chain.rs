@@ -55,7 +55,7 @@ impl FullNode {
     }
 
     /// Takes in a block from a peer. The node must have its parent.
-    pub fn accept(&mut self, from: NodeId, block: &Block, ctx: &mut Context<'_>) {
+    pub fn accept_block(&mut self, from: NodeId, block: &Block, ctx: &mut Context<'_>) {
         if self.has(block) {
             return;
         }

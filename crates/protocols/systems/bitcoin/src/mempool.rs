@@ -22,7 +22,7 @@ impl FullNode {
     }
 
     /// Adds a transaction to the mempool, and returns whether it was new and valid.
-    pub fn admit(&mut self, transaction: Transaction) -> bool {
+    pub fn add_to_mempool(&mut self, transaction: Transaction) -> bool {
         let is_admitted = self.can_admit(transaction.coin);
         self.mempool.extend(is_admitted.then_some(transaction));
         is_admitted
@@ -30,7 +30,7 @@ impl FullNode {
 
     /// Admits a transaction and announces it to every peer but its source.
     pub fn broadcast(&mut self, transaction: Transaction, source: Option<NodeId>, ctx: &mut Context<'_>) {
-        if self.admit(transaction) {
+        if self.add_to_mempool(transaction) {
             let receivers = self.relay_peers().map(|peer| peer.id).filter(|peer| Some(*peer) != source);
             ctx.send_all(receivers, &Message::Inventory(transaction));
         } else if transaction.coin == Coin::Alice && !self.mempool.contains(&transaction) {
@@ -72,12 +72,12 @@ impl FullNode {
         let waiting = std::mem::take(&mut self.mempool);
         for block in old_tip.following(fork_height, u64::MAX) {
             for transaction in &block.transactions {
-                self.admit(*transaction);
+                self.add_to_mempool(*transaction);
             }
         }
         let returned = self.mempool.len() as u64;
         for transaction in waiting {
-            self.admit(transaction);
+            self.add_to_mempool(transaction);
         }
         self.reload_wallet();
         returned

@@ -35,7 +35,7 @@ impl FullNode {
             return self.on_headers(from, &[block], ctx);
         }
         self.peer(from).best = Some(block.clone());
-        self.accept(from, &block, ctx);
+        self.accept_block(from, &block, ctx);
     }
 
     /// Asks a peer for the headers after `known`, unless an answer is still due.
@@ -95,7 +95,7 @@ impl FullNode {
 
     pub fn on_block(&mut self, from: NodeId, block: &Block, ctx: &mut Context<'_>) {
         if self.has(block.previous()) {
-            self.accept(from, block, ctx);
+            self.accept_block(from, block, ctx);
         }
         if self.download.as_ref().is_some_and(|download| download.last == *block) {
             self.end_download(ctx);

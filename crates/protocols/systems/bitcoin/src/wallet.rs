@@ -47,7 +47,7 @@ impl FullNode {
     /// Puts the wallet's transaction back into the mempool, unless it is confirmed or conflicted.
     pub fn reload_wallet(&mut self) {
         if let Some(transaction) = self.saved.wallet.transaction {
-            self.admit(transaction);
+            self.add_to_mempool(transaction);
         }
     }
 

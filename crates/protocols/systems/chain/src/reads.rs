@@ -42,7 +42,7 @@ impl Server {
     fn forward(&self, request: &Request, to: Option<NodeId>, ctx: &mut Ctx<'_, Member>) {
         match to {
             Some(to) => ctx.send(to, Envelope::Server(Chain::Pass(*request))),
-            None => Self::reply(request, Answer::Redirect(None), ctx),
+            None => request.reply(Answer::Redirect(None), ctx),
         }
     }
 
@@ -62,9 +62,9 @@ impl Server {
         }
         let dirty = self.sent.iter().any(|sent| sent.update.request.operation.key == key);
         if !dirty || is_tail {
-            self.answer(request, self.clean, ctx);
+            self.answer_read(request, self.clean, ctx);
         } else if self.config.broken == PlantedBug::Dirty {
-            self.answer(request, u64::MAX, ctx);
+            self.answer_read(request, u64::MAX, ctx);
         } else if let Some(tail_node) = tail_node {
             self.asked += 1;
             ctx.count_for_scene(crate::scene::VERSION_QUERIES);
@@ -76,9 +76,9 @@ impl Server {
     }
 
     /// Answers a read with the key's value as of write `version`.
-    fn answer(&mut self, request: &Request, version: u64, ctx: &mut Ctx<'_, Member>) {
+    fn answer_read(&mut self, request: &Request, version: u64, ctx: &mut Ctx<'_, Member>) {
         self.reads_answered.0 += 1;
-        Self::reply(request, Answer::Ok(self.value(request.operation.key, version)), ctx);
+        request.reply(Answer::Ok(self.value(request.operation.key, version)), ctx);
     }
 
     /// The key's value as of write `version`, which must be at least `clean`.
@@ -121,7 +121,7 @@ impl Server {
         let answered: Vec<WaitingRead> =
             self.waiting_reads.extract_if(.., |read| is_answered(read)).collect();
         for read in answered {
-            self.answer(&read.request, version.max(self.clean), ctx);
+            self.answer_read(&read.request, version.max(self.clean), ctx);
         }
     }
 

@@ -443,7 +443,7 @@ impl Role<Member> for Consumer {
         }
         match message {
             Kafka::Leaders(leaders) => {
-                self.metadata.update(from, &leaders);
+                self.metadata.apply_response(from, &leaders);
                 self.metadata.refresh_later_if_leaderless(self.lines.keys(), ctx);
                 self.fetch(ctx);
             }

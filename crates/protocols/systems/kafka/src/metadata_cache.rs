@@ -81,7 +81,7 @@ impl MetadataCache {
     }
 
     /// Applies a metadata response, ignoring entries with an older leader epoch.
-    pub(super) fn update(&mut self, from: NodeId, leaders: &[(Option<u32>, u32)]) {
+    pub(super) fn apply_response(&mut self, from: NodeId, leaders: &[(Option<u32>, u32)]) {
         if self.request_in_flight_to == Some(from.0) {
             self.request_in_flight_to = None;
         }

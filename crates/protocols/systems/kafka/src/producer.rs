@@ -408,7 +408,7 @@ impl Role<Member> for Producer {
                 self.handle_produce_response(number, &codes, ctx)
             }
             Envelope::Server(Kafka::Leaders(leaders)) => {
-                self.metadata.update(from, &leaders);
+                self.metadata.apply_response(from, &leaders);
                 self.send(ctx);
             }
             _ => {}

@@ -217,7 +217,7 @@ impl Role<Member> for Reader {
                 self.handle_fetch_response(from, &responses, &aborted, ctx);
             }
             Kafka::Leaders(leaders) => {
-                self.metadata.update(from, &leaders);
+                self.metadata.apply_response(from, &leaders);
                 self.metadata.refresh_later_if_leaderless(self.positions.keys(), ctx);
                 self.fetch(ctx);
             }

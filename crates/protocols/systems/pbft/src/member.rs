@@ -58,7 +58,7 @@ impl Node for Member {
 
     fn start(&mut self, disk: &Log, ctx: &mut Ctx<'_>) {
         match self {
-            Self::Replica(replica) => replica.handle(ctx, |replica, ctx| replica.start(disk, ctx)),
+            Self::Replica(replica) => replica.run_handler(ctx, |replica, ctx| replica.start(disk, ctx)),
             Self::Client(client) => client.drive(ctx, |driver, ctx| driver.start(ctx)),
         }
     }
@@ -80,7 +80,7 @@ impl Node for Member {
     fn receive(&mut self, from: NodeId, message: Self::Message, ctx: &mut Ctx<'_>) {
         match (self, message) {
             (Self::Replica(replica), message) => {
-                replica.handle(ctx, |replica, ctx| replica.receive(from, message, ctx))
+                replica.run_handler(ctx, |replica, ctx| replica.receive(from, message, ctx))
             }
             (Self::Client(client), Envelope::Client(ClientMessage::Reply(reply))) => {
                 client.on_reply(from, reply, ctx)
@@ -91,8 +91,8 @@ impl Node for Member {
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_>) {
         match (self, timer) {
-            (Self::Replica(replica), Timer::ViewChange) => replica.handle(ctx, Replica::on_view_timer),
-            (Self::Replica(replica), Timer::Status) => replica.handle(ctx, Replica::on_status_timer),
+            (Self::Replica(replica), Timer::ViewChange) => replica.run_handler(ctx, Replica::on_view_timer),
+            (Self::Replica(replica), Timer::Status) => replica.run_handler(ctx, Replica::on_status_timer),
             (Self::Client(client), Timer::Resend(number)) => client.on_resend_timer(number, ctx),
             (Self::Client(client), Timer::Driver(timer)) => {
                 client.drive(ctx, |driver, ctx| driver.timer(timer, ctx))
@@ -103,7 +103,7 @@ impl Node for Member {
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_>) {
         if let Self::Replica(replica) = self {
-            replica.handle(ctx, |replica, ctx| replica.on_synced(ticket, ctx));
+            replica.run_handler(ctx, |replica, ctx| replica.on_synced(ticket, ctx));
         }
     }
 

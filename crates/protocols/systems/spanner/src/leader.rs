@@ -252,7 +252,7 @@ impl Replica {
                     }
                     if active.plan.is_none() && active.stage == Stage::Reading {
                         // The previous coordinator is gone or the commit request never arrived, so abort.
-                        self.abort(txn, "spanner-forgotten", event);
+                        self.decide_abort(txn, "spanner-forgotten", event);
                     }
                 }
             },
@@ -271,7 +271,7 @@ impl Replica {
                 {
                     let reason_id =
                         if from == txn.node(self.nodes) { "spanner-client-gone" } else { "spanner-no-vote" };
-                    self.abort(txn, reason_id, event);
+                    self.decide_abort(txn, reason_id, event);
                 }
             }
             _ => {}
@@ -304,19 +304,19 @@ impl Replica {
             request.writes.iter().for_each(|(key, _)| leader_state.locks.request(txn, *key, true));
         } else {
             // It lost its read locks, so a younger transaction may have changed what it read.
-            self.abandon(txn, event);
+            self.release_unprepared(txn, event);
         }
     }
 
     /// Releases the locks of an unprepared transaction, which can then no longer commit.
-    pub(super) fn abandon(&mut self, txn: Txn, event: &mut EventContext<'_, '_>) {
+    pub(super) fn release_unprepared(&mut self, txn: Txn, event: &mut EventContext<'_, '_>) {
         let Some(leader_state) = &mut self.reign else { return };
         let Some(active) = leader_state.open.get(&txn) else { return };
         let remote_coordinator = active.coordinator().filter(|group| *group != self.group);
         let has_other_participants =
             active.plan.as_ref().map_or(!active.prepare_votes.is_empty(), |request| request.parts.len() > 1);
         if has_other_participants && remote_coordinator.is_none() {
-            return self.abort(txn, "spanner-locks-lost", event);
+            return self.decide_abort(txn, "spanner-locks-lost", event);
         }
         leader_state.locks.free(txn);
         leader_state.open.remove(&txn);
@@ -327,7 +327,7 @@ impl Replica {
     }
 
     /// Decides to abort, as the coordinator.
-    fn abort(&mut self, txn: Txn, reason_id: &'static str, event: &mut EventContext<'_, '_>) {
+    fn decide_abort(&mut self, txn: Txn, reason_id: &'static str, event: &mut EventContext<'_, '_>) {
         let Some(leader_state) = &mut self.reign else { return };
         let Some(active) = leader_state.open.get_mut(&txn) else { return };
         active.stage = Stage::Aborting;
@@ -466,7 +466,7 @@ impl Replica {
                 _ => {}
             }
         }
-        expired.into_iter().for_each(|txn| self.abandon(txn, event));
+        expired.into_iter().for_each(|txn| self.release_unprepared(txn, event));
         gathering.into_iter().for_each(|txn| self.try_commit(txn, event));
         if is_advance_due {
             self.advance_safe_time(event);

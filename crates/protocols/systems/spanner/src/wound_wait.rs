@@ -32,7 +32,7 @@ impl Replica {
                         let text = Text::new("spanner-wounds").with("txn", holder.name());
                         text.with("older", older.name()).with("key", names::format_key(key))
                     });
-                    self.abandon(holder, event);
+                    self.release_unprepared(holder, event);
                 }
                 continue;
             }
@@ -43,7 +43,7 @@ impl Replica {
             let must_abort = leader_state.open.iter().find(must_abort).map(|(txn, _)| *txn);
             if let Some(txn) = must_abort {
                 event.ctx.note(|| Text::new("spanner-gives-way").with("txn", txn.name()));
-                self.abandon(txn, event);
+                self.release_unprepared(txn, event);
                 continue;
             }
             // Both lists are sorted, so one pass matches them up.

@@ -109,7 +109,7 @@ impl Peer {
     ) {
         match reply {
             Some(Message::Referral(_, referral)) => lookup.record(Some(referral)),
-            Some(_) => return self.finish(&lookup, goal, Some(target), ctx),
+            Some(_) => return self.finish_lookup(&lookup, goal, Some(target), ctx),
             None => {
                 ctx.note(|| self.about("chord-skips", target).with("key", lookup.key.to_string()));
                 lookup.record(None);
@@ -119,7 +119,7 @@ impl Peer {
     }
 
     fn advance(&mut self, mut lookup: Lookup, goal: Goal, ctx: &mut Ctx<'_, Self>) {
-        let Some(hop) = lookup.next_hop() else { return self.finish(&lookup, goal, None, ctx) };
+        let Some(hop) = lookup.next_hop() else { return self.finish_lookup(&lookup, goal, None, ctx) };
         if hop.is_final && matches!(goal, Goal::Join) {
             return self.request(hop.referrer, Task::Query(Query::Join), ctx);
         }
@@ -127,7 +127,7 @@ impl Peer {
         self.request(hop.target, Task::Lookup(lookup, goal), ctx);
     }
 
-    fn finish(&mut self, lookup: &Lookup, goal: Goal, owner: Option<Id>, ctx: &mut Ctx<'_, Self>) {
+    fn finish_lookup(&mut self, lookup: &Lookup, goal: Goal, owner: Option<Id>, ctx: &mut Ctx<'_, Self>) {
         self.update_record(lookup, goal, owner.map_or(Outcome::Failed, Outcome::Found));
         match goal {
             Goal::Key { .. } => self.report(lookup, owner, ctx),

@@ -158,7 +158,7 @@ impl Peer {
     }
 
     /// Ends a request, unless it has ended already. Without a reply, its target counts as dead.
-    fn complete(&mut self, id: RequestId, reply: Option<Message>, ctx: &mut Ctx<'_, Self>) {
+    fn finish_request(&mut self, id: RequestId, reply: Option<Message>, ctx: &mut Ctx<'_, Self>) {
         let Some(index) = self.requests.iter().position(|request| request.id == id) else { return };
         let request = self.requests.remove(index);
         ctx.cancel(request.timeout);
@@ -205,9 +205,9 @@ impl Node for Peer {
         self.count_in_roll_call(sender, &message);
         match message {
             Message::Referral(id, _) | Message::State(id, ..) | Message::Busy(id) | Message::Pong(id) => {
-                self.complete(id, Some(message), ctx);
+                self.finish_request(id, Some(message), ctx);
             }
-            Message::Refused(id) => self.complete(id, None, ctx),
+            Message::Refused(id) => self.finish_request(id, None, ctx),
             Message::Notify if self.is_member() => self.rectify(sender, ctx),
             Message::NewRing(ring) => self.install_ring(&ring, ctx),
             _ => {}
@@ -222,7 +222,7 @@ impl Node for Peer {
                 self.schedule_random_lookup(self.directory.founders.len() as u64, ctx);
                 self.look_up(None, false, ctx);
             }
-            Timer::Timeout(id) => self.complete(id, None, ctx),
+            Timer::Timeout(id) => self.finish_request(id, None, ctx),
             Timer::RollCallEnds => self.announce_ring(ctx),
         }
     }

@@ -56,7 +56,7 @@ impl Lru {
             if self.expires() { now + self.ttl - (self.ttl as f64 * age) as Nanos } else { Nanos::MAX };
         self.remove(key);
         if self.entries.len() >= self.capacity {
-            self.evict();
+            self.remove_least_recent();
         }
         self.uses += 1;
         self.by_use.insert(self.uses, key);
@@ -64,7 +64,7 @@ impl Lru {
     }
 
     /// Removes the least recently used entry.
-    fn evict(&mut self) {
+    fn remove_least_recent(&mut self) {
         while let Some((listed, key)) = self.by_use.pop_first() {
             let Some(entry) = self.entries.get_mut(&key).filter(|entry| entry.used > listed) else {
                 self.entries.remove(&key);

@@ -75,7 +75,7 @@ impl Sink {
     ) -> Result<Option<u64>, Failure> {
         let Output::Store(writer) = &mut self.writer else { return Ok(None) };
         let events = writer.receive(message, ctx);
-        self.handle(events, ctx)
+        self.apply_events(events, ctx)
     }
 
     /// Like [`Self::receive`], for a response from Kafka.
@@ -86,10 +86,14 @@ impl Sink {
     ) -> Result<Option<u64>, Failure> {
         let Output::Kafka(writer) = &mut self.writer else { return Ok(None) };
         let events = Vec::from_iter(writer.respond(response));
-        self.handle(events, ctx)
+        self.apply_events(events, ctx)
     }
 
-    fn handle(&mut self, events: Vec<WriterEvent>, ctx: &mut Context<'_>) -> Result<Option<u64>, Failure> {
+    fn apply_events(
+        &mut self,
+        events: Vec<WriterEvent>,
+        ctx: &mut Context<'_>,
+    ) -> Result<Option<u64>, Failure> {
         let mut flushed = None;
         for event in events {
             match event {

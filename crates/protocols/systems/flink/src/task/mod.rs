@@ -179,7 +179,7 @@ impl Task {
     /// Does everything that has become possible. This ends each event.
     fn run(&mut self, ctx: &mut Context<'_>) {
         let activity = loop {
-            self.outputs.send(ctx);
+            self.outputs.send_buffers(ctx);
             if let Some(activity) = self.step(ctx) {
                 break activity;
             }

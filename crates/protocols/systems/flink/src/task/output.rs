@@ -161,7 +161,7 @@ impl Outputs {
     }
 
     /// Sends the buffers that have a credit, and starts the buffer timeout if something is left to flush.
-    pub(super) fn send(&mut self, ctx: &mut Context<'_>) {
+    pub(super) fn send_buffers(&mut self, ctx: &mut Context<'_>) {
         for channel in &mut self.channels {
             while let Some(buffer) = channel.next_buffer() {
                 channel.recent.0.push_back(buffer.clone());

@@ -130,7 +130,7 @@ impl Role<Member> for Connector {
     fn receive(&mut self, from: NodeId, message: Envelope<Kafka>, ctx: &mut Ctx<'_, Member>) {
         let Envelope::Server(message) = message else { return };
         if let Kafka::Leaders(leaders) = &message {
-            return self.network.metadata.update(from, leaders);
+            return self.network.metadata.apply_response(from, leaders);
         }
         for (_, cursor) in self.cursors.iter_mut() {
             self.records += cursor.receive(&message, &mut self.network, ctx);

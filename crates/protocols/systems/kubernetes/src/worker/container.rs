@@ -145,7 +145,7 @@ impl Container {
                 self.finish_probe(kind, check, ProbeResult::TimedOut, ctx)
             }
             ContainerTimer::Job => self.run_job(ctx),
-            ContainerTimer::Served(call) => self.respond(call, ctx),
+            ContainerTimer::Served(call) => self.finish_request(call, ctx),
             ContainerTimer::Sigterm => self.send_sigterm(ctx),
             ContainerTimer::Exit => self.exit(ctx),
             ContainerTimer::Sigkill => {

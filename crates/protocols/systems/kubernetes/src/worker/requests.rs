@@ -64,7 +64,7 @@ impl Container {
     pub(super) fn accept(&mut self, call: Call, ctx: &mut Context<'_>) {
         if self.is_full(ctx) {
             ctx.count_response(Some(self.run.pod), 503, 0);
-            return self.answer(call.id, Answer::Refused(Cause::Overload), ctx);
+            return self.send_answer(call.id, Answer::Refused(Cause::Overload), ctx);
         }
         self.requests.open.push_back((call.id, ctx.elapsed()));
         if ctx.is_attached() {
@@ -88,7 +88,7 @@ impl Container {
         }
     }
 
-    pub(super) fn respond(&mut self, call: u64, ctx: &mut Context<'_>) {
+    pub(super) fn finish_request(&mut self, call: u64, ctx: &mut Context<'_>) {
         let position = self.requests.open.iter().position(|(id, _)| *id == call);
         let Some((_, arrived_at)) = position.and_then(|position| self.requests.open.remove(position)) else {
             return;
@@ -97,7 +97,7 @@ impl Container {
         let (code, answer) =
             if has_failed { (500, Answer::Refused(Cause::Error)) } else { (200, Answer::Ok(None)) };
         ctx.count_response(Some(self.run.pod), code, ctx.elapsed() - arrived_at);
-        self.answer(call, answer, ctx);
+        self.send_answer(call, answer, ctx);
         if let Some(started_at) = self.requests.work_started_at {
             self.requests.cpu_time += ctx.elapsed() - started_at;
             self.serve_next(ctx);
@@ -114,11 +114,11 @@ impl Container {
     pub(super) fn drop_requests(&mut self, ctx: &mut Context<'_>) {
         self.requests.probes.clear();
         for (call, _) in std::mem::take(&mut self.requests.open) {
-            self.answer(call, Answer::Unsure(Cause::Refused), ctx);
+            self.send_answer(call, Answer::Unsure(Cause::Refused), ctx);
         }
     }
 
-    fn answer(&self, call: u64, answer: Answer, ctx: &mut Context<'_>) {
+    fn send_answer(&self, call: u64, answer: Answer, ctx: &mut Context<'_>) {
         send(self.topology.service, Message::Served { call, answer }, ctx);
     }
 

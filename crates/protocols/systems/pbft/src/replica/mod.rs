@@ -127,7 +127,7 @@ impl Replica {
     }
 
     /// Runs an event's handler, and then everything that the new state calls for.
-    pub fn handle(&mut self, ctx: &mut Ctx<'_>, handler: impl FnOnce(&mut Self, &mut Ctx<'_>)) {
+    pub fn run_handler(&mut self, ctx: &mut Ctx<'_>, handler: impl FnOnce(&mut Self, &mut Ctx<'_>)) {
         self.decisions.0.clear();
         self.disk.retry(ctx);
         handler(self, ctx);
