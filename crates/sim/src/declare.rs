@@ -317,3 +317,15 @@ pub struct Promise {
     /// A one-sentence description. May be empty.
     pub sentence: &'static str,
 }
+
+impl Promise {
+    /// Declares a guarantee that holds under the conditions in `assuming`.
+    pub const fn new(id: &'static str, aspect: Aspect, assuming: &'static [Condition]) -> Self {
+        Self { id, aspect, promised: true, assuming, sentence: "" }
+    }
+
+    /// Declares a property that is checked, although the system does not guarantee it.
+    pub const fn not_promised(id: &'static str, aspect: Aspect) -> Self {
+        Self { id, aspect, promised: false, assuming: &[], sentence: "" }
+    }
+}

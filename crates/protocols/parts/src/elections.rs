@@ -10,13 +10,7 @@ use netsplit_sim::view::{Arg, Text};
 pub use crate::compat::elections::*;
 
 /// Linearizability, for a system that relies on its disks to keep their contents.
-pub const LINEARIZABLE: Promise = Promise {
-    id: "linearizable",
-    aspect: Aspect::Consistency,
-    promised: true,
-    assuming: &[Condition::NoDiskLost],
-    sentence: "",
-};
+pub const LINEARIZABLE: Promise = Promise::new("linearizable", Aspect::Consistency, &[Condition::NoDiskLost]);
 
 /// Durability, for a system that acknowledges a write once a majority has it on disk.
 pub const DURABLE: Promise = Promise {

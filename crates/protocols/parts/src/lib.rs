@@ -42,7 +42,7 @@
 //! writes to its backups.
 //!
 //! ```
-//! use netsplit_parts::client::{ClientMessage, REQUESTS, Reply, Request, Route};
+//! use netsplit_parts::client::{ClientMessage, REQUESTS, Request, Route};
 //! use netsplit_parts::declare::{concat, duration, gauge, total};
 //! use netsplit_parts::host::{ClientTotals, Envelope, Overview, build_hosted};
 //! use netsplit_parts::record::{Algorithm, Setup, Uses};
@@ -105,10 +105,9 @@
 //!     fn receive(&mut self, _from: NodeId, message: Self::Message, ctx: &mut Ctx<'_, Self>) {
 //!         match message {
 //!             Envelope::Client(ClientMessage::Request(request)) => {
-//!                 let Request { client, operation, attempt, .. } = request;
+//!                 let Request { client, operation, .. } = request;
 //!                 let answer = self.store.apply(client.0, &operation).answer();
-//!                 let reply = Reply { number: operation.number, attempt, answer, session: 0 };
-//!                 ctx.send(client, ClientMessage::Reply(reply).into());
+//!                 request.reply(answer, ctx);
 //!                 if operation.function.may_write() {
 //!                     ctx.set_timer(self.config.delay, request);
 //!                 }

@@ -48,6 +48,11 @@ impl<'a> SceneContext<'a> {
         self.core.now
     }
 
+    /// Converts a node's elapsed time to true time, ignoring drift.
+    pub fn true_time(&self, node: u32, elapsed: Nanos) -> Nanos {
+        (self.now() + elapsed).saturating_sub(self.status(node).elapsed)
+    }
+
     /// Returns a node's name, such as "n1".
     pub fn name(&self, node: u32) -> &'a str {
         &self.core.meta[node as usize].name

@@ -25,7 +25,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::declare::{MessageKind, Role, Shape};
 use netsplit_sim::digest;
 use netsplit_sim::history::{Cause, Function, Operation};
-use netsplit_sim::node::Message;
+use netsplit_sim::node::{Context, Message};
 use netsplit_sim::telemetry::{Exchange, status_of};
 use netsplit_sim::time::Nanos;
 
@@ -56,6 +56,18 @@ pub struct Request {
     pub session: u64,
     /// The client's timeout, or 0 unless [`ClientConfig::tells_patience`] is set.
     pub patience: Nanos,
+}
+
+impl Request {
+    /// Sends `answer` to the client, without a [session](Reply::session).
+    pub fn reply<M, T, W>(&self, answer: Answer, ctx: &mut Context<'_, M, T, W>)
+    where
+        M: Message + From<ClientMessage>,
+        T: Copy,
+    {
+        let reply = Reply { number: self.operation.number, attempt: self.attempt, answer, session: 0 };
+        ctx.send(self.client, ClientMessage::Reply(reply).into());
+    }
 }
 
 /// A value of [`Request::session`] that marks a request as deliberately sent to this server, like Redis

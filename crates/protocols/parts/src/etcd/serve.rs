@@ -20,7 +20,7 @@ use netsplit_sim::time::Nanos;
 use super::lessor::KeepAliveRequest;
 use super::message::{Etcd, Talk};
 use super::params::{Broken, Consistency};
-use super::server::{Deed, EtcdCtx, Server, TICK, reply, say, with_raft_ctx};
+use super::server::{Deed, EtcdCtx, Server, TICK, say, with_raft_ctx};
 use super::store::Event;
 use super::turns::Input;
 use crate::client::{Answer, Request};
@@ -114,7 +114,7 @@ impl Server {
             self.deeds.push(Deed::Answered(client, number, self.store.revision));
         }
         self.accesses.record_read(request, self.applied, ctx.clock());
-        reply(request, Answer::Ok(self.store.get(request.operation.key)), ctx);
+        request.reply(Answer::Ok(self.store.get(request.operation.key)), ctx);
     }
 
     fn start_read_batch(&mut self, ctx: &mut EtcdCtx<'_>) {
@@ -192,7 +192,7 @@ impl Server {
         let has_timed_out = |since: Nanos| now.saturating_sub(since) >= timeout;
         for list in [&mut self.reads.queued, &mut self.reads.in_flight] {
             for (_, request) in list.iter().filter(|(since, _)| has_timed_out(*since)) {
-                reply(request, Answer::Refused(Cause::Unavailable), ctx);
+                request.reply(Answer::Refused(Cause::Unavailable), ctx);
             }
             list.retain(|(since, _)| !has_timed_out(*since));
         }

@@ -28,7 +28,7 @@ use super::serve::{Reads, Watcher};
 use super::startup::ActivePeers;
 use super::store::{Event, Kind, LOCK, Store};
 use super::turns::{Input, RaftLoop};
-use crate::client::{Answer, ClientMessage, Reply, Request};
+use crate::client::{Answer, Request};
 use crate::host::Envelope;
 use crate::raft::scene::RecentAccesses;
 use crate::raft::{self, Command, Members, Payload, RaftCtx, Replica, Role, Write};
@@ -138,11 +138,6 @@ pub(super) fn with_raft_ctx<R>(ctx: &mut EtcdCtx<'_>, run: impl FnOnce(&mut Raft
 /// Sends a message to a member, or to a watch or lock client.
 pub fn say(to: NodeId, message: Etcd, ctx: &mut EtcdCtx<'_>) {
     ctx.send(to, Envelope::Server(message));
-}
-
-pub(super) fn reply(request: &Request, answer: Answer, ctx: &mut EtcdCtx<'_>) {
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
 }
 
 impl Server {
@@ -259,7 +254,7 @@ impl Server {
             Function::Write | Function::Cas => {
                 self.begin_request(Kind::Client, request.client, operation, Requester::Client(request), ctx);
             }
-            _ => reply(&request, Answer::Refused(Cause::Error), ctx),
+            _ => request.reply(Answer::Refused(Cause::Error), ctx),
         }
     }
 
@@ -371,7 +366,7 @@ impl Server {
             Requester::Client(request) => {
                 self.deeds.push(Deed::Acknowledged(self.store.revision));
                 let compared = request.operation.function == Function::Cas;
-                reply(&request, Answer::Ok(compared.then_some(u64::from(done.ok))), ctx);
+                request.reply(Answer::Ok(compared.then_some(u64::from(done.ok))), ctx);
             }
             Requester::Session(client, number) => {
                 let answer = Talk::Answer(number, done, self.store.revision);
@@ -409,7 +404,7 @@ impl Server {
             ctx.note(|| Text::new("etcd-request-timed-out").with("client", request.client));
             let answer =
                 if self.held_proposals.len() < held_before { Answer::Refused } else { Answer::Unsure };
-            reply(&request, answer(Cause::Unavailable), ctx);
+            request.reply(answer(Cause::Unavailable), ctx);
         }
     }
 }

@@ -30,7 +30,7 @@ pub const fn invariant(id: &'static str) -> Invariant {
 
 /// Declares a promise that holds under every fault.
 pub const fn promise(id: &'static str) -> Promise {
-    Promise { id, aspect: Aspect::Consistency, promised: true, assuming: &[], sentence: "" }
+    Promise::new(id, Aspect::Consistency, &[])
 }
 
 /// Declares a promise that depends on the settings. `denial` names the sentence for when it is not made.

@@ -82,27 +82,9 @@ choices! {
 
 fn promises(_: &Settings) -> Vec<Promise> {
     vec![
-        Promise {
-            id: "eventual",
-            aspect: Aspect::Consistency,
-            promised: true,
-            assuming: &[Condition::WritesStop, Condition::AllReachable],
-            sentence: "",
-        },
-        Promise {
-            id: "linearizable",
-            aspect: Aspect::Consistency,
-            promised: false,
-            assuming: &[],
-            sentence: "",
-        },
-        Promise {
-            id: "available",
-            aspect: Aspect::Liveness,
-            promised: true,
-            assuming: &[Condition::OneReachable],
-            sentence: "",
-        },
+        Promise::new("eventual", Aspect::Consistency, &[Condition::WritesStop, Condition::AllReachable]),
+        Promise::not_promised("linearizable", Aspect::Consistency),
+        Promise::new("available", Aspect::Liveness, &[Condition::OneReachable]),
     ]
 }
 

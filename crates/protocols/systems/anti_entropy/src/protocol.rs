@@ -13,7 +13,7 @@ use netsplit_sim::view::{Arg, Detail, NodeView, Text};
 
 use super::scene::{LastRepair, Trail};
 use super::{Config, PlantedBug, view};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::messages;
 
@@ -153,9 +153,9 @@ impl Replica {
         match op.function {
             Function::Read | Function::Call => {
                 let value = self.items.get(&op.key).map(|item| item.value);
-                reply(&request, Answer::Ok(value), ctx);
+                request.reply(Answer::Ok(value), ctx);
             }
-            Function::Write if ctx.disk_is_full() => reply(&request, Answer::Refused(Cause::Error), ctx),
+            Function::Write if ctx.disk_is_full() => request.reply(Answer::Refused(Cause::Error), ctx),
             Function::Write => {
                 let version = Version { time: ctx.clock(), node: ctx.me().0 };
                 let item = VersionedValue { version, value: op.value };
@@ -178,7 +178,7 @@ impl Replica {
                 self.awaiting_sync.insert(self.ticket, request);
                 ctx.sync(self.ticket);
             }
-            _ => reply(&request, Answer::Refused(Cause::Unavailable), ctx),
+            _ => request.reply(Answer::Refused(Cause::Unavailable), ctx),
         }
     }
 
@@ -227,11 +227,6 @@ impl Replica {
     }
 }
 
-fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Replica>) {
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
-}
-
 impl Node for Replica {
     type Message = Envelope<Gossip>;
     type Timer = Reconcile;
@@ -278,7 +273,7 @@ impl Node for Replica {
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
         let later = self.awaiting_sync.split_off(&(ticket + 1));
         for (_, request) in std::mem::replace(&mut self.awaiting_sync, later) {
-            reply(&request, Answer::Ok(None), ctx);
+            request.reply(Answer::Ok(None), ctx);
         }
     }
 

@@ -28,8 +28,7 @@ pub(crate) const INVARIANTS: &[Invariant] = &[
 ];
 
 pub(crate) fn promises(_: &Settings) -> Vec<Promise> {
-    let promise =
-        |id| Promise { id, aspect: Aspect::Consistency, promised: true, assuming: &[], sentence: "" };
+    let promise = |id| Promise::new(id, Aspect::Consistency, &[]);
     vec![
         Promise { aspect: Aspect::Durability, promised: false, ..promise(PAYMENT_FINAL) },
         promise(SPENT_ONCE),

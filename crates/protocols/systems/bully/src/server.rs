@@ -12,7 +12,7 @@ use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView, Text, 
 use super::message::Bully;
 use super::watch::node_name;
 use super::{Config, PlantedBug, scene};
-use netsplit_parts::client::{Answer, Client, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, Client, ClientMessage, Request};
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::measures;
@@ -192,8 +192,7 @@ impl Server {
             Some(coordinator) => Answer::Redirect(Some(coordinator)),
             None => Answer::Refused(Cause::Unavailable),
         };
-        let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-        ctx.send(request.client, ClientMessage::Reply(reply).into());
+        request.reply(answer, ctx);
     }
 }
 

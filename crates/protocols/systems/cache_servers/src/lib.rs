@@ -165,9 +165,8 @@ roles! {
 
 fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
-    let not_promised = |id, aspect| Promise { id, aspect, promised: false, assuming: &[], sentence: "" };
     vec![
-        not_promised("linearizable", Aspect::Consistency),
+        Promise::not_promised("linearizable", Aspect::Consistency),
         Promise {
             promised: config.leases && !config.warm_up,
             // A miss is filled from the database, which is the authoritative copy ("Scaling Memcache at Facebook", section 2).
@@ -177,14 +176,14 @@ fn promises(settings: &Settings) -> Vec<Promise> {
                 (_, true) => "fresh-with-copies",
                 _ => "",
             },
-            ..not_promised("fresh", Aspect::Consistency)
+            ..Promise::not_promised("fresh", Aspect::Consistency)
         },
         Promise {
             promised: true,
             assuming: &[Condition::NoDiskLost],
-            ..not_promised("durable", Aspect::Durability)
+            ..Promise::not_promised("durable", Aspect::Durability)
         },
-        not_promised("live", Aspect::Liveness),
+        Promise::not_promised("live", Aspect::Liveness),
     ]
 }
 

@@ -14,7 +14,7 @@ use netsplit_sim::view::{Body, Detail, Item, KeyMovement, NodeView, Text};
 use super::database::Disk;
 use super::message::{Cached, Row};
 use super::{Member, Plan, Timer, hash};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::placement::{Placement, modulo_moved_fraction};
@@ -172,9 +172,7 @@ impl Library {
 
     fn finish(&mut self, id: u64, answer: Answer, ctx: &mut Ctx<'_, Member>) {
         let Some(op) = self.pending.remove(&id) else { return };
-        let (number, attempt) = (op.request.operation.number, op.request.attempt);
-        let reply = Reply { number, attempt, answer, session: 0 };
-        ctx.send(op.request.client, ClientMessage::Reply(reply).into());
+        op.request.reply(answer, ctx);
     }
 
     /// Returns a value to the client, and fills the cache server that missed.

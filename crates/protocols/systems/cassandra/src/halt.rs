@@ -46,7 +46,7 @@ impl Server {
                 } else {
                     Answer::Refused
                 };
-                self.reply(&in_flight.request, failure(Cause::Error), ctx);
+                in_flight.request.reply(failure(Cause::Error), ctx);
             }
         }
     }

@@ -259,7 +259,7 @@ impl Server {
             Function::Read => {
                 self.close(id);
                 self.completed = Some(CompletedOperation { id, key: operation.key, cell, is_write: false });
-                return self.reply(&request, Answer::Ok(current_value), ctx);
+                return request.reply(Answer::Ok(current_value), ctx);
             }
             Function::Cas => {
                 (current_value.unwrap_or(0) == operation.expected).then_some((false, operation.value))
@@ -304,7 +304,7 @@ impl Server {
             None if request.operation.function == Function::Read => self.read_current_value(id, ctx),
             None => {
                 self.close(id);
-                self.reply(&request, Answer::Ok(answer), ctx);
+                request.reply(Answer::Ok(answer), ctx);
             }
         }
     }

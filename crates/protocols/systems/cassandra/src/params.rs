@@ -214,10 +214,6 @@ impl Config {
     }
 }
 
-const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition]) -> Promise {
-    Promise { id, aspect, promised: true, assuming, sentence: "" }
-}
-
 /// How many disks can be lost without losing an acknowledged write.
 pub(super) fn spare_copies(settings: &Settings, nodes: u32) -> u32 {
     let config = Config::of(settings);
@@ -267,23 +263,23 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
         Promise {
             promised: config.lwt,
             sentence: if config.lwt { "transactions" } else { "" },
-            ..promise("linearizable", Aspect::Consistency, consistency_conditions)
+            ..Promise::new("linearizable", Aspect::Consistency, consistency_conditions)
         },
-        Promise { promised: overlap, ..promise("overlap", Aspect::Consistency, consistency_conditions) },
+        Promise { promised: overlap, ..Promise::new("overlap", Aspect::Consistency, consistency_conditions) },
         Promise {
             promised: monotonic && config.read_repair == ReadRepair::Blocking,
-            ..promise("no_way_back", Aspect::Consistency, consistency_conditions)
+            ..Promise::new("no_way_back", Aspect::Consistency, consistency_conditions)
         },
-        promise("eventual", Aspect::Consistency, &[Condition::WritesStop, Condition::AllReachable]),
+        Promise::new("eventual", Aspect::Consistency, &[Condition::WritesStop, Condition::AllReachable]),
         Promise {
             promised: config.promised_responses(config.write) > config.promised_replicas() / 2,
-            ..promise("durable", Aspect::Durability, durability_conditions)
+            ..Promise::new("durable", Aspect::Durability, durability_conditions)
         },
         // Transactions run Paxos without a leader, so their coordinators can preempt each other indefinitely.
         Promise {
             promised: !config.lwt,
             sentence: if config.lwt { "live-transactions" } else { "" },
-            ..promise("live", Aspect::Liveness, liveness_conditions)
+            ..Promise::new("live", Aspect::Liveness, liveness_conditions)
         },
     ]
 }

@@ -284,7 +284,7 @@ impl Server {
         self.read_latencies.add(now.saturating_sub(began), now);
         self.close(id);
         self.completed = Some(CompletedOperation { id, key: request.operation.key, cell, is_write: false });
-        self.reply(&request, Answer::Ok(cell.and_then(|cell| cell.live_value())), ctx);
+        request.reply(Answer::Ok(cell.and_then(|cell| cell.live_value())), ctx);
     }
 
     /// Fails a read that has timed out.
@@ -307,7 +307,7 @@ impl Server {
                 .with("needs", block_for as u64);
             text.with("count", silent_count).with("last", last_asked.unwrap_or_default())
         });
-        self.reply(&request, Answer::Refused(Cause::Timeout), ctx);
+        request.reply(Answer::Refused(Cause::Timeout), ctx);
     }
 
     /// Logs that a read is held up, and remembers the silent replica for the scene. The text gets the arguments `key`

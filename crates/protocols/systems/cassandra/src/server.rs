@@ -27,7 +27,7 @@ use super::speculation::ReadLatencies;
 use super::watch::Watch;
 use super::write::{self, PendingWrite};
 use super::{draw_phase, view};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::deadlines::Deadlines;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
@@ -241,12 +241,6 @@ impl Server {
         self.read_deadlines.trim(|id, _| in_flight.contains_key(&id));
     }
 
-    /// Answers a client.
-    pub(super) fn reply(&mut self, request: &Request, answer: Answer, ctx: &mut Ctx<'_, Self>) {
-        let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-        ctx.send(request.client, ClientMessage::Reply(reply).into());
-    }
-
     /// Sends a message that is dropped if it times out in transit. A message to this node is handled
     /// directly.
     pub(super) fn send(&mut self, to: NodeId, message: Cassandra, ctx: &mut Ctx<'_, Self>) {
@@ -278,7 +272,7 @@ impl Server {
 
     fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         if !self.accepts_clients(ctx) {
-            return self.reply(&request, Answer::Redirect(None), ctx);
+            return request.reply(Answer::Redirect(None), ctx);
         }
         let operation = request.operation;
         match operation.function {
@@ -294,7 +288,7 @@ impl Server {
                 let cell = Cell { time, deleted, value: if deleted { 0 } else { operation.value } };
                 self.start_write(request, cell, ctx);
             }
-            _ => self.reply(&request, Answer::Refused(Cause::Error), ctx),
+            _ => request.reply(Answer::Refused(Cause::Error), ctx),
         }
     }
 

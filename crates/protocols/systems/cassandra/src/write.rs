@@ -145,7 +145,7 @@ impl Server {
             let AfterWrite::Answer(answer) = write.after_write else { return self.prepare(id, ctx) };
             self.completed =
                 Some(CompletedOperation { id, key: request.operation.key, cell: Some(cell), is_write: true });
-            self.reply(&request, Answer::Ok(answer), ctx);
+            request.reply(Answer::Ok(answer), ctx);
         }
         if is_complete {
             self.close(id);
@@ -161,7 +161,7 @@ impl Server {
             let key = request.operation.key;
             ctx.notable(|| Text::new("cassandra-lwt-timeout").with("key", names::format_key(key)));
             self.close(id);
-            return self.reply(&request, lwt::timeout_answer(request.operation.function), ctx);
+            return request.reply(lwt::timeout_answer(request.operation.function), ctx);
         };
         self.close(id);
         let key = request.operation.key;
@@ -173,7 +173,7 @@ impl Server {
             return;
         }
         if self.config.write == Level::Any && hints_stored > 0 {
-            return self.reply(&request, Answer::Ok(None), ctx);
+            return request.reply(Answer::Ok(None), ctx);
         }
         let silent = write.silent.first().copied().unwrap_or(self.me);
         self.recent.0.held_up =
@@ -183,7 +183,7 @@ impl Server {
             let text = text.with("silent", silent);
             text.with("acks", write.acks as u64).with("needs", write.needs as u64)
         });
-        self.reply(&request, Answer::Unsure(Cause::Timeout), ctx);
+        request.reply(Answer::Unsure(Cause::Timeout), ctx);
     }
 
     /// Rejects a request up front because too few replicas are up.
@@ -200,7 +200,7 @@ impl Server {
             let text = Text::new("cassandra-unavailable").with("key", names::format_key(key));
             text.with("up", live_count as u64).with("needs", block_for as u64)
         });
-        self.reply(request, Answer::Refused(Cause::Unavailable), ctx);
+        request.reply(Answer::Refused(Cause::Unavailable), ctx);
     }
 
     /// Stores a hint for a replica that missed a write, unless hints are disabled, the node has left, or the

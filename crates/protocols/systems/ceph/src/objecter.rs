@@ -13,7 +13,7 @@ use netsplit_sim::view::{Body, Detail, NodeView};
 use super::map::Maps;
 use super::message::{Ceph, Op};
 use super::{Member, Plan, Timer, view};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
@@ -56,7 +56,7 @@ impl Objecter {
     fn submit(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
         let operation = request.operation;
         if !matches!(operation.function, Function::Read | Function::Write) {
-            return reply(&request, Answer::Refused(Cause::Error), ctx);
+            return request.reply(Answer::Refused(Cause::Error), ctx);
         }
         let now = ctx.elapsed();
         self.open.retain(|_, pending| pending.deadline > now);
@@ -109,14 +109,9 @@ impl Objecter {
     }
 }
 
-fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Member>) {
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
-}
-
 /// Redirects a request that was sent directly to an OSD to the client's own library.
 pub(super) fn redirect_to_library(request: &Request, ctx: &mut Ctx<'_, Member>) {
-    reply(request, Answer::Redirect(Some(request.client)), ctx);
+    request.reply(Answer::Redirect(Some(request.client)), ctx);
 }
 
 impl Role<Member> for Objecter {
@@ -131,7 +126,7 @@ impl Role<Member> for Objecter {
             Envelope::Server(Ceph::Map(maps)) => self.handle_osd_map(maps, ctx),
             Envelope::Server(Ceph::Answer(number, value)) => {
                 if let Some(pending) = self.open.remove(&number) {
-                    reply(&pending.request, Answer::Ok(value), ctx);
+                    pending.request.reply(Answer::Ok(value), ctx);
                 }
             }
             _ => {}

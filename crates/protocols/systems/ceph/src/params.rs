@@ -140,15 +140,14 @@ impl Config {
 /// 2007).
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
-    let promise = |id, aspect, assuming| Promise { id, aspect, promised: true, assuming, sentence: "" };
     let lease = &[Condition::NoDiskLost, Condition::SameRate];
     vec![
-        promise("linearizable", Aspect::Consistency, lease),
-        promise("all_copies", Aspect::Durability, &[]),
+        Promise::new("linearizable", Aspect::Consistency, lease),
+        Promise::new("all_copies", Aspect::Durability, &[]),
         Promise {
             promised: config.required_copies() > 1,
-            ..promise("durable", Aspect::Durability, &[Condition::FewDisksLost])
+            ..Promise::new("durable", Aspect::Durability, &[Condition::FewDisksLost])
         },
-        promise("live", Aspect::Liveness, &[Condition::AllReachable]),
+        Promise::new("live", Aspect::Liveness, &[Condition::AllReachable]),
     ]
 }

@@ -131,7 +131,7 @@ impl Server {
             self.clean = sent.update.number;
             self.committed = (self.clean, sent.history);
             if is_tail || self.clean <= self.snapshot_last_write {
-                Self::reply(&sent.update.request, Answer::Ok(None), ctx);
+                sent.update.request.reply(Answer::Ok(None), ctx);
             }
         }
         if let Some(predecessor) = self.predecessor().filter(|_| should_ack) {

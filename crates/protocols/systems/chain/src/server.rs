@@ -15,7 +15,7 @@ use super::message::{Alive, Chain};
 use super::reads::WaitingRead;
 use super::state::{Disk, Plan, State, Update, Write};
 use super::{Config, Member, PlantedBug, view};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
@@ -58,6 +58,7 @@ pub struct Server {
     pub asked: u64,
     /// When the read lease expires (elapsed ns).
     pub(super) lease_expiry: Nanos,
+    /// Each sync carries the `(state epoch, write number)` that it makes durable.
     pub(super) disk: Durable<(u64, u64), Write>,
     pub(super) reads_answered: DisplayOnly<u64>,
     /// The last write that an earlier incarnation knew to be committed.
@@ -118,11 +119,6 @@ impl Server {
         let last = disk.state.last;
         (self.clean, self.durable, self.whole) = (last, last, true);
         self.state = Some(disk.state.clone());
-    }
-
-    pub(super) fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Member>) {
-        let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-        ctx.send(request.client, ClientMessage::Reply(reply).into());
     }
 
     /// Sends a heartbeat to the master, and retries position reports and waiting reads.
@@ -194,7 +190,7 @@ impl Server {
             Applied::Known(_) if !self.ready => Answer::Redirect(None),
             applied => applied.answer(),
         };
-        Self::reply(request, answer, ctx);
+        request.reply(answer, ctx);
     }
 
     fn apply(&mut self, update: &Update, ctx: &mut Ctx<'_, Member>) -> Applied {

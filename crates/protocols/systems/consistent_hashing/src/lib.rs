@@ -82,13 +82,7 @@ pub static CONSISTENT_HASHING: Algorithm = Algorithm {
     hues: Hues::Shards,
     promises: |_| {
         vec![
-            Promise {
-                id: "durable",
-                aspect: Aspect::Durability,
-                promised: true,
-                assuming: &[Condition::NoDiskLost],
-                sentence: "",
-            },
+            Promise::new("durable", Aspect::Durability, &[Condition::NoDiskLost]),
             Promise {
                 id: "linearizable",
                 aspect: Aspect::Consistency,
@@ -97,13 +91,7 @@ pub static CONSISTENT_HASHING: Algorithm = Algorithm {
                 assuming: &[Condition::NoDiskLost],
                 sentence: "",
             },
-            Promise {
-                id: "live",
-                aspect: Aspect::Liveness,
-                promised: true,
-                assuming: &[Condition::OwnerReachable],
-                sentence: "",
-            },
+            Promise::new("live", Aspect::Liveness, &[Condition::OwnerReachable]),
         ]
     },
     invariants: &[Invariant::implied_by("linearizable", "one_owner")],

@@ -14,7 +14,7 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 use super::message::{Disk, Move, Write};
 use super::ownership::{FIRST_PRELOADED_KEY, Ownership, OwnershipRecord, Rings};
 use super::{Config, view};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::host::Envelope;
 
 /// The phase of a new owner's transfer from one old owner.
@@ -120,10 +120,10 @@ impl Shard {
                 // The old owner has stopped and its last writes are in flight, so hold the request.
                 self.held_requests.push(request);
             } else if owner == me || hops > 4 {
-                reply(&request, Answer::Refused(Cause::Unavailable), ctx);
+                request.reply(Answer::Refused(Cause::Unavailable), ctx);
             } else if hops == 0 && self.has_left() {
                 // A server that has left redirects clients to the owner.
-                reply(&request, Answer::Redirect(Some(NodeId(owner))), ctx);
+                request.reply(Answer::Redirect(Some(NodeId(owner))), ctx);
             } else {
                 self.forwarded += u64::from(hops == 0);
                 ctx.send(NodeId(owner), Envelope::Server(Move::Forward(request, hops + 1)));
@@ -140,12 +140,12 @@ impl Shard {
                     Some(index) => self
                         .awaiting_sync
                         .insert(index + 1, (self.awaiting_sync[index].0, AfterSync::Reply(request, answer))),
-                    None => reply(&request, answer, ctx),
+                    None => request.reply(answer, ctx),
                 }
             }
             Function::Write => {
                 if ctx.write(Write::Items([(op.key, op.value)].into())).is_err() {
-                    return reply(&request, Answer::Refused(Cause::Error), ctx);
+                    return request.reply(Answer::Refused(Cause::Error), ctx);
                 }
                 self.items.insert(op.key, op.value);
                 if self.copying {
@@ -153,7 +153,7 @@ impl Shard {
                 }
                 self.after_sync(AfterSync::Reply(request, Answer::Ok(None)), ctx);
             }
-            _ => reply(&request, Answer::Refused(Cause::Unavailable), ctx),
+            _ => request.reply(Answer::Refused(Cause::Unavailable), ctx),
         }
     }
 
@@ -197,11 +197,6 @@ impl Shard {
         let total = u64::from(self.ownership.joiner()).max(1);
         (self.ownership.moved.len() as u64 * 1000 / total) as u16
     }
-}
-
-fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Shard>) {
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
 }
 
 impl Node for Shard {
@@ -294,7 +289,7 @@ impl Node for Shard {
         let actions: Vec<AfterSync> = self.awaiting_sync.drain(..index).map(|(_, action)| action).collect();
         for action in actions {
             match action {
-                AfterSync::Reply(request, answer) => reply(&request, answer, ctx),
+                AfterSync::Reply(request, answer) => request.reply(answer, ctx),
                 // A later handover's ownership records are not on disk yet, so stay silent. The new owner
                 // will ask again.
                 AfterSync::SendHandover(_)

@@ -21,7 +21,7 @@ use super::state::State;
 use super::update::{Edit, Update};
 use super::value::Value;
 use super::view;
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::names;
@@ -317,9 +317,7 @@ impl Replica {
         match action {
             AfterSync::Answer { request, answer, last_update } => {
                 self.acknowledged = last_update.max(self.acknowledged);
-                let (number, attempt) = (request.operation.number, request.attempt);
-                let reply = Reply { number, attempt, answer, session: 0 };
-                ctx.send(request.client, ClientMessage::Reply(reply).into());
+                request.reply(answer, ctx);
             }
             AfterSync::Send(to, message) => self.send(to, message, ctx),
             AfterSync::Broadcast(number) => {

@@ -3,7 +3,7 @@
 //! `web` needs `db` for every request. Like many applications, it exits if it cannot connect or loses its connection,
 //! unless it is configured to reconnect. `migrate` needs `db` for as long as it runs.
 
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, Request};
 use netsplit_sim::history::Cause;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
@@ -116,26 +116,21 @@ impl Host {
                 ctx.start_work(self.config.response_time, served);
             }
             Some(Process::Hung) => {}
-            _ => reply(&request, Answer::Refused(Cause::Refused), ctx),
+            _ => request.reply(Answer::Refused(Cause::Refused), ctx),
         }
     }
 
     pub fn respond(&self, request: &Request, run: u32, arrived: Nanos, ctx: &mut Context<'_>) {
         let web = &self.containers[Service::Web];
         match web.process.filter(|_| web.run == run) {
-            None => reply(request, Answer::Unsure(Cause::Refused), ctx),
+            None => request.reply(Answer::Unsure(Cause::Refused), ctx),
             Some(Process::Hung) => {}
             Some(_) => {
                 let has_db = self.containers[Service::Db].is_serving();
                 let answer = if has_db { Answer::Ok(None) } else { Answer::Refused(Cause::Error) };
                 ctx.count_response(Some(METRICS_ENDPOINT), answer.status(), ctx.elapsed() - arrived);
-                reply(request, answer, ctx);
+                request.reply(answer, ctx);
             }
         }
     }
-}
-
-fn reply(request: &Request, answer: Answer, ctx: &mut Context<'_>) {
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
 }

@@ -14,7 +14,7 @@ use super::params::{Coordination, PlantedBug};
 use super::server::{Server, Timer};
 use super::version::{Version, add, delete, union, visible_items};
 use super::view::{cart_text, format_items};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, Request};
 
 const BALANCER: Purpose = Purpose::named("dynamo.balancer");
 
@@ -219,7 +219,6 @@ impl Server {
 
     fn reply(&mut self, request: &Request, answer: Answer, ctx: &mut Ctx<'_, Self>) {
         self.recent.0.record_answer(request.operation, answer, ctx.clock());
-        let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-        ctx.send(request.client, ClientMessage::Reply(reply).into());
+        request.reply(answer, ctx);
     }
 }

@@ -107,10 +107,6 @@ impl Config {
     }
 }
 
-const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition]) -> Promise {
-    Promise { id, aspect, promised: true, assuming, sentence: "" }
-}
-
 /// How many disks can be lost without losing an acknowledged write.
 pub(super) fn spare_copies(settings: &Settings, nodes: u32) -> u32 {
     let config = Config::of(settings);
@@ -144,21 +140,21 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
         Versioning::Timestamps => "items-last-write",
     };
     vec![
-        Promise { promised: false, ..promise("linearizable", Aspect::Consistency, &[]) },
+        Promise::not_promised("linearizable", Aspect::Consistency),
         Promise {
             promised: config.versioning == Versioning::Dots,
             sentence: items_sentence,
-            ..promise("items", Aspect::Consistency, durability_conditions)
+            ..Promise::new("items", Aspect::Consistency, durability_conditions)
         },
         Promise {
             promised: read + write > config.copies,
-            ..promise("overlap", Aspect::Consistency, durability_conditions)
+            ..Promise::new("overlap", Aspect::Consistency, durability_conditions)
         },
         Promise {
             promised: config.anti_entropy,
-            ..promise("eventual", Aspect::Consistency, &[Condition::WritesStop, Condition::AllReachable])
+            ..Promise::new("eventual", Aspect::Consistency, &[Condition::WritesStop, Condition::AllReachable])
         },
-        promise("durable", Aspect::Durability, survives),
-        promise("available", Aspect::Liveness, liveness_conditions),
+        Promise::new("durable", Aspect::Durability, survives),
+        Promise::new("available", Aspect::Liveness, liveness_conditions),
     ]
 }

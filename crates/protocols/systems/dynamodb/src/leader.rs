@@ -14,7 +14,7 @@ use super::replica::{MemberStatus, Replica};
 use super::server::{EventContext, SentReply, Timer};
 use super::stream::Link;
 use super::table::{Applied, Record, Stamp};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, Request};
 use netsplit_parts::paxos::{Ballot, Role, nodes_in, set_of};
 
 /// Another replica's last heartbeat reply.
@@ -341,7 +341,7 @@ impl Replica {
                 }
                 event.reply(&request, Answer::Ok(applied.answer));
             }
-            Record::Copied(source, position, _) => {
+            Record::Copied { source, position, .. } => {
                 let last = leader_state.proposed_positions.get(&source).filter(|(last, _)| *last == position);
                 if let Some((_, from)) = last {
                     let global_partition = event.plan.global(self.region, partition);
@@ -356,7 +356,6 @@ impl EventContext<'_, '_> {
     /// Replies to the router that forwarded a request.
     pub(super) fn reply(&mut self, request: &Request, answer: Answer) {
         *self.answered += u64::from(matches!(answer, Answer::Ok(_)));
-        let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-        self.ctx.send(request.client, ClientMessage::Reply(reply).into());
+        request.reply(answer, self.ctx);
     }
 }

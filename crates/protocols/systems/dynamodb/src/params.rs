@@ -270,38 +270,14 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
             },
             ..LINEARIZABLE
         },
-        Promise {
-            id: "strong_reads",
-            aspect: Aspect::Consistency,
-            promised: true,
-            assuming: &[Condition::NoDiskLost, Condition::DriftBounded],
-            sentence: "",
-        },
-        Promise {
-            id: "eventual",
-            aspect: Aspect::Consistency,
-            promised: true,
-            assuming: &[Condition::WritesStop, Condition::AllReachable],
-            sentence: "",
-        },
+        Promise::new("strong_reads", Aspect::Consistency, &[Condition::NoDiskLost, Condition::DriftBounded]),
+        Promise::new("eventual", Aspect::Consistency, &[Condition::WritesStop, Condition::AllReachable]),
         Promise { sentence: "", ..DURABLE },
     ];
     if !is_single_region {
-        promises.push(Promise {
-            id: "concurrent_kept",
-            aspect: Aspect::Durability,
-            promised: false,
-            assuming: &[],
-            sentence: "",
-        });
+        promises.push(Promise::not_promised("concurrent_kept", Aspect::Durability));
     }
     promises.push(Promise { assuming: &[Condition::MajorityConnected], ..LIVE });
-    promises.push(Promise {
-        id: "available",
-        aspect: Aspect::Liveness,
-        promised: false,
-        assuming: &[],
-        sentence: "",
-    });
+    promises.push(Promise::not_promised("available", Aspect::Liveness));
     promises
 }

@@ -15,7 +15,7 @@ use super::message::{Dynamo, Entry, Rpc};
 use super::params::{Layout, Reads};
 use super::server::{Member, Timer};
 use super::view;
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request, next_number};
+use netsplit_parts::client::{Answer, ClientMessage, Request, next_number};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::paxos::nodes_in;
@@ -121,7 +121,7 @@ impl Router {
             if now >= self.tokens_requested_at + GRANT_PERIOD / 20 {
                 self.request_tokens(ctx);
             }
-            return send_reply(&request, Answer::Refused(Cause::Overload), ctx);
+            return request.reply(Answer::Refused(Cause::Overload), ctx);
         }
         self.tokens[kind] -= cost;
         self.used[kind] += cost;
@@ -187,7 +187,7 @@ impl Router {
                 self.tokens[kind] += pending.cost;
                 self.refunded[kind] += pending.cost;
             }
-            send_reply(&pending.request, response, ctx);
+            pending.request.reply(response, ctx);
         }
     }
 
@@ -240,11 +240,6 @@ impl Router {
             }
         }
     }
-}
-
-fn send_reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Member>) {
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
 }
 
 impl Role<Member> for Router {

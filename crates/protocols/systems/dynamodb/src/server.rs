@@ -17,7 +17,7 @@ use super::router::Router;
 use super::table::Stamp;
 use super::watch::Watch;
 use super::{data, scene, view};
-use netsplit_parts::client::{Answer, Client, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, Client, ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::paxos;
@@ -140,8 +140,7 @@ impl EventContext<'_, '_> {
 pub(super) fn redirect(request: &Request, layout: &Layout, ctx: &mut Ctx<'_, Member>) {
     let router = layout.regions[layout.region_of(ctx.me()) as usize].routers.first().copied();
     let answer = Answer::Redirect(router.or_else(|| layout.routers().first().copied()));
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
+    request.reply(answer, ctx);
 }
 
 /// A storage node or a log node.

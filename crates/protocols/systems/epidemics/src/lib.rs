@@ -181,20 +181,8 @@ fn promises(settings: &Settings) -> Vec<Promise> {
             },
             sentence: if config.certificates { "" } else { "deletes-never" },
         },
-        Promise {
-            id: "linearizable",
-            aspect: Aspect::Consistency,
-            promised: false,
-            assuming: &[],
-            sentence: "",
-        },
-        Promise {
-            id: "available",
-            aspect: Aspect::Liveness,
-            promised: true,
-            assuming: &[Condition::OneReachable],
-            sentence: "",
-        },
+        Promise::not_promised("linearizable", Aspect::Consistency),
+        Promise::new("available", Aspect::Liveness, &[Condition::OneReachable]),
     ]
 }
 

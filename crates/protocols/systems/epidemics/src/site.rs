@@ -17,7 +17,7 @@ use super::near::PeerSelector;
 use super::rumor::Hot;
 use super::scene::Trail;
 use super::{Config, PlantedBug, Repair, RumorMode, view};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::names;
 
@@ -229,14 +229,14 @@ impl Site {
         let versioned = match op.function {
             Function::Read => {
                 let value = self.items.get(&op.key).and_then(|item| item.held.value);
-                return reply(&request, Answer::Ok(value), ctx);
+                return request.reply(Answer::Ok(value), ctx);
             }
             Function::Write | Function::Delete if ctx.disk_is_full() => {
-                return reply(&request, Answer::Refused(Cause::Error), ctx);
+                return request.reply(Answer::Refused(Cause::Error), ctx);
             }
             Function::Write => VersionedValue { version, value: Some(op.value), awake },
             Function::Delete => VersionedValue { version, value: None, awake },
-            _ => return reply(&request, Answer::Refused(Cause::Unavailable), ctx),
+            _ => return request.reply(Answer::Refused(Cause::Unavailable), ctx),
         };
         if self.store_if_newer(op.key, versioned, ctx) && self.config.mail {
             let me = ctx.me().0;
@@ -459,11 +459,6 @@ impl Site {
     }
 }
 
-fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Site>) {
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
-}
-
 impl Node for Site {
     type Message = Envelope<Epidemic>;
     type Timer = Timer;
@@ -533,7 +528,7 @@ impl Node for Site {
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
         let later = self.awaiting_sync.split_off(&(ticket + 1));
         for (_, request) in std::mem::replace(&mut self.awaiting_sync, later) {
-            reply(&request, Answer::Ok(None), ctx);
+            request.reply(Answer::Ok(None), ctx);
         }
     }
 

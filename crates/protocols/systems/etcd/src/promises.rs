@@ -16,20 +16,8 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     };
     vec![
         linearizable,
-        Promise {
-            id: "watch_gapless",
-            aspect: Aspect::Consistency,
-            promised: true,
-            assuming: &[Condition::NoDiskLost],
-            sentence: "",
-        },
-        Promise {
-            id: "one_holder",
-            aspect: Aspect::Consistency,
-            promised: false,
-            assuming: &[],
-            sentence: "",
-        },
+        Promise::new("watch_gapless", Aspect::Consistency, &[Condition::NoDiskLost]),
+        Promise::not_promised("one_holder", Aspect::Consistency),
         DURABLE,
         LIVE,
     ]

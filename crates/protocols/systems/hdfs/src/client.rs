@@ -12,7 +12,7 @@ use netsplit_sim::view::{Body, Detail, NodeView, Text};
 use super::message::{Block, Call, Hdfs, Return};
 use super::storage::Disk;
 use super::{Member, Plan, RETRY_DELAY, Timer};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
@@ -85,7 +85,7 @@ impl Writer {
         let call = match operation.function {
             Function::Read => Call::Locate(operation.key),
             Function::Write => Call::Create(operation.key),
-            _ => return reply(&request, Answer::Refused(Cause::Error), ctx),
+            _ => return request.reply(Answer::Refused(Cause::Error), ctx),
         };
         let now = ctx.elapsed();
         self.pending.retain(|_, op| op.deadline > now);
@@ -138,7 +138,7 @@ impl Writer {
 
     pub(super) fn finish(&mut self, id: u64, answer: Answer, ctx: &mut Ctx<'_, Member>) {
         if let Some(op) = self.pending.remove(&id) {
-            reply(&op.request, answer, ctx);
+            op.request.reply(answer, ctx);
         }
     }
 
@@ -240,11 +240,6 @@ impl Writer {
             self.read_block(id, ctx);
         }
     }
-}
-
-fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Member>) {
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
 }
 
 impl Role<Member> for Writer {

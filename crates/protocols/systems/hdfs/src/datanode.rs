@@ -14,7 +14,7 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 use super::message::{Block, DatanodeCommand, Hdfs, Pipeline};
 use super::storage::{Disk, Replica, Write};
 use super::{Member, Plan, PlantedBug, Timer, view};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
@@ -290,8 +290,7 @@ impl DataNode {
 /// Redirects a client's request to the HDFS library in that same client.
 fn redirect_to_library(request: &Request, ctx: &mut Ctx<'_, Member>) {
     let answer = Answer::Redirect(Some(request.client));
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
+    request.reply(answer, ctx);
 }
 
 impl Role<Member> for DataNode {

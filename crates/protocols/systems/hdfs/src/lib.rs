@@ -266,23 +266,19 @@ roles! {
     }
 }
 
-const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition]) -> Promise {
-    Promise { id, aspect, promised: true, assuming, sentence: "" }
-}
-
 fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     let no_faults = &[Condition::NoMessageLost, Condition::NobodyPauses, Condition::NoDiskLost];
     vec![
-        promise("linearizable", Aspect::Consistency, no_faults),
-        promise("pipeline", Aspect::Durability, &[]),
+        Promise::new("linearizable", Aspect::Consistency, no_faults),
+        Promise::new("pipeline", Aspect::Durability, &[]),
         Promise {
             promised: config.hsync,
             // Failures can shrink a pipeline to a single DataNode.
-            ..promise("durable", Aspect::Durability, &[Condition::NoDiskLost])
+            ..Promise::new("durable", Aspect::Durability, &[Condition::NoDiskLost])
         },
         // "HDFS Architecture", Safemode: a NameNode starts in safe mode, and leaves it 30 s after enough blocks are reported.
-        promise("live", Aspect::Liveness, &[Condition::AllReachable, Condition::OutOfSafeMode]),
+        Promise::new("live", Aspect::Liveness, &[Condition::AllReachable, Condition::OutOfSafeMode]),
     ]
 }
 

@@ -35,11 +35,8 @@ guarantees! {
 pub(crate) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     let promise = |&(kind, id, _): &(Kind, &'static str, &str)| Promise {
-        id,
-        aspect: Aspect::Consistency,
         promised: !kind.is_allowed(config.product(), config.level()),
-        assuming: &[],
-        sentence: "",
+        ..Promise::new(id, Aspect::Consistency, &[])
     };
     GUARANTEES.iter().map(promise).collect()
 }

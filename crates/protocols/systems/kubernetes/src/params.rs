@@ -136,13 +136,7 @@ choices! {
 /// Returns the guarantees. A planted bug does not change them.
 pub(crate) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
-    let guaranteed = |id| Promise {
-        id,
-        aspect: Aspect::Consistency,
-        promised: true,
-        assuming: &[Condition::NoDiskLost],
-        sentence: "",
-    };
+    let guaranteed = |id| Promise::new(id, Aspect::Consistency, &[Condition::NoDiskLost]);
     let not_guaranteed = |id| Promise { promised: false, assuming: &[], ..guaranteed(id) };
     let mut promises = vec![
         guaranteed("rollout_bounds"),

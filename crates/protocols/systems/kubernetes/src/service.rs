@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request, next_number};
+use netsplit_parts::client::{Answer, Request, next_number};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::proxy::Header;
 use netsplit_sim::history::Cause;
@@ -121,8 +121,7 @@ impl ServiceEntry {
             Answer::Ok(_) => self.succeeded += 1,
             _ => self.failed += 1,
         }
-        let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-        ctx.send(request.client, ClientMessage::Reply(reply).into());
+        request.reply(answer, ctx);
     }
 
     fn check_workers(&mut self, ctx: &mut Context<'_>) {

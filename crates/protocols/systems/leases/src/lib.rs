@@ -165,13 +165,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     };
     vec![
         Promise { promised: safe, sentence, ..LINEARIZABLE },
-        Promise {
-            id: "fenced",
-            aspect: Aspect::Consistency,
-            promised: safe,
-            assuming: &[Condition::NoDiskLost],
-            sentence: "",
-        },
+        Promise { promised: safe, ..Promise::new("fenced", Aspect::Consistency, &[Condition::NoDiskLost]) },
         Promise {
             id: "one_holder",
             aspect: Aspect::Consistency,

@@ -13,7 +13,7 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 use super::message::{Disk, Document, Lease, RequestId, Token};
 use super::node::{Node, Timer};
 use super::{Clock, Config, Guard, view};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
@@ -191,7 +191,7 @@ impl Worker {
             let holder = self.holder.filter(|holder| *holder != ctx.me());
             let answer =
                 holder.map_or(Answer::Refused(Cause::Unavailable), |holder| Answer::Redirect(Some(holder)));
-            return reply(&request, answer, ctx);
+            return request.reply(answer, ctx);
         };
         let request_id = self.next_request_id();
         let operation = request.operation;
@@ -207,7 +207,7 @@ impl Worker {
                 self.awaiting_store.insert(request_id, request);
                 ctx.send(self.store, Envelope::Server(Lease::Get(request_id, token, operation.key)));
             }
-            _ => reply(&request, Answer::Refused(Cause::Unavailable), ctx),
+            _ => request.reply(Answer::Refused(Cause::Unavailable), ctx),
         }
     }
 
@@ -221,11 +221,11 @@ impl Worker {
         let Some(document) = &mut self.document else { return };
         if self.token.is_some_and(|current| current != token) {
             // The write began under an earlier lease than the one that loaded this document.
-            return reply(&request, Answer::Refused(Cause::Unavailable), ctx);
+            return request.reply(Answer::Refused(Cause::Unavailable), ctx);
         }
         let operation = request.operation;
         if !document.write(request.client, operation.number, operation.key, operation.value) {
-            return reply(&request, Answer::Refused(Cause::Error), ctx);
+            return request.reply(Answer::Refused(Cause::Error), ctx);
         }
         self.write_count += 1;
         let document = Arc::new(document.clone());
@@ -261,12 +261,12 @@ impl Worker {
             }
             Lease::Value(request_id, value) => {
                 if let Some(request) = self.awaiting_store.remove(&request_id) {
-                    reply(&request, Answer::Ok(value), ctx);
+                    request.reply(Answer::Ok(value), ctx);
                 }
             }
             Lease::Stored(request_id) => {
                 if let Some(request) = self.awaiting_store.remove(&request_id) {
-                    reply(&request, Answer::Ok(None), ctx);
+                    request.reply(Answer::Ok(None), ctx);
                 }
             }
             Lease::Fenced(request_id, newest) => {
@@ -275,7 +275,7 @@ impl Worker {
                     self.give_up_lease(ctx);
                 }
                 if let Some(request) = self.awaiting_store.remove(&request_id) {
-                    reply(&request, Answer::Refused(Cause::Unavailable), ctx);
+                    request.reply(Answer::Refused(Cause::Unavailable), ctx);
                 }
             }
             _ => {}
@@ -327,9 +327,4 @@ impl Role<Node> for Worker {
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
         view::worker(self, status, detail)
     }
-}
-
-fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Node>) {
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
 }

@@ -7,7 +7,7 @@ use super::message::State;
 use super::oplog::{Noop, Op, OpTime};
 use super::params::{Broken, Preference, Preferred, ReadConcern};
 use super::server::{Server, ServerCtx, Timer};
-use netsplit_parts::client::{ASKING, Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{ASKING, Answer, Request};
 
 /// `periodicNoopIntervalSecs`.
 const NOOP_INTERVAL: Nanos = 10 * SECOND;
@@ -23,11 +23,6 @@ pub struct Waiter {
     answer: Option<u64>,
     /// When `wtimeout` expires (elapsed ns).
     deadline: Nanos,
-}
-
-fn reply(request: &Request, answer: Answer, ctx: &mut ServerCtx<'_>) {
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
 }
 
 impl Server {
@@ -76,7 +71,7 @@ impl Server {
 
     /// Replies with `NotWritablePrimary`, so that the client looks for the primary.
     fn redirect_to_primary(&self, request: &Request, ctx: &mut ServerCtx<'_>) {
-        reply(request, Answer::Redirect(self.primary.filter(|primary| *primary != self.id)), ctx);
+        request.reply(Answer::Redirect(self.primary.filter(|primary| *primary != self.id)), ctx);
     }
 
     fn write(&mut self, request: Request, ctx: &mut ServerCtx<'_>) {
@@ -86,7 +81,7 @@ impl Server {
         }
         // The store would ignore this write, so it must not be acknowledged.
         if self.newest.is_expired(request.client.0, operation.number) {
-            return reply(&request, Answer::Refused(Cause::Error), ctx);
+            return request.reply(Answer::Refused(Cause::Error), ctx);
         }
         let matches_expected = || self.newest.get(operation.key).unwrap_or(0) == operation.expected;
         let answer = match self.newest.cached_answer(request.client.0, operation.number) {
@@ -102,7 +97,7 @@ impl Server {
         let required_members = self.config.write_concern.number();
         // `UnsatisfiableWriteConcern`: the write stays, and the client gets an error.
         if required_members.is_some_and(|required_members| required_members > self.set.data_members()) {
-            return reply(&request, Answer::Unsure(Cause::Error), ctx);
+            return request.reply(Answer::Unsure(Cause::Error), ctx);
         }
         let timeout = self.config.wtimeout;
         let deadline = if timeout > 0 { ctx.elapsed() + timeout } else { Nanos::MAX };
@@ -149,11 +144,11 @@ impl Server {
             if is_write && waiter.optime.at > self.stable_at {
                 self.acked_uncommitted.add(waiter.optime.at);
             }
-            reply(&waiter.request, Answer::Ok(waiter.answer), ctx);
+            waiter.request.reply(Answer::Ok(waiter.answer), ctx);
         }
         if self.has_stable_snapshot {
             for request in std::mem::take(&mut self.majority_reads) {
-                reply(&request, Answer::Ok(self.stable.get(request.operation.key)), ctx);
+                request.reply(Answer::Ok(self.stable.get(request.operation.key)), ctx);
             }
         }
     }
@@ -169,7 +164,7 @@ impl Server {
         self.waiters = remaining;
         let expired: Vec<Waiter> = expired;
         for waiter in expired {
-            reply(&waiter.request, Answer::Unsure(Cause::Timeout), ctx);
+            waiter.request.reply(Answer::Unsure(Cause::Timeout), ctx);
         }
         if let Some(next) =
             self.waiters.iter().map(|waiter| waiter.deadline).min().filter(|until| *until < Nanos::MAX)
@@ -183,7 +178,7 @@ impl Server {
         for waiter in std::mem::take(&mut self.waiters) {
             let is_write = waiter.request.operation.function != Function::Read;
             let answer = if is_write { Answer::Unsure(Cause::Unavailable) } else { Answer::Redirect(None) };
-            reply(&waiter.request, answer, ctx);
+            waiter.request.reply(answer, ctx);
         }
     }
 
@@ -196,7 +191,7 @@ impl Server {
             }
             let answer = self.newest.get(key);
             if self.config.broken == Broken::NoProof {
-                return reply(&request, Answer::Ok(answer), ctx);
+                return request.reply(Answer::Ok(answer), ctx);
             }
             // Only the real primary can commit this no-op, which proves that the value was current when it
             // was read.
@@ -214,7 +209,7 @@ impl Server {
             return;
         }
         self.record_uncommitted_read(key);
-        reply(&request, Answer::Ok(self.newest.get(key)), ctx);
+        request.reply(Answer::Ok(self.newest.get(key)), ctx);
     }
 
     /// Tells the driver that this member does not match the read preference, so that it selects another.
@@ -222,8 +217,8 @@ impl Server {
         match (self.preferred, self.config.read_preference) {
             (None, Preference::Primary) => self.redirect_to_primary(request, ctx),
             (Some(Preferred::Primary), _) if self.state.readable() => self.redirect_to_primary(request, ctx),
-            _ if self.state == State::Primary => reply(request, Answer::Redirect(Some(self.id)), ctx),
-            _ => reply(request, Answer::Refused(Cause::Unavailable), ctx),
+            _ if self.state == State::Primary => request.reply(Answer::Redirect(Some(self.id)), ctx),
+            _ => request.reply(Answer::Refused(Cause::Unavailable), ctx),
         }
     }
 

@@ -12,7 +12,7 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 use super::channel::Channels;
 use super::state::{Change, MAX_SITES, SiteState, Write};
 use super::{Config, Conflicts, PlantedBug, Topology, view};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::messages;
@@ -236,11 +236,7 @@ impl Site {
 
     fn run_after_sync(&mut self, action: AfterSync, ctx: &mut Ctx<'_, Self>) {
         match action {
-            AfterSync::Answer(request, answer) => {
-                let (number, attempt) = (request.operation.number, request.attempt);
-                let reply = Reply { number, attempt, answer, session: 0 };
-                ctx.send(request.client, ClientMessage::Reply(reply).into());
-            }
+            AfterSync::Answer(request, answer) => request.reply(answer, ctx),
             AfterSync::Send(until) => {
                 self.durable_end = self.durable_end.max(until);
                 self.channels.send(&self.state.log, self.durable_end, ctx);

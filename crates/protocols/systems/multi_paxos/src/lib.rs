@@ -101,11 +101,8 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     vec![
         LINEARIZABLE,
         Promise {
-            id: "primary_order",
-            aspect: Aspect::Consistency,
             promised: Config::of(settings).window == 1,
-            assuming: &[],
-            sentence: "",
+            ..Promise::new("primary_order", Aspect::Consistency, &[])
         },
         Promise { assuming: &[Condition::NoDiskLost], ..DURABLE },
         Promise { assuming: &[Condition::MajorityConnected, Condition::QuickBesideTimeout], ..LIVE },

@@ -8,7 +8,7 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, Item, NodeView, StoredData, localized};
 
-use netsplit_parts::client::{Answer, Client, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, Client, ClientMessage, Request};
 use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::measures;
@@ -56,7 +56,7 @@ impl Server {
             let Command::Client(client, operation) = value.command else { continue };
             let applied = self.store.apply(client.0, &operation);
             if let Some(request) = self.pending_requests.remove(&(client.0, operation.number)) {
-                reply(&request, applied.answer(), ctx);
+                request.reply(applied.answer(), ctx);
             }
         }
         if self.core.role != Role::Leading {
@@ -77,13 +77,8 @@ impl Server {
         let leader = self.core.leader.filter(|leader| *leader != ctx.me());
         let answer =
             leader.map_or(Answer::Refused(Cause::Unavailable), |leader| Answer::Redirect(Some(leader)));
-        reply(&request, answer, ctx);
+        request.reply(answer, ctx);
     }
-}
-
-fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Server>) {
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
 }
 
 impl Node for Server {

@@ -16,7 +16,7 @@ use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData, Text};
 use super::message::{Acceptor, Decree, Disk, Write};
 use super::{Backoff, Config, view};
 use netsplit_parts::chunked::Chunked;
-use netsplit_parts::client::{Answer, Client, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Client, ClientMessage, Request};
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::paxos::{Ballot, Command, PlantedBug, Value, ballot, ballot_name};
@@ -284,7 +284,7 @@ impl Server {
             };
             while let Some(index) = self.queue.iter().position(is_same_operation) {
                 if let Some((_, request)) = self.queue.remove(index) {
-                    reply(&request, answer, ctx);
+                    request.reply(answer, ctx);
                 }
             }
         }
@@ -332,11 +332,6 @@ impl Server {
             Decree::Decided(first, values) => self.learn(first, &values, ctx),
         }
     }
-}
-
-fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Server>) {
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
 }
 
 impl Node for Server {

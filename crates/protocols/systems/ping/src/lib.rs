@@ -82,20 +82,12 @@ choices! {
 
 fn promises(_: &Settings) -> Vec<Promise> {
     vec![
-        Promise {
-            id: "offset_within_bound",
-            aspect: Aspect::Consistency,
-            promised: true,
-            assuming: &[Condition::DriftBounded, Condition::NoJump],
-            sentence: "",
-        },
-        Promise {
-            id: "logs_in_order",
-            aspect: Aspect::Consistency,
-            promised: false,
-            assuming: &[],
-            sentence: "",
-        },
+        Promise::new(
+            "offset_within_bound",
+            Aspect::Consistency,
+            &[Condition::DriftBounded, Condition::NoJump],
+        ),
+        Promise::not_promised("logs_in_order", Aspect::Consistency),
     ]
 }
 

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, Request};
 use netsplit_sim::Ctx;
 use netsplit_sim::history::Cause;
 use netsplit_sim::time::Nanos;
@@ -46,8 +46,7 @@ impl App {
             self.recent_latencies.pop_front();
         }
         self.recent_latencies.push_back(latency);
-        let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-        ctx.send(request.client, ClientMessage::Reply(reply).into());
+        request.reply(answer, ctx);
     }
 
     /// Returns the fraction of requests that fail at this time.

@@ -149,10 +149,6 @@ impl Config {
     }
 }
 
-const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition]) -> Promise {
-    Promise { id, aspect, promised: true, assuming, sentence: "" }
-}
-
 /// How many of a key's replicas can be down while its reads and writes still succeed.
 fn spare_replicas(settings: &Settings, servers: u32) -> u32 {
     let config = Config::of(settings);
@@ -179,14 +175,14 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     vec![
         Promise {
             promised: quorums_overlap && config.write_back && queries_tags,
-            ..promise("linearizable", Aspect::Consistency, &[Condition::NoDiskLost])
+            ..Promise::new("linearizable", Aspect::Consistency, &[Condition::NoDiskLost])
         },
-        Promise { promised: quorums_overlap, ..promise("fresh_reads", Aspect::Consistency, fresh) },
+        Promise { promised: quorums_overlap, ..Promise::new("fresh_reads", Aspect::Consistency, fresh) },
         Promise {
             promised: w >= majority && !config.sloppy,
-            ..promise("durable", Aspect::Durability, &[Condition::FewDisksLost])
+            ..Promise::new("durable", Aspect::Durability, &[Condition::FewDisksLost])
         },
-        promise("live", Aspect::Liveness, live),
+        Promise::new("live", Aspect::Liveness, live),
     ]
 }
 

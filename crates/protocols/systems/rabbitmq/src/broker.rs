@@ -25,7 +25,7 @@ use super::message::{Rabbit, Talk};
 use super::params::Mistake;
 use super::partition::PartitionState;
 use super::{DEAD, Disk, MAIN, Member, Plan, QUEUES, Timer, Write, envelope, remedy, view};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::raft::{self, Command, Payload, Raft, RaftCtx, Replica};
@@ -227,7 +227,7 @@ impl Broker {
             }
             Talk::Consume(session, prefetch) => {
                 self.sessions.add(session);
-                self.send_command(MAIN, CommandKind::Checkout(session, prefetch), Origin::Internal, ctx);
+                self.send_command(MAIN, CommandKind::Checkout { session, prefetch }, Origin::Internal, ctx);
             }
             Talk::Settle(session, message_id, verdict) if self.sessions.contains(&session) => {
                 self.handle_settlement(session, message_id, verdict, ctx);
@@ -261,7 +261,7 @@ impl Broker {
             let text = || Text::new("rabbitmq-late-ack").with("consumer", node_of(session));
             return ctx.note(|| text().with("place", message_id));
         }
-        let settle = CommandKind::Settle(session, message_id, verdict);
+        let settle = CommandKind::Settle { session, message_id, verdict };
         if self.plan.config.broken == Mistake::OwnAck && !self.leads(MAIN) {
             self.queues[MAIN as usize].fifo.apply(&settle.encode(Default::default()));
             self.run_effects(MAIN, true, ctx);
@@ -279,18 +279,18 @@ impl Broker {
     fn publish(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
         let operation = request.operation;
         if self.union.paused {
-            reply(&request, Answer::Refused(Cause::Unavailable), ctx);
+            request.reply(Answer::Refused(Cause::Unavailable), ctx);
         } else if self.is_classic() && self.union.lost.contains(&self.plan.declaring_broker(MAIN)) {
             // A `basic.nack` leaves the connection open.
-            reply(&request, Answer::Refused(Cause::Error), ctx);
+            request.reply(Answer::Refused(Cause::Error), ctx);
         } else if operation.function == Function::Publish {
             if self.is_classic() {
                 self.spend_credit(request.client, operation.value, ctx);
             }
-            let enqueue = CommandKind::Enqueue(operation.key, operation.value);
+            let enqueue = CommandKind::Enqueue { key: operation.key, value: operation.value };
             self.send_command(MAIN, enqueue, Origin::Publisher(request), ctx);
         } else {
-            reply(&request, Answer::Refused(Cause::Error), ctx);
+            request.reply(Answer::Refused(Cause::Error), ctx);
         }
     }
 
@@ -343,11 +343,6 @@ impl Broker {
 /// The node that owns a consumer session.
 pub fn node_of(session: u64) -> NodeId {
     NodeId((session >> 32) as u32)
-}
-
-pub(super) fn reply(request: &Request, answer: Answer, ctx: &mut Ctx<'_, Member>) {
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
 }
 
 impl Role<Member> for Broker {
@@ -545,7 +540,7 @@ impl Broker {
             return;
         }
         let (command_kind, sender) = CommandKind::decode(&command);
-        if let CommandKind::Enqueue(_, payload) = command_kind
+        if let CommandKind::Enqueue { value: payload, .. } = command_kind
             && queue == MAIN
             && self.is_classic()
         {

@@ -9,7 +9,6 @@ use netsplit_sim::history::Cause;
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::{Nanos, SECOND};
 
-use super::broker::reply;
 use super::command::{CommandKind, Sender};
 use super::message::{Rabbit, Talk};
 use super::params::{Letters, Mistake};
@@ -77,7 +76,7 @@ impl FifoClient {
     /// replaced by a no-op with the same number, because the queue ignores commands after a gap.
     pub(super) fn abandon(&mut self) -> Vec<Origin> {
         let abandoned = |PendingCommand { command, origin, .. }: &mut PendingCommand| {
-            if let (CommandKind::Enqueue(..), sender) = CommandKind::decode(command) {
+            if let (CommandKind::Enqueue { .. }, sender) = CommandKind::decode(command) {
                 *command = CommandKind::NoOp.encode(sender);
             }
             std::mem::replace(origin, Origin::Internal)
@@ -144,9 +143,9 @@ impl Broker {
             self.fifo_clients[queue as usize].last_progress = ctx.elapsed();
             match origin {
                 Origin::Publisher(request) if reports_each && number < last_applied => {
-                    reply(&request, Answer::Unsure(Cause::Error), ctx);
+                    request.reply(Answer::Unsure(Cause::Error), ctx);
                 }
-                Origin::Publisher(request) => reply(&request, Answer::Ok(None), ctx),
+                Origin::Publisher(request) => request.reply(Answer::Ok(None), ctx),
                 Origin::DeadLetter(message_id) => self.send_command(
                     MAIN,
                     CommandKind::DeadLetterConfirmed(message_id),
@@ -166,7 +165,7 @@ impl Broker {
             && let Origin::Publisher(request) = *origin
         {
             *origin = Origin::Internal;
-            reply(&request, Answer::Ok(None), ctx);
+            request.reply(Answer::Ok(None), ctx);
         }
     }
 
@@ -217,7 +216,7 @@ impl Broker {
             self.dead_letters_in_flight.add(letter.place);
             self.send_command(
                 DEAD,
-                CommandKind::Enqueue(letter.key, letter.value),
+                CommandKind::Enqueue { key: letter.key, value: letter.value },
                 Origin::DeadLetter(letter.place),
                 ctx,
             );

@@ -130,7 +130,7 @@ impl Broker {
         self.credit.reset_all();
         for origin in self.fifo_clients[MAIN as usize].abandon() {
             if let Origin::Publisher(request) = origin {
-                super::broker::reply(&request, Answer::Unsure(cause), ctx);
+                request.reply(Answer::Unsure(cause), ctx);
             }
         }
         for session in self.sessions.keys().copied().collect::<Vec<_>>() {

@@ -12,7 +12,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData};
 
 use super::{Config, Reads, view};
-use netsplit_parts::client::{Answer, Client, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, Client, ClientMessage, Request};
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::raft::scene::RecentAccesses;
 use netsplit_parts::raft::{
@@ -149,14 +149,14 @@ impl Server {
         } else if applied != Applied::Expired {
             self.deeds.push(ClientStep::Acknowledged(self.applied, term, operation.key));
         }
-        reply(&request, applied.answer(), ctx);
+        request.reply(applied.answer(), ctx);
     }
 
     fn answer_read(&mut self, request: &Request, ctx: &mut ServerCtx<'_>) {
         let operation = request.operation;
         self.deeds.push(ClientStep::Answered(self.applied, request.client, operation.number, operation.key));
         self.accesses.record_read(request, self.applied, ctx.clock());
-        reply(request, Answer::Ok(self.store.get(operation.key)), ctx);
+        request.reply(Answer::Ok(self.store.get(operation.key)), ctx);
     }
 
     /// Picks a member to redirect a client to, if this server is outside the configuration. It rotates
@@ -190,14 +190,14 @@ impl Server {
                 redirect_to.filter(|leader| *leader != ctx.me()).or_else(|| self.redirect_target());
             let answer =
                 redirect_to.map_or(Answer::Refused(Cause::Unavailable), |to| Answer::Redirect(Some(to)));
-            reply(&request, answer, ctx);
+            request.reply(answer, ctx);
             return;
         }
         // An applied command is already committed, so a retry gets the cached answer at once (dissertation,
         // 6.3).
         let cached = self.store.cached_answer(request.client.0, operation.number);
         if let Some(answer) = cached.filter(|_| self.planted_bug() != PlantedBug::NoSessions) {
-            reply(&request, Answer::Ok(answer), ctx);
+            request.reply(Answer::Ok(answer), ctx);
             return;
         }
         self.deeds.push(ClientStep::Asked(request.client, operation.number, operation.key));
@@ -217,11 +217,6 @@ impl Server {
             }
         }
     }
-}
-
-fn reply(request: &Request, answer: Answer, ctx: &mut ServerCtx<'_>) {
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
 }
 
 impl Node for Server {

@@ -77,12 +77,11 @@ const QUIET_MOVE: &[Condition] =
 
 /// Redis Cluster promises no more than its documentation: no strong consistency, and acknowledged writes may be lost.
 pub(super) fn promises(_: &Settings) -> Vec<Promise> {
-    let row = |id, aspect, assuming| Promise { id, aspect, promised: true, assuming, sentence: "" };
     vec![
-        Promise { promised: false, ..row("linearizable", Aspect::Consistency, &[]) },
-        row("one_owner", Aspect::Consistency, QUIET_MOVE),
-        row("one_place", Aspect::Consistency, QUIET_MOVE),
-        Promise { promised: false, ..row("durable", Aspect::Durability, &[]) },
-        row("live", Aspect::Liveness, &[Condition::OwnerReachable]),
+        Promise::not_promised("linearizable", Aspect::Consistency),
+        Promise::new("one_owner", Aspect::Consistency, QUIET_MOVE),
+        Promise::new("one_place", Aspect::Consistency, QUIET_MOVE),
+        Promise::not_promised("durable", Aspect::Durability),
+        Promise::new("live", Aspect::Liveness, &[Condition::OwnerReachable]),
     ]
 }

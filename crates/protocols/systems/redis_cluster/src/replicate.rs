@@ -276,7 +276,7 @@ impl Server {
             std::mem::take(&mut self.waiting_writes).into_iter().partition(is_satisfied);
         self.waiting_writes = waiting;
         for write in satisfied {
-            self.reply(&write.request, Answer::Ok(None), ctx);
+            write.request.reply(Answer::Ok(None), ctx);
         }
     }
 
@@ -288,7 +288,7 @@ impl Server {
             std::mem::take(&mut self.waiting_writes).into_iter().partition(has_expired);
         self.waiting_writes = waiting;
         for write in expired {
-            self.reply(&write.request, Answer::Unsure(Cause::Timeout), ctx);
+            write.request.reply(Answer::Unsure(Cause::Timeout), ctx);
         }
     }
 }

@@ -6,7 +6,7 @@ use netsplit_sim::node::NodeId;
 use super::message::Change;
 use super::params::Broken;
 use super::server::{AfterSync, Server, ServerCtx};
-use netsplit_parts::client::{ASKING, Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{ASKING, Answer, Request};
 
 /// The routing decision for a command.
 enum Route {
@@ -20,11 +20,6 @@ enum Route {
 }
 
 impl Server {
-    pub(super) fn reply(&self, request: &Request, answer: Answer, ctx: &mut ServerCtx<'_>) {
-        let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-        ctx.send(request.client, ClientMessage::Reply(reply).into());
-    }
-
     fn route(&self, request: &Request) -> Route {
         let key = request.operation.key;
         let slot = self.plan.slot_of(key);
@@ -58,12 +53,12 @@ impl Server {
             Route::Ask(target) => Answer::Once(NodeId(target)),
             Route::ClusterDown => {
                 self.refused += 1;
-                return self.reply(&request, Answer::Refused(Cause::Unavailable), ctx);
+                return request.reply(Answer::Refused(Cause::Unavailable), ctx);
             }
         };
         self.redirected += 1;
         ctx.count_for_scene(crate::scene::REDIRECTS);
-        self.reply(&request, answer, ctx);
+        request.reply(answer, ctx);
     }
 
     fn serve(&mut self, request: Request, ctx: &mut ServerCtx<'_>) {
@@ -74,7 +69,7 @@ impl Server {
                 self.run_after_sync(AfterSync::Reply(request, Answer::Ok(value)), ctx);
             }
             Function::Write if !self.disk.has_write_error() => {
-                self.execute(Change::Set(operation.key, operation.value), ctx);
+                self.execute(Change::Set { key: operation.key, value: operation.value }, ctx);
                 self.last_set_key = Some(operation.key);
                 if self.plan.config.wait > 0 {
                     self.wait_for_replicas(request, ctx);
@@ -82,7 +77,7 @@ impl Server {
                     self.run_after_sync(AfterSync::Reply(request, Answer::Ok(None)), ctx);
                 }
             }
-            _ => self.reply(&request, Answer::Refused(Cause::Error), ctx),
+            _ => request.reply(Answer::Refused(Cause::Error), ctx),
         }
     }
 }

@@ -255,7 +255,7 @@ impl Server {
             AfterSync::BroadcastConfig => self.broadcast_config(ctx),
             AfterSync::RequestVotes => self.request_votes(ctx),
             AfterSync::Vote(replica) => self.send_on_bus(replica, Redis::AuthAck(self.header()), ctx),
-            AfterSync::Reply(request, answer) => self.reply(&request, answer, ctx),
+            AfterSync::Reply(request, answer) => request.reply(answer, ctx),
         }
     }
 

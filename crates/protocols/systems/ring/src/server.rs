@@ -12,7 +12,7 @@ use netsplit_sim::view::{ClusterView, Detail, NodeView, Text};
 use super::message::{Ring, Token};
 use super::scene::{self, SentIds};
 use super::{Config, PlantedBug, view};
-use netsplit_parts::client::{Answer, Client, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, Client, ClientMessage, Request};
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 
 /// A node's timers.
@@ -277,8 +277,7 @@ impl Server {
             Some(coordinator) => Answer::Redirect(Some(coordinator)),
             None => Answer::Refused(Cause::Unavailable),
         };
-        let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-        ctx.send(request.client, ClientMessage::Reply(reply).into());
+        request.reply(answer, ctx);
     }
 }
 

@@ -15,7 +15,7 @@ use super::choice::{Quantile, ReplicaSelector};
 use super::index::{Hit, best};
 use super::message::{Ask, Found, Scatter};
 use super::{Hedge, Member, Plan, PlantedBug, Timer, view};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::names;
@@ -365,9 +365,7 @@ impl Root {
         if has_enough {
             self.results.push(SearchResult { query, missing, hits: search.hits });
         }
-        let Request { client, operation, attempt, .. } = search.request;
-        let reply = Reply { number: operation.number, attempt, answer, session: 0 };
-        ctx.send(client, ClientMessage::Reply(reply).into());
+        search.request.reply(answer, ctx);
     }
 
     /// The ids of the active searches that match a predicate.

@@ -83,13 +83,7 @@ fn promises(synchronous: bool) -> Vec<Promise> {
             assuming: &[Condition::BackupsAcknowledge, Condition::NoDiskLost],
             sentence: if synchronous { "durable-sync" } else { "durable-async" },
         },
-        Promise {
-            id: "linearizable",
-            aspect: Aspect::Consistency,
-            promised: false,
-            assuming: &[],
-            sentence: "",
-        },
+        Promise::not_promised("linearizable", Aspect::Consistency),
         Promise {
             id: "live",
             aspect: Aspect::Liveness,

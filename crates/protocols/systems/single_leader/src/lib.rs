@@ -344,13 +344,11 @@ fn promises(settings: &Settings) -> Vec<Promise> {
         sentence: if never_falls_back { "live-synchronous" } else { "" },
     };
     // Unlike a failover, waiting for followers does not depend on timing or on messages arriving.
-    let acknowledged_is_copied = survives.then_some(Promise {
-        id: "acknowledged_is_copied",
-        aspect: Aspect::Durability,
-        promised: true,
-        assuming: &[Condition::NoDiskLost],
-        sentence: "",
-    });
+    let acknowledged_is_copied = survives.then_some(Promise::new(
+        "acknowledged_is_copied",
+        Aspect::Durability,
+        &[Condition::NoDiskLost],
+    ));
     [linearizable, read_your_writes, read, durable, live].into_iter().chain(acknowledged_is_copied).collect()
 }
 

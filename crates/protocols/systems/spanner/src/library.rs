@@ -15,7 +15,7 @@ use super::Config;
 use super::message::{CommitRequest, Rpc, Spanner, Txn, group_name, group_of};
 use super::recent::{ClientEvents, Finished, Period, RequestOutcome};
 use super::server::{Context, Member, Timer};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::truetime::{Daemon, TrueTime};
@@ -154,16 +154,11 @@ impl Library {
         ctx.send(to, Envelope::Server(Spanner::Talk(rpc)));
     }
 
-    fn reply(request: &Request, answer: Answer, ctx: &mut Context<'_>) {
-        let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-        ctx.send(request.client, ClientMessage::Reply(reply).into());
-    }
-
     /// Starts a transaction for a client request.
     fn begin(&mut self, request: Request, ctx: &mut Context<'_>) {
         let (number, steps) = (request.operation.number, ctx.list(request.operation.value));
         if request.operation.function != Function::Transact || steps.is_empty() {
-            return Self::reply(&request, Answer::Refused(Cause::Error), ctx);
+            return request.reply(Answer::Refused(Cause::Error), ctx);
         }
         let client = ctx.me().0 - self.servers + 1;
         let local_replica = self.local_replicas.get(client as usize - 1).copied().unwrap_or_default();
@@ -276,7 +271,7 @@ impl Library {
                 outcome: RequestOutcome::answered_after(until - from),
             });
             let list = ctx.store_list(&pending.read_results());
-            Self::reply(&pending.request, Answer::Ok(Some(list)), ctx);
+            pending.request.reply(Answer::Ok(Some(list)), ctx);
         }
     }
 

@@ -16,7 +16,7 @@ use super::library::Library;
 use super::message::{GROUPS, Rpc, Spanner, group_name};
 use super::replica::Replica;
 use super::watch::Watch;
-use netsplit_parts::client::{Answer, Client, ClientMessage, Reply};
+use netsplit_parts::client::{Answer, Client, ClientMessage};
 use netsplit_parts::declare::{Role, gauge};
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::names;
@@ -185,10 +185,7 @@ impl Role<Member> for Server {
             Envelope::Server(message) => message,
             Envelope::Client(ClientMessage::Request(request)) => {
                 // Client requests belong to the client's own library.
-                let (number, attempt) = (request.operation.number, request.attempt);
-                let answer = Answer::Redirect(Some(request.client));
-                let reply = Reply { number, attempt, answer, session: 0 };
-                return ctx.send(request.client, ClientMessage::Reply(reply).into());
+                return request.reply(Answer::Redirect(Some(request.client)), ctx);
             }
             Envelope::Client(_) => return,
         };

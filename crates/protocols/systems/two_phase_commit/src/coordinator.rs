@@ -16,7 +16,7 @@ use super::Config;
 use super::ledger::{Ledger, Record};
 use super::message::{Refusal, Task, TwoPhase, Txn};
 use super::server::{Context, Server, Timer, txn_names};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
+use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
@@ -41,7 +41,7 @@ pub(super) struct ActiveTxn {
     pub(super) phase: Phase,
     /// The older transaction that last forced it to abort.
     blocked_by: Option<Txn>,
-    /// The balances read so far.
+    /// The `(account, balance)` pairs read so far.
     balances: Vec<(u64, u64)>,
 }
 
@@ -85,7 +85,7 @@ impl Coordinator {
                 Task::Transfer { from: operation.key, to: operation.expected, amount: operation.value }
             }
             Function::Balances => Task::Balances,
-            _ => return send_reply(&request, Answer::Refused(Cause::Error), ctx),
+            _ => return request.reply(Answer::Refused(Cause::Error), ctx),
         };
         self.started_count += 1;
         let txn = Txn { life: ctx.incarnation(), number: self.started_count, attempt: 0 };
@@ -139,7 +139,7 @@ impl Coordinator {
     fn on_commit_durable(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         ctx.note(|| Text::new("two-phase-commits").with("txn", txn.name()));
         if let Some(active) = self.active.remove(&txn.age()) {
-            send_reply(&active.request, Answer::Ok(Some(1)), ctx);
+            active.request.reply(Answer::Ok(Some(1)), ctx);
         }
         self.send_commit(txn, ctx);
         self.retry_waiting_for(txn, ctx);
@@ -204,7 +204,7 @@ impl Coordinator {
         if let Answer::Refused(_) = answer {
             ctx.note(|| Text::new("two-phase-aborts").with("txn", txn.name()));
         }
-        send_reply(&active.request, answer, ctx);
+        active.request.reply(answer, ctx);
         self.retry_waiting_for(active.txn, ctx);
     }
 
@@ -225,11 +225,6 @@ impl Coordinator {
             ctx.send(to, Envelope::Server(outcome));
         }
     }
-}
-
-fn send_reply(request: &Request, answer: Answer, ctx: &mut Context<'_>) {
-    let reply = Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-    ctx.send(request.client, ClientMessage::Reply(reply).into());
 }
 
 impl Role<Server> for Coordinator {

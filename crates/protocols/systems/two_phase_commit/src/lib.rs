@@ -97,15 +97,11 @@ choices! {
 }
 
 static PROMISES: [Promise; 4] = [
-    promise("linearizable", Aspect::Consistency, &[Condition::NoDiskLost]),
-    promise("durable", Aspect::Durability, &[Condition::NoDiskLost]),
-    promise("live", Aspect::Liveness, &[Condition::AllReachable]),
-    Promise { promised: false, ..promise("nonblocking", Aspect::Liveness, &[]) },
+    Promise::new("linearizable", Aspect::Consistency, &[Condition::NoDiskLost]),
+    Promise::new("durable", Aspect::Durability, &[Condition::NoDiskLost]),
+    Promise::new("live", Aspect::Liveness, &[Condition::AllReachable]),
+    Promise::not_promised("nonblocking", Aspect::Liveness),
 ];
-
-const fn promise(id: &'static str, aspect: Aspect, assuming: &'static [Condition]) -> Promise {
-    Promise { id, aspect, promised: true, assuming, sentence: "" }
-}
 
 /// Builds the concrete cluster, so that tests can inspect its nodes.
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {

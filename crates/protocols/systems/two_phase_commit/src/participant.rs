@@ -19,7 +19,7 @@ use super::message::{COORDINATOR, Refusal, Task, TwoPhase, Txn, owner};
 use super::scene::Recent;
 use super::server::{Context, Server, Timer, txn_names};
 use super::{Config, PlantedBug};
-use netsplit_parts::client::{Answer, ClientMessage, Reply};
+use netsplit_parts::client::{Answer, ClientMessage};
 use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
@@ -261,10 +261,7 @@ impl Role<Server> for Participant {
         self.durable.retry(ctx);
         match message {
             Envelope::Client(ClientMessage::Request(request)) => {
-                let (number, attempt) = (request.operation.number, request.attempt);
-                let reply =
-                    Reply { number, attempt, answer: Answer::Redirect(Some(COORDINATOR)), session: 0 };
-                ctx.send(request.client, ClientMessage::Reply(reply).into());
+                request.reply(Answer::Redirect(Some(COORDINATOR)), ctx);
             }
             Envelope::Server(TwoPhase::Prepare(txn, task)) => self.prepare(txn, task, ctx),
             Envelope::Server(TwoPhase::Commit(txn)) => self.commit(txn, ctx),

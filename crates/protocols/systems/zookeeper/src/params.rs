@@ -90,27 +90,9 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     };
     vec![
         Promise { promised, sentence, ..LINEARIZABLE },
-        Promise {
-            id: "linearizable_writes",
-            aspect: Aspect::Consistency,
-            promised: true,
-            assuming: &[Condition::NoDiskLost],
-            sentence: "",
-        },
-        Promise {
-            id: "sequential",
-            aspect: Aspect::Consistency,
-            promised: true,
-            assuming: &[Condition::NoDiskLost],
-            sentence: "",
-        },
-        Promise {
-            id: "one_holder",
-            aspect: Aspect::Consistency,
-            promised: false,
-            assuming: &[],
-            sentence: "",
-        },
+        Promise::new("linearizable_writes", Aspect::Consistency, &[Condition::NoDiskLost]),
+        Promise::new("sequential", Aspect::Consistency, &[Condition::NoDiskLost]),
+        Promise::not_promised("one_holder", Aspect::Consistency),
         DURABLE,
         Promise { assuming: &[Condition::MajorityConnected, Condition::QuickBesideTick], ..LIVE },
     ]

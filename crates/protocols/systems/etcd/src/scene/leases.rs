@@ -5,7 +5,7 @@ use netsplit_sim::scene::{
     Bracket, Chip, Fill, Header, Marker, Note, SceneContext, Span, Tone, Track, Tracks,
 };
 use netsplit_sim::text;
-use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::time::SECOND;
 
 use super::Nodes;
 use crate::{Session, locks};
@@ -47,13 +47,8 @@ pub(super) fn hue(node: u32, nodes: &Nodes<'_>) -> u32 {
     FIRST_HUE + nodes.contenders.first().map_or(0, |(first, _)| node.saturating_sub(*first))
 }
 
-/// Converts a time on a node's monotonic clock to true time, ignoring drift.
-fn true_time(elapsed: Nanos, node: u32, context: &SceneContext<'_>) -> Nanos {
-    (context.now() + elapsed).saturating_sub(context.status(node).elapsed)
-}
-
 fn contender_row(node: u32, session: &Session, hue: u32, context: &SceneContext<'_>) -> Track {
-    let (now, time) = (context.now(), |elapsed| true_time(elapsed, node, context));
+    let (now, time) = (context.now(), |elapsed| context.true_time(node, elapsed));
     let mut track = Track::new(Header::node(node).hue(hue));
     let Some(tenure) = session.last_tenure.0 else { return track };
     let (end, deadline) = tenure.end.unwrap_or((context.status(node).elapsed, session.deadline));
@@ -83,7 +78,7 @@ fn owner_lease(nodes: &Nodes<'_>, context: &SceneContext<'_>) -> Option<Span> {
     let lock_keys = server.store.keys.range_from(&crate::LOCK).take_while(|(key, _)| locks(**key));
     let key = lock_keys.map(|(_, key)| key).min_by_key(|key| key.create_revision)?;
     let (owner, session) = nodes.contenders.iter().find(|(node, _)| u64::from(*node) == key.value)?;
-    let expiry = true_time(*server.lessor.expiry.get(&key.lease)?, *leader, context);
+    let expiry = context.true_time(*leader, *server.lessor.expiry.get(&key.lease)?);
     let renewed = expiry.saturating_sub(*server.store.leases.get(&key.lease)?).min(context.now());
     let bar = Span::bar(renewed, expiry).id("lease").hue(hue(*owner, nodes)).fill(Fill::Tinted);
     let name = context.name(*owner);

@@ -7,7 +7,7 @@ use netsplit_sim::scene::{Flow, Group, NodeLabel, Note, Scene, Tone};
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
 
-use super::{Cluster, hue, summary, true_time};
+use super::{Cluster, hue, summary};
 use crate::Guard;
 use crate::node::Node;
 use crate::recent::LateRequest;
@@ -57,7 +57,7 @@ pub(super) fn add_to(
 fn recent_late_request<'a>(cluster: &Cluster<'a>) -> Option<&'a LateRequest> {
     let (node, store) = cluster.store;
     let is_recent = |late: &&LateRequest| {
-        cluster.context.now() < true_time(cluster.context, node, late.at) + LATE_REQUEST_SHOWN_FOR
+        cluster.context.now() < cluster.context.true_time(node, late.at) + LATE_REQUEST_SHOWN_FOR
     };
     store.recent.0.late.as_ref().filter(is_recent)
 }

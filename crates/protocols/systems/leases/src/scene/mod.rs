@@ -10,7 +10,6 @@ use netsplit_parts::client::Client;
 use netsplit_parts::names::{format_key, format_value, is_name};
 use netsplit_sim::scene::{Chip, Counter, Fill, Scene, SceneContext, Tone};
 use netsplit_sim::text;
-use netsplit_sim::time::Nanos;
 
 use crate::message::{Document, Token};
 use crate::node::Node;
@@ -63,7 +62,7 @@ fn grants(nodes: &[(usize, &Node)], context: &SceneContext<'_>) -> Vec<Grant> {
     let best = running.max_by_key(|(node, lock)| (lock.core.decided(), context.status(*node).elapsed));
     let Some((node, lock)) = best else { return Vec::new() };
     let convert = |grant: &Grant| {
-        let [from, until] = [grant.from, grant.until].map(|elapsed| true_time(context, node, elapsed));
+        let [from, until] = [grant.from, grant.until].map(|elapsed| context.true_time(node, elapsed));
         Grant { from, until, ..*grant }
     };
     lock.grants.0.0.iter().map(convert).collect()
@@ -82,11 +81,6 @@ fn counters(cluster: &Cluster<'_>) -> Vec<Counter> {
         Tone::Bad,
     ));
     counters
-}
-
-/// Converts a node's elapsed time to true time.
-fn true_time(context: &SceneContext<'_>, node: u32, elapsed: Nanos) -> Nanos {
-    (context.now() + elapsed).saturating_sub(context.status(node).elapsed)
 }
 
 /// Each token has its own color.

@@ -7,7 +7,7 @@ use netsplit_sim::scene::{
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
 
-use super::{Cluster, hue, summary, true_time};
+use super::{Cluster, hue, summary};
 use crate::recent::{Grant, LateRequest};
 use crate::worker::Worker;
 
@@ -58,7 +58,7 @@ fn worker_row(cluster: &Cluster<'_>, node: u32, worker: &Worker) -> Track {
 fn claimed_until(cluster: &Cluster<'_>, worker: &Worker, grant: &Grant) -> Nanos {
     match worker.given_up.0 {
         _ if worker.token == Some(grant.token) => cluster.context.now(),
-        Some((token, at)) if token == grant.token => true_time(cluster.context, grant.holder.0, at),
+        Some((token, at)) if token == grant.token => cluster.context.true_time(grant.holder.0, at),
         _ => 0,
     }
 }
@@ -66,7 +66,7 @@ fn claimed_until(cluster: &Cluster<'_>, worker: &Worker, grant: &Grant) -> Nanos
 fn store_row(cluster: &Cluster<'_>) -> Track {
     let (node, store) = cluster.store;
     let versions = &store.recent.0.versions;
-    let starts = || versions.iter().map(|version| true_time(cluster.context, node, version.from));
+    let starts = || versions.iter().map(|version| cluster.context.true_time(node, version.from));
     let ends = starts().skip(1).chain([cluster.context.now()]);
     let bars = versions.iter().zip(starts().zip(ends)).map(|(version, (from, to))| {
         let bar =
@@ -82,7 +82,7 @@ fn store_row(cluster: &Cluster<'_>) -> Track {
 
 /// Adds a row for the request, with an arrow from the worker that sent it.
 fn add_late_request(board: &mut Tracks, cluster: &Cluster<'_>, late: &LateRequest) {
-    let at = true_time(cluster.context, cluster.store.0, late.at);
+    let at = cluster.context.true_time(cluster.store.0, late.at);
     let (point, last) = (Span::point(at).id("late-write"), board.rows.len());
     let point = match &late.overwritten {
         Some(lost) => {

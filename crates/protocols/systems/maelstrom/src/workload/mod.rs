@@ -171,12 +171,11 @@ impl Workload {
 
     /// Returns the guarantees of a correct solution.
     pub fn promises(self, _settings: &Settings) -> Vec<Promise> {
-        let promise = |id, aspect, assuming| Promise { id, aspect, promised: true, assuming, sentence: "" };
         vec![
-            promise(self.main_promise(), Aspect::Consistency, &[Condition::NoDiskLost]),
-            promise(NODES_RUN, Aspect::Consistency, &[]),
-            promise(VALID_REPLIES, Aspect::Consistency, &[]),
-            promise(AVAILABLE, Aspect::Liveness, &[]),
+            Promise::new(self.main_promise(), Aspect::Consistency, &[Condition::NoDiskLost]),
+            Promise::new(NODES_RUN, Aspect::Consistency, &[]),
+            Promise::new(VALID_REPLIES, Aspect::Consistency, &[]),
+            Promise::new(AVAILABLE, Aspect::Liveness, &[]),
         ]
     }
 }

@@ -13,7 +13,7 @@ use super::calls::Calls;
 use super::message::{Command, Response, Sharded};
 use super::routing_table::RoutingTable;
 use super::{Member, Plan, Timer, view};
-use netsplit_parts::client::{Answer, ClientMessage, Reply, Request, next_number};
+use netsplit_parts::client::{Answer, ClientMessage, Request, next_number};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
@@ -87,9 +87,7 @@ impl Router {
                 Answer::Refused(cause) if in_doubt.is_some() => Answer::Unsure(cause),
                 answer => answer,
             };
-            let reply =
-                Reply { number: request.operation.number, attempt: request.attempt, answer, session: 0 };
-            ctx.send(request.client, ClientMessage::Reply(reply).into());
+            request.reply(answer, ctx);
         }
     }
 

@@ -43,20 +43,15 @@ pub(super) fn legend() -> Vec<Chip> {
     ]
 }
 
-/// Converts a time on a server's monotonic clock to true time, ignoring drift.
-fn true_time(elapsed: Nanos, node: u32, context: &SceneContext<'_>) -> Nanos {
-    (context.now() + elapsed).saturating_sub(context.status(node).elapsed)
-}
-
 /// Returns when a running election timer was set, and when it expires.
 fn election_timer(node: u32, replica: &Replica, context: &SceneContext<'_>) -> Option<(Nanos, Nanos)> {
     let is_waiting = context.is_up(node) && replica.role != Role::Leader && !replica.is_excluded();
-    let start = true_time(replica.election_started, node, context);
+    let start = context.true_time(node, replica.election_started);
     is_waiting.then_some((start, start + replica.election_span))
 }
 
 fn lease(node: u32, replica: &Replica, context: &SceneContext<'_>) -> Option<Span> {
-    let until = true_time(replica.lease_until, node, context);
+    let until = context.true_time(node, replica.lease_until);
     let bar = Span::bar(until.saturating_sub(replica.lease()), until).id("lease").hue(replica.term as u32);
     (replica.lease() > 0 && replica.lease_until > 0).then(|| bar.label(text!("scene-raft-lease")))
 }

@@ -81,7 +81,7 @@ impl FollowedCommit<'_> {
     }
 
     fn true_time(&self, reading: Reading) -> Nanos {
-        self.cluster.true_time(self.leader, reading.at)
+        self.cluster.context.true_time(self.leader, reading.at)
     }
 
     /// The true time of a step, or the current time if the step is still to come.

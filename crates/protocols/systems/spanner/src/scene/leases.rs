@@ -56,7 +56,7 @@ fn terms(cluster: &Cluster<'_>, group: u32) -> Vec<Term> {
     for (node, server) in cluster.nodes() {
         for vote in server.replicas.get(group as usize).iter().flat_map(|replica| &replica.recent.0.terms) {
             let [from, heard, until] =
-                [vote.from, vote.heard, vote.until].map(|it| cluster.true_time(node, it));
+                [vote.from, vote.heard, vote.until].map(|it| cluster.context.true_time(node, it));
             votes.push(Term { leader: vote.leader, from, heard, until });
         }
     }
@@ -107,11 +107,12 @@ fn lock_row(cluster: &Cluster<'_>, window_start: Nanos) -> Option<Track> {
         let prepare = replica.recent.0.prepare.as_ref()?;
         let is_open =
             replica.reign.as_ref().is_some_and(|leader_state| leader_state.open.contains_key(&prepare.txn));
-        let from = cluster.true_time(node, prepare.from);
+        let from = cluster.context.true_time(node, prepare.from);
         let (until, note) = match prepare.until {
-            Some(until) => {
-                (cluster.true_time(node, until), Note::new(text!("scene-spanner-released"), Tone::Good))
-            }
+            Some(until) => (
+                cluster.context.true_time(node, until),
+                Note::new(text!("scene-spanner-released"), Tone::Good),
+            ),
             None => (is_open.then_some(cluster.context.now())?, Note::default()),
         };
         let is_blocked = until >= from + BLOCKED_AFTER && until > window_start;
@@ -127,8 +128,8 @@ fn client_row(cluster: &Cluster<'_>, client: u32, library: &Library) -> Track {
     let mut row = Track::new(Header::node(client));
     let mut end = 0;
     for period in &library.recent.0.periods {
-        end = cluster.true_time(client, period.until);
-        let bar = Span::bar(cluster.true_time(client, period.from), end);
+        end = cluster.context.true_time(client, period.until);
+        let bar = Span::bar(cluster.context.true_time(client, period.from), end);
         // Short periods get no label, because it would stand beside them and seem to describe a gap.
         let is_long = period.until >= period.from + 3 * SECOND;
         let (id, tone, label) = match period.outcome {
@@ -139,7 +140,8 @@ fn client_row(cluster: &Cluster<'_>, client: u32, library: &Library) -> Track {
         row.push(bar.id(id).fill(Fill::Tinted).tone(tone).label(if is_long { label } else { String::new() }));
     }
     if let Some(pending) = library.works.values().next() {
-        let (from, now) = (cluster.true_time(client, pending.started.0).max(end), cluster.context.now());
+        let (from, now) =
+            (cluster.context.true_time(client, pending.started.0).max(end), cluster.context.now());
         let label = if now >= from + SECOND { text!("scene-spanner-waiting") } else { String::new() };
         row.push(Span::bar(from, now).id("waiting").fill(Fill::Pending).tone(Tone::Waiting).label(label));
     }

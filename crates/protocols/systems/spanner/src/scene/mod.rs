@@ -66,11 +66,6 @@ impl Cluster<'_> {
         (0..).zip(self.servers.iter().copied())
     }
 
-    /// Converts a node's elapsed time to true time.
-    fn true_time(&self, node: u32, elapsed: Nanos) -> Nanos {
-        (self.context.now() + elapsed).saturating_sub(self.context.status(node).elapsed)
-    }
-
     /// A server's TrueTime interval, advanced from its last event to now.
     fn interval(&self, node: u32) -> Interval {
         let (interval, clock) = self.servers[node as usize].last_reading;
