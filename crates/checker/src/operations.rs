@@ -11,8 +11,8 @@ pub(crate) enum Effect {
     Read(Option<u64>),
     /// Wrote this value.
     Write(u64),
-    /// A successful or pending compare-and-set: `Cas(expected, new)`.
-    Cas(Option<u64>, u64),
+    /// A successful or pending compare-and-set.
+    Cas { old: Option<u64>, new: u64 },
     /// A compare-and-set whose comparison failed: the key held anything but this value.
     Differs(Option<u64>),
 }
@@ -21,14 +21,14 @@ impl Effect {
     /// The value that the operation read, or `None` if it read no particular value.
     pub fn value_read(self) -> Option<Option<u64>> {
         match self {
-            Self::Read(value) | Self::Cas(value, _) => Some(value),
+            Self::Read(value) | Self::Cas { old: value, .. } => Some(value),
             Self::Write(_) | Self::Differs(_) => None,
         }
     }
 
     pub fn value_written(self) -> Option<u64> {
         match self {
-            Self::Write(value) | Self::Cas(_, value) => Some(value),
+            Self::Write(value) | Self::Cas { new: value, .. } => Some(value),
             Self::Read(_) | Self::Differs(_) => None,
         }
     }
@@ -120,7 +120,7 @@ impl Operations {
                 (Call::Write { key, value }, _) => (*key, Effect::Write(*value)),
                 // A CAS returns 0 if its comparison failed.
                 (Call::Cas { key, old, .. }, Some(Some(0))) => (*key, Effect::Differs(*old)),
-                (Call::Cas { key, old, new }, _) => (*key, Effect::Cas(*old, *new)),
+                (Call::Cas { key, old, new }, _) => (*key, Effect::Cas { old: *old, new: *new }),
                 (Call::Read { .. }, None) | (Call::Work | Call::Other(_), _) => continue,
             };
             if deleted_keys.get(key).is_some() {

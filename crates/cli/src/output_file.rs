@@ -30,7 +30,10 @@ enum Role {
 enum FileId {
     /// The device and inode numbers, which hard links share.
     #[cfg(unix)]
-    Inode(u64, u64),
+    Inode {
+        device: u64,
+        inode: u64,
+    },
     Path(PathBuf),
 }
 
@@ -42,7 +45,7 @@ impl FileId {
             #[cfg(unix)]
             Ok(metadata) => {
                 use std::os::unix::fs::MetadataExt as _;
-                Some(Self::Inode(metadata.dev(), metadata.ino()))
+                Some(Self::Inode { device: metadata.dev(), inode: metadata.ino() })
             }
             _ => Some(Self::Path(resolve(path))),
         }

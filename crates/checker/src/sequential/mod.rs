@@ -129,7 +129,7 @@ pub fn witness_of(operations: &Operations, mut budget: u64) -> Option<Vec<usize>
             compared_keys.sort_unstable();
             let is_removable = |op: &Operation| match op.effect {
                 Effect::Read(_) | Effect::Differs(_) => true,
-                Effect::Write(value) | Effect::Cas(_, value) => {
+                Effect::Write(value) | Effect::Cas { new: value, .. } => {
                     !values_read.contains(op.key, value) && compared_keys.binary_search(&op.key).is_err()
                 }
             };
@@ -280,7 +280,9 @@ impl Problem {
                 problem.required.push(0);
             }
             let precondition = match op.effect {
-                Effect::Read(value) | Effect::Cas(value, _) => Precondition::Is(values.get(key, value)),
+                Effect::Read(value) | Effect::Cas { old: value, .. } => {
+                    Precondition::Is(values.get(key, value))
+                }
                 Effect::Differs(value) => Precondition::Not(values.get(key, value)),
                 Effect::Write(_) => Precondition::Any,
             };

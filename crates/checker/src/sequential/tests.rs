@@ -18,7 +18,7 @@ fn brute_force(list: &[Operation]) -> bool {
             let earlier = (0..index).any(|other| list[other].process == op.process && !taken[other]);
             let current = store.get(&op.key).copied().flatten();
             let fits = match op.effect {
-                Effect::Read(value) | Effect::Cas(value, _) => current == value,
+                Effect::Read(value) | Effect::Cas { old: value, .. } => current == value,
                 Effect::Differs(value) => current != value,
                 Effect::Write(_) => true,
             };

@@ -176,10 +176,10 @@ impl Replay<'_> {
                 }
                 // A CAS may read a write that is invoked after it, so it is resolved on demand, at the latest
                 // when it completes.
-                (Effect::Cas(..), false) => {
+                (Effect::Cas { .. }, false) => {
                     self.open.insert(op_index, None);
                 }
-                (Effect::Write(_) | Effect::Cas(..), true) => {
+                (Effect::Write(_) | Effect::Cas { .. }, true) => {
                     self.resolve_write(op_index)?;
                     if let Some(WriteFrontiers { read, written }) = self.open.remove(&op_index).flatten() {
                         self.complete(op.process, &read, &written, op_index)?;

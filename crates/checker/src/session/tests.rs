@@ -199,7 +199,7 @@ fn brute_force(list: &[Operation], set: u8) -> bool {
                     || dependencies.all(|a| rank(accesses[a].value) <= rank(accesses[b].value))
             });
             let respects_cas = list.iter().filter(|op| op.key == key).all(|op| match op.effect {
-                Effect::Cas(old, new) => rank(old) < rank(Some(new)),
+                Effect::Cas { old, new } => rank(old) < rank(Some(new)),
                 _ => true,
             });
             respects_dependencies && respects_cas

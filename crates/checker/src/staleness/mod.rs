@@ -291,7 +291,7 @@ fn updates_with_base(ops: &[Operation], scope: UpdateScope) -> Vec<(&Operation, 
     for op in ops.iter().filter(|op| op.completion.is_some()) {
         let last = seen.get(op.process).and_then(|keys| keys.get(op.key)).copied();
         let base = match op.effect {
-            Effect::Cas(old, _) => Some(old),
+            Effect::Cas { old, .. } => Some(old),
             Effect::Write(_) if scope == UpdateScope::AllWrites => last,
             _ => None,
         };

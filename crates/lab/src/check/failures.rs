@@ -46,7 +46,9 @@ impl Experiment {
     /// The time (ns) of the latest failure that the event log has for this client, up to the cursor.
     pub fn last_failure_of(&self, client: u32) -> Option<u64> {
         let past = self.recorder.log.iter().take_while(|record| record.time <= self.now());
-        past.filter(|it| it.node == client && matches!(it.kind, LogEvent::Failed(..))).map(|it| it.time).max()
+        past.filter(|it| it.node == client && matches!(it.kind, LogEvent::Failed { .. }))
+            .map(|it| it.time)
+            .max()
     }
 
     /// The requests that failed during the first election, up to the frontier. It is `None` if none did, if they do not

@@ -184,7 +184,10 @@ pub fn key_event(experiment: &Experiment) -> Option<(u64, String)> {
         let past = experiment.recorder.log.iter().take_while(|record| record.event <= now);
         let notable = past.filter(|it| {
             it.time > experiment.now().saturating_sub(RECENT)
-                && matches!(it.kind, LogEvent::Note(_, true) | LogEvent::Failed(..) | LogEvent::Answered(..))
+                && matches!(
+                    it.kind,
+                    LogEvent::Note(_, true) | LogEvent::Failed { .. } | LogEvent::Answered(..)
+                )
         });
         let event =
             notable.last().map(|record| record.source).or_else(|| Some(completions().next_back()?.1))?;

@@ -87,28 +87,34 @@ enum Unit {
     Seconds,
 }
 
+struct Declaration {
+    id: &'static str,
+    unit: Unit,
+    range: RangeInclusive<f64>,
+}
+
 impl Setting {
     /// Returns the setting's name in a design.
     pub fn id(self) -> &'static str {
-        self.declaration().0
+        self.declaration().id
     }
 
     /// Returns whether the value is a duration, such as `"250ms"`.
     pub fn is_duration(self) -> bool {
-        matches!(self.declaration().1, Unit::Seconds)
+        matches!(self.declaration().unit, Unit::Seconds)
     }
 
     /// Returns whether the value is a whole number.
     pub fn is_count(self) -> bool {
-        matches!(self.declaration().1, Unit::Count)
+        matches!(self.declaration().unit, Unit::Count)
     }
 
     pub(super) fn range(self) -> RangeInclusive<f64> {
-        self.declaration().2
+        self.declaration().range
     }
 
-    fn declaration(self) -> (&'static str, Unit, RangeInclusive<f64>) {
-        match self {
+    fn declaration(self) -> Declaration {
+        let (id, unit, range) = match self {
             Self::Sampling => ("sampling", Unit::Real, 1.0..=1e6),
             Self::Rate => ("rate", Unit::Real, 0.0..=ranges::MAX_RATE),
             Self::Instances => ("nodes", Unit::Count, 1.0..=ranges::MAX_INSTANCES.into()),
@@ -128,11 +134,12 @@ impl Setting {
             Self::Capacity => ("capacity", Unit::Count, 1.0..=ranges::MAX_KEYS as f64),
             Self::Keys => ("keys", Unit::Count, 1.0..=ranges::MAX_KEYS as f64),
             Self::Skew => ("skew", Unit::Real, 0.0..=ranges::MAX_SKEW),
-        }
+        };
+        Declaration { id, unit, range }
     }
 
     fn write(self, number: f64) -> Value {
-        match self.declaration().1 {
+        match self.declaration().unit {
             Unit::Seconds => to_value(&Duration::from_micros((number * 1e6).round() as u64)),
             Unit::Real if number.fract() > 0.0 => number.into(),
             _ => (number.ceil() as u64).into(),
@@ -146,7 +153,7 @@ impl Setting {
             _ => None,
         };
         let value = converted.as_ref().unwrap_or(value);
-        match self.declaration().1 {
+        match self.declaration().unit {
             Unit::Count => value.as_f64().filter(|count| count.fract() == 0.0),
             Unit::Real => value.as_f64(),
             Unit::Seconds => from_value(value).ok().map(Duration::as_secs_f64),

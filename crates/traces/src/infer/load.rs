@@ -5,16 +5,20 @@ use crate::span::Micros;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// The instance, start and end of a request.
-pub(super) type Visit = (u32, Micros, Micros);
+/// The time that a request spent on an instance.
+pub(super) struct Visit {
+    pub instance: u32,
+    pub start: Micros,
+    pub end: Micros,
+}
 
 /// Returns the number of requests that each request found on its instance.
 fn concurrency(visits: &[Visit]) -> Vec<usize> {
     let mut order: Vec<usize> = (0..visits.len()).collect();
-    order.sort_by_key(|index| (visits[*index].0, visits[*index].1));
+    order.sort_by_key(|index| (visits[*index].instance, visits[*index].start));
     let (mut found, mut running) = (vec![0; visits.len()], BinaryHeap::new());
     for index in order {
-        let (instance, start, end) = visits[index];
+        let Visit { instance, start, end } = visits[index];
         while running.peek().is_some_and(|Reverse(first)| *first <= (instance, start)) {
             running.pop();
         }
@@ -42,6 +46,6 @@ pub(super) fn is_queueing(visits: &[Visit], excess: &[f64]) -> bool {
         .map(|group| mean_and_variance(&group.iter().map(|index| excess[*index]).collect::<Vec<_>>()));
     let standard_error = ((idle_variance + busy_variance) / third as f64).sqrt();
     let mean_duration =
-        visits.iter().map(|(_, start, end)| (end - start) as f64).sum::<f64>() / visits.len() as f64;
+        visits.iter().map(|visit| (visit.end - visit.start) as f64).sum::<f64>() / visits.len() as f64;
     busy - idle > (4.0 * standard_error).max(0.15 * mean_duration)
 }

@@ -148,7 +148,8 @@ fn measure_calls(graph: &Graph, parts: &mut BTreeMap<NodeId, PartModel>) -> Micr
         let Some(calls) = incoming.get(id) else { continue };
         model.usage.incoming = Latency::of(calls.iter().map(|call| (call.duration(), call.failed)));
         model.usage.handled = model.usage.incoming;
-        model.usage.peak = load::peak(calls.iter().map(|call| (0, call.start, call.end)));
+        let visits = calls.iter().map(|call| load::Visit { instance: 0, start: call.start, end: call.end });
+        model.usage.peak = load::peak(visits);
         if matches!(model.role, Role::Api | Role::Cache) {
             let work = samples::distribution(calls.iter().map(|call| call.duration() - round_trip).collect());
             model.part.params.insert("work".to_owned(), to_value(&work));

@@ -1,6 +1,6 @@
 //! Fits how often a step repeats, and how many of its repetitions run at once.
 
-use super::load::peak;
+use super::load::{Visit, peak};
 use super::order::tolerance;
 use super::samples::mean_and_variance;
 use super::slots::Run;
@@ -17,8 +17,11 @@ pub(super) fn repeated(step: Step, runs: &[Run<'_>], limit: usize) -> Vec<Step> 
     let (mut calls, mut widths) = (0, Vec::new());
     for run in runs.iter().filter(|run| run.calls.len() > 1) {
         calls += run.calls.len();
-        widths
-            .push(peak(run.calls.iter().map(|call| (0, call.start, call.end - tolerance(call.duration())))));
+        widths.push(peak(run.calls.iter().map(|call| Visit {
+            instance: 0,
+            start: call.start,
+            end: call.end - tolerance(call.duration()),
+        })));
     }
     widths.sort_unstable();
     let lanes = widths.get(widths.len() / 2).map_or(1, |width| limit.min(*width));

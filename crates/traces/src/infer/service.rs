@@ -81,7 +81,7 @@ fn callees(requests: &[Request]) -> BTreeSet<NodeId> {
 }
 
 fn visit(request: &Request) -> load::Visit {
-    (request.instance, request.start, request.end)
+    load::Visit { instance: request.instance, start: request.start, end: request.end }
 }
 
 fn latency(requests: &[Request]) -> Latency {

@@ -6,12 +6,17 @@ use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 use crate::run::recording::latency::Latency;
 
-/// The last segment of each metric's id, the message that labels it, and its unit.
-const KINDS: [(&str, &str, &str); 4] = [
-    ("goodput_per_s", "endpoint-metric-goodput", "/s"),
-    ("error_percent", "endpoint-metric-errors", "%"),
-    ("ok_p50_ms", "endpoint-metric-p50", "ms"),
-    ("ok_p99_ms", "endpoint-metric-p99", "ms"),
+struct MetricKind {
+    id_suffix: &'static str,
+    label_id: &'static str,
+    unit: &'static str,
+}
+
+const KINDS: [MetricKind; 4] = [
+    MetricKind { id_suffix: "goodput_per_s", label_id: "endpoint-metric-goodput", unit: "/s" },
+    MetricKind { id_suffix: "error_percent", label_id: "endpoint-metric-errors", unit: "%" },
+    MetricKind { id_suffix: "ok_p50_ms", label_id: "endpoint-metric-p50", unit: "ms" },
+    MetricKind { id_suffix: "ok_p99_ms", label_id: "endpoint-metric-p99", unit: "ms" },
 ];
 
 /// A metric of one endpoint, with an id such as `endpoints.GET /cart.ok_p99_ms`.
@@ -31,22 +36,22 @@ impl<'a> EndpointMetric<'a> {
     /// Returns `None` if `id` belongs to another kind of metric.
     pub fn from_id(id: &'a str) -> Option<Self> {
         let (endpoint, suffix) = id.strip_prefix("endpoints.")?.rsplit_once('.')?;
-        Some(Self { endpoint, kind: KINDS.iter().position(|kind| kind.0 == suffix)? })
+        Some(Self { endpoint, kind: KINDS.iter().position(|kind| kind.id_suffix == suffix)? })
     }
 
     /// The metric's id in sweeps and comparisons.
     pub fn id(self) -> String {
-        format!("endpoints.{}.{}", self.endpoint, KINDS[self.kind].0)
+        format!("endpoints.{}.{}", self.endpoint, KINDS[self.kind].id_suffix)
     }
 
     /// The display name, without the unit.
     pub fn label(self) -> String {
-        translate(KINDS[self.kind].1, &[("endpoint", self.endpoint.to_owned())])
+        translate(KINDS[self.kind].label_id, &[("endpoint", self.endpoint.to_owned())])
     }
 
     /// `"/s"`, `"%"` or `"ms"`.
     pub fn unit(self) -> &'static str {
-        KINDS[self.kind].2
+        KINDS[self.kind].unit
     }
 }
 

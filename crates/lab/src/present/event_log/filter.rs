@@ -37,9 +37,9 @@ impl LogFilter {
             return false;
         }
         // A fault's record has no node, so look for the node's name in its sentence.
-        let is_fault = matches!(record.kind, LogEvent::Fault(..) | LogEvent::NoOp(_));
+        let is_fault = matches!(record.kind, LogEvent::Fault { .. } | LogEvent::NoOp(_));
         let involves = |node: u32| match record.kind {
-            LogEvent::Lost(to, _) => record.node == node || to == node,
+            LogEvent::Lost { to, .. } => record.node == node || to == node,
             _ if is_fault => {
                 let name = experiment.node_name(node);
                 to_entry(experiment, record)

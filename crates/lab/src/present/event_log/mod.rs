@@ -108,10 +108,10 @@ fn log_kind(event: &LogEvent) -> LogKind {
     match event {
         LogEvent::Note(_, false) => LogKind::Note,
         LogEvent::Note(_, true) | LogEvent::InvariantViolation(_) => LogKind::Notable,
-        LogEvent::Fault(..) | LogEvent::NoOp(_) => LogKind::Fault,
-        LogEvent::Lost(..) => LogKind::Lost,
-        LogEvent::Failed(.., false) => LogKind::Operation,
-        LogEvent::Failed(.., true) | LogEvent::Answered(..) => LogKind::Answer,
+        LogEvent::Fault { .. } | LogEvent::NoOp(_) => LogKind::Fault,
+        LogEvent::Lost { .. } => LogKind::Lost,
+        LogEvent::Failed { manual: false, .. } => LogKind::Operation,
+        LogEvent::Failed { manual: true, .. } | LogEvent::Answered(..) => LogKind::Answer,
     }
 }
 
@@ -149,12 +149,12 @@ pub(crate) fn landmarks(experiment: &Experiment) -> Vec<u64> {
         let is_landmark = match &record.kind {
             LogEvent::Note(_, notable) => *notable,
             LogEvent::InvariantViolation(_) => true,
-            LogEvent::Fault(..) | LogEvent::NoOp(_) => true,
-            LogEvent::Failed(..) => {
+            LogEvent::Fault { .. } | LogEvent::NoOp(_) => true,
+            LogEvent::Failed { .. } => {
                 let last = last_failure.replace(record.time);
                 last.is_none_or(|last: u64| record.time - last > FAILURE_BURST_GAP)
             }
-            LogEvent::Lost(..) | LogEvent::Answered(..) => false,
+            LogEvent::Lost { .. } | LogEvent::Answered(..) => false,
         };
         if is_landmark && times.last() != Some(&record.time) {
             times.push(record.time);

@@ -24,7 +24,7 @@ pub(crate) fn to_entry(experiment: &Experiment, log_record: &LogRecord) -> LogEn
         LogEvent::Note(text, _) | LogEvent::InvariantViolation(text) => {
             (name(log_record.node), text::render_text(text, name))
         }
-        LogEvent::Fault(index, begins) => {
+        LogEvent::Fault { entry: index, started: begins } => {
             let label = timeline_entry_label(experiment, *index, fault_description);
             let id = match (experiment.timeline.origin(*index), begins) {
                 (Some(Origin::Action(_)), _) => "entry-action",
@@ -38,7 +38,7 @@ pub(crate) fn to_entry(experiment: &Experiment, log_record: &LogRecord) -> LogEn
             let label = timeline_entry_label(experiment, *index, fault_description);
             (String::new(), text::translate("entry-no-effect", &[("what", label)]))
         }
-        LogEvent::Lost(to, kind) => {
+        LogEvent::Lost { to, kind } => {
             let label = experiment.message_label(*kind);
             let args = [("from", name(log_record.node)), ("to", name(*to)), ("message", label)];
             (name(log_record.node), text::translate("entry-lost", &args))
@@ -55,7 +55,7 @@ pub(crate) fn to_entry(experiment: &Experiment, log_record: &LogRecord) -> LogEn
                     .unwrap_or_else(|| answer_sentence(experiment, operation, *value, log_record.node)),
             )
         }
-        LogEvent::Failed(function, key, outcome, _) => {
+        LogEvent::Failed { function, key, outcome, .. } => {
             (name(log_record.node), failure_sentence(experiment, *function, *key, *outcome, log_record.node))
         }
     };
@@ -72,7 +72,7 @@ pub(crate) fn to_entry(experiment: &Experiment, log_record: &LogRecord) -> LogEn
 pub(crate) fn observation_sentence(experiment: &Experiment, observation: &Observation) -> Option<String> {
     let kind = match &observation.what {
         ObservationKind::Note(text, notable) => LogEvent::Note(text.clone(), *notable),
-        ObservationKind::Fault(index, begins) => LogEvent::Fault(*index, *begins),
+        ObservationKind::Fault(index, begins) => LogEvent::Fault { entry: *index, started: *begins },
         ObservationKind::NoEffect(index) => LogEvent::NoOp(*index),
         _ => return None,
     };

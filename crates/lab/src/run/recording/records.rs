@@ -54,16 +54,26 @@ pub(crate) struct LogRecord {
 pub(crate) enum LogEvent {
     /// `(text, notable)`: the node logged a note.
     Note(Text, bool),
-    /// `(timeline entry index, started)`: a fault started or ended.
-    Fault(u32, bool),
+    /// The fault in this timeline entry started or ended.
+    Fault {
+        entry: u32,
+        started: bool,
+    },
     /// The timeline entry with this index had no effect.
     NoOp(u32),
-    /// `(receiver, message kind)`: a message from the node was lost.
-    Lost(u32, u8),
+    /// A message from the node was lost.
+    Lost {
+        to: u32,
+        kind: u8,
+    },
     InvariantViolation(Text),
-    /// `(function, key, outcome, manual)`: an operation failed or timed out. `manual` means that the user
-    /// issued it.
-    Failed(Function, u64, Outcome, bool),
+    /// An operation failed or timed out. `manual` means that the user issued it.
+    Failed {
+        function: Function,
+        key: u64,
+        outcome: Outcome,
+        manual: bool,
+    },
     /// An operation that the user issued succeeded with this result.
     Answered(Operation, Option<u64>),
 }

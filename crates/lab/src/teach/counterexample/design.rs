@@ -49,8 +49,16 @@ fn incidents(experiment: &Experiment, run: Run<'_>, metric: Metric) -> Vec<Draft
     incidents.iter().rev().take(MAX_INCIDENTS).filter_map(to_draft).collect()
 }
 
+struct SlowRequest {
+    number: u32,
+    span: Span,
+    /// A segment of the activity that took the longest, and the total time spent on that activity (ns).
+    segment: Segment,
+    spent: u64,
+}
+
 /// Finds the median of the requests that exceed a latency objective, and the activity that took it the longest.
-fn slowest_activity(run: Run<'_>, objective: &Objective) -> Option<(u32, Span, Segment, u64)> {
+fn slowest_activity(run: Run<'_>, objective: &Objective) -> Option<SlowRequest> {
     let is_slow = |span: &Span| {
         objective.metric != Metric::Errors
             && span.start >= run.design().warm_up
@@ -65,11 +73,11 @@ fn slowest_activity(run: Run<'_>, objective: &Objective) -> Option<(u32, Span, S
         path.iter().filter(|it| (it.kind, it.part) == (one.kind, one.part)).map(|it| it.end - it.start).sum()
     };
     let longest = path.iter().max_by_key(total)?;
-    Some((number, *span, *longest, total(&longest)))
+    Some(SlowRequest { number, span: *span, segment: *longest, spent: total(&longest) })
 }
 
 fn slow_request(run: Run<'_>, objective: &Objective) -> Option<Draft> {
-    let (number, span, segment, spent) = slowest_activity(run, objective)?;
+    let SlowRequest { number, span, segment, spent } = slowest_activity(run, objective)?;
     let part = &run.design().parts[segment.part];
     let activity = match segment.kind {
         SegmentKind::Queued => "queued",
@@ -95,7 +103,7 @@ fn slow_request(run: Run<'_>, objective: &Objective) -> Option<Draft> {
 /// The names of the parts that the diagnosis and the typical slow request point to, if `id` is an objective.
 pub(crate) fn suspected_parts<'a>(experiment: &'a Experiment, id: &str) -> Option<Vec<&'a str>> {
     let (run, objective) = (experiment.design()?, parse(experiment, id)?);
-    let slowest = slowest_activity(run, &objective).map(|(_, _, segment, _)| segment.part);
+    let slowest = slowest_activity(run, &objective).map(|request| request.segment.part);
     Some(
         run.diagnosis()
             .part

@@ -211,7 +211,7 @@ impl Case {
             // A client that waits for each reply sends other requests in a changed run, so any failure counts.
             Harm::Request(request) => {
                 let is_failure = |record: &LogRecord| {
-                    matches!(record.kind, LogEvent::Failed(_, _, Outcome::Fail(cause) | Outcome::Unknown(cause), _) if (cause == Cause::ClientCrash) == (request.cause == Cause::ClientCrash))
+                    matches!(record.kind, LogEvent::Failed { outcome: Outcome::Fail(cause) | Outcome::Unknown(cause), .. } if (cause == Cause::ClientCrash) == (request.cause == Cause::ClientCrash))
                         && record.node == request.client
                         && record.time >= request.sent
                 };
@@ -237,9 +237,9 @@ fn find_harm(run: &Experiment, question: &Question) -> Result<Harm, SearchError>
             // A violated guarantee or objective comes first, then lost data, and then what the faults may have caused.
             small::sort_by_key(&mut results, |result| {
                 let is_early = result.first.is_some_and(|(_, time)| time < since);
-                4 * u64::from(result.grade != Grade::Broken)
-                    + 2 * u64::from(result.aspect != "durability")
-                    + u64::from(is_early || (result.aspect == "liveness" && !result.promised))
+                let is_minor = is_early || (result.aspect == "liveness" && !result.promised);
+                let sorts_later = [result.grade != Grade::Broken, result.aspect != "durability", is_minor];
+                small::sort_key(sorts_later.map(u32::from))
             });
             if let Some(worst) = results.first() {
                 return find_violation(run, &worst.id);

@@ -34,7 +34,8 @@ pub(super) struct FailedRequest {
     /// The times at which it began and ended (ns), and the numbers of those events.
     pub sent: u64,
     pub ended: u64,
-    events: (u64, u64),
+    first_event: u64,
+    last_event: u64,
     pub cause: Cause,
     /// Whether it may have taken effect.
     is_in_doubt: bool,
@@ -53,7 +54,7 @@ impl FailedRequest {
 
     /// Finds the request that began in `event`, if it has failed by the cursor.
     pub(super) fn begun_in(run: &Experiment, event: u64) -> Option<Self> {
-        Self::last(run, &|it| it.events.0 == event).ok()
+        Self::last(run, &|it| it.first_event == event).ok()
     }
 
     /// This replays the run, because the event log has a limited size and the history lacks requests without data.
@@ -74,16 +75,16 @@ impl FailedRequest {
                     && let Outcome::Fail(cause) | Outcome::Unknown(cause) = outcome
                 {
                     count += 1;
-                    let (events, is_in_doubt) = ((first, event), matches!(outcome, Outcome::Unknown(_)));
                     let request = Self {
                         number: count,
                         client,
                         operation,
                         sent,
                         ended: time,
-                        events,
+                        first_event: first,
+                        last_event: event,
                         cause,
-                        is_in_doubt,
+                        is_in_doubt: matches!(outcome, Outcome::Unknown(_)),
                         attempts,
                     };
                     found = Some(request).filter(is_wanted).or(found);
@@ -122,7 +123,7 @@ impl FailedRequest {
             let failure = Draft { topic: Topic::Violation, ..self.failure_step(run, None) };
             return spans.into_iter().map(span_step).chain([failure]).collect();
         }
-        let mut journey = Journey::follow(run, self.client, self.events.0, self.events.1, self.ended);
+        let mut journey = Journey::follow(run, self.client, self.first_event, self.last_event, self.ended);
         let is_background = |hop: &Hop| {
             run.message_kinds().get(usize::from(hop.kind)).is_some_and(|it| labels::is_periodic(it.kind))
         };

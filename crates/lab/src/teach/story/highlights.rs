@@ -67,7 +67,7 @@ impl HighlightCollector {
                 }
             }
             LogEvent::InvariantViolation(_) => translate("pace-violation", &[]),
-            LogEvent::Fault(index, _) => {
+            LogEvent::Fault { entry: index, .. } => {
                 let origin = experiment.timeline.origin(*index);
                 is_scripted = !matches!(origin, Some(Origin::Chaos(_)) | None);
                 // If actions are the workload, the first would lend its name to the whole run.
@@ -89,14 +89,14 @@ impl HighlightCollector {
                 }
             }
             LogEvent::Answered(..) => translate("pace-answer", &[]),
-            LogEvent::Failed(..) => {
+            LogEvent::Failed { .. } => {
                 let previous_failure = self.last_failure_time.replace(record.time);
                 if previous_failure.is_some_and(|previous| record.time - previous <= FAILURE_BURST_GAP) {
                     return None;
                 }
                 translate("pace-failed", &[])
             }
-            LogEvent::NoOp(_) | LogEvent::Lost(..) => return None,
+            LogEvent::NoOp(_) | LogEvent::Lost { .. } => return None,
         };
         Some(Highlight { time: record.time, reason, is_scripted })
     }

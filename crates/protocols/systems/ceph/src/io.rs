@@ -112,7 +112,7 @@ impl Osd {
             self.send_pg_message(osd, pg_id, PgMessage::Write(entry, stores_object), ctx)
         });
         self.disk.write(Write::Entry(pg_id, entry, true), ctx);
-        self.after_sync(AfterSync::PrimaryWrite(pg_id, interval_start, new_version), ctx);
+        self.after_sync(AfterSync::PrimaryWrite { pg_id, interval_start, version: new_version }, ctx);
     }
 
     /// Stores a write from the primary on a replica.
@@ -127,7 +127,7 @@ impl Osd {
         pg.held.record(entry, stores_object);
         let interval_start = pg.since;
         self.disk.write(Write::Entry(pg_id, entry, stores_object), ctx);
-        self.after_sync(AfterSync::ReplicaWrite(pg_id, interval_start, entry.at), ctx);
+        self.after_sync(AfterSync::ReplicaWrite { pg_id, interval_start, version: entry.at }, ctx);
     }
 
     /// Records that an OSD has a write on disk, and replies to the client once all of them do.

@@ -21,26 +21,25 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 
-/// The step to take when a disk write is durable. The first two fields are the PG and the first epoch of its
-/// interval.
+/// The step to take when a disk write is durable. `interval_start` is the first epoch of the PG's interval.
 #[derive(Clone, Copy, Debug)]
 pub enum AfterSync {
     /// Nothing.
     Nothing,
     /// The primary has stored a client's write.
-    PrimaryWrite(u32, u32, Version),
+    PrimaryWrite { pg_id: u32, interval_start: u32, version: Version },
     /// A replica has stored a client's write.
-    ReplicaWrite(u32, u32, Version),
+    ReplicaWrite { pg_id: u32, interval_start: u32, version: Version },
     /// The primary has stored its activation.
-    PrimaryActivation(u32, u32),
+    PrimaryActivation { pg_id: u32, interval_start: u32 },
     /// A replica has stored its activation.
-    ReplicaActivation(u32, u32),
+    ReplicaActivation { pg_id: u32, interval_start: u32 },
     /// A replica has stored a pushed object.
-    Pushed(u32, u32, u64),
+    Pushed { pg_id: u32, interval_start: u32, key: u64 },
     /// The primary has stored an object that it pulled.
-    Pulled(u32, u32, u64),
+    Pulled { pg_id: u32, interval_start: u32, key: u64 },
     /// A backfill target has stored the whole PG.
-    Backfilled(u32, u32),
+    Backfilled { pg_id: u32, interval_start: u32 },
 }
 
 /// A primary's request for one of this OSD's recovery or backfill slots.
@@ -149,33 +148,33 @@ impl Osd {
     }
 
     fn run_after_sync(&mut self, action: AfterSync, ctx: &mut Ctx<'_, Member>) {
-        let (AfterSync::PrimaryWrite(pg_id, interval_start, _)
-        | AfterSync::ReplicaWrite(pg_id, interval_start, _)
-        | AfterSync::PrimaryActivation(pg_id, interval_start)
-        | AfterSync::ReplicaActivation(pg_id, interval_start)
-        | AfterSync::Pushed(pg_id, interval_start, _)
-        | AfterSync::Pulled(pg_id, interval_start, _)
-        | AfterSync::Backfilled(pg_id, interval_start)) = action
+        let (AfterSync::PrimaryWrite { pg_id, interval_start, .. }
+        | AfterSync::ReplicaWrite { pg_id, interval_start, .. }
+        | AfterSync::PrimaryActivation { pg_id, interval_start }
+        | AfterSync::ReplicaActivation { pg_id, interval_start }
+        | AfterSync::Pushed { pg_id, interval_start, .. }
+        | AfterSync::Pulled { pg_id, interval_start, .. }
+        | AfterSync::Backfilled { pg_id, interval_start }) = action
         else {
             return;
         };
         let Some(pg) = self.groups.get(&pg_id).filter(|pg| pg.since == interval_start) else { return };
         let primary = pg.acting.first().copied().unwrap_or(self.me);
         match action {
-            AfterSync::PrimaryWrite(_, _, version) => self.on_write_durable(self.me, pg_id, version, ctx),
-            AfterSync::ReplicaWrite(_, _, version) => {
+            AfterSync::PrimaryWrite { version, .. } => self.on_write_durable(self.me, pg_id, version, ctx),
+            AfterSync::ReplicaWrite { version, .. } => {
                 self.send_pg_message(primary, pg_id, PgMessage::Written(version), ctx)
             }
-            AfterSync::PrimaryActivation(..) => self.on_activation_durable(self.me, pg_id, ctx),
-            AfterSync::ReplicaActivation(..) => {
+            AfterSync::PrimaryActivation { .. } => self.on_activation_durable(self.me, pg_id, ctx),
+            AfterSync::ReplicaActivation { .. } => {
                 let info = pg.info(self.plan.config.log, ctx.elapsed());
                 self.send_pg_message(primary, pg_id, PgMessage::Info(info), ctx);
             }
-            AfterSync::Pushed(_, _, key) => {
+            AfterSync::Pushed { key, .. } => {
                 self.send_pg_message(primary, pg_id, PgMessage::PushReply(key), ctx)
             }
-            AfterSync::Pulled(_, _, key) => self.on_object_recovered(self.me, pg_id, key, ctx),
-            AfterSync::Backfilled(..) => {
+            AfterSync::Pulled { key, .. } => self.on_object_recovered(self.me, pg_id, key, ctx),
+            AfterSync::Backfilled { .. } => {
                 self.send_pg_message(primary, pg_id, PgMessage::Backfill(Progress::Finished), ctx);
             }
             AfterSync::Nothing => {}

@@ -304,7 +304,7 @@ impl Osd {
                 .insert(*osd, Info { exists: true, last: info.last, whole: !needs_backfill, ..peer_info });
         }
         messages.into_iter().for_each(|(osd, message)| self.send_pg_message(osd, pg_id, message, ctx));
-        self.persist_pg(pg_id, AfterSync::PrimaryActivation(pg_id, interval_start), ctx);
+        self.persist_pg(pg_id, AfterSync::PrimaryActivation { pg_id, interval_start }, ctx);
     }
 
     /// Adopts the primary's log and info on a replica.
@@ -332,7 +332,7 @@ impl Osd {
         (copy.exists, copy.whole, copy.started) = (true, info.whole, copy.started.max(info.started));
         copy.history.merge(info.history);
         (pg.part, pg.readable) = (PgRole::Replica, readable);
-        self.persist_pg(pg_id, AfterSync::ReplicaActivation(pg_id, interval_start), ctx);
+        self.persist_pg(pg_id, AfterSync::ReplicaActivation { pg_id, interval_start }, ctx);
     }
 
     /// Handles `pg_info`: a replica's confirmation on the primary, or the primary's activation on a replica.

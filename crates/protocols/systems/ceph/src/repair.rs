@@ -349,9 +349,9 @@ impl Osd {
                 self.disk.write(Write::Object(pg_id, key, version, value), ctx);
                 self.after_sync(
                     if is_primary {
-                        AfterSync::Pulled(pg_id, interval_start, key)
+                        AfterSync::Pulled { pg_id, interval_start, key }
                     } else {
-                        AfterSync::Pushed(pg_id, interval_start, key)
+                        AfterSync::Pushed { pg_id, interval_start, key }
                     },
                     ctx,
                 );
@@ -359,7 +359,7 @@ impl Osd {
             PgMessage::Backfill(Progress::Part(progress)) => pg.filled = progress,
             PgMessage::Backfill(Progress::Finish) => {
                 pg.held.whole = true;
-                self.persist_pg(pg_id, AfterSync::Backfilled(pg_id, interval_start), ctx);
+                self.persist_pg(pg_id, AfterSync::Backfilled { pg_id, interval_start }, ctx);
             }
             PgMessage::Backfill(Progress::Finished) => {
                 let Some((_, primary_state)) = pg.primary_mut() else { return };

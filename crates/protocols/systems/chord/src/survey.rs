@@ -16,8 +16,11 @@ pub(crate) enum Defect {
     Stranded(Id),
     /// These members are in different rings.
     Split(Id, Id),
-    /// The first member's successor lies beyond the second, which is in the same ring.
-    Disordered(Id, Id),
+    /// The successor of `node` lies beyond `skipped`, which is in the same ring.
+    Disordered {
+        node: Id,
+        skipped: Id,
+    },
 }
 
 impl Defect {
@@ -28,7 +31,7 @@ impl Defect {
             Self::Broken(node) => ("breach-chord-broken", vec![node]),
             Self::Stranded(node) => ("breach-chord-stranded", vec![node]),
             Self::Split(node, other) => ("breach-chord-split", vec![node, other]),
-            Self::Disordered(node, other) => ("breach-chord-disordered", vec![node, other]),
+            Self::Disordered { node, skipped } => ("breach-chord-disordered", vec![node, skipped]),
         };
         let args = ["node", "other"].into_iter().zip(&nodes);
         (args.fold(Text::new(message), |text, (arg, id)| text.with(arg, name(*id))), nodes)
@@ -99,7 +102,7 @@ impl<'a> Survey<'a> {
             // An ordered ring does not pass its starting point before it closes.
             ([ring], None) => {
                 let passing = ring.windows(2).find(|pair| is_between(pair[0], ring[0], pair[1]));
-                passing.map(|pair| Defect::Disordered(pair[0], ring[0]))
+                passing.map(|pair| Defect::Disordered { node: pair[0], skipped: ring[0] })
             }
         }
     }

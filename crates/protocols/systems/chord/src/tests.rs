@@ -112,5 +112,5 @@ fn the_survey_finds_each_defect_and_counts_the_principals() {
     assert_eq!(survey([&[30], &[25], &[10]]), (Some(Defect::Stranded(20)), 2));
     assert_eq!(survey([&[20], &[25], &[10]]), (Some(Defect::Broken(20)), 3));
     assert_eq!(survey([&[15, 10], &[30], &[20]]), (Some(Defect::Split(10, 20)), 0));
-    assert_eq!(survey([&[30], &[10], &[20]]), (Some(Defect::Disordered(30, 10)), 0));
+    assert_eq!(survey([&[30], &[10], &[20]]), (Some(Defect::Disordered { node: 30, skipped: 10 }), 0));
 }

@@ -154,22 +154,30 @@ pub static REGISTER: Algorithm = Algorithm {
     ..REPLICAS
 };
 
+struct Guarantees {
+    eventual: bool,
+    strong: bool,
+    specified: bool,
+}
+
 /// Whether a type guarantees eventual convergence, strong convergence and its specification in this mode.
-const fn guarantees(kind: Kind, by: ReplicationMode) -> (bool, bool, bool) {
+const fn guarantees(kind: Kind, by: ReplicationMode) -> Guarantees {
+    const ALL: Guarantees = Guarantees { eventual: true, strong: true, specified: true };
+    const NONE: Guarantees = Guarantees { eventual: false, strong: false, specified: false };
     match (kind, by) {
-        _ if !kind.is_plain() => (true, true, true),
+        _ if !kind.is_plain() => ALL,
         // Additions commute, so exactly-once delivery is enough.
-        (Kind::Largest | Kind::Added, ReplicationMode::Operations) => (true, true, true),
-        (Kind::Added, _) => (false, false, false),
+        (Kind::Largest | Kind::Added, ReplicationMode::Operations) => ALL,
+        (Kind::Added, _) => NONE,
         // Exchanging full states converges, but it can undo removals or lose new updates.
-        (_, ReplicationMode::State) => (true, false, false),
-        _ => (false, false, false),
+        (_, ReplicationMode::State) => Guarantees { eventual: true, ..NONE },
+        _ => NONE,
     }
 }
 
 fn promises(settings: &Settings) -> Vec<Promise> {
     let kind = Rules::of(settings).kind;
-    let (eventual, strong, specified) = guarantees(kind, Config::of(settings).by);
+    let Guarantees { eventual, strong, specified } = guarantees(kind, Config::of(settings).by);
     let promise = |id, promised, assuming, otherwise| Promise {
         id,
         aspect: Aspect::Consistency,

@@ -133,7 +133,7 @@ impl Replica {
             None => return event.send(from, Rpc::Got(global_partition, source, applied_position, false)),
         }
         for (position, change) in new_changes {
-            let command = Record::Copied(source, position, change).command();
+            let command = Record::Copied { source, position, change }.command();
             self.with_paxos(event, |core, ctx| core.propose(command, ctx));
         }
     }

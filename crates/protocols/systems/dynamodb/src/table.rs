@@ -48,8 +48,8 @@ const COPIED: u32 = 1 << 31;
 pub enum Record {
     /// A client's operation; its number is the stamp.
     Own(Operation),
-    /// A replicated change, as (source partition, stream position, change).
-    Copied(u32, u64, Change),
+    /// A change replicated from this position in the source partition's stream.
+    Copied { source: u32, position: u64, change: Change },
 }
 
 impl Record {
@@ -57,7 +57,7 @@ impl Record {
     pub fn command(self) -> Command {
         match self {
             Self::Own(operation) => Command::Client(NodeId(0), operation),
-            Self::Copied(source, position, Change { key, value, stamp, before }) => {
+            Self::Copied { source, position, change: Change { key, value, stamp, before } } => {
                 let function = if value.is_some() { Function::Write } else { Function::Delete };
                 let value = value.unwrap_or(0);
                 let from = COPIED | (source & 0x7f) << 24 | (position as u32 & 0xff_ffff);
@@ -78,7 +78,7 @@ impl Record {
         let Operation { number, function, key, value, expected } = operation;
         let value = (function == Function::Write).then_some(value);
         let change = Change { key, value, stamp: number, before: expected };
-        Some(Self::Copied(from.0 >> 24 & 0x7f, u64::from(from.0 & 0xff_ffff), change))
+        Some(Self::Copied { source: from.0 >> 24 & 0x7f, position: u64::from(from.0 & 0xff_ffff), change })
     }
 }
 
@@ -155,7 +155,7 @@ impl Table {
                 let answer = (function == Function::Cas).then_some(1);
                 Applied { answer, made: Some(change), dropped: None }
             }
-            Record::Copied(source, position, change) => {
+            Record::Copied { source, position, change } => {
                 let applied_position = self.places.get_or_insert_with(source, || 0);
                 *applied_position = (*applied_position).max(position);
                 let old = self.items.get(&change.key).copied();

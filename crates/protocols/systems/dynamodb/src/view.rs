@@ -49,7 +49,7 @@ fn letter(value: &Value) -> &'static str {
             "delete" => "D",
             _ => "C",
         },
-        (_, Some(Record::Copied(..))) => "R",
+        (_, Some(Record::Copied { .. })) => "R",
         _ => "×",
     }
 }

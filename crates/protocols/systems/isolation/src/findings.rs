@@ -98,7 +98,7 @@ pub(crate) enum Release {
 #[derive(Clone, Default)]
 pub(crate) struct Findings {
     /// The requests that have resumed after a wait.
-    pub releases: Vec<(SessionId, RequestId, Release)>,
+    pub releases: Vec<((SessionId, RequestId), Release)>,
     pub anomalies: Vec<Evidence>,
     /// The dependencies that would result if the open transactions committed now.
     pub outlook: Evidence,
@@ -201,7 +201,7 @@ impl Findings {
     }
 
     pub fn release_of(&self, session: SessionId, request: RequestId) -> Option<Release> {
-        self.releases.iter().find(|it| (it.0, it.1) == (session, request)).map(|it| it.2)
+        self.releases.iter().find(|(waiter, _)| *waiter == (session, request)).map(|(_, cause)| *cause)
     }
 
     /// Returns whether an anomaly of the current group is final.

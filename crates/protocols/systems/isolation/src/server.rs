@@ -198,7 +198,7 @@ impl Server {
                     let has_resumed = cause != Some(Release::Request(session, request))
                         && !matches!(result, Err(Error::Deadlock | Error::ConnectionLost));
                     if let Some(cause) = cause.filter(|_| has_resumed) {
-                        self.findings.0.releases.push((session, request, cause));
+                        self.findings.0.releases.push(((session, request), cause));
                     }
                     self.respond(session, result, ctx);
                 }

@@ -39,10 +39,10 @@ pub enum State {
 pub enum Effect {
     /// Request votes for this epoch.
     RequestVotes(u32),
-    /// Answer a vote request: candidate, epoch, and whether the vote is granted.
-    Vote(NodeId, u32, bool),
-    /// Record that the active controller of this epoch has this many records on its own disk.
-    LocalAppend(u32, u64),
+    /// Answer a vote request.
+    Vote { candidate: NodeId, epoch: u32, granted: bool },
+    /// Record that the active controller of this epoch has `end` records on its own disk.
+    LocalAppend { epoch: u32, end: u64 },
     /// Fetch more records from the active controller of this epoch.
     FetchMore(u32),
 }

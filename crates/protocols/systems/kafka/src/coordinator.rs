@@ -47,8 +47,8 @@ pub enum TransactionChange {
     InitProducer(u32),
     /// The transaction adds this partition.
     AddPartition(u32),
-    /// The transaction commits (`true`) or aborts, and the producer moves to this epoch.
-    End(u32, bool),
+    /// The transaction commits or aborts, and the producer moves to this epoch.
+    End { epoch: u32, commit: bool },
     /// All partitions have the marker.
     Complete,
 }
@@ -59,7 +59,7 @@ impl TransactionChange {
         match self {
             Self::InitProducer(epoch) => u64::from(epoch) << 8,
             Self::AddPartition(partition) => u64::from(partition) << 8 | 1,
-            Self::End(epoch, commit) => u64::from(epoch) << 8 | 2 | u64::from(commit),
+            Self::End { epoch, commit } => u64::from(epoch) << 8 | 2 | u64::from(commit),
             Self::Complete => 4,
         }
     }
@@ -70,7 +70,7 @@ impl TransactionChange {
             0 => Self::InitProducer(payload),
             1 => Self::AddPartition(payload),
             4 => Self::Complete,
-            tag => Self::End(payload, tag == 3),
+            tag => Self::End { epoch: payload, commit: tag == 3 },
         }
     }
 }
@@ -104,7 +104,7 @@ impl Transaction {
                     self.partitions.push(partition);
                 }
             }
-            (TransactionChange::End(epoch, commit), _) => {
+            (TransactionChange::End { epoch, commit }, _) => {
                 (self.epoch, self.stands) = (epoch, TransactionState::Ends(commit))
             }
             (TransactionChange::Complete, TransactionState::Ends(commit)) => {
@@ -178,14 +178,14 @@ impl Broker {
         }
         match change {
             TransactionChange::AddPartition(_) => ctx.send(to, envelope(Kafka::Added(number, code))),
-            TransactionChange::InitProducer(epoch) | TransactionChange::End(epoch, _) if number > 0 => {
+            TransactionChange::InitProducer(epoch) | TransactionChange::End { epoch, .. } if number > 0 => {
                 ctx.send(to, envelope(Kafka::Transacted(number, code, epoch)));
             }
-            TransactionChange::InitProducer(_) | TransactionChange::End(..) => {}
+            TransactionChange::InitProducer(_) | TransactionChange::End { .. } => {}
             TransactionChange::Complete if code.is_done() => {}
             TransactionChange::Complete => self.retry_markers(ctx),
         }
-        if code.is_done() && matches!(change, TransactionChange::End(..)) {
+        if code.is_done() && matches!(change, TransactionChange::End { .. }) {
             self.send_markers_of(producer, ctx);
         }
     }
@@ -277,7 +277,7 @@ impl Broker {
             self.append_transaction_change(
                 (ctx.me(), 0),
                 producer,
-                TransactionChange::End(epoch + 2, false),
+                TransactionChange::End { epoch: epoch + 2, commit: false },
                 ctx,
             );
         }
@@ -317,7 +317,7 @@ impl Broker {
             self.append_transaction_change(
                 (ctx.me(), 0),
                 producer,
-                TransactionChange::End(epoch + 2, false),
+                TransactionChange::End { epoch: epoch + 2, commit: false },
                 ctx,
             );
         }
@@ -381,7 +381,7 @@ impl Broker {
                     return self.append_transaction_change(
                         (from, number),
                         producer,
-                        TransactionChange::End(epoch + 1, commit),
+                        TransactionChange::End { epoch: epoch + 1, commit },
                         ctx,
                     );
                 }
@@ -402,10 +402,10 @@ mod tests {
         let changes = [
             TransactionChange::InitProducer(3),
             TransactionChange::AddPartition(7),
-            TransactionChange::End(4, true),
+            TransactionChange::End { epoch: 4, commit: true },
             TransactionChange::Complete,
             TransactionChange::AddPartition(9),
-            TransactionChange::End(5, false),
+            TransactionChange::End { epoch: 5, commit: false },
         ];
         let mut transaction = Transaction::default();
         for change in changes {

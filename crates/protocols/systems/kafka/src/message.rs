@@ -114,11 +114,11 @@ pub enum IsrVerdict {
 /// A controller's response to a metadata log fetch.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum MetadataFetchResult {
-    /// The start offset, the records and the high watermark.
-    Records(u64, Arc<[Entry]>, u64),
+    /// Records from the log, and the high watermark.
+    Records { start_offset: u64, entries: Arc<[Entry]>, high: u64 },
     /// The logs diverge: the controller's latest epoch that is not newer than the fetcher's, and its end
     /// offset.
-    Parts(u32, u64),
+    Diverged { epoch: u32, end: u64 },
     /// The request went to the wrong controller or had an old epoch. Names the active controller, if known.
     Ask(Option<NodeId>),
 }
@@ -213,9 +213,9 @@ messages! {
         ServerBeat(Arc<[u32]>): Gossip Square "ConsumerGroupHeartbeat",
         /// A group member's offset commit: request id, generation, offsets.
         MemberCommit(u64, u32, Arc<[(u32, u64)]>): Client Triangle "OffsetCommit of a member",
-        /// Fences earlier instances of this producer, and aborts their open transaction.
+        /// Fences a producer's earlier instances, and aborts their open transaction: request id, producer id.
         InitProducerId(u64, u64): Vote Diamond,
-        /// The outcome of `InitProducerId` or `EndTxn`, with the new producer epoch.
+        /// The reply to `InitProducerId` or `EndTxn`: request id, outcome, new producer epoch.
         Transacted(u64, Code, u32): Vote HollowCircle "Transaction answer",
         /// Adds a partition to a transaction: request id, producer id, epoch, partition.
         AddPartitionsToTxn(u64, u64, u32, u32): Vote Hexagon,

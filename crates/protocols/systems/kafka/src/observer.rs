@@ -58,14 +58,14 @@ impl Broker {
                     ctx.set_timer(RETRY_BACKOFF, Timer::Ask);
                 }
             }
-            MetadataFetchResult::Parts(diverging_epoch, end) => {
+            MetadataFetchResult::Diverged { epoch: diverging_epoch, end } => {
                 let matching_entries =
                     self.uncommitted_metadata.partition_point(|entry| entry.epoch <= diverging_epoch);
                 self.uncommitted_metadata
                     .truncate(matching_entries.min(end.saturating_sub(self.image.next) as usize));
                 self.fetch_metadata_log(ctx);
             }
-            MetadataFetchResult::Records(start_offset, entries, high) => {
+            MetadataFetchResult::Records { start_offset, entries, high } => {
                 if start_offset != self.image.next + self.uncommitted_metadata.len() as u64 {
                     return;
                 }

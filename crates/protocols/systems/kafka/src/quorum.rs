@@ -122,7 +122,7 @@ impl Controller {
             self.write(Write::Vote(epoch, self.voted_for), ctx);
             self.reset_randomized_election_timer(ctx);
         }
-        self.run_when_durable(Effect::Vote(from, self.epoch, granted), ctx);
+        self.run_when_durable(Effect::Vote { candidate: from, epoch: self.epoch, granted }, ctx);
     }
 
     pub(super) fn handle_vote_response(
@@ -184,7 +184,7 @@ impl Controller {
         ctx.send_all(silent_voters, &envelope(Kafka::BeginQuorumEpoch(epoch)));
         ctx.set_timer(SECOND, Timer::Lead(epoch));
         self.write(Write::NoOp, ctx);
-        self.run_when_durable(Effect::LocalAppend(epoch, self.log.len() as u64), ctx);
+        self.run_when_durable(Effect::LocalAppend { epoch, end: self.log.len() as u64 }, ctx);
     }
 
     pub(super) fn become_follower(&mut self, leader: NodeId, epoch: u32, ctx: &mut Ctx<'_, Member>) {
@@ -219,13 +219,13 @@ impl Controller {
             MetadataFetchResult::Ask(None) => {
                 ctx.set_timer(RETRY_BACKOFF, Timer::Ask);
             }
-            MetadataFetchResult::Parts(diverging_epoch, end) => {
+            MetadataFetchResult::Diverged { epoch: diverging_epoch, end } => {
                 let matching_entries = self.log.partition_point(|entry| entry.epoch <= diverging_epoch);
                 self.log.truncate(matching_entries.min(end as usize));
                 self.write(Write::Cut(self.log.len()), ctx);
                 self.run_when_durable(Effect::FetchMore(epoch), ctx);
             }
-            MetadataFetchResult::Records(start_offset, entries, high) => {
+            MetadataFetchResult::Records { start_offset, entries, high } => {
                 if start_offset != self.log.len() as u64 {
                     return;
                 }
@@ -266,7 +266,10 @@ impl Controller {
         if offset > end as u64 || offset > 0 && local_epoch < last_epoch {
             return ctx.send(
                 from,
-                envelope(Kafka::Told(epoch, MetadataFetchResult::Parts(local_epoch, end as u64))),
+                envelope(Kafka::Told(
+                    epoch,
+                    MetadataFetchResult::Diverged { epoch: local_epoch, end: end as u64 },
+                )),
             );
         }
         if let Some(progress) = self.voter_progress.get_mut(&from) {
@@ -290,7 +293,11 @@ impl Controller {
         for fetch in std::mem::take(&mut self.delayed_fetches) {
             if fetch.offset < end || fetch.known_high_watermark < self.high || fetch.deadline <= now {
                 let records: Arc<[Entry]> = self.log[fetch.offset as usize..].into();
-                let response = MetadataFetchResult::Records(fetch.offset, records, self.high);
+                let response = MetadataFetchResult::Records {
+                    start_offset: fetch.offset,
+                    entries: records,
+                    high: self.high,
+                };
                 ctx.send(fetch.from, envelope(Kafka::Told(self.epoch, response)));
             } else {
                 self.delayed_fetches.push(fetch);
@@ -306,7 +313,7 @@ impl Controller {
             self.log.push(entry.clone());
             self.write(Write::Entry(entry), ctx);
         }
-        self.run_when_durable(Effect::LocalAppend(self.epoch, self.log.len() as u64), ctx);
+        self.run_when_durable(Effect::LocalAppend { epoch: self.epoch, end: self.log.len() as u64 }, ctx);
         self.complete_delayed_fetches(ctx);
     }
 
@@ -337,15 +344,15 @@ impl Controller {
                     &envelope(Kafka::Vote { pre: false, epoch, last: self.last_epoch_and_end() }),
                 );
             }
-            Effect::Vote(to, epoch, granted) => {
+            Effect::Vote { candidate: to, epoch, granted } => {
                 ctx.send(to, envelope(Kafka::Voted { pre: false, epoch, granted }));
             }
-            Effect::LocalAppend(epoch, end) if epoch == self.epoch && self.state == State::Active => {
+            Effect::LocalAppend { epoch, end } if epoch == self.epoch && self.state == State::Active => {
                 self.durable_end = end;
                 self.advance_high_watermark(ctx);
             }
             Effect::FetchMore(epoch) if epoch == self.epoch => self.fetch(ctx),
-            Effect::RequestVotes(_) | Effect::LocalAppend(..) | Effect::FetchMore(_) => {}
+            Effect::RequestVotes(_) | Effect::LocalAppend { .. } | Effect::FetchMore(_) => {}
         }
     }
 }

@@ -67,7 +67,7 @@ impl Broker {
                     ctx.send(node_of(session), envelope(Rabbit::Talk(Talk::Cancel(session))));
                 }
                 Effect::Dead(message) if is_at_most_once && is_new && self.leads(queue) => {
-                    let enqueue = CommandKind::Enqueue(message.key, message.value);
+                    let enqueue = CommandKind::Enqueue { key: message.key, value: message.value };
                     self.send_command(DEAD, enqueue, Origin::Internal, ctx);
                 }
                 _ => {}

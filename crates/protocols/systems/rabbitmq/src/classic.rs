@@ -48,7 +48,7 @@ impl Broker {
         let entry = Entry { term: 0, payload: Payload::Command(command) };
         let mut unwritten = replica.log.slice(replica.stable, replica.log.last_index());
         unwritten.push(entry);
-        let needs_space = matches!(CommandKind::decode(&command).0, CommandKind::Enqueue(..))
+        let needs_space = matches!(CommandKind::decode(&command).0, CommandKind::Enqueue { .. })
             && self.plan.config.delivery_mode == Delivery::Persistent;
         match ctx.write(Write::Log(MAIN, raft::Write::Log(replica.stable, unwritten))) {
             Ok(()) => replica.stable = replica.log.last_index() + 1,

@@ -21,12 +21,12 @@ pub enum Settlement {
 /// A queue command. Consumers are identified by session, and messages by id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CommandKind {
-    /// Enqueues a message: key, value.
-    Enqueue(u64, u64),
+    /// Enqueues a message.
+    Enqueue { key: u64, value: u64 },
     /// Subscribes a session with this prefetch limit.
-    Checkout(u64, u32),
-    /// Settles a message: session, message id, outcome.
-    Settle(u64, u64, Settlement),
+    Checkout { session: u64, prefetch: u32 },
+    /// Settles a message.
+    Settle { session: u64, message_id: u64, verdict: Settlement },
     /// This session's connection has closed.
     Down(u64),
     /// The sending broker has restarted, so its earlier consumers are gone.
@@ -66,11 +66,11 @@ impl CommandKind {
     /// Encodes the command for the log.
     pub fn encode(self, sender: Sender) -> Command {
         let (tag, key, value) = match self {
-            Self::Enqueue(key, value) => (0, key, value),
-            Self::Checkout(session, prefetch) => (1, session, u64::from(prefetch)),
-            Self::Settle(session, message_id, Settlement::Done) => (2, session, message_id),
-            Self::Settle(session, message_id, Settlement::Requeue) => (3, session, message_id),
-            Self::Settle(session, message_id, Settlement::Reject) => (4, session, message_id),
+            Self::Enqueue { key, value } => (0, key, value),
+            Self::Checkout { session, prefetch } => (1, session, u64::from(prefetch)),
+            Self::Settle { session, message_id, verdict: Settlement::Done } => (2, session, message_id),
+            Self::Settle { session, message_id, verdict: Settlement::Requeue } => (3, session, message_id),
+            Self::Settle { session, message_id, verdict: Settlement::Reject } => (4, session, message_id),
             Self::Down(session) => (5, session, 0),
             Self::BrokerRestarted => (6, 0, 0),
             Self::NodeDown(broker) => (7, u64::from(broker), 0),
@@ -82,7 +82,7 @@ impl CommandKind {
             Self::DiskLost => (13, 0, 0),
             Self::NoOp => (14, 0, 0),
             Self::Recover => (15, 0, 0),
-            Self::Settle(session, message_id, Settlement::Failed) => (16, session, message_id),
+            Self::Settle { session, message_id, verdict: Settlement::Failed } => (16, session, message_id),
         };
         let function = if tag == 0 { Function::Publish } else { Function::Deliver };
         let operation = Operation { number: sender.number, function, key, value, expected: 0 };
@@ -93,11 +93,11 @@ impl CommandKind {
     pub fn decode(command: &Command) -> (Self, Sender) {
         let Operation { number, key, value, .. } = command.operation;
         let command_kind = match command.tag & 0xff {
-            0 => Self::Enqueue(key, value),
-            1 => Self::Checkout(key, value as u32),
-            2 => Self::Settle(key, value, Settlement::Done),
-            3 => Self::Settle(key, value, Settlement::Requeue),
-            4 => Self::Settle(key, value, Settlement::Reject),
+            0 => Self::Enqueue { key, value },
+            1 => Self::Checkout { session: key, prefetch: value as u32 },
+            2 => Self::Settle { session: key, message_id: value, verdict: Settlement::Done },
+            3 => Self::Settle { session: key, message_id: value, verdict: Settlement::Requeue },
+            4 => Self::Settle { session: key, message_id: value, verdict: Settlement::Reject },
             5 => Self::Down(key),
             6 => Self::BrokerRestarted,
             7 => Self::NodeDown(key as u32),
@@ -108,7 +108,7 @@ impl CommandKind {
             12 => Self::DropTransient,
             13 => Self::DiskLost,
             15 => Self::Recover,
-            16 => Self::Settle(key, value, Settlement::Failed),
+            16 => Self::Settle { session: key, message_id: value, verdict: Settlement::Failed },
             _ => Self::NoOp,
         };
         (command_kind, Sender { broker: command.client.0, incarnation: (command.tag >> 8) as u32, number })
@@ -123,10 +123,11 @@ mod tests {
     fn commands_survive_encoding_and_decoding() {
         let sender = Sender { broker: 2, incarnation: 3, number: 9 };
         let verdicts = [Settlement::Done, Settlement::Requeue, Settlement::Reject, Settlement::Failed];
-        let settled = verdicts.map(|verdict| CommandKind::Settle(7 << 32, 5, verdict));
+        let settled =
+            verdicts.map(|verdict| CommandKind::Settle { session: 7 << 32, message_id: 5, verdict });
         let others = [
-            CommandKind::Enqueue(1, 2),
-            CommandKind::Checkout(7 << 32, 10),
+            CommandKind::Enqueue { key: 1, value: 2 },
+            CommandKind::Checkout { session: 7 << 32, prefetch: 10 },
             CommandKind::Down(7 << 32),
             CommandKind::BrokerRestarted,
             CommandKind::NodeDown(1),

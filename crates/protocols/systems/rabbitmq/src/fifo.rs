@@ -229,15 +229,15 @@ impl Fifo {
         }
         let now = command.operation.expected;
         match command_kind {
-            CommandKind::Enqueue(key, value) => self.enqueue(key, value),
-            CommandKind::Checkout(session, prefetch) => {
+            CommandKind::Enqueue { key, value } => self.enqueue(key, value),
+            CommandKind::Checkout { session, prefetch } => {
                 let prefetch = if prefetch == 0 { self.unlimited_prefetch } else { prefetch };
                 let broker = (sender.broker, sender.incarnation);
                 let consumer = Consumer { broker, prefetch, held: Map::new(), away: None, canceled: false };
                 self.consumers.insert(session, consumer);
                 self.enqueue_if_ready(session);
             }
-            CommandKind::Settle(session, message_id, verdict) => self.settle(session, message_id, verdict),
+            CommandKind::Settle { session, message_id, verdict } => self.settle(session, message_id, verdict),
             CommandKind::Down(session) => self.remove_consumer(session, true),
             CommandKind::BrokerRestarted => {
                 let is_gone = |consumer: &Consumer| {

@@ -89,7 +89,7 @@ fn cells(fifo: &Fifo) -> Vec<Cell> {
 fn stored_messages(queue: &Queue) -> impl Iterator<Item = (u64, u64)> {
     queue.replica.log.iter().filter_map(|(_, entry)| match &entry.payload {
         Payload::Command(command) => match CommandKind::decode(command).0 {
-            CommandKind::Enqueue(key, value) => Some((key, value)),
+            CommandKind::Enqueue { key, value } => Some((key, value)),
             _ => None,
         },
         _ => None,

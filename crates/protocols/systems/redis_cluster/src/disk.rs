@@ -44,7 +44,7 @@ pub type Items = Map<u64, Vec<u64>>;
 /// Applies a change.
 pub fn apply_change(items: &mut Items, change: &Change) {
     match change {
-        Change::Set(key, value) => items.get_or_insert_with(*key, Vec::new).push(*value),
+        Change::Set { key, value } => items.get_or_insert_with(*key, Vec::new).push(*value),
         Change::Delete(key) => drop(items.remove(key)),
         Change::Restore(key, values) => drop(items.insert(*key, values.to_vec())),
     }

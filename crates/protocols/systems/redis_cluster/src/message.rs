@@ -39,11 +39,11 @@ pub struct GossipEntry {
 /// A change to the data. Keys keep their earlier values so that the checkers can tell the order of writes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Change {
-    /// SET: key and value.
-    Set(u64, u64),
+    /// The SET command.
+    Set { key: u64, value: u64 },
     /// DEL.
     Delete(u64),
-    /// RESTORE: a key that comes from another master.
+    /// RESTORE: a key that comes from another master, and its values.
     Restore(u64, Arc<[u64]>),
 }
 
@@ -106,9 +106,9 @@ messages! {
         GetAck: Append HollowSquare "REPLCONF GETACK",
         /// A replica's offset.
         Ack(u64): Append TickSquare "REPLCONF ACK",
-        /// Keys that are migrating from one master to another.
+        /// Migrates keys from one master to another: `(command number, keys with their values)`.
         Restore(u64, Arc<[(u64, Vec<u64>)]>): Data Pill "RESTORE-ASKING",
-        /// Whether the target accepted the keys.
+        /// The reply to `Restore`: `(command number, whether the target accepted the keys)`.
         Restored(u64, bool): Data TickSquare "RESTORE answer",
         /// Asks for the slot assignment. Clients send it too, with the number 0.
         Nodes(u64): Client Diamond "CLUSTER NODES",
@@ -120,7 +120,7 @@ messages! {
         GetKeys(u64, Span): Client Diamond "CLUSTER GETKEYSINSLOT",
         /// The batch of keys.
         Keys(u64, Arc<[u64]>): Client HollowSquare "CLUSTER GETKEYSINSLOT answer",
-        /// Tells the source to send these keys to the target master.
+        /// Tells the source to send keys: `(command number, target master, keys)`.
         Migrate(u64, u32, Arc<[u64]>): Client Pill "MIGRATE",
         /// Whether the command succeeded.
         Done(u64, bool): Client TickSquare "OK or ERR",

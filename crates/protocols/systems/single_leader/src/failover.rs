@@ -61,7 +61,7 @@ impl Server {
         };
         self.followers = self.peers.iter().map(|peer| (peer.0, follower)).collect();
         let (epoch, keep) = (self.epoch, self.durable);
-        self.save(keep, &[], AfterSync::LeaderDurable(epoch, keep), ctx);
+        self.save(keep, &[], AfterSync::LeaderDurable { epoch, index: keep }, ctx);
         self.send_heartbeats(ctx);
         if !is_classic {
             (self.inherited, self.visible) = (keep, keep);
@@ -95,7 +95,7 @@ impl Server {
         let keep = self.durable;
         self.stop_leading(ctx);
         self.truncate_log(keep, ctx);
-        self.save(keep, &[], AfterSync::FollowerDurable(self.epoch, keep), ctx);
+        self.save(keep, &[], AfterSync::FollowerDurable { epoch: self.epoch, index: keep }, ctx);
     }
 
     /// Handles an operator's `promote` or `demote` action. Returns whether it applied.

@@ -91,9 +91,9 @@ impl Server {
             && self.log.get(end as usize).is_some_and(|entry| entry.epoch < self.epoch);
         let is_classic = self.rules.is_classic;
         let action = if is_classic {
-            AfterSync::Ack(from, self.epoch, end)
+            AfterSync::Ack { to: from, epoch: self.epoch, stored: end }
         } else {
-            AfterSync::FollowerDurable(self.epoch, end)
+            AfterSync::FollowerDurable { epoch: self.epoch, index: end }
         };
         if new_entries.is_empty() && !has_stale_tail {
             return match is_classic {

@@ -103,7 +103,8 @@ impl Server {
         let keep = self.log.len() as u64;
         let is_classic = self.rules.is_classic;
         let buffered = !self.rules.waits_for_local_sync && !ctx.disk_is_full();
-        if !buffered && !self.save(keep, &[entry], AfterSync::LeaderDurable(self.epoch, keep + 1), ctx) {
+        let after_sync = AfterSync::LeaderDurable { epoch: self.epoch, index: keep + 1 };
+        if !buffered && !self.save(keep, &[entry], after_sync, ctx) {
             match self.rules.full_disk {
                 FullDisk::Reject => return reply(&request, Answer::Refused(Cause::Error), 0, ctx),
                 FullDisk::Panic => return,

@@ -54,12 +54,12 @@ pub(super) struct Follower {
 /// The follow-up action for a finished sync.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum AfterSync {
-    /// The epoch, and the position up to which the leader's log is now durable.
-    LeaderDurable(u64, u64),
-    /// The epoch, and the position up to which a follower's log is now durable.
-    FollowerDurable(u64, u64),
-    /// A backup acknowledges a log position to its primary: the primary, the epoch and the position.
-    Ack(NodeId, u64, u64),
+    /// The leader's log is now durable up to `index`.
+    LeaderDurable { epoch: u64, index: u64 },
+    /// A follower's log is now durable up to `index`.
+    FollowerDurable { epoch: u64, index: u64 },
+    /// A backup acknowledges a log position to its primary.
+    Ack { to: NodeId, epoch: u64, stored: u64 },
     /// A backup has recorded a claimed epoch, and reports its position to the claimant.
     Tell(NodeId),
 }
@@ -200,17 +200,17 @@ impl Server {
 
     pub(super) fn run_after_sync(&mut self, action: AfterSync, ctx: &mut Ctx<'_, Self>) {
         match action {
-            AfterSync::LeaderDurable(epoch, index) if epoch == self.epoch && self.leads() => {
+            AfterSync::LeaderDurable { epoch, index } if epoch == self.epoch && self.leads() => {
                 self.on_leader_durable(index, ctx)
             }
-            AfterSync::FollowerDurable(epoch, index) if epoch == self.epoch && !self.leads() => {
+            AfterSync::FollowerDurable { epoch, index } if epoch == self.epoch && !self.leads() => {
                 self.durable = self.durable.max(index);
                 self.apply(ctx);
                 if self.rules.acks_after(Confirm::Durable) {
                     self.send_ack(ctx);
                 }
             }
-            AfterSync::Ack(to, epoch, stored) if epoch == self.epoch => {
+            AfterSync::Ack { to, epoch, stored } if epoch == self.epoch => {
                 ctx.send(
                     to,
                     Envelope::Server(ReplicationMessage::Ack { epoch, stored, gap: false, has: stored }),

@@ -77,7 +77,7 @@ impl Server {
         } else {
             length
         };
-        self.save(end, &[], AfterSync::LeaderDurable(self.epoch, end), ctx);
+        self.save(end, &[], AfterSync::LeaderDurable { epoch: self.epoch, index: end }, ctx);
         self.schedule_flush(ctx);
     }
 }

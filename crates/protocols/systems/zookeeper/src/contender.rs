@@ -178,7 +178,12 @@ impl Contender {
         self.watches = None;
         self.last_heard = ctx.elapsed();
         self.send(
-            SessionMessage::Connect(self.session, self.zxid, self.attempt, self.last_request_number),
+            SessionMessage::Connect {
+                session: self.session,
+                zxid: self.zxid,
+                attempt: self.attempt,
+                number: self.last_request_number,
+            },
             ctx,
         );
         let timeout = self.config.timeout / self.config.servers.len() as u64;
@@ -243,7 +248,7 @@ impl Contender {
             return;
         }
         match message {
-            SessionMessage::Connected(attempt, session) if attempt == self.attempt => {
+            SessionMessage::Connected { attempt, session } if attempt == self.attempt => {
                 self.last_heard = ctx.elapsed();
                 if session == 0 {
                     let old = self.session;
@@ -282,7 +287,7 @@ impl Contender {
                 }
                 ctx.note(|| Text::new("zk-woken").with("child", u64::from(path.1)));
             }
-            SessionMessage::Answer(number, zxid, answer, children) if self.connected => {
+            SessionMessage::Answer { number, zxid, answer, children } if self.connected => {
                 self.last_heard = ctx.elapsed();
                 self.observe_zxid(zxid);
                 if number == self.awaited_request {

@@ -64,10 +64,10 @@ impl Storage for Disk {
 /// An action that must wait until all earlier writes are durable.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Effect {
-    /// Sends ACK to the leader: (connection, zxid).
-    Ack(u64, u64),
-    /// Sends ACKEPOCH to the leader: (connection, whether it counts toward the quorum).
-    AckEpoch(u64, bool),
+    /// Sends ACK to the leader.
+    Ack { connection: u64, zxid: u64 },
+    /// Sends ACKEPOCH to the leader. `counts` is whether it counts toward the quorum.
+    AckEpoch { connection: u64, counts: bool },
     /// Counts the leader's own acceptance of its new epoch.
     OwnEpoch(u64),
     /// Counts the leader's own acknowledgment of NEWLEADER.
@@ -144,10 +144,10 @@ impl Server {
 
     fn run_effect(&mut self, effect: Effect, ctx: &mut ZkCtx<'_>) {
         match effect {
-            Effect::Ack(connection, zxid) if self.is_current_connection(connection) => {
+            Effect::Ack { connection, zxid } if self.is_current_connection(connection) => {
                 self.send_to_leader(Zab::Ack(zxid), ctx)
             }
-            Effect::AckEpoch(connection, counts) if self.is_current_connection(connection) => {
+            Effect::AckEpoch { connection, counts } if self.is_current_connection(connection) => {
                 self.send_to_leader(Zab::AckEpoch(self.current, self.last_zxid(), counts), ctx);
             }
             Effect::OwnEpoch(epoch) if self.leads_epoch(epoch) => self.announce_epoch(ctx),

@@ -135,7 +135,7 @@ impl Server {
                 }
                 self.current = epoch;
                 self.save_epochs(ctx);
-                self.when_durable(Effect::Ack(connection, epoch << 32), ctx);
+                self.when_durable(Effect::Ack { connection, zxid: epoch << 32 }, ctx);
             }
             Zab::UpToDate(zxid) => {
                 self.commit = self.commit.max(zxid);
@@ -146,7 +146,7 @@ impl Server {
                 let keep = self.log.len();
                 self.log.push(txn);
                 self.save_log(keep, Arc::new([txn]), ctx);
-                self.when_durable(Effect::Ack(connection, txn.zxid), ctx);
+                self.when_durable(Effect::Ack { connection, zxid: txn.zxid }, ctx);
             }
             Zab::Commit(zxid) => {
                 self.commit = self.commit.max(zxid);
@@ -182,7 +182,8 @@ impl Server {
             self.accepted = epoch;
             self.save_epochs(ctx);
         }
-        self.when_durable(Effect::AckEpoch(self.following.connection, counts_toward_quorum), ctx);
+        let connection = self.following.connection;
+        self.when_durable(Effect::AckEpoch { connection, counts: counts_toward_quorum }, ctx);
     }
 
     /// Handles TRUNC by discarding the transactions after `zxid`, which the leader does not have.

@@ -258,7 +258,7 @@ impl Server {
                 if let Some(queue) = self.clients.queues.get_mut(&client.0) {
                     queue.session = answer;
                 }
-                Self::send_to_client(client, SessionMessage::Connected(attempt, answer), ctx);
+                Self::send_to_client(client, SessionMessage::Connected { attempt, session: answer }, ctx);
                 return;
             }
             Work::Children => children = self.tree.children_of(LOCK).collect(),
@@ -273,7 +273,12 @@ impl Server {
         }
         Self::send_to_client(
             client,
-            SessionMessage::Answer(queued.number, self.tree.zxid, answer, children.into()),
+            SessionMessage::Answer {
+                number: queued.number,
+                zxid: self.tree.zxid,
+                answer,
+                children: children.into(),
+            },
             ctx,
         );
     }
@@ -330,7 +335,7 @@ impl Server {
         ctx: &mut ZkCtx<'_>,
     ) {
         match message {
-            SessionMessage::Connect(session, zxid, attempt, number) => {
+            SessionMessage::Connect { session, zxid, attempt, number } => {
                 self.drop_client(from);
                 if !self.serving || self.is_behind(zxid) {
                     if self.serving {
@@ -396,9 +401,9 @@ impl Server {
                     Self::send_to_client(from, SessionMessage::Refused(u32::MAX), ctx);
                 }
             }
-            SessionMessage::Connected(..)
+            SessionMessage::Connected { .. }
             | SessionMessage::Refused(_)
-            | SessionMessage::Answer(..)
+            | SessionMessage::Answer { .. }
             | SessionMessage::Event(..) => {}
         }
     }

@@ -26,17 +26,17 @@ pub enum SessionRequest {
 /// A message between a contender and a server.
 #[derive(Clone, Debug)]
 pub enum SessionMessage {
-    /// A connect request: (session or 0 for a new one, last zxid seen, connection attempt, request number).
-    Connect(u64, u64, u32, u64),
-    /// The reply to a connect request: (connection attempt, session or 0 if it has expired).
-    Connected(u32, u64),
+    /// A connect request, with the last zxid that the client has seen. Session 0 asks for a new session.
+    Connect { session: u64, zxid: u64, attempt: u32, number: u64 },
+    /// The reply to a connect request. `session` is 0 if the session has expired.
+    Connected { attempt: u32, session: u64 },
     /// The server refuses this connection attempt, or closes the current connection if the value is
     /// `u32::MAX`.
     Refused(u32),
     /// A request, with its number.
     Ask(u64, SessionRequest),
-    /// A reply: (request number, the server's last zxid, result, children).
-    Answer(u64, u64, u64, Arc<[(u32, u64)]>),
+    /// The reply to the request with this number. `zxid` is the server's latest.
+    Answer { number: u64, zxid: u64, answer: u64, children: Arc<[(u32, u64)]> },
     /// A session heartbeat. The server's reply carries its last zxid.
     Ping(u64),
     /// A watch event: the znode, and the zxid that changed it.
@@ -61,9 +61,9 @@ impl SessionMessage {
     /// Returns the message's index in [`Self::KINDS`].
     pub fn place(&self) -> u8 {
         let category = match self {
-            Self::Connect(..) | Self::Connected(..) | Self::Refused(_) => Category::Connect,
+            Self::Connect { .. } | Self::Connected { .. } | Self::Refused(_) => Category::Connect,
             Self::Ask(..) => Category::Ask,
-            Self::Answer(..) => Category::Answer,
+            Self::Answer { .. } => Category::Answer,
             Self::Ping(_) => Category::Ping,
             Self::Event(..) => Category::Event,
         };
@@ -72,10 +72,10 @@ impl SessionMessage {
 
     pub(super) fn digest(&self) -> u64 {
         match self {
-            Self::Connect(session, zxid, attempt, number) => {
+            Self::Connect { session, zxid, attempt, number } => {
                 digest::of(&[0, *session, *zxid, u64::from(*attempt), *number])
             }
-            Self::Connected(attempt, session) => digest::of(&[1, u64::from(*attempt), *session]),
+            Self::Connected { attempt, session } => digest::of(&[1, u64::from(*attempt), *session]),
             Self::Refused(attempt) => digest::of(&[2, u64::from(*attempt)]),
             Self::Ask(number, request) => {
                 let (tag, child) = match request {
@@ -87,7 +87,7 @@ impl SessionMessage {
                 };
                 digest::of(&[3, *number, tag, u64::from(child)])
             }
-            Self::Answer(number, zxid, answer, children) => Digest::new()
+            Self::Answer { number, zxid, answer, children } => Digest::new()
                 .add(4)
                 .add(*number)
                 .add(*zxid)

@@ -31,14 +31,21 @@ pub(super) enum TileForm {
     Dot,
 }
 
-/// Each form with its smallest width and height, and the detail that it loses.
-const FORMS: [(TileForm, f64, f64, f64); 6] = [
-    (TileForm::TwoLines, 92.0, 40.0, 0.0),
-    (TileForm::TwoLines, 72.0, 29.0, 0.6),
-    (TileForm::OneLine, 104.0, 15.0, 1.2),
-    (TileForm::TwoLines, 56.0, 29.0, 2.0),
-    (TileForm::Name, 24.0, 14.0, 3.0),
-    (TileForm::Dot, 0.0, 0.0, 5.0),
+#[derive(Clone, Copy)]
+struct FormOption {
+    form: TileForm,
+    min_width: f64,
+    min_height: f64,
+    lost_detail: f64,
+}
+
+const FORMS: [FormOption; 6] = [
+    FormOption { form: TileForm::TwoLines, min_width: 92.0, min_height: 40.0, lost_detail: 0.0 },
+    FormOption { form: TileForm::TwoLines, min_width: 72.0, min_height: 29.0, lost_detail: 0.6 },
+    FormOption { form: TileForm::OneLine, min_width: 104.0, min_height: 15.0, lost_detail: 1.2 },
+    FormOption { form: TileForm::TwoLines, min_width: 56.0, min_height: 29.0, lost_detail: 2.0 },
+    FormOption { form: TileForm::Name, min_width: 24.0, min_height: 14.0, lost_detail: 3.0 },
+    FormOption { form: TileForm::Dot, min_width: 0.0, min_height: 0.0, lost_detail: 5.0 },
 ];
 
 /// Equal cells in rows.
@@ -134,8 +141,8 @@ impl Grid {
         let room = grid.tile_area(rect(0.0, 0.0, boxes.width, boxes.height));
         grid.tiles = Cells::new(room, slots, tiles_per_row, 9.0).at_most(MAX_TILE);
         let Cells { width, height, .. } = grid.tiles;
-        let fitting = FORMS.into_iter().find(|form| width >= form.1 && height >= form.2);
-        let (form, .., form_cost) = fitting.unwrap_or(FORMS[FORMS.len() - 1]);
+        let fitting = FORMS.into_iter().find(|form| width >= form.min_width && height >= form.min_height);
+        let FormOption { form, lost_detail: form_cost, .. } = fitting.unwrap_or(FORMS[FORMS.len() - 1]);
         grid.form = form;
         let (tiles_width, tiles_height) = grid.tiles.total_size();
         let snug_width = (tiles_width + grid.padding * 2.0).max(ROOMY_HEADER_WIDTH);

@@ -42,8 +42,11 @@ pub(super) enum Edit {
     Cut(Range<u64>),
     /// Cuts the beginning of the run, so that the first fault starts at about this time, if that is earlier.
     FirstFaultAt(u64),
-    /// Removes the fault at this index, if there is one, and cuts this much off the beginning of the run.
-    RemoveAndRetime(usize, u64),
+    /// Removes the fault at `index`, if there is one, and cuts `shift` off the beginning of the run.
+    RemoveAndRetime {
+        index: usize,
+        shift: u64,
+    },
     /// Replaces the scripted operations if there are more of them, and cuts this much off the beginning of the run.
     KeepAndRetime(Vec<Operation>, u64),
     /// Changes the fault at this index.
@@ -93,7 +96,7 @@ impl Case {
                 // Whole steps keep the other times round.
                 cut(scenario, &(0..first.saturating_sub(*time) / TIME_STEP * TIME_STEP));
             }
-            Edit::RemoveAndRetime(index, shift) if *index < scenario.faults.len() => {
+            Edit::RemoveAndRetime { index, shift } if *index < scenario.faults.len() => {
                 cut(scenario, &(0..*shift));
                 case.remove_faults(*index..index + 1);
             }
@@ -101,7 +104,7 @@ impl Case {
                 scenario.operations.clone_from(operations);
                 cut(scenario, &(0..*shift));
             }
-            Edit::RemoveAndRetime(..) | Edit::KeepAndRetime(..) => {}
+            Edit::RemoveAndRetime { .. } | Edit::KeepAndRetime(..) => {}
             Edit::Fault(index, change) => change(&mut scenario.faults[*index]),
             Edit::StartWorkloadAt(time) => {
                 scenario.workload.start = scenario.workload.start.max(Duration(*time))

@@ -135,8 +135,10 @@ impl Pass {
             Self::RemoveAndRetime => {
                 let faults =
                     (0..scenario.faults.len().min(MAX_ENTRIES)).rev().filter(|_| scenario.faults.len() > 1);
-                let retry =
-                    |index| (1..=RETRIES).map(move |retry| Edit::RemoveAndRetime(index, retry * RETRY_SHIFT));
+                let retry = |index| {
+                    (1..=RETRIES)
+                        .map(move |retry| Edit::RemoveAndRetime { index, shift: retry * RETRY_SHIFT })
+                };
                 try_all(faults.flat_map(retry).collect())
             }
             Self::StartEarly => {

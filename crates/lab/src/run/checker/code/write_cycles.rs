@@ -61,7 +61,8 @@ pub(super) fn find(history: &Transactions, budget: u64) -> Option<Witness> {
     let Witness::Cycle(mut cycle) = cases.witnesses.into_iter().next()? else { return None };
     for link in &mut cycle {
         if let Dependency::Over { key: register, .. } = link.why {
-            link.why = overwrites[register as usize].2.clone();
+            let (.., why) = &overwrites[register as usize];
+            link.why = why.clone();
         }
     }
     Some(Witness::Cycle(cycle))

@@ -161,9 +161,9 @@ impl Delivery {
         // If the count is too low, the job has dropped the records that it read last.
         small::sort_by_key(&mut fresh, |(_, pending)| pending.read);
         let fresh: Vec<_> = fresh.into_iter().take(count_now as usize).map(|(entry, _)| *entry).collect();
-        for entry in &fresh {
+        for entry @ (.., record_id) in &fresh {
             self.pending.remove(entry);
-            let record = self.records.get_mut(entry.2);
+            let record = self.records.get_mut(*record_id);
             record.is_received = true;
             self.received_once.add(record.number);
         }

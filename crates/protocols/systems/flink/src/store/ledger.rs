@@ -90,8 +90,8 @@ impl SinkLedger {
 
     fn account(&mut self, attempt: Attempt, fate: Fate, results: u64) {
         self.totals[fate as usize] += results;
-        match self.history.iter_mut().find(|entry| (entry.0, entry.1) == (attempt, fate)) {
-            Some(entry) => entry.2 += results,
+        match self.history.iter_mut().find(|(writer, outcome, _)| (*writer, *outcome) == (attempt, fate)) {
+            Some((.., count)) => *count += results,
             None if results > 0 => self.history.push_back((attempt, fate, results)),
             None => {}
         }

@@ -51,7 +51,7 @@ fn row(snapshot: &Snapshot<'_>, broker: &Broker, from: u64, commit: u64) -> Trac
         let Some(entry) = replica.log.get(index) else { continue };
         let mut cell = Span::cells(index - 1, index).hue(map::hue_of_term(entry.term)).fill(Fill::Faded);
         if let Payload::Command(command) = &entry.payload
-            && let (CommandKind::Enqueue(key, value), _) = CommandKind::decode(command)
+            && let (CommandKind::Enqueue { key, value }, _) = CommandKind::decode(command)
         {
             cell = cell.fill(Fill::Solid).label("m");
             if !messages.add((key, value)) {

@@ -30,8 +30,8 @@ impl Balancer {
             return self.finish_attempt(ticket, AttemptOutcome::NoConnection, ctx);
         };
         ctx.send_syn(node, Envelope::Server(Hop::Connect(ticket)));
-        attempt.syn_timer =
-            Some(ctx.set_timer(timeout, TierTimer::Balancer(BalancerTimer::Syn(ticket, earlier + 1))));
+        let timer = BalancerTimer::Syn { ticket, earlier: earlier + 1 };
+        attempt.syn_timer = Some(ctx.set_timer(timeout, TierTimer::Balancer(timer)));
     }
 
     /// The connection is established, so the request can be sent.

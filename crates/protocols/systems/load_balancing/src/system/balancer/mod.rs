@@ -86,8 +86,8 @@ pub enum BalancerTimer {
     Request,
     /// This call's retry backoff has ended.
     Retry(u64),
-    /// The connection with this ticket is due to retransmit its SYN. The number counts the SYNs sent before.
-    Syn(u64, u8),
+    /// The connection with this ticket is due to retransmit its SYN. `earlier` counts the SYNs sent before.
+    Syn { ticket: u64, earlier: u8 },
     /// This backend's next health check is due, or its current one needs a SYN retransmission or has timed
     /// out.
     Check(u32),
@@ -374,7 +374,7 @@ impl Role<Tier> for Balancer {
             BalancerTimer::Queue => self.expire_queued_calls(ctx),
             BalancerTimer::Request => self.expire_calls(ctx),
             BalancerTimer::Retry(call) => self.retry_after_backoff(call, ctx),
-            BalancerTimer::Syn(ticket, earlier) => self.connect(ticket, earlier, ctx),
+            BalancerTimer::Syn { ticket, earlier } => self.connect(ticket, earlier, ctx),
             BalancerTimer::Check(backend) => self.check(backend, ctx),
             BalancerTimer::Sweep => self.sweep(ctx),
             BalancerTimer::Share => self.share_load(ctx),
