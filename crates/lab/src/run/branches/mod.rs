@@ -10,14 +10,15 @@
 //!
 //! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
 
+mod comparison;
 pub mod diff;
 
+pub use comparison::compared_scenario;
+
 use netsplit_on_demand::on_demand;
-use netsplit_protocols::registry;
 use netsplit_scenario::document::View;
 use netsplit_scenario::{Branch, Compare, Problem, Problems, Scenario, limits};
 
-use crate::catalog::declarations::message_labels;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
@@ -485,46 +486,6 @@ impl Branches {
         }
     }
 
-    /// Opens the run that the current branch is compared with.
-    ///
-    /// Pass the previous result as `previous` to save work: if only the timeline differs, their common past
-    /// is reused.
-    ///
-    /// # Errors
-    /// Fails if no comparison is set, or if the resulting scenario is invalid.
-    pub fn compared_experiment(&self, previous: Option<&Experiment>) -> Result<Experiment, Problems> {
-        let mut compare = self.compare.clone();
-        let mut base_index = self.current;
-        // A branch in memory already has its full scenario, so resolve the name here.
-        if let Some(compare) = &mut compare
-            && let Some(index) = compare.branch.as_ref().and_then(|name| self.index_by_name(name))
-        {
-            compare.branch = None;
-            base_index = index;
-        }
-        let base =
-            Scenario { compare, view: View::default(), ..self.branches[base_index].document().clone() };
-        let mut scenario = compared_scenario(&base)?;
-        scenario.semantics = None;
-        match previous.filter(|previous| diff::same_setup(previous.document(), &scenario)) {
-            Some(previous) => {
-                let from = diff::first_difference(previous.document(), &scenario).unwrap_or(u64::MAX);
-                previous.fork_with_scenario(&scenario, from)
-            }
-            None => Experiment::open(&scenario),
-        }
-    }
-
-    /// The comparison for the current branch, if one is set.
-    pub fn compare(&self) -> Option<&Compare> {
-        self.compare.as_ref()
-    }
-
-    /// Sets or clears the comparison.
-    pub fn set_compare(&mut self, compare: Option<Compare>) {
-        self.compare = compare;
-    }
-
     /// The truncated name, with a number appended if it is taken.
     fn unique_name(&self, preferred: &str) -> String {
         let base = truncate_name(preferred);
@@ -550,54 +511,6 @@ pub fn branch_scenario(scenario: &Scenario, name: &str) -> Option<Scenario> {
     let mut main = scenario.clone();
     main.branches.clear();
     Some(ancestry.iter().rev().fold(main, |parent, branch| diff::apply_branch(&parent, branch)))
-}
-
-/// The scenario of the second run in a document's comparison.
-///
-/// # Errors
-/// Fails if the document has no `compare` field, or if that names an unknown branch.
-pub fn compared_scenario(scenario: &Scenario) -> Result<Scenario, Problems> {
-    let problem = |path: &str, message: &'static str, accepted: &str| {
-        Problems::one(Problem::new("missing", path, message, accepted))
-    };
-    let Some(compare) = &scenario.compare else {
-        return Err(problem("compare", "problem-no-compare", "an object describing the second run"));
-    };
-    let mut compared = match &compare.branch {
-        Some(name) => branch_scenario(scenario, name)
-            .ok_or_else(|| problem("compare.branch", "problem-no-branch", "the name of a branch"))?,
-        None => scenario.clone(),
-    };
-    compared.branches.clear();
-    compared.compare = None;
-    if let Some(algorithm) = compare.algorithm.as_ref().filter(|id| **id != compared.system.algorithm) {
-        switch_algorithm(&mut compared, algorithm);
-    }
-    let system = &mut compared.system;
-    let is_resizable = registry::find(&system.pattern, &system.algorithm)
-        .is_some_and(|algorithm| algorithm.nodes.0 < algorithm.nodes.1);
-    system.nodes = compare.nodes.filter(|_| is_resizable).or(system.nodes);
-    system.params.extend(compare.params.clone());
-    Ok(compared)
-}
-
-/// Replaces the algorithm with another of the same pattern, and drops the settings that the new one does not have.
-fn switch_algorithm(scenario: &mut Scenario, id: &str) {
-    let system = &mut scenario.system;
-    let old_algorithm = registry::find(&system.pattern, &system.algorithm);
-    let new_algorithm = registry::find(&system.pattern, id);
-    id.clone_into(&mut system.algorithm);
-
-    // Keep the node count even if it was a default, because the other algorithm's default may differ.
-    let old_nodes =
-        system.nodes.or(old_algorithm.map(|algorithm| algorithm.nodes).map(|(_, _, default)| default));
-    let (min_nodes, max_nodes, _) = new_algorithm.map_or((0, u32::MAX, 0), |algorithm| algorithm.nodes);
-    system.nodes = old_nodes.map(|nodes| nodes.clamp(min_nodes, max_nodes));
-
-    let params = new_algorithm.map_or(&[][..], |algorithm| algorithm.params);
-    system.retain_params(&|id| params.iter().any(|param| param.id == id));
-    system.set_manifest(None);
-    scenario.retain_message_latencies(&new_algorithm.map(message_labels).unwrap_or_default());
 }
 
 #[cfg(test)]
