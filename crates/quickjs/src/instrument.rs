@@ -128,6 +128,7 @@ struct Functions<'a> {
     bodies: Vec<FunctionBody<'a>>,
     malloc: u32,
     local_counts: Vec<u32>,
+    /// The `(caller, callee)` pairs that close a cycle in the call graph.
     back_edges: BTreeSet<(u32, u32)>,
 }
 

@@ -79,6 +79,7 @@ pub(crate) struct Evidence {
     /// Whether the excuse is an overloaded server. Every liveness promise assumes that there is none.
     pub(super) overloaded: bool,
     pub(super) sentence: String,
+    /// The first violation, as `(event, time)`.
     pub(super) first: Option<(u64, u64)>,
     /// For durability, the time (ns) at which the first value was certainly lost.
     pub(super) lost_at: Option<u64>,

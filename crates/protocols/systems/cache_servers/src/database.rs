@@ -43,8 +43,9 @@ struct UnsyncedWrite {
 #[derive(Clone, Debug)]
 pub struct Database {
     pub(super) plan: Arc<Plan>,
+    /// Each key's `(value, number of the write)`.
     rows: Map<u64, (u64, u64)>,
-    /// Writes that are on disk, in order.
+    /// Writes that are on disk, in order, as `(key, value)`.
     pub(super) log: Vec<(u64, u64)>,
     unsynced: Vec<UnsyncedWrite>,
     ticket: u64,

@@ -8,11 +8,11 @@ pub type Row = (Option<u64>, u64);
 messages! {
     /// A message between clients and servers. The first field is the client's operation id, except in `Set`.
     pub enum Cached {
-        /// Reads a key from a cache server.
+        /// Reads from a cache server: `(operation, key)`.
         Get(u64, u64): Client Circle,
         /// The cached value.
         Hit(u64, Row): Client HollowCircle,
-        /// A cache miss, with the lease for filling the key.
+        /// A cache miss: `(operation, lease for filling the key)`.
         Miss(u64, u64): Vote HollowTriangle,
         /// Fills a cache server: key, value and lease.
         Set(u64, Row, u64): Data Pill,
@@ -20,13 +20,13 @@ messages! {
         Delete(u64, u64, u64): Gossip Diamond,
         /// Acknowledges an invalidation.
         Deleted(u64): Gossip TickSquare,
-        /// Reads a key from the database.
+        /// Reads from the database: `(operation, key)`.
         Query(u64, u64): Append Circle,
         /// The result of a query.
         Answer(u64, Row): Append HollowCircle,
         /// Writes to the database: operation, key and value.
         Update(u64, u64, u64): Append Square,
-        /// Acknowledges a durable write, with its number.
+        /// Acknowledges a durable write: `(operation, number of the write)`.
         Updated(u64, u64): Append TickSquare,
         /// Rejects a write because the disk is full.
         Refused(u64): Append HollowTriangle,

@@ -54,7 +54,7 @@ pub enum Change {
     Paxos(u64, Paxos),
     /// Records whose tokens this node owns, or `None` if it has left the ring.
     Owns(Option<u32>),
-    /// Records whose tokens a peer owns, or `None` if it has left the ring.
+    /// `(peer, the node whose tokens it owns)`. The latter is `None` if the peer has left the ring.
     Peer(u32, Option<u32>),
 }
 

@@ -29,7 +29,7 @@ messages! {
 messages! {
     /// A gossip message. One exchange consists of `Syn`, `Ack` and `Ack2`.
     pub enum Gossip {
-        /// The generation and heartbeat of each node that the sender knows.
+        /// The `(node, generation, heartbeat)` of each node that the sender knows.
         Syn(Arc<[(u32, u32, u32)]>): Gossip Hexagon "GossipDigestSyn",
         /// The nodes whose state the sender requests, and the states for which it has newer versions.
         Ack(Arc<[(u32, u32, u32)]>, Arc<[(u32, State)]>): Gossip Diamond "GossipDigestAck",

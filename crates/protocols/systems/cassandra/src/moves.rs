@@ -79,6 +79,7 @@ pub struct Moves {
     incoming: Map<u32, IncomingStream>,
     /// The total number of nodes that it streams from.
     source_count: usize,
+    /// By `(receiver, session)`.
     outgoing: Map<(u32, u64), OutgoingStream>,
     /// The repair exchange that each incoming stream belongs to, by session.
     repair_sessions: Map<u64, u64>,

@@ -123,6 +123,7 @@ fn allocate(points: &mut Vec<(u64, u32)>, node: u32, count: usize) {
 /// A token ring, with the owner and the replicas of each range.
 #[derive(Clone, Debug, Default)]
 pub struct Tokens {
+    /// Each `(token, owner)`.
     points: Vec<(u64, u32)>,
     /// The replicas of the range that ends at each token: `replica_count` entries per range, padded with [`NO_NODE`].
     replicas: Vec<u32>,

@@ -118,7 +118,7 @@ messages! {
         Boot(u32): VoteRequest Circle "osd_boot",
         /// Asks the monitors to raise the sender's `up_thru` to this epoch.
         Alive(u32): VoteRequest Pill "osd_alive",
-        /// Asks the monitors for a temporary acting set (`pg_temp`). An empty list removes it.
+        /// Asks the monitors for a temporary acting set (`pg_temp`): `(PG, OSDs)`. An empty list removes it.
         Temp(u32, Vec<u32>): VoteRequest Hexagon "osd_pgtemp",
         /// A failure report: the OSD, its `up_from` epoch and how long it has been silent. A duration of 0
         /// means a refused connection, and `None` withdraws the report.

@@ -24,9 +24,9 @@ pub enum Write {
     Maps(Maps),
     /// A whole placement group.
     Group(u32, Arc<PgCopy>),
-    /// A log entry for a PG. The flag says whether to store the object too.
+    /// A log entry: `(PG, entry, whether to store the object too)`.
     Entry(u32, Entry, bool),
-    /// An object that was copied.
+    /// An object that was copied: `(PG, key, version, value)`.
     Object(u32, u64, Version, u64),
     /// Deletes a placement group.
     Remove(u32),

@@ -56,15 +56,15 @@ messages! {
     pub enum Dynamo {
         /// Returns a scripted request to the client library, which then runs it through the sender.
         Connected(Request): Client HollowSquare,
-        /// Gets the object with this key. The flag is true if the request was forwarded.
+        /// Gets an object: `(operation, key, whether the request was forwarded)`.
         Get(u64, u64, bool): Client Diamond "get",
         /// The versions and their context, or `None` if too few nodes responded.
         Got(u64, Option<GetResult>): Client Triangle "get response",
-        /// Puts an object. The flag is true if the request was forwarded.
+        /// Puts an object: `(operation, key, request, whether it was forwarded)`.
         Put(u64, u64, ObjectRequest, bool): Client Square "put",
         /// The outcome of a put.
         Stored(u64, PutOutcome): Client TickSquare "put response",
-        /// Requests a replica's versions of a key.
+        /// Requests a replica's versions: `(operation, key)`.
         Read(u64, u64): VoteRequest Diamond "Read replica",
         /// A replica's versions.
         Versions(u64, Versions): Vote Triangle "Replica's versions",
@@ -106,12 +106,11 @@ messages! {
         /// Offers a partition that the sender no longer replicates: its keys, with the digests of their
         /// versions.
         Offer(u32, Arc<[(u64, u64)]>): Data HollowSquare "Offer partition",
-        /// Requests the missing keys. Like the next two messages, it carries the partition and the offer's
-        /// digest.
+        /// Requests the missing keys: `(partition, digest of the offer, keys)`.
         Confirm(u32, u64, Arc<[u64]>): Data TickSquare "Confirm transfer",
-        /// The requested objects.
+        /// The requested objects: `(partition, digest of the offer, keys with their versions)`.
         Transfer(u32, u64, Arc<[(u64, Versions)]>): Data Pill "Transfer partition",
-        /// Acknowledges a transfer.
+        /// Acknowledges a transfer: `(partition, digest of the offer)`.
         Received(u32, u64): Data Circle "Partition received",
     }
 }

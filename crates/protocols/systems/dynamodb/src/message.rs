@@ -41,7 +41,7 @@ pub struct LeaseGrant {
 messages! {
     /// All messages except those of Paxos. The first `u32` is a partition number.
     pub enum Rpc {
-        /// Router to storage node: a request, and whether only the leader may serve it.
+        /// Router to storage node: `(request, partition, whether only the leader may serve it)`.
         Routed(Request, u32, bool): Client Square "Routed request",
         /// To a router: this node cannot serve the request with this number. Names the leader, if known.
         Elsewhere(u64, Option<NodeId>): Client HollowTriangle,
@@ -59,16 +59,16 @@ messages! {
         Held(u32, LeaseGrant): Append TickSquare "Lease extended",
         /// A follower asks the other replicas whether they hear the leader.
         Doubt(u32): VoteRequest Hexagon "Do you hear the leader",
-        /// The reply to `Doubt`.
+        /// The reply to `Doubt`: `(partition, whether the sender hears from the leader)`.
         Hears(u32, bool): Vote Hexagon "Leader heard or not",
-        /// Leader to a new member: its votes count from this slot on.
+        /// Leader to a new member: `(partition, the first slot in which its votes count)`.
         Welcome(u32, u64): Data TickSquare,
         /// To another partition's leader: (destination, source, preceding position, changes with their
         /// positions). An empty list asks for the receiver's position.
         Changes(u32, u32, u64, Arc<[(u64, Change)]>): Data Pill,
-        /// The reply to `Changes`: the receiver's position, and whether to resume from there.
+        /// The reply to `Changes`: `(destination, source, the receiver's position, whether to resume from there)`.
         Got(u32, u32, u64, bool): Data TickSquare "Changes taken",
-        /// The reply to `Changes` from a node that does not lead the partition.
+        /// The reply to `Changes` from a node that does not lead the partition: `(destination, source, leader)`.
         Astray(u32, u32, Option<NodeId>): Data HollowTriangle "Not the leader",
     }
 }

@@ -118,7 +118,7 @@ messages! {
         Broken(Block, NodeId): Vote HollowTriangle "Error ack",
         /// A numbered read request to a DataNode.
         Read(u64, Block): Data Hexagon "readBlock",
-        /// The block's content, or `None` if the DataNode lacks the block.
+        /// `(request number, the block's content)`. The content is `None` if the DataNode lacks the block.
         Content(u64, Option<u64>): Data Pill "Block data",
         /// A DataNode is up.
         Heartbeat: Gossip HollowSquare,

@@ -18,7 +18,7 @@ pub struct Disk {
     pub formatted: bool,
     /// A broker's logs, by partition.
     pub logs: Map<u32, Log>,
-    /// A broker's checkpointed high watermarks (`replication-offset-checkpoint`).
+    /// A broker's checkpoints (`replication-offset-checkpoint`), as `(partition, high watermark)`.
     pub highs: Vec<(u32, u64)>,
     /// A controller's epoch and vote (`quorum-state`).
     pub vote: (u32, Option<NodeId>),

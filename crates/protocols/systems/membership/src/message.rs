@@ -47,7 +47,7 @@ messages! {
         Ping(u64, Piggyback): Append HollowSquare,
         /// The reply to the ping with this sequence number.
         Ack(u64, Piggyback): Append TickSquare,
-        /// Asks the recipient to ping a member and relay its ack.
+        /// Asks the recipient to ping a member and relay its ack: `(sequence number, member, updates)`.
         PingReq(u64, u32, Piggyback): VoteRequest Diamond "Ping request",
         /// Reports that an indirect ping got no ack, which shows the requester that it can still receive
         /// (Lifeguard).

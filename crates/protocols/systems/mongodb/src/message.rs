@@ -142,7 +142,7 @@ messages! {
         StepUp: VoteRequest Square "replSetStepUp",
         /// Asks a potential sync source for its oldest oplog entry and its rollback ID.
         Probe(u32): Append HollowCircle "Probe of a sync source",
-        /// The oldest oplog entry and the rollback ID.
+        /// The reply to a probe: `(request number, oldest oplog entry, rollback ID)`.
         Probed(u32, OpTime, u64): Append HollowCircle "Probe reply",
         /// Opens a cursor on the oplog at this entry.
         Find(u32, OpTime): Append HollowSquare "find (oplog)",
@@ -154,11 +154,11 @@ messages! {
         Empty(Batch): Append HollowSquare "Empty batch",
         /// The cursor was closed.
         Closed(u32): Append HollowTriangle "Cursor closed",
-        /// The positions of the sender and of the other members that it knows about.
+        /// `(request number, term, positions)`: the progress of the sender and of the members that it knows about.
         UpdatePosition(u32, u64, Arc<[Position]>): Append TickSquare "replSetUpdatePosition",
         /// Acknowledges a position update.
         Positioned(u32): Append HollowCircle "Position reply",
-        /// Requests the optimes before this position, to find a rollback's common point.
+        /// `(request number, position)`: requests the optimes before it, to find a rollback's common point.
         FindBack(u32, u64): Gossip Hexagon "Rollback: find",
         /// The requested optimes, newest first.
         FoundBack(u32, Arc<[OpTime]>): Gossip Hexagon "Rollback: oplog",

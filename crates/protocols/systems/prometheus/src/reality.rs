@@ -44,6 +44,7 @@ pub(crate) struct Reality {
     /// The latencies and the errors of the current slot.
     latencies: Vec<Nanos>,
     errors: u32,
+    /// By `(client, operation number)`.
     start_times: Map<(u32, u64), Nanos>,
     last_event: u64,
     /// For each instance that is down, its index in `outages`.

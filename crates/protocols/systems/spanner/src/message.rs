@@ -79,7 +79,7 @@ messages! {
         KeepAlive(Txn, u32): Client HollowSquare "Keep alive",
         /// Client to each participant's leader: commit this plan.
         Commit(Txn, u32, Arc<CommitRequest>): VoteRequest Diamond,
-        /// To the coordinator: this group has prepared, with this prepare timestamp.
+        /// To the coordinator: `(transaction, coordinator group, the group that has prepared, prepare timestamp)`.
         Prepared(Txn, u32, u32, Nanos): Vote Triangle,
         /// To the coordinator: abort, because a participant lost the transaction's locks or the client timed
         /// out.
@@ -88,7 +88,7 @@ messages! {
         Committed(Txn, u32, Nanos): Append TickSquare,
         /// The transaction aborted.
         Aborted(Txn, u32): Vote HollowTriangle,
-        /// To the coordinator: a participant group or the client asks for the outcome.
+        /// A participant or the client asks for the outcome: `(transaction, coordinator group, asking group)`.
         Ask(Txn, u32, u32): Gossip Hexagon "Ask for the outcome",
         /// To the coordinator, and from there to the participants: this transaction blocks an older one, so
         /// it must abort rather than wait.

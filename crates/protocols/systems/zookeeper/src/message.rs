@@ -106,7 +106,7 @@ messages! {
         Request(NodeId, u64, Change): Client Pill "REQUEST",
         /// A client's `sync`, to the leader and back.
         Sync(NodeId, u64): Client Hexagon "SYNC",
-        /// Asks whether a reconnecting client's session is still valid, or carries the answer.
+        /// Asks whether a reconnecting client's session is valid, or answers: `(client, session, answer)`.
         Revalidate(NodeId, u64, Option<bool>): Client Hexagon "REVALIDATE",
         /// From the leader: a request is refused because its client has moved to another server.
         Moved(NodeId, u64): Client HollowTriangle "SESSIONMOVED",

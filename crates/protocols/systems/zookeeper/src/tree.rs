@@ -34,8 +34,8 @@ pub enum Change {
     Nothing,
     /// Sets a znode's data, creating the znode if necessary: (key, value).
     Set(u64, u64),
-    /// Like `Set`, but fails with BadVersion unless the version matches. Version 0 matches an absent znode,
-    /// and `ANY_VERSION` always matches.
+    /// `(key, value, expected version)`: like `Set`, but fails with BadVersion unless the version matches. Version 0
+    /// matches an absent znode, and `ANY_VERSION` always matches.
     SetIf(u64, u64, u32),
     /// Creates an ephemeral sequential child: (parent key, session).
     Create(u64, u64),
@@ -43,7 +43,7 @@ pub enum Change {
     Delete(Path),
     /// Opens a session, whose id is this transaction's zxid.
     Open,
-    /// Ends a session. The flag is true if the leader expired it, and false if its client closed it.
+    /// Ends a session: `(session, true if the leader expired it or false if its client closed it)`.
     Close(u64, bool),
 }
 

@@ -23,9 +23,9 @@ messages! {
         MoveRange(u8, KeyPosition, u8): Data Diamond "moveRange",
         /// To the recipient: starts cloning.
         Start(Move): Data Triangle "_recvChunkStart",
-        /// To the donor: requests more documents, starting at this key.
+        /// To the donor: requests more documents, as `(migration, first key)`.
         Clone(u8, u64): Data HollowCircle "_migrateClone",
-        /// To the donor: requests the changes after this many. The flag is set once the donor blocks writes.
+        /// To the donor: requests changes, as `(migration, changes so far, whether the donor blocks writes)`.
         Mods(u8, u64, bool): Data HollowSquare "_transferMods",
         /// To the recipient: requests its progress.
         Status(u8): Gossip HollowCircle "_recvChunkStatus",
@@ -35,7 +35,7 @@ messages! {
         Commit(Move, Version): VoteRequest Diamond "_configsvrCommitChunkMigration",
         /// To a config server: asks for a migration's outcome, and prevents a late commit.
         Ensure(Move): VoteRequest Hexagon "_configsvrEnsureChunkVersionIsGreaterThan",
-        /// To the recipient: whether the migration committed, and the new major version.
+        /// To the recipient: `(migration, whether it committed, new major version)`.
         Release(u8, bool, u32): Vote TickSquare "_recvChunkReleaseCritSec",
     }
 }
