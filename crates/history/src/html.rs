@@ -44,16 +44,5 @@ pub(crate) fn page(title: &str, history_name: &str, hints: &[Hint], body: &str) 
 
 /// Escapes text for use in HTML. Control characters become U+FFFD, the replacement character.
 pub(crate) fn escape(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c {
-            '&' => out.push_str("&amp;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '"' => out.push_str("&quot;"),
-            c if c.is_control() => out.push('\u{fffd}'),
-            c => out.push(c),
-        }
-    }
-    out
+    netsplit_stage::svg::escape(&text.replace(char::is_control, "\u{fffd}"))
 }

@@ -5,7 +5,8 @@ use std::fmt::Write as _;
 use crate::geometry::{Point, Rect};
 use crate::shape::{Align, Color, Figure, Shape};
 
-/// Escapes text for an element or an attribute, and drops the characters that XML forbids.
+/// Escapes text for an element or a double-quoted attribute, in XML or HTML. Tabs, line breaks and the characters that
+/// XML forbids become spaces.
 pub fn escape(text: &str) -> String {
     let allowed =
         text.replace(|character: char| character < ' ' || matches!(character, '\u{fffe}' | '\u{ffff}'), " ");

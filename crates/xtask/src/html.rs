@@ -68,16 +68,7 @@ pub fn meta_description(page: &str) -> Option<String> {
 /// Escapes text for use in an HTML element or in a quoted attribute.
 pub fn escape(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
-    for character in text.chars() {
-        match character {
-            '&' => escaped.push_str("&amp;"),
-            '<' => escaped.push_str("&lt;"),
-            '>' => escaped.push_str("&gt;"),
-            '"' => escaped.push_str("&quot;"),
-            '\'' => escaped.push_str("&#39;"),
-            _ => escaped.push(character),
-        }
-    }
+    pulldown_cmark_escape::escape_html(&mut escaped, text).expect("writing to a string cannot fail");
     escaped
 }
 

@@ -8,6 +8,7 @@ mod zip;
 
 use netsplit_scenario::Scenario;
 use netsplit_scenario::lesson::{Lesson, from_scenario};
+use netsplit_stage::svg::escape;
 
 use crate::present::share::link;
 
@@ -37,7 +38,7 @@ const MANIFEST_TEMPLATE: &str = r#"<?xml version="1.0" encoding="UTF-8"?>
 
 /// Builds a SCORM 1.2 package. `site_url` is the URL of the netsplit web app that will play the lesson.
 pub fn scorm_package(scenario: &Scenario, lesson: &Lesson, site_url: &str) -> Vec<u8> {
-    let title = escape_xml(&scenario.title);
+    let title = escape(&scenario.title.replace(char::is_control, " "));
     let base_url = site_url.split(['?', '#']).next().unwrap_or(site_url);
     let mut document = scenario.clone();
     // A link to one step would open that step in every sitting.
@@ -53,17 +54,8 @@ pub fn scorm_package(scenario: &Scenario, lesson: &Lesson, site_url: &str) -> Ve
     let page = PAGE_TEMPLATE
         .replace("__SCRIPT__", PAGE_SCRIPT)
         .replace("__QUESTIONS__", &question_count.to_string())
-        .replace("__ADDRESS__", &escape_xml(&lesson_url))
+        .replace("__ADDRESS__", &escape(&lesson_url))
         .replace("__TITLE__", &title);
     let manifest = MANIFEST_TEMPLATE.replace("__TITLE__", &title);
     zip::archive(&[("imsmanifest.xml", manifest.as_bytes()), ("index.html", page.as_bytes())])
-}
-
-fn escape_xml(text: &str) -> String {
-    // XML cannot represent most control characters.
-    text.replace(char::is_control, " ")
-        .replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
-        .replace('"', "&quot;")
 }

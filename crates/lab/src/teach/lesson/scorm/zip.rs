@@ -2,6 +2,9 @@
 //!
 //! An archive has three sections: each file with a local header before it, a central directory that lists the
 //! files again, and an end record. See section 4.3 of PKWARE's APPNOTE. All integers are little-endian.
+//!
+//! The page builds packages too, so size rules out the `zip` crate. A WebAssembly module that only stores two files
+//! takes 4 KB with this writer, and 45 KB with `zip` 9.10 without its default features (`opt-level = "z"`, LTO, Brotli).
 
 use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 
