@@ -8,7 +8,7 @@
 //! A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
 use netsplit_on_demand::on_demand;
-use netsplit_scenario::{Action, Duration, Fault, Operation, Problem, Problems, Scenario};
+use netsplit_scenario::{Action, Duration, Fault, Operation, Plan, Problem, Problems, Scenario};
 use netsplit_sim::fault::FAULTS;
 
 use crate::catalog::action_params::uses_kubectl;
@@ -19,20 +19,33 @@ use crate::run::runner::Definition;
 use crate::run::timeline::resolve::Resolver;
 use crate::run::twins::forget_missing_twins;
 
+/// When an edit takes place.
+#[derive(Clone, Copy)]
+struct EditPoint {
+    /// The time that counts as the present (ns).
+    time: u64,
+    /// Whether the edit simulates its way back to `time`. Otherwise, that is left to the caller.
+    replays: bool,
+}
+
 impl Experiment {
     /// Applies the edits in `change` as if the cursor were at `time` (ns), but simulates nothing.
     ///
     /// This may leave the cursor at an earlier snapshot. The caller can then return to `time` in slices, with
     /// [`Self::seek_toward`].
     pub fn edit_without_replay<R>(&mut self, time: u64, change: impl FnOnce(&mut Self) -> R) -> R {
-        let outer = self.edit_time.replace(time);
+        let outer = self.deferred_edit_time.replace(time);
         let result = change(self);
-        self.edit_time = outer;
+        self.deferred_edit_time = outer;
         result
     }
 
-    fn edit_time(&self) -> u64 {
-        self.edit_time.unwrap_or(self.now())
+    /// The cursor, or the time given to an enclosing [`Self::edit_without_replay`].
+    fn edit_point(&self) -> EditPoint {
+        EditPoint {
+            time: self.deferred_edit_time.unwrap_or(self.now()),
+            replays: self.deferred_edit_time.is_none(),
+        }
     }
 
     /// Injects a fault 1 ns after the cursor, ignoring its `at` field, and discards the run beyond the
@@ -41,11 +54,11 @@ impl Experiment {
     /// # Errors
     /// Fails if the run has ended or the fault is invalid. Problem paths are relative to the fault.
     pub fn inject(&mut self, fault: Fault) -> Result<usize, Problems> {
-        let at = self.injection_time()?;
+        let at = self.injection_time(self.edit_point())?;
         let index = self.scenario.faults.len();
-        let mut changed = self.scenario.clone();
+        let mut changed = self.document().clone();
         changed.faults.push(Fault { at: Duration(at), ..fault });
-        self.apply_injection(changed, &format!("faults[{index}]"))?;
+        self.apply_injection(self.edit_point(), changed, &format!("faults[{index}]"))?;
         Ok(index)
     }
 
@@ -56,7 +69,7 @@ impl Experiment {
         if fault.at.0 <= scheduled.last().map_or(0, |entry| entry.at).max(self.now()) {
             return Err(Box::new(fault));
         }
-        self.scenario.faults.push(fault);
+        self.scenario.edit().faults.push(fault);
         self.rebuild_timeline();
         Ok(())
     }
@@ -67,9 +80,9 @@ impl Experiment {
     /// # Errors
     /// Fails if the run has ended or the action is invalid. Problem paths are relative to the action.
     pub fn inject_action(&mut self, action: Action) -> Result<usize, Problems> {
-        let at = self.injection_time()?;
+        let at = self.injection_time(self.edit_point())?;
         let index = self.scenario.actions.len();
-        let mut changed = self.scenario.clone();
+        let mut changed = self.document().clone();
         let mut action = Action { at: Duration(at), ..action };
         if action.kind == ADD_NODE && action.node.is_none() {
             let is_taken =
@@ -80,7 +93,7 @@ impl Experiment {
             action.node = spare.map(|(meta, _)| meta.name.clone());
         }
         changed.actions.push(action);
-        self.apply_injection(changed, &format!("actions[{index}]"))?;
+        self.apply_injection(self.edit_point(), changed, &format!("actions[{index}]"))?;
         Ok(index)
     }
 
@@ -90,11 +103,11 @@ impl Experiment {
     /// # Errors
     /// Fails if the run has ended or the operation is invalid. Problem paths are relative to the operation.
     pub fn inject_operation(&mut self, operation: Operation) -> Result<usize, Problems> {
-        let at = self.injection_time()?.max(operation.at.0);
+        let at = self.injection_time(self.edit_point())?.max(operation.at.0);
         let index = self.scenario.operations.len();
-        let mut changed = self.scenario.clone();
+        let mut changed = self.document().clone();
         changed.operations.push(Operation { at: Duration(at), ..operation });
-        self.apply_injection(changed, &format!("operations[{index}]"))?;
+        self.apply_injection(self.edit_point(), changed, &format!("operations[{index}]"))?;
         Ok(index)
     }
 
@@ -102,7 +115,7 @@ impl Experiment {
     /// or if the run is a recording.
     pub fn remove_fault(&mut self, index: usize) {
         if index < self.scenario.faults.len() && self.scenario.system.recording().is_none() {
-            let mut changed = self.scenario.clone();
+            let mut changed = self.document().clone();
             let fault = changed.faults.remove(index);
             if fault.byzantine_server().is_some() {
                 on_demand!("twins", forget_missing_twins(&mut changed));
@@ -110,7 +123,7 @@ impl Experiment {
             // A chaos entry's random draws depend on its position among the chaos entries, so the others may
             // change too.
             let from = if fault.chaos().is_some() { 0 } else { fault.at.0 };
-            self.rewrite_from(changed, from);
+            self.rewrite_from(self.edit_point(), Plan::new(changed), from);
         }
     }
 
@@ -121,7 +134,7 @@ impl Experiment {
     /// problems have paths relative to the fault.
     pub fn edit_fault(&mut self, index: usize, fault: Fault) -> Result<(), Problems> {
         let path = format!("faults[{index}]");
-        let mut changed = self.scenario.clone();
+        let mut changed = self.document().clone();
         let Some(old_fault) = changed.faults.get_mut(index) else {
             return Err(Problems::one(Problem::new(
                 "range",
@@ -135,7 +148,7 @@ impl Experiment {
         let from = if involves_chaos { 0 } else { old_fault.at.0.min(fault.at.0) };
         *old_fault = fault;
         let changed = validate(&changed).map_err(|problems| relative_to(problems, &path))?;
-        self.rewrite_from(changed, from);
+        self.rewrite_from(self.edit_point(), changed, from);
         Ok(())
     }
 
@@ -145,26 +158,26 @@ impl Experiment {
             return;
         }
         let Some(fault) = self.scenario.faults.get(index) else { return };
-        let start = fault.at.0;
-        if start > self.edit_time() {
+        let (start, point) = (fault.at.0, self.edit_point());
+        if start > point.time {
             return self.remove_fault(index);
         }
-        let new_duration = self.edit_time() + 1 - start;
+        let new_duration = point.time + 1 - start;
         let has_duration = FAULTS.iter().any(|declared| declared.id == fault.kind && declared.lasts)
             || fault.chaos().is_some();
         if has_duration && fault.lasts.is_none_or(|duration| duration.0 > new_duration) {
-            let mut changed = self.scenario.clone();
+            let mut changed = self.document().clone();
             changed.faults[index].lasts = Some(Duration(new_duration));
             // The fault is scheduled again from its start, but the past stays the same, and so does the
             // progress toward the goal.
-            self.stop_conditions.rewind_goal(self.edit_time());
-            self.replay_from(changed, start);
+            self.stop_conditions.rewind_goal(point.time);
+            self.replay_from(point, Plan::new(changed), start);
         }
     }
 
     /// The earliest time at which something can be injected, or an error if the run has ended.
-    fn injection_time(&self) -> Result<u64, Problems> {
-        let at = self.edit_time() + 1;
+    fn injection_time(&self, point: EditPoint) -> Result<u64, Problems> {
+        let at = point.time + 1;
         // `limit` is set if a resource limit ended the run early.
         if at > self.duration() || self.time_travel.limit.is_some() {
             let end = if self.time_travel.limit.is_some() { self.now() } else { self.duration() };
@@ -175,52 +188,53 @@ impl Experiment {
     }
 
     /// Validates and installs a scenario that differs only after the cursor. `path` locates the new entry.
-    fn apply_injection(&mut self, changed: Scenario, path: &str) -> Result<(), Problems> {
+    fn apply_injection(&mut self, point: EditPoint, changed: Scenario, path: &str) -> Result<(), Problems> {
         let changed = validate(&changed).map_err(|problems| relative_to(problems, path))?;
-        self.discard_future();
+        self.discard_after(point);
         self.scenario = changed;
         self.rebuild_timeline();
         // Nothing after the cursor may be scheduled yet, or the new entry could land among scheduled ones.
-        assert!(
-            self.timeline.entries[..self.timeline.scheduled].iter().all(|entry| entry.at <= self.edit_time())
-        );
+        assert!(self.timeline.entries[..self.timeline.scheduled].iter().all(|entry| entry.at <= point.time));
         Ok(())
     }
 
-    /// Installs a scenario that differs from time `from` on, which may be in the past, and returns to the
-    /// cursor's time.
-    fn rewrite_from(&mut self, changed: Scenario, from: u64) {
+    /// Installs a scenario that differs from time `from` on, which may be in the past, and returns to `point` if it
+    /// replays.
+    fn rewrite_from(&mut self, point: EditPoint, changed: Plan, from: u64) {
         self.stop_conditions.rewind_goal(from.saturating_sub(1));
-        self.replay_from(changed, from);
+        self.replay_from(point, changed, from);
     }
 
     /// Like [`Self::rewrite_from`], but keeps the progress toward the goal.
-    fn replay_from(&mut self, changed: Scenario, from: u64) {
-        let cursor = self.cursor();
-        if from > self.edit_time() {
-            self.discard_future();
+    fn replay_from(&mut self, point: EditPoint, changed: Plan, from: u64) {
+        if from > point.time {
+            self.discard_after(point);
         } else {
             self.truncate_before(from);
             // The snapshot may lie between two events with the same time. Run the rest of them, which the
             // edit cannot affect.
-            if self.now() < from && self.edit_time.is_none() {
+            if self.now() < from && point.replays {
                 self.seek_forward(self.now());
             }
         }
         self.scenario = changed;
         self.rebuild_timeline();
-        if self.edit_time.is_none() {
-            self.seek_forward(cursor.now);
+        if point.replays {
+            self.seek_forward(point.time);
         }
     }
 
     /// Discards everything simulated beyond the cursor, which becomes the frontier.
     pub(crate) fn discard_future(&mut self) {
+        self.discard_after(self.edit_point());
+    }
+
+    fn discard_after(&mut self, point: EditPoint) {
         let cursor = self.cursor();
-        self.stop_conditions.rewind_goal(self.edit_time());
-        if let Some(time) = self.edit_time {
-            if self.frontier() > time {
-                self.truncate_before(time);
+        self.stop_conditions.rewind_goal(point.time);
+        if !point.replays {
+            if self.frontier() > point.time {
+                self.truncate_before(point.time);
             }
             return;
         }
@@ -244,7 +258,7 @@ impl Experiment {
         if self.has_twins() || self.scenario.has_twins() {
             on_demand!("twins", {
                 if let Some(reopened) = self.with_other_twins() {
-                    *self = Self { edit_time: self.edit_time, ..reopened };
+                    *self = Self { deferred_edit_time: self.deferred_edit_time, ..reopened };
                 }
             });
         }
@@ -272,7 +286,7 @@ impl Experiment {
 }
 
 /// Validates a scenario by converting it to JSON, so that the same rules apply as to a document.
-pub(super) fn validate(scenario: &Scenario) -> Result<Scenario, Problems> {
+pub(super) fn validate(scenario: &Scenario) -> Result<Plan, Problems> {
     let mut scenario = netsplit_scenario::validate(netsplit_scenario::to_value(scenario), catalog())?;
     Definition::of(&scenario).runner().complete(&mut scenario)?;
     if uses_kubectl(&scenario) {
@@ -281,10 +295,11 @@ pub(super) fn validate(scenario: &Scenario) -> Result<Scenario, Problems> {
     if capabilities_of(&scenario).script.is_some() {
         on_demand!("script", crate::run::script::check(&scenario))?;
     }
-    if scenario.has_monitoring() {
-        on_demand!("prometheus", crate::run::monitoring::check_rules(&scenario))?;
+    let plan = Plan::new(scenario);
+    if plan.has_monitoring() {
+        on_demand!("prometheus", crate::run::monitoring::check_rules(&plan))?;
     }
-    Ok(scenario)
+    Ok(plan)
 }
 
 /// Makes the paths of the problems under `path` relative to it.

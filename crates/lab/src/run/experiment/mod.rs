@@ -20,7 +20,7 @@ use netsplit_on_demand::on_demand;
 use netsplit_protocols::parts::capabilities::Capabilities;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::design::DesignNodes;
-use netsplit_scenario::{Problems, Scenario};
+use netsplit_scenario::{Plan, Problems, Scenario};
 use netsplit_sim::Simulation;
 use netsplit_sim::history::Observation;
 
@@ -72,7 +72,7 @@ pub use stepping::{Advance, MAX_EVENTS};
 /// # Ok::<(), scenario::Problems>(())
 /// ```
 pub struct Experiment {
-    pub(crate) scenario: Scenario,
+    pub(crate) scenario: Plan,
     pub(crate) options: Options,
     /// Whether it replays a part of a design, whose callers decide when a request is sent.
     pub(crate) is_part: bool,
@@ -93,7 +93,7 @@ pub struct Experiment {
     pub(super) stop_conditions: StopConditions,
     pub(crate) caches: Caches,
     /// The time that edits use in place of the cursor's, during [`Self::edit_without_replay`].
-    edit_time: Option<u64>,
+    deferred_edit_time: Option<u64>,
     /// Reused for draining the simulation's observations. It is empty between calls.
     observation_buffer: Vec<Observation>,
 }
@@ -134,7 +134,7 @@ impl Experiment {
     /// Starts a scenario with an algorithm that need not be registered, such as one in a test. Skips
     /// validation.
     pub fn open_with_algorithm(algorithm: &'static Algorithm, scenario: Scenario) -> Self {
-        Self::open_unchecked(scenario, algorithm, Options::FULL)
+        Self::open_unchecked(Plan::new(scenario), algorithm, Options::FULL)
     }
 
     /// Whether a scenario passes validation. Builds no simulation.
@@ -154,11 +154,7 @@ impl Experiment {
     }
 
     /// Starts a scenario that is known to be valid.
-    pub(crate) fn open_unchecked(
-        scenario: Scenario,
-        algorithm: &'static Algorithm,
-        options: Options,
-    ) -> Self {
+    pub(crate) fn open_unchecked(scenario: Plan, algorithm: &'static Algorithm, options: Options) -> Self {
         let mut run = Definition::of(&scenario).runner().build(&scenario, algorithm);
         if scenario.has_monitoring() {
             run = on_demand!("prometheus", monitoring::add_to(run, &scenario));
@@ -167,7 +163,7 @@ impl Experiment {
     }
 
     /// Starts a scenario whose simulation has been built.
-    pub(super) fn start(scenario: Scenario, run: Assembly, options: Options) -> Self {
+    pub(super) fn start(scenario: Plan, run: Assembly, options: Options) -> Self {
         let Assembly { mut simulation, mut instances, groups } = run;
         simulation.listen(options.record_details);
         if !options.trace_requests {
@@ -214,7 +210,7 @@ impl Experiment {
             time_travel,
             stop_conditions: StopConditions::default(),
             caches: Caches::default(),
-            edit_time: None,
+            deferred_edit_time: None,
             observation_buffer: Vec::new(),
         }
     }
@@ -237,7 +233,7 @@ impl Experiment {
             time_travel: self.time_travel.clone(),
             stop_conditions: self.stop_conditions.fork(),
             caches: self.caches.fork(),
-            edit_time: None,
+            deferred_edit_time: None,
             observation_buffer: Vec::new(),
         }
     }
@@ -278,11 +274,17 @@ impl Experiment {
         &self.scenario
     }
 
+    /// [`Self::document`] with its design, objectives and other sections already parsed.
+    pub fn plan(&self) -> &Plan {
+        &self.scenario
+    }
+
     /// Replaces the document's title, moments, spotlights and ending with those of `story`. The run stays as it is.
     pub fn set_story(&mut self, story: &Scenario) {
-        self.scenario.title.clone_from(&story.title);
-        self.scenario.moments.clone_from(&story.moments);
-        self.scenario.lesson.clone_from(&story.lesson);
+        let scenario = self.scenario.edit();
+        scenario.title.clone_from(&story.title);
+        scenario.moments.clone_from(&story.moments);
+        scenario.lesson.clone_from(&story.lesson);
     }
 
     /// A one-line description of the last event. It is deterministic, so it can be used to compare runs.
