@@ -1,9 +1,11 @@
 //! The table of systems.
 //!
 //! Each system is a crate in `crates/protocols/systems/` that exports its [`Algorithm`] records as `RECORDS`, its
-//! [`FaultModel`] as `FAULT_MODEL`, its [`Capabilities`] as `CAPABILITIES`, and its [`Vocabulary`] as `VOCABULARY`. Only this
-//! table and this crate's `Cargo.toml` name it. Systems never depend on each other; shared code belongs in
-//! [`crate::parts`].
+//! [`FaultModel`] as `FAULT_MODEL`, its [`Capabilities`] as `CAPABILITIES`, and its [`Vocabulary`] as `VOCABULARY`. This
+//! table and this crate's `Cargo.toml` register it. Shared code reads those declarations instead of naming a system;
+//! `crates/xtask/tests/special_cases.rs` lists the exceptions, such as the modules for Kubernetes and for designs.
+//!
+//! Systems never depend on each other. What they share belongs in [`crate::parts`].
 
 use netsplit_on_demand::on_demand;
 use netsplit_parts::capabilities::{Capabilities, Vocabulary};

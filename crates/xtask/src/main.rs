@@ -4,12 +4,13 @@
 //!
 //! - [`page`] runs the build, and assembles the results of the modules below.
 //! - [`wasm`] compiles a crate to WebAssembly, generates its bindings and optimizes it.
-//! - [`split`] splits the WebAssembly into a main module and one module per system.
+//! - [`split`] splits the WebAssembly into a main module and the parts that load on demand.
 //! - [`entry_page`] generates `index.html`, using [`html`] for Trunk's tags and the content security policy.
 //! - [`languages`] writes the translations and glossaries.
 //! - [`gallery`] loads the built-in scenarios. [`cards`] draws their thumbnails, and [`scenario_pages`]
 //!   writes a static page for each.
 //! - [`preview`] generates the metadata for link previews.
+//! - [`manual`] renders `docs/`, [`editor`] bundles the code editor, and [`offline`] prepares the page for offline use.
 //!
 //! Testing and maintenance:
 //!

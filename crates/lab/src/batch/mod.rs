@@ -1,5 +1,7 @@
 //! Analyses that take several runs: a [`sweep`] over seeds, a [`search`] for failures, a side-by-side
 //! comparison ([`compare`]), and the trade-off between consistency and availability ([`cap`]).
+//!
+//! For designs, [`review`] measures capacity, sizing and single failures, and [`trace_import`] builds one from traces.
 
 pub mod cap;
 pub mod compare;

@@ -10,7 +10,8 @@
 //!   violation.
 //! - [`objectives`] measures a design's latency and errors against their limits.
 //! - [`code`] judges the user's own programs.
-//! - [`client_impact`] measures outages.
+//! - [`client_impact`] measures outages, and `failures` says why requests failed.
+//! - `excuses`, `clocks`, `delays` and `hindsight` decide which faults excuse a violation.
 //! - [`remedy`] and [`warnings`] report what needs the user's attention.
 
 pub(crate) mod assumptions;

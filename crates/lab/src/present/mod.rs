@@ -6,6 +6,8 @@
 //!
 //! The *cursor* is the point of the run that the user is looking at. The *frontier* is the furthest point
 //! that has been simulated, which is later than the cursor after a rewind.
+//!
+//! `stage` prepares the map and the board, [`kubernetes`] answers `kubectl`, and [`monitoring`] fills the dashboard.
 
 pub mod breakpoint_choices;
 pub mod causality;

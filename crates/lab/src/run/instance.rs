@@ -3,6 +3,9 @@
 //! The first instance is the scenario's *main* system. The others are *nested* in it: the databases, queues and load
 //! balancers of a design, and then Prometheus if the scenario has monitoring. They all run on one clock, but each has
 //! its own event queue. `numbering` gives their nodes, events and messages numbers in the whole run.
+//!
+//! A design's nested instance is graded and drawn by replaying its recorded inputs. Sweeps, searches and `netsplit run`
+//! without `--trace` keep no request traces, and record only the inputs of the instances that they grade.
 
 use std::ops::Range;
 

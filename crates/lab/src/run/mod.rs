@@ -4,6 +4,8 @@
 //! [`timeline`], and keeps a [`recording`] that the online [`checker`] and the [`monitors`] examine.
 //! [`breakpoints`] stop a run, and [`branches`] keeps several runs that share a common past. [`design`] runs
 //! several systems together, and [`code`] runs the user's own program.
+//!
+//! `time_travel` rewinds a run, and `experiment::pacing` plays and seeks through slow user code in slices.
 
 pub mod branches;
 pub mod breakpoints;

@@ -1,6 +1,7 @@
 //! Guided runs: the [`first_screen`] that introduces a scenario, a [`story`] that plays at a pace the viewer
 //! can follow, a [`lesson`] with goals for the learner to reach, and a [`counterexample`] that explains a
-//! violation. In an [`exercise`], the learner writes the nodes' code.
+//! violation. In an [`exercise`], the learner writes the nodes' code. An [`explanation`] answers "Show why" for the
+//! user's own run.
 
 mod condition_warnings;
 pub mod counterexample;

@@ -1,4 +1,6 @@
 //! `netsplit exercise`: shows programming exercises, checks a solution, and grades submissions.
+//!
+//! [`submissions`] unpacks what students handed in, and [`candidates`] chooses the best file in each submission.
 
 mod candidates;
 mod check;

@@ -1,6 +1,9 @@
 //! Runs of the user's own program: scenarios of the pattern `code`.
 //!
 //! A [`TestPlan`] describes such a run with Maelstrom's options, and turns into an ordinary scenario.
+//!
+//! JavaScript runs in one QuickJS interpreter per node, so a snapshot is a copy of its memory. Programs in other
+//! languages run as real processes, whose output is saved as a *recording* that can be replayed.
 
 pub mod live;
 mod nemesis;
@@ -12,7 +15,7 @@ use netsplit_protocols::registry::{Algorithm, Setup};
 use netsplit_protocols::systems::maelstrom::interpreter::vm;
 use netsplit_protocols::systems::maelstrom::workload::Config;
 use netsplit_protocols::systems::maelstrom::{Source, Testbed};
-use netsplit_scenario::{Code, Duration, Problem, ProblemMessage, Problems, Scenario};
+use netsplit_scenario::{Code, Duration, Plan, Problem, ProblemMessage, Problems, Scenario};
 use netsplit_sim::Simulation;
 use netsplit_sim::time::SECOND;
 
@@ -103,11 +106,10 @@ pub(crate) fn complete(scenario: &mut Scenario) -> Result<(), Problems> {
 }
 
 /// Builds the simulation of a valid scenario.
-pub(super) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> Assembly {
+pub(super) fn build(scenario: &Plan, algorithm: &'static Algorithm) -> Assembly {
     let build_testbed = |setup: &Setup| -> Box<dyn Simulation> {
-        let code = scenario.system.code().unwrap_or_else(|| Code::single(""));
-        let source =
-            recording::find_tape(scenario).map_or_else(|_| Source::Script(program(&code)), Source::External);
+        let script = |_| Source::Script(program(scenario.code().unwrap_or(&Code::single(""))));
+        let source = recording::find_tape(scenario).map_or_else(script, Source::External);
         Box::new(Testbed::new(setup, workload_of(scenario), source))
     };
     // Any delay gives each restart its own event. Without one, a fault would start the user's program on all of

@@ -1,4 +1,6 @@
 //! [`Process`]: a node of the front, which dispatches each event to its kind of part.
+//!
+//! `execution` runs the steps of a request's endpoint, and `slots` limits the workers, cores and connections.
 
 pub(crate) mod api;
 pub(crate) mod bridge;
