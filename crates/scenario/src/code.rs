@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use crate::catalogue::{Catalogue, PatternDecl};
 use crate::names::NameSet;
 use crate::record::{FieldVisitor, from_value, to_value};
-use crate::{AlgorithmDecl, NodeNames, Params, System, Workload};
+use crate::{AlgorithmDecl, NodeNames, System, Workload, reserved};
 
 /// The id of the pattern. Its algorithms are the workloads, such as `code_broadcast`.
 pub const PATTERN: &str = "code";
@@ -17,8 +17,6 @@ pub const PATTERN: &str = "code";
 pub const FIELD: &str = "code";
 /// The default number of requests per second, as in Maelstrom.
 pub const DEFAULT_RATE: f64 = 5.0;
-/// The key in [`System::overrides`] that holds the field, because that released struct cannot gain one.
-const RESERVED_KEY: &str = "$code";
 const ALGORITHM_PREFIX: &str = "code_";
 /// The name of the file if the field is a string.
 const DEFAULT_FILE: &str = "main.js";
@@ -63,7 +61,7 @@ impl System {
 
     /// Returns a copy of the program.
     pub fn code(&self) -> Option<Code> {
-        match self.overrides.get(RESERVED_KEY)?.get(FIELD)? {
+        match self.reserved(reserved::CODE)? {
             Value::String(source) => Some(Code::single(source)),
             value => Some(Code {
                 main: value["main"].as_str()?.to_owned(),
@@ -74,23 +72,11 @@ impl System {
 
     /// Sets or removes the program.
     pub fn set_code(&mut self, code: Option<&Code>) {
-        self.overrides.remove(RESERVED_KEY);
-        self.put_code_field(code.map(|code| match code.files.get(DEFAULT_FILE) {
+        let value = code.map(|code| match code.files.get(DEFAULT_FILE) {
             Some(source) if code.main == DEFAULT_FILE && code.files.len() == 1 => source.as_str().into(),
             _ => json!({"main": code.main, "files": to_value(&code.files)}),
-        }));
-    }
-
-    pub(crate) fn take_code_field(&mut self) -> Option<Value> {
-        self.overrides.remove(RESERVED_KEY)?.get_mut(FIELD).map(Value::take)
-    }
-
-    pub(crate) fn put_code_field(&mut self, value: Option<Value>) {
-        if let Some(value) = value {
-            let mut fields = Params::new();
-            fields.insert(FIELD.to_owned(), value);
-            self.overrides.insert(RESERVED_KEY.to_owned(), fields);
-        }
+        });
+        self.set_reserved(reserved::CODE, value);
     }
 }
 

@@ -11,7 +11,7 @@ use crate::migrate::v1;
 use crate::moment::Moment;
 use crate::record::{FieldVisitor, Record, impl_enum_field, impl_serde, impl_string_field, to_value};
 use crate::timeline::{Action, Branch, Fault, Operation};
-use crate::{Distribution, Duration, Seed, json};
+use crate::{Distribution, Duration, Seed, json, reserved};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fmt;
@@ -82,10 +82,10 @@ impl Record for Scenario {
         } else {
             visitor.with_default("duration", &mut self.duration, &mut { v1::DURATION });
         }
-        let mut monitoring = self.system.take_monitoring();
+        let mut monitoring = self.system.overrides.remove(reserved::MONITORING);
         crate::design::visit_system(self, visitor);
         visitor.optional(crate::monitoring::FIELD, &mut monitoring);
-        self.system.put_monitoring(monitoring);
+        self.system.set_reserved_object(reserved::MONITORING, monitoring);
         visitor.optional("topology", &mut self.topology);
         visitor.optional("network", &mut self.network);
         visitor.optional("workload", &mut self.workload);
@@ -183,8 +183,8 @@ pub struct System {
     pub nodes: Option<u32>,
     /// The algorithm's parameters. Omitted ones have their default values.
     pub params: Params,
-    /// Per-node parameter overrides, keyed by node name. Reserved keys hold [`Scenario::monitoring`],
-    /// [`Scenario::objectives`] and [`Scenario::origin`].
+    /// Per-node parameter overrides, keyed by node name. Keys that start with `$` are reserved for the data behind
+    /// methods such as [`Self::code`] and [`Scenario::monitoring`].
     pub overrides: BTreeMap<String, Params>,
     /// The time that a server process needs to start after a crash.
     pub restart_time: Duration,
@@ -199,12 +199,12 @@ impl Record for System {
         let mut manifest = self.manifest().map(str::to_owned);
         let mut service = self.service().map(str::to_owned);
         self.set_manifest(None);
-        let mut code = self.take_code_field();
+        let mut code = self.take_reserved(reserved::CODE);
         let mut recording = self.recording().map(str::to_owned);
         self.set_recording(None);
         visitor.optional("overrides", &mut self.overrides);
         visitor.optional(crate::code::FIELD, &mut code);
-        self.put_code_field(code);
+        self.set_reserved(reserved::CODE, code);
         visitor.optional(crate::recording::FIELD, &mut recording);
         self.set_recording(recording);
         visitor.optional(crate::initial_manifest::FIELD, &mut manifest);

@@ -2,42 +2,32 @@
 //!
 //! This crate treats it as text. It is parsed when a run opens.
 
-use crate::{AlgorithmDecl, Scenario, System};
+use crate::{AlgorithmDecl, Scenario, System, reserved};
 
 /// The name of the field, both in `system` and in an action.
 pub const FIELD: &str = "manifest";
 /// The name of the field in `system` that chooses the Service that users call.
 pub const SERVICE_FIELD: &str = "service";
-/// The key in [`System::overrides`] that holds the text, because that released struct cannot gain a field.
-const RESERVED_KEY: &str = "$manifest";
 
 impl System {
     /// Returns the manifest that the system starts from.
     pub fn manifest(&self) -> Option<&str> {
-        self.overrides.get(RESERVED_KEY)?.get(FIELD)?.as_str()
+        self.reserved(reserved::MANIFEST)?.as_str()
     }
 
     /// Sets or removes the manifest that the system starts from. Removing it also removes [`Self::service`].
     pub fn set_manifest(&mut self, text: Option<String>) {
-        match text {
-            Some(text) => {
-                self.overrides
-                    .entry(RESERVED_KEY.to_owned())
-                    .or_default()
-                    .insert(FIELD.to_owned(), text.into());
-            }
-            None => drop(self.overrides.remove(RESERVED_KEY)),
-        }
+        self.set_reserved(reserved::MANIFEST, text.map(Into::into));
     }
 
     /// Returns the manifest's Service that users call, if the scenario chooses one.
     pub fn service(&self) -> Option<&str> {
-        self.overrides.get(RESERVED_KEY)?.get(SERVICE_FIELD)?.as_str()
+        self.overrides.get(reserved::MANIFEST)?.get(SERVICE_FIELD)?.as_str()
     }
 
     /// Chooses the Service that users call, or leaves the choice to netsplit. It does nothing without a manifest.
     pub fn set_service(&mut self, name: Option<String>) {
-        let Some(fields) = self.overrides.get_mut(RESERVED_KEY) else { return };
+        let Some(fields) = self.overrides.get_mut(reserved::MANIFEST) else { return };
         match name {
             Some(name) => fields.insert(SERVICE_FIELD.to_owned(), name.into()),
             None => fields.remove(SERVICE_FIELD),

@@ -2,26 +2,19 @@
 //!
 //! It holds the checksum of a recording that the reader has opened, and never names a file or a program.
 
-use crate::{Params, Problem, Problems, System};
+use crate::{Problem, Problems, System, reserved};
 
 pub(crate) const FIELD: &str = "recording";
-/// The key in [`System::overrides`] that holds the field, because that released struct cannot gain one.
-const RESERVED_KEY: &str = "$recording";
 
 impl System {
     /// Returns the checksum of the recording that the nodes replay.
     pub fn recording(&self) -> Option<&str> {
-        self.overrides.get(RESERVED_KEY)?.get(FIELD)?.as_str()
+        self.reserved(reserved::RECORDING)?.as_str()
     }
 
     /// Sets or removes the checksum of the recording that the nodes replay.
     pub fn set_recording(&mut self, checksum: Option<String>) {
-        self.overrides.remove(RESERVED_KEY);
-        if let Some(checksum) = checksum {
-            let mut fields = Params::new();
-            fields.insert(FIELD.to_owned(), checksum.into());
-            self.overrides.insert(RESERVED_KEY.to_owned(), fields);
-        }
+        self.set_reserved(reserved::RECORDING, checksum.map(Into::into));
     }
 
     /// Guards an operation that would make the run go differently.

@@ -237,12 +237,15 @@ impl Record for MomentExtras {
 
 /// A moment as it appears in JSON.
 #[derive(Default)]
-pub(crate) struct DocumentMoment(Moment, MomentExtras);
+pub(crate) struct DocumentMoment {
+    moment: Moment,
+    extras: MomentExtras,
+}
 
 impl Record for DocumentMoment {
     fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
-        self.0.fields(visitor);
-        self.1.fields(visitor);
+        self.moment.fields(visitor);
+        self.extras.fields(visitor);
     }
 }
 
@@ -267,7 +270,7 @@ impl Record for Stored {
 pub(crate) fn visit_fields(scenario: &mut Scenario, visitor: &mut FieldVisitor<'_>) {
     let mut stored = take_stored(&mut scenario.lesson);
     let mut spotlights = std::mem::take(&mut stored.spotlights).into_iter();
-    let with_spotlight = |moment| DocumentMoment(moment, spotlights.next().unwrap_or_default());
+    let with_spotlight = |moment| DocumentMoment { moment, extras: spotlights.next().unwrap_or_default() };
     let mut moments: Vec<DocumentMoment> = scenario.moments.drain(..).map(with_spotlight).collect();
 
     visitor.optional("board", &mut stored.board);
@@ -278,7 +281,8 @@ pub(crate) fn visit_fields(scenario: &mut Scenario, visitor: &mut FieldVisitor<'
 
     // A document cannot set the reserved key itself, because that would bypass validation.
     take_stored(&mut scenario.lesson);
-    (scenario.moments, stored.spotlights) = moments.into_iter().map(|entry| (entry.0, entry.1)).unzip();
+    (scenario.moments, stored.spotlights) =
+        moments.into_iter().map(|entry| (entry.moment, entry.extras)).unzip();
     if stored.spotlights.iter().all(|spotlight| *spotlight == MomentExtras::default()) {
         stored.spotlights.clear();
     }

@@ -58,6 +58,7 @@ const EXCEPTIONS: &[(&str, usize)] = &[
     // Designs and programs have fields of their own in the document format.
     ("crates/scenario/src/catalogue.rs", 2),
     ("crates/scenario/src/document.rs", 1),
+    ("crates/scenario/src/plan.rs", 1),
     ("crates/scenario/src/schema/mod.rs", 2),
     ("crates/scenario/src/validate/document.rs", 3),
     ("crates/scenario/src/validate/shorthand.rs", 1),

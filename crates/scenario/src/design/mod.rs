@@ -41,6 +41,7 @@ pub use steps::{Endpoint, Step, StepPath};
 
 use crate::document::{Params, Scenario, System};
 use crate::record::{Field, FieldVisitor, from_value, to_value};
+use crate::reserved;
 use netsplit_on_demand::on_demand;
 use serde_json::{Map, Value, json};
 
@@ -50,9 +51,8 @@ pub const PATTERN: &str = "architecture";
 pub const ALGORITHM: &str = "design";
 /// The name of the list of parts, both in a document and in `system.params`.
 pub const SYSTEMS: &str = "systems";
-/// The other top-level fields that only a design has. [`Scenario`] cannot gain fields, so each is stored under a
-/// reserved key of `system.overrides`.
-const FIELDS: [&str; 2] = [objectives::FIELD, provenance::FIELD];
+/// The reserved keys of the other top-level fields that only a design has.
+const FIELDS: [&str; 2] = [reserved::OBJECTIVES, reserved::ORIGIN];
 
 /// Several systems, and the connections between them.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -99,34 +99,10 @@ impl Scenario {
     /// the origin stay.
     #[inline(never)]
     pub fn set_design(&mut self, design: &Design) {
-        let (monitoring, fields) = (self.system.take_monitoring(), self.system.take_design_fields());
-        self.system = design_system(to_value(&design.parts));
-        self.system.put_monitoring(monitoring);
-        for (name, value) in fields {
-            self.system.replace_design_field(name, value);
+        let mut old = std::mem::replace(&mut self.system, design_system(to_value(&design.parts)));
+        for key in FIELDS.into_iter().chain([reserved::MONITORING]) {
+            self.system.set_reserved_object(key, old.overrides.remove(key));
         }
-    }
-}
-
-impl System {
-    fn design_field(&self, name: &str) -> Option<&Value> {
-        self.overrides.get(&format!("${name}"))?.get(name)
-    }
-
-    /// Sets or removes one of [`FIELDS`], and returns its old value.
-    fn replace_design_field(&mut self, name: &str, value: Option<Value>) -> Option<Value> {
-        let key = format!("${name}");
-        let old = self.overrides.remove(&key);
-        if let Some(value) = value {
-            let mut fields = Params::new();
-            fields.insert(name.to_owned(), value);
-            self.overrides.insert(key, fields);
-        }
-        old?.get_mut(name).map(Value::take)
-    }
-
-    fn take_design_fields(&mut self) -> [(&'static str, Option<Value>); FIELDS.len()] {
-        FIELDS.map(|name| (name, self.replace_design_field(name, None)))
     }
 }
 
@@ -141,16 +117,16 @@ fn design_system(parts: Value) -> System {
 fn parts_with_overrides(params: &Params) -> Option<Value> {
     let mut parts = params.get(SYSTEMS).cloned().unwrap_or_else(|| json!([]));
     let targets = overrides::apply_all(&mut parts, &mut params.iter());
-    targets.iter().all(|(_, path)| path.is_some()).then_some(parts)
+    targets.iter().all(|target| target.path.is_some()).then_some(parts)
 }
 
 /// Visits a document's `system`, or its `systems` and [`FIELDS`] if it is a design.
 pub(crate) fn visit_system(scenario: &mut Scenario, visitor: &mut FieldVisitor<'_>) {
-    let fields = scenario.system.take_design_fields();
+    let fields = FIELDS.map(|key| (key, scenario.system.take_reserved(key)));
     visit_system_or_parts(scenario, visitor);
-    for (name, mut value) in fields {
-        visitor.optional(name, &mut value);
-        scenario.system.replace_design_field(name, value);
+    for (key, mut value) in fields {
+        visitor.optional(reserved::field_name(key), &mut value);
+        scenario.system.set_reserved(key, value);
     }
 }
 

@@ -1,8 +1,8 @@
 //! Objectives: limits on the latency and the error rate that a design's users see.
 
-use crate::Duration;
 use crate::document::Scenario;
 use crate::validate::{Problem, ProblemMessage};
+use crate::{Duration, reserved};
 use serde_json::Value;
 use std::fmt;
 use std::str::FromStr;
@@ -148,7 +148,7 @@ fn parse_percent(text: &str) -> Option<f64> {
 impl Scenario {
     /// Returns the distinct objectives of the field `objectives`, followed by those that only `expect` has.
     pub fn objectives(&self) -> Vec<Objective> {
-        let field = self.system.design_field(FIELD).and_then(Value::as_array);
+        let field = self.system.reserved(reserved::OBJECTIVES).and_then(Value::as_array);
         let texts = field.into_iter().flatten().filter_map(Value::as_str);
         let mut objectives = Vec::new();
         for objective in texts.chain(self.expect.iter().map(String::as_str)).flat_map(str::parse) {
@@ -163,7 +163,7 @@ impl Scenario {
     pub fn set_objectives(&mut self, objectives: &[Objective]) {
         let ids: Vec<String> = objectives.iter().map(Objective::to_string).collect();
         self.expect.retain(|id| !Objective::is_id(id) || ids.contains(id));
-        self.system.replace_design_field(FIELD, (!ids.is_empty()).then(|| ids.into()));
+        self.system.set_reserved(reserved::OBJECTIVES, (!ids.is_empty()).then(|| ids.into()));
     }
 
     /// Replaces each objective with the result of `edit`, or removes it. `expect` follows the changes.

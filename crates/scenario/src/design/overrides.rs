@@ -99,12 +99,18 @@ pub(crate) fn split_step(setting: &str) -> Option<(usize, &str)> {
     Some((number.parse::<usize>().ok()?.checked_sub(1)?, rest))
 }
 
-/// Applies overrides to a list of parts, skipping the key [`SYSTEMS`]. Returns each key with the path of the
-/// value that it set, or with `None` if it does not apply.
+/// The outcome of one override.
+pub(crate) struct Override<'k> {
+    pub key: &'k str,
+    /// The path of the value that it set, or `None` if it does not apply.
+    pub path: Option<String>,
+}
+
+/// Applies overrides to a list of parts, skipping the key [`SYSTEMS`].
 pub(crate) fn apply_all<'k>(
     parts: &mut Value,
     overrides: &mut dyn Iterator<Item = (&'k String, &'k Value)>,
-) -> Vec<(&'k str, Option<String>)> {
+) -> Vec<Override<'k>> {
     // A new list comes first, so that the overrides of its entries apply to it.
     let (endpoints, others): (Vec<_>, Vec<_>) =
         overrides.filter(|(key, _)| *key != SYSTEMS).partition(|(key, _)| key.ends_with(".endpoints"));
@@ -112,7 +118,7 @@ pub(crate) fn apply_all<'k>(
     [endpoints, steps, others]
         .concat()
         .into_iter()
-        .map(|(key, value)| (key.as_str(), apply(parts, key, value)))
+        .map(|(key, value)| Override { key, path: apply(parts, key, value) })
         .collect()
 }
 

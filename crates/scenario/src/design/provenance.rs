@@ -1,9 +1,9 @@
 //! Records where a design and its values came from. None of this affects a run.
 
 use super::{Design, Part, StepPath};
-use crate::Duration;
 use crate::document::Scenario;
 use crate::record::{FieldVisitor, Record, from_value, to_value};
+use crate::{Duration, reserved};
 
 /// The name of the top-level field that holds an [`Origin`].
 pub(crate) const FIELD: &str = "imported";
@@ -129,11 +129,11 @@ impl Record for Origin {
 impl Scenario {
     /// Returns the field `imported` of a design.
     pub fn origin(&self) -> Option<Origin> {
-        from_value(self.system.design_field(FIELD)?).ok()
+        from_value(self.system.reserved(reserved::ORIGIN)?).ok()
     }
 
     /// Replaces or removes the field `imported`.
     pub fn set_origin(&mut self, origin: Option<&Origin>) {
-        self.system.replace_design_field(FIELD, origin.map(to_value));
+        self.system.set_reserved(reserved::ORIGIN, origin.map(to_value));
     }
 }

@@ -49,9 +49,9 @@ pub(super) fn check_position(
         }
     }
     let chain = part.step_and_groups(position);
-    let repeats = chain.iter().map(|step| step.repeats().1).fold(1, u64::saturating_mul);
+    let repeats = chain.iter().map(|step| step.max_repeats()).fold(1, u64::saturating_mul);
     // A single count above the limit is already reported as out of range.
-    if repeats > limits::STEP_REPEATS && (2..=limits::STEP_REPEATS).contains(&step.repeats().1) {
+    if repeats > limits::STEP_REPEATS && (2..=limits::STEP_REPEATS).contains(&step.max_repeats()) {
         let args = [("size", &*repeats.to_string()), ("max", &limits::STEP_REPEATS.to_string())];
         return refuse("repeat", "problem-wire-repeats", &args, "");
     }
@@ -90,7 +90,7 @@ pub(super) fn check_options(
     if shards > 1 && step.kind == StepKind::Consume {
         return refuse(SHARDS, "problem-alone", &[("name", step.kind.id())], "1");
     }
-    if shards > 1 && step.repeats().1 > 1 {
+    if shards > 1 && step.max_repeats() > 1 {
         return refuse(SHARDS, "problem-wire-repeated-shard", &[], "1");
     }
     // A count of 0 is already reported as out of range.

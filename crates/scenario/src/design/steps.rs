@@ -77,8 +77,15 @@ impl Step {
 
     /// Returns the fewest and the most times that the step is repeated.
     pub fn repeats(&self) -> (u64, u64) {
-        let count = |id: &str| self.params.get(id).and_then(Value::as_f64).map_or(1, |count| count as u64);
-        (count("repeat"), count("repeat").max(count("repeat_up_to")))
+        (self.count("repeat"), self.max_repeats())
+    }
+
+    pub(crate) fn max_repeats(&self) -> u64 {
+        self.count("repeat").max(self.count("repeat_up_to"))
+    }
+
+    fn count(&self, id: &str) -> u64 {
+        self.params.get(id).and_then(Value::as_f64).map_or(1, |count| count as u64)
     }
 }
 

@@ -11,20 +11,27 @@ pub(super) fn add_heartbeats(value: &mut Value, is_parent_kafka: bool) {
     let is_kafka = names.into_iter().find_map(Value::as_str).map_or(is_parent_kafka, |name| name == "kafka");
     // The consumer protocol always had a fixed interval.
     let is_classic = value["params"]["sharing"] != "consumer";
-    for (applies, timeout, interval, alias, (times, per)) in [
-        (is_kafka, "session", "broker_heartbeat", "broker.heartbeat.interval.ms", (2, 9)),
-        (is_kafka && is_classic, "member_session", "member_heartbeat", "heartbeat.interval.ms", (1, 15)),
-    ] {
-        let params = &value["params"];
-        let is_missing = applies && params[interval].is_null() && params[alias].is_null();
-        if is_missing && let Some(Ok(Duration(timeout))) = params[timeout].as_str().map(str::parse) {
-            let derived = Duration(timeout.saturating_mul(times) / per).max(Duration::from_millis(10));
-            value["params"][interval] = derived.to_string().into();
-        }
+    if is_kafka {
+        add_interval(value, "session", "broker_heartbeat", "broker.heartbeat.interval.ms", |ns| {
+            ns.saturating_mul(2) / 9
+        });
+    }
+    if is_kafka && is_classic {
+        add_interval(value, "member_session", "member_heartbeat", "heartbeat.interval.ms", |ns| ns / 15);
     }
     match value {
         Value::Array(items) => items.iter_mut().for_each(|item| add_heartbeats(item, is_kafka)),
         Value::Object(fields) => fields.values_mut().for_each(|field| add_heartbeats(field, is_kafka)),
         _ => {}
+    }
+}
+
+/// Derives the parameter `interval` from `timeout`, unless it is set under its own name or its `alias`.
+fn add_interval(owner: &mut Value, timeout: &str, interval: &str, alias: &str, derive: fn(u64) -> u64) {
+    let params = &owner["params"];
+    let is_missing = params[interval].is_null() && params[alias].is_null();
+    if is_missing && let Some(Ok(Duration(timeout))) = params[timeout].as_str().map(str::parse) {
+        let derived = Duration(derive(timeout)).max(Duration::from_millis(10));
+        owner["params"][interval] = derived.to_string().into();
     }
 }

@@ -1,15 +1,12 @@
 //! The `monitoring` field, which adds a Prometheus server and an Alertmanager to any scenario.
-//!
-//! [`Scenario`] was released with only public fields, so it cannot gain one. The settings are held in
-//! [`System::overrides`] under a reserved key, which never appears in JSON.
 
 mod rules;
 
 use std::collections::BTreeMap;
 
-use crate::document::{Params, Scenario, System};
+use crate::document::Scenario;
 use crate::record::{FieldVisitor, Record, from_value, to_value};
-use crate::{Duration, limits};
+use crate::{Duration, limits, reserved};
 use rules::Yaml;
 pub use rules::{AlertRule, RuleGroup};
 pub(crate) use rules::{rule_duration, scalar_text};
@@ -31,7 +28,6 @@ pub const TRUTHS: [&str; 8] = [
 ];
 
 pub(crate) const FIELD: &str = "monitoring";
-const RESERVED_KEY: &str = "$monitoring";
 
 /// Prometheus's timestamps are in milliseconds.
 pub(crate) const RESOLUTION: Duration = Duration::from_millis(1);
@@ -181,12 +177,12 @@ impl Record for Panel {
 impl Scenario {
     /// Returns whether the run includes Prometheus.
     pub fn has_monitoring(&self) -> bool {
-        self.system.algorithm == SYSTEM || self.system.overrides.contains_key(RESERVED_KEY)
+        self.system.algorithm == SYSTEM || self.system.overrides.contains_key(reserved::MONITORING)
     }
 
     /// Returns the monitoring settings. Without the field, [`SYSTEM`] has those for a one-minute run.
     pub fn monitoring(&self) -> Option<Monitoring> {
-        match self.system.overrides.get(RESERVED_KEY) {
+        match self.system.overrides.get(reserved::MONITORING) {
             Some(fields) => from_value(&to_value(fields)).ok(),
             None => self.has_monitoring().then(|| Monitoring::for_run(Duration::from_secs(60))),
         }
@@ -194,28 +190,7 @@ impl Scenario {
 
     /// Sets or removes the `monitoring` field.
     pub fn set_monitoring(&mut self, monitoring: Option<&Monitoring>) {
-        self.system.take_monitoring();
-        self.system.put_monitoring(monitoring.and_then(|monitoring| from_value(&to_value(monitoring)).ok()));
-    }
-}
-
-impl System {
-    /// Keeps only the parameters that `is_kept` accepts, including those of single nodes.
-    pub fn retain_params(&mut self, is_kept: &dyn Fn(&str) -> bool) {
-        // Reserved keys start with `$`, and are not nodes.
-        let overrides = self.overrides.iter_mut().filter(|(node, _)| !node.starts_with('$'));
-        for params in overrides.map(|(_, params)| params).chain([&mut self.params]) {
-            params.retain(|id, _| is_kept(id));
-        }
-    }
-
-    pub(crate) fn take_monitoring(&mut self) -> Option<Params> {
-        self.overrides.remove(RESERVED_KEY)
-    }
-
-    pub(crate) fn put_monitoring(&mut self, fields: Option<Params>) {
-        if let Some(fields) = fields {
-            self.overrides.insert(RESERVED_KEY.to_owned(), fields);
-        }
+        let fields = monitoring.and_then(|monitoring| from_value(&to_value(monitoring)).ok());
+        self.system.set_reserved_object(reserved::MONITORING, fields);
     }
 }

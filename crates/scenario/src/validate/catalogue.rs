@@ -32,6 +32,8 @@ pub fn catalogue_problems(catalogue: &Catalogue) -> Problems {
             check_algorithm(&mut validator, &format!("{}.{}", pattern.id, algorithm.id), algorithm);
         }
     }
+    // A catalog must use canonical spellings. With nowhere to write them, conversions become problems.
+    validator.apply_conversions("", &mut Value::Null);
     validator.problems
 }
 

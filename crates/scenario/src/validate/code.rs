@@ -2,6 +2,7 @@
 
 use serde_json::{Map, Value};
 
+use super::conversions::to_count;
 use super::format::field_path;
 use super::validator::Validator;
 use crate::catalogue::AlgorithmDecl;
@@ -75,7 +76,7 @@ fn is_relative_path(path: &str) -> bool {
 
 /// Applies Maelstrom's defaults: one client for each node, and a low rate.
 pub(super) fn add_defaults(document: &mut Map<String, Value>, algorithm: &AlgorithmDecl) {
-    let nodes = document.get("system").and_then(|system| system["nodes"].as_u64());
+    let nodes = document.get("system").and_then(|system| to_count(&system["nodes"]));
     let nodes = nodes.unwrap_or(algorithm.nodes.default.into()).min(algorithm.nodes.max.into());
     if let Some(workload) = document.entry("workload").or_insert(Map::new().into()).as_object_mut() {
         workload.entry("clients").or_insert(nodes.into());

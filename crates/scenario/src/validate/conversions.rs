@@ -1,56 +1,92 @@
 //! Accepts a value of the wrong JSON type if its meaning is unambiguous, as that of `"3"`, `"70%"` and `"true"` is.
 //!
-//! Only the checks know which type each field has. So a check reports such a value as a problem that carries the
-//! converted value, [`apply`] writes that into the document, and validation starts over.
+//! Only the checks know which type each field has. So a check records a [`Conversion`] and continues with the converted
+//! value. Code that reads a field before [`Validator::apply_conversions`] has to accept every spelling itself.
 
-use super::Problems;
 use super::format::field_path;
+use super::validator::Validator;
 use crate::design::SYSTEMS;
 use crate::json;
 use serde_json::Value;
 
-/// The argument of a problem's message that holds the converted value, as JSON. No message shows it.
-pub(super) const CONVERTED_ARG: &str = "converted";
-/// The number of times that validation starts over. Each round sees up to [`crate::limits::PROBLEMS`] values.
-pub(super) const MAX_ROUNDS: usize = 32;
-
-/// Replaces each value for which a problem has a conversion. Returns whether the document has changed.
-pub(super) fn apply(document: &mut Value, problems: &Problems) -> bool {
-    let mut has_changed = false;
-    for problem in &problems.list {
-        let converted = problem.message.args.iter().find(|(name, _)| *name == CONVERTED_ARG);
-        if let Some(converted) = converted.and_then(|(_, text)| json::parse(text).ok())
-            && let Some(value) = find(document, "", &problem.path)
-            && *value != converted
-        {
-            *value = converted;
-            has_changed = true;
-        }
-    }
-    has_changed
+/// A value that is to be replaced with its canonical spelling.
+pub(super) struct Conversion {
+    pub(super) path: String,
+    written: Value,
+    canonical: Value,
+    /// Describes the accepted values, in case the value cannot be replaced.
+    accepted: String,
 }
 
-/// Returns the value at the path `target`, within a value whose own path is `path`.
-fn find<'v>(value: &'v mut Value, path: &str, target: &str) -> Option<&'v mut Value> {
-    let rest = target.strip_prefix(path)?;
-    if rest.is_empty() {
-        return Some(value);
+impl Validator<'_> {
+    /// Records that `written` stands for `canonical`, and returns the value to check.
+    pub(super) fn convert(
+        &mut self,
+        path: &str,
+        written: &Value,
+        canonical: Option<Value>,
+        accepted: &str,
+    ) -> Value {
+        let Some(canonical) = canonical.filter(|canonical| canonical != written) else {
+            return written.clone();
+        };
+        let (path, written, accepted) = (path.to_owned(), written.clone(), accepted.to_owned());
+        self.pending.push(Conversion { path, written, canonical: canonical.clone(), accepted });
+        canonical
     }
-    match value {
-        Value::Array(list) => {
-            let index: usize = rest.strip_prefix('[')?.split_once(']')?.0.parse().ok()?;
-            find(list.get_mut(index)?, &format!("{path}[{index}]"), target)
+
+    /// Writes the pending conversions into `value`, whose own path is `path`.
+    ///
+    /// A value that is not at its path has the wrong type after all. For example, a replay can inherit a parameter that
+    /// has another type in the replay's algorithm.
+    pub(super) fn apply_conversions(&mut self, path: &str, value: &mut Value) {
+        if self.pending.is_empty() {
+            return;
         }
-        Value::Object(map) => map.iter_mut().find_map(|(name, value)| {
-            // The parts of a design have the path `systems` even if they are written as a parameter of `system`.
-            if name == "system" && value["params"].get(SYSTEMS).is_some() {
-                let parts_path = field_path(path, SYSTEMS);
-                if target.starts_with(&parts_path) {
-                    return find(&mut value["params"][SYSTEMS], &parts_path, target);
-                }
+        // A path abbreviates long names, so only the path and the written value together identify a conversion.
+        let (mut replacements, mut replaced_paths) = (Value::Null, Value::Null);
+        for Conversion { path, written, canonical, .. } in &self.pending {
+            replacements[path][json::compact(written)] = canonical.clone();
+        }
+        visit_values(path, value, &mut |path, value| {
+            if let Some(canonical) =
+                replacements.get(path).and_then(|values| values.get(json::compact(value)))
+            {
+                value.clone_from(canonical);
+                replaced_paths[path] = true.into();
             }
-            find(value, &field_path(path, name), target)
-        }),
-        _ => None,
+        });
+        for conversion in std::mem::take(&mut self.pending) {
+            if replaced_paths.get(&conversion.path).is_some() {
+                self.applied.push(conversion);
+            } else {
+                self.report_wrong_type(&conversion.path, &conversion.written, &conversion.accepted);
+            }
+        }
     }
+}
+
+/// Calls `visit` with `value` and every value inside it, each with its path.
+fn visit_values(path: &str, value: &mut Value, visit: &mut dyn FnMut(&str, &mut Value)) {
+    visit(path, value);
+    for (index, value) in value.as_array_mut().into_iter().flatten().enumerate() {
+        visit_values(&format!("{path}[{index}]"), value, visit);
+    }
+    for (name, value) in value.as_object_mut().into_iter().flatten() {
+        // The parts of a design have the path `systems`, although they are stored as a parameter of `system`.
+        match path.strip_suffix("system.params").filter(|_| name == SYSTEMS) {
+            Some(parent) => visit_values(&[parent, SYSTEMS].concat(), value, visit),
+            None => visit_values(&field_path(path, name), value, visit),
+        }
+    }
+}
+
+/// Converts a quoted number to the value that it would be without its quotes.
+pub(super) fn quoted_number(value: &Value) -> Option<Value> {
+    json::to_integer(value).map(Value::from).or_else(|| json::to_number(value).map(Value::from))
+}
+
+/// Reads a count in any spelling.
+pub(super) fn to_count(value: &Value) -> Option<u64> {
+    value.as_u64().or_else(|| json::to_integer(value)?.try_into().ok())
 }

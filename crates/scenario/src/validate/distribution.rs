@@ -83,7 +83,8 @@ impl Validator<'_> {
         let tail = self.check_duration(&field_path(path, name), &value[name], median, max)?;
         let sigma = libm::log(tail.as_secs_f64() / median.as_secs_f64()) / z_score;
         let fitted = Distribution::LogNormal { median, sigma: (sigma * 1e4).round() / 1e4 };
-        self.report_convertible(path, value, Some(to_value(&fitted)), distribution::ACCEPTED);
+        let fitted = self.convert(path, value, Some(to_value(&fitted)), distribution::ACCEPTED);
+        self.check_distribution(path, &fitted, max);
         Some(())
     }
 

@@ -3,6 +3,7 @@
 //! These methods follow the conventions of [`Validator`]: `report` takes an error code, a path, a message
 //! id (`problem-…`) and a description of the accepted values, and `require` reports a missing field.
 
+use super::conversions::to_count;
 use super::design;
 use super::format::{as_strs, field_path, format_list};
 use super::params::effective_decls;
@@ -14,13 +15,23 @@ use crate::document::{Compare, Params, Scenario, Semantics, System, Workload};
 use crate::migrate::v1;
 use crate::names::{NameSet, split_node};
 use crate::record::field_names;
+use crate::units::Unit;
 use crate::{Duration, LazyAlgorithm, VERSION, declarations, json, limits, seed};
 use serde_json::{Map, Value};
 
 impl<'a> Validator<'a> {
-    /// Checks a whole document whose [shorthands](super::shorthand) are already expanded.
-    pub(super) fn check_document(&mut self, document: &Value) {
-        let Some(map) = document.as_object() else { return };
+    /// Checks a whole document whose [shorthands](super::shorthand) are already expanded, and converts its values.
+    pub(super) fn check_document(&mut self, document: &mut Value) {
+        let branch_names = self.check_run(document);
+        // A replay and a lesson's steps inherit from the run, so they need its converted values.
+        self.apply_conversions("", document);
+        self.check_presentation(document, &branch_names);
+        self.apply_conversions("", document);
+    }
+
+    /// Checks the fields that define the run, and returns the names of its branches.
+    fn check_run(&mut self, document: &Value) -> Vec<String> {
+        let Some(map) = document.as_object() else { return Vec::new() };
         let (pattern, algorithm) = self.look_up_system(map);
         // Dereferencing a `LazyAlgorithm` builds its declaration.
         self.scope.algorithm = algorithm.map(|algorithm| &**algorithm);
@@ -100,7 +111,12 @@ impl<'a> Validator<'a> {
         if let Some(value) = map.get("compare") {
             self.check_compare(value, pattern, algorithm, &branch_names);
         }
+        branch_names
+    }
 
+    /// Checks the story, the lesson and the view.
+    fn check_presentation(&mut self, document: &Value, branch_names: &[String]) {
+        let Some(map) = document.as_object() else { return };
         if let Some(value) = map.get("board") {
             self.check_board("board", value);
         }
@@ -121,7 +137,7 @@ impl<'a> Validator<'a> {
             self.check_lesson(value, map);
         }
         if let Some(value) = map.get("view") {
-            self.check_view(value, &branch_names);
+            self.check_view(value, branch_names);
         }
     }
 
@@ -164,12 +180,11 @@ impl<'a> Validator<'a> {
 
     fn check_seed(&mut self, value: &Value) {
         let accepted = "a string, or a whole number below 2^53 (9007199254740992)";
+        let whole = json::to_integer(value).filter(|_| value.is_f64());
+        let value = &self.convert("seed", value, whole.map(Value::from), accepted);
         match value {
             Value::String(_) => drop(self.check_string("seed", value, limits::TEXT_CHARS)),
             Value::Number(number) if number.as_u64().is_some_and(|number| number < seed::NUMBER_LIMIT) => {}
-            Value::Number(_) if value.is_f64() && json::to_integer(value).is_some() => {
-                self.report_convertible("seed", value, json::to_integer(value).map(Value::from), accepted);
-            }
             Value::Number(_) => self.report_out_of_range("seed", &json::compact(value), accepted),
             _ => self.report_wrong_type("seed", value, accepted),
         }
@@ -307,7 +322,8 @@ impl<'a> Validator<'a> {
             self.report("conflict", "workload.warm_up", "problem-warm-up", &accepted);
         }
         let is_open_loop = value.get("mode").and_then(Value::as_str) == Some("open");
-        if is_open_loop && value.get("rate").and_then(Value::as_f64).is_some_and(|rate| rate <= 0.0) {
+        let rate = Unit::PerSecond.convert(&value["rate"]).unwrap_or_else(|| value["rate"].clone());
+        if is_open_loop && json::to_number(&rate).is_some_and(|rate| rate <= 0.0) {
             self.report("conflict", "workload.rate", "problem-no-rate", "a number above 0");
         }
     }
@@ -357,7 +373,7 @@ fn timeline_entries<'v>(document: &'v Map<String, Value>, name: &'v str) -> impl
 }
 
 fn as_u32(value: &Value) -> Option<u32> {
-    value.as_u64()?.try_into().ok()
+    to_count(value)?.try_into().ok()
 }
 
 /// Returns the number of clients: the workload's, or more if a scripted operation names a higher one.

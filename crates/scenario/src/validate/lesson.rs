@@ -9,7 +9,6 @@
 
 use super::design::NodeUsage;
 use super::format::field_path;
-use super::problem::Problem;
 use super::validator::Validator;
 use crate::lesson::{
     Answer, BUILTIN_TOOLS, Goal, LOCK_PREFIX, Lesson, Question, SEARCH_TOOLS, Solution, Step, is_interactive,
@@ -31,6 +30,13 @@ const MAX_MINUTES: i64 = 600;
 const MAX_HIGHLIGHTED_NODES: usize = limits::CONDITIONS;
 /// The fewest answers that a multiple-choice question may offer.
 const MIN_ANSWERS: usize = 2;
+
+/// How often a student may answer a question. If they can try again, each wrong answer has to say why it is wrong.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Attempts {
+    One,
+    Unlimited,
+}
 
 impl Validator<'_> {
     /// Checks the `lesson` field of `document`. Older documents may have any object there instead of an
@@ -85,23 +91,9 @@ impl Validator<'_> {
         document: &Map<String, Value>,
     ) -> Option<Map<String, Value>> {
         let overrides = self.check_object(path, value, &step_run_fields())?;
-        let run = step_document(document, overrides);
-        let mut nested = Validator::new(self.catalogue);
-        // If the document comes from a newer release, unknown names in the run are blamed on that too.
-        nested.newer_semantics.clone_from(&self.newer_semantics);
-        nested.check_document(&Value::Object(run.clone()));
-        self.scope = nested.scope;
-        // Problems beyond `limits::PROBLEMS` are not listed, only counted.
-        let unlisted_count = nested.problems.more;
-        self.problems.more += unlisted_count;
-        for problem in nested.problems.list {
-            // Skip problems in inherited fields, which were reported for the document itself.
-            let is_same = |other: &Problem| other.path == problem.path && other.message == problem.message;
-            if !self.problems.list.iter().any(is_same) {
-                self.problems.push(Problem { path: format!("{path}.{}", problem.path), ..problem });
-            }
-        }
-        Some(run)
+        let mut run = step_document(document, overrides).into();
+        self.scope = self.check_derived(&mut run, &|inner_path| format!("{path}.{inner_path}"));
+        run.as_object_mut().map(std::mem::take)
     }
 
     /// Checks every field of a step except `run`.
@@ -149,7 +141,7 @@ impl Validator<'_> {
             }
         }
         if let Some((value, path)) = lookup("question") {
-            self.check_question(&path, value, true);
+            self.check_question(&path, value, Attempts::Unlimited);
         }
         if let Some((value, path)) = lookup("goal") {
             self.check_goal(&path, value, active_run);
@@ -161,8 +153,7 @@ impl Validator<'_> {
         }
     }
 
-    /// If the student `can_retry`, each wrong answer has to say why it is wrong.
-    pub(super) fn check_question(&mut self, path: &str, value: &Value, can_retry: bool) {
+    pub(super) fn check_question(&mut self, path: &str, value: &Value, attempts: Attempts) {
         let Some(map) = self.check_object(path, value, &field_names::<Question>()) else { return };
         if let Some(text) = self.require(path, map, "text", "the question") {
             self.check_string(&field_path(path, "text"), text, limits::LINE_CHARS);
@@ -181,7 +172,7 @@ impl Validator<'_> {
             if let Some(text) = self.require(&path, map, "text", "the text of the answer") {
                 self.check_string(&field_path(&path, "text"), text, limits::LINE_CHARS);
             }
-            let why = if is_correct || !can_retry {
+            let why = if is_correct || attempts == Attempts::One {
                 map.get("why")
             } else {
                 self.require(&path, map, "why", "an explanation of why this answer is wrong")

@@ -5,9 +5,8 @@
 //! 1. [Migrate](crate::migrate) the document to the current version.
 //! 2. Expand shorthands and product names into their canonical form.
 //! 3. Check every field against the catalog, collecting each [`Problem`] with its path and the accepted
-//!    values.
-//! 4. If there were no problems, deserialize the document. If some were only numbers or Booleans in another
-//!    spelling, such as `"3"`, convert those and go back to stage 2.
+//!    values. A number or Boolean in another spelling, such as `"3"`, is converted along the way.
+//! 4. If there were no problems, deserialize the document.
 //!
 //! Input is untrusted. Validation never panics, and uses memory proportional to the size of the input.
 
@@ -84,20 +83,9 @@ pub fn validate(mut document: Value, catalogue: &Catalogue) -> Result<Scenario, 
     // This field is for editors, and must not affect links or hashes.
     fields.shift_remove("$schema");
     let mut document = migrate::migrate(document).map_err(Problems::one)?;
-    for _ in 0..conversions::MAX_ROUNDS {
-        match check(document.clone(), catalogue) {
-            Err(problems) if conversions::apply(&mut document, &problems) => {}
-            result => return result,
-        }
-    }
-    check(document, catalogue)
-}
-
-/// Expands, checks and deserializes a document of the current version.
-fn check(mut document: Value, catalogue: &Catalogue) -> Result<Scenario, Problems> {
     let mut validator = validator::Validator::new(catalogue);
     validator.expand_shorthands(&mut document);
-    validator.check_document(&document);
+    validator.check_document(&mut document);
     if !validator.problems.is_empty() {
         follow_on::remove(&mut validator.problems);
         return Err(validator.problems);

@@ -11,7 +11,8 @@ impl Validator<'_> {
     /// Checks a value against the type and bounds of its declaration.
     pub(super) fn check_param(&mut self, path: &str, decl: &ParamDecl, value: &Value) {
         if let Some(number) = Unit::convert_param(decl, value) {
-            return self.report_convertible(path, value, Some(number), "a number");
+            let number = self.convert(path, value, Some(number), "a number");
+            return self.check_param(path, decl, &number);
         }
         match &decl.kind {
             ParamKind::Bool => drop(self.check_bool(path, value)),

@@ -6,8 +6,9 @@
 //! id (`problem-…`) and a description of the accepted values, and `require` reports a missing field.
 
 use super::ProblemMessage;
+use super::conversions::quoted_number;
 use super::format::{distinct, field_path};
-use super::validator::{Validator, quoted_number};
+use super::validator::Validator;
 use crate::catalogue::{ParamDecl, ParamKind};
 use crate::product::AliasDecl;
 use crate::units::{Unit, parse_config_duration};
@@ -91,7 +92,7 @@ impl Validator<'_> {
                 }
                 // The ids of options are strings, even if they look like numbers.
                 None if value.is_number() && is_choice(decl) => Some(text.into()),
-                // A setting can come from a list or from an override, where its path would not lead to it.
+                // The names of the nodes can depend on a setting, and are collected before it is checked.
                 None if decl.read(value).is_none() => convert_scalar(decl, value),
                 _ => None,
             };
@@ -116,18 +117,22 @@ impl Validator<'_> {
         let mut assignments = Vec::new();
         for alias in aliases.iter().filter(|alias| alias.values.is_empty()) {
             let decl = find_param(&alias.param)?;
-            let value = parse_config_value(decl, &text, &alias.unit).unwrap_or_else(|| value.clone());
+            let mut value = parse_config_value(decl, &text, &alias.unit)
+                .or_else(|| Unit::convert_param(decl, value)?.as_f64().map(Value::from))
+                .unwrap_or_else(|| value.clone());
             let problems_before = self.problems.count();
             // In the product, zero means something different, so it is refused.
             if alias.nonzero && (value == 0 || value == "0s") {
                 let message = ProblemMessage::new("problem-zero", &[("name", &decl.id)]);
                 self.report("out_of_range", path, message, "a value above 0");
             } else {
-                // The product may well accept a value that the model does not.
-                let range_message_id =
-                    std::mem::replace(&mut self.range_message_id, "problem-simulated-range");
                 self.check_param(path, decl, &value);
-                self.range_message_id = range_message_id;
+                self.apply_conversions(path, &mut value);
+                // The product may well accept a value that the model does not.
+                let new_problems = self.problems.list.iter_mut().skip(problems_before);
+                for problem in new_problems.filter(|problem| problem.message.id == "problem-range") {
+                    problem.message.id = "problem-simulated-range";
+                }
             }
             if self.problems.count() > problems_before {
                 return Some(Vec::new());

@@ -3,8 +3,9 @@
 //! These methods follow the conventions of [`Validator`]: `report` takes an error code, a path, a message
 //! id (`problem-…`) and a description of the accepted values, and `require` reports a missing field.
 
-use super::Problem;
+use super::conversions::to_count;
 use super::format::field_path;
+use super::lesson::Attempts;
 use super::validator::Validator;
 use crate::catalogue::{AlgorithmDecl, PatternDecl};
 use crate::record::field_names;
@@ -64,7 +65,7 @@ impl Validator<'_> {
                 self.require(&path, map, "subjects", "a list that starts with the subject of the callout");
             }
             if let Some((question, path)) = lookup("question") {
-                self.check_question(&path, question, false);
+                self.check_question(&path, question, Attempts::One);
             }
             if let Some((board, path)) = lookup("board") {
                 self.check_board(&path, board);
@@ -111,19 +112,10 @@ impl Validator<'_> {
             self.check_list(&field_path(REPLAY_PATH, "moments"), moments, 1, limits::MOMENTS);
         }
         let Some(replay) = replay_document(document) else { return };
-        let mut nested = Validator::new(self.catalogue);
-        nested.newer_semantics.clone_from(&self.newer_semantics);
-        nested.check_document(&Value::Object(replay));
-        self.problems.more += nested.problems.more;
-        for problem in nested.problems.list {
-            let field = ["system.", "ending."].iter().find_map(|prefix| problem.path.strip_prefix(prefix));
-            let path = format!("{REPLAY_PATH}.{}", field.unwrap_or(&problem.path));
-            // Skip problems in inherited fields, which were reported for the document itself.
-            let is_same = |other: &Problem| other.path == problem.path && other.message == problem.message;
-            if !self.problems.list.iter().any(is_same) {
-                self.problems.push(Problem { path, ..problem });
-            }
-        }
+        self.check_derived(&mut replay.into(), &|path| {
+            let field = ["system.", "ending."].iter().find_map(|prefix| path.strip_prefix(prefix));
+            format!("{REPLAY_PATH}.{}", field.unwrap_or(path))
+        });
     }
 
     /// Replaces product names in the replay's parameters. If the replay changes the algorithm, also spells out
@@ -164,7 +156,7 @@ fn adapt_to_algorithm(
     new: &AlgorithmDecl,
 ) {
     let system_field = |name: &str| document.get("system")?.get(name);
-    let nodes = system_field("nodes").and_then(Value::as_u64).unwrap_or(old.nodes.default.into());
+    let nodes = system_field("nodes").and_then(to_count).unwrap_or(old.nodes.default.into());
     replay.entry("nodes").or_insert(nodes.max(new.nodes.min.into()).min(new.nodes.max.into()).into());
 
     let overrides = system_field("overrides").and_then(Value::as_object).into_iter().flat_map(Map::values);

@@ -242,11 +242,8 @@ impl Validator<'_> {
                 }
             }
             match name {
-                "all" if value == &Value::Bool(true) => {}
-                "all" => {
-                    let converted = crate::json::to_bool(value).filter(|all| *all).map(Value::from);
-                    self.report_convertible(&path, value, converted, "true");
-                }
+                "all" if crate::json::to_bool(value) == Some(true) => drop(self.check_bool(&path, value)),
+                "all" => self.report_wrong_type(&path, value, "true"),
                 "zone" => self.check_zone(&path, value),
                 // If the algorithm is unknown, so are its nodes. Reporting each of them would only add noise.
                 _ if self.scope.algorithm.is_none() => {}

@@ -84,7 +84,7 @@ impl Validator<'_> {
                 let node_path = format!("{nodes_path}[{index}]");
                 if let Some(node) = self.check_node_as(&node_path, node, NodeUsage::Group)
                     // A twin is in the zone of its original.
-&& (crate::twins::identity(node) != node || !self.insert_nodes(&mut assigned_nodes, node))
+                    && (crate::twins::identity(node) != node || !self.insert_nodes(&mut assigned_nodes, node))
                 {
                     self.report("duplicate", &node_path, "problem-placed", "one zone per node");
                 }

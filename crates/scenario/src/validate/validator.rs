@@ -8,7 +8,7 @@
 //! description of the accepted values. The *semantics numbers* in a document are the versions of the engine's
 //! and the algorithm's behavior that it was saved with.
 
-use super::conversions::CONVERTED_ARG;
+use super::conversions::{Conversion, quoted_number};
 use super::design::{DesignScope, NodeUsage};
 use super::format::{as_strs, excerpt, field_path, format_list};
 use super::suggest::unknown_name;
@@ -28,13 +28,10 @@ pub(super) struct Validator<'a> {
     /// "engine version 3 instead of 2".
     pub(super) newer_semantics: Option<String>,
     pub(super) scope: Scope<'a>,
-    /// The message for a value that is out of range.
-    pub(super) range_message_id: &'static str,
-}
-
-/// Converts a quoted number to the value that it would be without its quotes.
-pub(super) fn quoted_number(value: &Value) -> Option<Value> {
-    json::to_integer(value).map(Value::from).or_else(|| json::to_number(value).map(Value::from))
+    /// The conversions that have not been written into the document yet.
+    pub(super) pending: Vec<Conversion>,
+    /// The conversions that have. If this validator checked a copy, its parent repeats them in the original.
+    pub(super) applied: Vec<Conversion>,
 }
 
 /// The names that the part of the document being checked may refer to.
@@ -66,8 +63,48 @@ impl<'a> Validator<'a> {
             problems: Problems::default(),
             newer_semantics: None,
             scope: Scope::default(),
-            range_message_id: "problem-range",
+            pending: Vec::new(),
+            applied: Vec::new(),
         }
+    }
+
+    /// Creates a validator for something that is derived from the document, such as a replay. If the document comes
+    /// from a newer release, it blames unknown names on that too.
+    pub(super) fn nested(&self) -> Self {
+        Self { newer_semantics: self.newer_semantics.clone(), ..Self::new(self.catalogue) }
+    }
+
+    /// Takes over the problems and conversions of a nested validator. `locate` translates their paths.
+    pub(super) fn merge(&mut self, nested: Validator<'_>, locate: &dyn Fn(&str) -> String) {
+        self.problems.more += nested.problems.more;
+        for problem in nested.problems.list {
+            self.problems.push(Problem { path: locate(&problem.path), ..problem });
+        }
+        for mut conversion in nested.applied {
+            conversion.path = locate(&conversion.path);
+            self.pending.push(conversion);
+        }
+    }
+
+    /// Checks a document that inherits fields from this one, and returns its scope. `locate` is as in [`Self::merge`].
+    pub(super) fn check_derived(
+        &mut self,
+        document: &mut Value,
+        locate: &dyn Fn(&str) -> String,
+    ) -> Scope<'a> {
+        let mut nested = self.nested();
+        nested.check_document(document);
+        // Skip problems in inherited fields, which were reported for the document itself.
+        nested.problems.list.retain(|problem| {
+            !self
+                .problems
+                .list
+                .iter()
+                .any(|other| other.path == problem.path && other.message == problem.message)
+        });
+        let scope = std::mem::take(&mut nested.scope);
+        self.merge(nested, locate);
+        scope
     }
 
     /// Records a problem. The arguments are the fields of [`Problem`].
@@ -110,17 +147,6 @@ impl<'a> Validator<'a> {
     }
 
     pub(super) fn report_wrong_type(&mut self, path: &str, value: &Value, accepted: &str) {
-        self.report_convertible(path, value, None, accepted);
-    }
-
-    /// Reports a value of the wrong type, which is [replaced](super::conversions) if there is a `converted` one.
-    pub(super) fn report_convertible(
-        &mut self,
-        path: &str,
-        value: &Value,
-        converted: Option<Value>,
-        accepted: &str,
-    ) {
         let (id, value) = match value {
             Value::Null | Value::Bool(_) => ("problem-is-value", json::compact(value)),
             Value::Number(_) => ("problem-is-number", json::compact(value)),
@@ -128,16 +154,14 @@ impl<'a> Validator<'a> {
             Value::Array(_) => ("problem-is-list", String::new()),
             Value::Object(_) => ("problem-is-object", String::new()),
         };
-        let mut message = ProblemMessage::new(id, &[("value", &value)]);
-        message.args.extend(converted.map(|converted| (CONVERTED_ARG, json::compact(&converted))));
-        self.report("wrong_type", path, message, accepted);
+        self.report("wrong_type", path, ProblemMessage::new(id, &[("value", &value)]), accepted);
     }
 
     pub(super) fn report_out_of_range(&mut self, path: &str, value: &str, accepted: &str) {
         self.report(
             "out_of_range",
             path,
-            ProblemMessage::new(self.range_message_id, &[("value", value)]),
+            ProblemMessage::new("problem-range", &[("value", value)]),
             accepted,
         );
     }
@@ -246,41 +270,50 @@ impl<'a> Validator<'a> {
     }
 
     pub(super) fn check_bool(&mut self, path: &str, value: &Value) -> Option<bool> {
+        let accepted = "true or false";
+        let value = &self.convert(path, value, json::to_bool(value).map(Value::from), accepted);
         if value.as_bool().is_none() {
-            self.report_convertible(path, value, json::to_bool(value).map(Value::from), "true or false");
+            self.report_wrong_type(path, value, accepted);
         }
         value.as_bool()
     }
 
     pub(super) fn check_integer(&mut self, path: &str, value: &Value, min: i64, max: i64) -> Option<i64> {
         let accepted = format!("a whole number from {min} to {max}");
+        let value = &self.convert(path, value, json::to_integer(value).map(Value::from), &accepted);
         match value.as_i64() {
             Some(number) if number >= min && number <= max => return Some(number),
             // An integer that is outside the bounds, or even too large for `i64`.
             _ if value.is_i64() || value.is_u64() => {
                 self.report_out_of_range(path, &json::compact(value), &accepted)
             }
-            _ => self.report_convertible(path, value, json::to_integer(value).map(Value::from), &accepted),
+            _ => self.report_wrong_type(path, value, &accepted),
         }
         None
     }
 
     pub(super) fn check_number(&mut self, path: &str, value: &Value, min: f64, max: f64) -> Option<f64> {
         let accepted = format!("a number from {min} to {max}");
+        let value = &self.convert(path, value, quoted_number(value).filter(|_| value.is_string()), &accepted);
         match value.as_f64() {
             Some(number) if number >= min && number <= max => return Some(number),
             Some(_) => self.report_out_of_range(path, &json::compact(value), &accepted),
-            None => self.report_convertible(path, value, quoted_number(value), &accepted),
+            None => self.report_wrong_type(path, value, &accepted),
         }
         None
     }
 
     /// Checks a number that may be written with a suffix of its unit.
-    pub(super) fn check_quantity(&mut self, path: &str, value: &Value, unit: Unit, min: f64, max: f64) {
-        match unit.convert(value) {
-            Some(number) => self.report_convertible(path, value, Some(number), "a number"),
-            None => drop(self.check_number(path, value, min, max)),
-        }
+    pub(super) fn check_quantity(
+        &mut self,
+        path: &str,
+        value: &Value,
+        unit: Unit,
+        min: f64,
+        max: f64,
+    ) -> Option<f64> {
+        let value = self.convert(path, value, unit.convert(value), "a number");
+        self.check_number(path, &value, min, max)
     }
 
     pub(super) fn check_duration(

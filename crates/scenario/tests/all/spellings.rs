@@ -59,6 +59,32 @@ fn so_may_those_of_a_design_and_its_overrides() {
 }
 
 #[test]
+fn a_replay_and_a_lesson_inherit_converted_values() {
+    let read = |nodes: Value, other_nodes: Value| {
+        let params = json!({"db.nodes": other_nodes});
+        let document = json!({
+            "systems": [{"name": "db", "system": "postgresql", "nodes": nodes}],
+            "faults": [{"at": "1s", "kind": "crash", "node": "db.n4"}],
+            "ending": {"headline": "A", "cause": "B", "replay": {
+                "params": params, "headline": "C", "cause": "D", "moments": [{"at": "1s", "text": "E"}]}},
+            "lesson": {"steps": [{"text": "F", "run": {"system": {"params": params}}}]}});
+        validate(document, &design_catalog::catalogue()).unwrap()
+    };
+    assert_eq!(read(json!("4"), json!("5")), read(json!(4), json!(5)));
+}
+
+#[test]
+fn conversions_do_not_count_as_problems() {
+    let count_problems = |share: Value| {
+        let fault = json!({"at": "soon", "kind": "loss", "link": "n1>n2", "share": share});
+        let document = json!({"system": "raft", "faults": vec![fault; 600]});
+        let problems = validate(document, &common::catalogue()).unwrap_err();
+        problems.list.len() + problems.more
+    };
+    assert_eq!(count_problems(json!("0.5")), count_problems(json!(0.5)));
+}
+
+#[test]
 fn a_value_without_a_clear_meaning_is_still_refused() {
     for (nodes, code) in [
         (json!("three"), "wrong_type"),

@@ -5,8 +5,14 @@ use serde_json::Value;
 
 pub(super) struct FanOut<'a> {
     design: &'a Design,
-    /// The results so far, by part and endpoint.
-    known: Vec<((&'a str, Option<&'a str>), f64)>,
+    known: Vec<Estimate<'a>>,
+}
+
+/// The number of calls that one request to an endpoint leads to.
+struct Estimate<'a> {
+    target: &'a str,
+    endpoint: Option<&'a str>,
+    calls: f64,
 }
 
 impl<'a> FanOut<'a> {
@@ -28,8 +34,8 @@ impl<'a> FanOut<'a> {
     }
 
     fn behind(&mut self, target: &'a str, endpoint: Option<&'a str>) -> f64 {
-        if let Some((_, calls)) = self.known.iter().find(|(call, _)| *call == (target, endpoint)) {
-            return *calls;
+        if let Some(known) = self.known.iter().find(|it| it.target == target && it.endpoint == endpoint) {
+            return known.calls;
         }
         let (design, mut calls) = (self.design, 0.0_f64);
         for server in design.servers_behind(target) {
@@ -40,7 +46,7 @@ impl<'a> FanOut<'a> {
         for consumer in design.parts.iter().filter(|part| part.input().is_some_and(|queue| queue == target)) {
             calls += self.behind(consumer.writes_to.as_ref().unwrap_or(&consumer.name), None);
         }
-        self.known.push(((target, endpoint), calls));
+        self.known.push(Estimate { target, endpoint, calls });
         calls
     }
 

@@ -12,11 +12,12 @@ mod shorthand;
 mod steps;
 mod traffic;
 
+use super::ProblemMessage;
 use super::format::field_path;
 use super::validator::Validator;
-use super::{Problem, ProblemMessage};
 use crate::Duration;
-use crate::design::{ALGORITHM, Design, DesignCatalog, PATTERN, SYSTEMS, overrides};
+use crate::design::overrides::{self, Override};
+use crate::design::{ALGORITHM, Design, DesignCatalog, PATTERN, SYSTEMS};
 use netsplit_on_demand::on_demand;
 use serde_json::{Map, Value, json};
 use std::rc::Rc;
@@ -97,29 +98,32 @@ impl Context {
         let mut parts = params.get(SYSTEMS).unwrap_or(base).clone();
         let targets = overrides::apply_all(&mut parts, &mut params.iter());
         let key_path = |key: &str| field_path(params_path.unwrap_or("system.params"), key);
-        for (key, _) in targets.iter().filter(|(_, target)| target.is_none()) {
+        for Override { key, .. } in targets.iter().filter(|target| target.path.is_none()) {
             report_stray_override(validator, &key_path(key), key, &parts);
         }
-        let mut nested = Validator::new(validator.catalogue);
-        nested.newer_semantics.clone_from(&validator.newer_semantics);
-        let design = self.check_parts(&mut nested, &parts);
-        validator.problems.more += nested.problems.more;
-        for problem in nested.problems.list {
-            // A problem in a value that an override set is reported at that override.
-            let at_override = targets.iter().rev().find_map(|(key, target)| {
-                let rest = problem.path.strip_prefix(target.as_deref()?)?;
-                (rest.is_empty() || rest.starts_with(['.', '['])).then(|| key_path(key) + rest)
-            });
-            let path = match (at_override, params_path) {
-                (Some(path), _) => path,
-                (None, None) => problem.path.clone(),
-                // The document's own design has the same problem.
-                (None, Some(_)) if validator.problems.list.contains(&problem) => continue,
-                (None, Some(path)) if params.contains_key(SYSTEMS) => format!("{path}.{}", problem.path),
-                (None, Some(path)) => path.to_owned(),
-            };
-            validator.problems.push(Problem { path, ..problem });
+        // A problem in a value that an override set is reported at that override.
+        let at_override = |path: &str| {
+            targets.iter().rev().find_map(|target| {
+                let rest = path.strip_prefix(target.path.as_deref()?)?;
+                (rest.is_empty() || rest.starts_with(['.', '['])).then(|| key_path(target.key) + rest)
+            })
+        };
+        let mut nested = validator.nested();
+        let design = self.check_parts(&mut nested, &mut parts);
+        if params_path.is_some() {
+            // Skip the problems that the document's own design has too.
+            let known = &validator.problems.list;
+            nested
+                .problems
+                .list
+                .retain(|problem| at_override(&problem.path).is_some() || !known.contains(problem));
         }
+        validator.merge(nested, &|path| match (at_override(path), params_path) {
+            (Some(path), _) => path,
+            (None, None) => path.to_owned(),
+            (None, Some(params_path)) if params.contains_key(SYSTEMS) => format!("{params_path}.{path}"),
+            (None, Some(params_path)) => params_path.to_owned(),
+        });
         (parts, design)
     }
 }

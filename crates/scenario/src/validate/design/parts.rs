@@ -21,8 +21,8 @@ use serde_json::{Map, Value};
 const CONSUMERS_PARAM: &str = "consumers";
 
 impl Context {
-    /// Checks a list of parts. Returns the design if it is well formed enough to tell which names it has.
-    pub(super) fn check_parts(&self, validator: &mut Validator<'_>, value: &Value) -> Option<Design> {
+    /// Checks and converts a list of parts. Returns the design if it is well formed enough to tell which names it has.
+    pub(super) fn check_parts(&self, validator: &mut Validator<'_>, value: &mut Value) -> Option<Design> {
         if let Some(list) = value.as_array().filter(|list| list.len() > limits::PARTS) {
             report_limit(validator, SYSTEMS, "problem-design-parts", list.len() as u64, limits::PARTS as u64);
             return None;
@@ -33,6 +33,7 @@ impl Context {
             let path = format!("{SYSTEMS}[{index}]");
             is_well_formed &= self.check_part(validator, &path, part, &mut names).is_some();
         }
+        validator.apply_conversions(SYSTEMS, value);
         let design = Design::new(from_value(value).ok().filter(|_| is_well_formed)?);
         for problem in design.wiring_problems(self.catalog) {
             validator.problems.push(problem);
@@ -197,7 +198,8 @@ impl Context {
         if requests > limits::DESIGN_REQUESTS {
             report_limit(validator, SYSTEMS, "problem-design-requests", requests, limits::DESIGN_REQUESTS);
         }
-        let has_repeats = design.parts.iter().flat_map(Part::step_tree).any(|(_, step)| step.repeats().1 > 1);
+        let has_repeats =
+            design.parts.iter().flat_map(Part::step_tree).any(|(_, step)| step.max_repeats() > 1);
         if has_repeats && validator.problems.list.is_empty() {
             let mut fan_out = FanOut::new(design);
             let calls = expected_requests(design, self.catalog, &self.spikes, self.run_end, &mut |users| {

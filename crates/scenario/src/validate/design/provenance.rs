@@ -4,6 +4,7 @@ use crate::design::Origin;
 use crate::design::provenance::{FIELD, LISTS};
 use crate::names::NameSet;
 use crate::record::field_names;
+use crate::validate::conversions::to_count;
 use crate::validate::format::field_path;
 use crate::validate::validator::Validator;
 use serde_json::{Map, Value};
@@ -33,7 +34,7 @@ pub(super) fn check_marks(
 pub(super) fn check_origin(validator: &mut Validator<'_>, value: &Value) {
     let Some(map) = validator.check_object(FIELD, value, &field_names::<Origin>()) else { return };
     validator.require(FIELD, map, "requests", "a number of requests");
-    let endpoints = value["endpoints"].as_u64().unwrap_or(0).try_into().unwrap_or(u32::MAX);
+    let endpoints = to_count(&value["endpoints"]).unwrap_or(0).try_into().unwrap_or(u32::MAX);
     for (name, max) in [("requests", u32::MAX), ("endpoints", u32::MAX), ("matched", endpoints)] {
         if let Some(count) = map.get(name) {
             validator.check_integer(&field_path(FIELD, name), count, 0, max.into());

@@ -1,14 +1,14 @@
 //! Expands the shorthands in designs: `systems`, product names for settings, and a lesson's overrides.
 
-use super::is_design;
+use super::{Context, is_design};
 use crate::design::overrides::{apply_all, is_part_field, split_endpoint, split_step};
 use crate::design::{PartDecl, SYSTEMS, nest_parts};
-use crate::json;
 use crate::lesson::is_interactive;
 use crate::validate::ProblemMessage;
 use crate::validate::format::field_path;
 use crate::validate::shorthand::PRESET;
 use crate::validate::validator::Validator;
+use crate::{Duration, json};
 use serde_json::{Map, Value};
 
 pub(super) fn expand_document(validator: &mut Validator<'_>, document: &mut Value) {
@@ -71,6 +71,11 @@ impl Validator<'_> {
             // a solution are the settings that a student may change.
             let mut parts = inherited["params"].get(SYSTEMS).cloned().unwrap_or(Value::Array(Vec::new()));
             apply_all(&mut parts, &mut inherited["params"].as_object().into_iter().flatten());
+            // Convert the copy now, because no later check sees a value that an override hides.
+            if let Some(catalog) = self.catalogue.designs() {
+                let context = Context { catalog, run_end: Duration::ZERO, spikes: Vec::new() };
+                context.check_parts(&mut self.nested(), &mut parts);
+            }
             params.entry(SYSTEMS).or_insert(parts);
             let params = std::mem::take(params);
             system.clone_from(inherited);

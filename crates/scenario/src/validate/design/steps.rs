@@ -20,10 +20,13 @@ pub(super) fn count_steps(owner: &Value) -> usize {
 /// Checks the weights of the endpoints that users ask for.
 pub(super) fn check_mix(validator: &mut Validator<'_>, path: &str, value: &Value) {
     let Some(mix) = validator.check_map(path, value) else { return };
+    let mut are_all_zero = !mix.is_empty();
     for (name, weight) in mix {
-        validator.check_quantity(&field_path(path, name), weight, Unit::Ratio, 0.0, limits::MIX_WEIGHT);
+        let path = field_path(path, name);
+        are_all_zero &=
+            validator.check_quantity(&path, weight, Unit::Ratio, 0.0, limits::MIX_WEIGHT) == Some(0.0);
     }
-    if !mix.is_empty() && mix.values().all(|weight| weight.as_f64() == Some(0.0)) {
+    if are_all_zero {
         validator.report("out_of_range", path, "problem-design-empty-mix", "a weight above 0");
     }
 }

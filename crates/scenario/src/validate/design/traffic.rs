@@ -2,6 +2,7 @@
 
 use crate::design::{Category, Design, DesignCatalog, Part};
 use crate::record::from_value;
+use crate::validate::validator::Validator;
 use crate::{Catalogue, Duration, Fault, ParamDecl, ParamValue, Params};
 use serde_json::Value;
 
@@ -17,7 +18,11 @@ pub(super) struct Spike {
 /// Returns the well-formed traffic spikes in a document's list of faults.
 pub(super) fn spikes(catalogue: &Catalogue, faults: &Value) -> Vec<Spike> {
     let to_spike = |fault: &Value| {
-        let fault: Fault = from_value(fault).ok()?;
+        // Faults are checked after the design, so convert a copy.
+        let (mut validator, mut list) = (Validator::new(catalogue), vec![fault.clone()].into());
+        validator.check_faults("", &list, Duration::ZERO);
+        validator.apply_conversions("", &mut list);
+        let fault: Fault = from_value(&list[0]).ok()?;
         let start = seconds(fault.at);
         Some(Spike {
             start,
