@@ -192,10 +192,10 @@ fn describe_runs(scenario: &Scenario, pair: &Pair) -> [String; 2] {
         let nodes =
             declared.filter(|_| compare.nodes.is_some()).map(|declared| declared.node_count(document));
         facts.extend(nodes.map(|nodes| format!("nodes = {nodes}")));
-        let params = match document.design() {
-            Some(design) => design.params(designs()),
-            None => declared.map(|declared| declared.params.clone()).unwrap_or_default(),
-        };
+        let mut params = run.plan().design().params(designs());
+        if params.is_empty() {
+            params = declared.map(|declared| declared.params.clone()).unwrap_or_default();
+        }
         for param in params.iter().filter(|param| compare.params.contains_key(&param.id)) {
             let value = document.system.params.get(&param.id).unwrap_or(&param.default);
             facts.push(format!("{} = {value}", param.id));

@@ -131,7 +131,7 @@ impl Grader for DesignGrader {
 
     fn ignored_entries(&self, run: &Experiment) -> Vec<String> {
         let unconnected = on_demand!("design", design::ignored::unconnected_parts(&run.scenario));
-        [unconnected, warnings::ignored_settings(&run.scenario)].concat()
+        [unconnected, on_demand!("design", design::ignored::warnings(&run.scenario))].concat()
     }
 }
 

@@ -74,7 +74,7 @@ pub(crate) fn checkable_ids(experiment: &Experiment) -> Vec<String> {
 }
 
 pub(crate) fn objective_ids(experiment: &Experiment) -> Vec<String> {
-    experiment.document().objectives().iter().map(Objective::to_string).collect()
+    experiment.plan().objectives().iter().map(Objective::to_string).collect()
 }
 
 /// The ids of the isolation levels that follow from the system's promise about transactions.

@@ -3,7 +3,7 @@
 use netsplit_on_demand::on_demand;
 use netsplit_protocols::registry::Leader;
 use netsplit_scenario::twins::twin_name;
-use netsplit_scenario::{Action, Duration, Fault, Operation, Scenario};
+use netsplit_scenario::{Action, Duration, Fault, Operation, Plan, Scenario};
 use netsplit_sim::fault::FAULTS;
 
 use crate::catalog::action_params::accepts_target;
@@ -87,7 +87,10 @@ fn semantics_warning(experiment: &Experiment) -> Option<String> {
 /// One sentence for each setting, step or connected part of a design that has no effect. Unlike
 /// [`Diagnostics::setting_warnings`], these cannot explain a violation.
 pub fn ignored_settings(scenario: &Scenario) -> Vec<String> {
-    if scenario.is_design() { on_demand!("design", ignored::warnings(scenario)) } else { Vec::new() }
+    if !scenario.is_design() {
+        return Vec::new();
+    }
+    on_demand!("design", ignored::warnings(&Plan::new(scenario.clone())))
 }
 
 /// The faults, actions and operations of the main timeline or of a branch.

@@ -7,6 +7,7 @@ mod design_catalog;
 mod designs;
 mod links;
 mod malformed_input;
+mod plans;
 mod problems;
 mod round_trips;
 mod shorthands;

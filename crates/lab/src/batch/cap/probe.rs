@@ -90,8 +90,9 @@ fn choose_targets<'a>(frame: &'a Frame, side_members: &[Vec<u32>]) -> Vec<Target
 fn send_probes(mut fork: Experiment, targets: &[Target<'_>]) -> Vec<String> {
     for target in targets {
         for function in ["write", "read"] {
-            fork.scenario.operations.push(Operation {
-                at: Duration(fork.now() + 1),
+            let at = Duration(fork.now() + 1);
+            fork.scenario.edit().operations.push(Operation {
+                at,
                 client: target.client.to_owned(),
                 f: function.to_owned(),
                 key: Some(PROBE_KEY.to_owned()),

@@ -181,12 +181,12 @@ pub(super) fn list(subject: &Subject) -> Assumptions {
     let mut assumptions = Assumptions { notes: notes(subject), ..Assumptions::default() };
     let latency = &subject.document.network.latency;
     let is_written = *latency != Scenario::default().network.latency;
-    let traced = subject.document.origin().and_then(|origin| origin.latency).map(Distribution::Constant);
+    let traced = subject.origin.latency.map(Distribution::Constant);
     let mark = (traced.as_ref() == Some(latency)).then_some(Mark::Measured);
     assumptions.add(message("review-latency"), format_distribution(latency), is_written, mark);
     assumptions.add_topology(&subject.document.topology);
     assumptions.add(message("review-arrivals"), message("review-poisson"), false, None);
-    if let Some(sampling) = subject.document.origin().and_then(|origin| origin.sampling) {
+    if let Some(sampling) = subject.origin.sampling {
         let text = translate("review-one-in", &[("number", number(sampling))]);
         assumptions.add(message("review-sampling"), text, true, None);
     }
@@ -201,7 +201,7 @@ pub(super) fn list(subject: &Subject) -> Assumptions {
 
 fn notes(subject: &Subject) -> Vec<String> {
     let (document, today) = (&subject.document, Case::Load(subject.load));
-    let origin = document.origin().unwrap_or_default();
+    let origin = &subject.origin;
     let args = [
         ("count", origin.requests.to_string()),
         ("matched", origin.matched.unwrap_or(0).to_string()),
@@ -222,7 +222,7 @@ fn notes(subject: &Subject) -> Vec<String> {
     let notes = [
         ("review-note-traces", origin.requests > 0),
         ("review-note-match", origin.matched.and(origin.endpoints).is_some()),
-        ("review-note-objectives", document.objectives().is_empty()),
+        ("review-note-objectives", subject.first_default == 0),
         ("review-note-error-objective", (1..subject.objectives.len()).contains(&subject.first_default)),
         ("review-note-caches", subject.caches().next().is_some()),
         ("review-note-length", true),

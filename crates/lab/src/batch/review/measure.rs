@@ -107,10 +107,11 @@ impl Samples {
 impl JobRunner {
     pub(super) fn new(job: &Job) -> Result<Self, Problems> {
         let options = Options { watch_invariants: job.key.checks_guarantees(), ..Options::SWEEP };
-        let tallies = job.scenario.objectives().into_iter().map(Tally::new).collect();
+        let experiment = Experiment::open_with_options(&job.scenario, options)?;
+        let tallies = experiment.plan().objectives().iter().cloned().map(Tally::new).collect();
         Ok(Self {
             key: job.key.clone(),
-            experiment: Experiment::open_with_options(&job.scenario, options)?,
+            experiment,
             next_sample: job.scenario.workload.warm_up.nanos().saturating_sub(SECOND),
             samples: Samples { tallies, ..Samples::default() },
         })

@@ -2,7 +2,7 @@
 
 use netsplit_protocols::systems::design::PURGE;
 use netsplit_scenario::design::{
-    Category, Design, DesignCatalog, DesignNodes, Metric, Objective, Part, StepKind,
+    Category, Design, DesignCatalog, DesignNodes, Metric, Objective, Origin, Part, StepKind,
 };
 use netsplit_scenario::{Action, Duration, Fault, Problems, Scenario, Seed, Target, limits};
 use serde_json::Value;
@@ -76,6 +76,7 @@ fn has_peaks(users: &Part) -> bool {
 pub(super) struct Subject {
     pub document: Scenario,
     pub design: Design,
+    pub origin: Origin,
     pub nodes: DesignNodes,
     /// The document's objectives, and then the defaults from the index `first_default` on.
     pub objectives: Vec<Objective>,
@@ -94,8 +95,8 @@ impl Subject {
         if !scenario.is_design() {
             return Err(problem("review-needs-design"));
         }
-        let document = Experiment::open_lightweight(scenario)?.scenario();
-        let design = document.design().unwrap_or_default();
+        let experiment = Experiment::open_lightweight(scenario)?;
+        let (document, design) = (experiment.scenario(), experiment.plan().design().clone());
         let load = Load::new(users(&design).map(|part| number_setting(part, "rate")).sum());
         if load.0 == 0 {
             return Err(problem("review-needs-traffic"));
@@ -107,7 +108,7 @@ impl Subject {
         let peak = longest_peak
             .map(|seconds| (load.per_second() + extra.sum::<f64>(), seconds.min(MAX_PEAK_SECONDS)));
 
-        let mut objectives = document.objectives();
+        let mut objectives = experiment.plan().objectives().to_vec();
         let first_default = objectives.len();
         if objectives.is_empty() {
             objectives.push(Objective::new(Metric::Latency(99.0), 500.0));
@@ -123,6 +124,7 @@ impl Subject {
         let subject = Self {
             document,
             design,
+            origin: experiment.plan().origin().cloned().unwrap_or_default(),
             nodes,
             objectives,
             first_default,

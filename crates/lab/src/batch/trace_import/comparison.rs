@@ -120,18 +120,15 @@ struct Samples {
 
 impl Simulation {
     pub(super) fn start(import: &Import) -> Result<Self, Problems> {
-        let parts = import.scenario.design().unwrap_or_default().parts;
+        let experiment = Experiment::open_for_sweep(&import.scenario)?;
+        let parts = &experiment.plan().design().parts;
         let samples = import.endpoints.iter().map(|endpoint| Samples {
             part: parts.iter().position(|part| part.name == endpoint.part),
             endpoint: endpoint.name.clone(),
             latencies: Vec::new(),
             failures: 0,
         });
-        Ok(Self {
-            experiment: Experiment::open_for_sweep(&import.scenario)?,
-            samples: samples.collect(),
-            collected_until: 0,
-        })
+        Ok(Self { samples: samples.collect(), experiment, collected_until: 0 })
     }
 
     /// Returns whether the run has ended.

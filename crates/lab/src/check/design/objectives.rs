@@ -82,7 +82,7 @@ impl Sample {
 
 /// Measures each of the scenario's objectives.
 pub fn measure_all(experiment: &Experiment) -> Vec<Measurement> {
-    experiment.document().objectives().iter().map(|objective| measure(experiment, objective)).collect()
+    experiment.plan().objectives().iter().map(|objective| measure(experiment, objective)).collect()
 }
 
 /// Measures any objective, even one that the scenario lacks. It needs no request traces.
@@ -207,7 +207,7 @@ pub(crate) fn parse(experiment: &Experiment, id: &str) -> Option<Objective> {
 pub(in crate::check) fn results(experiment: &Experiment, only_id: Option<&str>) -> Vec<CheckResult> {
     let objectives = match only_id {
         Some(id) => Vec::from_iter(parse(experiment, id)),
-        None => experiment.document().objectives(),
+        None => experiment.plan().objectives().to_vec(),
     };
     let to_result = |objective: &Objective| {
         let measured = measure(experiment, objective);

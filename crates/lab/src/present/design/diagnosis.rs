@@ -55,7 +55,7 @@ pub(super) fn assumptions(experiment: &Experiment, run: Run<'_>) -> Vec<String> 
     if experiment.scenario.network.latency == Scenario::default().network.latency {
         assumptions.push(translate("design-assumes-latency", &[]));
     }
-    let document = experiment.scenario.design().unwrap_or_default();
+    let document = experiment.plan().design();
     for (index, (part, written)) in run.design().parts.iter().zip(&document.parts).enumerate() {
         let has_failover =
             experiment.algorithm_at(&part.name).params.iter().any(|param| param.id == "failover");

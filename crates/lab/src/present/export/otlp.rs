@@ -32,8 +32,9 @@ enum Kind {
 /// Writes one JSON document on one line. Of the `latest` requests up to the cursor, it has those that began at
 /// `from_ns` or later and have no work in progress. Writes nothing unless the experiment is a design.
 pub fn write(experiment: &Experiment, from_ns: u64, latest: u32, write: &mut dyn FnMut(&str)) {
-    let (Some(run), Some(design)) = (experiment.design(), experiment.document().design()) else { return };
-    let exporter = Exporter { run, parts: design.parts, run_id: experiment.trace_hash() };
+    let Some(run) = experiment.design() else { return };
+    let exporter =
+        Exporter { run, parts: &experiment.plan().design().parts, run_id: experiment.trace_hash() };
     write(r#"{"resourceSpans":["#);
     let mut separator = "";
     let mut flush = |(part, node): Process, spans: &mut String| {
@@ -93,7 +94,7 @@ impl Attributes {
 
 struct Exporter<'a> {
     run: Run<'a>,
-    parts: Vec<Part>,
+    parts: &'a [Part],
     /// Hexadecimal digits that keep the trace ids of different runs apart.
     run_id: String,
 }

@@ -53,7 +53,7 @@ impl<'a> Deref for Dashboard<'a> {
 impl Dashboard<'_> {
     /// Returns the scenario's monitoring settings.
     pub fn config(&self) -> Monitoring {
-        self.experiment.scenario.monitoring().unwrap_or_default()
+        self.experiment.plan().monitoring().clone()
     }
 
     /// Returns the step for a panel that does not set one.

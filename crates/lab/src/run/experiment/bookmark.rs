@@ -59,7 +59,7 @@ impl Experiment {
     /// The scenario for saving or sharing this position: [`Self::document`] plus the cursor, the frontier,
     /// the semantics versions and a short trace hash.
     pub fn scenario(&self) -> Scenario {
-        let mut scenario = self.scenario.clone();
+        let mut scenario = self.document().clone();
         scenario.semantics =
             Some(Semantics { engine: ENGINE_SEMANTICS, algorithm: self.instance().algorithm().semantics });
         let cursor = Cursor { time: Duration(self.now()), events: self.events_at_current_time() };

@@ -5,7 +5,7 @@ mod warnings;
 
 use netsplit_protocols::systems::prometheus::PROMETHEUS;
 use netsplit_protocols::systems::prometheus::monitoring::{self, Config, Panel};
-use netsplit_scenario::Scenario;
+use netsplit_scenario::Plan;
 use netsplit_scenario::monitoring::{Monitoring, NODES, SYSTEM};
 use netsplit_sim::NodeId;
 pub use rules::explain_query_error;
@@ -25,26 +25,26 @@ fn panel_config(document: &Monitoring) -> Config {
     config
 }
 
-fn config(scenario: &Scenario) -> Config {
-    let document = scenario.monitoring().unwrap_or_default();
-    let mut config = panel_config(&document);
+fn config(scenario: &Plan) -> Config {
+    let document = scenario.monitoring();
+    let mut config = panel_config(document);
     config.scrape_timeout = document.timeout().0;
     config.evaluation_interval = document.evaluation_interval.0;
     config.buckets = document.buckets.iter().map(|bound| bound.0).collect();
-    rules::add_rules(&mut config, &document, scenario.duration);
+    rules::add_rules(&mut config, document, scenario.duration);
     config.group_wait = document.group_wait.0;
     config.group_interval = document.group_interval.0;
     config.panel = Panel {
-        query: document.panel.query,
+        query: document.panel.query.clone(),
         step: document.panel.step.map(|step| step.0),
-        truth: document.panel.truth,
+        truth: document.panel.truth.clone(),
         run_length: scenario.duration.0,
     };
     config
 }
 
 /// Adds monitoring to a run that has not started.
-pub(super) fn add_to(run: Assembly, scenario: &Scenario) -> Assembly {
+pub(super) fn add_to(run: Assembly, scenario: &Plan) -> Assembly {
     let Assembly { simulation: system, mut instances, groups } = run;
     let algorithm = instances[0].algorithm();
     let node_count = system.core().nodes.len() as u32;

@@ -9,7 +9,7 @@ use netsplit_protocols::systems::prometheus::monitoring::{
     Config, GroupOptions, Rule, RuleFailure, RuleKind, RuleOptions,
 };
 use netsplit_scenario::monitoring::{AlertRule, Monitoring, RuleGroup, min_interval};
-use netsplit_scenario::{Duration, Problem, ProblemMessage, Problems, Scenario, limits};
+use netsplit_scenario::{Duration, Plan, Problem, ProblemMessage, Problems, limits};
 use serde_json::Value;
 
 use super::warnings::{MAX_RULES, list};
@@ -98,8 +98,8 @@ pub(crate) fn invalid_expressions(settings: &Value) -> Vec<Problem> {
 }
 
 /// Checks the PromQL in the rules of an otherwise valid scenario.
-pub(crate) fn check_rules(scenario: &Scenario) -> Result<(), Problems> {
-    let mut list = invalid_rules(&scenario.monitoring().unwrap_or_default(), "monitoring");
+pub(crate) fn check_rules(scenario: &Plan) -> Result<(), Problems> {
+    let mut list = invalid_rules(scenario.monitoring(), "monitoring");
     let more = list.len().saturating_sub(limits::PROBLEMS);
     list.truncate(limits::PROBLEMS);
     if list.is_empty() { Ok(()) } else { Err(Problems { list, more }) }

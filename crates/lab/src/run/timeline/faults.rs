@@ -134,7 +134,7 @@ impl Experiment {
 
     /// The scenario with its chaos entries replaced by the faults that they generate.
     pub fn expanded_scenario(&self) -> Scenario {
-        let mut scenario = self.scenario.clone();
+        let mut scenario = self.document().clone();
         scenario.faults.retain(|fault| fault.chaos().is_none());
         scenario.faults.extend(self.chaos_faults());
         scenario

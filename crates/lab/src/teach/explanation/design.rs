@@ -15,8 +15,8 @@ const MAX_STEPS: usize = 4;
 pub(super) type SpanStep = (u64, String, Vec<String>);
 
 /// The settings of all parts and steps, each with its value as its default.
-pub(super) fn settings(experiment: &Experiment) -> Option<Vec<ParamDecl>> {
-    Some(experiment.document().design()?.params(designs()))
+pub(super) fn settings(experiment: &Experiment) -> Vec<ParamDecl> {
+    experiment.plan().design().params(designs())
 }
 
 /// Describes the request of `client` that failed at `time` (ns), and the design's bottleneck at that time.

@@ -214,7 +214,7 @@ fn own_id(id: &str) -> &str {
 fn current_settings(run: &Experiment) -> Vec<ParamDecl> {
     let system = &run.document().system;
     if run.capabilities.traces_requests {
-        return on_demand!("design", design::settings(run)).unwrap_or_default();
+        return on_demand!("design", design::settings(run));
     }
     let declared =
         catalog().pattern(&system.pattern).and_then(|pattern| pattern.algorithm(&system.algorithm));

@@ -97,8 +97,8 @@ fn moment_times(scenario: &Scenario) -> Result<Vec<(usize, u64)>, Problems> {
 impl Still {
     /// Captures the stage at the cursor, with the caption and the spotlight of one of the scenario's moments.
     pub fn new(experiment: &Experiment, moment: Option<usize>) -> Self {
-        let (scenario, mut frame) = (experiment.document(), experiment.frame());
-        let spotlight = moment.map(|index| scenario.spotlight(index)).unwrap_or_default();
+        let (scenario, mut frame) = (experiment.plan(), experiment.frame());
+        let spotlight = moment.and_then(|index| scenario.spotlight(index)).cloned().unwrap_or_default();
         let board = spotlight.board.or_else(|| scenario.board());
         let caption = moment.and_then(|index| scenario.moments.get(index)).map(|moment| moment.text.clone());
         let mut snapshot = experiment.stage_snapshot(&frame, board.as_deref(), &spotlight.subjects);
