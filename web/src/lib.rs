@@ -112,12 +112,13 @@ mod workers;
 
 use netsplit_lab::i18n::text;
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
+use netsplit_on_demand::part;
 
 use crate::app::App;
 use crate::loading::{parts, words};
 use crate::navigation::manual::is_lookup_frame;
 use crate::navigation::{remote, startup};
-use crate::pages::entry::{PAGES_PART, mount_lookup};
+use crate::pages::entry::mount_lookup;
 use crate::workers::thread;
 
 /// Starts the app. Fetches the locale, any remote scenario and the parts that it needs, and then mounts the
@@ -147,9 +148,9 @@ pub fn run() {
 /// Loads parts in rounds, because a document must have arrived before it can name the rest.
 fn load_parts_then_mount() {
     let missing = if is_lookup_frame() {
-        parts::missing(&[PAGES_PART])
+        parts::missing(&[part::PAGES])
     } else {
-        parts::if_loaded!("workbench", work::address::resolve(""));
+        parts::if_loaded!(part::WORKBENCH, work::address::resolve(""));
         let (request, mode) = startup::initial_request();
         parts::missing(&startup::initial_parts(&request, mode))
     };

@@ -1,8 +1,11 @@
 //! Marks the code that the page downloads on demand. `xtask::split` reads the marks.
 
+#[doc(hidden)]
+pub mod part;
+
 /// Evaluates an expression whose code and static data belong to a separately downloaded *part* of the page.
 ///
-/// The first argument is the part's name, from `crates/xtask/src/split/parts.rs`, or the folder of a system. If it
+/// The first argument is the part's name, a constant from the `part` module, or the folder of a system. If it
 /// has several names, separated by spaces, each of those parts gets a copy. The page must have loaded one of them, or
 /// it stalls for a synchronous download. In native code, the macro has no effect.
 ///
@@ -11,7 +14,7 @@
 macro_rules! on_demand {
     ($parts:expr, $work:expr $(,)?) => {
         $crate::out_of_line(|| {
-            $crate::opaque(concat!("netsplit-part:", $parts));
+            $crate::opaque(const { &$crate::mark::<{ $crate::MARK_PREFIX.len() + $parts.len() }>($parts) });
             // Otherwise the optimizer could move a constant result, such as a vtable, into the caller.
             $crate::opaque($work)
         })
@@ -20,6 +23,16 @@ macro_rules! on_demand {
 
 /// The start of the string constant that [`on_demand!`] leaves in a function. The names of the parts follow it.
 pub const MARK_PREFIX: &str = "netsplit-part:";
+
+/// Joins [`MARK_PREFIX`] and `parts` at compile time. `concat!` cannot, because it takes only literals.
+#[doc(hidden)]
+pub const fn mark<const LEN: usize>(parts: &str) -> [u8; LEN] {
+    let mut mark = [0; LEN];
+    let (prefix, names) = mark.split_at_mut(MARK_PREFIX.len());
+    prefix.copy_from_slice(MARK_PREFIX.as_bytes());
+    names.copy_from_slice(parts.as_bytes());
+    mark
+}
 
 /// Calls `work`, which stays a separate function in WebAssembly.
 #[doc(hidden)]

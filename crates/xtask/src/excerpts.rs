@@ -8,13 +8,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
+use netsplit_on_demand::part::CATALOG;
 use netsplit_words::Language;
 use serde_json::json;
 
 use crate::languages::Languages;
 use crate::page::content_hash;
 use crate::split::MentionedIds;
-use crate::split::parts::{CATALOG, MAIN, Parts, SYSTEMS_FOLDER, part_of_messages};
+use crate::split::parts::{MAIN, Parts, SYSTEMS_FOLDER, part_of_messages};
 use crate::workspace::root;
 use crate::{Result, gallery};
 

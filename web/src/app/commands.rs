@@ -1,5 +1,7 @@
 //! Carries out the commands that the features have queued.
 
+use netsplit_on_demand::part;
+
 use super::App;
 use crate::browser;
 use crate::context::Command;
@@ -39,7 +41,7 @@ impl App {
                 self.screens.iter_mut().for_each(|screen| screen.invalidate(true));
             }
             Command::RunChanged => {
-                if_loaded!("workbench", autosave::follow_run(&mut self.cx));
+                if_loaded!(part::WORKBENCH, autosave::follow_run(&mut self.cx));
                 self.cx.run.guarantees = Default::default();
                 self.sheets.invalidate();
                 self.diagram.invalidate();
@@ -58,7 +60,7 @@ impl App {
                 self.comparison.reset(self.stage.renderer.theme());
                 self.stage.overlay.dragged_line = None;
             }
-            Command::TabSelected => if_loaded!("workbench", {
+            Command::TabSelected => if_loaded!(part::WORKBENCH, {
                 reveal_in_diagram(&mut self.diagram, &mut self.cx);
                 reveal_in_event_log(&mut self.event_log, &self.cx);
             }),

@@ -4,7 +4,7 @@
 //! prevent the browser's default action. `on_key_down` runs when Yew delivers the message, and acts on the
 //! state at that time.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, KeyboardEvent};
 
@@ -214,7 +214,7 @@ impl App {
         if shortcut.kind == "partition" {
             return self.shortcut_action(StageMsg::TogglePartition.into());
         }
-        on_demand!("workbench", shortcut_choice(&self.cx.run, &self.cx.ui, target, shortcut.kind))
+        on_demand!(part::WORKBENCH, shortcut_choice(&self.cx.run, &self.cx.ui, target, shortcut.kind))
             .map(KeyAction::Send)
     }
 

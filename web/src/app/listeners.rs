@@ -1,5 +1,6 @@
 //! Event listeners that are registered outside of Yew.
 
+use netsplit_on_demand::part;
 use web_sys::{Element, Event};
 use yew::html::Scope;
 use yew::prelude::*;
@@ -86,7 +87,7 @@ pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Msg>) -> V
         Listener::new(&window, "popstate", emit(|| BrowserMsg::UrlChanged)),
         Listener::new(&window, "pagehide", direct_handler(link, |app| save_position(&app.cx))),
         Listener::new(&window, "beforeunload", |event: Event| {
-            if !browser::iframe::is_framed() && if_loaded!("workbench", has_unsaved_work()) {
+            if !browser::iframe::is_framed() && if_loaded!(part::WORKBENCH, has_unsaved_work()) {
                 event.prevent_default();
             }
         }),

@@ -25,6 +25,7 @@ mod view;
 use std::cell::Cell;
 use std::rc::Rc;
 
+use netsplit_on_demand::part;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -229,7 +230,7 @@ impl App {
             // Views put inline styles in `data-css`, because the content security policy forbids `style`.
             browser::apply_data_css(&root);
         }
-        if_loaded!("workbench", self.connect_panels(ctx));
+        if_loaded!(part::WORKBENCH, self.connect_panels(ctx));
         let requested = parts::take_requests();
         if !requested.is_empty() {
             let msg = Msg::LoadParts(requested.clone());
@@ -237,7 +238,7 @@ impl App {
             self.cx.dispatch.emit(msg);
         }
         self.restore_focus();
-        if_loaded!("viewer", browser::sync_announcements());
+        if_loaded!(part::VIEWER, browser::sync_announcements());
     }
 
     fn connect_panels(&mut self, ctx: &yew::Context<Self>) {

@@ -5,7 +5,7 @@
 
 use netsplit_lab::present::event_log::{LogKind, SentenceParts};
 use netsplit_lab::present::frame::FrameUpdate;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::App;
 use crate::breakpoints::update::report_breakpoint_hit;
@@ -108,8 +108,8 @@ impl App {
         if std::mem::take(&mut session.hash_mismatch) {
             report_hash_mismatch(&mut self.cx);
         }
-        if_loaded!("viewer", report_breakpoint_hit(&mut self.cx));
-        let turn_offered = narrates && on_demand!("viewer", offer_turn(&mut self.cx));
+        if_loaded!(part::VIEWER, report_breakpoint_hit(&mut self.cx));
+        let turn_offered = narrates && on_demand!(part::VIEWER, offer_turn(&mut self.cx));
         // Borrow the session again, because the calls above needed the whole context.
         let Some(session) = self.cx.run.session.as_mut() else { return false };
         let playing = session.playback.playing;
@@ -155,12 +155,12 @@ impl App {
             }
             if (self.cx.ui.needs_redraw || resized) && self.cx.ui.lesson.is_some() {
                 on_demand!(
-                    "workbench",
+                    part::WORKBENCH,
                     draw_goal_preview(&self.stage, &mut self.surfaces, &self.cx, wall_ms)
                 );
             }
             if self.cx.run.is_comparing() {
-                on_demand!("compare", {
+                on_demand!(part::COMPARE, {
                     draw_second_stage(
                         &mut self.comparison,
                         &self.stage,
@@ -173,12 +173,12 @@ impl App {
         }
         // The workbench's stage counts as resized when it is first measured.
         if resized && self.cx.ui.mode == Mode::Workbench {
-            if_loaded!("workbench", open_for_clicked_node(&mut self.cx));
+            if_loaded!(part::WORKBENCH, open_for_clicked_node(&mut self.cx));
         }
         self.cx.ui.needs_redraw = false;
         self.diagram.needs_redraw |= resized;
         let background_changed = self.cx.ui.mode != Mode::Welcome
-            && on_demand!("viewer", self.run_background_work(wall_ms, budget_ms, budget_scale));
+            && on_demand!(part::VIEWER, self.run_background_work(wall_ms, budget_ms, budget_scale));
         // The lookahead may have found the moment that the story is at.
         self.stage.snapshot_stale |= background_changed && narrates;
         let panels_are_stale =
@@ -188,7 +188,7 @@ impl App {
             self.refresh_panels();
         }
         let log_scrolled = self.cx.ui.shows_tab(Tab::Events)
-            && if_loaded!("workbench", {
+            && if_loaded!(part::WORKBENCH, {
                 poll_event_log(&mut self.event_log, &mut self.log_scroller, &self.surfaces, &self.cx)
             });
         self.work_finished_ms = browser::now_ms();
@@ -199,7 +199,7 @@ impl App {
     /// Returns whether any of them has something new to show.
     fn run_background_work(&mut self, wall_ms: f64, budget_ms: f64, budget_scale: f64) -> bool {
         // `|` does not short-circuit, so every task gets its turn.
-        if_loaded!("workbench", self.poll_tools(wall_ms, budget_ms))
+        if_loaded!(part::WORKBENCH, self.poll_tools(wall_ms, budget_ms))
             | self.poll_screens(wall_ms, budget_ms)
             | advance_lookahead(&mut self.cx, budget_scale)
     }
@@ -263,7 +263,7 @@ impl App {
         self.panels_updated_ms = browser::now_ms();
         session.sync_auto_speed();
         if self.cx.ui.lesson.is_some() {
-            on_demand!("workbench", check_lesson_goal(&mut self.cx));
+            on_demand!(part::WORKBENCH, check_lesson_goal(&mut self.cx));
             self.run_commands();
         }
         let Some(session) = self.cx.run.session.as_mut() else { return };
@@ -285,12 +285,12 @@ impl App {
         // A term in the legend has `aria-describedby` while its tooltip is open.
         let legend_in_use = browser::element_exists(".legend:hover, .legend [aria-describedby]");
         self.stage.update_legend(&self.cx.run.frame, playing, self.panels_updated_ms, legend_in_use);
-        if_loaded!("workbench", self.cx.run.preview_fault_drag(&mut panels));
+        if_loaded!(part::WORKBENCH, self.cx.run.preview_fault_drag(&mut panels));
         let inspected = match self.cx.ui.selection {
             Selection::Node(node) if self.cx.ui.shows_tab(Tab::Inspector) => Some(node),
             _ => None,
         };
-        if_loaded!("workbench", self.cx.run.refresh_last_change(inspected));
+        if_loaded!(part::WORKBENCH, self.cx.run.refresh_last_change(inspected));
         self.cx.run.panels = panels.into();
         let nodes_are_current = true;
         update_second_frame(&mut self.comparison, &self.cx, nodes_are_current);
@@ -301,16 +301,16 @@ impl App {
         let has_panels = self.cx.ui.mode != Mode::Welcome;
         if has_panels {
             refresh_comparison(&mut self.comparison, &self.cx);
-            if_loaded!("workbench", self.refresh_sheets());
+            if_loaded!(part::WORKBENCH, self.refresh_sheets());
         }
         let stages = Stages { stage: &self.stage, comparison: &self.comparison, surfaces: &self.surfaces };
         self.screens.refresh(&stages, &mut self.cx);
         if self.host.is_some() {
-            if_loaded!("viewer", notify_host(&mut self.host, &self.cx));
+            if_loaded!(part::VIEWER, notify_host(&mut self.host, &self.cx));
         }
         if has_panels {
-            if_loaded!("workbench", self.refresh_details());
-            on_demand!("viewer", refresh_guarantees(&mut self.cx.run, &self.cx.ui));
+            if_loaded!(part::WORKBENCH, self.refresh_details());
+            on_demand!(part::VIEWER, refresh_guarantees(&mut self.cx.run, &self.cx.ui));
         }
         self.announce_latest_event();
         self.update_timeline_end();

@@ -1,6 +1,7 @@
 //! Renders the right column: the settings or the details, or the panel that belongs to a sheet or a screen.
 
 use netsplit_lab::i18n::text::raw_message;
+use netsplit_on_demand::part;
 
 use super::App;
 use crate::compare::results::{ResultsLocation, comparison_results};
@@ -31,9 +32,9 @@ impl App {
         let (label_id, content) = match ui.drawer {
             _ if ui.mode == Mode::Story => return None,
             Drawer::Why => ("label-analysis", self.why.view(&self.cx)?),
-            Drawer::Settings => ("label-setup", once_loaded!("workbench", self.view_settings())?),
+            Drawer::Settings => ("label-setup", once_loaded!(part::WORKBENCH, self.view_settings())?),
             Drawer::Details if ui.offers_details() => {
-                ("tools-details", once_loaded!("panels", self.view_details())?)
+                ("tools-details", once_loaded!(part::PANELS, self.view_details())?)
             }
             _ => return None,
         };

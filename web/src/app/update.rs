@@ -1,6 +1,6 @@
 //! Routes each message to the feature that handles it.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::App;
 use crate::branches::update::update_branches;
@@ -55,7 +55,7 @@ impl App {
     /// Handles a message, unless it must wait for a part to load or the lesson forbids it. Returns whether
     /// the page needs to render.
     pub(super) fn update_guarded(&mut self, msg: Msg) -> bool {
-        if_loaded!("workbench", {
+        if_loaded!(part::WORKBENCH, {
             autosave::follow_run(&mut self.cx);
             if matches!(msg, Msg::Browser(BrowserMsg::UrlChanged)) {
                 resolve_saved_work(&self.cx);
@@ -77,7 +77,7 @@ impl App {
         }
         let needs_render = self.update_and_refresh(msg);
         if needs_render {
-            if_loaded!("workbench", self.cx.run.refresh_undo_labels());
+            if_loaded!(part::WORKBENCH, self.cx.run.refresh_undo_labels());
         }
         needs_render
     }
@@ -100,7 +100,7 @@ impl App {
             }
             // Only leaving fullscreen needs handling, because the browser can do that without the app.
             Msg::Browser(BrowserMsg::FullscreenChanged) if browser::is_fullscreen() => false,
-            msg if is_frequent_input(&msg) => on_demand!("workbench", self.update_frequent_input(msg)),
+            msg if is_frequent_input(&msg) => on_demand!(part::WORKBENCH, self.update_frequent_input(msg)),
             other => {
                 self.cx.focus.previous = browser::document().active_element();
                 leave_welcome_if_needed(&mut self.cx, &other);
@@ -149,14 +149,14 @@ impl App {
         if let (false, Some(host), Some(Msg::Browser(BrowserMsg::HostMessage(text)))) =
             (success, &self.host, &deferred)
         {
-            if_loaded!("viewer", reject_host_message(host, text));
+            if_loaded!(part::VIEWER, reject_host_message(host, text));
         }
         // The titles of bookmarks and of other lessons come from the gallery.
         if !self.cx.ui.bookmarks.is_empty() {
             self.cx.ui.bookmarks = bookmarks::load();
         }
         if let Some(lesson) = self.cx.ui.lesson.as_deref_mut() {
-            on_demand!("workbench", suggest_next_lessons(lesson, self.cx.ui.mode));
+            on_demand!(part::WORKBENCH, suggest_next_lessons(lesson, self.cx.ui.mode));
         }
         defer::on_parts_loaded(&mut self.cx, success, deferred);
     }
@@ -182,7 +182,7 @@ impl App {
                     self.cx.show_toast(toast);
                 }
             }
-            Msg::Story(msg) => on_demand!("viewer", update_story(&mut self.cx, msg)),
+            Msg::Story(msg) => on_demand!(part::VIEWER, update_story(&mut self.cx, msg)),
             Msg::Stage(StageMsg::Select(id)) => {
                 on_demand!("board_targets", targets::toggle(&mut self.stage, id))
             }
@@ -190,7 +190,7 @@ impl App {
             Msg::Shell(ShellMsg::RetryDownload) => retry_download(&mut self.cx),
             Msg::Shell(ShellMsg::SetFullscreen(fullscreen)) => set_fullscreen(&mut self.cx, fullscreen),
             Msg::Shell(ShellMsg::RefreshExternalLink) => refresh_external_link(&self.cx),
-            _ => on_demand!("workbench", self.route_in_workbench(msg)),
+            _ => on_demand!(part::WORKBENCH, self.route_in_workbench(msg)),
         }
     }
 
@@ -265,7 +265,7 @@ impl App {
 
     fn update_browser(&mut self, msg: &BrowserMsg) {
         match msg {
-            BrowserMsg::UrlChanged => on_demand!("workbench", on_url_changed(&mut self.cx)),
+            BrowserMsg::UrlChanged => on_demand!(part::WORKBENCH, on_url_changed(&mut self.cx)),
             BrowserMsg::ThemeChanged => self.cx.request(Command::ThemeChanged),
             // This arrives only after the page has left fullscreen.
             BrowserMsg::FullscreenChanged => {
@@ -276,9 +276,9 @@ impl App {
             }
             BrowserMsg::VisibilityChanged(visible) => self.offscreen = !visible,
             BrowserMsg::HostMessage(text) => {
-                on_demand!("viewer", on_host_message(&self.host, &mut self.cx, text))
+                on_demand!(part::VIEWER, on_host_message(&self.host, &mut self.cx, text))
             }
-            BrowserMsg::FileChosen(file) => on_demand!("workbench", open_file(&mut self.cx, file)),
+            BrowserMsg::FileChosen(file) => on_demand!(part::WORKBENCH, open_file(&mut self.cx, file)),
             // `update_and_refresh` has already handled these.
             BrowserMsg::KeyDown(_)
             | BrowserMsg::StageWheel(_)

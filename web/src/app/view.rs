@@ -5,7 +5,7 @@
 //! column to its left, the *rail*.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use yew::prelude::*;
 
 use super::App;
@@ -65,7 +65,7 @@ impl App {
         let body = if ui.mode == Mode::Welcome {
             home_page(run, ui, stage_view(run, ui, &self.stage, &self.surfaces.refs, dispatch), dispatch)
         } else {
-            on_demand!("viewer", self.view_run())
+            on_demand!(part::VIEWER, self.view_run())
         };
         el("div")
             .node_ref(&self.surfaces.refs.root)
@@ -85,9 +85,9 @@ impl App {
                 body.optional_attr("aria-busy", (!ui.awaited_parts.is_empty()).then_some(true))
                     .bool_attr("inert", ui.dialog.is_some()),
             )
-            .child(ui.dialog.is_some().then(|| on_demand!("workbench", page_frame(run, ui, dispatch))))
+            .child(ui.dialog.is_some().then(|| on_demand!(part::WORKBENCH, page_frame(run, ui, dispatch))))
             .child(ui.dialog.is_some().then(|| {
-                on_demand!("workbench", {
+                on_demand!(part::WORKBENCH, {
                     dialogs::dialog_view(
                         run,
                         ui,
@@ -98,7 +98,7 @@ impl App {
                     )
                 })
             }))
-            .child(ui.menu.as_ref().and_then(|open| once_loaded!("panels", self.view_menu(open))))
+            .child(ui.menu.as_ref().and_then(|open| once_loaded!(part::PANELS, self.view_menu(open))))
             .child(fragment().child(terms::tooltip_host()))
             // The class "sr" hides an element from everything but screen readers.
             .child(el("div").class("sr").attr("aria-live", "polite").child(&ui.announcer.text))
@@ -124,7 +124,7 @@ impl App {
             if ui.has_story_timeline(run) {
                 story_timeline(run, ui, region, refs, dispatch)
             } else if ui.has_full_timeline() {
-                on_demand!("workbench", timeline_view(run, ui, &self.comparison, region, refs, dispatch))
+                on_demand!(part::WORKBENCH, timeline_view(run, ui, &self.comparison, region, refs, dispatch))
             } else {
                 compact_timeline(run, ui, region, refs, dispatch)
             }
@@ -147,7 +147,7 @@ impl App {
             .class(self.root_classes(layout))
             .child(header)
             .child(self.view_rail())
-            .child(has_tools.then(|| once_loaded!("workbench", tools())).flatten())
+            .child(has_tools.then(|| once_loaded!(part::WORKBENCH, tools())).flatten())
             .child(self.view_main(layout))
             .child(self.view_side())
             .child(ui.has_status_line().then(|| self.view_status(two_runs)))
@@ -193,7 +193,7 @@ impl App {
                 rail.attr("aria-label", raw_message(label_id)).child(self.view_region(Region::Rail)?),
             );
         };
-        Some(on_demand!("workbench", self.view_lesson(active_lesson)))
+        Some(on_demand!(part::WORKBENCH, self.view_lesson(active_lesson)))
     }
 
     fn view_lesson(&self, active_lesson: &ActiveLesson) -> El {
@@ -227,7 +227,7 @@ impl App {
             two_runs || ui.lesson.is_some() || (ui.mode == Mode::Workbench && browser::is_phone());
         let first_pane = el("div")
             .class("half")
-            .child(two_runs.then(|| on_demand!("compare", first_run_header(run, ui, dispatch))).flatten())
+            .child(two_runs.then(|| on_demand!(part::COMPARE, first_run_header(run, ui, dispatch))).flatten())
             .child(
                 stage_view(run, ui, stage, refs, dispatch)
                     .child(self.view_region(Region::OverStage))
@@ -237,7 +237,7 @@ impl App {
             .child((has_footnotes && has_counters).then(|| counter_bar(snapshot)).flatten())
             .child(has_footnotes.then(|| latest_decision(run, &run.frame)).flatten());
         let second_pane = two_runs
-            .then(|| on_demand!("compare", second_run_pane(run, ui, stage, comparison, refs, dispatch)))
+            .then(|| on_demand!(part::COMPARE, second_run_pane(run, ui, stage, comparison, refs, dispatch)))
             .flatten()
             .map(|pane| pane.child(self.view_region(Region::Map(1))));
         let sheet = |open| sheet_main(run, &self.sheets, self.sweep.as_ref(), refs, dispatch, open);
@@ -254,14 +254,14 @@ impl App {
         el("main")
             .class("main")
             .child(ui.presenting.then(|| el("h1").class("sr").child(&run.scenario.title)))
-            .child((ui.mode != Mode::Embed).then(|| if_loaded!("workbench", refusal_notice())).flatten())
+            .child((ui.mode != Mode::Embed).then(|| if_loaded!(part::WORKBENCH, refusal_notice())).flatten())
             .child(scenario_notes(run, ui, dispatch))
             .child(has_notices.then(|| operator_notices(run, ui, dispatch)))
             .child(
                 ui.lesson
                     .as_deref()
                     .filter(|_| has_notices)
-                    .and_then(|lesson| on_demand!("workbench", jump_notice(run, lesson))),
+                    .and_then(|lesson| on_demand!(part::WORKBENCH, jump_notice(run, lesson))),
             )
             .child(narrates.then(|| {
                 self.view_region(Region::Caption).unwrap_or_else(|| narration(run, snapshot, dispatch))
@@ -274,7 +274,7 @@ impl App {
                 results_below
                     .then(|| {
                         on_demand!(
-                            "compare",
+                            part::COMPARE,
                             comparison_results(run, comparison, ResultsLocation::BelowStages)
                         )
                     })
@@ -283,7 +283,7 @@ impl App {
             .child(ui.sheet.map(sheet))
             .child(
                 ui.shows_diagram()
-                    .then(|| once_loaded!("workbench", diagram_view(&self.diagram, refs, dispatch)))
+                    .then(|| once_loaded!(part::WORKBENCH, diagram_view(&self.diagram, refs, dispatch)))
                     .flatten(),
             )
             .child(self.view_region(Region::AboveVerdict))
@@ -293,9 +293,11 @@ impl App {
     fn view_status(&self, two_runs: bool) -> El {
         let Context { run, ui, dispatch, .. } = &self.cx;
         let comparison_verdict =
-            || on_demand!("compare", results::comparison_verdict(run, ui, &self.comparison, dispatch));
+            || on_demand!(part::COMPARE, results::comparison_verdict(run, ui, &self.comparison, dispatch));
         let line = match &ui.lesson {
-            Some(active_lesson) => on_demand!("workbench", goal_tracker(run, ui, active_lesson, dispatch)),
+            Some(active_lesson) => {
+                on_demand!(part::WORKBENCH, goal_tracker(run, ui, active_lesson, dispatch))
+            }
             None => self
                 .view_region(Region::Verdict)
                 .or_else(|| two_runs.then(comparison_verdict).flatten())

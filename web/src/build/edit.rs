@@ -6,14 +6,13 @@ use netsplit_lab::scenario::design::{
     Category, Design, Objective, Part, Step, StepKind, StepPath, is_write_endpoint,
 };
 use netsplit_lab::scenario::{Scenario, Target, ZoneLatency, limits};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use serde_json::Value;
 
 use super::deploy::{deploy, entry_point, is_cluster, undeploy};
 use super::kinds::{self, Offer};
-use super::objectives;
-use super::placement;
 use super::service_edit::ServiceEdit;
+use super::{objectives, placement};
 
 /// The step parameter that restricts a step to some requests.
 pub const WHEN: &str = "when";
@@ -110,21 +109,21 @@ impl Edit {
                 }
             }
             Self::Objective(index, new) => {
-                return on_demand!("design_editor", objectives::set(scenario, *index, new.as_deref()))
+                return on_demand!(part::DESIGN_EDITOR, objectives::set(scenario, *index, new.as_deref()))
                     .map(|()| None);
             }
             Self::Place { node, zone } => {
-                on_demand!("design_editor", placement::place(scenario, &design, node, zone))
+                on_demand!(part::DESIGN_EDITOR, placement::place(scenario, &design, node, zone))
             }
             Self::PlaceRegion { entry, zone } => {
-                on_demand!("design_editor", placement::place_region(scenario, &design, entry, zone))
+                on_demand!(part::DESIGN_EDITOR, placement::place_region(scenario, &design, entry, zone))
             }
             Self::RenameZone { old, new } => {
-                on_demand!("design_editor", placement::rename_zone(scenario, old, new))
+                on_demand!(part::DESIGN_EDITOR, placement::rename_zone(scenario, old, new))
             }
-            Self::ZoneLatency(new) => on_demand!("design_editor", placement::set_latency(scenario, new)),
+            Self::ZoneLatency(new) => on_demand!(part::DESIGN_EDITOR, placement::set_latency(scenario, new)),
             Self::Service { part, path, edit } => {
-                new_path = on_demand!("design_editor", edit.apply(&mut design, part, path))?;
+                new_path = on_demand!(part::DESIGN_EDITOR, edit.apply(&mut design, part, path))?;
             }
         }
         tidy_steps(&mut design);

@@ -5,13 +5,12 @@ use netsplit_lab::catalog::design::designs;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::catalogue::ParamDecl;
 use netsplit_lab::scenario::design::Part;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::model::{BuildMsg, Editor, can_edit};
 use super::page::Page;
 use super::{image, inspector, map, palette, placement, tools, trace, update, verdict};
 use crate::context::Context;
-use crate::loading::parts::CATALOG_PART;
 use crate::loading::systems;
 use crate::msg::Msg;
 use crate::navigation::Destination;
@@ -22,10 +21,6 @@ use crate::shell::model::{Selection, Tab, Ui};
 use crate::verdict::model::Guarantees;
 use crate::widgets::dom::El;
 
-/// The name of the part with the editor. Loading it also loads [`DESIGN_PART`].
-pub const BUILD_PART: &str = "build";
-/// The name of the part that reads and runs designs.
-pub const DESIGN_PART: &str = "design";
 /// The URL fragment that opens [`EMPTY_DESIGN`].
 pub const BUILD_FRAGMENT: &str = "#build";
 /// The empty canvas. Its latency is that of one data center.
@@ -87,7 +82,7 @@ impl Screen for BuildScreen {
             Region::Menu(placement::DOMAINS_MENU) => Some(placement::domain_items(page)),
             Region::Menu(tools::LOAD_FORM) => Some(tools::load_form(page)),
             Region::Objective(index) => {
-                on_demand!("design_editor", super::objectives::objective_form(run, index, dispatch))
+                on_demand!(part::DESIGN_EDITOR, super::objectives::objective_form(run, index, dispatch))
             }
             Region::Map(run) => map::map_view(page, run),
             Region::Verdict => {
@@ -133,14 +128,14 @@ impl Screen for BuildScreen {
 pub fn design_guarantees(experiment: &netsplit_lab::Experiment) -> Option<Guarantees> {
     experiment.document().is_design().then(|| {
         let mut guarantees = Guarantees::default();
-        guarantees.list = on_demand!("build", verdict::end_to_end_guarantees(experiment));
+        guarantees.list = on_demand!(part::BUILD, verdict::end_to_end_guarantees(experiment));
         guarantees
     })
 }
 
 /// Lists the labels of a design's parts.
 pub(crate) fn part_labels(scenario: &Scenario) -> String {
-    on_demand!("build", {
+    on_demand!(part::BUILD, {
         let parts = scenario.design().unwrap_or_default().parts;
         parts.iter().map(Part::label).collect::<Vec<_>>().join(", ")
     })
@@ -164,16 +159,16 @@ pub fn member_systems(scenario: &Scenario) -> Vec<&'static str> {
         }
         systems_of(&parts)
     };
-    on_demand!("build", find(scenario))
+    on_demand!(part::BUILD, find(scenario))
 }
 
 /// Returns the page's parts with the messages for validating a design that names these systems.
 pub fn parts_for_systems(names: &mut dyn Iterator<Item = &str>) -> Vec<&'static str> {
     let part_of = |name: &str| match designs().find(name) {
         Some(decl) => folder(decl.pattern.as_ref()?, &decl.algorithm.id),
-        None => Some(CATALOG_PART),
+        None => Some(part::CATALOG),
     };
-    on_demand!("build", names.filter_map(part_of).collect())
+    on_demand!(part::BUILD, names.filter_map(part_of).collect())
 }
 
 /// Returns the existing systems that these parts run.
@@ -191,5 +186,5 @@ fn algorithm_of(system: &str) -> Option<(&'static str, &'static str)> {
 /// Declares a design's settings under their dotted names, such as `checkout.workers`.
 pub fn design_params(scenario: &Scenario) -> Vec<ParamDecl> {
     let declare = |scenario: &Scenario| scenario.design().unwrap_or_default().params(designs());
-    on_demand!("build", declare(scenario))
+    on_demand!(part::BUILD, declare(scenario))
 }

@@ -1,6 +1,7 @@
 //! The left panel of the Build page: the parts to add.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_on_demand::part;
 
 use super::drag::draggable;
 use super::edit::Edit;
@@ -27,7 +28,7 @@ pub fn palette(page: &Page<'_>) -> El {
     fragment().child(el("div").class("build-palette-head").child(heading).child(close)).child(
         el("div")
             .class("scroll build-palette")
-            .child(once_loaded!("design_editor", parts(page)))
+            .child(once_loaded!(part::DESIGN_EDITOR, parts(page)))
             .child(hint)
             .child(new_design),
     )

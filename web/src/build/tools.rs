@@ -4,6 +4,7 @@ use netsplit_lab::catalog::design::designs;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::catalogue::ParamDecl;
 use netsplit_lab::scenario::design::{Category, Part};
+use netsplit_on_demand::part;
 
 use super::fields::Form;
 use super::kinds::category_of;
@@ -38,7 +39,7 @@ fn user_rates<'a>(page: &Page<'a>) -> impl Iterator<Item = (&'a Part, ParamDecl)
 
 /// Renders the load and the objectives.
 pub fn chips(page: &Page<'_>) -> El {
-    let objectives = once_loaded!("design_editor", objective_chips(page.run, page.ui, page.dispatch));
+    let objectives = once_loaded!(part::DESIGN_EDITOR, objective_chips(page.run, page.ui, page.dispatch));
     fragment().child(load_chip(page)).child(objectives.flatten())
 }
 
@@ -57,7 +58,7 @@ fn load_chip(page: &Page<'_>) -> Option<El> {
 
 /// Renders a field for the rate of each part that stands for users.
 pub fn load_form(page: &Page<'_>) -> El {
-    fragment().child(once_loaded!("design_editor", rate_fields(page)))
+    fragment().child(once_loaded!(part::DESIGN_EDITOR, rate_fields(page)))
 }
 
 fn rate_fields(page: &Page<'_>) -> El {

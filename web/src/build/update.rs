@@ -4,20 +4,19 @@ use netsplit_lab::catalog::design::designs;
 use netsplit_lab::i18n::text::{problem_sentence, translate};
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::design::{Design, StepPath};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::edit::Edit;
 use super::entry::{BUILD_FRAGMENT, member_systems};
-use super::forecast;
 use super::map::board::parts_to_show;
 use super::map::interior::Interior;
 use super::map::spotlight::{CALLOUT_ID, part_to_open};
 use super::mechanism::Mechanism;
 use super::model::{BuildMsg, Editor, can_edit};
 use super::service_edit::ServiceEdit;
-use super::trace;
 use super::trace::update::TraceMsg;
 use super::verdict::grade_part;
+use super::{forecast, trace};
 use crate::browser;
 use crate::context::{Command, Context};
 use crate::faults::tool::Hit;
@@ -44,8 +43,8 @@ pub(super) fn update(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context,
     let is_editable = can_edit(&cx.ui);
     match msg {
         BuildMsg::Edit(ref edit) if is_editable => {
-            if !defer_until_parts_loaded(cx, &["design_editor"], &msg.clone().into()) {
-                on_demand!("design_editor", apply_edit(editor, cx, edit, &msg));
+            if !defer_until_parts_loaded(cx, &[part::DESIGN_EDITOR], &msg.clone().into()) {
+                on_demand!(part::DESIGN_EDITOR, apply_edit(editor, cx, edit, &msg));
             }
         }
         BuildMsg::RemoveSelected if is_editable => {
@@ -295,7 +294,7 @@ pub(super) fn refresh(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context
     };
     let (status, run) = (&mut editor.runs[0], session.experiment().design());
     if let Some(run) = &run {
-        if_loaded!("design_editor", forecast::refresh(status, run));
+        if_loaded!(part::DESIGN_EDITOR, forecast::refresh(status, run));
     }
     let parts = subjects.map(|subjects| parts_to_show(status, &subjects)).unwrap_or_default();
     status.mechanisms =

@@ -7,6 +7,7 @@ use netsplit_lab::i18n::text::{lookup, raw_message, translate, translate_count};
 use netsplit_lab::run::design::{CHARGED_ONCE, EXACTLY_ONCE};
 use netsplit_lab::teach::explanation::Question;
 use netsplit_lab::{CheckResult, Experiment, Grade};
+use netsplit_on_demand::part;
 
 use super::figures::figures;
 use super::model::{BuildMsg, can_edit};
@@ -30,7 +31,7 @@ pub fn design_status_line(page: &Page<'_>) -> El {
     let guarantees = end_to_end_guarantees(session.experiment());
     let violation = guarantees.iter().filter(|it| it.is_violated()).max_by_key(|it| it.rank);
     let status = violation.map_or_else(|| status_without_findings(session.experiment()), Guarantee::status);
-    let figures = can_edit(ui).then(|| once_loaded!("design_editor", figures(session.experiment())));
+    let figures = can_edit(ui).then(|| once_loaded!(part::DESIGN_EDITOR, figures(session.experiment())));
     single_run_line(run, ui, &status, violation, dispatch).child(figures.flatten())
 }
 

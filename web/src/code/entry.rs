@@ -5,15 +5,14 @@ use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::run::code::Workload;
 use netsplit_lab::scenario::json;
 use netsplit_lab::scenario::url_params::{UrlTarget, parameter, target};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::model::{CodeMsg, CodeScreen};
 use super::page::Page;
 use super::{check, console, editor, goals, header, refresh, task, update};
 use crate::context::Context;
 use crate::loading::exercises::{self, EXERCISES_PART};
-use crate::loading::parts;
-use crate::loading::systems;
+use crate::loading::{parts, systems};
 use crate::msg::Msg;
 use crate::navigation::Destination;
 use crate::navigation::request::OpenRequest;
@@ -34,8 +33,6 @@ const CODE_WORKLOAD_PARAMS: [&str; 2] = ["clients", "rate"];
 
 /// The URL fragment that opens the exercise that the user last worked on.
 pub const CODE_FRAGMENT: &str = "#code";
-/// The name of the part with the editor and the exercises.
-pub const CODE_PART: &str = "code";
 
 /// Creates the screen. Its part must have loaded.
 pub fn new_screen() -> Box<dyn Screen> {
@@ -111,7 +108,7 @@ pub fn exercise_parts() -> Vec<&'static str> {
 
 fn open_when_loaded(open: impl FnOnce(&str) -> OpenRequest, text: &str) -> OpenRequest {
     let is_loaded = exercises::text().is_some() && exercise_parts().into_iter().all(parts::is_loaded);
-    if is_loaded { on_demand!("code", open(text)) } else { OpenRequest::Awaits(exercise_parts()) }
+    if is_loaded { on_demand!(part::CODE, open(text)) } else { OpenRequest::Awaits(exercise_parts()) }
 }
 
 /// Returns whether a URL asks for an exercise, free play or saved code.
@@ -148,7 +145,7 @@ pub fn opens_file(file: &ChosenFile) -> bool {
 
 /// Creates a runner that evaluates an exercise's runs.
 pub fn new_goal_runner() -> Box<dyn Runner> {
-    on_demand!("code", check::new_runner())
+    on_demand!(part::CODE, check::new_runner())
 }
 
 /// A crash of the user's code at which playback pauses.
@@ -165,6 +162,6 @@ pub fn crash_since(experiment: &Experiment, event: u64) -> Option<CrashStop> {
         .document()
         .system
         .runs_code()
-        .then(|| on_demand!("code", console::crash_since(experiment, event)))
+        .then(|| on_demand!(part::CODE, console::crash_since(experiment, event)))
         .flatten()
 }

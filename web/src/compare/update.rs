@@ -1,7 +1,7 @@
 //! Handles comparison messages and draws run B's stage.
 
 use netsplit_lab::present::frame::FrameUpdate;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::model::{CompareMsg, Comparison};
 use super::view::RESULTS_BELOW_STAGES_QUERY;
@@ -120,7 +120,7 @@ pub fn update_second_frame(comparison: &mut Comparison, cx: &Context, include_no
 pub fn refresh_comparison(comparison: &mut Comparison, cx: &Context) {
     match cx.run.session.as_ref() {
         Some(session) if session.second_run().is_some() => {
-            on_demand!("compare", comparison.refresh_results(session, browser::now_ms()));
+            on_demand!(part::COMPARE, comparison.refresh_results(session, browser::now_ms()));
         }
         _ => comparison.results = None,
     }

@@ -6,6 +6,7 @@ use netsplit_lab::capabilities::FirstDifference;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, ParamDecl, ParamKind};
 use netsplit_lab::{Frame, NodeFrame, capabilities_of};
+use netsplit_on_demand::part;
 use serde_json::Value;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -14,7 +15,7 @@ use yew::prelude::*;
 use super::model::{CompareMsg, Comparison};
 use crate::branches::model::branch_title;
 use crate::browser;
-use crate::loading::parts::{self, CATALOG_PART};
+use crate::loading::parts;
 use crate::msg::Msg;
 use crate::run::model::Run;
 use crate::settings::difference::{self, Difference};
@@ -221,7 +222,7 @@ fn param_input(decl: &ParamDecl, value: &Value, dispatch: &Callback<Msg>) -> El 
 /// which is a family of systems such as leader election.
 fn algorithm_select(run: &Run, letter: &str, current: &str) -> Option<El> {
     let pattern =
-        run.catalog.pattern(&run.scenario.system.pattern).filter(|_| parts::request(CATALOG_PART))?;
+        run.catalog.pattern(&run.scenario.system.pattern).filter(|_| parts::request(part::CATALOG))?;
     let current = pattern.offered_id(current);
     let to_option = |algorithm: &AlgorithmDecl| {
         option(algorithm.id.clone(), algorithm.label.clone(), algorithm.id == current)

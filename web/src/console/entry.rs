@@ -1,14 +1,12 @@
 //! The console's messages, and the call into its part.
 
 use netsplit_lab::capabilities_of;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use crate::context::Context;
 use crate::screens::Screen;
 use crate::shell::mode::Mode;
 use crate::shell::model::Drawer;
-
-pub const CONSOLE_PART: &str = "console";
 
 /// A user action in the console or its editor.
 #[derive(Clone, Debug)]
@@ -60,5 +58,5 @@ pub fn has_console(cx: &Context) -> bool {
 }
 
 pub fn new_console_screen() -> Box<dyn Screen> {
-    on_demand!("console", super::screen::new_screen())
+    on_demand!(part::CONSOLE, super::screen::new_screen())
 }

@@ -5,7 +5,7 @@
 
 use netsplit_lab::scenario::Problems;
 use netsplit_lab::scenario::json::parse;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use serde_json::{Value, json};
 use web_sys::Element;
 
@@ -95,7 +95,7 @@ fn run_host_command(cx: &mut Context, command: HostCommand) -> Result<Value, Str
         return Err("nothing can be changed here (`editable=0`)".to_owned());
     }
     if let HostCommand::Open(request) = command {
-        return on_demand!("workbench", open_for_host(cx, request));
+        return on_demand!(part::WORKBENCH, open_for_host(cx, request));
     }
     let session = cx.run.session.as_mut().ok_or("there is no run")?;
     match command {
@@ -110,11 +110,11 @@ fn run_host_command(cx: &mut Context, command: HostCommand) -> Result<Value, Str
         HostCommand::SetSpeed(Some(factor)) => session.playback.set_speed(factor),
         HostCommand::SetSpeed(None) => session.playback.auto_speed = true,
         HostCommand::Inject(fault) => {
-            on_demand!("workbench", session.inject(fault).map_err(to_error))?;
+            on_demand!(part::WORKBENCH, session.inject(fault).map_err(to_error))?;
             on_run_changed(cx);
         }
         HostCommand::Act(action) => {
-            on_demand!("workbench", session.perform_action(action).map_err(to_error))?;
+            on_demand!(part::WORKBENCH, session.perform_action(action).map_err(to_error))?;
             on_run_changed(cx);
         }
         HostCommand::Get(Resource::Scenario) => {
@@ -125,7 +125,7 @@ fn run_host_command(cx: &mut Context, command: HostCommand) -> Result<Value, Str
         }
         HostCommand::Get(Resource::Report) => {
             return on_demand!(
-                "workbench",
+                part::WORKBENCH,
                 serde_json::to_value(session.experiment().report()).map_err(|error| error.to_string())
             );
         }

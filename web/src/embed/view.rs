@@ -2,6 +2,7 @@
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::{Duration, Fault, Target};
+use netsplit_on_demand::part;
 use yew::prelude::*;
 
 use crate::browser;
@@ -70,7 +71,9 @@ pub fn embed_header(run: &Run, ui: &Ui, actions: Option<El>, dispatch: &Callback
         .class("top")
         .child(el("h1").class(if has_settings { "sr" } else { "" }).attr("title", &title).child(title))
         .child(has_settings.then(|| {
-            el("div").class("key-settings").child(once_loaded!("workbench", setting_chips(run, ui, dispatch)))
+            el("div")
+                .class("key-settings")
+                .child(once_loaded!(part::WORKBENCH, setting_chips(run, ui, dispatch)))
         }))
         .child(
             ui.lesson.as_deref().map(|active| el("p").class("lesson-position").child(position_label(active))),
@@ -78,7 +81,8 @@ pub fn embed_header(run: &Run, ui: &Ui, actions: Option<El>, dispatch: &Callback
         .child(
             return_button(run, "btn sm line", dispatch)
                 .or_else(|| {
-                    has_settings.then(|| once_loaded!("workbench", crash_leader_button(run, dispatch)))??
+                    has_settings
+                        .then(|| once_loaded!(part::WORKBENCH, crash_leader_button(run, dispatch)))??
                 })
                 .or_else(|| ui.offers_search().then(|| search_button("btn sm find-open", dispatch))),
         )

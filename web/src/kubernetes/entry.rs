@@ -1,7 +1,7 @@
 //! Connects the Kubernetes controls to the rest of the app.
 
 use netsplit_lab::catalog::action_params::KUBERNETES;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::model::{KubectlMsg, KubectlState, ManifestMsg, Panel};
 use super::view::{self, Page};
@@ -16,8 +16,6 @@ use crate::settings::params;
 use crate::shell::model::{Dialog, Ui};
 use crate::widgets::dom::{El, fragment};
 
-/// The name of the part with the YAML parser and its sheet.
-pub const MANIFEST_PART: &str = "manifest";
 /// The sheet for pasting YAML.
 pub(super) const MANIFEST_DIALOG: Dialog =
     Dialog::Screen { class: "dlg wide manifest", title_id: "manifest-sheet-title", places_focus: true };
@@ -37,7 +35,7 @@ impl Screen for KubectlState {
         match msg {
             Msg::Kubectl(msg) => update::update(self, cx, msg),
             Msg::Manifest(msg) => {
-                on_demand!("manifest", manifest::update(self, cx, msg))
+                on_demand!(part::MANIFEST, manifest::update(self, cx, msg))
             }
             _ => {}
         }
@@ -60,11 +58,11 @@ impl Screen for KubectlState {
             Region::Menu(menu::KUBECTL_MENU) => menu::items(page),
             Region::AboveStage if has_cluster(run) => Some(
                 fragment()
-                    .child(if_loaded!("workbench", manifest::unapplied_notice(cx)))
+                    .child(if_loaded!(part::WORKBENCH, manifest::unapplied_notice(cx)))
                     .child(view::section(page)),
             ),
             Region::Dialog if ui.dialog == Some(MANIFEST_DIALOG) => {
-                Some(on_demand!("manifest", manifest::sheet(page)))
+                Some(on_demand!(part::MANIFEST, manifest::sheet(page)))
             }
             _ => None,
         }

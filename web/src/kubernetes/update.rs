@@ -3,8 +3,8 @@
 use netsplit_lab::i18n::text::{problem_sentence, translate};
 use netsplit_lab::present::kubernetes::Response;
 use netsplit_lab::scenario::Action;
+use netsplit_on_demand::part;
 
-use super::entry::MANIFEST_PART;
 use super::model::{Exchange, KubectlMsg, KubectlState, ManifestMsg, Panel};
 use crate::browser;
 use crate::context::Context;
@@ -99,7 +99,7 @@ fn run_line(state: &mut KubectlState, cx: &mut Context) -> Result<(), String> {
         }
         Response::Actions(actions) => {
             if actions[0].kind == "apply"
-                && defer_until_parts_loaded(cx, &[MANIFEST_PART], &KubectlMsg::Run.into())
+                && defer_until_parts_loaded(cx, &[part::MANIFEST], &KubectlMsg::Run.into())
             {
                 return Ok(());
             }

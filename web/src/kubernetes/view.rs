@@ -3,7 +3,7 @@
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::present::kubernetes::spec::MAX_REPLICAS;
 use netsplit_lab::present::kubernetes::{Kubectl, Response};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use yew::prelude::*;
 
 use super::manifest;
@@ -31,7 +31,7 @@ pub(super) fn section(page: &Page<'_>) -> Option<El> {
         Some(open) => panel(page, &cluster, open),
         // The code for manifests is loaded only if the run has one.
         None if page.run.scenario.has_manifest() && page.ui.allows("apply") => {
-            on_demand!("manifest", manifest::notice(page))?
+            on_demand!(part::MANIFEST, manifest::notice(page))?
         }
         None => return None,
     };

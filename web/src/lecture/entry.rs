@@ -1,14 +1,12 @@
 //! The messages that take a story into a lecture, and the button that leads to the large room.
 
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use yew::Callback;
 
 use crate::msg::Msg;
 use crate::screens::Screen;
 use crate::widgets::dom::{El, el};
-
-pub const LECTURE_PART: &str = "lecture";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LectureMsg {
@@ -43,7 +41,7 @@ pub enum View {
 }
 
 pub fn new_lecture_screen() -> Box<dyn Screen> {
-    on_demand!("lecture", super::screen::new_screen())
+    on_demand!(part::LECTURE, super::screen::new_screen())
 }
 
 pub fn large_room_button(dispatch: &Callback<Msg>) -> El {

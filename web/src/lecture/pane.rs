@@ -5,10 +5,10 @@ use netsplit_lab::scene::Board;
 use netsplit_lab::stage::poster::{legend_with_messages, message_shapes};
 use netsplit_lab::stage::{InFlight, LegendItem, Options, Picture, Rect, Snapshot, legend};
 use netsplit_lab::{Experiment, capabilities_of};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::chart;
-use super::design::{self, DESIGN_PART, DesignPicture};
+use super::design::{self, DesignPicture};
 use super::drawing::{Drawing, rect};
 use super::entry::View;
 use crate::screens::has_dashboard;
@@ -21,8 +21,8 @@ const WIDE_PANE: f64 = 1000.0;
 /// Returns the parts of the page that draw this scenario, besides the lecture's own.
 pub fn required_parts(scenario: &Scenario) -> Vec<&'static str> {
     let parts = [
-        capabilities_of(scenario).shows_rates.then_some(DESIGN_PART),
-        has_dashboard(scenario).then_some("lecture_chart"),
+        capabilities_of(scenario).shows_rates.then_some(part::LECTURE_DESIGN),
+        has_dashboard(scenario).then_some(part::LECTURE_CHART),
     ];
     parts.into_iter().flatten().collect()
 }
@@ -91,7 +91,7 @@ impl Pane {
             let panel =
                 has_chart.then(|| rect(area.width - width - 12.0, area.height - height - 2.0, width, height));
             if let Some(panel) = panel {
-                on_demand!("lecture_chart", chart::draw(drawing, panel, experiment));
+                on_demand!(part::LECTURE_CHART, chart::draw(drawing, panel, experiment));
             }
             if (self.options.width, self.options.height) != (area.width, area.height) {
                 self.options.previous_areas = None;

@@ -5,10 +5,11 @@
 use netsplit_lab::capabilities_of;
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::stage::Options;
+use netsplit_on_demand::part;
 use web_sys::Element;
 use yew::NodeRef;
 
-use super::design::{self, DESIGN_PART, DesignPicture};
+use super::design::{self, DesignPicture};
 use super::drawing::{Drawing, rect};
 use super::entry::{LectureMsg, View};
 use super::picture::current_content;
@@ -68,7 +69,7 @@ impl Room {
         cx.run.screen_layout.large_room =
             is_open.then_some(LargeRoom { shows_board: self.view == View::Board, scale });
         let has_design =
-            is_open && capabilities_of(&cx.run.scenario).shows_rates && parts::request(DESIGN_PART);
+            is_open && capabilities_of(&cx.run.scenario).shows_rates && parts::request(part::LECTURE_DESIGN);
         let Some(session) = cx.run.session.as_ref().filter(|_| has_design) else {
             return self.designs.clear();
         };

@@ -5,12 +5,10 @@
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::lesson;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::model::ActiveLesson;
-pub use super::position::position_label;
 use super::store;
-pub(crate) use super::store::{is_finished, is_hosted};
 use crate::browser::iframe;
 use crate::context::{Command, Context};
 use crate::loading::parts::once_loaded;
@@ -22,6 +20,8 @@ use crate::search::model::SearchMsg;
 use crate::shell::mode::Mode;
 use crate::stage::model::StageMsg;
 
+pub use super::position::position_label;
+pub(crate) use super::store::{is_finished, is_hosted};
 /// Returns whether a document may have an interactive lesson, whose code is in the workbench's part.
 pub fn has_lesson(document: &Scenario) -> bool {
     document
@@ -32,7 +32,7 @@ pub fn has_lesson(document: &Scenario) -> bool {
 
 /// Returns the scenario that a document opens with. For a lesson, that is the scenario of its current step.
 pub fn first_scenario(document: &Scenario) -> Scenario {
-    let of_lesson = || on_demand!("workbench", Some(resume_lesson(document)?.first_scenario()));
+    let of_lesson = || on_demand!(part::WORKBENCH, Some(resume_lesson(document)?.first_scenario()));
     has_lesson(document).then(of_lesson).flatten().unwrap_or_else(|| document.clone())
 }
 
@@ -52,7 +52,7 @@ pub fn suggest_next_lessons(active: &mut ActiveLesson, mode: Mode) {
     if let Some(card) = card
         && let Some(id) = lesson::built_in_id(&active.document, &active.lesson)
     {
-        card.suggestions = once_loaded!("pages", suggestions_after(id)).unwrap_or_default();
+        card.suggestions = once_loaded!(part::PAGES, suggestions_after(id)).unwrap_or_default();
     }
 }
 
@@ -61,7 +61,7 @@ pub fn enter_lesson(cx: &mut Context, scenario: Scenario) -> Scenario {
     // The user has moved on to another scenario.
     cx.run.suspended.clear();
     cx.ui.lesson = None;
-    if has_lesson(&scenario) { on_demand!("workbench", start_lesson(cx, scenario)) } else { scenario }
+    if has_lesson(&scenario) { on_demand!(part::WORKBENCH, start_lesson(cx, scenario)) } else { scenario }
 }
 
 fn start_lesson(cx: &mut Context, scenario: Scenario) -> Scenario {

@@ -9,19 +9,6 @@ use super::exercises::{self, EXERCISES_PART};
 use super::interpreter::{self, INTERPRETER_PART};
 use crate::browser;
 
-/// The part that plays a run anywhere but on the home page.
-pub const VIEWER_PART: &str = "viewer";
-/// The part that changes or inspects a run.
-pub const WORKBENCH_PART: &str = "workbench";
-/// The part with the menus and the Details drawer.
-pub(crate) const PANELS_PART: &str = "panels";
-/// The part that puts boards into sentences.
-pub(crate) const SPEECH_PART: &str = "speech";
-/// The part with the declarations and messages of all systems.
-pub const CATALOG_PART: &str = "catalog";
-/// The part with all texts, and with the list of scenarios and lessons.
-pub const LIBRARY_PART: &str = "library";
-
 #[wasm_bindgen(js_namespace = netsplitParts)]
 extern "C" {
     #[wasm_bindgen(catch)]
@@ -42,7 +29,7 @@ thread_local! {
 /// Like `on_demand!`, but for a view. It returns `None` while the part is missing, and the page renders again once
 /// the part has loaded.
 macro_rules! once_loaded {
-    ($part:literal, $work:expr $(,)?) => {
+    ($part:expr, $work:expr $(,)?) => {
         $crate::loading::parts::request($part).then(|| netsplit_on_demand::on_demand!($part, $work))
     };
 }
@@ -51,7 +38,7 @@ pub(crate) use once_loaded;
 /// Like `on_demand!`, but for the upkeep of features that cannot be open without the part. It returns the default value
 /// while the part is missing.
 macro_rules! if_loaded {
-    ($part:literal, $work:expr $(,)?) => {
+    ($part:expr, $work:expr $(,)?) => {
         if $crate::loading::parts::is_loaded($part) {
             netsplit_on_demand::on_demand!($part, $work)
         } else {

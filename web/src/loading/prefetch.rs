@@ -2,16 +2,15 @@
 //! screen readers.
 
 use gloo_timers::callback::Timeout;
+use netsplit_on_demand::part;
 use web_sys::Event;
 use yew::Callback;
 
-use super::parts::{self, LIBRARY_PART, SPEECH_PART, WORKBENCH_PART};
+use super::parts;
 use super::words::part_of_document;
 use crate::browser;
 use crate::msg::Msg;
 use crate::navigation::welcome_scenarios;
-use crate::pages::entry::PAGES_PART;
-use crate::search::entry::SEARCH_PART;
 use crate::shell::mode::Mode;
 
 /// The time that the picture gets to itself after its first frame.
@@ -20,15 +19,15 @@ pub const PREFETCH_DELAY_MS: u32 = 300;
 /// Starts prefetching after a pause.
 pub fn start_prefetch(mode: Mode, dispatch: Callback<Msg>) {
     let rerender = dispatch.reform(|success| Msg::PartsLoaded { success, deferred: None });
-    let load_speech = || parts::load_all(&[SPEECH_PART], move |success| rerender.emit(success));
+    let load_speech = || parts::load_all(&[part::SPEECH], move |success| rerender.emit(success));
     Timeout::new(PREFETCH_DELAY_MS, load_speech).forget();
-    let mut queue = vec![WORKBENCH_PART, LIBRARY_PART, PAGES_PART];
+    let mut queue = vec![part::WORKBENCH, part::LIBRARY, part::PAGES];
     match mode {
         _ if mode == Mode::Embed || browser::iframe::is_framed() => return,
         Mode::Welcome => {
             queue.extend(welcome_scenarios::entries().filter_map(|(_, id)| part_of_document(id)))
         }
-        _ => queue.push(SEARCH_PART),
+        _ => queue.push(part::FINDER),
     }
     Timeout::new(PREFETCH_DELAY_MS, || prefetch_next(queue.into_iter(), dispatch)).forget();
 }

@@ -4,27 +4,19 @@ use netsplit_lab::catalog::declarations;
 use netsplit_lab::run::checker::needs_object_checkers;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::twins::BYZANTINE;
+use netsplit_on_demand::part;
 
-use super::parts::{self, CATALOG_PART, WORKBENCH_PART};
+use super::parts;
 use super::words::part_of_document;
-use crate::build::entry::{BUILD_PART, mentions_design, parts_for_systems};
-use crate::console::entry::CONSOLE_PART;
+use crate::build::entry::{mentions_design, parts_for_systems};
 use crate::lesson::entry::{first_scenario, has_lesson};
-use crate::monitoring::entry::DASHBOARD_PART;
 use crate::navigation::request::OpenRequest;
 use crate::run::session::Session;
 use crate::screens;
 
-/// The part with the checkers of transactions, locks and other objects that are not registers.
-const CHECKERS_PART: &str = "checkers";
-/// The part that runs Byzantine servers.
-pub(super) const TWINS_PART: &str = "twins";
-/// The part that shows two runs side by side.
-const COMPARE_PART: &str = "compare";
-
 /// Returns the missing parts that it takes to validate and translate a document, judging by its text.
 pub fn awaited_by_document(text: &str) -> Vec<&'static str> {
-    parts::missing(&for_document(text, parts::is_loaded(CATALOG_PART)))
+    parts::missing(&for_document(text, parts::is_loaded(part::CATALOG)))
 }
 
 fn for_document(text: &str, has_catalog: bool) -> Vec<&'static str> {
@@ -33,17 +25,17 @@ fn for_document(text: &str, has_catalog: bool) -> Vec<&'static str> {
     let mut systems: Vec<_> = string_fields(text, "\"algorithm\"").map(folder).collect();
     systems.dedup();
     let mut required = match systems[..] {
-        _ if mentions_design(text) && (has_catalog || !parts::is_loaded(BUILD_PART)) => vec![BUILD_PART],
+        _ if mentions_design(text) && (has_catalog || !parts::is_loaded(part::BUILD)) => vec![part::BUILD],
         // The pattern also finds overrides such as "db.system".
         _ if mentions_design(text) && systems.is_empty() => {
             parts_for_systems(&mut string_fields(text, "system\""))
         }
-        _ if mentions_design(text) => vec![CATALOG_PART],
+        _ if mentions_design(text) => vec![part::CATALOG],
         [Some(system)] if !has_catalog => vec![system],
-        _ => vec![CATALOG_PART],
+        _ => vec![part::CATALOG],
     };
     required.extend(string_fields(text, "\"story\"").filter_map(part_of_document));
-    required.extend(string_fields(text, "\"kind\"").any(|kind| kind == BYZANTINE).then_some(TWINS_PART));
+    required.extend(string_fields(text, "\"kind\"").any(|kind| kind == BYZANTINE).then_some(part::TWINS));
     required
 }
 
@@ -60,7 +52,7 @@ pub fn for_request(request: &OpenRequest) -> Vec<&'static str> {
     match request {
         OpenRequest::Awaits(parts) => parts.clone(),
         OpenRequest::Scenario(scenario) if !has_lesson(scenario) => for_scenario(scenario),
-        OpenRequest::Scenario(_) if !parts::is_loaded(WORKBENCH_PART) => vec![WORKBENCH_PART],
+        OpenRequest::Scenario(_) if !parts::is_loaded(part::WORKBENCH) => vec![part::WORKBENCH],
         OpenRequest::Scenario(scenario) => for_scenario(&first_scenario(scenario)),
         _ => Vec::new(),
     }
@@ -76,11 +68,11 @@ pub fn for_algorithm(pattern: &str, algorithm: &str) -> Vec<&'static str> {
 pub fn for_scenario(scenario: &Scenario) -> Vec<&'static str> {
     let (pattern, algorithm) = (&scenario.system.pattern, &scenario.system.algorithm);
     let mut parts: Vec<_> = declarations::folder(pattern, algorithm).into_iter().collect();
-    let is_declared = parts::is_loaded(CATALOG_PART) || parts::missing(&parts).is_empty();
-    parts.extend((is_declared && needs_object_checkers(pattern, algorithm)).then_some(CHECKERS_PART));
-    parts.extend(scenario.has_twins().then_some(TWINS_PART));
+    let is_declared = parts::is_loaded(part::CATALOG) || parts::missing(&parts).is_empty();
+    parts.extend((is_declared && needs_object_checkers(pattern, algorithm)).then_some(part::CHECKERS));
+    parts.extend(scenario.has_twins().then_some(part::TWINS));
     let compare = scenario.compare.as_ref().filter(|_| scenario.view.compare);
-    parts.extend(compare.map(|_| COMPARE_PART));
+    parts.extend(compare.map(|_| part::COMPARE));
     if let Some(other) = compare.and_then(|compare| compare.algorithm.as_ref()) {
         parts.extend(for_algorithm(pattern, other));
     }
@@ -94,14 +86,14 @@ pub fn for_scenario(scenario: &Scenario) -> Vec<&'static str> {
 
 /// Like [`for_scenario`], but for a worker, which draws nothing.
 pub fn for_worker(scenario: &Scenario) -> Vec<&'static str> {
-    for_scenario(scenario).into_iter().filter(|part| ![BUILD_PART, DASHBOARD_PART].contains(part)).collect()
+    for_scenario(scenario).into_iter().filter(|part| ![part::BUILD, part::DASHBOARD].contains(part)).collect()
 }
 
 /// Like [`for_scenario`], but for a page that is saved as one file, which cannot download an editor later.
 pub fn for_saved_page(scenario: &Scenario) -> Vec<&'static str> {
     let mut parts = for_scenario(scenario);
-    parts.extend(parts.contains(&BUILD_PART).then_some("design_editor"));
-    parts.extend(declarations::capabilities_of(scenario).script.map(|_| CONSOLE_PART));
+    parts.extend(parts.contains(&part::BUILD).then_some(part::DESIGN_EDITOR));
+    parts.extend(declarations::capabilities_of(scenario).script.map(|_| part::CONSOLE));
     parts
 }
 
@@ -121,12 +113,12 @@ mod tests {
                 r#"{"system": {"algorithm" : "round_robin"}, "compare": {"algorithm":"maglev"}}"#,
                 "load_balancing",
             ),
-            (r#"{"system": {"algorithm": "raft"}, "compare": {"algorithm": "bully"}}"#, CATALOG_PART),
-            (r#"{"system": {"algorithm": "nginx"}}"#, CATALOG_PART),
-            (r#"{"system": "raft", "title": "algorithm"}"#, CATALOG_PART),
+            (r#"{"system": {"algorithm": "raft"}, "compare": {"algorithm": "bully"}}"#, part::CATALOG),
+            (r#"{"system": {"algorithm": "nginx"}}"#, part::CATALOG),
+            (r#"{"system": "raft", "title": "algorithm"}"#, part::CATALOG),
             (r#"{"systems": [{"system": "users"}, {"system": "haproxy"}]}"#, "load_balancing"),
             (r#"{"systems": [], "compare": {"params": {"db.system": "mysql"}}}"#, "single_leader"),
-            (r#"{"systems": [{"system": "raft"}]}"#, CATALOG_PART),
+            (r#"{"systems": [{"system": "raft"}]}"#, part::CATALOG),
         ] {
             assert_eq!(for_document(text, false), [part], "{text}");
         }

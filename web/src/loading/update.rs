@@ -1,17 +1,16 @@
 //! Works out which parts a message needs.
 
 use netsplit_lab::teach::lesson::opening_scenario;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::defer::{Choice, defer_until_parts_loaded};
-use super::parts::{self, CATALOG_PART, PANELS_PART, VIEWER_PART, WORKBENCH_PART};
-use super::systems::{self, TWINS_PART, cap_systems, for_request};
+use super::parts;
+use super::systems::{self, cap_systems, for_request};
 use crate::code::entry::workload_parts;
 use crate::compare::model::CompareMsg;
 use crate::context::Context;
 use crate::embed::protocol::{self, HostCommand};
 use crate::event_log::model::EventLogMsg;
-use crate::kubernetes::entry::MANIFEST_PART;
 use crate::kubernetes::model::KubectlMsg;
 use crate::lesson::model::{ActiveLesson, LessonMsg};
 use crate::monitoring::entry::DashboardMsg;
@@ -21,14 +20,11 @@ use crate::navigation::request::{self, OpenRequest};
 use crate::navigation::route::Route;
 use crate::navigation::routing::is_home_entry;
 use crate::navigation::welcome_scenarios;
-use crate::pages::entry::PAGES_PART;
 use crate::playback::model::PlaybackMsg;
 use crate::quiz::entry::QuizMsg;
 use crate::run::session::Session;
-use crate::search::entry::SEARCH_PART;
 use crate::settings::difference::{self, Difference};
 use crate::setup::model::SetupMsg;
-use crate::sheets::entry::SHEETS_PART;
 use crate::sheets::model::{Sheet, SheetMsg};
 use crate::shell::model::{Dialog, Menu, ShellMsg};
 use crate::stage::model::{PointerPhase, StageMsg};
@@ -36,7 +32,7 @@ use crate::sweep::model::SweepMsg;
 use crate::{browser, screens};
 
 /// The parts that any change to a run needs. Menus and settings offer other systems, which takes the catalog.
-const EDITING_PARTS: [&str; 4] = [WORKBENCH_PART, PANELS_PART, CATALOG_PART, TWINS_PART];
+const EDITING_PARTS: [&str; 4] = [part::WORKBENCH, part::PANELS, part::CATALOG, part::TWINS];
 
 /// Starts loading any missing parts that `msg` needs. Returns whether it deferred the message, which is
 /// then dispatched again after loading.
@@ -60,7 +56,7 @@ pub fn opens_lookup(msg: &Msg) -> bool {
 fn required_parts(cx: &Context, msg: &Msg) -> Vec<&'static str> {
     match msg {
         Msg::LoadParts(parts) => parts.clone(),
-        Msg::Playback(PlaybackMsg::JumpToMoment(_)) => vec![VIEWER_PART],
+        Msg::Playback(PlaybackMsg::JumpToMoment(_)) => vec![part::VIEWER],
         Msg::Playback(_)
         | Msg::Stage(StageMsg::Select(_))
         | Msg::Shell(
@@ -77,7 +73,7 @@ fn required_parts(cx: &Context, msg: &Msg) -> Vec<&'static str> {
             | BrowserMsg::VisibilityChanged(_),
         ) => Vec::new(),
         Msg::Stage(StageMsg::Pointer(pointer)) if pointer.phase != PointerPhase::Up => Vec::new(),
-        Msg::Story(msg) => on_demand!("viewer", {
+        Msg::Story(msg) => on_demand!(part::VIEWER, {
             let scenario = cx.run.session.as_ref().and_then(|session| msg.scenario(session));
             scenario.map_or_else(|| EDITING_PARTS.to_vec(), |scenario| systems::for_scenario(&scenario))
         }),
@@ -85,10 +81,10 @@ fn required_parts(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         Msg::Browser(BrowserMsg::HostMessage(text)) => {
             [cx.ui.awaited_parts.names(), parts_for_host(text)].concat()
         }
-        Msg::Shell(ShellMsg::RunWelcomeAction) => vec![WORKBENCH_PART],
-        _ if sets_field_text(msg) => vec![WORKBENCH_PART],
+        Msg::Shell(ShellMsg::RunWelcomeAction) => vec![part::WORKBENCH],
+        _ if sets_field_text(msg) => vec![part::WORKBENCH],
         _ if !EDITING_PARTS.into_iter().all(parts::is_loaded) => EDITING_PARTS.to_vec(),
-        _ => on_demand!("workbench", parts_in_workbench(cx, msg)),
+        _ => on_demand!(part::WORKBENCH, parts_in_workbench(cx, msg)),
     }
 }
 
@@ -107,11 +103,11 @@ fn sets_field_text(msg: &Msg) -> bool {
 }
 
 fn parts_for_host(text: &str) -> Vec<&'static str> {
-    if !parts::is_loaded(VIEWER_PART) {
-        return vec![VIEWER_PART];
+    if !parts::is_loaded(part::VIEWER) {
+        return vec![part::VIEWER];
     }
     on_demand!(
-        "viewer",
+        part::VIEWER,
         match protocol::parse_request(text).command {
             Ok(HostCommand::Open(request)) => [for_request(&request), EDITING_PARTS.to_vec()].concat(),
             Ok(HostCommand::SetPlaying(_) | HostCommand::Seek(_) | HostCommand::SetSpeed(_)) | Err(_) =>
@@ -132,24 +128,24 @@ fn parts_in_workbench(cx: &Context, msg: &Msg) -> Vec<&'static str> {
             systems::for_algorithm(pattern, algorithm)
         }
         Msg::Sweep(SweepMsg::SweepGalleryScenario(id)) => {
-            [for_request(&request::from_gallery(id)), vec![SHEETS_PART]].concat()
+            [for_request(&request::from_gallery(id)), vec![part::SHEETS]].concat()
         }
         Msg::OpenGalleryScenario(id) | Msg::EditGalleryScenario(id) => {
             for_request(&request::from_gallery(id))
         }
         Msg::OpenSystem { pattern, algorithm } => systems::for_algorithm(pattern, algorithm),
-        Msg::Shell(ShellMsg::SetDialog(Some(Dialog::Page(_)))) => vec![PAGES_PART],
+        Msg::Shell(ShellMsg::SetDialog(Some(Dialog::Page(_)))) => vec![part::PAGES],
         Msg::Shell(ShellMsg::GoHome) => for_request(&welcome_scenarios::first_request()),
         Msg::Browser(BrowserMsg::UrlChanged) if is_home_entry(&browser::url_suffix()) => {
             for_request(&welcome_scenarios::first_request())
         }
-        Msg::Browser(BrowserMsg::UrlChanged) if requested_route(cx).is_some() => vec![PAGES_PART],
-        _ if opens_lookup(msg) => vec![PAGES_PART],
+        Msg::Browser(BrowserMsg::UrlChanged) if requested_route(cx).is_some() => vec![part::PAGES],
+        _ if opens_lookup(msg) => vec![part::PAGES],
         Msg::Shell(ShellMsg::OpenPastedLink(text)) => for_request(&request::from_link(text)),
 
-        Msg::Browser(BrowserMsg::FileChosen(file)) if file.is_backup() => vec![PAGES_PART],
+        Msg::Browser(BrowserMsg::FileChosen(file)) if file.is_backup() => vec![part::PAGES],
         Msg::Browser(BrowserMsg::FileChosen(file)) if file.is_recording() => workload_parts(),
-        Msg::Browser(BrowserMsg::FileChosen(file)) if file.needs_import() => vec![MANIFEST_PART],
+        Msg::Browser(BrowserMsg::FileChosen(file)) if file.needs_import() => vec![part::MANIFEST],
         Msg::Browser(BrowserMsg::FileChosen(file)) if !file.awaited_parts().is_empty() => {
             file.awaited_parts()
         }
@@ -168,10 +164,10 @@ fn parts_in_workbench(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         }
         Msg::Sheets(SheetMsg::Open(Some(sheet))) => {
             let compared = cx.run.session.as_ref().filter(|_| matches!(sheet, Sheet::Cap(_)));
-            [compared.map_or_else(Vec::new, cap_systems), vec![SHEETS_PART]].concat()
+            [compared.map_or_else(Vec::new, cap_systems), vec![part::SHEETS]].concat()
         }
 
-        Msg::Search(_) | Msg::Why(_) => vec![SEARCH_PART],
+        Msg::Search(_) | Msg::Why(_) => vec![part::FINDER],
         Msg::Compare(msg) => systems_for_comparison(cx, msg),
         _ => screens::parts_for_msg(msg),
     }

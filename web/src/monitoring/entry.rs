@@ -2,7 +2,7 @@
 
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::monitoring::{self, Panel};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::model::{DashboardScreen, DashboardState};
 use super::view::{self, Page};
@@ -14,10 +14,8 @@ use crate::screens::{Input, Region, Screen, Stages};
 use crate::shell::model::{Dialog, Ui};
 use crate::widgets::dom::El;
 
-/// The name of the part that draws the dashboard.
-pub const DASHBOARD_PART: &str = "dashboard";
 /// The parts that a monitored run needs: PromQL, the Prometheus server and the dashboard.
-pub const MONITORING_PARTS: [&str; 2] = [monitoring::SYSTEM, DASHBOARD_PART];
+pub const MONITORING_PARTS: [&str; 2] = [monitoring::SYSTEM, part::DASHBOARD];
 /// The larger panel, with the settings of Prometheus.
 pub(super) const DASHBOARD_DIALOG: Dialog =
     Dialog::Screen { class: "dlg wide dashboard-dialog", title_id: "dashboard-title", places_focus: false };
@@ -128,5 +126,5 @@ impl Screen for DashboardScreen {
 
 /// Replaces the panel of a monitored scenario.
 pub fn store_panel(scenario: &mut Scenario, panel: &Panel) {
-    on_demand!("dashboard", update::store_panel(scenario, panel));
+    on_demand!(part::DASHBOARD, update::store_panel(scenario, panel));
 }

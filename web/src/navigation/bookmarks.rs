@@ -1,10 +1,12 @@
 //! Chooses what the home page's Continue strip offers: an unfinished lesson, and the last thing that the user edited.
 
+use netsplit_on_demand::part;
+
 use crate::context::Context;
 use crate::lesson::entry::{is_finished, is_hosted};
 use crate::lesson::model::ActiveLesson;
 use crate::loading::parts;
-use crate::pages::entry::{PAGES_PART, unfinished_lesson};
+use crate::pages::entry::unfinished_lesson;
 use crate::run::title::run_title;
 use crate::shell::mode::Mode;
 use crate::work::autosave::is_edited_experiment;
@@ -13,7 +15,7 @@ use crate::work::bookmark::{self, Bookmark, LAST_EDIT, LESSON, Position};
 /// Returns the bookmarks, with the lesson first.
 pub fn load() -> Vec<Bookmark> {
     let lesson = Bookmark::load(LESSON).and_then(|bookmark| match bookmark.position {
-        _ if parts::request(PAGES_PART) => unfinished_lesson(bookmark),
+        _ if parts::request(part::PAGES) => unfinished_lesson(bookmark),
         Position::Lesson { step, step_count, .. } if step < step_count => Some(bookmark),
         // Until the course has loaded, a lesson at its last step may turn out to be finished.
         _ => Some(Bookmark::course()),

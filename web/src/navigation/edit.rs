@@ -2,7 +2,7 @@
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::script::ScriptFormat;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::dialog::set_dialog;
 use super::history::{SEEK_BUDGET_MS, save_link_to_history, share_link};
@@ -19,7 +19,7 @@ use crate::shell::model::{Dialog, Drawer, Selection, Tab, Toast};
 /// Applies an edit to the run. Returns the index of the fault that it injected, if any.
 pub fn edit_run(cx: &mut Context, msg: RunMsg) -> Option<usize> {
     let mut effects = if cx.run.screen_layout.accepts_statements && cx.ui.lesson.is_none() {
-        on_demand!("console", edit_scripted_run(&mut cx.run, msg))
+        on_demand!(part::CONSOLE, edit_scripted_run(&mut cx.run, msg))
     } else {
         cx.run.update(msg)
     };

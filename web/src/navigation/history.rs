@@ -1,6 +1,6 @@
 //! Saves the run with its browser history entry, so that reload, Back and Forward restore it.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::bookmarks;
 use super::route::Route;
@@ -22,7 +22,7 @@ pub const SEEK_BUDGET_MS: f64 = 40.0;
 /// Does nothing in an embed, which its host controls, on the home page, which has no edits to lose,
 /// or under a page such as the gallery, which has its own entry.
 pub fn save_link_to_history(cx: &Context, link: &str) {
-    if_loaded!("workbench", bookmarks::save(cx, link));
+    if_loaded!(part::WORKBENCH, bookmarks::save(cx, link));
     // While a link waits for its download, the current entry is already that link's.
     if !cx.ui.awaited_parts.is_empty() && browser::url_suffix() != browser::run_url_suffix() {
         return;
@@ -44,7 +44,7 @@ pub fn save_run_to_history(cx: &Context) {
 pub fn save_position(cx: &Context) {
     browser::save_cursor();
     if cx.ui.mode != Mode::Welcome {
-        if_loaded!("workbench", bookmarks::save(cx, &share_link(cx, LinkTarget::Cursor)));
+        if_loaded!(part::WORKBENCH, bookmarks::save(cx, &share_link(cx, LinkTarget::Cursor)));
     }
 }
 
@@ -69,10 +69,10 @@ pub fn clear_run_url() {
 /// Returns the URL fragment to share. During a lesson, it leads to the current step instead of the run.
 pub fn share_link(cx: &Context, target: LinkTarget) -> String {
     on_demand!(
-        "viewer",
+        part::VIEWER,
         cx.ui.lesson.as_ref().map_or_else(
             || run_link(cx, target) + if cx.ui.mode == Mode::Story { STORY_SUFFIX } else { "" },
-            |active_lesson| on_demand!("workbench", active_lesson.link()),
+            |active_lesson| on_demand!(part::WORKBENCH, active_lesson.link()),
         )
     )
 }

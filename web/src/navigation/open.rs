@@ -6,7 +6,7 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::recording::bucket_width;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::{gallery, workbench_scenario};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::dialog::{set_dialog, show_run_title};
 use super::edit::{on_run_changed, reset_comparison, reset_for_new_branch};
@@ -120,7 +120,7 @@ pub fn install_session(cx: &mut Context, mut session: Session, play_state: PlayS
     if selection != Selection::None {
         cx.ui.inspect(selection);
     }
-    if_loaded!("workbench", begin_lesson_step(cx));
+    if_loaded!(part::WORKBENCH, begin_lesson_step(cx));
     on_run_changed(cx);
 }
 
@@ -188,7 +188,7 @@ fn original_in_gallery(scenario: &Scenario) -> Option<Box<Scenario>> {
 fn prepare_story(cx: &mut Context, session: &mut Session) {
     let has_moments = !session.scenario.moments.is_empty();
     if has_moments && session.scenario.view.cursor.is_none() {
-        on_demand!("viewer", session.seek_to_story_start(FIND_START_BUDGET_MS, browser::now_ms));
+        on_demand!(part::VIEWER, session.seek_to_story_start(FIND_START_BUDGET_MS, browser::now_ms));
     }
     session.original_story = original_in_gallery(&session.scenario);
     session.detect_changed_story();

@@ -4,18 +4,15 @@
 use std::cell::RefCell;
 
 use js_sys::JsString;
-use netsplit_lab::catalog::files;
-use netsplit_lab::catalog::import::{self};
+use netsplit_lab::catalog::{files, import};
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::limits;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use wasm_bindgen::JsCast;
 use web_sys::{Blob, RequestCredentials, RequestInit, Response};
 
 use super::request::{self, BadLink, OpenRequest};
-use crate::browser;
-use crate::browser::on_settled;
-use crate::kubernetes::entry::MANIFEST_PART;
+use crate::browser::{self, on_settled};
 use crate::loading::parts;
 
 /// The outcome of fetching a remote scenario.
@@ -76,16 +73,16 @@ pub fn fetch(source: String, done: impl FnOnce() + 'static) {
 fn convert_to_json(text: String, url: String, done: impl FnOnce(Result<String, String>) + 'static) {
     if !files::needs_import(&text) {
         // A handwritten file may name its system in any way.
-        return parts::load_all(&[parts::CATALOG_PART], |is_loaded| {
+        return parts::load_all(&[part::CATALOG], |is_loaded| {
             done(if is_loaded { Ok(text) } else { Err(translate("fetch-failed", &[])) });
         });
     }
-    parts::load_all(&[MANIFEST_PART], move |is_loaded| {
+    parts::load_all(&[part::MANIFEST], move |is_loaded| {
         if !is_loaded {
             return done(Err(translate("fetch-failed", &[])));
         }
         let name = url.split(['?', '#']).next().and_then(|path| path.rsplit('/').next()).unwrap_or_default();
-        done(on_demand!("manifest", import::to_json(&text, name).map_err(|error| error.to_string())));
+        done(on_demand!(part::MANIFEST, import::to_json(&text, name).map_err(|error| error.to_string())));
     });
 }
 

@@ -8,12 +8,12 @@ use netsplit_lab::scenario::{
     BrokenLink, BrokenLinkKind, Decoded, Problem, Problems, Scenario, decode, read,
 };
 use netsplit_lab::{gallery, workbench_scenario};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
-use crate::build::entry::{BUILD_FRAGMENT, BUILD_PART, EMPTY_DESIGN};
+use crate::build::entry::{BUILD_FRAGMENT, EMPTY_DESIGN};
 use crate::code::entry as code_entry;
 use crate::lesson::result::link::attach_result;
-use crate::loading::parts::{self, LIBRARY_PART, VIEWER_PART, WORKBENCH_PART};
+use crate::loading::parts;
 use crate::loading::systems::awaited_by_document;
 use crate::loading::words::{part_of_document, uses_excerpts};
 use crate::navigation::route::has_fragment;
@@ -79,7 +79,7 @@ pub fn has_guided_steps(scenario: &Scenario) -> bool {
 pub fn from_url(suffix: &str) -> OpenRequest {
     if has_fragment(suffix, BUILD_FRAGMENT) {
         // The empty canvas lists the blueprints.
-        return awaiting(parts::missing(&[BUILD_PART, LIBRARY_PART]))
+        return awaiting(parts::missing(&[part::BUILD, part::LIBRARY]))
             .unwrap_or_else(|| from_json(EMPTY_DESIGN, BUILD_FRAGMENT));
     }
     if let Some(request) = code_entry::request_from_url(suffix) {
@@ -87,8 +87,8 @@ pub fn from_url(suffix: &str) -> OpenRequest {
     }
     // Once its part has loaded, `address::resolve` turns the address of any available item into a link.
     if let Some(key) = address::requested_key(suffix) {
-        return awaiting(parts::missing(&[WORKBENCH_PART]))
-            .unwrap_or_else(|| on_demand!("workbench", address::unavailable(&key)));
+        return awaiting(parts::missing(&[part::WORKBENCH]))
+            .unwrap_or_else(|| on_demand!(part::WORKBENCH, address::unavailable(&key)));
     }
     match url_params::target(suffix) {
         UrlTarget::Nothing => OpenRequest::Empty,
@@ -100,7 +100,7 @@ pub fn from_url(suffix: &str) -> OpenRequest {
 
 /// Decodes a fragment or a complete pasted link.
 pub fn from_link(text: &str) -> OpenRequest {
-    awaiting(parts::missing(&[VIEWER_PART])).unwrap_or_else(|| on_demand!("viewer", decode_link(text)))
+    awaiting(parts::missing(&[part::VIEWER])).unwrap_or_else(|| on_demand!(part::VIEWER, decode_link(text)))
 }
 
 fn decode_link(text: &str) -> OpenRequest {

@@ -1,6 +1,7 @@
 //! Chooses the scenario and the mode that the app starts in.
 
 use netsplit_lab::scenario::Scenario;
+use netsplit_on_demand::part;
 
 use super::history::WELCOME_HISTORY_PREFIX;
 use super::request::{self, FALLBACK_SYSTEM, OpenRequest};
@@ -9,10 +10,8 @@ use super::story_link::opens_as_story;
 use super::{remote, welcome_scenarios};
 use crate::browser::{self, iframe};
 use crate::lesson::entry::first_scenario;
-use crate::loading::parts::{VIEWER_PART, WORKBENCH_PART};
 use crate::loading::systems;
 use crate::open_file::recording;
-use crate::pages::entry::PAGES_PART;
 use crate::shell::mode::{Mode, UrlOptions};
 use crate::work::autosave::saved_key;
 
@@ -41,9 +40,9 @@ pub fn initial_parts(request: &OpenRequest, mode: Mode) -> Vec<&'static str> {
             systems::for_request(&welcome_scenarios::first_request())
         }
         OpenRequest::Scenario(_) | OpenRequest::Awaits(_) => {
-            [systems::for_request(request), vec![VIEWER_PART]].concat()
+            [systems::for_request(request), vec![part::VIEWER]].concat()
         }
-        _ => [systems::for_algorithm(FALLBACK_SYSTEM.0, FALLBACK_SYSTEM.1), vec![VIEWER_PART]].concat(),
+        _ => [systems::for_algorithm(FALLBACK_SYSTEM.0, FALLBACK_SYSTEM.1), vec![part::VIEWER]].concat(),
     };
     let has_workbench = match request {
         // The mode is not known until the document has been read.
@@ -53,9 +52,9 @@ pub fn initial_parts(request: &OpenRequest, mode: Mode) -> Vec<&'static str> {
     };
     // Saved work opens from the store, even if its history entry has a link to a story.
     let is_saved = browser::saved_run().is_some_and(|entry| saved_key(&entry.history_id).is_some());
-    required.extend((has_workbench || is_saved).then_some(WORKBENCH_PART));
+    required.extend((has_workbench || is_saved).then_some(part::WORKBENCH));
     if mode != Mode::Embed && Route::parse(&browser::url_fragment()).is_some() {
-        required.push(PAGES_PART);
+        required.push(part::PAGES);
     }
     required
 }

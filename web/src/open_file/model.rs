@@ -5,7 +5,7 @@ use netsplit_lab::catalog::{files, import};
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::import::explain;
 use netsplit_lab::scenario::{Problems, Scenario, limits, read};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use crate::code::entry::is_script;
 use crate::loading::systems::awaited_by_document;
@@ -45,7 +45,7 @@ impl ChosenFile {
         }
         let Some(link) = self.link() else {
             let scenario = match &self.source {
-                Some(source) => on_demand!("manifest", import::read(source, text)),
+                Some(source) => on_demand!(part::MANIFEST, import::read(source, text)),
                 None => read(text, catalog()),
             };
             return scenario.map(Box::new).map_err(|problems| self.invalid(&problems));
@@ -94,7 +94,7 @@ impl ChosenFile {
         let reason_id = if self.is_recording() { "file-recording-invalid" } else { "file-invalid" };
         let mut problems = problems.clone();
         if let (Some(source), Ok(text)) = (&self.source, &self.text) {
-            problems = on_demand!("manifest", explain(source, text, problems));
+            problems = on_demand!(part::MANIFEST, explain(source, text, problems));
         }
         FileError { problems: request::list_problems(&problems), ..self.error(reason_id) }
     }

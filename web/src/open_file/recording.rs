@@ -3,7 +3,7 @@
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::code::recording::{Recording, SIGNATURE};
 use netsplit_lab::scenario::{Problems, Scenario};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::model::ChosenFile;
 use crate::context::Context;
@@ -23,7 +23,7 @@ impl ChosenFile {
 }
 
 pub(super) fn load(text: &str) -> Result<Scenario, Problems> {
-    on_demand!("maelstrom", Recording::parse(text).map(Recording::load))
+    on_demand!(part::MAELSTROM, Recording::parse(text).map(Recording::load))
 }
 
 /// Explains why a page that has just loaded cannot show the recording that its URL or history entry refers to.

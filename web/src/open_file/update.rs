@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use js_sys::{Array, Reflect};
 use netsplit_lab::scenario::Scenario;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use wasm_bindgen::JsCast;
 use web_sys::Event;
 use yew::Callback;
@@ -54,7 +54,7 @@ pub fn open_file(cx: &mut Context, file: &ChosenFile) {
         return import_work(cx, file);
     }
     if file.needs_import() {
-        return on_demand!("manifest", import::open(cx, file));
+        return on_demand!(part::MANIFEST, import::open(cx, file));
     }
     if !file.is_recording() && code_entry::opens_file(file) {
         return cx.dispatch.emit(CodeMsg::OpenFile(Rc::new(file.clone())).into());

@@ -1,8 +1,8 @@
 //! The calls into the pages from the rest of the app.
 //!
-//! Each call needs [`PAGES_PART`] or [`GLOSSARY_PART`].
+//! Each call needs the `pages` part or the `glossary` part.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -14,46 +14,42 @@ use crate::navigation::route::Route;
 use crate::open_file::model::ChosenFile;
 use crate::work::bookmark::Bookmark;
 
-/// The name of the part. `web/onefile.js` has it too.
-pub const PAGES_PART: &str = "pages";
-/// The name of the part with the tooltips of terms.
-const GLOSSARY_PART: &str = "glossary";
 /// The CSS selector of the gallery's or the glossary's search field.
 pub const SEARCH_FIELD_SELECTOR: &str = ".pagefind";
 /// The CSS selector of the lookup's text field.
 pub const LOOKUP_FIELD_SELECTOR: &str = ".lookup input";
 
-/// Loads [`GLOSSARY_PART`] without a notice, and calls `done` with whether that succeeded.
+/// Loads the `glossary` part without a notice, and calls `done` with whether that succeeded.
 pub fn load_glossary(done: Box<dyn FnOnce(bool)>) {
-    parts::load_all(&[GLOSSARY_PART], done);
+    parts::load_all(&[part::GLOSSARY], done);
 }
 
 /// Renders the page for `route`.
 pub fn page_view(route: &Route, dispatch: &Callback<Msg>) -> Html {
-    on_demand!("pages", super::view(route, dispatch))
+    on_demand!(part::PAGES, super::view(route, dispatch))
 }
 
 /// Renders the lookup, whose field starts with `initial_text`.
 pub fn lookup_view(initial_text: &str, dispatch: &Callback<Msg>) -> Html {
-    on_demand!("pages", lookup::view(initial_text, dispatch))
+    on_demand!(part::PAGES, lookup::view(initial_text, dispatch))
 }
 
 /// Renders the definition of the glossary term that the element `word` links to.
 pub fn term_tooltip(word: &Element) -> Html {
-    on_demand!("glossary", super::term_tooltip(word))
+    on_demand!(part::GLOSSARY, super::term_tooltip(word))
 }
 
 /// Shows only the lookup in `root`, for the manual.
 pub fn mount_lookup(root: Element) {
-    on_demand!("pages", lookup::mount(root));
+    on_demand!(part::PAGES, lookup::mount(root));
 }
 
 /// Returns `bookmark` if its lesson is unfinished, or else a bookmark of the course's next lesson.
 pub(crate) fn unfinished_lesson(bookmark: Bookmark) -> Option<Bookmark> {
-    on_demand!("pages", super::course::unfinished_lesson(bookmark))
+    on_demand!(part::PAGES, super::course::unfinished_lesson(bookmark))
 }
 
 /// Adds the contents of a backup to the user's work.
 pub(crate) fn import_work(cx: &mut Context, file: &ChosenFile) {
-    on_demand!("pages", super::work::import::import(cx, file));
+    on_demand!(part::PAGES, super::work::import::import(cx, file));
 }

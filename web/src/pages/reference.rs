@@ -8,7 +8,7 @@ use netsplit_lab::scenario::catalogue::ParamDecl;
 use netsplit_lab::scenario::schema::scenario_schema;
 use netsplit_lab::scenario::{Scenario, read};
 use netsplit_lab::{capabilities_of, link, workbench_scenario};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 
@@ -18,7 +18,7 @@ use crate::settings::key::{product_names, real_name};
 /// Returns the declarations of all algorithms, the gallery's list of scenarios, and the schema, as JSON.
 #[wasm_bindgen]
 pub fn describe_catalog() -> String {
-    on_demand!("reference", {
+    on_demand!(part::REFERENCE, {
         let algorithms: Value = algorithm_index()
             .filter_map(|entry| describe_algorithm(entry.pattern, entry.id, entry.folder()))
             .collect();

@@ -5,13 +5,13 @@
 use netsplit_lab::catalog::{declarations, gallery};
 use netsplit_lab::scenario;
 use netsplit_lab::teach::story::thumbnail_symbol;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use wasm_bindgen::prelude::*;
 
 /// Runs the scenario or lesson with this id, and returns its thumbnail as an SVG `<symbol>`.
 #[wasm_bindgen]
 pub fn draw_thumbnail(id: &str) -> Result<String, JsError> {
-    on_demand!("pages", draw(id))
+    on_demand!(part::PAGES, draw(id))
 }
 
 fn draw(id: &str) -> Result<String, JsError> {

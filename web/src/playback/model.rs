@@ -1,6 +1,6 @@
 //! The playback state, which converts wall-clock time to simulated time, and the playback messages.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use crate::run::model::Run;
 use crate::run::speed::{clamp_speed, next_faster, next_slower, round_speeds};
@@ -263,7 +263,9 @@ impl Run {
             PlaybackMsg::StepSpeed { faster: true } => session.playback.speed_up(),
             PlaybackMsg::StepSpeed { faster: false } => session.playback.slow_down(),
             PlaybackMsg::SetAutoSpeed(enabled) => session.playback.auto_speed = enabled,
-            PlaybackMsg::JumpToMoment(direction) => on_demand!("viewer", session.jump_to_moment(direction)),
+            PlaybackMsg::JumpToMoment(direction) => {
+                on_demand!(part::VIEWER, session.jump_to_moment(direction))
+            }
             PlaybackMsg::SetScrubbing(_) => {}
         }
         None

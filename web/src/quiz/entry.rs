@@ -1,10 +1,8 @@
 //! The messages of a story's questions, and the call into their part.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use crate::screens::Screen;
-
-pub const QUIZ_PART: &str = "quiz";
 
 #[derive(Clone, Debug)]
 pub enum QuizMsg {
@@ -19,5 +17,5 @@ pub enum QuizMsg {
 }
 
 pub fn new_quiz_screen() -> Box<dyn Screen> {
-    on_demand!("quiz", super::screen::new_screen())
+    on_demand!(part::QUIZ, super::screen::new_screen())
 }

@@ -2,7 +2,7 @@
 
 use netsplit_lab::batch::review::Format;
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use yew::Callback;
 
 use crate::msg::Msg;
@@ -10,11 +10,6 @@ use crate::screens::Screen;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::path_icon;
 use crate::workers::job::Runner;
-
-/// The part that a worker needs.
-pub(super) const REVIEW_PART: &str = "review";
-/// The part with the screen. Loading it also loads [`REVIEW_PART`].
-pub const REVIEW_PAGE_PART: &str = "review_page";
 
 const CLIPBOARD_ICON: &str = "M9 4.5H5.5v16h13v-16H15M9 3h6v3.5H9zM9 13.5l2.2 2.2 4-4.4";
 
@@ -55,11 +50,11 @@ pub enum ResultId {
 }
 
 pub fn new_review_screen() -> Box<dyn Screen> {
-    on_demand!("review_page", super::screen::new_screen())
+    on_demand!(part::REVIEW_PAGE, super::screen::new_screen())
 }
 
 pub fn new_review_runner() -> Box<dyn Runner> {
-    on_demand!("review", super::runner::new_runner())
+    on_demand!(part::REVIEW, super::runner::new_runner())
 }
 
 pub fn review_button(dispatch: &Callback<Msg>) -> El {

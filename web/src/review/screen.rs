@@ -5,8 +5,9 @@ use std::mem::{replace, take};
 use netsplit_lab::batch::review::Format;
 use netsplit_lab::i18n::text::{problem_sentence, translate};
 use netsplit_lab::scenario::Problems;
+use netsplit_on_demand::part;
 
-use super::entry::{REVIEW_PART, ResultId, ReviewMsg};
+use super::entry::{ResultId, ReviewMsg};
 use super::model::{ReviewJob, Reviews, SharedJob, Status};
 use super::view::{self, TITLE_MENU, View};
 use crate::browser;
@@ -102,7 +103,7 @@ impl ReviewScreen {
         };
         if !self.workers.is_working_on(&*job) {
             job.borrow_mut().review.release_jobs();
-            let parts = [systems::for_worker(&job.borrow().subject), vec![REVIEW_PART]].concat();
+            let parts = [systems::for_worker(&job.borrow().subject), vec![part::REVIEW]].concat();
             self.workers.start(job, runner_setup(REVIEW_RUNNER, &parts, ""), MAX_WORKERS);
         }
     }

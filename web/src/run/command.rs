@@ -36,7 +36,6 @@ struct Command<'a> {
 }
 
 /// Returns the operations that the scenario's system declares. The list is empty for a plain key-value system.
-#[must_use]
 pub fn supported_operations(scenario: &Scenario) -> &'static [String] {
     let system = &scenario.system;
     catalog().algorithm(&system.pattern, &system.algorithm).map_or(&[], |algorithm| &algorithm.operations)
@@ -57,7 +56,6 @@ pub fn examples(supported: &[String]) -> Vec<&'static str> {
 }
 
 /// Lists the [`examples`] in a translated phrase.
-#[must_use]
 pub fn usage(supported: &[String]) -> String {
     let mut examples = examples(supported);
     let last = examples.pop().unwrap_or_default().to_owned();

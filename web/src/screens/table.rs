@@ -6,25 +6,25 @@ use netsplit_lab::capabilities_of;
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::catalogue::ParamDecl;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use yew::Callback;
 
 use super::Screen;
-use crate::build::entry::{BUILD_PART, DESIGN_PART, design_params, member_systems};
-use crate::code::entry::{CODE_PART, exercise_parts};
+use crate::build::entry::{design_params, member_systems};
+use crate::code::entry::exercise_parts;
 use crate::code::model::CodeMsg;
-use crate::console::entry::{CONSOLE_PART, ConsoleMsg, has_console, new_console_screen};
+use crate::console::entry::{ConsoleMsg, has_console, new_console_screen};
 use crate::context::Context;
-use crate::kubernetes::entry::{MANIFEST_PART, has_cluster};
-use crate::lecture::entry::{LECTURE_PART, new_lecture_screen};
+use crate::kubernetes::entry::has_cluster;
+use crate::lecture::entry::new_lecture_screen;
 use crate::loading::interpreter::INTERPRETER_PART;
 use crate::loading::parts;
 use crate::monitoring::entry::{DashboardMsg, MONITORING_PARTS};
 use crate::msg::Msg;
-use crate::quiz::entry::{QUIZ_PART, new_quiz_screen};
-use crate::review::entry::{REVIEW_PAGE_PART, new_review_screen};
-use crate::story_editor::entry::{Edit, EditorMsg, STORY_EDITOR_PART, has_draft, new_editor_screen};
-use crate::trace_import::entry::{IMPORT_PAGE_PART, new_import_screen};
+use crate::quiz::entry::new_quiz_screen;
+use crate::review::entry::new_review_screen;
+use crate::story_editor::entry::{Edit, EditorMsg, has_draft, new_editor_screen};
+use crate::trace_import::entry::new_import_screen;
 use crate::widgets::dom::{El, el};
 use crate::widgets::icons::icon;
 use crate::work::item;
@@ -62,9 +62,9 @@ impl Kind {
 
     pub(super) fn applies_to(self, cx: &Context) -> bool {
         match self {
-            Self::StoryEditor => has_draft(&cx.ui) && parts::request(STORY_EDITOR_PART),
+            Self::StoryEditor => has_draft(&cx.ui) && parts::request(part::STORY_EDITOR),
             Self::Kubernetes => has_cluster(&cx.run),
-            Self::Console => has_console(cx) && parts::request(CONSOLE_PART),
+            Self::Console => has_console(cx) && parts::request(part::CONSOLE),
             _ => self.is_required_by(&cx.run.scenario),
         }
     }
@@ -84,11 +84,11 @@ impl Kind {
     fn parts(self, scenario: &Scenario) -> Vec<&'static str> {
         match self {
             Self::Lecture | Self::Import | Self::Review | Self::Console | Self::StoryEditor => Vec::new(),
-            Self::Quiz => vec![QUIZ_PART],
+            Self::Quiz => vec![part::QUIZ],
             // The menu and the console are in the part of the system itself.
-            Self::Kubernetes => vec![MANIFEST_PART],
-            Self::Build => [vec![DESIGN_PART, BUILD_PART], member_systems(scenario)].concat(),
-            Self::Code => vec![CODE_PART, INTERPRETER_PART],
+            Self::Kubernetes => vec![part::MANIFEST],
+            Self::Build => [vec![part::DESIGN, part::BUILD], member_systems(scenario)].concat(),
+            Self::Code => vec![part::CODE, INTERPRETER_PART],
             Self::Dashboard => MONITORING_PARTS.to_vec(),
         }
     }
@@ -116,11 +116,11 @@ impl Kind {
             Self::Review => new_review_screen(),
             Self::StoryEditor => new_editor_screen(),
             Self::Quiz => new_quiz_screen(),
-            Self::Kubernetes => on_demand!("kubernetes", crate::kubernetes::entry::new_screen()),
-            Self::Build => on_demand!("build", crate::build::entry::new_screen()),
-            Self::Code => on_demand!("code", crate::code::entry::new_screen()),
+            Self::Kubernetes => on_demand!(part::KUBERNETES, crate::kubernetes::entry::new_screen()),
+            Self::Build => on_demand!(part::BUILD, crate::build::entry::new_screen()),
+            Self::Code => on_demand!(part::CODE, crate::code::entry::new_screen()),
             Self::Console => new_console_screen(),
-            Self::Dashboard => on_demand!("dashboard", crate::monitoring::entry::new_screen()),
+            Self::Dashboard => on_demand!(part::DASHBOARD, crate::monitoring::entry::new_screen()),
         }
     }
 }
@@ -139,12 +139,12 @@ pub fn parts_for_scenario(scenario: &Scenario) -> Vec<&'static str> {
 /// Returns the parts that a screen needs before it can handle `msg`.
 pub fn parts_for_msg(msg: &Msg) -> Vec<&'static str> {
     match msg {
-        Msg::Lecture(_) => vec![LECTURE_PART],
-        Msg::Import(_) => vec![IMPORT_PAGE_PART],
-        Msg::Review(_) => vec![REVIEW_PAGE_PART],
-        Msg::Editor(_) => vec![STORY_EDITOR_PART],
-        Msg::Quiz(_) => vec![QUIZ_PART],
-        Msg::Manifest(_) => vec![MANIFEST_PART],
+        Msg::Lecture(_) => vec![part::LECTURE],
+        Msg::Import(_) => vec![part::IMPORT_PAGE],
+        Msg::Review(_) => vec![part::REVIEW_PAGE],
+        Msg::Editor(_) => vec![part::STORY_EDITOR],
+        Msg::Quiz(_) => vec![part::QUIZ],
+        Msg::Manifest(_) => vec![part::MANIFEST],
         Msg::Code(CodeMsg::OpenFile(_) | CodeMsg::OpenTask(_) | CodeMsg::Reset) => exercise_parts(),
         Msg::Dashboard(_) => MONITORING_PARTS.to_vec(),
         _ => Vec::new(),

@@ -1,9 +1,9 @@
 //! The buttons that open the search sheet, and the calls into it.
 //!
-//! The sheet, the search and the shrinker are in [`SEARCH_PART`].
+//! The sheet, the search and the shrinker are in the `finder` part.
 
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use yew::prelude::*;
 
 use super::model::{SearchMsg, SearchSheet};
@@ -16,9 +16,6 @@ use crate::widgets::icons::icon;
 use crate::workers::job::Runner;
 use crate::workers::pool::WorkerPool;
 
-/// The name of the part. `search` is taken by a system.
-pub const SEARCH_PART: &str = "finder";
-
 /// The search's sheet, which is created when it first opens, and the web workers that search and shrink.
 #[derive(Default)]
 pub struct Search {
@@ -28,22 +25,22 @@ pub struct Search {
 
 /// Handles a search message.
 pub fn update_search(search: &mut Search, cx: &mut Context, msg: SearchMsg) {
-    on_demand!("finder", update::update(search, cx, msg));
+    on_demand!(part::FINDER, update::update(search, cx, msg));
 }
 
 /// Advances the search, or stops it if its sheet has closed. Returns whether the page needs to render.
 pub fn poll_search(search: &mut Search, cx: &mut Context, budget_ms: f64) -> bool {
-    search.sheet.is_some() && on_demand!("finder", update::poll(search, cx, budget_ms))
+    search.sheet.is_some() && on_demand!(part::FINDER, update::poll(search, cx, budget_ms))
 }
 
 /// Renders the body of the sheet.
 pub fn search_body(sheet: &SearchSheet, dispatch: &Callback<Msg>) -> El {
-    on_demand!("finder", view::sheet_body(sheet, dispatch))
+    on_demand!(part::FINDER, view::sheet_body(sheet, dispatch))
 }
 
 /// Creates a runner for the search that `setup` describes.
 pub fn new_search_runner(setup: &str) -> Option<Box<dyn Runner>> {
-    on_demand!("finder", runner::new_runner(setup))
+    on_demand!(part::FINDER, runner::new_runner(setup))
 }
 
 /// Renders the "Try to break it" button of a header.

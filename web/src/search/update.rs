@@ -4,8 +4,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use netsplit_lab::scenario::Scenario;
+use netsplit_on_demand::part;
 
-use super::entry::{SEARCH_PART, Search};
+use super::entry::Search;
 use super::form::{RUN_LIMITS, SearchForm};
 use super::model::{SearchJob, SearchMsg, SearchSheet, Stage, bare_run};
 use crate::browser;
@@ -111,7 +112,7 @@ fn run_job(search: &mut Search, cx: &mut Context) {
     cx.focus.pending_selector = Some(START_BUTTON_SELECTOR);
     let Some(job) = sheet.job.as_ref().filter(|job| job.borrow().is_running()) else { return };
     let mut parts = systems::for_worker(&sheet.scenario);
-    parts.push(SEARCH_PART);
+    parts.push(part::FINDER);
     let setup = runner_setup(SEARCH_RUNNER, &parts, &encode(&job.borrow().subject));
     // Each step of shrinking depends on the previous one.
     let max_workers = if job.borrow().stage == Stage::Searching { MAX_WORKERS } else { 1 };

@@ -4,7 +4,7 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::script::ScriptFormat;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::workbench_scenario;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use serde_json::Value;
 
 use super::model::SetupMsg;
@@ -64,7 +64,7 @@ fn apply_setup_change(cx: &mut Context, msg: &SetupMsg) {
         msg.apply(&cx.run.catalog, scenario);
         removed_statements = cx.run.screen_layout.accepts_statements
             && on_demand!(
-                "console",
+                part::CONSOLE,
                 ScriptFormat::of(scenario).is_some_and(|it| it.remove_orphans(scenario))
             );
     });

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::export;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::model::ExportFormat;
 use crate::browser;
@@ -32,7 +32,7 @@ pub fn export_file(
     format: ExportFormat,
 ) {
     if format == ExportFormat::Otlp
-        && defer_until_parts_loaded(cx, &["design_editor"], &DiagramMsg::Export(format).into())
+        && defer_until_parts_loaded(cx, &[part::DESIGN_EDITOR], &DiagramMsg::Export(format).into())
     {
         return;
     }
@@ -77,7 +77,7 @@ pub fn export_file(
         }
         ExportFormat::Otlp => {
             let mut write = |piece: &str| text.push_str(piece);
-            on_demand!("design_editor", export::otlp::write(experiment, 0, OTLP_REQUESTS, &mut write));
+            on_demand!(part::DESIGN_EDITOR, export::otlp::write(experiment, 0, OTLP_REQUESTS, &mut write));
             ("traces.otlp.json", "application/json")
         }
         ExportFormat::Scenario => {

@@ -1,6 +1,6 @@
-//! The calls that render a sheet. [`SHEETS_PART`] must have loaded before a sheet opens.
+//! The calls that render a sheet. The `sheets` part must have loaded before a sheet opens.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use yew::Callback;
 
 use super::model::{Sheet, SheetData};
@@ -11,9 +11,6 @@ use crate::surfaces::Refs;
 use crate::sweep::model::SweepSheet;
 use crate::widgets::dom::El;
 
-/// The name of the part. `web/onefile.js` has it too.
-pub const SHEETS_PART: &str = "sheets";
-
 /// Renders the part of `sheet` that replaces the stage and its toolbar.
 pub fn sheet_main(
     run: &Run,
@@ -23,7 +20,7 @@ pub fn sheet_main(
     dispatch: &Callback<Msg>,
     sheet: Sheet,
 ) -> El {
-    on_demand!("sheets", view::main_view(run, sheets, sweep, refs, dispatch, sheet))
+    on_demand!(part::SHEETS, view::main_view(run, sheets, sweep, refs, dispatch, sheet))
 }
 
 /// Renders the part of `sheet` that replaces the side panel.
@@ -34,5 +31,5 @@ pub fn sheet_side(
     dispatch: &Callback<Msg>,
     sheet: Sheet,
 ) -> El {
-    on_demand!("sheets", view::side_view(run, sheets, sweep, dispatch, sheet))
+    on_demand!(part::SHEETS, view::side_view(run, sheets, sweep, dispatch, sheet))
 }

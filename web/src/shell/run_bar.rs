@@ -2,6 +2,7 @@
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::catalogue::PatternDecl;
+use netsplit_on_demand::part;
 use yew::prelude::*;
 
 use super::menu::{
@@ -93,7 +94,7 @@ pub fn run_bar(run: &Run, ui: &Ui, region: RegionView<'_>, dispatch: &Callback<M
         .attr("aria-label", raw_message("run-bar"))
         .child(el("div").class("title").child(el("h1").attr("title", &title).child(title)).child(menu))
         .child(ui.lesson.as_deref().and_then(progress_bar))
-        .child(region(Region::SaveStatus).or_else(|| if_loaded!("workbench", run_status(ui))))
+        .child(region(Region::SaveStatus).or_else(|| if_loaded!(part::WORKBENCH, run_status(ui))))
         .child(el("span").class("grow"))
         .child(region(Region::Actions))
         .child(return_button(run, "btn line find-back", dispatch))

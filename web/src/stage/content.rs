@@ -4,7 +4,7 @@ use netsplit_lab::Frame;
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scene::{Board, Layout, Marker};
 use netsplit_lab::stage::{Snapshot, Spotlight};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::model::StageState;
 use super::render::is_crowd;
@@ -32,7 +32,7 @@ pub fn take_snapshot(stage: &mut StageState, cx: &Context, wall_ms: f64, lookup_
     let (experiment, frame) = (session.experiment(), &cx.run.frame);
     stage.board.is_adjustable = cx.ui.mode == Mode::Workbench && !cx.ui.presenting && cx.ui.sheet.is_none();
     if stage.board.is_adjustable {
-        if_loaded!("workbench", stage.board.list_available(experiment, frame));
+        if_loaded!(part::WORKBENCH, stage.board.list_available(experiment, frame));
     }
     let (mut spotlight, board) = spotlight_and_board(stage, cx, session);
     if stage.board.selected.is_some() {
@@ -43,16 +43,16 @@ pub fn take_snapshot(stage: &mut StageState, cx: &Context, wall_ms: f64, lookup_
         experiment.stage_snapshot_with_selection(frame, board.as_deref(), &spotlight.subjects, selected);
     stage.board.fills_stage = snapshot.scene.layout == Layout::BoardOnly;
     if cx.ui.narrates(&cx.run) && stage.partition.is_none() && !is_crowd(frame) && !cx.run.is_comparing() {
-        on_demand!("viewer", {
+        on_demand!(part::VIEWER, {
             experiment.simplify_for_story(&mut snapshot, frame, &session.scenario, &stage.hidden_kinds)
         });
     }
     if let Some(step) = cx.ui.lesson.as_ref().map(|lesson| lesson.step()).filter(|_| !browser::is_phone()) {
         let question = step.question.as_ref().map_or("", |question| &question.text);
-        snapshot
-            .scene
-            .counters
-            .extend(on_demand!("viewer", experiment.latency_counters(&[question, &step.takeaway].join(" "))));
+        snapshot.scene.counters.extend(on_demand!(
+            part::VIEWER,
+            experiment.latency_counters(&[question, &step.takeaway].join(" "))
+        ));
     }
     if let Some(position) = frame.sought {
         mark_key(&mut snapshot, position, lookup_key);
@@ -73,7 +73,7 @@ pub fn background_kinds(cx: &Context) -> Vec<u8> {
     let session = cx.run.session.as_ref().filter(|_| cx.ui.narrates(&cx.run) && !cx.run.is_comparing());
     let kinds = |session: &Session| {
         let moment = session.scenario.moments.get(session.current_moment()?.index)?;
-        Some(on_demand!("viewer", session.experiment().background_kinds(&moment.text)))
+        Some(on_demand!(part::VIEWER, session.experiment().background_kinds(&moment.text)))
     };
     session.and_then(kinds).unwrap_or_default()
 }

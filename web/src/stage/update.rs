@@ -2,6 +2,7 @@
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::Fault;
+use netsplit_on_demand::part;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, WheelEvent};
 
@@ -44,7 +45,7 @@ pub fn on_stage_pointer(
     cx.ui.needs_redraw = true;
     let Some(result) = stage.on_pointer_up(pointer) else { return false };
     // Only a canceled gesture gets here without the workbench.
-    if_loaded!("workbench", finish_gesture(stage, surfaces, cx, result, pointer.is_touch));
+    if_loaded!(part::WORKBENCH, finish_gesture(stage, surfaces, cx, result, pointer.is_touch));
     true
 }
 

@@ -7,12 +7,13 @@ use netsplit_lab::gallery;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::{Ending, Scenario};
 use netsplit_lab::teach::counterexample::STORY_TOPIC;
+use netsplit_on_demand::part;
 use yew::prelude::*;
 
 use super::impact::impact_summary;
 use super::model::StoryMsg;
 use super::view::session_and_lookahead;
-use crate::loading::parts::{self, LIBRARY_PART};
+use crate::loading::parts;
 use crate::msg::Msg;
 use crate::playback::model::PlaybackMsg;
 use crate::run::model::Run;
@@ -106,7 +107,7 @@ pub fn conclusion(ending: &Ending, story: &Scenario) -> El {
 
 /// Renders a button that opens the next story in the gallery, wrapping around at the end.
 fn next_story_button(run: &Run, dispatch: &Callback<Msg>) -> Option<El> {
-    let entries = parts::request(LIBRARY_PART).then(gallery)?;
+    let entries = parts::request(part::LIBRARY).then(gallery)?;
     let current = entries.iter().position(|entry| entry.title == run.scenario.title)?;
     let mut following = entries.iter().skip(current + 1).chain(&entries[..current]);
     // Only stories have moments. Searching the text avoids parsing every scenario.

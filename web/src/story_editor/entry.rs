@@ -1,6 +1,6 @@
 //! The story editor's messages, and the call into its part.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use serde_json::Value;
 
 use crate::browser;
@@ -10,7 +10,6 @@ use crate::run::undo::HistoryStep;
 use crate::screens::Screen;
 use crate::shell::model::Ui;
 
-pub const STORY_EDITOR_PART: &str = "story_editor";
 /// The history id of a draft starts with this.
 pub(super) const DRAFT_ID_PREFIX: &str = "story";
 
@@ -106,5 +105,5 @@ pub fn open_label_id(run: &Run, ui: &Ui) -> Option<&'static str> {
 }
 
 pub fn new_editor_screen() -> Box<dyn Screen> {
-    on_demand!("story_editor", super::screen::new_screen())
+    on_demand!(part::STORY_EDITOR, super::screen::new_screen())
 }

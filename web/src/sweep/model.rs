@@ -6,7 +6,7 @@ use std::rc::Rc;
 use netsplit_lab::batch::sweep::{EndpointMetric, SeedResult, without_seed};
 use netsplit_lab::i18n::text::{lookup, translate};
 use netsplit_lab::scenario::Scenario;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::variation::Variation;
 use super::wire;
@@ -271,7 +271,7 @@ impl SweepSheet {
         match msg {
             SweepMsg::Cancel => self.sweeps.borrow_mut().iter_mut().for_each(Sweep::cancel),
             SweepMsg::SetVariedSetting(id) => {
-                on_demand!("sheets", self.variation.choose(&self.scenario, &id))
+                on_demand!(part::SHEETS, self.variation.choose(&self.scenario, &id))
             }
             SweepMsg::SetValues(text) => self.variation.text = text,
             SweepMsg::SelectValue(index) => self.selected = index.min(self.sweeps.borrow().len() - 1),

@@ -3,7 +3,7 @@
 use netsplit_lab::batch::sweep::with_seed;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::encode;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::model::{DEFAULT_SEED_COUNT, SweepMsg, SweepSheet};
 use crate::browser;
@@ -12,7 +12,6 @@ use crate::loading::systems;
 use crate::navigation::history::clear_run_url;
 use crate::navigation::open::{open_paused, open_request};
 use crate::navigation::request;
-use crate::sheets::entry::SHEETS_PART;
 use crate::sheets::model::{Sheet, SheetMsg};
 use crate::shell::model::Toast;
 use crate::workers::job::{SWEEP_RUNNER, runner_setup};
@@ -46,7 +45,7 @@ pub fn update_sweep(
         SweepMsg::Start => {
             let Some(session) = cx.run.session.as_ref() else { return };
             let document = session.current_branch_document();
-            if !on_demand!("sheets", sweep_sheet.start(&document)) {
+            if !on_demand!(part::SHEETS, sweep_sheet.start(&document)) {
                 cx.focus.pending_selector = Some(".sweepvary input");
                 return;
             }
@@ -56,7 +55,7 @@ pub fn update_sweep(
                 .iter()
                 .map(|sweep| format!("#s={}", encode(&sweep.scenario)))
                 .collect();
-            let parts = [systems::for_worker(&document), vec![SHEETS_PART]].concat();
+            let parts = [systems::for_worker(&document), vec![part::SHEETS]].concat();
             let setup = runner_setup(SWEEP_RUNNER, &parts, &links.join("\n"));
             sweep_workers.start(sweep_sheet.sweeps.clone(), setup, MAX_WORKERS);
             cx.focus.pending_selector = Some(START_BUTTON_SELECTOR);

@@ -1,7 +1,7 @@
 //! The "Import traces" button, the screen's messages, and the calls into its two parts.
 
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use wasm_bindgen::JsValue;
 use yew::Callback;
 
@@ -13,10 +13,6 @@ use crate::widgets::dom::{El, el};
 use crate::widgets::icons::path_icon;
 use crate::workers::job::Runner;
 
-/// The part that the worker needs.
-pub(super) const IMPORT_PART: &str = "trace_import";
-/// The part with the screen. Loading it also loads [`IMPORT_PART`].
-pub const IMPORT_PAGE_PART: &str = "import_page";
 pub(super) const IMPORT_ICON: &str = "M12 4v11m-4-4 4 4 4-4M4.5 15v4.5h15V15";
 
 #[derive(Clone, Debug)]
@@ -36,11 +32,11 @@ pub enum ImportMsg {
 }
 
 pub fn new_import_screen() -> Box<dyn Screen> {
-    on_demand!("import_page", super::screen::new_screen())
+    on_demand!(part::IMPORT_PAGE, super::screen::new_screen())
 }
 
 pub fn new_import_runner() -> Box<dyn Runner> {
-    on_demand!("trace_import", super::runner::new_runner())
+    on_demand!(part::TRACE_IMPORT, super::runner::new_runner())
 }
 
 /// Renders the button, except in an embed, which opens no files.

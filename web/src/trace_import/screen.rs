@@ -4,9 +4,10 @@ use std::cell::RefCell;
 use std::mem::take;
 use std::rc::Rc;
 
+use netsplit_on_demand::part;
 use wasm_bindgen::JsCast;
 
-use super::entry::{IMPORT_PART, ImportMsg};
+use super::entry::ImportMsg;
 use super::model::{SavedAnswer, TraceImport};
 use super::transfer::Transfer;
 use super::view;
@@ -81,7 +82,11 @@ impl Screen for ImportScreen {
                 let transfer =
                     Rc::new(RefCell::new(Transfer::new(files.unchecked_ref(), self.workers.waker())));
                 transfer.borrow_mut().import.saved_answers = take(&mut self.saved_answers);
-                self.workers.start(transfer.clone(), runner_setup(IMPORT_RUNNER, &[IMPORT_PART], ""), 1);
+                self.workers.start(
+                    transfer.clone(),
+                    runner_setup(IMPORT_RUNNER, &[part::TRACE_IMPORT], ""),
+                    1,
+                );
                 self.transfer = Some(transfer);
             }
             ImportMsg::Answer { id, text } => self.edit(|import| import.answer(id, text)),

@@ -3,14 +3,14 @@
 use std::cell::Cell;
 
 use gloo_timers::callback::Timeout;
+use netsplit_on_demand::part;
 use yew::prelude::*;
 
 use crate::loading::exercises::EXERCISES_PART;
-use crate::loading::parts::{self, LIBRARY_PART, WORKBENCH_PART, if_loaded};
+use crate::loading::parts::{self, if_loaded};
 use crate::loading::prefetch::PREFETCH_DELAY_MS;
 use crate::msg::Msg;
 use crate::pages::directory::{self, Section};
-use crate::pages::entry::PAGES_PART;
 
 thread_local! {
     /// Whether the downloads have finished, with or without success.
@@ -22,13 +22,13 @@ thread_local! {
 pub fn load_directory(dispatch: Callback<Msg>) {
     let on_loaded = move |_| {
         IS_SETTLED.set(true);
-        let deferred = Some(Box::new(Msg::LoadParts(vec![PAGES_PART])));
-        dispatch.emit(Msg::PartsLoaded { success: parts::is_loaded(PAGES_PART), deferred });
+        let deferred = Some(Box::new(Msg::LoadParts(vec![part::PAGES])));
+        dispatch.emit(Msg::PartsLoaded { success: parts::is_loaded(part::PAGES), deferred });
     };
     let load_rest =
-        |_| parts::load_all(&[LIBRARY_PART, EXERCISES_PART], |_| parts::load_all(&[PAGES_PART], on_loaded));
-    if !IS_SETTLED.get() || !parts::is_loaded(PAGES_PART) {
-        Timeout::new(PREFETCH_DELAY_MS, || parts::load_all(&[WORKBENCH_PART], load_rest)).forget();
+        |_| parts::load_all(&[part::LIBRARY, EXERCISES_PART], |_| parts::load_all(&[part::PAGES], on_loaded));
+    if !IS_SETTLED.get() || !parts::is_loaded(part::PAGES) {
+        Timeout::new(PREFETCH_DELAY_MS, || parts::load_all(&[part::WORKBENCH], load_rest)).forget();
     }
 }
 
@@ -37,5 +37,5 @@ pub fn directory(section: Section, dispatch: &Callback<Msg>) -> Html {
     if !IS_SETTLED.get() {
         return Html::default();
     }
-    if_loaded!("pages", directory::view(section, dispatch))
+    if_loaded!(part::PAGES, directory::view(section, dispatch))
 }

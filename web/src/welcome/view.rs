@@ -5,6 +5,7 @@
 use netsplit_lab::catalog::declarations::folder;
 use netsplit_lab::i18n::text::{raw_message, translate_count};
 use netsplit_lab::scenario::Catalogue;
+use netsplit_on_demand::part;
 use yew::prelude::*;
 
 use super::directory::directory;
@@ -40,7 +41,7 @@ pub fn home_page(run: &Run, ui: &Ui, stage: El, dispatch: &Callback<Msg>) -> El 
         .class("home")
         .child(top_bar(ui, None, dispatch))
         .child(continue_strip(&ui.bookmarks, dispatch))
-        .child(if_loaded!("workbench", refusal_notice()))
+        .child(if_loaded!(part::WORKBENCH, refusal_notice()))
         .child(el("main").child(hero).child(directory(Section::Index, dispatch)))
         .child(directory(Section::Footer, dispatch))
 }

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::job::{self, ExplainJob};
 use super::model::{Inquiry, WhyMsg};
@@ -24,7 +24,7 @@ pub struct Why {
 
 impl Why {
     pub fn update(&mut self, cx: &mut Context, msg: WhyMsg) {
-        on_demand!("finder", update::update(self, cx, msg));
+        on_demand!(part::FINDER, update::update(self, cx, msg));
     }
 
     /// Advances the job, or stops it if the run has changed. Returns whether the page needs to render.
@@ -37,11 +37,11 @@ impl Why {
 
     /// Renders the drawer's content.
     pub fn view(&self, cx: &Context) -> Option<El> {
-        on_demand!("finder", view::drawer(self, cx))
+        on_demand!(part::FINDER, view::drawer(self, cx))
     }
 }
 
 /// Creates the runner that explains.
 pub fn new_explain_runner() -> Box<dyn Runner> {
-    on_demand!("finder", job::new_runner())
+    on_demand!(part::FINDER, job::new_runner())
 }

@@ -9,6 +9,7 @@ use netsplit_lab::present::causality::event_at;
 use netsplit_lab::scenario::limits::LINE_CHARS;
 use netsplit_lab::scenario::{Cursor, Duration, Scenario, View};
 use netsplit_lab::teach::explanation::{Explanation, Question};
+use netsplit_on_demand::part;
 
 use super::entry::Why;
 use super::job::ExplainJob;
@@ -17,7 +18,6 @@ use crate::context::{Command, Context};
 use crate::loading::systems;
 use crate::navigation::open::{open_playing, show_outcome};
 use crate::run::session::Session;
-use crate::search::entry::SEARCH_PART;
 use crate::search::model::bare_run;
 use crate::shell::model::{Drawer, Selection, Tab, Toast};
 use crate::work::autosave;
@@ -66,7 +66,7 @@ fn ask(why: &mut Why, cx: &mut Context, inquiry: Inquiry) {
     };
     let scenario = Scenario { branches: Vec::new(), compare: None, view: View::default(), ..scenario };
     let mut parts = systems::for_worker(&scenario);
-    parts.push(SEARCH_PART);
+    parts.push(part::FINDER);
     // Only this thread has loaded a recording, which takes no replays to explain.
     let workers = usize::from(scenario.system.recording().is_none());
     let until = session.seek_target.unwrap_or(session.now());

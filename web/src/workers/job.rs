@@ -2,7 +2,7 @@
 //! and each worker has a [`Runner`] that executes one request at a time.
 
 use netsplit_lab::scenario::json;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -66,7 +66,7 @@ pub fn required_parts(setup: &str) -> Vec<&str> {
 pub fn new_runner(setup: &str) -> Option<Box<dyn Runner>> {
     let mut lines = setup.splitn(3, '\n');
     match (lines.next()?, lines.nth(1)?) {
-        (SWEEP_RUNNER, data) => on_demand!("sheets", new_sweep_runner(data)),
+        (SWEEP_RUNNER, data) => on_demand!(part::SHEETS, new_sweep_runner(data)),
         (SEARCH_RUNNER, data) => new_search_runner(data),
         (EXPLAIN_RUNNER, _) => Some(new_explain_runner()),
         (REVIEW_RUNNER, _) => Some(new_review_runner()),

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use netsplit_on_demand::part::*;
+
 use super::boards::board_needs;
 use crate::Result;
 use crate::workspace::root;
 
 /// The name of the main module, wherever it is listed with the parts.
 pub const MAIN: &str = "main";
-/// The part with the messages of every system. It loads with their declarations.
-pub const CATALOG: &str = "catalog";
 /// The folder with the systems' crates.
 pub const SYSTEMS_FOLDER: &str = "crates/protocols/systems";
 
@@ -17,92 +17,72 @@ pub const SYSTEMS_FOLDER: &str = "crates/protocols/systems";
 ///
 /// A *base* always loads with the part, which therefore leaves out whatever the base has.
 const FEATURES: &[(&str, &[&str], &[&str])] = &[
-    // Plays a run anywhere but on the home page.
-    ("viewer", &[], &["view", "status", "outcomes"]),
-    ("compare", &["viewer"], &["compare"]),
-    // It has no code, but loads the style sheet that includes the later screens.
-    ("styles", &[], &[]),
-    // Byzantine servers.
-    ("twins", &["viewer"], &["twins"]),
-    // The boards' sentences for screen readers.
-    ("speech", &[], &["speech"]),
-    // Changes or inspects a run: dialogs, settings and lessons.
-    ("workbench", &["compare", "styles"], &["files", "lesson", "panels", "results", "work"]),
-    // The workbench's menus and its Details drawer.
-    ("panels", &["workbench"], &[]),
-    // The records of all systems. A design reads them all, but needs only the messages of its own parts.
-    ("declarations", &[], &[]),
-    (CATALOG, &["declarations"], &[]),
-    // It has no code. Its text is the whole language bundle, with the gallery.
-    ("library", &[], &["offline"]),
-    // The lookup, the course, the gallery, the glossary and the lower half of the home page.
-    ("pages", &["panels", "twins", "library", CATALOG], &["lookup", "plan", "topics", "work-page"]),
-    // The data for the manual, which only the build asks for.
-    ("reference", &["pages"], &[]),
-    // A term's tooltip.
-    ("glossary", &[], &[]),
-    // Witnesses, CAP analyses and sweeps.
-    ("sheets", &["workbench", CATALOG], &["cap", "sweep"]),
-    // "Try to break it" and "Show why".
-    ("finder", &["workbench", "twins", CATALOG], &["counterexample", "explain", "interleavings", "search"]),
-    // A story's questions, and SCORM packages.
-    ("quiz", &["workbench"], &["quiz"]),
-    ("story_editor", &["quiz", "twins", CATALOG], &["story-editor"]),
-    // The checkers of transactions, locks and other objects that are not registers.
-    ("checkers", &[], &[]),
+    (VIEWER, &[], &["view", "status", "outcomes"]),
+    (COMPARE, &[VIEWER], &["compare"]),
+    (STYLES, &[], &[]),
+    (TWINS, &[VIEWER], &["twins"]),
+    (SPEECH, &[], &["speech"]),
+    (WORKBENCH, &[COMPARE, STYLES], &["files", "lesson", "panels", "results", "work"]),
+    (PANELS, &[WORKBENCH], &[]),
+    (DECLARATIONS, &[], &[]),
+    (CATALOG, &[DECLARATIONS], &[]),
+    (LIBRARY, &[], &["offline"]),
+    (PAGES, &[PANELS, TWINS, LIBRARY, CATALOG], &["lookup", "plan", "topics", "work-page"]),
+    (REFERENCE, &[PAGES], &[]),
+    (GLOSSARY, &[], &[]),
+    (SHEETS, &[WORKBENCH, CATALOG], &["cap", "sweep"]),
+    (FINDER, &[WORKBENCH, TWINS, CATALOG], &["counterexample", "explain", "interleavings", "search"]),
+    (QUIZ, &[WORKBENCH], &["quiz"]),
+    (STORY_EDITOR, &[QUIZ, TWINS, CATALOG], &["story-editor"]),
+    (CHECKERS, &[], &[]),
     // These boards have messages of their own.
     ("board_space_time", &[], &["space-time-board"]),
     ("board_transactions", &[], &["transactions-board"]),
-    ("design", &["viewer", "declarations"], &["design"]),
-    ("build", &["design", "styles"], &["build", "trace"]),
-    // The palette, the inspector and their edits.
-    ("design_editor", &["build", "workbench", CATALOG], &["inspector"]),
-    // Infers a design from traces.
-    ("trace_import", &["design", CATALOG], &["import"]),
-    ("import_page", &["trace_import", "design_editor"], &["import-page"]),
-    // The runs of a design's review, which workers load without its screen. Some add a load balancer to the design.
-    ("review", &["design", "load_balancing", CATALOG], &["review"]),
-    ("review_page", &["review", "design_editor"], &["review-page"]),
-    ("kubernetes", &["viewer", "styles"], &["kubectl"]),
-    ("manifest", &["kubernetes", "workbench", CATALOG], &[]),
-    // Checks a script. It is a base of each system that a script drives.
-    ("script", &[], &[]),
-    ("isolation", &["script"], &[]),
-    ("console", &["script", "workbench", CATALOG], &["console"]),
-    ("prometheus", &["viewer"], &["promql"]),
-    ("dashboard", &["prometheus", "styles"], &["dashboard"]),
-    // Pictures, slides, video and the large room, and what draws a design or a dashboard for them.
-    ("lecture", &["workbench", "speech"], &["lecture"]),
-    ("lecture_design", &["lecture", "build"], &[]),
-    ("lecture_chart", &["lecture", "dashboard"], &[]),
-    ("maelstrom", &["viewer", "checkers"], &[]),
-    ("code", &["maelstrom", "workbench"], &["editor", "exercise"]),
+    (DESIGN, &[VIEWER, DECLARATIONS], &["design"]),
+    (BUILD, &[DESIGN, STYLES], &["build", "trace"]),
+    (DESIGN_EDITOR, &[BUILD, WORKBENCH, CATALOG], &["inspector"]),
+    (TRACE_IMPORT, &[DESIGN, CATALOG], &["import"]),
+    (IMPORT_PAGE, &[TRACE_IMPORT, DESIGN_EDITOR], &["import-page"]),
+    (REVIEW, &[DESIGN, "load_balancing", CATALOG], &["review"]),
+    (REVIEW_PAGE, &[REVIEW, DESIGN_EDITOR], &["review-page"]),
+    (KUBERNETES, &[VIEWER, STYLES], &["kubectl"]),
+    (MANIFEST, &[KUBERNETES, WORKBENCH, CATALOG], &[]),
+    (SCRIPT, &[], &[]),
+    ("isolation", &[SCRIPT], &[]),
+    (CONSOLE, &[SCRIPT, WORKBENCH, CATALOG], &["console"]),
+    (PROMETHEUS, &[VIEWER], &["promql"]),
+    (DASHBOARD, &[PROMETHEUS, STYLES], &["dashboard"]),
+    (LECTURE, &[WORKBENCH, SPEECH], &["lecture"]),
+    (LECTURE_DESIGN, &[LECTURE, BUILD], &[]),
+    (LECTURE_CHART, &[LECTURE, DASHBOARD], &[]),
+    (MAELSTROM, &[VIEWER, CHECKERS], &[]),
+    (CODE, &[MAELSTROM, WORKBENCH], &["editor", "exercise"]),
 ];
 
 /// The parts that are cached for offline use only after a visitor has opened them.
 pub const OPTIONAL_PARTS: &[&str] = &[
-    "kubernetes",
-    "manifest",
+    KUBERNETES,
+    MANIFEST,
     "docker",
-    "prometheus",
-    "dashboard",
+    PROMETHEUS,
+    DASHBOARD,
     "board_inventory",
     "board_graph",
     "board_machines",
     "flink",
     "board_panels",
     "board_stream",
-    "code",
-    "maelstrom",
+    CODE,
+    MAELSTROM,
     "board_topology",
-    "lecture",
-    "lecture_design",
-    "lecture_chart",
-    "reference",
-    "trace_import",
-    "import_page",
-    "quiz",
-    "story_editor",
+    LECTURE,
+    LECTURE_DESIGN,
+    LECTURE_CHART,
+    REFERENCE,
+    TRACE_IMPORT,
+    IMPORT_PAGE,
+    QUIZ,
+    STORY_EDITOR,
 ];
 
 /// Every part of the page.

@@ -7,7 +7,7 @@ mod tracer;
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::stage::svg::escape;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use web_sys::Element;
 
 use self::tracer::trace;
@@ -33,7 +33,7 @@ pub(super) fn save(stages: &Stages<'_>, cx: &mut Context, format: ExportFormat) 
     };
     let is_svg = format == ExportFormat::StageSvg;
     // The Unicode tables stay with the Share dialog, so that an embedded design does not download them.
-    let stem = on_demand!("workbench", file_stem(&run_title(&cx.run).title));
+    let stem = on_demand!(part::WORKBENCH, file_stem(&run_title(&cx.run).title));
     let name = format!("{stem}.{}", if is_svg { "svg" } else { "png" });
     let is_saved = if is_svg {
         browser::download_text(&svg, &name, "image/svg+xml")

@@ -15,8 +15,8 @@ use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::run::design::Workers;
 use netsplit_lab::scenario::catalogue::{ParamDecl, ParamKind};
 use netsplit_lab::scenario::design::{Category, Part, StepPath};
+use netsplit_on_demand::part;
 
-pub(super) use self::step_text::step_title;
 use super::edit::Edit;
 use super::fields::{Form, declare_number};
 use super::kinds::{category_label, category_of, icon_of, offers};
@@ -31,6 +31,7 @@ use crate::util::format;
 use crate::widgets::dom::{El, el, fragment};
 use crate::widgets::icons::icon;
 
+pub(super) use self::step_text::step_title;
 /// Stands in for a figure that has not been measured.
 const NO_FIGURE: &str = "–";
 
@@ -39,7 +40,7 @@ pub fn inspector(page: &Page<'_>) -> Option<El> {
     if page.ui.selection != Selection::None {
         return None;
     }
-    once_loaded!("design_editor", selected_part(page)).unwrap_or_else(|| Some(fragment()))
+    once_loaded!(part::DESIGN_EDITOR, selected_part(page)).unwrap_or_else(|| Some(fragment()))
 }
 
 fn selected_part(page: &Page<'_>) -> Option<El> {

@@ -3,6 +3,7 @@
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::design::PATTERN;
 use netsplit_lab::{GalleryEntry, gallery, small};
+use netsplit_on_demand::part;
 
 use crate::build::page::Page;
 use crate::loading::parts::if_loaded;
@@ -47,7 +48,7 @@ pub(super) fn start_page(page: &Page<'_>) -> El {
         .child(el("p").child(raw_message("build-intro")))
         .child(super::guide(page))
         .child(import_button("btn line", page.ui, page.dispatch))
-        .child(if_loaded!("workbench", recent_designs(page)))
+        .child(if_loaded!(part::WORKBENCH, recent_designs(page)))
         .child((!blueprints.is_empty()).then(|| el("h3").child(raw_message("build-blueprints"))))
         .child(el("ul").children(blueprints.iter().map(item)))
 }

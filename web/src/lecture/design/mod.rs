@@ -8,7 +8,7 @@ mod map;
 
 use netsplit_lab::Experiment;
 use netsplit_lab::stage::{Options, Rect};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::drawing::{Drawing, inset, rect};
 use super::entry::View;
@@ -17,13 +17,11 @@ use crate::build::map::board::parts_to_show;
 use crate::build::mechanism::Mechanism;
 use crate::build::status::Status;
 
-pub const DESIGN_PART: &str = "lecture_design";
-
 /// A map that is this many times as wide as high has the board below it.
 const FLAT_MAP: f64 = 3.6;
 const GAP: f64 = 10.0;
 
-/// The picture of a design. It is a trait, so that its code stays in [`DESIGN_PART`].
+/// The picture of a design. It is a trait, so that its code stays in the `lecture_design` part.
 pub trait DesignPicture {
     /// The enlargement of a picture that has the slide's whole width.
     fn slide_scale(&self) -> f64;
@@ -37,7 +35,7 @@ pub trait DesignPicture {
 }
 
 pub fn new_picture() -> Box<dyn DesignPicture> {
-    on_demand!("lecture_design", Box::<Status>::default() as Box<dyn DesignPicture>)
+    on_demand!(part::LECTURE_DESIGN, Box::<Status>::default() as Box<dyn DesignPicture>)
 }
 
 impl DesignPicture for Status {

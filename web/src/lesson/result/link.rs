@@ -7,18 +7,18 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::url_params::parameter;
 use netsplit_lab::scenario::{BrokenLinkKind, Scenario};
 use netsplit_lab::teach::lesson::{self, Attempt, RESULT_PARAMETER, Submission};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use serde_json::Value;
 
-use crate::loading::parts::{self, WORKBENCH_PART};
+use crate::loading::parts;
 use crate::navigation::request::{BadLink, OpenRequest};
 
 /// Adds the result in `link`, if it has one, to the request for its lesson.
 pub fn attach_result(request: OpenRequest, link: &str) -> OpenRequest {
     match parameter(link, RESULT_PARAMETER) {
         None => request,
-        Some(_) if !parts::is_loaded(WORKBENCH_PART) => OpenRequest::Awaits(vec![WORKBENCH_PART]),
-        Some(text) => on_demand!("workbench", with_result(request, text)),
+        Some(_) if !parts::is_loaded(part::WORKBENCH) => OpenRequest::Awaits(vec![part::WORKBENCH]),
+        Some(text) => on_demand!(part::WORKBENCH, with_result(request, text)),
     }
 }
 

@@ -6,7 +6,7 @@ use netsplit_lab::check::warnings::ignored_settings;
 use netsplit_lab::{
     AmountLane, Band, BranchFrame, Chart, Consistency, Experiment, FaultBlock, Grade, LogPage, Plot,
 };
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::Session;
 use super::stops::CHECKER_STEPS_PER_FRAME;
@@ -125,7 +125,7 @@ impl Session {
             (series.current_values(&charts), charts, series.plots())
         };
         let (chart_values, charts, plots) =
-            if charts { on_demand!("viewer", build_charts()) } else { Default::default() };
+            if charts { on_demand!(part::VIEWER, build_charts()) } else { Default::default() };
         Panels {
             landmarks_passed: landmarks.partition_point(|time| *time <= now),
             landmark_count: landmarks.len(),
@@ -135,13 +135,13 @@ impl Session {
             operations: operation_counts(experiment, startup),
             startup,
             // The home page shows no verdicts.
-            consistency: if_loaded!("viewer", experiment.checks().consistency()),
+            consistency: if_loaded!(part::VIEWER, experiment.checks().consistency()),
             violations: EventMark::from_pairs(experiment.checks().violations()),
             invariant_violations: EventMark::from_pairs(experiment.checks().invariant_violation_marks()),
-            grades: if_loaded!("viewer", Grades::of(experiment)),
-            remedy: if_loaded!("viewer", experiment.remedy()),
+            grades: if_loaded!(part::VIEWER, Grades::of(experiment)),
+            remedy: if_loaded!(part::VIEWER, experiment.remedy()),
             warnings: if_loaded!(
-                "viewer",
+                part::VIEWER,
                 [
                     experiment.diagnostics().setting_warnings(),
                     experiment.diagnostics().run_warnings(),

@@ -12,7 +12,7 @@ use netsplit_lab::scenario::{Compare, Problems};
 use netsplit_lab::{
     AmountLane, Band, Chart, Consistency, Experiment, Grade, LegendEntry, SeekTarget, capabilities_of,
 };
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::panels::{EventMark, Grades, ViolationKind};
 use super::stops::{CHECKER_STEPS_PER_FRAME, StopReason};
@@ -112,7 +112,7 @@ impl Session {
     /// Recreates the second run if the comparison is on. It catches up during the following ticks.
     pub(super) fn rebuild_second_run(&mut self) -> Result<(), Problems> {
         if self.comparing && self.branches.compare().is_some() {
-            return on_demand!("compare", self.open_second_run());
+            return on_demand!(part::COMPARE, self.open_second_run());
         }
         self.stop_comparison();
         Ok(())

@@ -3,6 +3,7 @@
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scene::{Board, BoardKind};
 use netsplit_lab::stage::{Picture, Snapshot, describe_board};
+use netsplit_on_demand::part;
 use yew::prelude::*;
 
 use super::{BoardState, MAP_SHARES};
@@ -117,7 +118,7 @@ fn board_chooser(snapshot: &Snapshot, board: &BoardState, dispatch: &Callback<Ms
 
 /// Renders the board as a list for screen readers. It is not a live region, because it changes all the time.
 pub fn board_text(snapshot: &Snapshot) -> Option<El> {
-    let mut lines = if_loaded!("speech", describe_board(snapshot)).into_iter();
+    let mut lines = if_loaded!(part::SPEECH, describe_board(snapshot)).into_iter();
     let title = el("p").child(lines.next()?);
     let rows = el("ul").children(lines.map(|line| el("li").child(line)));
     let text =

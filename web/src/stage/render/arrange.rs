@@ -3,7 +3,7 @@
 use netsplit_lab::Frame;
 use netsplit_lab::scene::Board;
 use netsplit_lab::stage::{Options, Picture, Point, Rect, Snapshot, Spotlight};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use super::legibility::Foreground;
 use super::{Overlay, Renderer, is_crowd};
@@ -74,7 +74,7 @@ impl Renderer {
         let map_size = layout::map_size(&self.picture);
         if self.options.blank_map {
             if !self.base_layout.is_crowd || !self.layout_key.matches(frame, map_size) {
-                self.base_layout = on_demand!("viewer", Layout::for_crowd(frame, map_size));
+                self.base_layout = on_demand!(part::VIEWER, Layout::for_crowd(frame, map_size));
                 self.layout_key = LayoutKey::new(frame, map_size);
                 nodes_moved = true;
             }
@@ -88,7 +88,7 @@ impl Renderer {
             self.layout = camera::transform_layout(&self.base_layout, self.camera, &self.moved_nodes);
             self.lanes.clear();
             if self.layout.is_crowd {
-                on_demand!("viewer", self.prepare_crowd());
+                on_demand!(part::VIEWER, self.prepare_crowd());
             }
         }
         if nodes_moved || picture_changed {

@@ -24,12 +24,11 @@ pub mod shapes;
 use netsplit_lab::small::Map;
 use netsplit_lab::stage::{Options, Picture, Rect, Snapshot};
 use netsplit_lab::{Frame, LegendEntry, MessageFrame};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_raster::{Disc, MovingDot, OcclusionMask, Raster};
 use wasm_bindgen::Clamped;
 use web_sys::{CanvasRenderingContext2d as Canvas, ImageData};
 
-pub use self::arrange::Framing;
 use self::brush::{Brush, Palette};
 use self::legibility::Foreground;
 use self::messages::MessageKey;
@@ -40,6 +39,7 @@ use super::layout::{self, Layout, LayoutKey};
 use super::theme::Theme;
 use crate::loading::parts::if_loaded;
 
+pub use self::arrange::Framing;
 /// A cluster with more nodes than this is a *crowd*, whose nodes are dots or small shapes without boxes.
 pub const CROWD_THRESHOLD: usize = 60;
 /// With more messages than this, they are drawn as dots instead of glyphs.
@@ -213,10 +213,10 @@ impl Renderer {
             let to_device = |length: f64| (length * layers.pixel_ratio).round().max(1.0) as usize;
             self.raster.clear(to_device(self.layout.width), to_device(self.layout.height));
             if detail == MessageDetail::Dots {
-                on_demand!("viewer", self.rasterize_messages(frame, legend, overlay, layers.pixel_ratio));
+                on_demand!(part::VIEWER, self.rasterize_messages(frame, legend, overlay, layers.pixel_ratio));
             }
             if is_crowd {
-                on_demand!("viewer", self.rasterize_nodes(frame, overlay, layers.pixel_ratio));
+                on_demand!(part::VIEWER, self.rasterize_nodes(frame, overlay, layers.pixel_ratio));
             }
             self.copy_raster_to(&layers.upper);
         }
@@ -224,9 +224,9 @@ impl Renderer {
         match detail {
             MessageDetail::Glyphs => self.draw_glyphs(&layers.upper, frame, legend, overlay),
             MessageDetail::Dots => {
-                on_demand!("viewer", self.draw_selected_glyph(&layers.upper, frame, legend, overlay));
+                on_demand!(part::VIEWER, self.draw_selected_glyph(&layers.upper, frame, legend, overlay));
             }
-            MessageDetail::StrokePerLink => on_demand!("viewer", self.draw_traffic(&layers.upper, frame)),
+            MessageDetail::StrokePerLink => on_demand!(part::VIEWER, self.draw_traffic(&layers.upper, frame)),
             MessageDetail::Hidden => self.message_positions.clear(),
         }
         if !frame.messages.is_empty() {
@@ -272,7 +272,7 @@ impl Renderer {
         let mut hash = FNV_OFFSET_BASIS;
         let mut add = |value: u64| hash = (hash ^ value).wrapping_mul(FNV_PRIME);
         if self.layout.is_crowd {
-            on_demand!("viewer", self.hash_crowd(frame, &mut add));
+            on_demand!(part::VIEWER, self.hash_crowd(frame, &mut add));
         }
         add(overlay.selected_node.map_or(0, |node| 1 + u64::from(node)));
         add(overlay.selected_link.map_or(0, |(a, b)| (1 + u64::from(a)) ^ (u64::from(b) << 32)));
@@ -299,13 +299,13 @@ impl Renderer {
             canvas.clip();
         }
         if self.layout.is_crowd {
-            on_demand!("viewer", self.draw_crowd(canvas, frame, overlay));
+            on_demand!(part::VIEWER, self.draw_crowd(canvas, frame, overlay));
         } else {
             // A board that replaces the map is zoomed and highlighted like one.
             let map = if self.picture.is_board_only { &self.picture.board } else { &self.picture.map };
             Brush::new(canvas, &mut self.palette, &self.theme.font).paint(map, self.camera);
         }
-        if_loaded!("viewer", self.draw_highlights(canvas, frame, overlay));
+        if_loaded!(part::VIEWER, self.draw_highlights(canvas, frame, overlay));
         canvas.restore();
         let callout = if self.shows_callout() { self.picture.callout.as_slice() } else { &[] };
         let board = if self.picture.is_board_only { &[] } else { self.picture.board.as_slice() };

@@ -1,0 +1,76 @@
+//! The names of the page's parts. `crates/xtask/src/split/parts.rs` says how they depend on each other.
+//!
+//! A system's part is named after its folder and a board's after its kind, so only those that features use are here.
+
+/// Plays a run anywhere but on the home page.
+pub const VIEWER: &str = "viewer";
+/// Shows two runs side by side.
+pub const COMPARE: &str = "compare";
+/// It has no code, but loads the style sheet that includes the later screens.
+pub const STYLES: &str = "styles";
+/// Byzantine servers.
+pub const TWINS: &str = "twins";
+/// The boards' sentences for screen readers.
+pub const SPEECH: &str = "speech";
+/// Changes or inspects a run: dialogs, settings and lessons.
+pub const WORKBENCH: &str = "workbench";
+/// The workbench's menus and its Details drawer.
+pub const PANELS: &str = "panels";
+/// The records of all systems. A design reads them all, but needs only the messages of its own parts.
+pub const DECLARATIONS: &str = "declarations";
+/// The messages of all systems. It loads with their declarations.
+pub const CATALOG: &str = "catalog";
+/// It has no code. Its text is the whole language bundle, with the gallery.
+pub const LIBRARY: &str = "library";
+/// The lookup, the course, the gallery, the glossary and the lower half of the home page.
+pub const PAGES: &str = "pages";
+/// The data for the manual, which only the build asks for.
+pub const REFERENCE: &str = "reference";
+/// A term's tooltip.
+pub const GLOSSARY: &str = "glossary";
+/// Witnesses, CAP analyses and sweeps.
+pub const SHEETS: &str = "sheets";
+/// "Try to break it" and "Show why". A system has the name `search`.
+pub const FINDER: &str = "finder";
+/// A story's questions, and SCORM packages.
+pub const QUIZ: &str = "quiz";
+/// The story editor.
+pub const STORY_EDITOR: &str = "story_editor";
+/// The checkers of transactions, locks and other objects that are not registers.
+pub const CHECKERS: &str = "checkers";
+/// Reads and runs designs.
+pub const DESIGN: &str = "design";
+/// Draws a design.
+pub const BUILD: &str = "build";
+/// The palette, the inspector and their edits.
+pub const DESIGN_EDITOR: &str = "design_editor";
+/// Infers a design from traces.
+pub const TRACE_IMPORT: &str = "trace_import";
+/// The "Import traces" screen.
+pub const IMPORT_PAGE: &str = "import_page";
+/// The runs of a design's review, which workers load without its screen. Some add a load balancer to the design.
+pub const REVIEW: &str = "review";
+/// The Review screen.
+pub const REVIEW_PAGE: &str = "review_page";
+/// The system, with its `kubectl` menu and console.
+pub const KUBERNETES: &str = "kubernetes";
+/// The YAML parser and its sheet.
+pub const MANIFEST: &str = "manifest";
+/// Checks a script. It is a base of each system that a script drives.
+pub const SCRIPT: &str = "script";
+/// A script's console and editor.
+pub const CONSOLE: &str = "console";
+/// PromQL and the Prometheus server.
+pub const PROMETHEUS: &str = "prometheus";
+/// Draws the dashboard.
+pub const DASHBOARD: &str = "dashboard";
+/// Pictures, slides, video and the large room.
+pub const LECTURE: &str = "lecture";
+/// Draws a design for a lecture.
+pub const LECTURE_DESIGN: &str = "lecture_design";
+/// Draws a dashboard for a lecture.
+pub const LECTURE_CHART: &str = "lecture_chart";
+/// Runs the user's code and recordings.
+pub const MAELSTROM: &str = "maelstrom";
+/// The code editor and the exercises.
+pub const CODE: &str = "code";
