@@ -32,7 +32,7 @@
   root.dataset.first = '';
   // Without boot.js, only the plain frame can say that the simulator has not started.
   document.querySelector('script[src^="boot.js"]')?.addEventListener('error', () => delete root.dataset.first);
-  // Reserve the height of the Continue strip (see web/src/work/bookmark.rs).
+  // Reserve the height of the Continue strip (see web/src/session/work/bookmark.rs).
   if (kept('netsplit-last-lesson') || kept('netsplit-last-run')) root.dataset.resume = '';
   const theme = kept('netsplit-theme');
   if (theme) root.dataset.theme = theme;

@@ -1,6 +1,6 @@
-// Lets the user pick or drop a scenario file, decodes it, and passes its text to the app (web/src/open_file).
+// Lets the user pick or drop a scenario file, decodes it, and passes its text to the app (web/src/site/open_file).
 // It accepts the same encodings as the command line: UTF-8 or UTF-16, with or without a BOM, optionally gzipped.
-// Trace files go to the app unread, which streams them (web/src/trace_import).
+// Trace files go to the app unread, which streams them (web/src/build/trace_import).
 // `cargo xtask build` prepends this script to boot.js, which saves a request.
 
 /** The size of the largest valid scenario (8 MiB in UTF-8) when it is saved as UTF-16 with a BOM. */

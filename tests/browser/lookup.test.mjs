@@ -1,4 +1,4 @@
-// The lookup (Ctrl+K), and the part that holds it and the pages. Its ranking is tested in web/src/pages/lookup/tests.rs.
+// The lookup (Ctrl+K), and the part that holds it and the pages. Its ranking is tested in web/src/site/pages/lookup/tests.rs.
 
 import assert from 'node:assert/strict';
 import test from 'node:test';

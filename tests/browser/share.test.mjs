@@ -10,7 +10,7 @@ let host;
 before(async () => { host = await startServer(); });
 after(() => host?.close());
 
-/** What a platform keeps of a frame (their allowlists; see web/src/share/model.rs). */
+/** What a platform keeps of a frame (their allowlists; see web/src/author/share/model.rs). */
 const kept = (names) => (html) => html.replace(/<iframe([^>]*)>/, (_, attributes) =>
   `<iframe ${[...attributes.matchAll(/([\w-]+)="([^"]*)"/g)].filter(([, name]) => names.includes(name)).map(([all]) => all).join(' ')}>`);
 

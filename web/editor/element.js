@@ -1,4 +1,4 @@
-// <code-editor>: CodeMirror as a form field, with a `value` and `input` events. web/src/code/editor.rs renders it.
+// <code-editor>: CodeMirror as a form field, with a `value` and `input` events. web/src/build/code/editor.rs renders it.
 // It has a shadow root, because there CodeMirror uses constructed style sheets, which the content security policy allows.
 
 import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';

@@ -1,4 +1,4 @@
-// Encodes SVG images as a video, with the browser's encoder and Mediabunny's muxers. web/src/lecture/video.rs drives it.
+// Encodes SVG images as a video, with the browser's encoder and Mediabunny's muxers. web/src/author/lecture/video.rs drives it.
 
 import {
   BufferTarget, Mp4OutputFormat, Output, Quality, VideoSample, VideoSampleSource, WebMOutputFormat, getFirstEncodableVideoCodec,

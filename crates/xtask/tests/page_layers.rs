@@ -1,172 +1,133 @@
-//! Checks that the folders of `web/src` import in one direction, and that only `app` knows the root component.
+//! Checks that the folders of `web/src` import in one direction, and so do the features inside each folder.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-/// The layers, lowest first. A folder may import from its own layer and from those before it.
-const LAYERS: &[&[&str]] = &[
-    &["util", "browser", "widgets"],
-    // What all features build on: the run, the shared state, and the ways to open, edit and load runs.
-    &["settings", "run", "msg", "context", "surfaces", "navigation", "loading", "workers", "screens", "work"],
-    &["sweep"],
-    &["breakpoints"],
-    &["timeline"],
-    &["sheets"],
-    &["open_file"],
-    &["language"],
-    &["setup"],
-    &["faults"],
-    &["stage"],
-    &["verdict"],
-    &["inspector"],
-    &["story"],
-    &["search"],
-    &["why"],
-    &["embed"],
-    &["lesson"],
-    &["quiz"],
-    &["event_log"],
-    &["charts"],
-    &["compare"],
-    &["share"],
-    &["spacetime"],
-    &["pages"],
-    &["branches"],
-    &["playback"],
-    &["shell"],
-    &["welcome"],
-    &["console"],
-    &["kubernetes"],
-    &["monitoring"],
-    &["code"],
-    &["build"],
-    &["lecture"],
-    &["review"],
-    &["trace_import"],
-    &["story_editor"],
-    &["app"],
-];
+use proc_macro2::{Delimiter, TokenStream, TokenTree};
 
-/// The modules that form a feature's interface. Every layer but the lowest may import them.
-const INTERFACES: [&str; 2] = ["model", "entry"];
-/// Further modules with types that several features share, to which the same applies.
-const SHARED_MODULES: [&str; 6] =
-    ["faults::tool", "shell::island", "shell::menu", "shell::mode", "stage::theme", "timeline::axis"];
+/// The folders, lowest first. Each may import only from itself and from those before it.
+const LAYERS: [&str; 10] =
+    ["ui", "session", "workbench", "inspect", "play", "build", "learn", "author", "site", "app"];
 
-/// The imports that still point upward, as pairs of a file and a module. Do not add to this list.
-const UPWARD_IMPORTS: &[(&str, &str)] = &[
-    ("embed/view.rs", "lesson::store"),
-    ("inspector/view.rs", "branches::view"),
-    ("lesson/entry.rs", "pages::course"),
-    ("loading/update.rs", "embed::protocol"),
-    ("navigation/request.rs", "lesson::result"),
-    ("navigation/startup.rs", "open_file::recording"),
-    ("open_file/view.rs", "shell::dialogs"),
-    ("surfaces.rs", "stage::render"),
-    ("sweep/view.rs", "sheets::view"),
-    ("timeline/view.rs", "branches::lane"),
-    ("timeline/view.rs", "story::timeline"),
-    ("widgets/terms.rs", "pages::entry"),
-    ("workers/job.rs", "sweep::runner"),
-    ("workers/thread.rs", "language"),
-];
+/// A path from the crate's root, such as `["ui", "widgets", "dom"]`.
+type ModulePath = Vec<String>;
 
-/// One file's use of a module in another folder.
+/// One module's mention of a path in the same crate.
+#[derive(Debug)]
 struct Import {
-    /// The file's path within `web/src`.
-    file: String,
-    /// The first two segments of the imported path, such as `stage::view`.
-    module: String,
+    from: ModulePath,
+    to: ModulePath,
 }
 
-/// Returns the path and the production code of each Rust file below `folder`, except for the crate roots.
-fn source_files(folder: &str) -> Vec<(String, String)> {
+/// Lists the imports of the code below `folder` that is compiled into the page.
+fn imports_below(folder: &[String]) -> Vec<Import> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../web/src");
-    let mut files = Vec::new();
-    for entry in fs::read_dir(root.join(folder)).unwrap() {
-        let path = format!("{folder}{}", entry.unwrap().file_name().to_str().unwrap());
-        if root.join(&path).is_dir() {
-            files.extend(source_files(&format!("{path}/")));
-        } else if path.ends_with(".rs")
-            && !path.ends_with("tests.rs")
-            && path != "lib.rs"
-            && path != "main.rs"
-        {
-            let source = fs::read_to_string(root.join(&path)).unwrap();
-            let lines = source.lines().take_while(|line| *line != "mod tests {");
-            files.push((path, lines.filter(|line| !line.trim_start().starts_with("//")).collect()));
-        }
-    }
-    files
-}
-
-/// Returns the first segment of a file's or a module's path.
-fn folder_of(path: &str) -> &str {
-    path.split(['/', '.', ':']).next().unwrap()
-}
-
-fn layer_of(path: &str) -> usize {
-    let layer = LAYERS.iter().position(|folders| folders.contains(&folder_of(path)));
-    layer.unwrap_or_else(|| panic!("add `{}` to LAYERS", folder_of(path)))
-}
-
-/// Lists the modules that the text after `crate::` names. It may have a list in braces.
-fn named_modules(text: &str) -> Vec<String> {
-    let end = text.find(|c: char| !c.is_alphanumeric() && c != '_' && c != ':').unwrap_or(text.len());
-    let (prefix, rest) = text.split_at(end);
-    let list =
-        rest.strip_prefix('{').map_or("", |list| list.split('}').next().unwrap().trim_end_matches(','));
-    let shorten = |path: String| path.split("::").take(2).collect::<Vec<_>>().join("::");
-    list.split(',').map(|name| shorten(format!("{prefix}{}", name.trim()))).collect()
-}
-
-fn imports() -> Vec<Import> {
     let mut imports = Vec::new();
-    for (file, code) in source_files("") {
-        for module in code.split("crate::").skip(1).flat_map(named_modules) {
-            // `out_of_line` is a function in `lib.rs`.
-            if module != "out_of_line" && folder_of(&module) != folder_of(&file) {
-                imports.push(Import { file: file.clone(), module });
-            }
+    for entry in fs::read_dir(root.join(folder.join("/"))).unwrap() {
+        let path = entry.unwrap().path();
+        let name = path.file_stem().unwrap().to_str().unwrap();
+        let mut module = folder.to_vec();
+        module.extend((!["mod", "lib", "main"].contains(&name)).then(|| name.to_owned()));
+        if path.is_dir() {
+            imports.extend(imports_below(&module));
+        } else if path.extension().is_some_and(|it| it == "rs") && !name.ends_with("tests") {
+            let source = fs::read_to_string(&path).unwrap();
+            imports.extend(imports_in(&module, source.split("mod tests {").next().unwrap()));
         }
     }
     imports
 }
 
+fn imports_in(module: &[String], source: &str) -> Vec<Import> {
+    let paths = paths_in(source.parse().unwrap(), module, None);
+    paths.into_iter().map(|to| Import { from: module.to_vec(), to }).collect()
+}
+
+/// Resolves each path that starts with `crate` or `super`. `prefix` is the path before a `use` list's braces.
+fn paths_in(tokens: TokenStream, module: &[String], prefix: Option<&ModulePath>) -> Vec<ModulePath> {
+    let (mut paths, mut path) = (Vec::new(), prefix.cloned());
+    let mut follows_colon = false;
+    for token in tokens {
+        match &token {
+            TokenTree::Ident(name) if name == "crate" => path = Some(Vec::new()),
+            TokenTree::Ident(name) if name == "super" => drop(path.get_or_insert(module.to_vec()).pop()),
+            TokenTree::Ident(name) => path.iter_mut().for_each(|path| path.push(name.to_string())),
+            TokenTree::Punct(mark) if mark.as_char() == ':' => {}
+            TokenTree::Group(list) if follows_colon && list.delimiter() == Delimiter::Brace => {
+                paths.extend(paths_in(list.stream(), module, path.take().as_ref()));
+            }
+            TokenTree::Group(group) => {
+                paths.extend(path.take());
+                paths.extend(paths_in(group.stream(), module, None));
+            }
+            _ => paths.extend(std::mem::replace(&mut path, prefix.cloned())),
+        }
+        follows_colon = matches!(&token, TokenTree::Punct(mark) if mark.as_char() == ':');
+    }
+    paths.extend(path);
+    paths
+}
+
+/// Lists the imports that are part of a cycle among features, the modules directly inside a folder.
+fn imports_in_cycles(imports: &[Import]) -> Vec<String> {
+    let mut edges = BTreeMap::new();
+    for Import { from, to } in imports {
+        if let Some(edge) = from.get(..2).zip(to.get(..2)).filter(|(from, to)| from != to) {
+            edges.insert(edge, format!("{} imports {}", from.join("::"), to.join("::")));
+        }
+    }
+    // An edge can be in a cycle only if one edge leads to it and another leads on.
+    loop {
+        let before: Vec<_> = edges.keys().copied().collect();
+        edges.retain(|(from, to), _| {
+            before.iter().any(|(_, end)| end == from) && before.iter().any(|(start, _)| start == to)
+        });
+        if edges.len() == before.len() {
+            return edges.into_values().collect();
+        }
+    }
+}
+
 #[test]
-fn imports_point_down() {
-    let imports = imports();
-    let is_shared = |module: &str| {
-        SHARED_MODULES.contains(&module)
-            || module.split_once("::").is_some_and(|(_, name)| INTERFACES.contains(&name))
+fn imports_between_folders_point_down() {
+    let layer = |folder: &String| {
+        LAYERS.iter().position(|name| name == folder).unwrap_or_else(|| panic!("add `{folder}` to LAYERS"))
     };
-    let upward: BTreeSet<(&str, &str)> = imports
-        .iter()
-        .map(|import| (import.file.as_str(), import.module.as_str()))
-        .filter(|(file, module)| layer_of(file) < layer_of(module))
-        .filter(|(file, module)| layer_of(file) == 0 || !is_shared(module))
-        .collect();
-    let listed = UPWARD_IMPORTS.iter().copied().collect();
-    let unlisted: Vec<_> = upward.difference(&listed).collect();
-    assert!(unlisted.is_empty(), "these imports point upward: {unlisted:?}");
-    let obsolete: Vec<_> = listed.difference(&upward).collect();
-    assert!(obsolete.is_empty(), "remove these from UPWARD_IMPORTS: {obsolete:?}");
+    for Import { from, to } in imports_below(&[]) {
+        if let Some((importer, imported)) = from.first().zip(to.first()) {
+            assert!(layer(importer) >= layer(imported), "{} imports {}", from.join("::"), to.join("::"));
+        }
+    }
+}
+
+#[test]
+fn features_form_no_cycle() {
+    let cycles = imports_in_cycles(&imports_below(&[]));
+    assert!(cycles.is_empty(), "these imports form a cycle: {cycles:#?}");
 }
 
 #[test]
 fn only_the_app_calls_the_update_of_a_feature() {
-    for Import { file, module } in imports() {
-        assert!(!module.ends_with("::update") || folder_of(&file) == "app", "{file} imports {module}");
+    for Import { from, to } in imports_below(&[]) {
+        let is_foreign_update =
+            to.get(2).is_some_and(|name| name == "update") && from.get(..2) != to.get(..2);
+        assert!(!is_foreign_update || from[0] == "app", "{} imports {}", from.join("::"), to.join("::"));
     }
 }
 
 #[test]
-fn features_know_nothing_about_the_app() {
-    for Import { file, module } in imports() {
-        assert_ne!(folder_of(&module), "app", "{file}");
-    }
-    for (file, code) in source_files("") {
-        assert!(folder_of(&file) == "app" || !code.contains("impl App "), "{file} adds methods to App");
+fn a_cycle_is_found_however_its_import_is_written() {
+    let view_of = |feature: &str| ["play", feature, "view"].map(str::to_owned);
+    for (source, count) in [
+        ("use crate::play::story::model::Story;", 2),
+        ("use crate::{ui::dom::{self, el}, play::{story::model}};", 2),
+        ("use super::super::story;", 2),
+        ("fn view() { html! { crate::play::story::caption() } }", 2),
+        ("/// See crate::play::story.\npub(crate) use super::story;", 0),
+    ] {
+        let mut imports = imports_in(&view_of("story"), "use crate::play::timeline::axis;");
+        imports.extend(imports_in(&view_of("timeline"), source));
+        assert_eq!(imports_in_cycles(&imports).len(), count, "{source}");
     }
 }

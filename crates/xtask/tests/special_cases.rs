@@ -54,7 +54,8 @@ const EXCEPTIONS: &[(&str, usize)] = &[
     ("crates/lab/src/run/runner.rs", 1),
     ("crates/lab/src/check/grader.rs", 1),
     ("crates/lab/src/present/presenter.rs", 1),
-    ("web/src/screens/table.rs", 3),
+    ("web/src/session/loading/systems.rs", 2),
+    ("web/src/app/registry.rs", 1),
     // Designs and programs have fields of their own in the document format.
     ("crates/scenario/src/catalogue.rs", 2),
     ("crates/scenario/src/document.rs", 1),
@@ -70,16 +71,16 @@ const EXCEPTIONS: &[(&str, usize)] = &[
     ("crates/cli/src/commands/compare.rs", 1),
     ("crates/lab/src/run/branches/diff.rs", 1),
     ("crates/lab/src/teach/lesson/edits.rs", 1),
-    ("web/src/lesson/model.rs", 1),
-    ("web/src/settings/difference.rs", 2),
+    ("web/src/session/course/model.rs", 1),
+    ("web/src/session/settings/difference.rs", 2),
     // A manifest or a rule file opens as a run of its system.
     ("crates/lab/src/catalog/import/mod.rs", 1),
     ("crates/lab/src/catalog/import/rules.rs", 1),
     ("crates/lab/src/catalog/import/source.rs", 1),
-    ("web/src/open_file/import.rs", 1),
+    ("web/src/site/open_file/import.rs", 1),
     // The gallery lists designs as a category of their own.
     ("crates/lab/src/catalog/gallery.rs", 1),
-    ("web/src/pages/gallery_index.rs", 2),
+    ("web/src/site/pages/gallery_index.rs", 2),
     // Released names and documents.
     ("crates/lab/src/catalog/action_params.rs", 2),
     ("crates/lab/src/check/warnings.rs", 1),
@@ -88,7 +89,7 @@ const EXCEPTIONS: &[(&str, usize)] = &[
     // The search excuses the availability that a Maelstrom workload requires.
     ("crates/lab/src/batch/search/fairness.rs", 1),
     // The workbench's first system.
-    ("web/src/navigation/request.rs", 1),
+    ("web/src/session/navigation/request.rs", 1),
 ];
 
 fn root() -> PathBuf {

@@ -1,4 +1,4 @@
-# Slides, video and the large room (web/src/lecture).
+# Slides, video and the large room (web/src/author/lecture).
 
 lecture-slides = Slides
 lecture-slides-lead = One slide for each moment, question and end card. The answer to a question is on the slide after it.

@@ -3,13 +3,15 @@
 use netsplit_on_demand::part;
 
 use super::App;
-use crate::browser;
-use crate::context::Command;
-use crate::event_log::update::reveal_in_event_log;
-use crate::loading::parts::if_loaded;
-use crate::spacetime::update::reveal_in_diagram;
-use crate::stage::theme::Theme;
-use crate::work::autosave;
+use super::defer::defer_until_parts_loaded;
+use crate::author::embed::protocol::encode_message;
+use crate::inspect::event_log::update::reveal_in_event_log;
+use crate::inspect::spacetime::update::reveal_in_diagram;
+use crate::session::context::Command;
+use crate::session::loading::parts::if_loaded;
+use crate::session::navigation::autosave;
+use crate::ui::browser;
+use crate::workbench::stage::theme::Theme;
 
 impl App {
     /// Runs the queued commands in order, and then any that they have queued in turn.
@@ -23,11 +25,18 @@ impl App {
 
     fn run_command(&mut self, command: Command) {
         match command {
-            Command::Route(msg) => self.route(*msg),
+            Command::Route(msg) => self.route((*msg).into()),
+            Command::Defer { parts, intent } => {
+                defer_until_parts_loaded(&mut self.cx, &parts, &(*intent).into());
+            }
             Command::StartTimer(timer, delay_ms) => {
                 self.timers.start(timer, delay_ms, self.cx.dispatch.clone())
             }
-            Command::NotifyHost(message) => self.host.iter().for_each(|host| host.send(&message)),
+            Command::NotifyHost { kind, fields } => {
+                if let Some(host) = &self.host {
+                    host.send(&encode_message(kind, fields));
+                }
+            }
             Command::CancelPartition => self.stage.partition = None,
             Command::BringMapToFront => self.stage.board.is_in_front = false,
             Command::ResetBoard => {

@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use super::App;
-use crate::browser;
+use crate::ui::browser;
 
 /// The caption of a story that resumes, the top of a new screen, the drawer and the end card. The last new one wins.
 const REVEALED_PARTS: [&str; 4] =

@@ -9,28 +9,33 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, KeyboardEvent};
 
 use super::App;
-use crate::branches::model::BranchMsg;
-use crate::breakpoints::model::BreakpointMsg;
-use crate::browser;
-use crate::compare::model::CompareMsg;
-use crate::embed::update::accepts_keys_from;
-use crate::faults::menu::shortcut_choice;
-use crate::faults::tool::SHORTCUTS;
-use crate::lecture::entry::LectureMsg;
-use crate::loading::update::opens_lookup;
-use crate::msg::Msg;
-use crate::navigation::modes::set_story_mode;
-use crate::pages::entry::SEARCH_FIELD_SELECTOR;
-use crate::playback::model::{Direction, PlaybackMsg};
-use crate::run::actions::RunMsg;
-use crate::screens::Input;
-use crate::search::model::SearchMsg;
-use crate::sheets::model::{Sheet, SheetMsg};
-use crate::shell::mode::Mode;
-use crate::shell::model::{Anchor, Dialog, Drawer, Menu, OpenMenu, Selection, ShellMsg, Tab};
-use crate::stage::keyboard::{FocusMove, focus_move_for_key, move_node_focus};
-use crate::stage::model::{StageMsg, ZoomStep};
-use crate::verdict::view::why_offer;
+use super::msg::Msg;
+use super::needs::opens_lookup;
+use super::registry::TABS;
+use crate::author::embed::update::accepts_keys_from;
+use crate::author::lecture::entry::LectureMsg;
+use crate::inspect::search::model::SearchMsg;
+use crate::inspect::sheets::model::SheetMsg;
+use crate::play::verdict::view::why_offer;
+use crate::session::intent::Intent;
+use crate::session::intent::edit::RunMsg;
+use crate::session::intent::mode::Mode;
+use crate::session::intent::overlay::{Anchor, Dialog, Drawer, Menu, OpenMenu, Sheet};
+use crate::session::intent::playback::PlaybackMsg;
+use crate::session::intent::selection::Selection;
+use crate::session::intent::ui::UiMsg;
+use crate::session::navigation::modes::set_story_mode;
+use crate::session::run::breakpoints::BreakpointMsg;
+use crate::session::settings::faults::SHORTCUTS;
+use crate::session::simulation::playback::Direction;
+use crate::site::pages::entry::SEARCH_FIELD_SELECTOR;
+use crate::ui::browser;
+use crate::workbench::branches::model::BranchMsg;
+use crate::workbench::compare::model::CompareMsg;
+use crate::workbench::faults::menu::shortcut_choice;
+use crate::workbench::screen::Input;
+use crate::workbench::stage::keyboard::{FocusMove, focus_move_for_key, move_node_focus};
+use crate::workbench::stage::model::{StageMsg, ZoomStep};
 
 /// The distance that Shift with an arrow key seeks.
 const SEEK_STEP_NS: i64 = 100_000_000;
@@ -38,9 +43,9 @@ const SEEK_STEP_NS: i64 = 100_000_000;
 /// The response to a key press.
 enum KeyAction {
     /// Dispatches a message.
-    Send(Msg),
+    Send(Intent),
     /// Leaves story mode, which has no panels or tools, and then dispatches a message.
-    SendInWorkbench(Msg),
+    SendInWorkbench(Intent),
     /// Focuses an element. Tabs are also clicked, because their selection follows the focus.
     Focus { element: HtmlElement, click: bool },
     /// Clicks a menu item.
@@ -73,7 +78,7 @@ impl App {
         match self.key_action(event) {
             Some(KeyAction::Send(msg)) => {
                 // The first letters of a query can already be queued ahead of this message.
-                if opens_lookup(&msg) {
+                if opens_lookup(&msg.clone().into()) {
                     self.cx.ui.lookup_typeahead.get_or_insert_default();
                 }
                 self.cx.dispatch.emit(msg);
@@ -146,9 +151,9 @@ impl App {
             .is_some_and(|input_type| input_type == "range");
         let in_form_field = matches!(tag.as_str(), "INPUT" | "TEXTAREA" | "SELECT");
         if has_command_key {
-            let msg: Msg = match key.as_str() {
-                "z" if !event.shift_key() => ShellMsg::Undo.into(),
-                "z" | "Z" | "y" => ShellMsg::Redo.into(),
+            let msg: Intent = match key.as_str() {
+                "z" if !event.shift_key() => UiMsg::Undo.into(),
+                "z" | "Z" | "y" => UiMsg::Redo.into(),
                 _ => return None,
             };
             // Text fields have their own undo history.
@@ -157,7 +162,7 @@ impl App {
         }
         if let Some(open) = &self.cx.ui.menu {
             if let Some((parent, _)) = open.parent.as_ref().filter(|_| key == "ArrowLeft") {
-                return Some(KeyAction::Send(ShellMsg::SwitchMenu(parent.clone()).into()));
+                return Some(KeyAction::Send(UiMsg::SwitchMenu(parent.clone()).into()));
             }
             return menu_key_action(event, target.as_ref(), in_form_field)
                 .or_else(|| self.unlisted_fault_action(&open.menu, &key));
@@ -189,11 +194,15 @@ impl App {
         let role = target.as_ref().and_then(|element| element.get_attribute("role")).unwrap_or_default();
         let handles_own_arrows = in_slider || matches!(role.as_str(), "tab" | "slider" | "separator");
         let is_home_or_end = matches!(key.as_str(), "Home" | "End");
-        if let Some(step) = target
-            .as_ref()
-            .filter(|_| is_arrow || is_home_or_end)
-            .and_then(|element| focus_move_for_key(&self.comparison, &self.stage, &self.cx, element, &key))
-        {
+        if let Some(step) = target.as_ref().filter(|_| is_arrow || is_home_or_end).and_then(|element| {
+            focus_move_for_key(
+                (&self.comparison.frame, &self.comparison.renderer),
+                &self.stage,
+                &self.cx,
+                element,
+                &key,
+            )
+        }) {
             return Some(KeyAction::MoveNodeFocus(step));
         }
         let in_toolbar = target.as_ref().is_some_and(|element| browser::is_inside(element, "[role=toolbar]"));
@@ -223,35 +232,35 @@ impl App {
         let action = if self.cx.ui.is_lookup_open() {
             KeyAction::Suppress
         } else {
-            KeyAction::Send(ShellMsg::OpenMenu(OpenMenu::new(Menu::Lookup, Anchor::default())).into())
+            KeyAction::Send(UiMsg::OpenMenu(OpenMenu::new(Menu::Lookup, Anchor::default())).into())
         };
         (self.cx.ui.mode != Mode::Embed).then_some(action)
     }
 
     /// Returns the message for Escape, which dismisses the topmost dialog, mode, tool, panel or selection.
-    fn escape_msg(&self) -> Msg {
+    fn escape_msg(&self) -> Intent {
         if self.cx.ui.dialog.is_some() {
-            ShellMsg::SetDialog(None).into()
+            UiMsg::SetDialog(None).into()
         } else if self.cx.ui.presenting {
-            ShellMsg::SetPresenting(false).into()
+            UiMsg::SetPresenting(false).into()
         } else if self.stage.partition.is_some() {
             StageMsg::TogglePartition.into()
         } else if self.cx.ui.drawer != Drawer::Closed {
-            ShellMsg::ToggleDrawer(Drawer::Closed).into()
+            UiMsg::ToggleDrawer(Drawer::Closed).into()
         } else if self.cx.ui.shows_diagram() {
-            ShellMsg::ShowMap.into()
+            UiMsg::ShowMap.into()
         } else if self.cx.ui.sheet.is_some() {
             SheetMsg::Open(None).into()
         } else if let Some(msg) = self.screens.translate_input(Input::Escape, &self.cx.ui) {
             msg
         } else {
-            ShellMsg::Select(Selection::None).into()
+            UiMsg::Select(Selection::None).into()
         }
     }
 
     /// Returns the message for a global shortcut. A focused button keeps Space, and usually Enter, for
     /// itself.
-    fn shortcut_msg(&self, key: &str, event: &KeyboardEvent, on_button: bool) -> Option<Msg> {
+    fn shortcut_msg(&self, key: &str, event: &KeyboardEvent, on_button: bool) -> Option<Intent> {
         let msg = match key {
             _ if self.cx.run.screen_layout.replaces_page && key != "?" => return None,
             // These keys scroll the home page.
@@ -274,9 +283,9 @@ impl App {
             "+" | "=" => StageMsg::Zoom(ZoomStep::In).into(),
             "-" => StageMsg::Zoom(ZoomStep::Out).into(),
             "0" => StageMsg::Zoom(ZoomStep::Reset).into(),
-            "?" => ShellMsg::SetDialog(Some(Dialog::Help)).into(),
-            "1" | "2" | "3" | "4" | "5" if self.cx.ui.offers_details() => {
-                ShellMsg::SelectTab(Tab::ALL.get(key.parse::<usize>().ok()? - 1)?.0).into()
+            "?" => UiMsg::SetDialog(Some(Dialog::Help)).into(),
+            "1" | "2" | "3" | "4" | "5" | "6" | "7" | "8" | "9" if self.cx.ui.offers_details() => {
+                UiMsg::SelectTab(*TABS.get(key.parse::<usize>().ok()? - 1)?).into()
             }
             "b" | "B" => BreakpointMsg::OpenForm.into(),
             "Home" => PlaybackMsg::Seek(0).into(),
@@ -297,7 +306,7 @@ impl App {
                 _ => SheetMsg::Open(Some(Sheet::Cap(0))).into(),
             },
             "a" | "A" if self.cx.ui.mode != Mode::Embed => {
-                ShellMsg::SetPresenting(!self.cx.ui.presenting).into()
+                UiMsg::SetPresenting(!self.cx.ui.presenting).into()
             }
             "v" | "V" if self.cx.ui.presenting && self.cx.ui.narrates(&self.cx.run) => {
                 LectureMsg::ShowNext.into()
@@ -321,7 +330,8 @@ impl App {
     }
 
     /// Wraps a shortcut's message in an action, unless the current mode forbids the message.
-    fn shortcut_action(&self, msg: Msg) -> Option<KeyAction> {
+    fn shortcut_action(&self, intent: Intent) -> Option<KeyAction> {
+        let msg = Msg::from(intent.clone());
         let edits_run = matches!(
             msg,
             Msg::Stage(StageMsg::TogglePartition | StageMsg::Shortcut(_))
@@ -332,13 +342,14 @@ impl App {
         );
         // Presentation mode allows only playback, changing its view and leaving the mode.
         let blocked_by_presentation = self.cx.ui.presenting
-            && !matches!(msg, Msg::Playback(_) | Msg::Lecture(_) | Msg::Shell(ShellMsg::SetPresenting(_)));
+            && !msg.own().is_some_and(|msg| msg.is::<LectureMsg>())
+            && !matches!(msg, Msg::Playback(_) | Msg::Ui(UiMsg::SetPresenting(_)));
         if blocked_by_presentation || (edits_run && !self.cx.ui.options.editable) {
             return None;
         }
-        let needs_workbench = edits_run
-            || matches!(msg, Msg::Shell(ShellMsg::SelectTab(_)) | Msg::Sheets(_) | Msg::Breakpoints(_));
-        Some(if needs_workbench { KeyAction::SendInWorkbench(msg) } else { KeyAction::Send(msg) })
+        let needs_workbench =
+            edits_run || matches!(msg, Msg::Ui(UiMsg::SelectTab(_)) | Msg::Sheets(_) | Msg::Breakpoints(_));
+        Some(if needs_workbench { KeyAction::SendInWorkbench(intent) } else { KeyAction::Send(intent) })
     }
 }
 
@@ -351,7 +362,7 @@ fn menu_key_action(
 ) -> Option<KeyAction> {
     let key = event.key();
     match key.as_str() {
-        "Escape" => return Some(KeyAction::Send(ShellMsg::CloseMenu.into())),
+        "Escape" => return Some(KeyAction::Send(UiMsg::CloseMenu.into())),
         "Tab" => return trap_focus(".menu", event.shift_key()),
         _ if in_form_field => return None,
         _ => {}

@@ -6,17 +6,18 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use super::App;
-use crate::browser::{self, Listener};
-use crate::loading::parts::if_loaded;
-use crate::msg::{BrowserMsg, Msg};
-use crate::navigation::history::save_position;
-use crate::open_file::update::file_listener;
-use crate::shell::mode::Mode;
-use crate::shell::model::ShellMsg;
-use crate::stage::menu::captures_context_menu;
-use crate::stage::wheel::captures_wheel;
-use crate::welcome::update::is_live_cluster_offscreen;
-use crate::work::backup::has_unsaved_work;
+use super::msg::{BrowserMsg, Msg};
+use crate::session::intent::Intent;
+use crate::session::intent::mode::Mode;
+use crate::session::intent::ui::UiMsg;
+use crate::session::loading::parts::if_loaded;
+use crate::session::navigation::history::save_position;
+use crate::session::work::backup::has_unsaved_work;
+use crate::site::open_file::update::file_listener;
+use crate::site::welcome::update::is_live_cluster_offscreen;
+use crate::ui::browser::{self, Listener};
+use crate::workbench::stage::menu::captures_context_menu;
+use crate::workbench::stage::wheel::captures_wheel;
 
 /// Returns a handler that forwards an event to the app, and prevents its default action if `captures` says
 /// so.
@@ -36,17 +37,17 @@ pub(super) fn cancelable_handler(
         if link.get_component().is_some_and(|app| captures(&app, &event)) {
             event.prevent_default();
         }
-        link.send_message(to_msg(event));
+        link.send_message(Msg::Browser(to_msg(event)));
     }
 }
 
 /// Returns a handler that closes the open menu on a press outside of it and its button.
-fn close_menu_on_press(dispatch: Callback<Msg>) -> impl Fn(Event) + use<> {
+fn close_menu_on_press(dispatch: Callback<Intent>) -> impl Fn(Event) + use<> {
     move |event| {
         let belongs_to_menu =
             |target| browser::is_inside(&target, ".menu,.parent-menu,[aria-haspopup][aria-expanded=true]");
         if browser::element_exists(".menu") && !event.target_dyn_into().is_some_and(belongs_to_menu) {
-            dispatch.emit(ShellMsg::CloseMenu.into());
+            dispatch.emit(UiMsg::CloseMenu.into());
         }
     }
 }
@@ -75,7 +76,7 @@ fn on_scroll(app: &App) {
 }
 
 /// Registers the listeners on the window, the document and the theme media queries.
-pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Msg>) -> Vec<Listener> {
+pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Intent>) -> Vec<Listener> {
     let (window, document) = (browser::window(), browser::document());
     let emit = |to_msg: fn() -> BrowserMsg| {
         let dispatch = dispatch.clone();

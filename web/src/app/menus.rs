@@ -3,19 +3,20 @@
 use netsplit_lab::i18n::text::raw_message;
 
 use super::App;
-use crate::context::Context;
-use crate::faults::menu::fault_menu;
-use crate::pages::entry::lookup_view;
-use crate::playback::speed_menu::speed_menu;
-use crate::screens::Region;
-use crate::setup::chips::setting_menu;
-use crate::shell::menu::{MenuBody, popover};
-use crate::shell::model::{Anchor, Menu, OpenMenu};
-use crate::shell::run_bar::{rename_form, run_menu, systems_menu};
-use crate::shell::top_bar::site_menu;
-use crate::verdict::menu::guarantees_menu;
-use crate::welcome::tabs::more_patterns_menu;
-use crate::widgets::dom::{El, fragment};
+use super::shell::island::{IslandKind, island};
+use super::shell::run_bar::{rename_form, run_menu, systems_menu};
+use crate::play::playback::speed_menu::speed_menu;
+use crate::play::verdict::menu::guarantees_menu;
+use crate::session::context::Context;
+use crate::session::intent::overlay::{Anchor, Menu, OpenMenu};
+use crate::session::menu::{MenuBody, popover};
+use crate::site::pages::entry::lookup_view;
+use crate::site::top_bar::site_menu;
+use crate::site::welcome::tabs::more_patterns_menu;
+use crate::ui::widgets::dom::{El, fragment};
+use crate::workbench::faults::menu::fault_menu;
+use crate::workbench::screen::Region;
+use crate::workbench::setup::chips::setting_menu;
 
 impl App {
     pub(super) fn view_menu(&self, open: &OpenMenu) -> El {
@@ -33,7 +34,10 @@ impl App {
             Menu::Run => Some(run_menu(run, ui, self.view_region(Region::RunMenu), dispatch)),
             Menu::Rename => Some(rename_form(run, dispatch)),
             Menu::Systems => Some(systems_menu(run, dispatch)),
-            Menu::Setting(setting) => setting_menu(run, ui, setting, dispatch),
+            Menu::Setting(setting) => {
+                let control_for = |setting| island(IslandKind::Settings(vec![setting]), run, dispatch);
+                setting_menu(run, ui, setting, control_for, dispatch)
+            }
             Menu::Faults(target, page) => {
                 let screen_items = self.view_region(Region::TargetMenu(target));
                 Some(fault_menu(

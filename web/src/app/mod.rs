@@ -1,22 +1,28 @@
-//! The root Yew component.
+//! The root Yew component, and the only folder that knows every feature.
 //!
-//! [`App`] owns the model of every feature, along with the browser resources: canvases, listeners and workers. No
-//! other folder knows it. A feature's `update` and its views borrow only the models that they need.
+//! [`App`] owns the models, along with the browser resources: canvases, listeners and workers. A feature's `update`
+//! and its views borrow only the models that they need.
 //!
-//! - `update` routes messages to the features, `commands` carries out their requests, and `view` lays out the page.
-//! - `render_loop` runs once per animation frame.
-//! - `listeners`, `keyboard` and `timers` turn browser events into messages, and `focus` manages keyboard
-//!   focus.
-//!
-//! The *stage* is the drawing of the cluster, and the *cursor* is the simulated time on display. The plain address
-//! opens the home page ([`Mode::Welcome`]), which has to appear quickly.
+//! - `registry` lists the tabs, screens and jobs that plug into the page.
+//! - A `msg` passes the `guards`, waits in `defer` for the parts that it `needs`, and is routed by `update`.
+//! - `commands` carries out the features' requests, and `render_loop` runs once per animation frame.
+//! - `view`, `side` and `menus` lay out the page, with the bars and dialogs of `shell`.
+//! - `listeners`, `keyboard` and `timers` turn browser events into messages, and `focus` manages keyboard focus.
 
 mod commands;
+mod defer;
 mod focus;
+mod guards;
 mod keyboard;
 mod listeners;
 mod menus;
+mod msg;
+mod needs;
+mod prefetch;
+pub(crate) mod registry;
 mod render_loop;
+mod screens;
+mod shell;
 mod side;
 mod timers;
 mod update;
@@ -29,48 +35,52 @@ use netsplit_on_demand::part;
 use web_sys::Element;
 use yew::prelude::*;
 
+use self::defer::await_parts;
 use self::listeners::{cancelable_handler, global_listeners, stage_listeners};
+use self::msg::{BrowserMsg, Msg};
+use self::screens::Screens;
+use self::shell::update::apply_url_options;
 use self::timers::Timers;
-use crate::browser::{self, AnimationLoop, Listener, iframe};
-use crate::charts::model::ChartSettings;
-use crate::compare::model::Comparison;
-use crate::compare::update::position_second_stage_controls;
-use crate::context::{Context, FocusState};
-use crate::embed::update::{HostConnection, connect_to_host};
-use crate::event_log::model::EventLog;
-use crate::event_log::update::{LogScroller, sync_event_log_scroll};
-use crate::lesson::entry::enter_lesson;
-use crate::loading::parts::{self, if_loaded};
-use crate::msg::{BrowserMsg, Msg};
-use crate::navigation::bookmarks;
-use crate::navigation::history::{restore_cursor, save_run_to_history};
-use crate::navigation::open::{open_paused, open_scenario, show_notes};
-use crate::navigation::request::OpenRequest;
-use crate::navigation::routing::open_initial_route;
-use crate::navigation::startup::{initial_request, initial_scenario};
-use crate::playback::indicators::TimeIndicators;
-use crate::playback::model::PlayState;
-use crate::run::model::Run;
-use crate::screens::Screens;
-use crate::search::entry::Search;
-use crate::sheets::model::SheetData;
-use crate::shell::mode::{Mode, UrlOptions};
-use crate::shell::model::{Dialog, Ui};
-use crate::shell::update::apply_url_options;
-use crate::spacetime::model::Diagram;
-use crate::spacetime::update::{DiagramCanvas, attach_diagram_wheel};
-use crate::stage::model::{PointerPhase, StageMsg, StageState};
-use crate::stage::wheel::captures_wheel;
-use crate::surfaces::Surfaces;
-use crate::sweep::model::SweepSheet;
-use crate::why::entry::Why;
-use crate::workers::pool::WorkerPool;
+use crate::author::embed::update::{HostConnection, connect_to_host};
+use crate::author::share::model::ShareInfo;
+use crate::inspect::charts::model::ChartSettings;
+use crate::inspect::event_log::model::EventLog;
+use crate::inspect::event_log::update::{LogScroller, sync_event_log_scroll};
+use crate::inspect::search::entry::Search;
+use crate::inspect::sheets::model::SheetData;
+use crate::inspect::spacetime::model::Diagram;
+use crate::inspect::spacetime::update::{DiagramCanvas, attach_diagram_wheel};
+use crate::inspect::sweep::model::SweepSheet;
+use crate::inspect::why::entry::Why;
+use crate::play::playback::indicators::TimeIndicators;
+use crate::session::context::ui::Ui;
+use crate::session::context::{Context, FocusState};
+use crate::session::intent::Intent;
+use crate::session::intent::mode::{Mode, UrlOptions};
+use crate::session::intent::overlay::Dialog;
+use crate::session::loading::parts::{self, if_loaded};
+use crate::session::navigation::bookmarks;
+use crate::session::navigation::history::{restore_cursor, save_run_to_history};
+use crate::session::navigation::lesson::enter_lesson;
+use crate::session::navigation::open::{open_paused, open_scenario, show_notes};
+use crate::session::navigation::request::OpenRequest;
+use crate::session::navigation::routing::open_initial_route;
+use crate::session::navigation::startup::{initial_request, initial_scenario};
+use crate::session::run::model::Run;
+use crate::session::simulation::playback::PlayState;
+use crate::session::workers::pool::WorkerPool;
+use crate::ui::browser::{self, AnimationLoop, Listener, iframe};
+use crate::workbench::compare::model::Comparison;
+use crate::workbench::compare::update::position_second_stage_controls;
+use crate::workbench::stage::model::{PointerPhase, StageMsg, StageState};
+use crate::workbench::stage::surfaces::Surfaces;
+use crate::workbench::stage::wheel::captures_wheel;
 
 /// Matches if `web/first.js` is showing the placeholder, a prerendered picture of the home page.
 const PLACEHOLDER_VISIBLE_SELECTOR: &str = ":root[data-first]";
 
 /// The root component: every feature's model, plus the browser resources.
-pub struct App {
+pub(crate) struct App {
     /// The state that all features share.
     cx: Context,
     stage: StageState,
@@ -85,6 +95,8 @@ pub struct App {
     sweep: Option<SweepSheet>,
     search: Search,
     why: Why,
+    /// The content of the share dialog, as of its opening.
+    share_info: Option<Box<ShareInfo>>,
     screens: Screens,
 
     surfaces: Surfaces,
@@ -123,10 +135,10 @@ impl Component for App {
     type Properties = ();
 
     fn create(ctx: &yew::Context<Self>) -> Self {
-        let dispatch = ctx.link().callback(|msg| msg);
+        let dispatch = ctx.link().callback(|intent: Intent| intent);
         let animation_loop = AnimationLoop::start({
-            let dispatch = dispatch.clone();
-            move |time| dispatch.emit(Msg::AnimationFrame(time))
+            let link = ctx.link().clone();
+            move |time| link.send_message(Msg::AnimationFrame(time))
         });
         let mut ui = Ui::new(UrlOptions::parse(&browser::url_suffix(), iframe::is_small()));
         ui.history_id = browser::saved_run().map_or_else(browser::new_history_id, |saved| saved.history_id);
@@ -149,6 +161,7 @@ impl Component for App {
             sweep: None,
             search: Search::default(),
             why: Why::default(),
+            share_info: None,
             screens: Screens::default(),
             surfaces: Surfaces::default(),
             indicators: TimeIndicators::default(),
@@ -173,7 +186,8 @@ impl Component for App {
         app.open_initial_run();
         open_initial_route(&mut app.cx);
         if iframe::is_framed() {
-            connect_to_host(&mut app.host, &app.cx);
+            let dispatch = app.cx.dispatch.clone();
+            connect_to_host(&mut app.host, move |text| dispatch.emit(BrowserMsg::HostMessage(text).into()));
         }
         app.refresh_panels();
         app
@@ -233,9 +247,8 @@ impl App {
         if_loaded!(part::WORKBENCH, self.connect_panels(ctx));
         let requested = parts::take_requests();
         if !requested.is_empty() {
-            let msg = Msg::LoadParts(requested.clone());
-            self.cx.ui.awaited_parts.add(&requested, &msg);
-            self.cx.dispatch.emit(msg);
+            await_parts(&mut self.cx, &requested, None);
+            self.cx.dispatch.emit(Msg::LoadParts(requested).into());
         }
         self.restore_focus();
         if_loaded!(part::VIEWER, browser::sync_announcements());

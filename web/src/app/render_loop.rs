@@ -8,39 +8,38 @@ use netsplit_lab::present::frame::FrameUpdate;
 use netsplit_on_demand::{on_demand, part};
 
 use super::App;
-use crate::breakpoints::update::report_breakpoint_hit;
-use crate::browser;
-use crate::compare::update::{
+use super::prefetch::start_prefetch;
+use crate::author::embed::update::notify_host;
+use crate::inspect::event_log::update::{poll_event_log, refresh_event_log};
+use crate::inspect::search::entry::poll_search;
+use crate::inspect::sheets::update::{advance_cap_analysis, refresh_sheet};
+use crate::inspect::spacetime::update::{build_diagram_slice, draw_diagram_if_open, poll_diagram};
+use crate::inspect::sweep::update::{poll_sweep, refresh_sweep};
+use crate::learn::lesson::update::{check_lesson_goal, draw_goal_preview};
+use crate::play::playback::indicators::draw_time_indicators;
+use crate::play::story::update::{advance_lookahead, offer_turn};
+use crate::play::verdict::guarantees::refresh_guarantees;
+use crate::session::context::Timer;
+use crate::session::intent::mode::Mode;
+use crate::session::intent::overlay::{Sheet, Tab};
+use crate::session::intent::selection::Selection;
+use crate::session::loading::parts::if_loaded;
+use crate::session::navigation::open::report_hash_mismatch;
+use crate::session::simulation::panels::PanelOptions;
+use crate::site::welcome::update::position_welcome_pointer;
+use crate::ui::browser;
+use crate::ui::util::scale;
+use crate::workbench::breakpoints::update::report_breakpoint_hit;
+use crate::workbench::compare::update::{
     draw_second_stage, refresh_comparison, take_second_snapshot, update_second_frame,
 };
-use crate::context::Timer;
-use crate::embed::update::notify_host;
-use crate::event_log::update::{poll_event_log, refresh_event_log};
-use crate::lesson::update::{check_lesson_goal, draw_goal_preview};
-use crate::loading::parts::if_loaded;
-use crate::loading::prefetch::start_prefetch;
-use crate::navigation::open::report_hash_mismatch;
-use crate::playback::indicators::draw_time_indicators;
-use crate::run::session::panels::PanelOptions;
-use crate::screens::Stages;
-use crate::search::entry::poll_search;
-use crate::sheets::model::Sheet;
-use crate::sheets::update::{advance_cap_analysis, refresh_sheet};
-use crate::shell::mode::Mode;
-use crate::shell::model::{Selection, Tab};
-use crate::spacetime::update::{build_diagram_slice, draw_diagram_if_open, poll_diagram};
-use crate::stage::content::{background_kinds, hide_background, is_snapshot_due, take_snapshot};
-use crate::stage::controls::position_stage_controls;
-use crate::stage::draw::draw_stage;
-use crate::stage::menu::open_for_clicked_node;
-use crate::stage::render::{CROWD_THRESHOLD, MAX_GLYPHS, is_crowded};
-use crate::story::update::{advance_lookahead, offer_turn};
-use crate::surfaces::size_of_element;
-use crate::sweep::update::{poll_sweep, refresh_sweep};
-use crate::util::scale;
-use crate::verdict::guarantees::refresh_guarantees;
-use crate::welcome::directory::load_directory;
-use crate::welcome::update::position_welcome_pointer;
+use crate::workbench::screen::Stages;
+use crate::workbench::stage::content::{background_kinds, hide_background, is_snapshot_due, take_snapshot};
+use crate::workbench::stage::controls::position_stage_controls;
+use crate::workbench::stage::draw::draw_stage;
+use crate::workbench::stage::menu::open_for_clicked_node;
+use crate::workbench::stage::render::{CROWD_THRESHOLD, MAX_GLYPHS, is_crowded};
+use crate::workbench::stage::surfaces::size_of_element;
 
 /// The time that the simulation may use per frame.
 const BUDGET_MS: f64 = 6.0;
@@ -75,9 +74,6 @@ impl App {
         self.frame_count += 1;
         // The second frame is the first in which anything moves.
         if self.frame_count == 2 {
-            if self.cx.ui.mode == Mode::Welcome {
-                load_directory(self.cx.dispatch.clone());
-            }
             start_prefetch(self.cx.ui.mode, self.cx.dispatch.clone());
         }
         if self.offscreen {

@@ -5,12 +5,13 @@ use netsplit_lab::i18n::text::translate;
 use yew::Callback;
 
 use super::App;
-use crate::browser;
-use crate::context::Timer;
-use crate::msg::Msg;
-use crate::navigation::history::save_run_to_history;
-use crate::screens::Input;
-use crate::shell::model::Toast;
+use super::msg::Msg;
+use crate::session::context::Timer;
+use crate::session::intent::Intent;
+use crate::session::intent::overlay::Toast;
+use crate::session::navigation::history::save_run_to_history;
+use crate::ui::browser;
+use crate::workbench::screen::Input;
 
 /// The running timers, indexed by [`Timer`].
 #[derive(Default)]
@@ -18,9 +19,9 @@ pub struct Timers([Option<Timeout>; 6]);
 
 impl Timers {
     /// Starts a timer, canceling any earlier one of the same kind.
-    pub fn start(&mut self, timer: Timer, delay_ms: f64, dispatch: Callback<Msg>) {
+    pub fn start(&mut self, timer: Timer, delay_ms: f64, dispatch: Callback<Intent>) {
         self.0[timer as usize] =
-            Some(Timeout::new(delay_ms as u32, move || dispatch.emit(Msg::TimerFired(timer))));
+            Some(Timeout::new(delay_ms as u32, move || dispatch.emit(Msg::TimerFired(timer).into())));
     }
 }
 

@@ -3,53 +3,48 @@
 use netsplit_on_demand::{on_demand, part};
 
 use super::App;
-use crate::branches::update::update_branches;
-use crate::breakpoints::update::update_breakpoints;
-use crate::browser;
-use crate::charts::model::ChartMsg;
-use crate::compare::update::update_comparison;
-use crate::context::{Command, SAVE_DEBOUNCE_MS, Timer};
-use crate::embed::update::{on_host_message, refresh_external_link, reject_host_message};
-use crate::event_log::update::update_event_log;
-use crate::language::update::switch_language;
-use crate::lesson::entry::{lesson_refusal, suggest_next_lessons};
-use crate::lesson::update::update_lesson;
-use crate::loading::defer::{self, retry_download};
-use crate::loading::parts::if_loaded;
-use crate::loading::update::defer_until_loaded;
-use crate::msg::{BrowserMsg, Msg};
-use crate::navigation::edit::edit_run;
-use crate::navigation::open::{open_request, open_system};
-use crate::navigation::routing::{on_url_changed, resolve_saved_work};
-use crate::navigation::story_link::story_url;
-use crate::navigation::undo::undo_or_redo;
-use crate::navigation::{bookmarks, request};
-use crate::open_file::recording::recording_refusal;
-use crate::open_file::update::open_file;
-use crate::playback::model::PlaybackMsg;
-use crate::run::undo::HistoryStep;
-use crate::screens::{self, Input, Stages};
-use crate::search::entry::update_search;
-use crate::setup::update::update_setup;
-use crate::share::export::export_file;
-use crate::share::model::ExportFormat;
-use crate::share::update::{export_page, open_share_dialog};
-use crate::share::view::ShareTab;
-use crate::sheets::update::update_sheets;
-use crate::shell::model::{Menu, ShellMsg, Toast};
-use crate::shell::update::{set_fullscreen, set_presenting, update_shell};
-use crate::spacetime::model::DiagramMsg;
-use crate::spacetime::update::{on_diagram_wheel, update_diagram};
-use crate::stage::menu::on_context_menu;
-use crate::stage::model::StageMsg;
-use crate::stage::targets;
-use crate::stage::update::{on_stage_pointer, on_stage_wheel, update_stage};
-use crate::story::update::update_story;
-use crate::sweep::update::update_sweep;
-use crate::welcome::update::{
-    apply_welcome_fix, leave_welcome_if_needed, open_welcome_pattern, run_welcome_action,
-};
-use crate::work::autosave;
+use super::defer::{self, retry_download};
+use super::guards::{leave_welcome_if_needed, lesson_refusal, recording_refusal, story_editor_substitute};
+use super::msg::{BrowserMsg, Msg};
+use super::needs::defer_until_loaded;
+use super::shell::update::{set_fullscreen, set_presenting, update_shell};
+use crate::author::embed::update::{on_host_message, refresh_external_link, reject_host_message};
+use crate::author::share::export::export_file;
+use crate::author::share::model::ShareMsg;
+use crate::author::share::update::{export_page, open_share_dialog};
+use crate::inspect::charts::model::ChartMsg;
+use crate::inspect::event_log::update::update_event_log;
+use crate::inspect::search::entry::update_search;
+use crate::inspect::sheets::update::update_sheets;
+use crate::inspect::spacetime::update::{on_diagram_wheel, update_diagram};
+use crate::inspect::sweep::update::update_sweep;
+use crate::learn::lesson::update::update_lesson;
+use crate::play::story::update::update_story;
+use crate::session::context::{Command, SAVE_DEBOUNCE_MS, Timer};
+use crate::session::intent::files::ExportFormat;
+use crate::session::intent::overlay::{Menu, Toast};
+use crate::session::intent::playback::PlaybackMsg;
+use crate::session::intent::ui::{UiMsg, WindowMsg};
+use crate::session::intent::{FeatureMsg, Intent};
+use crate::session::loading::parts::if_loaded;
+use crate::session::navigation::edit::edit_run;
+use crate::session::navigation::lesson::suggest_next_lessons;
+use crate::session::navigation::open::{open_request, open_system};
+use crate::session::navigation::routing::{on_url_changed, resolve_saved_work};
+use crate::session::navigation::story_link::story_url;
+use crate::session::navigation::{autosave, bookmarks, request};
+use crate::site::open_file::update::open_file;
+use crate::site::welcome::update::update_welcome;
+use crate::ui::browser;
+use crate::workbench::branches::update::update_branches;
+use crate::workbench::breakpoints::update::update_breakpoints;
+use crate::workbench::compare::update::update_comparison;
+use crate::workbench::screen::Stages;
+use crate::workbench::setup::update::update_setup;
+use crate::workbench::stage::menu::on_context_menu;
+use crate::workbench::stage::model::StageMsg;
+use crate::workbench::stage::targets;
+use crate::workbench::stage::update::{on_stage_pointer, on_stage_wheel, update_stage};
 
 impl App {
     /// Handles a message, unless it must wait for a part to load or the lesson forbids it. Returns whether
@@ -61,8 +56,8 @@ impl App {
                 resolve_saved_work(&self.cx);
             }
         });
-        let replace = || self.screens.translate_input(Input::Message(&msg), &self.cx.ui);
-        let msg = self.cx.run.screen_layout.edits_story.then(replace).flatten().unwrap_or(msg);
+        let substitute = || on_demand!(part::STORY_EDITOR, story_editor_substitute(&msg).map(Intent::from));
+        let msg = self.cx.run.screen_layout.edits_story.then(substitute).flatten().map_or(msg, Msg::from);
         if let Some(reason) = recording_refusal(&self.cx, &msg) {
             self.cx.ui.menu = None;
             self.cx.show_toast(Toast::notice(reason, 8000.0));
@@ -186,10 +181,10 @@ impl App {
             Msg::Stage(StageMsg::Select(id)) => {
                 on_demand!("board_targets", targets::toggle(&mut self.stage, id))
             }
-            Msg::Shell(ShellMsg::DismissToast) => self.cx.ui.toast = None,
-            Msg::Shell(ShellMsg::RetryDownload) => retry_download(&mut self.cx),
-            Msg::Shell(ShellMsg::SetFullscreen(fullscreen)) => set_fullscreen(&mut self.cx, fullscreen),
-            Msg::Shell(ShellMsg::RefreshExternalLink) => refresh_external_link(&self.cx),
+            Msg::Window(WindowMsg::DismissToast) => self.cx.ui.toast = None,
+            Msg::Window(WindowMsg::RetryDownload) => retry_download(&mut self.cx),
+            Msg::Window(WindowMsg::SetFullscreen(fullscreen)) => set_fullscreen(&mut self.cx, fullscreen),
+            Msg::Window(WindowMsg::RefreshExternalLink) => refresh_external_link(&self.cx),
             _ => on_demand!(part::WORKBENCH, self.route_in_workbench(msg)),
         }
     }
@@ -204,7 +199,7 @@ impl App {
             Msg::Stage(msg) => update_stage(&mut self.stage, &mut self.cx, msg),
             Msg::Charts(msg) => drop(self.charts.update(msg, &mut self.cx.run.chart_window_secs)),
             Msg::EventLog(msg) => update_event_log(&mut self.event_log, &mut self.cx, msg),
-            Msg::Diagram(DiagramMsg::Export(format)) => self.export(format),
+            Msg::Export(format) => self.export(format),
             Msg::Diagram(msg) => {
                 update_diagram(&mut self.diagram, &mut self.diagram_canvas, &mut self.cx, &msg)
             }
@@ -229,31 +224,20 @@ impl App {
                 open_request(&mut self.cx, request::from_gallery(&id), "?story=0");
             }
             Msg::OpenSystem { pattern, algorithm } => open_system(&mut self.cx, pattern, algorithm),
-            Msg::Shell(msg) => self.route_shell(msg),
+            Msg::Ui(msg) => update_shell(&mut self.cx, msg),
+            Msg::Share(ShareMsg::Open(tab)) => open_share_dialog(&mut self.share_info, &mut self.cx, tab),
+            Msg::Share(ShareMsg::ExportPage) => export_page(&self.cx),
+            Msg::Welcome(msg) => update_welcome(&mut self.cx, msg),
             // Any other message belongs to a screen.
             _ => self.update_screen(msg),
         }
     }
 
-    /// Routes the shell's messages, some of which are the buttons of other features.
-    fn route_shell(&mut self, msg: ShellMsg) {
-        match msg {
-            ShellMsg::SetLanguage(code) => switch_language(&self.cx, code),
-            ShellMsg::Undo => undo_or_redo(&mut self.cx, HistoryStep::Undo),
-            ShellMsg::Redo => undo_or_redo(&mut self.cx, HistoryStep::Redo),
-            ShellMsg::OpenShareDialog => open_share_dialog(&mut self.cx, ShareTab::Link),
-            ShellMsg::OpenShareTab(tab) => open_share_dialog(&mut self.cx, tab),
-            ShellMsg::ExportPage => export_page(&self.cx),
-            ShellMsg::RunWelcomeAction => run_welcome_action(&mut self.cx),
-            ShellMsg::ApplyWelcomeFix => apply_welcome_fix(&mut self.cx),
-            ShellMsg::OpenWelcomePattern(pattern) => open_welcome_pattern(&mut self.cx, &pattern),
-            _ => update_shell(&mut self.cx, msg),
-        }
-    }
-
     fn update_screen(&mut self, msg: Msg) {
         let stages = Stages { stage: &self.stage, comparison: &self.comparison, surfaces: &self.surfaces };
-        self.screens.update(msg, &stages, &mut self.cx);
+        if let Msg::Screen(msg) = msg {
+            self.screens.update(&*msg, &stages, &mut self.cx);
+        }
     }
 
     fn export(&mut self, format: ExportFormat) {
@@ -294,7 +278,7 @@ fn is_frequent_input(msg: &Msg) -> bool {
         Msg::Charts(ChartMsg::SetReadout(_))
         | Msg::Browser(BrowserMsg::DiagramWheel(_) | BrowserMsg::ContextMenu(_)) => true,
         Msg::Diagram(msg) => msg.is_continuous(),
-        _ => screens::is_typing(msg),
+        _ => msg.own().is_some_and(FeatureMsg::is_typing),
     }
 }
 
@@ -302,9 +286,10 @@ fn is_frequent_input(msg: &Msg) -> bool {
 /// open when the run behind it sends a message, as the code editor does after a pause.
 fn closes_menu(msg: &Msg, menu: &Menu) -> bool {
     match (msg, menu) {
-        (Msg::LoadParts(_) | Msg::Shell(ShellMsg::SwitchMenu(_) | ShellMsg::OpenFlyout(..)), _) => false,
+        (Msg::LoadParts(_) | Msg::Ui(UiMsg::SwitchMenu(_) | UiMsg::OpenFlyout(..)), _) => false,
         (Msg::Setup(_), Menu::Setting(_)) | (Msg::Playback(_), Menu::Speed) => false,
-        (Msg::Shell(_) | Msg::Browser(_) | Msg::OpenGalleryScenario(_) | Msg::OpenSystem { .. }, _) => true,
+        (Msg::Ui(_) | Msg::Browser(_) | Msg::OpenGalleryScenario(_) | Msg::OpenSystem { .. }, _) => true,
+        (Msg::Window(_) | Msg::Share(_) | Msg::Welcome(_), _) => true,
         _ => !matches!(menu, Menu::Lookup | Menu::Objective(_)),
     }
 }

@@ -9,45 +9,48 @@ use netsplit_on_demand::{on_demand, part};
 use yew::prelude::*;
 
 use super::App;
-use crate::browser;
-use crate::compare::results::{self, ResultsLocation, comparison_results};
-use crate::compare::view::{RESULTS_BELOW_STAGES_QUERY, first_run_header, second_run_pane, shows_two_runs};
-use crate::context::Context;
-use crate::embed::view::embed_header;
-use crate::lecture::entry::large_room_button;
-use crate::lesson::model::ActiveLesson;
-use crate::lesson::tracker::goal_tracker;
-use crate::lesson::view::{jump_notice, lesson_panel};
-use crate::loading::parts::{if_loaded, once_loaded};
-use crate::navigation::Destination;
-use crate::open_file::view::drop_hint;
-use crate::playback::view::player;
-use crate::screens::{Region, RegionView, Stages};
-use crate::sheets::entry::sheet_main;
-use crate::sheets::model::Sheet;
-use crate::shell::dialogs;
-use crate::shell::island::{IslandKind, IslandProps, island};
-use crate::shell::mode::Mode;
-use crate::shell::model::{Drawer, ShellMsg};
-use crate::shell::page_frame::page_frame;
-use crate::shell::run_bar::{exit_button, run_bar};
-use crate::shell::tool_row::tool_row;
-use crate::shell::top_bar::top_bar;
-use crate::shell::view::{scenario_notes, toast_view};
-use crate::spacetime::view::diagram_view;
-use crate::stage::board::view::counter_bar;
-use crate::stage::view::{latest_decision, legend_bar, stage_view};
-use crate::story::caption::{narration, pause_note};
-use crate::story::ending::ending_card;
-use crate::story::timeline::story_timeline;
-use crate::timeline::compact::compact_timeline;
-use crate::timeline::view::timeline_view;
-use crate::verdict::notices::operator_notices;
-use crate::verdict::view::status_line;
-use crate::welcome::view::home_page;
-use crate::widgets::dom::{El, el, fragment};
-use crate::widgets::terms;
-use crate::work::view::refusal_notice;
+use super::shell::dialogs;
+use super::shell::island::{IslandKind, island};
+use super::shell::page_frame::page_frame;
+use super::shell::run_bar::{exit_button, run_bar};
+use super::shell::tool_row::tool_row;
+use super::shell::view::{drop_hint, scenario_notes, toast_view};
+use crate::author::embed::view::embed_header;
+use crate::author::lecture::entry::large_room_button;
+use crate::inspect::sheets::cap;
+use crate::inspect::sheets::view::witness_main;
+use crate::inspect::spacetime::view::diagram_view;
+use crate::inspect::sweep::view::sweep_main;
+use crate::learn::lesson::tracker::goal_tracker;
+use crate::learn::lesson::view::{jump_notice, lesson_panel};
+use crate::play::playback::view::player;
+use crate::play::story::caption::{narration, pause_note};
+use crate::play::story::ending::ending_card;
+use crate::play::story::timeline::story_timeline;
+use crate::play::timeline::compact::compact_timeline;
+use crate::play::timeline::view::timeline_view;
+use crate::play::verdict::notices::operator_notices;
+use crate::play::verdict::results::{self, ResultsLocation, comparison_results};
+use crate::play::verdict::view::status_line;
+use crate::session::context::Context;
+use crate::session::course::model::ActiveLesson;
+use crate::session::intent::mode::Mode;
+use crate::session::intent::overlay::{Drawer, Sheet};
+use crate::session::intent::route::Destination;
+use crate::session::intent::ui::UiMsg;
+use crate::session::loading::parts::{if_loaded, once_loaded};
+use crate::session::save_status::refusal_notice;
+use crate::site::pages::tooltip_host::tooltip_host;
+use crate::site::top_bar::top_bar;
+use crate::site::welcome::view::home_page;
+use crate::ui::browser;
+use crate::ui::widgets::dom::{El, el, fragment};
+use crate::workbench::compare::view::{
+    RESULTS_BELOW_STAGES_QUERY, first_run_header, second_run_pane, shows_two_runs,
+};
+use crate::workbench::screen::{Region, RegionView, Stages};
+use crate::workbench::stage::board::view::counter_bar;
+use crate::workbench::stage::view::{latest_decision, legend_bar, stage_view};
 
 /// How the main area arranges the stages.
 #[derive(Clone, Copy)]
@@ -78,7 +81,7 @@ impl App {
             .child(
                 el("button")
                     .class("skip")
-                    .emit_on_click(dispatch, ShellMsg::SkipToStage)
+                    .emit_on_click(dispatch, UiMsg::SkipToStage)
                     .child(raw_message("page-to-stage")),
             )
             .child(
@@ -92,14 +95,14 @@ impl App {
                         run,
                         ui,
                         self.search.sheet.as_deref(),
+                        self.share_info.as_deref(),
                         self.view_region(Region::Dialog),
                         dispatch,
-                        &|kind| IslandProps::new(kind, run, dispatch),
                     )
                 })
             }))
             .child(ui.menu.as_ref().and_then(|open| once_loaded!(part::PANELS, self.view_menu(open))))
-            .child(fragment().child(terms::tooltip_host()))
+            .child(fragment().child(tooltip_host()))
             // The class "sr" hides an element from everything but screen readers.
             .child(el("div").class("sr").attr("aria-live", "polite").child(&ui.announcer.text))
             .child(el("div").class("sr").attr("role", "alert").child(&ui.alert))
@@ -203,7 +206,7 @@ impl App {
             el("section")
                 .class("sec settings")
                 .child(el("h3").child(translate("lesson-settings", &[])))
-                .child(island(IslandProps::new(IslandKind::Settings(required), run, dispatch)))
+                .child(island(IslandKind::Settings(required), run, dispatch))
         });
         let panel = lesson_panel(run, ui, active_lesson, settings, refs, dispatch);
         el("aside").class("rail").attr("aria-label", translate("lesson-name", &[])).child(panel)
@@ -240,7 +243,7 @@ impl App {
             .then(|| on_demand!(part::COMPARE, second_run_pane(run, ui, stage, comparison, refs, dispatch)))
             .flatten()
             .map(|pane| pane.child(self.view_region(Region::Map(1))));
-        let sheet = |open| sheet_main(run, &self.sheets, self.sweep.as_ref(), refs, dispatch, open);
+        let sheet = |open| on_demand!(part::SHEETS, self.view_sheet(open));
         let story_card = || {
             self.view_region(Region::StoryCard)
                 .or_else(|| ending_card(run, ui, self.view_region(Region::StoryScore), dispatch))
@@ -287,6 +290,15 @@ impl App {
                     .flatten(),
             )
             .child(self.view_region(Region::AboveVerdict))
+    }
+
+    fn view_sheet(&self, sheet: Sheet) -> El {
+        let Context { run, dispatch, .. } = &self.cx;
+        match sheet {
+            Sheet::Witness(index) => witness_main(run, &self.sheets, &self.surfaces.refs, dispatch, index),
+            Sheet::Cap(partition) => cap::main_view(&self.sheets, dispatch, partition),
+            Sheet::Sweep => sweep_main(run, self.sweep.as_ref(), dispatch),
+        }
     }
 
     /// Builds the status line, or a lesson's goal tracker.

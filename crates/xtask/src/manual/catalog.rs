@@ -1,4 +1,4 @@
-//! Gathers the facts that the generated pages show. `web/src/pages/reference.rs` supplies the systems' declarations.
+//! Gathers the facts that the generated pages show. `web/src/site/pages/reference.rs` supplies the systems' declarations.
 
 use std::collections::BTreeMap;
 use std::fs;

@@ -1,4 +1,4 @@
-//! Builds the file with which the site's search finds the manual's sections (`web/src/pages/lookup/manual.rs`).
+//! Builds the file with which the site's search finds the manual's sections (`web/src/site/pages/lookup/manual.rs`).
 
 use std::collections::BTreeSet;
 

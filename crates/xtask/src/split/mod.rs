@@ -10,6 +10,11 @@
 //! `web/parts.js`, which loads it with a synchronous request. That is only a safety net, and logs a warning that fails
 //! the browser tests.
 //!
+//! The splitter is our own, because `wasm_split_cli_support` 0.2.4 makes a module for every combination of parts that
+//! share code. Given this page's entries, it made 957 modules, of which an embedded Raft story needed 279. They came
+//! to 525 KB with Brotli (before wasm-opt), against 174 KB in three of our parts, which each have a copy of the code
+//! that they share.
+//!
 //! # Stages
 //!
 //! 1. [`module`] reads the calls in the finished module, after wasm-bindgen and wasm-opt.

@@ -1,0 +1,156 @@
+//! Defers a message until the parts that it needs have loaded, and handles a failed download.
+
+use std::cell::Cell;
+
+use gloo_timers::callback::Timeout;
+use netsplit_lab::i18n::text::translate;
+
+use super::msg::{BrowserMsg, Msg};
+use crate::session::context::ui::Choice;
+use crate::session::context::{Context, Timer};
+use crate::session::intent::mode::Mode;
+use crate::session::intent::overlay::Toast;
+use crate::session::intent::route::Route;
+use crate::session::intent::selection::Selection;
+use crate::session::intent::setup::SetupMsg;
+use crate::session::intent::ui::UiMsg;
+use crate::session::loading::parts;
+use crate::session::navigation::history::share_link;
+use crate::session::simulation::document::LinkTarget;
+use crate::site::welcome::WelcomeMsg;
+use crate::ui::browser;
+
+/// The time that loading may take before a notice appears.
+const LOADING_NOTICE_DELAY_MS: f64 = 400.0;
+const FAILURE_NOTICE_MS: f64 = 12_000.0;
+/// The time for reading the notice before the page reloads.
+const RELOAD_DELAY_MS: u32 = 1500;
+
+thread_local! {
+    /// The number of messages of each [`Choice`] so far.
+    static CHOICE_COUNTS: [Cell<u32>; 2] = const { [Cell::new(0), Cell::new(0)] };
+}
+
+impl Choice {
+    pub(super) fn of(msg: &Msg) -> Option<Self> {
+        match msg {
+            Msg::OpenGalleryScenario(_)
+            | Msg::EditGalleryScenario(_)
+            | Msg::OpenSystem { .. }
+            | Msg::Browser(BrowserMsg::UrlChanged)
+            | Msg::Setup(SetupMsg::ChooseAlgorithm { .. })
+            | Msg::Welcome(WelcomeMsg::OpenPattern(_))
+            | Msg::Ui(UiMsg::GoHome | UiMsg::OpenWorkbench) => Some(Self::Destination),
+            // Escape clears the selection.
+            Msg::Ui(UiMsg::OpenMenu(_) | UiMsg::ToggleDrawer(_) | UiMsg::Select(Selection::None)) => {
+                Some(Self::Overlay)
+            }
+            _ => None,
+        }
+    }
+
+    fn count(self) -> u32 {
+        CHOICE_COUNTS.with(|counts| counts[self as usize].get())
+    }
+}
+
+/// Notes that the page waits for the missing parts among `required`.
+pub(super) fn await_parts(cx: &mut Context, required: &[&'static str], choice: Option<Choice>) {
+    for part in parts::missing(required) {
+        if !cx.ui.awaited_parts.contains(&(part, choice)) {
+            cx.ui.awaited_parts.push((part, choice));
+        }
+    }
+}
+
+/// Starts loading the missing parts among `required`. Returns whether there are any, in which case `msg` is
+/// dispatched after loading.
+pub fn defer_until_parts_loaded(cx: &mut Context, required: &[&'static str], msg: &Msg) -> bool {
+    let choice = Choice::of(msg);
+    if let Some(choice) = choice {
+        CHOICE_COUNTS.with(|counts| counts[choice as usize].update(|count| count + 1));
+        cx.ui.awaited_parts.retain(|(_, other)| *other != Some(choice));
+    }
+    let missing = parts::missing(required);
+    if missing.is_empty() {
+        hide_notice_if_done(cx);
+        return false;
+    }
+    await_parts(cx, &missing, choice);
+    cx.start_timer(Timer::LoadingNotice, LOADING_NOTICE_DELAY_MS);
+    let (dispatch, msg) = (cx.dispatch.clone(), Box::new(msg.clone()));
+    let count = choice.map(Choice::count);
+    parts::load_all(&missing, move |success| {
+        dispatch.emit(
+            Msg::PartsLoaded { success, deferred: (choice.map(Choice::count) == count).then_some(msg) }
+                .into(),
+        )
+    });
+    true
+}
+
+fn hide_notice_if_done(cx: &mut Context) {
+    cx.ui
+        .toast
+        .take_if(|toast| cx.ui.awaited_parts.is_empty() && toast.text == translate("fetch-waits", &[]));
+}
+
+/// Dispatches the deferred message, or offers to try it again if loading failed.
+pub fn on_parts_loaded(cx: &mut Context, success: bool, deferred: Option<Msg>) {
+    // The failure of a replaced message does not concern the one that is waiting now.
+    let keeps_waiting = success || deferred.is_none();
+    cx.ui.awaited_parts.retain(|(part, _)| keeps_waiting && !parts::is_loaded(part));
+    hide_notice_if_done(cx);
+    if success {
+        return deferred.into_iter().for_each(|msg| cx.dispatch.emit(msg.into()));
+    }
+    let Some(msg) = deferred else { return };
+    cx.ui.lookup_typeahead = None;
+    // A view's own request must not reload the page, which could then reload forever.
+    if parts::is_outdated() && !matches!(msg, Msg::LoadParts(_)) {
+        if let Msg::OpenGalleryScenario(id) = &msg
+            && cx.ui.mode != Mode::Embed
+        {
+            browser::push_run_url();
+            browser::set_scenario_url(id);
+            return browser::reload();
+        }
+        reload_with_run(cx);
+    } else if browser::is_one_file() {
+        cx.show_toast(Toast::notice(translate("file-system-not-saved", &[]), 8000.0));
+    } else if !matches!(msg, Msg::Browser(BrowserMsg::HostMessage(_))) {
+        // The host has been told that its command failed, so only the user's own messages can be retried.
+        cx.ui.failed_msg = Some(msg.into());
+        cx.show_toast(Toast {
+            can_retry: true,
+            ..Toast::notice(translate("fetch-failed", &[]), FAILURE_NOTICE_MS)
+        });
+    }
+}
+
+/// Repeats the message whose download failed.
+pub fn retry_download(cx: &mut Context) {
+    cx.ui.toast = None;
+    if parts::is_outdated() {
+        reload_with_run(cx);
+    } else if let Some(msg) = cx.ui.failed_msg.take() {
+        cx.dispatch.emit(msg);
+    }
+}
+
+/// Reloads the page to get the newest deployment, and keeps the run unless the URL has moved on.
+fn reload_with_run(cx: &mut Context) {
+    let is_at_run = Route::parse(&browser::url_fragment()).is_none()
+        && browser::saved_run().is_some_and(|saved| saved.history_id == cx.ui.history_id);
+    if cx.ui.mode == Mode::Embed {
+        // A frame in a shadow tree loses its history state. The old fragment may have options.
+        browser::replace_fragment(
+            &(share_link(cx, LinkTarget::Cursor) + &browser::url_fragment().replace('#', "&")),
+        );
+    } else if is_at_run && cx.ui.mode != Mode::Welcome {
+        browser::save_run(&cx.ui.history_id, &share_link(cx, LinkTarget::Cursor));
+    }
+    cx.show_toast(Toast::notice(translate("fetch-updated", &[]), FAILURE_NOTICE_MS));
+    cx.ui.is_reloading = true;
+    Timeout::new(RELOAD_DELAY_MS, browser::reload).forget();
+}

@@ -1,0 +1,48 @@
+//! Loads what the visitor will probably need next, once the picture is moving. An embed loads only the text for
+//! screen readers.
+
+use gloo_timers::callback::Timeout;
+use netsplit_on_demand::part;
+use web_sys::Event;
+use yew::Callback;
+
+use super::msg::Msg;
+use crate::session::intent::Intent;
+use crate::session::intent::mode::Mode;
+use crate::session::loading::parts::{self, PREFETCH_DELAY_MS};
+use crate::session::loading::words::part_of_document;
+use crate::session::navigation::welcome_scenarios;
+use crate::site::welcome::directory::load_directory;
+use crate::ui::browser;
+
+/// Starts prefetching after a pause.
+pub fn start_prefetch(mode: Mode, dispatch: Callback<Intent>) {
+    if mode == Mode::Welcome {
+        let (dispatch, deferred) = (dispatch.clone(), Some(Box::new(Msg::LoadParts(vec![part::PAGES]))));
+        load_directory(move |success| dispatch.emit(Msg::PartsLoaded { success, deferred }.into()));
+    }
+    let rerender = dispatch.reform(|success| Msg::PartsLoaded { success, deferred: None }.into());
+    let load_speech = || parts::load_all(&[part::SPEECH], move |success| rerender.emit(success));
+    Timeout::new(PREFETCH_DELAY_MS, load_speech).forget();
+    let mut queue = vec![part::WORKBENCH, part::LIBRARY, part::PAGES];
+    match mode {
+        _ if mode == Mode::Embed || browser::iframe::is_framed() => return,
+        Mode::Welcome => {
+            queue.extend(welcome_scenarios::entries().filter_map(|(_, id)| part_of_document(id)))
+        }
+        _ => queue.push(part::FINDER),
+    }
+    Timeout::new(PREFETCH_DELAY_MS, || prefetch_next(queue.into_iter(), dispatch)).forget();
+}
+
+/// Loads one part at a time, which leaves bandwidth for whatever the visitor asks for.
+fn prefetch_next(mut queue: std::vec::IntoIter<&'static str>, dispatch: Callback<Intent>) {
+    match queue.find(|part| !parts::is_loaded(part)) {
+        Some(part) => parts::load_in_background(part, || {
+            dispatch.emit(Msg::PartsLoaded { success: true, deferred: None }.into());
+            prefetch_next(queue, dispatch);
+        }),
+        // `web/boot.js` now has the rest of the site cached for offline use.
+        None => _ = Event::new("netsplit-prefetched").map(|event| browser::window().dispatch_event(&event)),
+    }
+}

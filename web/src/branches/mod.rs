@@ -1,9 +1,0 @@
-//! Branches: alternative versions of a run that share a common past.
-//!
-//! A branch is created by forking, or by editing a part of the run that the user has already seen. `lane`
-//! draws the branches on the timeline, and `view` shows one in the inspector.
-
-pub mod lane;
-pub mod model;
-pub mod update;
-pub mod view;

@@ -1,0 +1,158 @@
+//! [`Draft`]: the code in the editor, which is saved on every edit.
+//!
+//! A task opens with the item whose id is the task's key. A draft that would overwrite different code there, because
+//! it came from a link or because another tab has saved since, is saved as a copy.
+
+use netsplit_lab::scenario::{Code, Scenario};
+use serde_json::{Value, json};
+
+use crate::session::navigation::address::requested_key;
+use crate::session::work::code::{code_in, encode};
+use crate::session::work::item::{Item, Kind};
+use crate::session::work::{storage, store};
+use crate::ui::browser;
+
+/// The reason why a draft is kept apart from its task's code.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Conflict {
+    /// The run was opened with other code.
+    OtherRun,
+    OtherTab,
+    /// The user has opened a saved copy.
+    Copy,
+}
+
+pub struct Draft {
+    task: String,
+    /// The id of the draft's item, once it has one.
+    id: Option<String>,
+    code: Code,
+    /// The code that is running. A reload restores that run, which must not hide the edits made since.
+    last_run: Code,
+    /// The code before it was last replaced as a whole.
+    previous: Option<Code>,
+    conflict: Option<Conflict>,
+    /// The fields of the item that no edit changes.
+    description: Value,
+}
+
+impl Draft {
+    /// Opens the draft that belongs to a scenario whose code is `running`. This writes nothing.
+    pub fn open(task: &str, scenario: &Scenario, running: Code, history_id: &str) -> Self {
+        let items = store::list(Kind::Code);
+        let requested = requested_key(&browser::url_fragment());
+        let of_task = items.iter().find(|item| item.id == task);
+        let candidates = [
+            items.iter().find(|item| item.text("history_id") == history_id),
+            items.iter().find(|item| Some(item.key()) == requested),
+            of_task,
+        ];
+        let fits =
+            |item: &&Item| ["code", "last_run"].iter().any(|it| code_in(item, it).as_ref() == Some(&running));
+        let item = candidates.into_iter().flatten().find(fits).inspect(|item| store::open(item));
+        let conflict = if item.is_some() { Conflict::Copy } else { Conflict::OtherRun };
+        let title = if scenario.title.is_empty() { &running.main } else { &scenario.title };
+        Self {
+            task: task.to_owned(),
+            id: item.map(|item| item.id.clone()),
+            code: item.and_then(|item| code_in(item, "code")).unwrap_or_else(|| running.clone()),
+            previous: item.and_then(|item| code_in(item, "previous")),
+            conflict: (of_task.is_some() && item != of_task).then_some(conflict),
+            description: json!({
+                "task": task,
+                "algorithm": scenario.system.algorithm,
+                "default_title": title,
+                "history_id": history_id,
+            }),
+            last_run: running,
+        }
+    }
+
+    pub fn code(&self) -> &Code {
+        &self.code
+    }
+
+    /// Returns the code that the cluster is running.
+    pub fn running(&self) -> &Code {
+        &self.last_run
+    }
+
+    pub fn previous(&self) -> Option<&Code> {
+        self.previous.as_ref()
+    }
+
+    pub fn conflict(&self) -> Option<Conflict> {
+        self.conflict
+    }
+
+    /// Returns the storage key of the draft's item, unless there has been nothing to save yet.
+    pub(crate) fn saved_key(&self) -> Option<String> {
+        self.id.as_deref().map(|id| Kind::Code.key(id))
+    }
+
+    pub(crate) fn is_refused(&self) -> bool {
+        self.saved_key().is_some_and(|key| storage::is_refused(&key))
+    }
+
+    pub fn edit(&mut self, file: String, text: String) {
+        self.code.files.insert(file, text);
+        self.save();
+    }
+
+    pub fn record_run(&mut self, running: &Code) {
+        self.last_run = running.clone();
+        if self.id.is_some() {
+            self.save();
+        }
+    }
+
+    /// Replaces the code, and keeps the old code as the previous version.
+    pub fn replace(&mut self, code: Code) {
+        if code != self.code {
+            self.previous = Some(std::mem::replace(&mut self.code, code));
+            self.save();
+        }
+    }
+
+    /// Makes the task open with this draft, or switches to the task's code. The other version remains as a copy.
+    pub fn resolve(&mut self, keep_draft: bool) {
+        let copy = self.saved_key().and_then(|key| Item::load(&key));
+        (self.id, self.conflict) = (Some(self.task.clone()), None);
+        if let Some(mut item) = Item::load(&Kind::Code.key(&self.task)) {
+            store::open(&item);
+            if keep_draft {
+                self.previous = code_in(&item, "code");
+                copy.iter().for_each(store::delete);
+                // Each version keeps its title.
+                store::save(
+                    Kind::Code,
+                    &self.task,
+                    &json!({ "title": copy.as_ref().map(|it| it.text("title")) }),
+                );
+                item.assign_new_id();
+                item.write();
+            } else if let Some(code) = code_in(&item, "code") {
+                self.previous =
+                    copy.map_or_else(|| code_in(&item, "previous"), |copy| code_in(&copy, "code"));
+                self.code = code;
+            }
+        }
+        self.save();
+    }
+
+    fn save(&mut self) {
+        let mut fields = self.description.clone();
+        fields["code"] = encode(&self.code);
+        fields["last_run"] = encode(&self.last_run);
+        fields["previous"] = self.previous.as_ref().map(encode).into();
+        let id = self.id.take().unwrap_or_else(|| match self.conflict {
+            Some(_) => browser::new_history_id(),
+            None => self.task.clone(),
+        });
+        let item = store::save(Kind::Code, &id, &fields);
+        if item.id != id {
+            self.conflict = Some(Conflict::OtherTab);
+        }
+        self.id = Some(item.id);
+    }
+}

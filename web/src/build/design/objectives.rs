@@ -1,0 +1,242 @@
+//! The chips that show a design's objectives, the form behind each, and their edits.
+
+use netsplit_lab::check::objectives::{Measurement, label, measure, measure_all, metric_label};
+use netsplit_lab::i18n::numbers::normalize_input;
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::scenario::design::{Category, Design, Metric, Objective};
+use netsplit_lab::scenario::{Scenario, json};
+use netsplit_lab::{Experiment, Grade};
+use yew::prelude::*;
+
+use super::edit::Edit;
+use super::fields::{row, select};
+use super::kinds::category_of;
+use super::model::BuildMsg;
+use crate::session::context::ui::Ui;
+use crate::session::intent::Intent;
+use crate::session::intent::overlay::Menu;
+use crate::session::intent::ui::UiMsg;
+use crate::session::menu::menu_button;
+use crate::session::run::guarantees::grade_style;
+use crate::session::run::model::Run;
+use crate::ui::util::format;
+use crate::ui::widgets::controls::{dropdown, input_value, set_validation_error, text_field};
+use crate::ui::widgets::dom::{El, el};
+use crate::ui::widgets::icons::icon;
+
+const P99: Metric = Metric::Latency(99.0);
+/// The metrics that the form offers. A file can have any other percentile.
+const METRICS: [Metric; 6] = [
+    Metric::Latency(50.0),
+    Metric::Latency(90.0),
+    Metric::Latency(95.0),
+    P99,
+    Metric::Latency(99.9),
+    Metric::Errors,
+];
+/// The limits to propose without a measurement.
+const DEFAULT_LATENCY_MS: f64 = 300.0;
+const DEFAULT_ERROR_PERCENT: f64 = 1.0;
+/// A proposed latency limit is at least this many times the measured latency.
+const HEADROOM: f64 = 1.25;
+
+/// Renders a chip for each objective, with its grade at the playhead, and a button that adds one.
+pub fn objective_chips(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> Option<El> {
+    let experiment = run.session.as_ref()?.experiment();
+    let measured = measure_all(experiment);
+    // Above a review, the grade of the hidden run would be mistaken for its result.
+    let is_graded = !run.screen_layout.replaces_page;
+    let chip = |(index, it): (usize, &Measurement)| {
+        let (tone, icon_id) = grade_style(it.grade);
+        let grade = raw_message(match it.grade {
+            Grade::Kept => "summary-kept",
+            Grade::Undecided => "verdict-undecided",
+            _ => "objective-violated",
+        });
+        let name = label(&it.objective);
+        menu_button(Menu::Objective(index), ui, dispatch)
+            .class("setting-chip objective-chip")
+            .optional_attr("aria-label", is_graded.then(|| format!("{name}, {grade}")))
+            .optional_attr("title", is_graded.then(|| it.sentence()))
+            .attr("data-grade", it.grade.id())
+            .child(is_graded.then(|| icon(icon_id, tone.css_class())))
+            .child(el("b").child(name))
+            .child(icon("i-down", "i14"))
+    };
+    let add = propose(experiment).map(|objective| {
+        el("button")
+            .class("btn objective-add")
+            .attr("aria-label", raw_message("objective-add"))
+            .attr("title", raw_message("objective-add"))
+            .emit_on_click(dispatch, change(measured.len(), Some(objective)))
+            .child(icon("i-plus", ""))
+    });
+    let heading = raw_message("objectives-heading");
+    let group = el("div").class("objectives").attr("role", "group").attr("aria-label", heading);
+    Some(group.child(el("span").child(heading)).children(measured.iter().enumerate().map(chip)).child(add))
+}
+
+fn change(index: usize, objective: Option<Objective>) -> Intent {
+    BuildMsg::Edit(Edit::Objective(index, objective.map(Box::new))).into()
+}
+
+/// The names of the endpoints that users can ask for.
+fn user_endpoints(experiment: &Experiment) -> Vec<String> {
+    let design = experiment.document().design().unwrap_or_default();
+    let mut names: Vec<String> = Vec::new();
+    for users in design.parts.iter().filter(|part| category_of(part) == Category::Users) {
+        for name in design.endpoints_behind(users.calls.as_deref().unwrap_or_default()) {
+            if names.iter().all(|known| known != name) {
+                names.push(name.to_owned());
+            }
+        }
+    }
+    names
+}
+
+/// Proposes the first that is missing of p99, errors, each endpoint's p99, and the other percentiles.
+fn propose(experiment: &Experiment) -> Option<Objective> {
+    let existing = experiment.document().objectives();
+    let overall = |metric| (None, metric);
+    let (endpoint, metric) = ([P99, Metric::Errors].map(overall).into_iter())
+        .chain(user_endpoints(experiment).into_iter().map(|name| (Some(name), P99)))
+        .chain(METRICS.map(overall))
+        .find(|(endpoint, metric)| {
+            existing.iter().all(|it| (&it.endpoint, &it.metric) != (endpoint, metric))
+        })?;
+    let mut objective = Objective::new(metric, default_limit(metric));
+    objective.endpoint = endpoint;
+    if let Some(latency) = measure(experiment, &objective).value.filter(|_| metric != Metric::Errors) {
+        let mut round =
+            (0..6).flat_map(|zeros| [1, 2, 3, 5].map(|digit| f64::from(digit * 10u32.pow(zeros))));
+        objective.limit = round.find(|limit| *limit >= latency * HEADROOM).unwrap_or(objective.limit);
+    }
+    Some(objective)
+}
+
+fn default_limit(metric: Metric) -> f64 {
+    if metric == Metric::Errors { DEFAULT_ERROR_PERCENT } else { DEFAULT_LATENCY_MS }
+}
+
+/// Renders the form for the objective with this index.
+pub(super) fn objective_form(run: &Run, index: usize, dispatch: &Callback<Intent>) -> Option<El> {
+    let experiment = run.session.as_ref()?.experiment();
+    let objective = experiment.document().objectives().into_iter().nth(index)?;
+    let (unit, expected_id) = match objective.metric {
+        Metric::Errors => ("%", "objective-a-percentage"),
+        _ => ("ms", "objective-a-latency"),
+    };
+    let on_change = |edit: fn(Objective, String) -> Option<Objective>| {
+        let (objective, dispatch) = (objective.clone(), dispatch.clone());
+        Callback::from(move |event: Event| {
+            let edited = edit(objective.clone(), input_value(&event));
+            set_validation_error(&event, edited.is_none().then(|| raw_message(expected_id)));
+            if edited.is_some() {
+                dispatch.emit(change(index, edited));
+            }
+        })
+    };
+    let choice = |label_id, mut options: Vec<(String, String)>, current: String, on_change| {
+        if options.iter().all(|(id, _)| *id != current) {
+            options.push((current.clone(), current.clone()));
+        }
+        let label = translate(label_id, &[]);
+        row(&label, dropdown("pick", select(&label, &options, &current).on_change(on_change)))
+    };
+    let metrics = METRICS.map(|metric| (metric.to_string(), metric_label(metric))).into();
+    let mut endpoints = vec![(String::new(), translate("objective-all-requests", &[]))];
+    endpoints.extend(user_endpoints(experiment).into_iter().map(|name| (name.clone(), name)));
+    let endpoint = objective.endpoint.clone().unwrap_or_default();
+    let limit_label = translate("objective-limit", &[]);
+    let limit = format::localize_decimal(json::compact(&objective.limit.into()).trim_end_matches(".0"));
+    let limit = text_field("objective.limit", limit, on_change(with_limit)).attr("aria-label", &limit_label);
+    let dispatch = dispatch.clone();
+    let remove = Callback::from(move |_| {
+        dispatch.emit(UiMsg::CloseMenu.into());
+        dispatch.emit(change(index, None));
+    });
+    let form = el("div")
+        .class("menu-form objective-form")
+        .child(choice("objective-metric", metrics, objective.metric.to_string(), on_change(with_metric)))
+        .child(choice("objective-endpoint", endpoints, endpoint, on_change(with_endpoint)))
+        .child(row(&limit_label, el("span").class("build-input").child(limit).child(el("u").child(unit))))
+        .child(el("p").class("hint").child(measure(experiment, &objective).sentence()))
+        .child(el("button").class("btn sm line").on_click(remove).child(raw_message("objective-remove")));
+    Some(form)
+}
+
+fn with_metric(mut objective: Objective, id: String) -> Option<Objective> {
+    let metric = METRICS.into_iter().find(|metric| metric.to_string() == id)?;
+    if [metric, objective.metric].contains(&Metric::Errors) {
+        objective.limit = default_limit(metric);
+    }
+    objective.metric = metric;
+    Some(objective)
+}
+
+fn with_endpoint(mut objective: Objective, name: String) -> Option<Objective> {
+    objective.endpoint = (!name.is_empty()).then_some(name);
+    Some(objective)
+}
+
+/// Accepts a number with or without a unit.
+fn with_limit(mut objective: Objective, text: String) -> Option<Objective> {
+    let (number, unit) =
+        text.split_at(text.find(|c: char| c.is_ascii_alphabetic() || c == '%').unwrap_or(text.len()));
+    let default_unit = if objective.metric == Metric::Errors { "%" } else { "ms" };
+    let unit = if unit.is_empty() { default_unit } else { unit };
+    let parsed: Objective =
+        format!("{} < {}{unit}", objective.metric, normalize_input(number)).parse().ok()?;
+    objective.limit = parsed.limit;
+    Some(objective)
+}
+
+/// Replaces or removes the objective at `index`, or appends one if there is none.
+pub(super) fn set(scenario: &mut Scenario, index: usize, new: Option<&Objective>) -> Result<(), String> {
+    let mut objectives = scenario.objectives();
+    if objectives.iter().enumerate().any(|(other, it)| other != index && Some(it) == new) {
+        return Err(translate("objective-duplicate", &[]));
+    }
+    if let Some(old) = objectives.get(index) {
+        scenario.edit_objectives(&|it| if it == *old { new.cloned() } else { Some(it) });
+    } else {
+        objectives.extend(new.cloned());
+        scenario.set_objectives(&objectives);
+    }
+    Ok(())
+}
+
+/// Moves the objectives whose endpoint `design` no longer has to its `new_name`, or else removes them.
+pub(super) fn follow_endpoints(scenario: &mut Scenario, design: &Design, new_name: Option<&String>) {
+    scenario.edit_objectives(&|mut objective| {
+        let mut endpoints = design.parts.iter().flat_map(|part| &part.endpoints);
+        if objective.endpoint.as_ref().is_some_and(|name| endpoints.all(|it| it.name.trim() != name)) {
+            objective.endpoint = Some(new_name?.clone());
+        }
+        Some(objective)
+    });
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_lab::scenario::design::{Endpoint, Part, StepPath};
+
+    use super::*;
+    use crate::build::design::service_edit::ServiceEdit;
+
+    #[test]
+    fn objectives_follow_a_renamed_or_removed_endpoint() {
+        let (mut scenario, mut shop) = (Scenario::default(), Part::new("shop", "service"));
+        shop.endpoints = vec![Endpoint::new("a"), Endpoint::new("b")];
+        scenario.set_design(&Design::new(vec![shop]));
+        scenario.expect = vec!["a: p99 < 1s".to_owned(), "b: p99 < 1s".to_owned()];
+        let mut apply = |edit| {
+            let path = Box::new(StepPath::root(Some(0)));
+            Edit::Service { part: "shop".to_owned(), path, edit }.apply(&mut scenario).unwrap();
+            assert_eq!(scenario.objectives().len(), scenario.expect.len());
+            scenario.expect.clone()
+        };
+        assert_eq!(apply(ServiceEdit::RenameEndpoint("c".to_owned())), ["c: p99 < 1s", "b: p99 < 1s"]);
+        assert_eq!(apply(ServiceEdit::RemoveEndpoint), ["b: p99 < 1s"]);
+    }
+}

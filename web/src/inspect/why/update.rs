@@ -1,0 +1,111 @@
+//! Starts an explanation, and moves the run to its steps.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use netsplit_lab::capabilities_of;
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::present::causality::event_at;
+use netsplit_lab::scenario::limits::LINE_CHARS;
+use netsplit_lab::scenario::{Cursor, Duration, Scenario, View};
+use netsplit_lab::teach::explanation::{Explanation, Question};
+use netsplit_on_demand::part;
+
+use super::entry::{EXPLAIN_RUNNER, Why};
+use super::job::ExplainJob;
+use super::model::WhyMsg;
+use crate::inspect::search::model::bare_run;
+use crate::session::context::{Command, Context};
+use crate::session::intent::inquiry::Inquiry;
+use crate::session::intent::overlay::{Drawer, Tab, Toast};
+use crate::session::intent::selection::Selection;
+use crate::session::loading::systems;
+use crate::session::navigation::autosave;
+use crate::session::navigation::open::{open_playing, show_outcome};
+use crate::session::simulation::Session;
+use crate::session::workers::job::RunnerSetup;
+
+/// A replay starts this long before the explanation's first step (ns).
+const LEAD_IN: u64 = 200_000_000;
+const NOTICE_MS: f64 = 8_000.0;
+
+pub fn update(why: &mut Why, cx: &mut Context, msg: WhyMsg) {
+    let explanation =
+        why.open.as_ref().and_then(|(_, job)| job.borrow().result.clone().ok()).unwrap_or_default();
+    match msg {
+        WhyMsg::Ask(inquiry) => ask(why, cx, *inquiry),
+        WhyMsg::Reopen => open_drawer(cx),
+        WhyMsg::GoToStep(index) => {
+            let Some(step) = explanation.steps.into_iter().nth(index) else { return };
+            cx.run.pause_at(step.at_ns);
+            let is_open_run = why.open.as_ref().is_some_and(|(inquiry, _)| inquiry.run_index == 0);
+            let node = step.subjects.first().filter(|_| is_open_run);
+            cx.run.selected_event = node.and_then(|node| find_event(cx, node, Some(step.at_ns)));
+            (why.step, cx.ui.explained_nodes) = (Some(index), step.subjects);
+            cx.request(Command::BringMapToFront);
+        }
+        WhyMsg::ReplayWithFix => replay_with_fix(cx, &explanation),
+    }
+}
+
+/// Finds the event on which the diagram and the event log open: a node's event at `time`, or else its last failure.
+fn find_event(cx: &Context, node: &str, time: Option<u64>) -> Option<u64> {
+    // Finding it in slow code would block the page.
+    let session = cx.run.session.as_ref().filter(|it| !capabilities_of(&it.scenario).has_slow_events)?;
+    let (experiment, node) = (session.experiment(), cx.run.node_id(node)?);
+    event_at(experiment, node, time.or_else(|| experiment.last_failure_of(node))?)
+}
+
+fn ask(why: &mut Why, cx: &mut Context, inquiry: Inquiry) {
+    if let Question::LastFailure(Some(client)) = &inquiry.question {
+        cx.run.selected_event = find_event(cx, client, None);
+    }
+    let Some(session) = cx.run.session.as_mut() else { return };
+    session.playback.set_playing(false);
+    let scenario = match session.second_run().filter(|_| inquiry.run_index > 0) {
+        Some(second) => second.experiment().document().clone(),
+        None => session.current_branch_document(),
+    };
+    let scenario = Scenario { branches: Vec::new(), compare: None, view: View::default(), ..scenario };
+    let mut parts = systems::for_worker(&scenario);
+    parts.push(part::FINDER);
+    // Only this thread has loaded a recording, which takes no replays to explain.
+    let workers = usize::from(scenario.system.recording().is_none());
+    let until = session.seek_target.unwrap_or(session.now());
+    let job = Rc::new(RefCell::new(ExplainJob::new(&(scenario, inquiry.question.clone(), until))));
+    why.workers.start(job.clone(), RunnerSetup { kind: EXPLAIN_RUNNER, parts, data: String::new() }, workers);
+    (why.open, why.step) = (Some((inquiry, job)), None);
+    (cx.ui.explained_until, cx.ui.explained_nodes) = (Some(until), Vec::new());
+    open_drawer(cx);
+}
+
+fn open_drawer(cx: &mut Context) {
+    let ui = &mut cx.ui;
+    if ui.shows_diagram() {
+        ui.tab = Tab::Events;
+    }
+    (ui.drawer, ui.selection, ui.sheet, ui.menu, ui.toast) = (Drawer::Why, Selection::None, None, None, None);
+    cx.focus.pending_selector = Some(".explanation");
+}
+
+/// Plays the run with the fix. Its title and its story describe the failure, so they go. Undo brings them back.
+fn replay_with_fix(cx: &mut Context, explanation: &Explanation) {
+    let Some(run) = cx.run.session.as_ref().map(Session::document) else { return };
+    let start = explanation.steps.first().map_or(0, |step| step.at_ns.saturating_sub(LEAD_IN));
+    let title = translate("explain-replay-title", &[("settings", explanation.fix_label.clone())]);
+    let cursor = Some(Cursor { time: Duration(start), events: 0 });
+    let run = Scenario {
+        title: if run.title.is_empty() { String::new() } else { title.chars().take(LINE_CHARS).collect() },
+        view: View { cursor, branch: run.view.branch.clone(), ..View::default() },
+        branches: run.branches.clone(),
+        ..bare_run(run)
+    };
+    if explanation.fixed(&run).is_some_and(|fixed| open_playing(cx, fixed)) {
+        autosave::detach(cx);
+        if cx.run.screen_layout.reopens_at_end {
+            show_outcome(cx);
+        }
+        cx.show_toast(Toast { undoable: true, ..Toast::notice(title, NOTICE_MS) });
+        cx.focus.pending_selector = Some(".play");
+    }
+}

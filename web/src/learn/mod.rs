@@ -1,0 +1,4 @@
+//! Learning: interactive lessons, and the questions in a story.
+
+pub(crate) mod lesson;
+pub(crate) mod quiz;

@@ -1,0 +1,107 @@
+//! Loads and saves a learner's work: in the browser, or with the host page of an embed.
+//!
+//! A host page takes over by adding `progress=…` to the embed's URL, as a SCORM package does. The value is what
+//! the latest `progress` message contained, or empty. The browser's storage is then left alone, because several
+//! students may share the browser.
+
+use std::cell::RefCell;
+
+use netsplit_lab::gallery::is_lesson;
+use netsplit_lab::scenario::url_params::parameter;
+use netsplit_lab::teach::lesson::Attempt;
+use serde_json::{Value, json};
+
+use super::model::ActiveLesson;
+use super::progress::{Progress, Score, lesson_key};
+use super::record::merge_attempts;
+use crate::session::work::backup::{ATTEMPT_PREFIX, PROGRESS_KEY};
+use crate::session::work::storage;
+use crate::ui::browser;
+
+/// The maximum length of the state in a `progress` message. It is the limit of `cmi.suspend_data` in SCORM 1.2.
+const MAX_HOSTED_STATE_CHARS: usize = 4096;
+
+thread_local! {
+    /// The encoded attempt, if the host page keeps it. The URL is read only once, because links change it.
+    static HOSTED_ATTEMPT: RefCell<Option<String>> = RefCell::new(parameter(&browser::url_suffix(), "progress"));
+}
+
+/// Returns whether the host page keeps the learner's work.
+pub fn is_hosted() -> bool {
+    HOSTED_ATTEMPT.with_borrow(Option::is_some)
+}
+
+/// Loads the progress through the course.
+pub fn load_progress() -> Progress {
+    Progress::parse(&storage::get(PROGRESS_KEY).unwrap_or_default())
+}
+
+/// Returns whether the learner has ever completed every step of a lesson.
+pub(crate) fn is_finished(active: &ActiveLesson) -> bool {
+    let (key, progress) = key_and_progress(active);
+    progress.get(&key).is_some_and(|record| record.steps_completed >= active.lesson.steps.len())
+}
+
+/// Loads the saved attempt into `active`, and returns the number of completed steps. An attempt that is
+/// corrupt, or that belongs to a lesson with other rules, is ignored.
+pub fn load(active: &mut ActiveLesson) -> usize {
+    let (text, steps_completed) = if let Some(text) = HOSTED_ATTEMPT.with_borrow(Clone::clone) {
+        (Some(text), 0)
+    } else {
+        let (key, progress) = key_and_progress(active);
+        let steps_completed = progress.get(&key).map_or(0, |record| record.steps_completed);
+        (storage::get(&attempt_storage_key(&key)), steps_completed)
+    };
+    let saved = text.as_deref().and_then(Attempt::decode);
+    if let Some(attempt) = saved.filter(|attempt| attempt.has_same_rules(&active.attempt)) {
+        active.attempt = attempt;
+    }
+    // Earlier versions saved only the number of steps.
+    match active.attempt.next_step() {
+        0 => steps_completed,
+        next_step => next_step,
+    }
+}
+
+/// Saves the attempt, and updates the progress through the course.
+pub fn save(active: &mut ActiveLesson) {
+    if is_hosted() {
+        return HOSTED_ATTEMPT.set(Some(active.attempt.encode()));
+    }
+    let (key, mut progress) = key_and_progress(active);
+    // The lesson may be open in another tab too.
+    if let Some(saved) = storage::get(&attempt_storage_key(&key)).as_deref().and_then(Attempt::decode) {
+        merge_attempts(&mut active.attempt, saved);
+    }
+    let last_step = active.attempt.steps.last().filter(|step| active.is_challenge() && step.end.is_some());
+    let score = last_step.map(|step| Score { faults: step.faults as usize, time: step.time });
+    progress.record(&key, active.attempt.next_step(), score);
+    storage::set(PROGRESS_KEY, &progress.serialize());
+    storage::set(&attempt_storage_key(&key), &active.attempt.encode());
+}
+
+/// Returns the fields of a `progress` message, if the host page keeps the learner's work.
+pub fn hosted_progress(active: &ActiveLesson) -> Option<Value> {
+    let (right, questions) = active.attempt.first_try_score(&active.lesson);
+    is_hosted().then(|| {
+        json!({
+            "state": active.attempt.encode_within(MAX_HOSTED_STATE_CHARS),
+            "completed": active.attempt.steps.iter().all(|step| step.done),
+            "right": right,
+            "questions": questions,
+        })
+    })
+}
+
+fn key_and_progress(active: &ActiveLesson) -> (String, Progress) {
+    let key = lesson_key(&active.document, &active.lesson);
+    let mut progress = load_progress();
+    if !is_lesson(&key) {
+        progress.claim_title_record(&active.document.title, &key);
+    }
+    (key, progress)
+}
+
+fn attempt_storage_key(lesson_key: &str) -> String {
+    format!("{ATTEMPT_PREFIX}{lesson_key}")
+}

@@ -1,0 +1,11 @@
+//! Loads the parts of the page on demand.
+//!
+//! A split build has a part for each system and feature (see `xtask::split`). `parts` fetches them, and `systems` works
+//! out which ones a scenario needs.
+
+pub(crate) mod design;
+pub mod exercises;
+pub mod interpreter;
+pub mod parts;
+pub mod systems;
+pub mod words;

@@ -1,0 +1,127 @@
+//! Works out which parts a scenario needs. A system's part is named after its folder.
+
+use netsplit_lab::catalog::declarations;
+use netsplit_lab::run::checker::needs_object_checkers;
+use netsplit_lab::scenario::Scenario;
+use netsplit_lab::scenario::twins::BYZANTINE;
+use netsplit_on_demand::part;
+
+use super::design::{member_systems, mentions_design, parts_for_systems};
+use super::interpreter::INTERPRETER_PART;
+use super::parts;
+use super::words::part_of_document;
+
+/// The parts that a monitored run needs: PromQL, the Prometheus server and the dashboard.
+pub const MONITORING_PARTS: [&str; 2] = [part::PROMETHEUS, part::DASHBOARD];
+
+/// The kinds of scenario that cannot open without a screen, each with that screen's parts.
+const SCREEN_PARTS: [(fn(&Scenario) -> bool, &[&str]); 5] = [
+    (Scenario::has_questions, &[part::QUIZ]),
+    // The menu and the console are in the part of the system itself.
+    (Scenario::has_manifest, &[part::MANIFEST]),
+    (|scenario| scenario.is_design(), &[part::DESIGN, part::BUILD]),
+    (|scenario| scenario.system.runs_code(), &[part::CODE, INTERPRETER_PART]),
+    (Scenario::has_monitoring, &MONITORING_PARTS),
+];
+
+/// Returns whether a scenario opens with the screen in this part.
+pub(crate) fn needs_screen(scenario: &Scenario, part: &str) -> bool {
+    SCREEN_PARTS.iter().any(|(is_needed, parts)| parts.contains(&part) && is_needed(scenario))
+}
+
+/// Returns the missing parts that it takes to validate and translate a document, judging by its text.
+pub fn awaited_by_document(text: &str) -> Vec<&'static str> {
+    parts::missing(&for_document(text, parts::is_loaded(part::CATALOG)))
+}
+
+fn for_document(text: &str, has_catalog: bool) -> Vec<&'static str> {
+    let folder =
+        |id| declarations::algorithm_index().find(|entry| entry.id == id).map(|entry| entry.folder());
+    let mut systems: Vec<_> = string_fields(text, "\"algorithm\"").map(folder).collect();
+    systems.dedup();
+    let mut required = match systems[..] {
+        _ if mentions_design(text) && (has_catalog || !parts::is_loaded(part::BUILD)) => vec![part::BUILD],
+        // The pattern also finds overrides such as "db.system".
+        _ if mentions_design(text) && systems.is_empty() => {
+            parts_for_systems(&mut string_fields(text, "system\""))
+        }
+        _ if mentions_design(text) => vec![part::CATALOG],
+        [Some(system)] if !has_catalog => vec![system],
+        _ => vec![part::CATALOG],
+    };
+    required.extend(string_fields(text, "\"story\"").filter_map(part_of_document));
+    required.extend(string_fields(text, "\"kind\"").any(|kind| kind == BYZANTINE).then_some(part::TWINS));
+    required
+}
+
+/// Returns the string values of all JSON fields with this name, at any depth.
+fn string_fields<'a>(text: &'a str, quoted_name: &'a str) -> impl Iterator<Item = &'a str> {
+    let value = |rest: &'a str| {
+        rest.trim_start().strip_prefix(':')?.trim_start().strip_prefix('"')?.split('"').next()
+    };
+    text.split(quoted_name).skip(1).filter_map(value)
+}
+
+/// Returns the parts that implement an algorithm, or an empty list if the algorithm is unknown.
+/// `pattern` is the algorithm's family, such as `leader_election`.
+pub fn for_algorithm(pattern: &str, algorithm: &str) -> Vec<&'static str> {
+    for_scenario(&Scenario::new(pattern, algorithm))
+}
+
+/// Returns the systems that a scenario needs, including the one for an active comparison.
+pub fn for_scenario(scenario: &Scenario) -> Vec<&'static str> {
+    let (pattern, algorithm) = (&scenario.system.pattern, &scenario.system.algorithm);
+    let mut parts: Vec<_> = declarations::folder(pattern, algorithm).into_iter().collect();
+    let is_declared = parts::is_loaded(part::CATALOG) || parts::missing(&parts).is_empty();
+    parts.extend((is_declared && needs_object_checkers(pattern, algorithm)).then_some(part::CHECKERS));
+    parts.extend(scenario.has_twins().then_some(part::TWINS));
+    let compare = scenario.compare.as_ref().filter(|_| scenario.view.compare);
+    parts.extend(compare.map(|_| part::COMPARE));
+    if let Some(other) = compare.and_then(|compare| compare.algorithm.as_ref()) {
+        parts.extend(for_algorithm(pattern, other));
+    }
+    let screens = SCREEN_PARTS.iter().filter(|(is_needed, _)| is_needed(scenario));
+    let members = if needs_screen(scenario, part::BUILD) { member_systems(scenario) } else { Vec::new() };
+    for part in screens.flat_map(|(_, parts)| parts.iter().copied()).chain(members) {
+        if !parts.contains(&part) {
+            parts.push(part);
+        }
+    }
+    parts
+}
+
+/// Like [`for_scenario`], but for a worker, which draws nothing.
+pub fn for_worker(scenario: &Scenario) -> Vec<&'static str> {
+    for_scenario(scenario).into_iter().filter(|part| ![part::BUILD, part::DASHBOARD].contains(part)).collect()
+}
+
+/// Like [`for_scenario`], but for a page that is saved as one file, which cannot download an editor later.
+pub fn for_saved_page(scenario: &Scenario) -> Vec<&'static str> {
+    let mut parts = for_scenario(scenario);
+    parts.extend(parts.contains(&part::BUILD).then_some(part::DESIGN_EDITOR));
+    parts.extend(declarations::capabilities_of(scenario).script.map(|_| part::CONSOLE));
+    parts
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_document_needs_its_only_system_or_else_the_catalog() {
+        for (text, part) in [
+            (
+                r#"{"system": {"algorithm" : "round_robin"}, "compare": {"algorithm":"maglev"}}"#,
+                "load_balancing",
+            ),
+            (r#"{"system": {"algorithm": "raft"}, "compare": {"algorithm": "bully"}}"#, part::CATALOG),
+            (r#"{"system": {"algorithm": "nginx"}}"#, part::CATALOG),
+            (r#"{"system": "raft", "title": "algorithm"}"#, part::CATALOG),
+            (r#"{"systems": [{"system": "users"}, {"system": "haproxy"}]}"#, "load_balancing"),
+            (r#"{"systems": [], "compare": {"params": {"db.system": "mysql"}}}"#, "single_leader"),
+            (r#"{"systems": [{"system": "raft"}]}"#, part::CATALOG),
+        ] {
+            assert_eq!(for_document(text, false), [part], "{text}");
+        }
+    }
+}

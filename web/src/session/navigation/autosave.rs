@@ -1,0 +1,210 @@
+//! Saves the open run after each edit, if it is a design, a script, a manifest or the run of a story draft.
+//!
+//! The item's id is the run's history id, up to the first hyphen. Whatever the user opens gets a new history id, so
+//! it cannot replace saved work, and its first edit creates an item.
+
+use std::mem::{replace, take};
+use std::rc::Rc;
+
+use netsplit_lab::capabilities_of;
+use netsplit_lab::i18n::text::translate;
+use netsplit_lab::scenario::Scenario;
+use netsplit_on_demand::part;
+use serde_json::{Value, json};
+
+use super::address;
+use super::design::part_labels;
+use super::history::{save_run_to_history, share_link};
+use crate::session::context::Context;
+use crate::session::context::ui::Ui;
+use crate::session::intent::mode::Mode;
+use crate::session::intent::overlay::Toast;
+use crate::session::loading::systems::needs_screen;
+use crate::session::run::title::run_title;
+use crate::session::simulation::document::LinkTarget;
+use crate::session::work::item::{Item, Kind};
+use crate::session::work::{storage, store};
+use crate::ui::browser;
+
+/// Ends the id of a history entry whose run is newer than its item, because the browser refused to store it.
+pub(super) const REFUSED_SUFFIX: &str = "-refused";
+const MAX_SUMMARY_CHARS: usize = 120;
+
+pub(crate) fn item_id(history_id: &str) -> &str {
+    history_id.split('-').next().unwrap_or_default()
+}
+
+/// Returns another history id for the same item.
+pub(crate) fn new_history_id(history_id: &str) -> String {
+    format!("{}-{}", item_id(history_id), browser::new_history_id())
+}
+
+/// Returns the key of the saved item that a history entry belongs to.
+pub(crate) fn saved_key(history_id: &str) -> Option<String> {
+    Kind::ALL.into_iter().map(|kind| kind.key(item_id(history_id))).find(|key| storage::get(key).is_some())
+}
+
+/// Returns the open run's item, as this tab last opened or saved it.
+pub(crate) fn open_item(cx: &Context) -> Option<Item> {
+    Kind::ALL.into_iter().find_map(|kind| store::seen(&kind.key(item_id(&cx.ui.history_id))))
+}
+
+/// Returns the kind of item that the open run is saved as, if it is work.
+fn run_kind(cx: &Context) -> Option<Kind> {
+    let of_run = || work_in(cx.run.history.current()?);
+    if has_draft(&cx.ui) { Some(Kind::Story) } else { open_item(cx).map(|item| item.kind).or_else(of_run) }
+}
+
+/// Returns whether the user has changed a run that is not saved as an item, for example by injecting a fault.
+pub(crate) fn is_edited_experiment(cx: &Context) -> bool {
+    let state = &cx.run.autosave;
+    let is_current =
+        state.document.as_ref().zip(cx.run.history.current()).is_some_and(|(a, b)| Rc::ptr_eq(a, b));
+    state.is_edited && is_current && run_kind(cx).is_none()
+}
+
+/// Saves the run if it has been edited since the last call. Call this before and after anything that can change it.
+pub(crate) fn follow_run(cx: &mut Context) {
+    let Some(document) = cx.run.history.current().cloned() else { return };
+    let previous_id = replace(&mut cx.run.autosave.history_id, cx.ui.history_id.clone());
+    let previous = cx.run.autosave.document.replace(document.clone()).filter(|it| !Rc::ptr_eq(it, &document));
+    if previous_id != cx.ui.history_id {
+        // The home page's run keeps its edits in the workbench.
+        cx.run.autosave.is_edited &= previous.is_none();
+        on_run_opened(cx);
+    } else if let Some(previous) = &previous {
+        on_edit(cx, previous, &document);
+    }
+    if let Some(previous) = previous.filter(|_| item_id(&previous_id) != item_id(&cx.ui.history_id)) {
+        let runs = &mut cx.run.autosave.earlier_runs;
+        runs.retain(|(run, id)| run.strong_count() > 0 && item_id(id) != item_id(&cx.ui.history_id));
+        // A copy that was made because of another tab continues the same run.
+        if open_item(cx).is_none_or(|item| item.text("origin").is_empty()) {
+            cx.run.autosave.earlier_runs.push((Rc::downgrade(&previous), previous_id));
+        }
+    }
+}
+
+fn on_edit(cx: &mut Context, previous: &Scenario, document: &Rc<Scenario>) {
+    // The story editor saves its own changes.
+    if cx.run.session.as_ref().is_some_and(|session| session.narration.is_edited) {
+        return;
+    }
+    let earlier = cx.run.autosave.earlier_runs.iter().find(|(run, _)| run.as_ptr() == Rc::as_ptr(document));
+    if let Some((_, history_id)) = earlier.cloned().filter(|_| !has_draft(&cx.ui) && can_save(cx)) {
+        detach(cx);
+        set_history_id(cx, history_id);
+        return open_item(cx).iter().for_each(address::show);
+    }
+    // Switching the system or resetting it leaves the work behind. A story can move to a similar system.
+    let is_replaced = if has_draft(&cx.ui) {
+        previous.system.pattern != document.system.pattern
+    } else {
+        previous.system.algorithm != document.system.algorithm
+            || (work_in(previous).is_some() && work_in(document).is_none())
+    };
+    let is_preview = has_draft(&cx.ui) && !cx.run.suspended.is_empty();
+    cx.run.autosave.is_edited = !is_replaced;
+    if is_replaced || is_preview {
+        detach(cx);
+    }
+    if let Some(kind) = run_kind(cx).filter(|_| !is_replaced) {
+        save_run(cx, kind, json!({}));
+    }
+}
+
+/// Leaves the open run's item as it is. The next edit creates another one.
+pub(crate) fn detach(cx: &mut Context) {
+    if open_item(cx).is_some() || has_draft(&cx.ui) {
+        cx.ui.history_id = browser::new_history_id();
+        browser::replace_run_url("");
+        save_run_to_history(cx);
+    }
+}
+
+fn on_run_opened(cx: &mut Context) {
+    let is_only_in_history = cx.ui.history_id.ends_with(REFUSED_SUFFIX) && open_item(cx).is_none();
+    if let Some(item) = open_item(cx) {
+        address::show(&item);
+    } else if (take(&mut cx.run.autosave.saves_next_run) || is_only_in_history)
+        && let Some(kind) = run_kind(cx).filter(|kind| *kind != Kind::Story)
+    {
+        set_history_id(cx, browser::new_history_id());
+        save_run(cx, kind, json!({}));
+    }
+}
+
+/// Saves the run with some other `fields`.
+fn save_run(cx: &mut Context, kind: Kind, mut fields: Value) {
+    let Some(document) = cx.run.history.current().filter(|_| can_save(cx)) else { return };
+    fields["link"] = share_link(cx, LinkTarget::Cursor).into();
+    if kind != Kind::Story {
+        fields["title"] = document.title.as_str().into();
+        fields["default_title"] = run_title(&cx.run).title.into();
+    }
+    if kind == Kind::Design {
+        let summary = part_labels(document);
+        if summary.is_empty() && document.title.is_empty() && open_item(cx).is_none() {
+            return;
+        }
+        fields["summary"] = summary.into();
+    }
+    save(cx, kind, &fields);
+}
+
+/// Returns whether the run can be the user's own work. An embed's run belongs to its host.
+pub(crate) fn can_save(cx: &Context) -> bool {
+    matches!(cx.ui.mode, Mode::Workbench | Mode::Story) && cx.ui.lesson.is_none()
+}
+
+/// Saves text that the user has typed but not applied to the run. A run that is not work yet becomes a `kind`, and an
+/// item of that kind gets the `summary`.
+pub(crate) fn save_input(cx: &mut Context, kind: Kind, mut fields: Value, summary: &str) {
+    let actual_kind = run_kind(cx).unwrap_or(kind);
+    if actual_kind == kind {
+        fields["summary"] = summary.chars().take(MAX_SUMMARY_CHARS).collect::<String>().into();
+    }
+    if open_item(cx).is_some() && can_save(cx) {
+        save(cx, actual_kind, &fields);
+    } else {
+        save_run(cx, actual_kind, fields);
+    }
+}
+
+/// Sets fields of the open run's item. This can change the run's history id.
+pub(crate) fn save(cx: &mut Context, kind: Kind, fields: &Value) {
+    let item = store::save(kind, item_id(&cx.ui.history_id), fields);
+    let is_copy = item.id != item_id(&cx.ui.history_id);
+    let is_refused = storage::is_refused(&item.key());
+    if is_copy || is_refused != cx.ui.history_id.ends_with(REFUSED_SUFFIX) {
+        set_history_id(cx, [item.id.as_str(), if is_refused { REFUSED_SUFFIX } else { "" }].concat());
+    }
+    if is_copy && !is_refused {
+        cx.show_toast(Toast::notice(translate("work-both-kept", &[]), 12_000.0));
+    }
+    address::show(&item);
+}
+
+fn set_history_id(cx: &mut Context, history_id: String) {
+    cx.run.autosave.history_id.clone_from(&history_id);
+    cx.ui.history_id = history_id;
+    save_run_to_history(cx);
+}
+
+/// Returns the kind of work that a scenario contains, if it is saved with the whole run.
+fn work_in(scenario: &Scenario) -> Option<Kind> {
+    let has_script = || capabilities_of(scenario).script.is_some() && !scenario.actions.is_empty();
+    match () {
+        () if needs_screen(scenario, part::BUILD) => Some(Kind::Design),
+        () if scenario.has_manifest() => Some(Kind::Manifest),
+        () => has_script().then_some(Kind::Script),
+    }
+}
+
+/// The history id of a draft starts with this.
+pub(crate) const DRAFT_ID_PREFIX: &str = "story";
+
+/// Returns whether the open run belongs to a draft.
+pub fn has_draft(ui: &Ui) -> bool {
+    ui.history_id.starts_with(DRAFT_ID_PREFIX)
+}

@@ -1,0 +1,32 @@
+//! Switches the language by saving the run and reloading the page.
+
+use netsplit_lab::i18n::text::translate;
+
+use super::history::{WELCOME_HISTORY_PREFIX, share_link};
+use crate::session::context::Context;
+use crate::session::intent::mode::Mode;
+use crate::session::intent::route::Route;
+use crate::session::intent::ui::UiMsg;
+use crate::session::simulation::document::LinkTarget;
+use crate::ui::{browser, language};
+
+/// Fetches a language's message bundle, and reloads the page in that language if the fetch succeeds.
+pub fn switch_language(cx: &Context, code: String) {
+    let dispatch = cx.dispatch.clone();
+    // The history id identifies the saved run, which the page restores after the reload.
+    let history_id = match cx.ui.mode {
+        Mode::Welcome => format!("{WELCOME_HISTORY_PREFIX}{}", browser::new_history_id()),
+        _ => cx.ui.history_id.clone(),
+    };
+    let link = share_link(cx, LinkTarget::Cursor);
+    language::fetch_locale(&code.clone(), move |bundle| {
+        if bundle.is_empty() {
+            return dispatch.emit(UiMsg::ShowToast(translate("language-missing", &[])).into());
+        }
+        // A page such as the gallery has its own history entry, which must not store the run.
+        if Route::parse(&browser::url_fragment()).is_none() {
+            browser::save_run(&history_id, &link);
+        }
+        language::reload_in(&code);
+    });
+}

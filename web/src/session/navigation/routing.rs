@@ -1,0 +1,123 @@
+//! Reacts to URL changes by opening a run, or a page such as the gallery.
+//!
+//! The URL's fragment selects the page. A page covers the run, which stays unchanged beneath it.
+
+use netsplit_lab::scenario::url_params::{self, UrlTarget};
+
+use super::address::{self, LAST_DESIGN_FRAGMENT};
+use super::autosave::saved_key;
+use super::bookmarks;
+use super::code::is_exercise_url;
+use super::design::{BUILD_FRAGMENT, has_hidden_design, return_to_design};
+use super::dialog::{requested_route, set_dialog};
+use super::history::{WELCOME_HISTORY_PREFIX, restore_cursor, save_position};
+use super::lesson::enter_lesson;
+use super::modes::{choose_story_mode, leave_welcome};
+use super::open::{open_paused, open_request, return_to_welcome, show_open_error};
+use super::request::{self, OpenRequest};
+use super::suspend::resume_suspended_run;
+use crate::session::context::Context;
+use crate::session::intent::mode::{Mode, UrlOptions};
+use crate::session::intent::overlay::Dialog;
+use crate::session::intent::route::{Route, has_fragment};
+use crate::session::run::undo::UndoHistory;
+use crate::ui::browser;
+
+/// Opens the page that the URL names at startup, if any.
+pub fn open_initial_route(cx: &mut Context) {
+    let route = requested_route(cx);
+    // A page's fragment is not part of the run's URL.
+    let fragment = if route.is_some() { String::new() } else { browser::url_fragment() };
+    browser::set_run_url_suffix(&(browser::url_query() + &fragment));
+    if cx.ui.dialog.is_none() && route.is_some() {
+        set_dialog(cx, route.map(Dialog::Page));
+    }
+}
+
+/// Puts the saved work that the new URL asks for into its history entry. Call this before [`on_url_changed`].
+pub(crate) fn resolve_saved_work(cx: &Context) {
+    if browser::url_fragment() != LAST_DESIGN_FRAGMENT || !has_hidden_design(cx) {
+        address::resolve(&cx.ui.history_id);
+    }
+}
+
+/// Opens or closes a page, or opens another run, to match the new URL.
+pub fn on_url_changed(cx: &mut Context) {
+    if let Some(route) = requested_route(cx) {
+        return set_dialog(cx, Some(Dialog::Page(route)));
+    }
+    // In an embed, ignore links to pages, such as glossary terms.
+    if Route::parse(&browser::url_fragment()).is_some() {
+        return;
+    }
+    if matches!(cx.ui.dialog, Some(Dialog::Page(_))) {
+        set_dialog(cx, None);
+    }
+    let (suffix, fragment) = (browser::url_suffix(), browser::url_fragment());
+    if is_home_entry(&suffix) && cx.ui.mode != Mode::Embed {
+        if cx.ui.mode == Mode::Welcome {
+            cx.ui.bookmarks = bookmarks::load();
+        } else {
+            return_to_welcome(cx);
+        }
+        browser::replace_run_url(&suffix);
+    } else if restore_from_history(cx) || (fragment == LAST_DESIGN_FRAGMENT && return_to_design(cx)) {
+        browser::set_run_url_suffix(&suffix);
+    } else if suffix != browser::run_url_suffix() {
+        browser::set_run_url_suffix(&suffix);
+        open_request(cx, request::from_url(&suffix), &suffix);
+        // Opening a scenario clears the URL. Put back the address of the Build page, exercise or gallery scenario.
+        if has_fragment(&suffix, BUILD_FRAGMENT) {
+            browser::replace_run_url(BUILD_FRAGMENT);
+        } else if is_exercise_url(&suffix) && cx.ui.dialog.is_none() {
+            browser::replace_run_url(&fragment);
+        } else if let (UrlTarget::Gallery(id), None) = (url_params::target(&suffix), &cx.ui.dialog) {
+            browser::set_scenario_url(&id);
+        }
+    }
+}
+
+/// Returns whether the current history entry, whose URL ends in `suffix`, is the home page's.
+pub fn is_home_entry(suffix: &str) -> bool {
+    match browser::saved_run() {
+        Some(saved) => saved.history_id.starts_with(WELCOME_HISTORY_PREFIX),
+        None => {
+            !suffix.contains('#')
+                && !is_exercise_url(suffix)
+                && url_params::target(suffix) == UrlTarget::Nothing
+                && UrlOptions::parse(suffix, false).allow_welcome
+        }
+    }
+}
+
+/// Opens the run saved with the current history entry, unless it is already open. Returns whether the
+/// entry has a saved run.
+fn restore_from_history(cx: &mut Context) -> bool {
+    let Some(saved) = browser::saved_run() else { return false };
+    if cx.run.suspended.last().is_some_and(|run| run.history_id == saved.history_id) {
+        browser::save_cursor();
+        resume_suspended_run(cx);
+    } else if saved.history_id != cx.ui.history_id {
+        let request = request::from_link(&saved.link);
+        let OpenRequest::Scenario(scenario) = request else {
+            open_request(cx, request, "");
+            return true;
+        };
+        // Undo must not put the previous run in place of saved work.
+        if saved_key(&saved.history_id).is_some() {
+            cx.run.history = UndoHistory::default();
+        }
+        save_position(cx);
+        leave_welcome(cx);
+        cx.ui.history_id = saved.history_id;
+        let scenario = enter_lesson(cx, *scenario);
+        choose_story_mode(cx, &saved.link, &scenario);
+        if !open_paused(cx, scenario) {
+            cx.ui.history_id = browser::new_history_id();
+            show_open_error(cx);
+        }
+        // A lesson resumes at its current step instead of the saved cursor.
+        restore_cursor(cx, saved.cursor.filter(|_| cx.ui.lesson.is_none()));
+    }
+    true
+}

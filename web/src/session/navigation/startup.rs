@@ -1,0 +1,69 @@
+//! Chooses the scenario and the mode that the app starts in.
+
+use netsplit_lab::scenario::Scenario;
+use netsplit_on_demand::part;
+
+use super::autosave::saved_key;
+use super::history::WELCOME_HISTORY_PREFIX;
+use super::lesson::first_scenario;
+use super::request::{self, FALLBACK_SYSTEM, OpenRequest, parts_for_request};
+use super::story_link::opens_as_story;
+use super::{recording, remote, welcome_scenarios};
+use crate::session::intent::mode::{Mode, UrlOptions};
+use crate::session::intent::route::Route;
+use crate::session::loading::systems;
+use crate::ui::browser::{self, iframe};
+
+/// Returns the scenario request from the URL or the history entry, and the mode to show it in.
+pub fn initial_request() -> (OpenRequest, Mode) {
+    let link = browser::requested_run();
+    let request = match request::from_url(&link) {
+        OpenRequest::Remote(source) => remote::fetched_request(&source),
+        OpenRequest::Scenario(scenario) if scenario.system.recording().is_some() => recording::not_loaded(),
+        other => other,
+    };
+    let options = UrlOptions::parse(&browser::url_suffix(), iframe::is_small());
+    // Switching the language on the home page saves the run, but must not open the workbench.
+    let returns_to_welcome =
+        browser::saved_run().is_some_and(|saved| saved.history_id.starts_with(WELCOME_HISTORY_PREFIX));
+    let mode = options.initial_mode(request != OpenRequest::Empty && !returns_to_welcome);
+    let story_mode = mode == Mode::Workbench
+        && matches!(&request, OpenRequest::Scenario(scenario) if opens_as_story(&link, scenario, &options));
+    (request, if story_mode { Mode::Story } else { mode })
+}
+
+/// Returns the parts that the first screen needs. Once they have loaded, the answer may name more.
+pub fn initial_parts(request: &OpenRequest, mode: Mode) -> Vec<&'static str> {
+    let mut required = match request {
+        OpenRequest::Empty if mode == Mode::Welcome => parts_for_request(&welcome_scenarios::first_request()),
+        OpenRequest::Scenario(_) | OpenRequest::Awaits(_) => {
+            [parts_for_request(request), vec![part::VIEWER]].concat()
+        }
+        _ => [systems::for_algorithm(FALLBACK_SYSTEM.0, FALLBACK_SYSTEM.1), vec![part::VIEWER]].concat(),
+    };
+    let has_workbench = match request {
+        // The mode is not known until the document has been read.
+        OpenRequest::Awaits(_) => false,
+        OpenRequest::Invalid(_) => true,
+        _ => mode == Mode::Workbench,
+    };
+    // Saved work opens from the store, even if its history entry has a link to a story.
+    let is_saved = browser::saved_run().is_some_and(|entry| saved_key(&entry.history_id).is_some());
+    required.extend((has_workbench || is_saved).then_some(part::WORKBENCH));
+    if mode != Mode::Embed && Route::parse(&browser::url_fragment()).is_some() {
+        required.push(part::PAGES);
+    }
+    required
+}
+
+/// Returns the scenario to run first. For a lesson, that is the scenario of its current step.
+pub fn initial_scenario(request: &OpenRequest, mode: Mode) -> Scenario {
+    match request {
+        OpenRequest::Scenario(scenario) => first_scenario(scenario),
+        OpenRequest::Empty if mode == Mode::Welcome => match welcome_scenarios::first_request() {
+            OpenRequest::Scenario(welcome) => *welcome,
+            _ => request::fallback_scenario(),
+        },
+        _ => request::fallback_scenario(),
+    }
+}

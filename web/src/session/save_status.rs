@@ -1,0 +1,84 @@
+//! Says whether the user's work is saved, and renders the link to an item.
+
+use js_sys::{Date, JSON};
+use netsplit_lab::i18n::text::{language, raw_message, translate};
+use yew::Callback;
+
+use crate::session::context::ui::Ui;
+use crate::session::course::store::is_hosted;
+use crate::session::intent::mode::Mode;
+use crate::session::navigation::address::WORK_FRAGMENT;
+use crate::session::navigation::autosave::{has_draft, saved_key};
+use crate::session::work::item::Item;
+use crate::session::work::{backup, storage};
+use crate::ui::widgets::dom::{El, el};
+use crate::ui::widgets::icons::icon;
+
+/// Renders the run bar's [`save_status`] for the open run or lesson.
+pub(crate) fn run_status(ui: &Ui) -> Option<El> {
+    match &ui.lesson {
+        Some(active) if active.attempt.next_step() == 0 || is_hosted() => None,
+        Some(_) => save_status(backup::PROGRESS_KEY),
+        None if has_draft(ui) && ui.mode == Mode::Workbench => {
+            status_link(&saved_key(&ui.history_id)?, "work-saved-in-story")
+        }
+        None => save_status(&saved_key(&ui.history_id)?),
+    }
+}
+
+/// Renders "Saved" or "Not saved" as a link to the user's work, unless there has been nothing to save under `key`.
+pub(crate) fn save_status(key: &str) -> Option<El> {
+    status_link(key, "work-saved")
+}
+
+fn status_link(key: &str, saved_label_id: &'static str) -> Option<El> {
+    storage::get(key)?;
+    let (class, icon_id, label_id, hint_id) = match storage::is_refused(key) {
+        true => ("work-status c-bad", "i-warn", "work-not-saved", "work-refused"),
+        false => ("work-status", "i-check", saved_label_id, "work-saved-hint"),
+    };
+    let link = el("a").class(class).attr("href", WORK_FRAGMENT).attr("title", raw_message(hint_id));
+    Some(link.child(icon(icon_id, "i14")).child(raw_message(label_id)))
+}
+
+/// Offers a download if the browser has refused to store some work.
+pub(crate) fn refusal_notice() -> Option<El> {
+    backup::has_unsaved_work().then(|| {
+        el("div")
+            .class("notice work-refused")
+            .attr("role", "alert")
+            .child(icon("i-warn", "i16"))
+            .child(el("p").child(raw_message("work-refused")))
+            .child(download_button("btn line sm", raw_message("work-download")))
+    })
+}
+
+pub(crate) fn download_button(class: &'static str, label: &'static str) -> El {
+    let button = el("button").class(class).on_click(Callback::from(|_| backup::download()));
+    button.child(icon("i-download", "i16")).child(label)
+}
+
+/// Renders a link with an item's title, its summary and the time of its last edit.
+pub(crate) fn item_link(item: &Item) -> El {
+    let changed = item.changed().map(|time| {
+        let format = JSON::parse(r#"{"dateStyle": "medium", "timeStyle": "short"}"#).unwrap_or_default();
+        let time = Date::new(&(time as f64).into()).to_locale_string(&language(), &format).into();
+        let message_id = match item.text("origin") {
+            "tab" => "work-changed-in-tab",
+            "import" => "work-changed-in-import",
+            _ => "work-changed",
+        };
+        translate(message_id, &[("time", time)])
+    });
+    let summary = Some(item.text("summary").to_owned()).filter(|summary| !summary.is_empty());
+    el("a")
+        .class("work-link")
+        .attr("href", item.address())
+        .child(el("b").child(el("bdi").child(item.title().to_owned())))
+        .child(summary.map(|summary| el("span").child(summary)))
+        .child(el("small").child(changed.unwrap_or_else(|| translate("work-changed-unknown", &[]))))
+        .child(
+            storage::is_refused(&item.key())
+                .then(|| el("small").class("c-bad").child(raw_message("work-not-saved"))),
+        )
+}

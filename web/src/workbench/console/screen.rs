@@ -1,0 +1,247 @@
+//! Handles the console's messages, and replays the run after each change to its script.
+
+use netsplit_lab::i18n::text::{render_text, translate};
+use netsplit_lab::run::script::{ScriptFormat, SessionState};
+use netsplit_lab::scenario::Scenario;
+
+use super::editor::Editor;
+use super::entry::{ConsoleMsg, Control, Field, has_console};
+use super::model::{Prompt, append, forget_story, parse, remember};
+use super::{editor_view, view};
+use crate::session::context::Context;
+use crate::session::intent::FeatureMsg;
+use crate::session::intent::overlay::{Dialog, Toast};
+use crate::session::navigation::autosave;
+use crate::session::navigation::dialog::set_dialog;
+use crate::session::navigation::open::{install_session, show_outcome};
+use crate::session::run::model::error_toast;
+use crate::session::simulation::playback::PlayState;
+use crate::ui::browser;
+use crate::ui::widgets::dom::El;
+use crate::workbench::screen::{Region, Screen, Stages};
+
+const EDITOR_DIALOG: Dialog =
+    Dialog::Screen { class: "dlg script-editor", title_id: "script-edit", places_focus: false };
+const SELECTED_INPUT: &str = ".script-session.selected textarea";
+
+#[derive(Default)]
+pub struct Console {
+    pub sessions: Vec<SessionState>,
+    /// The input of each session.
+    pub prompts: Vec<Prompt>,
+    /// The index of the session that the user typed in last. A phone shows only its input.
+    pub selected: usize,
+    /// The reason why an input could not run, with the index of its session.
+    pub error: Option<(usize, String)>,
+    /// The system's remark on the script.
+    pub remark: Option<String>,
+    /// The examples appear with an empty script, and stay while the user fills it.
+    pub shows_examples: bool,
+    /// The statements that were typed into any session, oldest first.
+    typed: Vec<String>,
+    /// It outlives a dialog that was dismissed without Cancel, until the run changes.
+    pub(super) editor: Option<Editor>,
+    /// The history id of the run that the inputs belong to.
+    pub(super) history_id: String,
+}
+
+pub fn new_screen() -> Box<dyn Screen> {
+    browser::add_style_sheet(include_str!("../../../../static/css/console.css"));
+    Box::<Console>::default()
+}
+
+/// Returns the format of the run's script, if the user may change it.
+fn editable_format(cx: &Context) -> Option<ScriptFormat> {
+    ScriptFormat::of(&cx.run.scenario)
+        .filter(|it| has_console(cx) && cx.ui.allows(it.script.statement_action()))
+}
+
+/// Returns whether the run has ended with this node crashed or paused, so that it would skip a further statement.
+fn is_down_at_end(cx: &Context, node: &str) -> bool {
+    let ended = cx.run.session.as_ref().filter(|session| session.finished());
+    ended.is_some_and(|session| session.frame().nodes.iter().any(|it| it.name == node && it.status != "up"))
+}
+
+/// Opens `edited` in place of the run, at its end.
+fn replay(cx: &mut Context, mut edited: Scenario) -> Result<(), String> {
+    let Some(session) = &cx.run.session else { return Ok(()) };
+    if cx.ui.lesson.is_none() {
+        forget_story(&mut edited);
+    }
+    edited.view.clear_cursor();
+    edited.semantics = None;
+    let next = session.reopen_with(&mut |scenario| scenario.clone_from(&edited));
+    install_session(cx, next.map_err(|problems| error_toast(&problems).text)?, PlayState::Paused);
+    show_outcome(cx);
+    Ok(())
+}
+
+impl Console {
+    fn press(&mut self, control: Control, format: ScriptFormat, cx: &mut Context) {
+        let Some(mut scenario) = cx.run.session.as_ref().map(|it| it.current_branch_document()) else {
+            return;
+        };
+        match control {
+            Control::Select(index) => self.selected = index,
+            Control::Run(index) => {
+                self.selected = index;
+                self.error = self.run(format, scenario, cx).err().map(|reason| (index, reason));
+            }
+            Control::RecallOlder(index) => self.recall(index, 1, format, &scenario),
+            Control::RecallNewer(index) => self.recall(index, -1, format, &scenario),
+            Control::Example(index) => {
+                self.set(Field::Prompt(self.selected), format.script.examples()[index].to_owned())
+            }
+            Control::Clear => {
+                scenario.faults.clear();
+                format.set_statements(&mut scenario, &[], &[]);
+                self.error = replay(cx, scenario).err().map(|reason| (self.selected, reason));
+                if self.error.is_none() {
+                    cx.show_toast(Toast::undoable(translate("script-cleared", &[]), 4000.0));
+                }
+            }
+            _ => return self.press_in_editor(control, format, scenario, cx),
+        }
+        cx.focus.pending_selector = Some(SELECTED_INPUT);
+    }
+
+    fn set(&mut self, field: Field, text: String) {
+        if let Field::Prompt(index) = field {
+            (self.selected, self.prompts[index].text) = (index, text);
+        } else if let Some(value) = self.editor.as_mut().and_then(|editor| editor.field(field)) {
+            *value = text;
+        }
+    }
+
+    /// Runs the selected session's input. After an error the text stays, so that the user can correct it.
+    fn run(&mut self, format: ScriptFormat, mut scenario: Scenario, cx: &mut Context) -> Result<(), String> {
+        let texts = parse(format, &self.prompts[self.selected].text)?;
+        if let Some(session) = self.sessions.get(self.selected).filter(|_| !texts.is_empty()) {
+            if is_down_at_end(cx, &session.node) {
+                return Err(translate("script-session-down", &[("session", session.label.clone())]));
+            }
+            let now = cx.run.session.as_ref().map_or(0, |it| it.now());
+            append(format, &mut scenario, &session.node, &texts, now)?;
+            replay(cx, scenario)?;
+            texts.iter().for_each(|text| remember(&mut self.typed, text));
+            self.prompts[self.selected] = Prompt::default();
+        }
+        Ok(())
+    }
+
+    /// The sessions share their history, because they tend to run similar statements.
+    fn recall(&mut self, index: usize, steps: isize, format: ScriptFormat, scenario: &Scenario) {
+        let mut history = Vec::new();
+        format.statements(scenario).iter().for_each(|(_, it)| remember(&mut history, &it.text));
+        self.typed.iter().for_each(|text| remember(&mut history, text));
+        self.selected = index;
+        self.prompts[index].recall(&history, steps);
+    }
+
+    fn press_in_editor(
+        &mut self,
+        control: Control,
+        format: ScriptFormat,
+        mut scenario: Scenario,
+        cx: &mut Context,
+    ) {
+        let editor = self.editor.get_or_insert_with(|| Editor::new(format, &scenario));
+        editor.error = None;
+        cx.focus.pending_selector = Some(match control {
+            Control::OpenEditor => return set_dialog(cx, Some(EDITOR_DIALOG)),
+            Control::MoveUp(index) => {
+                editor.swap(index, index.saturating_sub(1));
+                ".script-editor .current .script-up"
+            }
+            Control::MoveDown(index) => {
+                editor.swap(index, index + 1);
+                ".script-editor .current .script-down"
+            }
+            Control::Remove(index) => {
+                editor.remove(index);
+                ".script-editor :is(.current .script-remove,.script-add)"
+            }
+            Control::Add => {
+                editor.add(self.sessions.get(self.selected).map(|it| it.node.clone()).unwrap_or_default());
+                ".script-editor .current textarea"
+            }
+            Control::Apply => {
+                let applied = editor.apply(format, &mut scenario);
+                editor.error =
+                    applied.and_then(|()| replay(cx, scenario).map_err(|reason| (None, reason))).err();
+                if editor.error.is_none() {
+                    return self.close_editor(cx);
+                }
+                ".script-editor [aria-invalid=true]"
+            }
+            _ => return self.close_editor(cx),
+        });
+    }
+
+    fn close_editor(&mut self, cx: &mut Context) {
+        self.editor = None;
+        set_dialog(cx, None);
+    }
+}
+
+impl Screen for Console {
+    fn update(&mut self, msg: &dyn FeatureMsg, _stages: &Stages<'_>, cx: &mut Context) {
+        match (msg.get().cloned(), editable_format(cx)) {
+            (Some(ConsoleMsg::Type(field, text)), _) => {
+                self.set(field, text);
+                self.save_input(cx);
+            }
+            (Some(ConsoleMsg::Focus(index)), _) => self.selected = index,
+            (Some(ConsoleMsg::Press(control)), Some(format)) => {
+                self.press(control, format, cx);
+                let edits_draft =
+                    matches!(control, Control::MoveUp(_) | Control::MoveDown(_) | Control::Remove(_));
+                let ends_input = matches!(control, Control::Run(_) | Control::Apply | Control::Cancel);
+                if edits_draft || (ends_input && autosave::open_item(cx).is_some()) {
+                    self.save_input(cx);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn refresh(&mut self, _stages: &Stages<'_>, cx: &mut Context) {
+        if cx.ui.dialog == Some(EDITOR_DIALOG) && self.editor.is_none() {
+            set_dialog(cx, None);
+        }
+        let format = ScriptFormat::of(&cx.run.scenario).filter(|_| has_console(cx));
+        let Some((format, session)) = format.zip(cx.run.session.as_ref()) else { return };
+        self.sessions = session.experiment().script_sessions();
+        self.prompts.resize(self.sessions.len().max(self.prompts.len()), Prompt::default());
+        self.restore_input(cx);
+        self.selected = self.selected.min(self.sessions.len().saturating_sub(1));
+        let statements = format.statements(session.experiment().document());
+        self.shows_examples |= statements.is_empty();
+        let remark = statements.iter().find_map(|(_, it)| format.script.remark(&it.text));
+        self.remark = remark.map(|text| render_text(&text, |_| String::new()));
+
+        cx.run.screen_layout.accepts_statements = editable_format(cx).is_some();
+        let layout = &mut cx.run.screen_layout;
+        layout.classes = "scripted";
+        // A lesson's step may ask for a prediction first.
+        layout.reopens_at_end = cx.ui.lesson.is_none();
+        (layout.hides_workload, layout.hides_client_count, layout.refuses_monitoring) = (true, true, true);
+    }
+
+    fn view(&self, region: Region<'_>, _stages: &Stages<'_>, cx: &Context) -> Option<El> {
+        let format = editable_format(cx)?;
+        match region {
+            // A lesson forbids changing its own statements.
+            Region::Tools if cx.ui.lesson.is_none() => Some(view::tools(&cx.dispatch)),
+            Region::BelowStage => Some(view::console(self, format, &cx.dispatch)),
+            Region::Dialog if cx.ui.dialog == Some(EDITOR_DIALOG) => {
+                Some(editor_view::dialog(self.editor.as_ref()?, &self.sessions, &cx.dispatch))
+            }
+            _ => None,
+        }
+    }
+
+    fn invalidate(&mut self, _is_new_run: bool) {
+        (self.editor, self.error) = (None, None);
+    }
+}

@@ -1,0 +1,174 @@
+//! The sheet for pasting YAML. It checks and saves the text as the user types.
+
+mod report;
+mod view;
+
+use serde_json::json;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlTextAreaElement;
+
+use super::entry::MANIFEST_DIALOG;
+use super::model::{KubectlState, ManifestMsg, Report};
+use super::update::{confirm, perform};
+use crate::session::context::{Context, Timer};
+use crate::session::intent::setup::SetupMsg;
+use crate::session::navigation::autosave;
+use crate::session::navigation::dialog::set_dialog;
+use crate::session::run::model::Run;
+use crate::session::work::item::Kind;
+use crate::session::work::{storage, store};
+use crate::ui::browser;
+
+pub(super) use self::report::notice;
+pub(super) use self::view::{sheet, unapplied_notice};
+
+const EDITOR_SELECTOR: &str = ".manifest textarea";
+/// The text's key in the tab's storage, and its field in the run's item.
+const TAB_KEY: &str = "manifest";
+const INPUT_FIELD: &str = "manifest_input";
+/// A longer text is checked only after a pause in typing.
+const MAX_BYTES_CHECKED_AT_ONCE: usize = 50_000;
+const TYPING_PAUSE_MS: f64 = 500.0;
+
+pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: ManifestMsg) {
+    let text = state.manifest_text.clone();
+    state.error = None;
+    match msg {
+        ManifestMsg::Open => {
+            let in_tab = Some(text).filter(|text| !text.is_empty()).or_else(|| storage::get_in_tab(TAB_KEY));
+            let of_run = manifest_of_run(&cx.run).map(str::to_owned);
+            let saved = autosave::open_item(cx).map(|item| item.text(INPUT_FIELD).to_owned());
+            let latest = store::list(Kind::Manifest)
+                .first()
+                .filter(|_| autosave::can_save(cx))
+                .map(|item| item.text(INPUT_FIELD).to_owned());
+            let candidates = [storage::get_in_tab(&secret_key(cx)), saved, in_tab, of_run, latest];
+            open(
+                state,
+                cx,
+                candidates.into_iter().flatten().find(|text| !text.is_empty()).unwrap_or_default(),
+            );
+        }
+        ManifestMsg::Review => open(state, cx, manifest_of_run(&cx.run).unwrap_or_default().to_owned()),
+        ManifestMsg::DismissNotice => {
+            if let Some(notice) = state.notice.get_mut() {
+                notice.text = None;
+            }
+            browser::focus(".kubectl-buttons button");
+        }
+        ManifestMsg::OpenFile(file) => {
+            let appends = cx.ui.dialog == Some(MANIFEST_DIALOG) && !text.trim().is_empty();
+            // A text area stores line breaks as LF.
+            let file = file.replace("\r\n", "\n");
+            if !appends && unapplied_text(cx).is_some_and(|text| text != file) {
+                autosave::detach(cx);
+            }
+            open(state, cx, if appends { format!("{text}\n---\n{file}") } else { file });
+            save_draft(cx, &state.manifest_text);
+        }
+        ManifestMsg::Edit(text) => {
+            save_draft(cx, &text);
+            (state.manifest_text, state.is_report_outdated) = (text, true);
+            if state.manifest_text.len() > MAX_BYTES_CHECKED_AT_ONCE {
+                cx.start_timer(Timer::TypingPause, TYPING_PAUSE_MS);
+            } else {
+                check_edits(state, cx);
+            }
+            cx.focus.pending_selector = Some(EDITOR_SELECTOR);
+        }
+        ManifestMsg::Check => check_edits(state, cx),
+        ManifestMsg::ShowLine(line) => select_line(line),
+        ManifestMsg::Apply => {
+            check_edits(state, cx);
+            let Some(action) = state.cluster(&cx.run).map(|cluster| cluster.apply(&text)) else {
+                return;
+            };
+            state.error = perform(cx, vec![action]).err();
+            if state.error.is_none() {
+                set_dialog(cx, None);
+                confirm(cx, true);
+            }
+        }
+        ManifestMsg::Restart => {
+            check_edits(state, cx);
+            let Some(Ok(Report { manifest, .. })) = &state.report else { return };
+            state.error = manifest.initial_objects().err().map(|error| error.text);
+            if state.error.is_none() {
+                let mut system = cx.run.scenario.system.clone();
+                manifest.add_workers(&mut system);
+                state.panel = None;
+                set_dialog(cx, None);
+                cx.dispatch.emit(SetupMsg::SetManifest(text, system.nodes).into());
+            }
+        }
+    }
+}
+
+/// Returns the manifest that the run started from, or else the last one that it applied.
+fn manifest_of_run(run: &Run) -> Option<&str> {
+    let scenario = run.session.as_ref()?.experiment().document();
+    let applied = || scenario.actions.iter().rev().find_map(|action| action.params.get("manifest")?.as_str());
+    scenario.system.manifest().or_else(applied)
+}
+
+/// Returns whether a text may define a Secret. Such a text stays out of permanent storage until it is applied.
+fn has_secret(text: &str) -> bool {
+    let words = || text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+    words().zip(words().skip(1)).any(|pair| pair == ("kind", "Secret"))
+}
+
+/// Returns the key of the open run's text with a Secret, in the tab's storage.
+fn secret_key(cx: &Context) -> String {
+    format!("secret-{}", autosave::item_id(&cx.ui.history_id))
+}
+
+/// Saves the text with the run's item if it can, and for as long as the tab is open in any case.
+fn save_draft(cx: &mut Context, text: &str) {
+    storage::set_in_tab(TAB_KEY, text);
+    storage::set_in_tab(&secret_key(cx), if has_secret(text) { text } else { "" });
+    if !has_secret(text) {
+        let first_name = text.lines().find_map(|line| line.trim().strip_prefix("name:")).unwrap_or_default();
+        autosave::save_input(cx, Kind::Manifest, json!({ INPUT_FIELD: text }), first_name.trim());
+    }
+}
+
+/// Returns the text that was saved with the run, unless the run has applied it.
+fn unapplied_text(cx: &Context) -> Option<String> {
+    let text = autosave::open_item(cx)?.text(INPUT_FIELD).to_owned();
+    let scenario = cx.run.session.as_ref()?.experiment().document();
+    let applied = scenario.actions.iter().filter_map(|action| action.params.get("manifest")?.as_str());
+    let is_applied = applied.chain(scenario.system.manifest()).any(|other| other.trim() == text.trim());
+    (!is_applied && !text.trim().is_empty()).then_some(text)
+}
+
+fn open(state: &mut KubectlState, cx: &mut Context, text: String) {
+    state.manifest_text = text;
+    check(state, cx);
+    set_dialog(cx, Some(MANIFEST_DIALOG));
+    cx.focus.pending_selector = Some(EDITOR_SELECTOR);
+}
+
+fn check_edits(state: &mut KubectlState, cx: &Context) {
+    if state.is_report_outdated {
+        check(state, cx);
+    }
+}
+
+fn check(state: &mut KubectlState, cx: &Context) {
+    let text = &state.manifest_text;
+    state.report = (!text.trim().is_empty()).then(|| report::check(text, &cx.run.scenario.system));
+    state.is_report_outdated = false;
+}
+
+fn select_line(line: usize) {
+    let Ok(Some(editor)) = browser::document().query_selector(EDITOR_SELECTOR) else { return };
+    let editor: HtmlTextAreaElement = editor.unchecked_into();
+    let text = editor.value();
+    let offset = |lines| text.split_inclusive('\n').take(lines).flat_map(str::encode_utf16).count() as u32;
+    let _ = editor.focus();
+    let _ = editor.set_selection_range(offset(line.saturating_sub(1)), offset(line));
+    let position = f64::from(editor.scroll_height()) * line as f64 / text.lines().count().max(1) as f64;
+    if let Some(scroller) = editor.parent_element() {
+        scroller.set_scroll_top(position as i32 - scroller.client_height() / 2);
+    }
+}
