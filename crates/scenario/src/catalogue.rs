@@ -13,7 +13,7 @@ use crate::names::NameSet;
 use crate::record::from_value;
 use crate::timeline::Action;
 use crate::{Distribution, Duration, NodeNames, design};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -402,7 +402,7 @@ impl Catalogue {
     pub fn leave_out_defaults(&self, scenario: &mut Scenario) {
         let Some(decl) = self.algorithm(&scenario.system.pattern, &scenario.system.algorithm) else { return };
         if scenario.is_design() {
-            on_demand!("design", design::leave_out_defaults(self, scenario));
+            on_demand!(part::DESIGN, design::leave_out_defaults(self, scenario));
         }
         remove_defaults(&mut scenario.system.params, &decl.params);
         scenario.system.nodes = scenario.system.nodes.filter(|nodes| *nodes != decl.nodes.default);

@@ -7,7 +7,7 @@
 
 use std::sync::OnceLock;
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::aliases::Alias;
 use netsplit_protocols::operations::Object;
 use netsplit_protocols::parts::capabilities::Capabilities;
@@ -76,7 +76,7 @@ pub fn catalog() -> &'static Catalogue {
             workload: localize_common_params("workload", declarations::workload()),
             faults: declare_faults(),
         }
-        .with_designs(|| on_demand!("design", designs()))
+        .with_designs(|| on_demand!(part::DESIGN, designs()))
         .with_code(code_pattern)
     })
 }

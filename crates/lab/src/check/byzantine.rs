@@ -1,6 +1,6 @@
 //! The assumption that every guarantee makes: no more servers are Byzantine than the system's fault model tolerates.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::NodeId;
 
 use crate::catalog::twins;
@@ -21,12 +21,12 @@ pub(crate) fn exceeded_since(experiment: &Experiment) -> Option<u64> {
     if !experiment.has_twins() {
         return None;
     }
-    on_demand!("twins", onsets(experiment).nth(twins::tolerated(&experiment.scenario)).map(|(at, _)| at))
+    on_demand!(part::TWINS, onsets(experiment).nth(twins::tolerated(&experiment.scenario)).map(|(at, _)| at))
 }
 
 /// The assumption's display name. A verdict mentions it only in a run with twins.
 pub(crate) fn assumption(experiment: &Experiment) -> Option<String> {
-    experiment.has_twins().then(|| on_demand!("twins", twins::assumption(&experiment.scenario)))
+    experiment.has_twins().then(|| on_demand!(part::TWINS, twins::assumption(&experiment.scenario)))
 }
 
 /// The time (ns) at which the assumption was broken and its display name, if that has happened by `time`.

@@ -2,7 +2,7 @@
 //!
 //! Each system declares those nodes as the [`Dependency`] entries of its fault model.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::fault_model::{Dependency, Harm};
 use netsplit_scenario::twins::BYZANTINE;
 use netsplit_sim::NodeId;
@@ -64,7 +64,7 @@ pub(super) fn disruptions(experiment: &Experiment) -> Vec<Disruption> {
         all.extend(new(id, FaultSpan::new(core, usize::MAX, fault), id == "crash"));
     }
     if experiment.has_twins() {
-        on_demand!("twins", add_byzantine_servers(experiment, &mut all));
+        on_demand!(part::TWINS, add_byzantine_servers(experiment, &mut all));
     }
     all
 }

@@ -2,7 +2,7 @@
 //!
 //! The page downloads the code for the last two on demand, so their implementations only forward to it.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::declare::Promise;
 
 use crate::check::consistency::{self, Consistency};
@@ -86,7 +86,7 @@ pub(crate) trait Grader {
 impl Experiment {
     pub(crate) fn grader(&self) -> &'static dyn Grader {
         on_demand!(
-            "viewer",
+            part::VIEWER,
             match self.definition {
                 Definition::BuiltIn => &BuiltInGrader as &dyn Grader,
                 Definition::Design => &DesignGrader,
@@ -104,34 +104,34 @@ struct DesignGrader;
 
 impl Grader for DesignGrader {
     fn results(&self, run: &Experiment, request: CheckRequest<'_>) -> Vec<CheckResult> {
-        let mut results = on_demand!("design", design::objectives::results(run, request.only_id));
+        let mut results = on_demand!(part::DESIGN, design::objectives::results(run, request.only_id));
         results.extend(promises::check_system(run, request));
         results
     }
 
     fn nested_results(&self, run: &Experiment, request: CheckRequest<'_>) -> Vec<CheckResult> {
-        on_demand!("design", design::part_results(run, request))
+        on_demand!(part::DESIGN, design::part_results(run, request))
     }
 
     fn evidence(&self, run: &Experiment, promise: &Promise, _: u64) -> Option<Evidence> {
-        on_demand!("design", design::end_to_end_evidence(run, promise.id))
+        on_demand!(part::DESIGN, design::end_to_end_evidence(run, promise.id))
     }
 
     fn remedy(&self, run: &Experiment) -> Option<Remedy> {
-        on_demand!("design", design::part_remedy(run))
+        on_demand!(part::DESIGN, design::part_remedy(run))
     }
 
     fn setting_warnings(&self, run: &Experiment) -> Vec<String> {
-        on_demand!("design", design::part_warnings(run))
+        on_demand!(part::DESIGN, design::part_warnings(run))
     }
 
     fn run_warnings(&self, run: &Experiment) -> Vec<String> {
-        on_demand!("design", [design::cpu_warnings(run), design::objectives::warnings(run)].concat())
+        on_demand!(part::DESIGN, [design::cpu_warnings(run), design::objectives::warnings(run)].concat())
     }
 
     fn ignored_entries(&self, run: &Experiment) -> Vec<String> {
-        let unconnected = on_demand!("design", design::ignored::unconnected_parts(&run.scenario));
-        [unconnected, on_demand!("design", design::ignored::warnings(&run.scenario))].concat()
+        let unconnected = on_demand!(part::DESIGN, design::ignored::unconnected_parts(&run.scenario));
+        [unconnected, on_demand!(part::DESIGN, design::ignored::warnings(&run.scenario))].concat()
     }
 }
 
@@ -139,15 +139,15 @@ struct CodeGrader;
 
 impl Grader for CodeGrader {
     fn results(&self, run: &Experiment, _: CheckRequest<'_>) -> Vec<CheckResult> {
-        on_demand!("maelstrom", code::verdicts::check_results(run))
+        on_demand!(part::MAELSTROM, code::verdicts::check_results(run))
     }
 
     fn consistency(&self, run: &Experiment) -> Option<Consistency> {
-        on_demand!("maelstrom", code::verdicts::consistency(run))
+        on_demand!(part::MAELSTROM, code::verdicts::consistency(run))
     }
 
     fn violation_grades(&self, run: &Experiment) -> Vec<Grade> {
-        on_demand!("maelstrom", code::verdicts::violation_grades(run))
+        on_demand!(part::MAELSTROM, code::verdicts::violation_grades(run))
     }
 
     /// A program's availability is judged over the whole run.
@@ -156,15 +156,15 @@ impl Grader for CodeGrader {
     }
 
     fn finding(&self, run: &Experiment, mark: &ViolationMark) -> Finding {
-        on_demand!("maelstrom", code::explain::finding(run, mark)).unwrap_or_default()
+        on_demand!(part::MAELSTROM, code::explain::finding(run, mark)).unwrap_or_default()
     }
 
     fn describe_operation(&self, run: &Experiment, invoke: usize) -> String {
-        let operation = on_demand!("maelstrom", code::explain::describe_operation(run, invoke));
+        let operation = on_demand!(part::MAELSTROM, code::explain::describe_operation(run, invoke));
         operation.map_or_else(String::new, |operation| operation.sentence)
     }
 
     fn metrics(&self, run: &Experiment) -> Vec<(&'static str, f64)> {
-        on_demand!("maelstrom", code::statistics::metrics(run))
+        on_demand!(part::MAELSTROM, code::statistics::metrics(run))
     }
 }

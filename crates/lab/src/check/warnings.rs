@@ -1,6 +1,6 @@
 //! Warnings about a document that is valid but probably does not do what its author meant.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::registry::Leader;
 use netsplit_scenario::twins::twin_name;
 use netsplit_scenario::{Action, Duration, Fault, Operation, Plan, Scenario};
@@ -39,14 +39,16 @@ impl Diagnostics<'_> {
         warnings.extend(action_warnings(self.experiment));
         warnings.extend(self.experiment.grader().ignored_entries(self.experiment));
         if self.experiment.has_twins() {
-            warnings.extend(on_demand!("twins", early_twin_fault_warnings(&self.experiment.scenario)));
+            warnings.extend(on_demand!(part::TWINS, early_twin_fault_warnings(&self.experiment.scenario)));
         }
         if self.experiment.scenario.has_manifest() {
-            warnings
-                .extend(on_demand!("kubernetes", kubernetes::manifest_warnings(&self.experiment.scenario)));
+            warnings.extend(on_demand!(
+                part::KUBERNETES,
+                kubernetes::manifest_warnings(&self.experiment.scenario)
+            ));
         }
         if self.experiment.scenario.has_monitoring() {
-            warnings.extend(on_demand!("prometheus", monitoring::query_warnings(self.experiment)));
+            warnings.extend(on_demand!(part::PROMETHEUS, monitoring::query_warnings(self.experiment)));
         }
         warnings
     }
@@ -90,7 +92,7 @@ pub fn ignored_settings(scenario: &Scenario) -> Vec<String> {
     if !scenario.is_design() {
         return Vec::new();
     }
-    on_demand!("design", ignored::warnings(&Plan::new(scenario.clone())))
+    on_demand!(part::DESIGN, ignored::warnings(&Plan::new(scenario.clone())))
 }
 
 /// The faults, actions and operations of the main timeline or of a branch.

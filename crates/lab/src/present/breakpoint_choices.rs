@@ -2,7 +2,7 @@
 //!
 //! A *fact* is a labeled value in a node's state, such as its current term.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::NodeId;
 use netsplit_sim::view::{Detail, Item};
 
@@ -67,7 +67,7 @@ pub fn message_choices(experiment: &Experiment) -> Vec<(usize, String)> {
 pub fn promise_outcome_label(experiment: &Experiment, promise: &str, grade: &str) -> String {
     if let Some((part, own_id)) = experiment.part_of_check(promise, 0) {
         let label = promise_outcome_label(&part, own_id, grade);
-        return on_demand!("design", with_part_title(experiment, part_name(promise), label));
+        return on_demand!(part::DESIGN, with_part_title(experiment, part_name(promise), label));
     }
     let outcome =
         labels::promise_outcome(experiment.instance().algorithm(), promise, grade == Grade::Kept.id());

@@ -2,7 +2,7 @@
 //!
 //! All text comes from the program. It has no control characters except line breaks and tabs, but is not escaped.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::systems::maelstrom::text::displayable;
 use netsplit_protocols::systems::maelstrom::{Journal, LogLine, NodeCrash, Testbed, Transfer};
 use netsplit_scenario::MessageName;
@@ -130,7 +130,7 @@ pub fn is_immune(experiment: &Experiment, node: u32) -> bool {
 pub fn message_body(experiment: &Experiment, message: &MessageFrame) -> Vec<(String, String)> {
     experiment
         .testbed()
-        .map_or_else(Vec::new, |testbed| on_demand!("maelstrom", body_fields(testbed, message)))
+        .map_or_else(Vec::new, |testbed| on_demand!(part::MAELSTROM, body_fields(testbed, message)))
 }
 
 fn body_fields(testbed: &Testbed, message: &MessageFrame) -> Vec<(String, String)> {

@@ -3,7 +3,7 @@
 //! The page downloads the code for those on demand, so their implementations only forward to it.
 
 use netsplit_checker::Record;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::scene::Scene;
 
 use crate::present::frame::Frame;
@@ -94,24 +94,24 @@ struct DesignPresenter;
 
 impl Presenter for DesignPresenter {
     fn scene(&self, run: &Experiment) -> Option<Scene> {
-        on_demand!("design", design::stats::scene(run))
+        on_demand!(part::DESIGN, design::stats::scene(run))
     }
 
     fn relabel(&self, run: &Experiment, fault: &mut FaultBlock) {
-        on_demand!("design", design::titles::relabel(run, fault));
+        on_demand!(part::DESIGN, design::titles::relabel(run, fault));
     }
 
     fn title(&self, run: &Experiment, name: &str) -> Option<String> {
-        Some(on_demand!("design", design::titles::title_of(run, name)))
+        Some(on_demand!(part::DESIGN, design::titles::title_of(run, name)))
     }
 
     fn titled_frame(&self, run: &Experiment) -> Option<Frame> {
-        Some(on_demand!("design", design::titles::frame(run)))
+        Some(on_demand!(part::DESIGN, design::titles::frame(run)))
     }
 
     fn current_value(&self, run: &Experiment, series: &str) -> Option<f64> {
         (series == design::stats::CALLS_SERIES)
-            .then(|| on_demand!("design", design::stats::calls_per_second(run)))?
+            .then(|| on_demand!(part::DESIGN, design::stats::calls_per_second(run)))?
     }
 }
 
@@ -119,7 +119,7 @@ struct CodePresenter;
 
 impl Presenter for CodePresenter {
     fn keyless_history_line(&self, run: &Experiment, record: &Record, kind: &str) -> Option<String> {
-        Some(on_demand!("maelstrom", export::code::history_line(run, record, kind)).unwrap_or_default())
+        Some(on_demand!(part::MAELSTROM, export::code::history_line(run, record, kind)).unwrap_or_default())
     }
 
     fn message_counts<'a>(&self, run: &'a Experiment) -> Option<&'a [u64]> {

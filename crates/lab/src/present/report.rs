@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use serde::Serialize;
 
 use crate::catalog::declarations::ENGINE_SEMANTICS;
@@ -276,7 +276,7 @@ pub(super) fn verdicts(
     let mut verdicts: Vec<Verdict> =
         results.into_iter().map(|result| to_verdict(experiment, result)).collect();
     for name in experiment.graded_members() {
-        verdicts.extend(on_demand!("design", part_verdicts(experiment, name, steps, scope, outcomes)));
+        verdicts.extend(on_demand!(part::DESIGN, part_verdicts(experiment, name, steps, scope, outcomes)));
     }
     verdicts
 }

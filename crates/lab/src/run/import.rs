@@ -1,6 +1,6 @@
 //! Reports the errors of a converted file all at once, and in terms of the file that the user wrote.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::{Problems, Scenario, json, limits};
 
 use crate::catalog::import;
@@ -23,7 +23,7 @@ pub fn explain(source: &str, converted: &str, mut problems: Problems) -> Problem
     if let Ok(document) = json::parse(converted)
         && let Some(settings) = document.get("monitoring").filter(|_| problems.more == 0)
     {
-        let mut hidden = on_demand!("prometheus", crate::run::monitoring::invalid_expressions(settings));
+        let mut hidden = on_demand!(part::PROMETHEUS, crate::run::monitoring::invalid_expressions(settings));
         hidden.retain(|problem| problems.list.iter().all(|listed| listed.path != problem.path));
         problems.list.append(&mut hidden);
     }

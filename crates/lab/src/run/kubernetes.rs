@@ -2,7 +2,7 @@
 //!
 //! Call this module through `on_demand!`, so that the page downloads it only with Kubernetes.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::systems::kubernetes::command::{Command, Options, set_initial_definitions};
 use netsplit_protocols::systems::kubernetes::{KUBERNETES, REPLACED_BY_MANIFEST};
 use netsplit_scenario::initial_manifest::FIELD as MANIFEST;
@@ -57,9 +57,9 @@ fn command(action: &Action) -> Result<(Command, Options), Problem> {
         "out_of_service" => Command::OutOfService { node: worker()?, remove: flag("remove") },
         _ => {
             let text = require(MANIFEST)?.as_str().unwrap_or_default();
-            let manifest = on_demand!("manifest", Manifest::parse(text));
+            let manifest = on_demand!(part::MANIFEST, Manifest::parse(text));
             let manifest = manifest.map_err(|error| problem("syntax", MANIFEST, &error.to_string()))?;
-            options.details = on_demand!("manifest", Manifest::details(&manifest));
+            options.details = on_demand!(part::MANIFEST, Manifest::details(&manifest));
             Command::Apply(manifest.objects)
         }
     };
@@ -79,8 +79,8 @@ pub(crate) fn engine_action(action: &Action, simulation: &dyn Simulation) -> Opt
 /// Makes the cluster start from the manifest of a system that has passed [`check`].
 pub(crate) fn attach_manifest(settings: &mut Settings, system: &System) {
     if let Ok(manifest) =
-        on_demand!("manifest", Manifest::parse_initial(system.manifest().unwrap_or_default()))
-        && let Ok(definitions) = on_demand!("manifest", Manifest::initial_definitions(&manifest, system))
+        on_demand!(part::MANIFEST, Manifest::parse_initial(system.manifest().unwrap_or_default()))
+        && let Ok(definitions) = on_demand!(part::MANIFEST, Manifest::initial_definitions(&manifest, system))
     {
         set_initial_definitions(settings, definitions);
     }
@@ -110,8 +110,8 @@ fn exempt_saved_manifests(scenario: &mut Scenario) {
         return;
     }
     let exempted = |text: &str| {
-        let needs_comment = on_demand!("manifest", Manifest::parse(text)).is_err()
-            && on_demand!("manifest", Manifest::parse_leniently(text)).is_ok();
+        let needs_comment = on_demand!(part::MANIFEST, Manifest::parse(text)).is_err()
+            && on_demand!(part::MANIFEST, Manifest::parse_leniently(text)).is_ok();
         needs_comment.then(|| format!("{}\n{SKIP_VALIDATION}\n", text.trim_end()))
     };
     if let Some(text) = scenario.system.manifest().and_then(exempted) {
@@ -128,9 +128,9 @@ fn exempt_saved_manifests(scenario: &mut Scenario) {
 /// Parses the manifest of the system or the action at `path`.
 fn parse_manifest(path: &str, text: &str) -> Result<Manifest, Problems> {
     let parsed = if path == "system" {
-        on_demand!("manifest", Manifest::parse_initial(text))
+        on_demand!(part::MANIFEST, Manifest::parse_initial(text))
     } else {
-        on_demand!("manifest", Manifest::parse_all(text))
+        on_demand!(part::MANIFEST, Manifest::parse_all(text))
     };
     let path = &format!("{path}.{MANIFEST}");
     parsed.map_err(|errors| {
@@ -145,7 +145,7 @@ pub(crate) fn check(scenario: &mut Scenario) -> Result<(), Problems> {
     exempt_saved_manifests(scenario);
     if let Some(text) = scenario.system.manifest() {
         let manifest = parse_manifest("system", text)?;
-        let services = on_demand!("manifest", Manifest::services(&manifest));
+        let services = on_demand!(part::MANIFEST, Manifest::services(&manifest));
         if let Some(name) =
             scenario.system.service().filter(|name| !services.iter().any(|known| known == name))
         {
@@ -170,18 +170,18 @@ pub(crate) fn check(scenario: &mut Scenario) -> Result<(), Problems> {
 fn cluster_warnings(manifest: &Manifest, system: &System) -> Vec<String> {
     let mut warnings = Vec::new();
     if let (None, Some(explanation)) =
-        (system.service(), on_demand!("manifest", Manifest::entry_explanation(manifest)))
+        (system.service(), on_demand!(part::MANIFEST, Manifest::entry_explanation(manifest)))
     {
-        let others = list(&on_demand!("manifest", Manifest::services(manifest))[1..], ", ");
+        let others = list(&on_demand!(part::MANIFEST, Manifest::services(manifest))[1..], ", ");
         let choice = translate("manifest-entry-choice", &[("names", others)]);
         warnings.push(format!("system.service: {explanation} {choice}"));
     }
-    let unserved = on_demand!("manifest", Manifest::entry_warning(manifest, system));
+    let unserved = on_demand!(part::MANIFEST, Manifest::entry_warning(manifest, system));
     warnings.extend(unserved.map(|text| format!("system.service: {text}")));
     for id in REPLACED_BY_MANIFEST.iter().filter(|id| system.params.contains_key(**id)) {
         warnings.push(format!("system.params.{id}: {}", translate("manifest-replaces", &[])));
     }
-    let shortages = on_demand!("manifest", Manifest::capacity_warnings(manifest, system));
+    let shortages = on_demand!(part::MANIFEST, Manifest::capacity_warnings(manifest, system));
     warnings.extend(shortages.iter().map(|(field, text)| format!("system.{field}: {text}")));
     warnings
 }
@@ -198,9 +198,9 @@ pub(crate) fn manifest_warnings(scenario: &Scenario) -> Vec<String> {
         // A manifest that is applied later may refer to workloads that are already running.
         let notes = if path == "system" {
             warnings.extend(cluster_warnings(&manifest, &scenario.system));
-            on_demand!("manifest", Manifest::warnings(&manifest))
+            on_demand!(part::MANIFEST, Manifest::warnings(&manifest))
         } else {
-            on_demand!("manifest", Manifest::own_warnings(&manifest))
+            on_demand!(part::MANIFEST, Manifest::own_warnings(&manifest))
         };
         let mut texts: Vec<String> = notes.iter().take(MAX_LISTED).map(Note::to_string).collect();
         if notes.len() > MAX_LISTED {
@@ -209,7 +209,7 @@ pub(crate) fn manifest_warnings(scenario: &Scenario) -> Vec<String> {
                 &[("count", (notes.len() - MAX_LISTED).to_string())],
             ));
         }
-        let ignored = on_demand!("manifest", Manifest::ignored_summary(&manifest));
+        let ignored = on_demand!(part::MANIFEST, Manifest::ignored_summary(&manifest));
         for (heading_id, notes) in ["manifest-consequential", "manifest-ignored"].into_iter().zip(ignored) {
             if !notes.is_empty() {
                 texts.push(format!("{}: {}", translate(heading_id, &[]), list(&notes, "; ")));

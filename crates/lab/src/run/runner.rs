@@ -6,7 +6,7 @@
 //! The page downloads the code for designs and for the user's programs on demand, so their implementations only forward
 //! to it.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::design::DesignNodes;
 use netsplit_scenario::{Plan, Problems, Scenario};
@@ -118,11 +118,11 @@ struct DesignRunner;
 
 impl Runner for DesignRunner {
     fn build(&self, scenario: &Plan, _: &'static Algorithm) -> Assembly {
-        on_demand!("design", design::build(scenario))
+        on_demand!(part::DESIGN, design::build(scenario))
     }
 
     fn run_checkers(&self, experiment: &mut Experiment, steps: u64) -> bool {
-        on_demand!("design", design::run_checkers(&*experiment, steps))
+        on_demand!(part::DESIGN, design::run_checkers(&*experiment, steps))
     }
 }
 
@@ -130,15 +130,15 @@ struct CodeRunner;
 
 impl Runner for CodeRunner {
     fn build(&self, scenario: &Plan, algorithm: &'static Algorithm) -> Assembly {
-        on_demand!("maelstrom", code::build(scenario, algorithm))
+        on_demand!(part::MAELSTROM, code::build(scenario, algorithm))
     }
 
     fn complete(&self, scenario: &mut Scenario) -> Result<(), Problems> {
-        on_demand!("maelstrom", code::complete(scenario))
+        on_demand!(part::MAELSTROM, code::complete(scenario))
     }
 
     fn adapt_entries(&self, simulation: &dyn Simulation, entries: Vec<Entry>) -> Vec<Entry> {
-        on_demand!("maelstrom", code::confine_faults(simulation, entries))
+        on_demand!(part::MAELSTROM, code::confine_faults(simulation, entries))
     }
 
     fn limit(&self) -> Option<&'static str> {
@@ -150,7 +150,7 @@ impl Runner for CodeRunner {
     }
 
     fn run_checkers(&self, experiment: &mut Experiment, _: u64) -> bool {
-        let (marks, has_caught_up) = on_demand!("maelstrom", checker::code::marks(&*experiment));
+        let (marks, has_caught_up) = on_demand!(part::MAELSTROM, checker::code::marks(&*experiment));
         let now = experiment.now();
         experiment.instances[0].checker.set_code_marks(marks, now);
         has_caught_up

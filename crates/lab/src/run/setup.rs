@@ -3,7 +3,7 @@
 //! A [`Profile`] holds the properties of a link, such as latency and loss. Its `own` field lists the message
 //! kinds that have their own latency.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::workload::{Arrivals, Workload};
 use netsplit_protocols::registry::{self, Algorithm, Setup};
 use netsplit_scenario::document::MessageLatencies;
@@ -67,7 +67,7 @@ pub(crate) fn system_setup(scenario: &Scenario, algorithm: &'static Algorithm) -
 pub(crate) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> BuiltSystem {
     let mut setup = system_setup(scenario, algorithm);
     if scenario.system.manifest().is_some() {
-        on_demand!("kubernetes", kubernetes::attach_manifest(&mut setup.settings, &scenario.system));
+        on_demand!(part::KUBERNETES, kubernetes::attach_manifest(&mut setup.settings, &scenario.system));
     }
     build_from(scenario, algorithm, setup)
 }
@@ -89,7 +89,7 @@ pub(super) fn build_with(
     let build = |setup: &Setup| {
         let mut simulation = build(setup);
         if scenario.has_twins() {
-            on_demand!("twins", twins::reserve(simulation.as_mut(), scenario));
+            on_demand!(part::TWINS, twins::reserve(simulation.as_mut(), scenario));
         }
         simulation
     };

@@ -270,3 +270,5 @@ pub mod workload;
 pub use compat::root::*;
 #[doc(hidden)]
 pub use netsplit_on_demand::on_demand;
+#[doc(hidden)]
+pub use netsplit_on_demand::part;

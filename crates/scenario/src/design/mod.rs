@@ -140,7 +140,7 @@ fn visit_system_or_parts(scenario: &mut Scenario, visitor: &mut FieldVisitor<'_>
         system.nodes.is_none() && system.overrides.is_empty() && system.restart_time.nanos() == 0;
     // A design that `systems` cannot express is written as a `system`, so that validation sees its mistakes.
     let parts = if visitor.is_writing() && scenario.is_design() && has_only_params {
-        on_demand!("design", parts_with_overrides(&system.params))
+        on_demand!(netsplit_on_demand::part::DESIGN, parts_with_overrides(&system.params))
     } else {
         None
     };

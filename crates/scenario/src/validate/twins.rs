@@ -1,6 +1,6 @@
 //! Validates the [`BYZANTINE`] faults, and puts the names of their twins in scope.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use serde_json::Value;
 
 use super::format::field_path;
@@ -17,7 +17,7 @@ impl Validator<'_> {
     /// Checks the Byzantine faults in a list. It must come before any section that may name their twins.
     pub(super) fn declare_twins(&mut self, path: &str, faults: &Value) {
         if let Some(faults) = faults.as_array().filter(|faults| faults.iter().any(is_byzantine)) {
-            on_demand!("twins", self.check_twins(path, faults));
+            on_demand!(part::TWINS, self.check_twins(path, faults));
         }
     }
 

@@ -164,7 +164,7 @@ impl EditorScreen {
     fn publish(&mut self, cx: &mut Context) {
         let Some(session) = cx.run.session.as_mut() else { return };
         session.set_story(&self.editor.composed.story);
-        cx.run.scenario = session.scenario.clone().into();
+        cx.run.scenario = Scenario::clone(&session.scenario).into();
         self.follow_replay();
         cx.ui.needs_redraw = true;
         cx.start_timer(Timer::SaveRun, SAVE_DEBOUNCE_MS);

@@ -82,7 +82,7 @@ fn change(index: usize, objective: Option<Objective>) -> Intent {
 
 /// The names of the endpoints that users can ask for.
 fn user_endpoints(experiment: &Experiment) -> Vec<String> {
-    let design = experiment.document().design().unwrap_or_default();
+    let design = experiment.plan().design();
     let mut names: Vec<String> = Vec::new();
     for users in design.parts.iter().filter(|part| category_of(part) == Category::Users) {
         for name in design.endpoints_behind(users.calls.as_deref().unwrap_or_default()) {
@@ -96,7 +96,7 @@ fn user_endpoints(experiment: &Experiment) -> Vec<String> {
 
 /// Proposes the first that is missing of p99, errors, each endpoint's p99, and the other percentiles.
 fn propose(experiment: &Experiment) -> Option<Objective> {
-    let existing = experiment.document().objectives();
+    let existing = experiment.plan().objectives();
     let overall = |metric| (None, metric);
     let (endpoint, metric) = ([P99, Metric::Errors].map(overall).into_iter())
         .chain(user_endpoints(experiment).into_iter().map(|name| (Some(name), P99)))
@@ -121,7 +121,7 @@ fn default_limit(metric: Metric) -> f64 {
 /// Renders the form for the objective with this index.
 pub(super) fn objective_form(run: &Run, index: usize, dispatch: &Callback<Intent>) -> Option<El> {
     let experiment = run.session.as_ref()?.experiment();
-    let objective = experiment.document().objectives().into_iter().nth(index)?;
+    let objective = experiment.plan().objectives().get(index)?.clone();
     let (unit, expected_id) = match objective.metric {
         Metric::Errors => ("%", "objective-a-percentage"),
         _ => ("ms", "objective-a-latency"),

@@ -127,7 +127,7 @@ impl Status {
         let scenario = experiment.document();
         let has_changed = self.source.as_ref() != Some(&scenario.system);
         if has_changed {
-            let design = scenario.design().unwrap_or_default();
+            let design = experiment.plan().design().clone();
             *self = Self {
                 source: Some(scenario.system.clone()),
                 edges: edges(&design),

@@ -1,6 +1,7 @@
 //! Holds the playhead at a question, and records the answers.
 
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::lesson::{for_grading, scorm_package};
 use serde_json::json;
 
@@ -63,7 +64,7 @@ fn is_preview(cx: &Context) -> bool {
 
 impl Quiz {
     fn open(cx: &Context) -> Option<Self> {
-        let mut story = asking_session(cx)?.scenario.clone();
+        let mut story = Scenario::clone(&asking_session(cx)?.scenario);
         story.view.clear_cursor();
         let moments = (0..story.moments.len()).filter(|index| story.question(*index).is_some()).collect();
         let mut lesson = ActiveLesson::with_steps(&story, for_grading(&story)?);
@@ -158,7 +159,7 @@ fn pause_at(time: u64, cx: &mut Context) {
 fn save_package(cx: &mut Context) -> Option<()> {
     let session = cx.run.session.as_ref()?;
     // The questions are about the story's own run, whatever the reader has changed since.
-    let document = cx.ui.lesson.as_ref().map_or(&session.scenario, |active| &active.document);
+    let document = cx.ui.lesson.as_ref().map_or(&*session.scenario, |active| &active.document);
     let site = browser::base_url();
     let package = scorm_package(document, &for_grading(document)?, &site);
     browser::download_bytes(&package, &format!("{}-scorm.zip", file_stem(&document.title))).then_some(())?;

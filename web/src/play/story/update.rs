@@ -4,6 +4,8 @@
 //! The *workbench* is the full interface with all panels. The *lookahead* is a hidden copy of the run that
 //! finds the story's moments and plans the playback speed.
 
+use netsplit_lab::scenario::Scenario;
+
 use super::model::StoryMsg;
 use crate::session::context::Context;
 use crate::session::intent::mode::Mode;
@@ -31,7 +33,7 @@ pub fn update_story(cx: &mut Context, msg: StoryMsg) {
         return set_story_mode(cx, false);
     }
     let Some(scenario) = msg.scenario(session) else { return };
-    let mut previous = session.scenario.clone();
+    let mut previous = Scenario::clone(&session.scenario);
     previous.view.clear_cursor();
     // An embed's history belongs to its host page.
     if cx.ui.mode != Mode::Embed {

@@ -2,6 +2,7 @@
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::script::ScriptFormat;
+use netsplit_lab::scenario::Scenario;
 use netsplit_on_demand::{on_demand, part};
 
 use super::dialog::set_dialog;
@@ -57,7 +58,7 @@ fn edit_scripted_run(run: &mut Run, msg: RunMsg) -> Effects {
     let Some(next) = run.session.as_ref().filter(|it| is_at_cursor && it.finished()).and_then(extend) else {
         return run.update(msg);
     };
-    run.scenario = next.scenario.clone().into();
+    run.scenario = Scenario::clone(&next.scenario).into();
     run.session = Some(next);
     let effects = run.update(msg);
     if let Some(session) = run.session.as_mut() {

@@ -93,7 +93,7 @@ pub fn install_session(cx: &mut Context, mut session: Session, play_state: PlayS
     cx.ui.resume_after_dialog = false;
     let starts_guided_steps =
         has_guided_steps(&session.scenario) && session.scenario.lesson != cx.run.scenario.lesson;
-    cx.run.scenario = session.scenario.clone().into();
+    cx.run.scenario = Scenario::clone(&session.scenario).into();
     show_run_title(cx);
     cx.run.breakpoints.hit = None;
     // Breakpoints from a link replace the current ones.

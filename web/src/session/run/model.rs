@@ -120,7 +120,7 @@ impl Run {
     pub fn with_session(session: Session) -> Self {
         Self {
             frame: session.frame(),
-            scenario: session.scenario.clone().into(),
+            scenario: Scenario::clone(&session.scenario).into(),
             session: Some(session),
             ..Self::default()
         }

@@ -45,7 +45,7 @@ impl Session {
         let cue = self
             .current_moment()
             .filter(|_| !self.narration.is_edited || self.moment_at_cursor().is_some())?;
-        Some(self.scenario.spotlight(cue.index))
+        self.scenario.spotlight(cue.index).cloned()
     }
 
     /// Returns whether the run stands still at a moment. Only then is a callout shown, because it describes the
@@ -61,7 +61,10 @@ impl Session {
 
     /// Returns the story's conclusion, unless the user has changed the events that it describes.
     pub fn ending(&self) -> Option<Ending> {
-        self.scenario.ending().filter(|_| self.has_original_timeline(self.branches.current().document()))
+        self.scenario
+            .ending()
+            .filter(|_| self.has_original_timeline(self.branches.current().document()))
+            .cloned()
     }
 
     /// Returns whether the user has changed the faults or settings of the run that the captions describe.
@@ -308,6 +311,6 @@ mod tests {
         let changed = session.reopen_with(&mut |scenario| scenario.workload.clients += 1).expect("valid");
         assert_eq!(changed.ending(), None);
         assert!(changed.differs_from_story() && !session.differs_from_story());
-        assert_eq!(changed.scenario.spotlight(0).callout, "Still up");
+        assert_eq!(changed.scenario.spotlight(0).expect("a moment").callout, "Still up");
     }
 }

@@ -5,6 +5,7 @@
 
 use std::fmt::Write as _;
 
+use netsplit_lab::scenario::Scenario;
 use netsplit_lab::stage::svg::{self, escape};
 use netsplit_lab::stage::{Align, Figure, NodePlace, Options, Picture, Shape, Snapshot};
 use yew::prelude::*;
@@ -74,7 +75,7 @@ fn welcome_page() -> El {
     let mut session = Session::open(*scenario).expect("valid scenario");
     session.playback.set_playing(true);
     let mut run = Run::default();
-    run.scenario = session.scenario.clone().into();
+    run.scenario = Scenario::clone(&session.scenario).into();
     run.frame = session.frame();
     let snapshot = session.experiment().stage_snapshot(&run.frame, session.scenario.board().as_deref(), &[]);
     run.session = Some(session);

@@ -12,7 +12,7 @@ mod variation;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::design::Objective;
 use netsplit_scenario::{Problems, Scenario, Seed, View};
 use serde::Serialize;
@@ -283,7 +283,7 @@ pub fn check_title(experiment: &Experiment, id: &str) -> String {
     }
     if let Some((part, own_id)) = experiment.part_of_check(id, 0) {
         return on_demand!(
-            "design",
+            part::DESIGN,
             part_check_title(experiment, part_name(id), own_id, check_title(&part, own_id))
         );
     }

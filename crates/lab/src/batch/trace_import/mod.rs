@@ -21,7 +21,7 @@ mod failure;
 mod questions;
 mod summary;
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::Scenario;
 use netsplit_scenario::design::{Category, Design};
 use serde::{Deserialize, Serialize};
@@ -79,7 +79,7 @@ impl Import {
     /// # Errors
     /// Fails if an answer is invalid, or if the answers together exceed the limits of a design.
     pub fn start(model: &Model, answers: &Answers) -> Result<Self, Failure> {
-        on_demand!("trace_import", {
+        on_demand!(part::TRACE_IMPORT, {
             let mut import = model.import(answers).map_err(|error| Failure::of_answer(error, model))?;
             import.scenario.title = translate("traces-title", &[]);
             let (input, mut design) = (model.summary(), import.scenario.design().unwrap_or_default());
@@ -105,7 +105,7 @@ impl Import {
 
     /// Simulates for a few milliseconds. Returns whether the run has ended, so that the report is complete.
     pub fn advance(&mut self) -> bool {
-        on_demand!("trace_import", {
+        on_demand!(part::TRACE_IMPORT, {
             if let Some(simulation) = self.simulation.take_if(Simulation::advance) {
                 simulation.complete(&mut self.report);
             }

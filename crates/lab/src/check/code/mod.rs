@@ -10,7 +10,7 @@ pub(crate) mod verdicts;
 
 use std::collections::BTreeMap;
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use serde::Serialize;
 
 use crate::run::checker::code::Pace;
@@ -130,7 +130,7 @@ pub struct Quantiles {
 impl Experiment {
     /// The results of the user's code up to the cursor. Returns `None` for any other system.
     pub fn code_results(&self) -> Option<CodeResults> {
-        self.testbed().and_then(|_| on_demand!("maelstrom", results(self)))
+        self.testbed().and_then(|_| on_demand!(part::MAELSTROM, results(self)))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Traces the writes that a part has lost back to the requests that made them.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::small::{self, Set};
 
 use crate::check::grade::Grade;
@@ -13,7 +13,7 @@ impl Experiment {
     /// The successful requests whose writes or messages a part has lost, ordered by the time of the loss. It covers
     /// each part as far as that has been [advanced](Self::advance_part).
     pub fn lost_requests(&self) -> Vec<LostRequest> {
-        self.design().map_or_else(Vec::new, |_| on_demand!("design", lost_requests(self, Effort::Quick)))
+        self.design().map_or_else(Vec::new, |_| on_demand!(part::DESIGN, lost_requests(self, Effort::Quick)))
     }
 }
 

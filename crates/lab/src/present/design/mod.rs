@@ -11,7 +11,7 @@ mod waterfall;
 
 use std::collections::BTreeMap;
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use serde::Serialize;
 
 use crate::check::design::part_finding;
@@ -138,7 +138,7 @@ impl Experiment {
     /// Adds the results of a design at the cursor to one of this experiment's reports.
     pub fn extend_report(&self, report: Report) -> RunReport {
         let monitoring =
-            self.scenario.has_monitoring().then(|| on_demand!("prometheus", monitoring::report(self)));
+            self.scenario.has_monitoring().then(|| on_demand!(part::PROMETHEUS, monitoring::report(self)));
         RunReport {
             report,
             latency_by_outcome_ms: self.latency_by_outcome(),

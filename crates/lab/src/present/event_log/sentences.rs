@@ -1,7 +1,7 @@
 //! Turns the recorder's log records into sentences.
 
 use netsplit_checker::{Call, Event};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::names;
 use netsplit_sim::history::{Cause, Function, Observation, ObservationKind, Operation, Outcome};
 use serde_json::Value;
@@ -176,7 +176,7 @@ pub(crate) fn timeline_entry_label(
         }
         Some(Origin::Action(position)) => experiment.scenario.actions.get(position).map(|action| {
             if experiment.capabilities.script.is_some()
-                && let Some(label) = on_demand!("script", experiment.statement_label(action))
+                && let Some(label) = on_demand!(part::SCRIPT, experiment.statement_label(action))
             {
                 return label;
             }

@@ -11,7 +11,7 @@ mod links;
 mod narration;
 mod twins;
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::record::Hues;
 use netsplit_scenario::Zone;
 use netsplit_sim::declare::MessageKind;
@@ -57,7 +57,7 @@ impl Experiment {
         let mut scene = presenter(self).scene(self).unwrap_or_else(|| self.simulation.scene(&context));
         figures::complete(self, &mut scene);
         if self.has_twins() {
-            on_demand!("twins", twins::complete(context.core, &mut scene));
+            on_demand!(part::TWINS, twins::complete(context.core, &mut scene));
         }
         let mut snapshot = snapshot(frame, scene, &self.scenario.topology.zones, Some(&context.core.trace));
         snapshot
@@ -72,7 +72,7 @@ impl Experiment {
             // Lines for recent traffic would look like pointers.
             snapshot.links.retain(|link| !matches!(link.state, LinkState::Busy | LinkState::Losing));
         } else if snapshot.scene.topology.is_some() {
-            on_demand!("maelstrom", code::complete(self, frame, &mut snapshot));
+            on_demand!(part::MAELSTROM, code::complete(self, frame, &mut snapshot));
         }
         snapshot.hues_are_shards = self.instance().algorithm().hues == Hues::Shards;
         snapshot

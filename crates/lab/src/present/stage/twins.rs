@@ -1,6 +1,6 @@
 //! Shows the two copies of each Byzantine server side by side, inside one outline.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::core::Core;
 use netsplit_sim::scene::{Group, Outline, Scene, Tone};
 use netsplit_sim::text;
@@ -24,7 +24,7 @@ pub(super) fn hide_partitioned_links(snapshot: &mut Snapshot) {
     let Snapshot { actors, links, partitions, .. } = snapshot;
     if actors.iter().any(|actor| actor.identity != actor.id) {
         let is_cut = |(a, b)| partitions.iter().any(|partition| partition.separates(a, b));
-        on_demand!("twins", links.retain(|link| !is_cut(link.ends)));
+        on_demand!(part::TWINS, links.retain(|link| !is_cut(link.ends)));
     }
 }
 

@@ -15,7 +15,7 @@ pub mod diff;
 
 pub use comparison::compared_scenario;
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::document::View;
 use netsplit_scenario::{Branch, Compare, Problem, Problems, Scenario, limits};
 
@@ -122,7 +122,7 @@ impl Branches {
             tree.add(branch.name.clone(), parent_id, branch.from.0, child, None);
         }
         if let Some(index) = current_name.and_then(|name| tree.index_by_name(&name)) {
-            on_demand!("viewer", tree.activate(index))?;
+            on_demand!(part::VIEWER, tree.activate(index))?;
         }
         Ok(tree)
     }

@@ -1,7 +1,7 @@
 //! Online checking of objects other than registers, such as queues, sets, locks and transactions on lists.
 
 use netsplit_checker::{Call, Event, History, ObjectCall, Outcome};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::operations::{Model, Object};
 use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_sim::history::Function;
@@ -128,7 +128,7 @@ pub(crate) fn weaker_isolation_results(experiment: &Experiment) -> Vec<Isolation
         experiment.instance().algorithm().operations.iter().any(|object| object.model == Model::Lists);
     // `Lists` is the model for transactions. The `const` test lets a build without them omit the checker.
     if const { is_compiled_in(Model::Lists) } && has_transactions {
-        on_demand!("checkers", check_weaker_levels(experiment))
+        on_demand!(part::CHECKERS, check_weaker_levels(experiment))
     } else {
         Vec::new()
     }
@@ -143,7 +143,7 @@ impl ObjectCheckers {
     pub(crate) fn new(algorithm: &'static Algorithm) -> Self {
         let checked = algorithm.operations.iter().filter(|object| has_checker(object));
         let objects = checked.filter_map(|object| {
-            Some(CheckedObject { object, checker: on_demand!("checkers", checker_for(object))? })
+            Some(CheckedObject { object, checker: on_demand!(part::CHECKERS, checker_for(object))? })
         });
         Self { records_fed: 0, objects: objects.collect(), violations: Vec::new(), completions: Vec::new() }
     }

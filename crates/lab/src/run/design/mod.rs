@@ -147,7 +147,7 @@ impl Experiment {
     pub(crate) fn part_after(&self, name: &str, budget: u64) -> Option<Ref<'_, Self>> {
         let index =
             self.instances().iter().position(|other| other.name() == name && other.standalone.is_some())?;
-        on_demand!("design", part::follow(self, index, budget))
+        on_demand!(netsplit_on_demand::part::DESIGN, part::follow(self, index, budget))
     }
 
     /// Splits an id such as `db.durable` into the part, advanced by up to `budget` events, and its own id.

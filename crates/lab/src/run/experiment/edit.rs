@@ -7,7 +7,7 @@
 //! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
 //! A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::{Action, Duration, Fault, Operation, Plan, Problem, Problems, Scenario};
 use netsplit_sim::fault::FAULTS;
 
@@ -118,7 +118,7 @@ impl Experiment {
             let mut changed = self.document().clone();
             let fault = changed.faults.remove(index);
             if fault.byzantine_server().is_some() {
-                on_demand!("twins", forget_missing_twins(&mut changed));
+                on_demand!(part::TWINS, forget_missing_twins(&mut changed));
             }
             // A chaos entry's random draws depend on its position among the chaos entries, so the others may
             // change too.
@@ -256,7 +256,7 @@ impl Experiment {
     /// Rebuilds the timeline from the scenario. Entries before the cursor must be unchanged.
     pub(crate) fn rebuild_timeline(&mut self) {
         if self.has_twins() || self.scenario.has_twins() {
-            on_demand!("twins", {
+            on_demand!(part::TWINS, {
                 if let Some(reopened) = self.with_other_twins() {
                     *self = Self { deferred_edit_time: self.deferred_edit_time, ..reopened };
                 }
@@ -290,14 +290,14 @@ pub(super) fn validate(scenario: &Scenario) -> Result<Plan, Problems> {
     let mut scenario = netsplit_scenario::validate(netsplit_scenario::to_value(scenario), catalog())?;
     Definition::of(&scenario).runner().complete(&mut scenario)?;
     if uses_kubectl(&scenario) {
-        on_demand!("kubernetes", kubernetes::check(&mut scenario))?;
+        on_demand!(part::KUBERNETES, kubernetes::check(&mut scenario))?;
     }
     if capabilities_of(&scenario).script.is_some() {
-        on_demand!("script", crate::run::script::check(&scenario))?;
+        on_demand!(part::SCRIPT, crate::run::script::check(&scenario))?;
     }
     let plan = Plan::new(scenario);
     if plan.has_monitoring() {
-        on_demand!("prometheus", crate::run::monitoring::check_rules(&plan))?;
+        on_demand!(part::PROMETHEUS, crate::run::monitoring::check_rules(&plan))?;
     }
     Ok(plan)
 }

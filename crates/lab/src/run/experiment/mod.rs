@@ -16,7 +16,7 @@ pub(crate) mod stepping;
 
 use std::rc::Rc;
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::capabilities::Capabilities;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::design::DesignNodes;
@@ -157,7 +157,7 @@ impl Experiment {
     pub(crate) fn open_unchecked(scenario: Plan, algorithm: &'static Algorithm, options: Options) -> Self {
         let mut run = Definition::of(&scenario).runner().build(&scenario, algorithm);
         if scenario.has_monitoring() {
-            run = on_demand!("prometheus", monitoring::add_to(run, &scenario));
+            run = on_demand!(part::PROMETHEUS, monitoring::add_to(run, &scenario));
         }
         Self::start(scenario, run, options)
     }

@@ -2,7 +2,7 @@
 //!
 //! A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::capabilities::ActionParamKind;
 use netsplit_protocols::parts::client::UNIQUE_ELEMENT;
 use netsplit_protocols::parts::names;
@@ -196,7 +196,7 @@ impl Resolver<'_> {
     /// unknown nodes.
     pub(crate) fn fault(&self, spec: &Fault, origin: Origin) -> Option<Entry> {
         if spec.kind == BYZANTINE {
-            return on_demand!("twins", twins::entry(self.simulation, spec, origin));
+            return on_demand!(part::TWINS, twins::entry(self.simulation, spec, origin));
         }
         let declared = FAULTS.iter().find(|declared| declared.id == spec.kind)?;
         if !leader_names(&spec.target).is_empty() {
@@ -258,7 +258,7 @@ impl Resolver<'_> {
     pub(crate) fn action(&self, spec: &Action, origin: Origin) -> Entry {
         let node = spec.node.as_deref().and_then(|name| self.node(name));
         let command = is_kubectl_kind(&spec.kind)
-            .then(|| on_demand!("kubernetes", kubernetes::engine_action(spec, self.simulation)));
+            .then(|| on_demand!(part::KUBERNETES, kubernetes::engine_action(spec, self.simulation)));
         let action = command.flatten().unwrap_or_else(|| node::Action {
             id: spec.kind.clone(),
             node,

@@ -1,7 +1,7 @@
 //! Finds the first violation of a guarantee, and describes it from the checker's evidence.
 
 use netsplit_checker::{Call, Event};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::declare::{Aspect, Condition};
 use netsplit_sim::view::Arg;
 
@@ -266,7 +266,7 @@ fn account(experiment: &Experiment, result: &CheckResult) -> Account {
 fn workload_failure(experiment: &Experiment, result: &CheckResult) -> Account {
     let to_draft = |invoke: &usize| {
         let operation =
-            on_demand!("maelstrom", crate::check::code::explain::describe_step(experiment, *invoke))?;
+            on_demand!(part::MAELSTROM, crate::check::code::explain::describe_step(experiment, *invoke))?;
         let at = operation.to.unwrap_or(operation.from);
         let mut draft =
             Draft::new(at, Topic::Operation, operation.sentence, operation.words, vec![operation.client]);

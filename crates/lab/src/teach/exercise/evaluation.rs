@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use netsplit_interpreter::{CrashKind, work_done};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::Scenario;
 use serde::{Deserialize, Serialize};
 
@@ -120,7 +120,7 @@ impl RunResult {
         });
         Self {
             failure: failure.or_else(|| (results.validity != Validity::Valid).then(undecided)),
-            stale_offset: on_demand!("maelstrom", find_stale_offset(experiment)),
+            stale_offset: on_demand!(part::MAELSTROM, find_stale_offset(experiment)),
             values: Measure::ALL.iter().filter_map(value).collect(),
             used_services: used_services.map(|(name, _)| (*name).to_owned()).collect(),
             hint: results.hints.first().cloned(),

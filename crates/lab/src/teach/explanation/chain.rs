@@ -1,7 +1,7 @@
 //! Chooses the steps of an explanation: the faults that matter, what they led to, and the harm.
 
 use netsplit_checker::Call;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::design::Objective;
 use netsplit_sim::small;
 
@@ -109,7 +109,7 @@ fn evidence(run: &Experiment, id: &str, violation: &Violation, routine_notes: &[
     if let Some(spans) = run
         .capabilities
         .traces_requests
-        .then(|| on_demand!("design", design::violation(run, id, violation.step.at)))
+        .then(|| on_demand!(part::DESIGN, design::violation(run, id, violation.step.at)))
         .flatten()
     {
         return spans.into_iter().map(span_step).collect();

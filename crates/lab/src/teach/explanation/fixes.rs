@@ -5,7 +5,7 @@
 //! For an objective, they add capacity instead. One is offered only if the violation is gone in a replay.
 
 use netsplit_checker::{Call, Event, Outcome};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::registry;
 use netsplit_scenario::catalogue::{ParamDecl, ParamKind};
 use netsplit_scenario::design::Objective;
@@ -214,7 +214,7 @@ fn own_id(id: &str) -> &str {
 fn current_settings(run: &Experiment) -> Vec<ParamDecl> {
     let system = &run.document().system;
     if run.capabilities.traces_requests {
-        return on_demand!("design", design::settings(run));
+        return on_demand!(part::DESIGN, design::settings(run));
     }
     let declared =
         catalog().pattern(&system.pattern).and_then(|pattern| pattern.algorithm(&system.algorithm));

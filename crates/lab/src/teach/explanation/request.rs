@@ -1,6 +1,6 @@
 //! Describes where a request went, and what stopped it.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::NodeId;
 use netsplit_sim::core::Core;
 use netsplit_sim::declare::{Role, Shape};
@@ -117,7 +117,7 @@ impl FailedRequest {
         let spans = run
             .capabilities
             .traces_requests
-            .then(|| on_demand!("design", design::failure(run, self.client, self.ended)))
+            .then(|| on_demand!(part::DESIGN, design::failure(run, self.client, self.ended)))
             .flatten();
         if let Some(spans) = spans {
             let failure = Draft { topic: Topic::Violation, ..self.failure_step(run, None) };

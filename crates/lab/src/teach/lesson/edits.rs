@@ -10,7 +10,7 @@
 //! A design's settings include its traffic and the speed of its dependencies, so changing any of them at will
 //! would make most goals trivial. The learner may change only those that the goal's solution names.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::lesson::Goal;
 use netsplit_scenario::{Action, Fault, Scenario};
 
@@ -65,7 +65,7 @@ pub fn learner_edits(initial: &Scenario, current: &Scenario) -> LearnerEdits {
 
     edits.system = initial.system != current.system;
     if edits.system && initial.is_design() {
-        edits.made.extend(on_demand!("design", design::changed_settings(initial, current)));
+        edits.made.extend(on_demand!(part::DESIGN, design::changed_settings(initial, current)));
     }
     edits.scenery = initial.workload != current.workload
         || initial.network != current.network

@@ -18,7 +18,7 @@ use super::validator::Validator;
 use crate::Duration;
 use crate::design::overrides::{self, Override};
 use crate::design::{ALGORITHM, Design, DesignCatalog, PATTERN, SYSTEMS};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use serde_json::{Map, Value, json};
 use std::rc::Rc;
 
@@ -37,13 +37,13 @@ pub(super) fn expand(validator: &mut Validator<'_>, document: &mut Value) {
     let has_design = |run: &Value| run.get(SYSTEMS).is_some() || is_design(&run["system"]);
     let mut steps = document["lesson"]["steps"].as_array().into_iter().flatten();
     if has_design(document) || steps.any(|step| has_design(&step["run"])) {
-        on_demand!("design", shorthand::expand_document(validator, document));
+        on_demand!(part::DESIGN, shorthand::expand_document(validator, document));
     }
 }
 
 /// Checks the design in the document's `system`, and puts its names in scope.
 pub(super) fn check(validator: &mut Validator<'_>, document: &Value, run_end: Duration) {
-    on_demand!("design", check_document(validator, document, run_end));
+    on_demand!(part::DESIGN, check_document(validator, document, run_end));
 }
 
 fn check_document(validator: &mut Validator<'_>, document: &Value, run_end: Duration) {

@@ -17,9 +17,9 @@ use netsplit_sim::text;
 use crate::server::Server;
 use netsplit_parts::client::Client;
 use netsplit_parts::names::format_key;
-use netsplit_parts::on_demand;
 use netsplit_parts::raft::Role;
 use netsplit_parts::raft::scene::{RaftScene, log_legend, mark_stale_reads};
+use netsplit_parts::{on_demand, part};
 
 pub(crate) fn build(
     servers: &[(usize, &Server)],
@@ -30,8 +30,8 @@ pub(crate) fn build(
     let twins;
     let mut group = RaftScene::new(originals.iter().map(|(_, server)| &server.replica), context);
     if !copies.is_empty() {
-        twins = on_demand!("twins", twins::started(copies, context));
-        on_demand!("twins", group.add_twins(&twins));
+        twins = on_demand!(part::TWINS, twins::started(copies, context));
+        on_demand!(part::TWINS, group.add_twins(&twins));
     }
     let mut scene = group.map(&text!("scene-kind-server"));
     let mut contact = group.contact_counter();
@@ -57,7 +57,7 @@ pub(crate) fn build(
         }
     }
     if !copies.is_empty() {
-        on_demand!("twins", twins::complete(&mut scene, servers, context));
+        on_demand!(part::TWINS, twins::complete(&mut scene, servers, context));
     }
     scene
 }
