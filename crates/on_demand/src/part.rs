@@ -1,6 +1,6 @@
 //! The names of the page's parts. `crates/xtask/src/split/parts.rs` says how they depend on each other.
 //!
-//! A system's part is named after its folder and a board's after its kind, so only those that features use are here.
+//! A system's part is named after its folder, so only those that features use are here.
 
 /// Plays a run anywhere but on the home page.
 pub const VIEWER: &str = "viewer";
@@ -74,3 +74,21 @@ pub const LECTURE_CHART: &str = "lecture_chart";
 pub const MAELSTROM: &str = "maelstrom";
 /// The code editor and the exercises.
 pub const CODE: &str = "code";
+
+// Each of these draws one kind of board or map. `xtask::split::boards` finds the systems that need it.
+pub const BOARD_CHAIN: &str = "board_chain";
+pub const BOARD_SPACE_TIME: &str = "board_space_time";
+pub const BOARD_TARGETS: &str = "board_targets";
+pub const BOARD_LANES: &str = "board_lanes";
+pub const BOARD_TRACKS: &str = "board_tracks";
+pub const BOARD_TABLE: &str = "board_table";
+pub const BOARD_TRANSACTIONS: &str = "board_transactions";
+pub const BOARD_QUEUE: &str = "board_queue";
+pub const BOARD_DATAFLOW: &str = "board_dataflow";
+pub const BOARD_INVENTORY: &str = "board_inventory";
+pub const BOARD_GRAPH: &str = "board_graph";
+pub const BOARD_PANELS: &str = "board_panels";
+pub const BOARD_STREAM: &str = "board_stream";
+pub const BOARD_TOPOLOGY: &str = "board_topology";
+pub const BOARD_OVERLAY: &str = "board_overlay";
+pub const BOARD_MACHINES: &str = "board_machines";

@@ -15,13 +15,13 @@ use crate::{Code, Ending, Scenario, Spotlight};
 /// A scenario's methods parse such a section on every call, because its public fields may have changed. A plan parses it
 /// on first use, and shares the result with its clones. It dereferences to the scenario for everything that needs no
 /// parsing, which includes the [manifest](crate::System::manifest) and the [recording](crate::System::recording).
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 pub struct Plan {
     scenario: Scenario,
     sections: Rc<Sections>,
 }
 
-#[derive(Default)]
+#[derive(Debug, Default)]
 struct Sections {
     design: Section,
     objectives: Section,

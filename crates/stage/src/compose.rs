@@ -1,6 +1,6 @@
 //! Divides the space between the map and the board, and draws both.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::scene::{Board, Layout};
 
 use crate::geometry::{Rect, rect};
@@ -163,7 +163,7 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
         let side = (!options.stacks).then(|| beside(area, share, needs.roomy_height * 1.1));
         let mut splits = side.into_iter().chain([below(area, needs.min_height)]);
         if snapshot.ring_overlay().is_some() {
-            return on_demand!("board_overlay", split_for_ring(splits, options, area)).unwrap_or(whole);
+            return on_demand!(part::BOARD_OVERLAY, split_for_ring(splits, options, area)).unwrap_or(whole);
         }
         return splits.find(|split| map::lost_detail(snapshot, split.map) <= 0.0).unwrap_or(whole);
     }

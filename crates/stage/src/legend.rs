@@ -1,6 +1,6 @@
 //! The legend: the system's samples for its board, and the symbols that are currently on the map.
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::scene::{Board, Chip, Fill, FlowKind, Layout, Tone};
 use netsplit_sim::text;
 
@@ -34,7 +34,10 @@ pub fn legend(snapshot: &Snapshot) -> Vec<LegendItem> {
     let across = vec![point(0.0, center.y), point(SWATCH_SIZE, center.y)];
     let mut items = Vec::new();
     if let Some(Board::SpaceTime(diagram)) = &snapshot.scene.board {
-        on_demand!("board_space_time", crate::boards::space_time::add_samples(snapshot, diagram, &mut items));
+        on_demand!(
+            part::BOARD_SPACE_TIME,
+            crate::boards::space_time::add_samples(snapshot, diagram, &mut items)
+        );
     }
     let mut add = |is_shown: bool, label: &str, draw: &dyn Fn(&mut Painter<'_>)| {
         if is_shown {
@@ -49,7 +52,7 @@ pub fn legend(snapshot: &Snapshot) -> Vec<LegendItem> {
         add(true, &chip.label, &|painter| {
             let area = Rect::around(center, 14.0, 14.0);
             if let Some(ring) = snapshot.ring_overlay() {
-                on_demand!("board_overlay", crate::map::overlay::draw_sample(painter, ring, chip, area));
+                on_demand!(part::BOARD_OVERLAY, crate::map::overlay::draw_sample(painter, ring, chip, area));
             } else if has_rings {
                 painter.ringed_chip(area, bold(11.0), &sample);
             } else if chip.fill == Fill::Hatched && chip.tone == Tone::Bad {

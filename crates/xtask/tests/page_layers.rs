@@ -6,9 +6,12 @@ use std::path::Path;
 
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
 
-/// The folders, lowest first. Each may import only from itself and from those before it.
-const LAYERS: [&str; 10] =
-    ["ui", "session", "workbench", "inspect", "play", "build", "learn", "author", "site", "app"];
+/// Returns the folders in the table of ARCHITECTURE.md, lowest first.
+fn layers() -> Vec<&'static str> {
+    let mut sections = include_str!("../../../ARCHITECTURE.md").split("\n## ");
+    let section = sections.find(|section| section.starts_with("The page")).unwrap();
+    section.lines().rev().filter_map(|line| line.strip_prefix("| `")?.split('`').next()).collect()
+}
 
 /// A path from the crate's root, such as `["ui", "widgets", "dom"]`.
 type ModulePath = Vec<String>;
@@ -91,8 +94,12 @@ fn imports_in_cycles(imports: &[Import]) -> Vec<String> {
 
 #[test]
 fn imports_between_folders_point_down() {
+    let layers = layers();
     let layer = |folder: &String| {
-        LAYERS.iter().position(|name| name == folder).unwrap_or_else(|| panic!("add `{folder}` to LAYERS"))
+        layers
+            .iter()
+            .position(|name| name == folder)
+            .unwrap_or_else(|| panic!("add `{folder}` to ARCHITECTURE.md"))
     };
     for Import { from, to } in imports_below(&[]) {
         if let Some((importer, imported)) = from.first().zip(to.first()) {
@@ -105,6 +112,20 @@ fn imports_between_folders_point_down() {
 fn features_form_no_cycle() {
     let cycles = imports_in_cycles(&imports_below(&[]));
     assert!(cycles.is_empty(), "these imports form a cycle: {cycles:#?}");
+}
+
+/// A re-export or a shared type in a folder's `mod.rs` could hide a cycle. `app` is one component, whose `mod.rs` has its state.
+#[test]
+fn a_folder_of_features_only_declares_them() {
+    for folder in layers().into_iter().filter(|folder| *folder != "app") {
+        let path = format!("{}/../../web/src/{folder}/mod.rs", env!("CARGO_MANIFEST_DIR"));
+        for line in fs::read_to_string(path).unwrap().lines().filter(|line| !line.is_empty()) {
+            assert!(
+                line.starts_with("//") || (line.contains("mod ") && line.ends_with(';')),
+                "{folder}: {line}"
+            );
+        }
+    }
 }
 
 #[test]

@@ -134,7 +134,7 @@ fn shared_code_gains_no_special_cases() {
         let lines = source.lines().take_while(|line| *line != "mod tests {").map(str::trim_start);
         for line in lines.filter(|line| !line.starts_with("//")) {
             // The name of a part says where code is downloaded, and decides nothing.
-            let line = line.replace("on_demand!(part::KUBERNETES", "");
+            let line = line.replace("part::KUBERNETES", "");
             if patterns.iter().any(|pattern| line.contains(pattern)) {
                 println!("{file}: {line}");
                 *counts.entry(file.clone()).or_insert(0) += 1;

@@ -27,7 +27,7 @@ use crate::workbench::branches::model::BranchMsg;
 use crate::workbench::compare::model::CompareMsg;
 use crate::workbench::stage::model::StageMsg;
 
-/// Declares [`Msg`] with a variant for each feature whose model is a field of `App`.
+/// Declares [`Msg`] with a variant for each feature that `app::update` calls directly.
 macro_rules! root_msg {
     ($($feature:ident($payload:ty),)*) => {
         /// A message to the root component. See [`Intent`] for the variants that come from there.

@@ -179,7 +179,7 @@ impl App {
             }
             Msg::Story(msg) => on_demand!(part::VIEWER, update_story(&mut self.cx, msg)),
             Msg::Stage(StageMsg::Select(id)) => {
-                on_demand!("board_targets", targets::toggle(&mut self.stage, id))
+                on_demand!(part::BOARD_TARGETS, targets::toggle(&mut self.stage, id))
             }
             Msg::Window(WindowMsg::DismissToast) => self.cx.ui.toast = None,
             Msg::Window(WindowMsg::RetryDownload) => retry_download(&mut self.cx),

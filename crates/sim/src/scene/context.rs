@@ -118,6 +118,7 @@ impl<'a> SceneContext<'a> {
 
 /// State that a node keeps only for its scene, such as the entries that it last truncated. It is left out of
 /// hashes and comparisons, so the protocol must never read it. Keep it small, because snapshots copy it.
+/// A crash erases it, unless [`Node::keep_display_state`](crate::Node::keep_display_state) copies it.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct DisplayOnly<T>(pub T);
 

@@ -19,7 +19,7 @@ mod table_cells;
 mod tracks;
 pub(crate) mod transactions;
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::scene::{Board, count};
 use netsplit_sim::text;
 use netsplit_sim::view::localized;
@@ -78,32 +78,32 @@ pub(crate) fn needs(board: &Board) -> Needs {
 pub(crate) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) {
     let draw_content: DrawBoard = match board {
         Board::Logs(_) | Board::KeySpace(_) | Board::Ring(_) | Board::Clocks(_) => {
-            |painter, board, area| on_demand!("board_tracks", tracks::draw(painter, board, area))
+            |painter, board, area| on_demand!(part::BOARD_TRACKS, tracks::draw(painter, board, area))
         }
         Board::Placement(_) | Board::Versions(_) | Board::Views(_) => {
-            |painter, board, area| on_demand!("board_table", table::draw(painter, board, area))
+            |painter, board, area| on_demand!(part::BOARD_TABLE, table::draw(painter, board, area))
         }
         Board::Inventory(_) => {
-            |painter, board, area| on_demand!("board_inventory", inventory::draw(painter, board, area))
+            |painter, board, area| on_demand!(part::BOARD_INVENTORY, inventory::draw(painter, board, area))
         }
         Board::Queue(_) => {
-            |painter, board, area| on_demand!("board_queue", queue::draw(painter, board, area))
+            |painter, board, area| on_demand!(part::BOARD_QUEUE, queue::draw(painter, board, area))
         }
         Board::Transactions(board) => {
-            return on_demand!("board_transactions", transactions::draw(painter, board, area));
+            return on_demand!(part::BOARD_TRANSACTIONS, transactions::draw(painter, board, area));
         }
-        Board::Panels(list) => return on_demand!("board_panels", panels::draw(painter, list, area)),
+        Board::Panels(list) => return on_demand!(part::BOARD_PANELS, panels::draw(painter, list, area)),
         Board::Chain(_) => {
-            |painter, board, area| on_demand!("board_chain", chain::draw(painter, board, area))
+            |painter, board, area| on_demand!(part::BOARD_CHAIN, chain::draw(painter, board, area))
         }
         Board::SpaceTime(_) => {
-            |painter, board, area| on_demand!("board_space_time", space_time::draw(painter, board, area))
+            |painter, board, area| on_demand!(part::BOARD_SPACE_TIME, space_time::draw(painter, board, area))
         }
         Board::Routing(_) => {
-            |painter, board, area| on_demand!("board_overlay", routing::draw(painter, board, area))
+            |painter, board, area| on_demand!(part::BOARD_OVERLAY, routing::draw(painter, board, area))
         }
         Board::Dataflow(_) => {
-            |painter, board, area| on_demand!("board_dataflow", dataflow::draw(painter, board, area))
+            |painter, board, area| on_demand!(part::BOARD_DATAFLOW, dataflow::draw(painter, board, area))
         }
         _ => return,
     };

@@ -2,7 +2,7 @@
 
 mod lanes;
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::scene::{Board, Fill, Span, SpanForm, Track, Tracks, Transfer};
 
 use super::axis::{Axis, Unit};
@@ -89,10 +89,10 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
     };
     let axis = Axis { from: tracks.from, to: tracks.to.max(tracks.from.saturating_add(1)), unit, plot };
     if let Some(area) = graph_area {
-        on_demand!("board_graph", graph::draw(painter, &tracks.graphs, &axis, area));
+        on_demand!(part::BOARD_GRAPH, graph::draw(painter, &tracks.graphs, &axis, area));
     }
     if has_lanes {
-        on_demand!("board_lanes", lanes::draw(painter, tracks, &axis, area.x));
+        on_demand!(part::BOARD_LANES, lanes::draw(painter, tracks, &axis, area.x));
     }
     // Key spaces leave room between their rows for the arrows of a transfer.
     let gap = if unit == Unit::Keys { (row_height * 0.4).min(row_height - 14.0) } else { row_height * 0.16 };

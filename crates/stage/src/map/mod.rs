@@ -21,7 +21,7 @@ pub(crate) mod sides;
 pub(crate) mod stream;
 pub(crate) mod topology;
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 
 use crate::geometry::{Rect, point};
 use crate::painter::Painter;
@@ -31,13 +31,13 @@ use crate::snapshot::Snapshot;
 /// Returns how many steps of detail the map has to give up to fit into `area`.
 pub(crate) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
     if !snapshot.scene.machines.is_empty() {
-        return on_demand!("board_machines", machines::lost_detail(snapshot, area));
+        return on_demand!(part::BOARD_MACHINES, machines::lost_detail(snapshot, area));
     }
     if snapshot.scene.stream.is_some() {
-        return on_demand!("board_stream", stream::lost_detail(area));
+        return on_demand!(part::BOARD_STREAM, stream::lost_detail(area));
     }
     if snapshot.scene.topology.is_some() {
-        return on_demand!("board_topology", topology::lost_detail(snapshot, area));
+        return on_demand!(part::BOARD_TOPOLOGY, topology::lost_detail(snapshot, area));
     }
     plan::choose(snapshot, band::split(snapshot, area).1).lost_detail
 }
@@ -57,13 +57,13 @@ fn move_nodes(nodes: &mut [NodePlace], options: &Options, area: Rect) {
 pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {
     let (snapshot, area) = (painter.snapshot, picture.map_area);
     if !snapshot.scene.machines.is_empty() {
-        return on_demand!("board_machines", machines::draw(painter, options, picture,));
+        return on_demand!(part::BOARD_MACHINES, machines::draw(painter, options, picture,));
     }
     if snapshot.scene.stream.is_some() {
-        return on_demand!("board_stream", stream::draw(painter, options, picture,));
+        return on_demand!(part::BOARD_STREAM, stream::draw(painter, options, picture,));
     }
     if snapshot.scene.topology.is_some() {
-        return on_demand!("board_topology", topology::draw(painter, options, picture,));
+        return on_demand!(part::BOARD_TOPOLOGY, topology::draw(painter, options, picture,));
     }
     let (band_area, body_area) = band::split(snapshot, area);
     let plan = plan::choose(snapshot, body_area);

@@ -7,26 +7,28 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use netsplit_on_demand::part::*;
+
 use crate::Result;
 
 /// The name of each part, with the expressions by which a system builds what the part draws.
 const BOARD_PARTS: &[(&str, &[&str])] = &[
-    ("board_chain", &["Board::Chain"]),
-    ("board_space_time", &["SpaceTime::new"]),
-    ("board_targets", &["SpaceTime::new", "context.selected"]),
-    ("board_lanes", &["board.lanes ="]),
-    ("board_tracks", &["Board::Logs", "Board::KeySpace", "Board::Ring", "Board::Clocks"]),
-    ("board_table", &["Board::Placement", "Board::Versions", "Board::Views"]),
-    ("board_transactions", &["Board::Transactions"]),
-    ("board_queue", &["Board::Queue"]),
-    ("board_dataflow", &["Board::Dataflow"]),
-    ("board_inventory", &["Board::Inventory"]),
-    ("board_graph", &["Graph::default"]),
-    ("board_panels", &["Board::Panels"]),
-    ("board_stream", &["scene.stream ="]),
-    ("board_topology", &["scene.topology ="]),
-    ("board_overlay", &["Board::Routing", "topology.ring ="]),
-    ("board_machines", &["scene.machines =", "scene.machines.push"]),
+    (BOARD_CHAIN, &["Board::Chain"]),
+    (BOARD_SPACE_TIME, &["SpaceTime::new"]),
+    (BOARD_TARGETS, &["SpaceTime::new", "context.selected"]),
+    (BOARD_LANES, &["board.lanes ="]),
+    (BOARD_TRACKS, &["Board::Logs", "Board::KeySpace", "Board::Ring", "Board::Clocks"]),
+    (BOARD_TABLE, &["Board::Placement", "Board::Versions", "Board::Views"]),
+    (BOARD_TRANSACTIONS, &["Board::Transactions"]),
+    (BOARD_QUEUE, &["Board::Queue"]),
+    (BOARD_DATAFLOW, &["Board::Dataflow"]),
+    (BOARD_INVENTORY, &["Board::Inventory"]),
+    (BOARD_GRAPH, &["Graph::default"]),
+    (BOARD_PANELS, &["Board::Panels"]),
+    (BOARD_STREAM, &["scene.stream ="]),
+    (BOARD_TOPOLOGY, &["scene.topology ="]),
+    (BOARD_OVERLAY, &["Board::Routing", "topology.ring ="]),
+    (BOARD_MACHINES, &["scene.machines =", "scene.machines.push"]),
 ];
 
 /// The names of the board parts that each system needs, by the system's folder name.
@@ -68,6 +70,6 @@ mod tests {
     #[test]
     fn a_system_needs_the_parts_of_the_boards_that_it_builds() {
         let source = "if wants(BoardKind::Queue) { Board::Ring(ring) } else { Board::Views(table) }";
-        assert_eq!(parts_used_by(source), ["board_tracks", "board_table"]);
+        assert_eq!(parts_used_by(source), [BOARD_TRACKS, BOARD_TABLE]);
     }
 }

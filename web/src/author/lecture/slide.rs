@@ -80,7 +80,7 @@ impl Content {
             }
             Self::Question(index) | Self::Answer(index) => story
                 .question(index)
-                .map_or_else(Vec::new, |it| question_card(&it, self == Self::Answer(index))),
+                .map_or_else(Vec::new, |it| question_card(it, self == Self::Answer(index))),
             Self::Ending => ending_card(session),
         }
     }
@@ -172,7 +172,7 @@ impl Composer {
         let (mut drawing, mut area) = (Drawing::default(), CONTENT);
         drawing.boxes(&[rect(0.0, 0.0, SIZE.0, SIZE.1)], 0.0, "stage", ("none", 0.0));
         if let Some(question) = answered.and_then(|index| session.scenario.question(index)) {
-            drawing.paragraphs(take_top(&mut area, ANSWER_HEIGHT), &solution(&question, 20.0, 0.0));
+            drawing.paragraphs(take_top(&mut area, ANSWER_HEIGHT), &solution(question, 20.0, 0.0));
         }
         let (text, counters) = if matches!(content, Content::Title | Content::Caption(_)) {
             let mut header = take_top(&mut area, CAPTION_HEIGHT);

@@ -1,6 +1,6 @@
 //! The vocabulary in which a view asks for something: play, edit the run, show something, or open a scenario.
 //!
-//! It names no feature. A feature's own messages implement [`FeatureMsg`], and travel unopened to `app`, which routes
+//! It imports no feature. A feature's own messages implement [`FeatureMsg`], and travel unopened to `app`, which routes
 //! them. A callback of each message type would also do that, but would add a copy of every widget to the download.
 
 pub(crate) mod edit;

@@ -1,6 +1,6 @@
 //! The dialog that lists every kind of fault, with a form for its target, parameters and duration.
 //!
-//! It is an island (`shell::island`), a component that keeps its own state, so edits to the form are sent as
+//! It is an island (`app::shell::island`), a component that keeps its own state, so edits to the form are sent as
 //! [`FaultFormMsg`] values.
 
 use netsplit_lab::i18n::numbers::normalize_input;

@@ -1,7 +1,7 @@
 //! Groups the controls for a run's settings: the system's own, the workload, the network and the seed.
 //!
 //! A *pattern* is a family of algorithms, such as leader election. The controls are in an island (see
-//! `shell::island`), which keeps the value of a slider during a drag.
+//! `app::shell::island`), which keeps the value of a slider during a drag.
 
 use netsplit_lab::catalog::advice::{Advice, advice};
 use netsplit_lab::i18n::text::{lookup, raw_message, translate, translate_count};

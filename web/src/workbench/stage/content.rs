@@ -37,7 +37,7 @@ pub fn take_snapshot(stage: &mut StageState, cx: &Context, wall_ms: f64, lookup_
     }
     let (mut spotlight, board) = spotlight_and_board(stage, cx, session);
     if stage.board.selected.is_some() {
-        on_demand!("board_targets", super::targets::apply_selection(stage, cx, &mut spotlight));
+        on_demand!(part::BOARD_TARGETS, super::targets::apply_selection(stage, cx, &mut spotlight));
     }
     let selected = stage.board.selected.as_deref();
     let mut snapshot =

@@ -1,7 +1,7 @@
 //! Positions the DOM controls that lie over the canvas: the buttons of nodes and boxes, and the divider.
 
 use netsplit_lab::stage::Rect;
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 
@@ -28,7 +28,7 @@ pub fn position_stage_controls(stage: &StageState, surfaces: &Surfaces) {
         }
     }
     if !renderer.picture().targets.is_empty() {
-        on_demand!("board_targets", position_targets(surfaces, renderer));
+        on_demand!(part::BOARD_TARGETS, position_targets(surfaces, renderer));
     }
     if let Some(y) = stage.board.divider_y(renderer.picture()) {
         for (divider, _) in find_numbered(surfaces, ".stage .divider", "tabindex") {

@@ -8,7 +8,7 @@
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::stage::{Actor, Spotlight};
 use netsplit_lab::{Frame, NodeFrame};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -71,11 +71,9 @@ pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch:
         .child(el("canvas").class("above").node_ref(&refs.stage_upper).attr("aria-hidden", true))
         .child(node_buttons(run, ui, stage, (&run.frame, &stage.renderer), dispatch))
         .child(can_edit.then(|| box_buttons(renderer, dispatch)))
-        .child(
-            has_targets.then(|| {
-                on_demand!("board_targets", super::targets::target_buttons(run, ui, stage, dispatch))
-            }),
-        )
+        .child(has_targets.then(|| {
+            on_demand!(part::BOARD_TARGETS, super::targets::target_buttons(run, ui, stage, dispatch))
+        }))
         .child(divider(&stage.board, renderer.picture(), dispatch))
         .child(board_controls(&stage.board, renderer, dispatch).filter(|_| !browser::is_phone()))
         .child(stage.board.is_adjustable.then(|| view_buttons(ui, renderer, dispatch)))

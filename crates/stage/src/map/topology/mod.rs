@@ -10,7 +10,7 @@ mod layout;
 #[cfg(test)]
 mod tests;
 
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::scene::{Tone, TopologyShape};
 
 use self::layout::{Layout, NAMED_RADIUS, STATE_HEIGHT};
@@ -43,7 +43,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     let snapshot = painter.snapshot;
     let Some(topology) = &snapshot.scene.topology else { return };
     if let Some(ring) = &topology.ring {
-        return on_demand!("board_overlay", overlay::draw(painter, topology, ring, options, picture));
+        return on_demand!(part::BOARD_OVERLAY, overlay::draw(painter, topology, ring, options, picture));
     }
     let mut layout = Layout::new(topology, picture.map_area);
     // In a row, a straight line to a distant server would look like a series of hops.

@@ -23,7 +23,7 @@ pub fn failures(view: &View<'_>) -> El {
     let design = view.job.subject.design();
     let group = |headings: El, why_id, rows: &[FailureRow], first_index: usize| {
         let headings = headings.children(["review-recovered", why_id].map(column_heading)).child(el("td"));
-        let rows = rows.iter().zip(first_index..).map(|(row, index)| table_row(view, &design, row, index));
+        let rows = rows.iter().zip(first_index..).map(|(row, index)| table_row(view, design, row, index));
         el("tbody").child(headings).children(rows)
     };
     let part_headings =
