@@ -85,7 +85,7 @@ impl Record for Scenario {
         let mut monitoring = self.system.overrides.remove(reserved::MONITORING);
         crate::design::visit_system(self, visitor);
         visitor.optional(crate::monitoring::FIELD, &mut monitoring);
-        self.system.set_reserved_object(reserved::MONITORING, monitoring);
+        self.system.overrides.extend(monitoring.map(|fields| (reserved::MONITORING.to_owned(), fields)));
         visitor.optional("topology", &mut self.topology);
         visitor.optional("network", &mut self.network);
         visitor.optional("workload", &mut self.workload);
@@ -204,7 +204,9 @@ impl Record for System {
         self.set_recording(None);
         visitor.optional("overrides", &mut self.overrides);
         visitor.optional(crate::code::FIELD, &mut code);
-        self.set_reserved(reserved::CODE, code);
+        if code.is_some() {
+            self.set_reserved(reserved::CODE, code);
+        }
         visitor.optional(crate::recording::FIELD, &mut recording);
         self.set_recording(recording);
         visitor.optional(crate::initial_manifest::FIELD, &mut manifest);

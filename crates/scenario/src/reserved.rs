@@ -1,7 +1,7 @@
 //! Stores the fields that [`Scenario`](crate::Scenario) cannot gain, because it was released with only public fields.
 //!
 //! In JSON they are ordinary fields. In memory, each is under a key of [`System::overrides`] that no node can have as its
-//! name. Only a [story](crate::story) is stored elsewhere, because it has to survive a change of system.
+//! name. A [story](crate::story) is under a key of `Scenario::lesson` instead, because it has to survive a change of system.
 
 use crate::{Params, System};
 use serde_json::Value;

@@ -2,7 +2,7 @@
 
 use netsplit_scenario::design::{Design, Metric, Objective, Origin, Part};
 use netsplit_scenario::monitoring::Monitoring;
-use netsplit_scenario::{Code, Duration, Plan, Scenario, from_value};
+use netsplit_scenario::{Code, Duration, Plan, Scenario, from_value, to_value};
 use serde_json::json;
 
 #[test]
@@ -37,4 +37,17 @@ fn every_section_agrees_with_the_scenario() {
     assert_eq!(plan.question(0), Some(&scenario.question(0).unwrap()));
     assert_eq!(plan.ending(), Some(&scenario.ending().unwrap()));
     assert_eq!((plan.spotlight(1), plan.question(1)), (None, None));
+}
+
+#[test]
+fn sections_survive_when_a_system_is_read_with_its_reserved_keys() {
+    let mut scenario = Scenario::default();
+    scenario.set_monitoring(Some(&Monitoring::for_run(Duration::from_secs(10))));
+    scenario.system.set_code(Some(&Code::single("1")));
+    let mut system = to_value(&Scenario::default().system);
+    system["overrides"] = to_value(&scenario.system.overrides);
+
+    let read: Scenario = from_value(&json!({"version": 1, "system": system})).unwrap();
+    assert_eq!(read.monitoring(), scenario.monitoring());
+    assert_eq!(read.system.code(), scenario.system.code());
 }
