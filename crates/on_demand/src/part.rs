@@ -6,7 +6,7 @@
 pub const VIEWER: &str = "viewer";
 /// Shows two runs side by side.
 pub const COMPARE: &str = "compare";
-/// It has no code, but loads the style sheet that includes the later screens.
+/// The style sheet that includes the later screens. This part has no code.
 pub const STYLES: &str = "styles";
 /// Byzantine servers.
 pub const TWINS: &str = "twins";
@@ -20,7 +20,7 @@ pub const PANELS: &str = "panels";
 pub const DECLARATIONS: &str = "declarations";
 /// The messages of all systems. It loads with their declarations.
 pub const CATALOG: &str = "catalog";
-/// It has no code. Its text is the whole language bundle, with the gallery.
+/// The whole language bundle, with the gallery. This part has no code.
 pub const LIBRARY: &str = "library";
 /// The lookup, the course, the gallery, the glossary and the lower half of the home page.
 pub const PAGES: &str = "pages";
@@ -30,7 +30,7 @@ pub const REFERENCE: &str = "reference";
 pub const GLOSSARY: &str = "glossary";
 /// Witnesses, CAP analyses and sweeps.
 pub const SHEETS: &str = "sheets";
-/// "Try to break it" and "Show why". A system has the name `search`.
+/// "Try to break it" and "Show why". It is not called `search`, because that is the name of a system.
 pub const FINDER: &str = "finder";
 /// A story's questions, and SCORM packages.
 pub const QUIZ: &str = "quiz";
@@ -74,6 +74,12 @@ pub const LECTURE_CHART: &str = "lecture_chart";
 pub const MAELSTROM: &str = "maelstrom";
 /// The code editor and the exercises.
 pub const CODE: &str = "code";
+/// The file with the programming exercises, which the page fetches like a part.
+pub const EXERCISES: &str = "exercises";
+/// The JavaScript interpreter, a separate WebAssembly module that the page fetches like a part.
+pub const INTERPRETER: &str = "interpreter";
+/// Marks code of which [`DESIGN`] and [`WORKBENCH`] each get a copy.
+pub const DESIGN_OR_WORKBENCH: &str = "design workbench";
 
 // Each of these draws one kind of board or map. `xtask::split::boards` finds the systems that need it.
 pub const BOARD_CHAIN: &str = "board_chain";

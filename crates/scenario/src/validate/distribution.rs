@@ -10,7 +10,7 @@ use crate::distribution::{Distribution, MEDIAN, TAILS};
 use crate::record::{field_names, to_value};
 use crate::units::Unit;
 use crate::{Duration, distribution, duration, limits};
-use netsplit_on_demand::on_demand;
+use netsplit_on_demand::{on_demand, part};
 use serde_json::Value;
 
 impl Validator<'_> {
@@ -27,7 +27,7 @@ impl Validator<'_> {
         let has_percentile =
             map.contains_key(MEDIAN) || TAILS.iter().any(|(name, _)| map.contains_key(*name));
         if has_percentile && !map.contains_key("kind") {
-            on_demand!("design workbench", self.convert_percentiles(path, value, max));
+            on_demand!(part::DESIGN_OR_WORKBENCH, self.convert_percentiles(path, value, max));
             return;
         }
         let Some(kind) = self.require(path, map, "kind", &format_list(&distribution::KINDS)) else { return };

@@ -119,3 +119,38 @@ impl Parts {
 pub fn part_of_messages(file_stem: &str) -> &'static str {
     FEATURES.iter().find(|(_, _, files)| files.contains(&file_stem)).map_or(MAIN, |(name, ..)| name)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Scripts and `concat!` cannot read a Rust constant, so these files spell the names.
+    #[test]
+    fn names_that_are_spelled_out_match_their_constants() {
+        let in_saved_page = [
+            FINDER,
+            PAGES,
+            SHEETS,
+            GLOSSARY,
+            LECTURE,
+            BUILD,
+            LECTURE_DESIGN,
+            DASHBOARD,
+            LECTURE_CHART,
+            INTERPRETER,
+        ];
+        for (file, parts) in [
+            ("web/onefile.js", &in_saved_page[..]),
+            ("web/parts.js", &[LIBRARY, STYLES]),
+            ("web/boot.js", &[VIEWER]),
+            ("crates/protocols/src/systems.rs", &[DECLARATIONS]),
+        ] {
+            let source = std::fs::read_to_string(root().join(file)).unwrap();
+            for part in parts {
+                let spellings = [format!("'{part}'"), format!("\" {part}\"")];
+                assert!(spellings.iter().any(|it| source.contains(it)), "{file} does not name `{part}`");
+            }
+        }
+        assert_eq!(DESIGN_OR_WORKBENCH, [DESIGN, WORKBENCH].join(" "));
+    }
+}

@@ -2,10 +2,9 @@
 
 use std::sync::OnceLock;
 
-use crate::ui::browser;
+use netsplit_on_demand::part;
 
-/// The name of the file in a list of parts.
-pub const EXERCISES_PART: &str = "exercises";
+use crate::ui::browser;
 
 static TEXT: OnceLock<String> = OnceLock::new();
 
@@ -16,7 +15,7 @@ pub fn text() -> Option<&'static str> {
 
 /// Fetches the file, and calls `done` with whether that succeeded.
 pub fn load(done: Box<dyn FnOnce(bool)>) {
-    browser::fetch_asset(EXERCISES_PART, "exercises.json", |content| {
+    browser::fetch_asset(part::EXERCISES, "exercises.json", |content| {
         if !content.is_empty() {
             let _ = TEXT.set(content);
         }

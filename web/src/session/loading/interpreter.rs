@@ -3,12 +3,10 @@
 use std::cell::OnceCell;
 
 use js_sys::WebAssembly;
+use netsplit_on_demand::part;
 use wasm_bindgen::{JsCast, JsValue};
 
 use crate::ui::browser;
-
-/// The interpreter's name in a list of parts. `web/onefile.js` has it too.
-pub const INTERPRETER_PART: &str = "interpreter";
 
 /// The number of the interpreter's instances on the main thread, and in all workers together. Chrome allows
 /// about 100 WebAssembly memories per process, and each thread needs one for netsplit itself.
@@ -29,7 +27,7 @@ pub fn load(done: Box<dyn FnOnce(bool)>) {
     let Some(window) = web_sys::window().filter(|_| module().is_none()) else {
         return done(module().is_some());
     };
-    let request = window.fetch_with_str(&browser::asset_url(INTERPRETER_PART, "interpreter.wasm"));
+    let request = window.fetch_with_str(&browser::asset_url(part::INTERPRETER, "interpreter.wasm"));
     // Streaming compilation would fail on a host that does not know the MIME type of WebAssembly.
     browser::on_settled(&request, |response| {
         let response = response.map(JsCast::unchecked_into).filter(web_sys::Response::ok);

@@ -3,10 +3,10 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use netsplit_on_demand::part;
 use wasm_bindgen::prelude::*;
 
-use super::exercises::{self, EXERCISES_PART};
-use super::interpreter::{self, INTERPRETER_PART};
+use super::{exercises, interpreter};
 use crate::ui::browser;
 
 #[wasm_bindgen(js_namespace = netsplitParts)]
@@ -51,8 +51,8 @@ pub(crate) use if_loaded;
 /// Returns whether a part is available.
 pub fn is_loaded(part: &str) -> bool {
     match part {
-        INTERPRETER_PART => interpreter::module().is_some(),
-        EXERCISES_PART => exercises::text().is_some(),
+        part::INTERPRETER => interpreter::module().is_some(),
+        part::EXERCISES => exercises::text().is_some(),
         _ => !HAS_LOADER.with(bool::clone) || ready(part).unwrap_or(true),
     }
 }
@@ -104,8 +104,8 @@ fn load_batch(parts: &[&str], done: Box<dyn FnOnce(bool)>) {
     });
     for part in parts {
         let batch = batch.clone();
-        if matches!(*part, INTERPRETER_PART | EXERCISES_PART) {
-            let load_file = if *part == INTERPRETER_PART { interpreter::load } else { exercises::load };
+        if matches!(*part, part::INTERPRETER | part::EXERCISES) {
+            let load_file = if *part == part::INTERPRETER { interpreter::load } else { exercises::load };
             load_file(Box::new(move |is_loaded| {
                 batch.success.set(batch.success.get() && is_loaded);
                 batch.finish_one();

@@ -7,7 +7,6 @@ use netsplit_lab::scenario::twins::BYZANTINE;
 use netsplit_on_demand::part;
 
 use super::design::{member_systems, mentions_design, parts_for_systems};
-use super::interpreter::INTERPRETER_PART;
 use super::parts;
 use super::words::part_of_document;
 
@@ -20,7 +19,7 @@ const SCREEN_PARTS: [(fn(&Scenario) -> bool, &[&str]); 5] = [
     // The menu and the console are in the part of the system itself.
     (Scenario::has_manifest, &[part::MANIFEST]),
     (|scenario| scenario.is_design(), &[part::DESIGN, part::BUILD]),
-    (|scenario| scenario.system.runs_code(), &[part::CODE, INTERPRETER_PART]),
+    (|scenario| scenario.system.runs_code(), &[part::CODE, part::INTERPRETER]),
     (Scenario::has_monitoring, &MONITORING_PARTS),
 ];
 

@@ -7,7 +7,6 @@ use netsplit_on_demand::part;
 use yew::prelude::*;
 
 use crate::session::intent::Intent;
-use crate::session::loading::exercises::EXERCISES_PART;
 use crate::session::loading::parts::{self, PREFETCH_DELAY_MS, if_loaded};
 use crate::site::pages::directory::{self, Section};
 
@@ -23,8 +22,9 @@ pub fn load_directory(done: impl FnOnce(bool) + 'static) {
         IS_SETTLED.set(true);
         done(parts::is_loaded(part::PAGES));
     };
-    let load_rest =
-        |_| parts::load_all(&[part::LIBRARY, EXERCISES_PART], |_| parts::load_all(&[part::PAGES], on_loaded));
+    let load_rest = |_| {
+        parts::load_all(&[part::LIBRARY, part::EXERCISES], |_| parts::load_all(&[part::PAGES], on_loaded))
+    };
     if !IS_SETTLED.get() || !parts::is_loaded(part::PAGES) {
         Timeout::new(PREFETCH_DELAY_MS, || parts::load_all(&[part::WORKBENCH], load_rest)).forget();
     }

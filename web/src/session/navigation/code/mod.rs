@@ -11,8 +11,7 @@ use super::address::requested_key;
 use super::request::OpenRequest;
 use crate::session::intent::files::ChosenFile;
 use crate::session::intent::route::has_fragment;
-use crate::session::loading::exercises::{self, EXERCISES_PART};
-use crate::session::loading::{parts, systems};
+use crate::session::loading::{exercises, parts, systems};
 use crate::session::work::item::Kind;
 
 /// The URL fragment that opens the exercise that the user last worked on.
@@ -25,7 +24,7 @@ pub fn workload_parts() -> Vec<&'static str> {
 
 /// Returns everything that must be loaded before an exercise can open.
 pub fn exercise_parts() -> Vec<&'static str> {
-    [workload_parts(), vec![EXERCISES_PART]].concat()
+    [workload_parts(), vec![part::EXERCISES]].concat()
 }
 
 fn open_when_loaded(open: impl FnOnce(&str) -> OpenRequest, text: &str) -> OpenRequest {
