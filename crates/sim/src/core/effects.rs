@@ -32,7 +32,7 @@ pub(super) enum EffectKind {
     Flap(Nanos),
     Loss(f64),
     Duplicate(f64),
-    Reorder(f64, Nanos),
+    Reorder { probability: f64, delay: Nanos },
     Latency(Nanos),
     Bandwidth(u64),
 }
@@ -171,7 +171,7 @@ impl Core {
             let kind = match &fault.kind {
                 FaultKind::Loss(probability) => EffectKind::Loss(*probability),
                 FaultKind::Duplicate(probability) => EffectKind::Duplicate(*probability),
-                FaultKind::Reorder(probability, delay) => EffectKind::Reorder(*probability, *delay),
+                &FaultKind::Reorder(probability, delay) => EffectKind::Reorder { probability, delay },
                 FaultKind::Latency(extra) => EffectKind::Latency(*extra),
                 FaultKind::Bandwidth(limit) => EffectKind::Bandwidth(*limit),
                 FaultKind::TrafficSpike(factor) => {

@@ -271,7 +271,7 @@ impl Core {
             match effect.kind {
                 EffectKind::Loss(probability) => link.loss = either(link.loss, probability),
                 EffectKind::Duplicate(probability) => link.duplicate = either(link.duplicate, probability),
-                EffectKind::Reorder(probability, delay) => {
+                EffectKind::Reorder { probability, delay } => {
                     link.reorder = either(link.reorder, probability);
                     link.reorder_by = delay;
                 }

@@ -2,7 +2,8 @@
 //! operations.
 //!
 //! Every edit discards what was simulated beyond the cursor. An edit in the past also reruns the simulation
-//! up to the cursor.
+//! up to the cursor. Inside [`Experiment::edit_without_replay`], every edit uses that call's time instead of
+//! the cursor, and reruns nothing.
 //!
 //! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
 //! A *chaos entry* is an item in the scenario's fault list that generates random faults.

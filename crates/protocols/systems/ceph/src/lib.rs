@@ -234,11 +234,11 @@ pub enum Timer {
     Slow,
     /// The monitors propose the next map.
     Propose,
-    /// A primary renews its lease.
+    /// A primary renews its lease: `(PG, first epoch of its interval)`.
     Lease(u32, u32),
-    /// The previous primary's lease has expired.
+    /// The previous primary's lease has expired: `(PG, first epoch of its interval)`.
     Readable(u32, u32),
-    /// A primary retries a backfill whose target was too full.
+    /// A primary retries a backfill whose target was too full: `(PG, first epoch of its interval)`.
     Retry(u32, u32),
     /// A client reconnects to this OSD.
     Again(u32),

@@ -33,7 +33,7 @@ impl Dot {
 
     /// An integer sort key with the same order as the dots.
     pub fn place(&self) -> u64 {
-        self.sum << 3 | u64::from(self.site)
+        netsplit_sim::small::sort_key([self.sum as u32, self.site])
     }
 }
 

@@ -79,12 +79,17 @@ fn by_weight(random: u64, view: &View<'_>, count: u32, into: &mut Vec<u32>) {
     }
 }
 
-/// The last pick and its rival, each with its active requests. `other` is set only if exactly two were
-/// sampled.
+#[derive(Clone, Copy, Debug)]
+struct Candidate {
+    backend: u32,
+    active_requests: u32,
+}
+
+/// The last pick and its rival. `other` is set only if exactly two were sampled.
 #[derive(Clone, Copy, Debug)]
 struct LastPick {
-    pick: (u32, u32),
-    other: Option<(u32, u32)>,
+    pick: Candidate,
+    other: Option<Candidate>,
     picked_first: bool,
     candidates: u32,
 }
@@ -111,9 +116,10 @@ impl Rule for Choices {
             [first, second] => Some(if picked_first { *second } else { *first }),
             _ => None,
         };
+        let candidate = |backend| Candidate { backend, active_requests: view.open(backend) };
         self.last_pick = Some(LastPick {
-            pick: (pick, view.open(pick)),
-            other: other.map(|other| (other, view.open(other))),
+            pick: candidate(pick),
+            other: other.map(candidate),
             picked_first,
             candidates: self.drawn.len() as u32,
         });
@@ -121,9 +127,9 @@ impl Rule for Choices {
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
         let last = self.last_pick?;
-        let (pick, open) = last.pick;
+        let Candidate { backend: pick, active_requests: open } = last.pick;
         let picked = view.node(pick);
-        let Some((other, other_open)) = last.other else {
+        let Some(Candidate { backend: other, active_requests: other_open }) = last.other else {
             let few = Text::new("lb-choice-few").with("n", last.candidates);
             return Some(few.with("c", picked).with("q", open));
         };

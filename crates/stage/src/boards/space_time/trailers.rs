@@ -26,10 +26,10 @@ const WIDTH_STEP: f64 = 55.0;
 enum Piece<'a> {
     /// A caption, and the latest chips that fit after it.
     Chips(String, &'a [Chip]),
-    /// A line of the note, and its index.
-    NoteLine(String, usize),
-    /// A button's label and index.
-    Button(String, usize),
+    /// A line of the note.
+    NoteLine { text: String, is_first: bool },
+    /// One of the lane's buttons.
+    Button { label: String, index: usize },
 }
 
 /// A trailer's pieces, which are placed like words in a paragraph.
@@ -57,11 +57,11 @@ impl<'a> Flow<'a> {
         let note = painter.translate(&lane.note.text);
         let lines = FONT.wrap(&note, width - note_indent(lane));
         for (index, line) in lines.into_iter().enumerate().filter(|_| !lane.note.text.is_empty()) {
-            flow.add(width, LINE_HEIGHT - 1.0, Piece::NoteLine(line, index));
+            flow.add(width, LINE_HEIGHT - 1.0, Piece::NoteLine { text: line, is_first: index == 0 });
         }
         for (index, button) in lane.buttons.iter().enumerate().filter(|_| painter.is_editable) {
             let label = painter.translate(&button.label);
-            flow.add(FONT.width(&label) + 16.0, BUTTON_ROW_HEIGHT, Piece::Button(label, index));
+            flow.add(FONT.width(&label) + 16.0, BUTTON_ROW_HEIGHT, Piece::Button { label, index });
         }
         flow
     }
@@ -85,7 +85,7 @@ impl<'a> Flow<'a> {
         self.height = self.pieces.last().map_or(0.0, |(area, _)| area.bottom());
         for (index, label) in labels.into_iter().enumerate() {
             let label = label.unwrap_or_else(|| "+".to_owned());
-            self.add(FONT.width(&label).max(20.0) + 8.0, BUTTON_ROW_HEIGHT, Piece::Button(label, index));
+            self.add(FONT.width(&label).max(20.0) + 8.0, BUTTON_ROW_HEIGHT, Piece::Button { label, index });
         }
     }
 
@@ -118,14 +118,14 @@ impl<'a> Flow<'a> {
             let area = Rect { x: cell.x + area.x, y: top + area.y, ..*area };
             let start = point(area.x, area.center().y);
             match piece {
-                Piece::Chips(text, _) | Piece::NoteLine(text, _) | Piece::Button(text, _)
+                Piece::Chips(text, _) | Piece::NoteLine { text, .. } | Piece::Button { label: text, .. }
                     if !cell.encloses(area) =>
                 {
                     painter.omitted.push(text.clone());
                 }
                 Piece::Chips(caption, chips) => draw_chips(painter, start, caption, chips),
-                Piece::NoteLine(text, line) => draw_note_line(painter, lane, area, text, *line == 0),
-                Piece::Button(label, button) => {
+                Piece::NoteLine { text, is_first } => draw_note_line(painter, lane, area, text, *is_first),
+                Piece::Button { label, index: button } => {
                     painter.panel(
                         area.trim(0.0, 2.0, 0.0, 2.0),
                         6.0,

@@ -7,6 +7,7 @@ use crate::build::design::kinds::category_of;
 
 /// The call graph of a design. Its vertices are *stops*: a part, and the endpoint that it serves or passes on.
 pub struct Routes {
+    /// The index of each stop's part, and the name of its endpoint.
     stops: Vec<(usize, String)>,
     /// The indices of the calling and the called stop, and of the edge between their parts.
     calls: Vec<([usize; 2], usize)>,

@@ -14,6 +14,7 @@ pub const MAX_POLICY_PERIOD: Nanos = 1800 * SECOND;
 /// An autoscaler's recent recommendations, which delay scaling down.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stabilizer {
+    /// When each recommendation was made, and its number of replicas.
     recent: Vec<(Nanos, u32)>,
     /// The pods that recent decisions added or removed, if the autoscaler has a `behavior`.
     changes: Vec<(Nanos, i64)>,
