@@ -6,6 +6,7 @@ use std::ops::Range;
 use netsplit_lab::batch::trace_import::{Error, Failure, MAX_BYTES, Question, Report};
 use netsplit_lab::i18n::numbers::normalize_input;
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::scenario::design::Design;
 use serde_json::Value;
 
 use super::runner::{Reply, Request};
@@ -54,6 +55,8 @@ pub struct TraceImport {
     /// The index of the file that the latest request was about.
     requested_file: usize,
     pub report: Option<Box<Report>>,
+    /// The design in the report's scenario.
+    pub design: Option<Design>,
     /// The reason why the import cannot go on.
     pub error: Option<String>,
     /// At most one for each question, in the order in which they were typed.
@@ -130,6 +133,7 @@ impl TraceImport {
                 if self.report.is_none() {
                     self.restore_answers(&report);
                 }
+                self.design = report.scenario.design();
                 self.report = Some(report);
             }
             Some(Reply::Refused(reason)) if sent.is_some() => {

@@ -22,11 +22,11 @@ const HEADING: (f64, f64) = (420.0, 70.0);
 const MAX_FITTED_WIDTH: f64 = 1150.0;
 
 pub(super) fn map(view: &View<'_>) -> El {
-    let (parts, traffic, edges) = (&view.design.parts, &view.report.parts, edges(&view.design));
+    let (parts, traffic, edges) = (&view.design.parts, &view.report.parts, edges(view.design));
     let grid = Grid::new(parts.len(), &edges);
     let label = |index: usize| {
         let edge = &edges[index];
-        edge_label(&view.design, edge, traffic[edge.to].hit_rate)
+        edge_label(view.design, edge, traffic[edge.to].hit_rate)
             .filter(|_| grid.routes[index] == Route::Branch)
     };
     let letters = |text: &str| text.chars().count().min(28) as f64;

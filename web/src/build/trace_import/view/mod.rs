@@ -21,7 +21,7 @@ use crate::ui::widgets::icons::{icon, path_icon};
 struct View<'a> {
     import: &'a TraceImport,
     report: &'a Report,
-    design: Design,
+    design: &'a Design,
     dispatch: &'a Callback<Intent>,
 }
 
@@ -35,7 +35,7 @@ impl View<'_> {
 pub fn page(import: Option<&TraceImport>, dispatch: &Callback<Intent>) -> El {
     let view = import.filter(|import| import.error.is_none()).and_then(|import| {
         let report = import.report.as_deref()?;
-        Some(View { import, report, design: report.scenario.design()?, dispatch })
+        Some(View { import, report, design: import.design.as_ref()?, dispatch })
     });
     let actions = view.as_ref().map(|view| {
         fragment()
