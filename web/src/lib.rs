@@ -11,7 +11,7 @@
 //!
 //! `ARCHITECTURE.md` lists the ten folders, which import in one direction. Start with `app`.
 //!
-//! Each feature has a folder inside one of them. There, `model.rs` holds the state and a `…Msg` enum, `update.rs`
+//! Most features have a folder inside one of them. There, `model.rs` has the state and a `…Msg` enum, `update.rs`
 //! handles those messages, and `view.rs` builds the DOM. Models use no browser APIs, so their tests run natively.
 //! An `update` function gets the feature's own model and the shared `Context`, and only `app` calls it.
 //!
@@ -19,7 +19,7 @@
 //!
 //! 1. A view emits a message through the `dispatch` callback, for example
 //!    `el("button").emit_on_click(dispatch, PlaybackMsg::TogglePlay)`. `From` wraps it in an `Intent`.
-//! 2. `app` opens it as its own `Msg`. It defers the message if it `needs` a part that is not loaded yet, and rejects
+//! 2. `app` converts it to the root `Msg`. It defers the message if it `needs` a part that is not loaded yet, and rejects
 //!    it if one of the `guards` forbids it. Otherwise `app::update` routes the message to its feature.
 //! 3. The feature updates its model and the run. For anything else, it queues a `context::Command`, which
 //!    `app::commands` carries out. For example, an edit to the run makes the other features discard their caches.

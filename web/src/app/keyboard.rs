@@ -342,7 +342,7 @@ impl App {
         );
         // Presentation mode allows only playback, changing its view and leaving the mode.
         let blocked_by_presentation = self.cx.ui.presenting
-            && !msg.own().is_some_and(|msg| msg.is::<LectureMsg>())
+            && !msg.feature_msg().is_some_and(|msg| msg.is::<LectureMsg>())
             && !matches!(msg, Msg::Playback(_) | Msg::Ui(UiMsg::SetPresenting(_)));
         if blocked_by_presentation || (edits_run && !self.cx.ui.options.editable) {
             return None;

@@ -1,4 +1,4 @@
-//! The root message: an [`Intent`] that has been opened, or an event from the browser.
+//! The root message: an [`Intent`] that has been resolved to its feature, or an event from the browser.
 
 use std::rc::Rc;
 
@@ -55,7 +55,7 @@ macro_rules! root_msg {
         }
 
         impl Msg {
-            fn from_own(msg: Rc<dyn FeatureMsg>) -> Self {
+            fn from_feature_msg(msg: Rc<dyn FeatureMsg>) -> Self {
                 $(if let Some(msg) = msg.get::<$payload>() {
                     return Self::$feature(msg.clone());
                 })*
@@ -63,7 +63,7 @@ macro_rules! root_msg {
             }
 
             /// Returns the feature's own message, if this is one.
-            pub(super) fn own(&self) -> Option<&dyn FeatureMsg> {
+            pub(super) fn feature_msg(&self) -> Option<&dyn FeatureMsg> {
                 match self {
                     $(Self::$feature(msg) => Some(msg),)*
                     Self::Screen(msg) => Some(&**msg),
@@ -112,7 +112,7 @@ impl From<Intent> for Msg {
             Intent::Explain(inquiry) => Self::Why(WhyMsg::Ask(inquiry)),
             Intent::Share => Self::Share(ShareMsg::Open(ShareTab::Link)),
             Intent::Export(format) => Self::Export(format),
-            Intent::Own(msg) => Self::from_own(msg),
+            Intent::Feature(msg) => Self::from_feature_msg(msg),
         }
     }
 }

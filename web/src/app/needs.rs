@@ -77,11 +77,11 @@ fn required_parts(cx: &Context, msg: &Msg) -> Vec<&'static str> {
             cx.ui.awaited_parts.iter().map(|(part, _)| *part).chain(parts_for_host(text)).collect()
         }
         Msg::Welcome(WelcomeMsg::RunAction) => vec![part::WORKBENCH],
-        _ if msg.own().is_some_and(FeatureMsg::sets_field_text) => vec![part::WORKBENCH],
+        _ if msg.feature_msg().is_some_and(FeatureMsg::sets_field_text) => vec![part::WORKBENCH],
         _ if !EDITING_PARTS.into_iter().all(parts::is_loaded) => EDITING_PARTS.to_vec(),
         _ => on_demand!(part::WORKBENCH, {
-            let own_parts = msg.own().map(FeatureMsg::parts).unwrap_or_default();
-            [parts_to_open(cx, msg), own_parts].concat()
+            let feature_parts = msg.feature_msg().map(FeatureMsg::parts).unwrap_or_default();
+            [parts_to_open(cx, msg), feature_parts].concat()
         }),
     }
 }

@@ -278,7 +278,7 @@ fn is_frequent_input(msg: &Msg) -> bool {
         Msg::Charts(ChartMsg::SetReadout(_))
         | Msg::Browser(BrowserMsg::DiagramWheel(_) | BrowserMsg::ContextMenu(_)) => true,
         Msg::Diagram(msg) => msg.is_continuous(),
-        _ => msg.own().is_some_and(FeatureMsg::is_typing),
+        _ => msg.feature_msg().is_some_and(FeatureMsg::is_typing),
     }
 }
 

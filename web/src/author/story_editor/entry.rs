@@ -97,7 +97,7 @@ pub enum Field {
 pub fn open_label_id(run: &Run, ui: &Ui) -> Option<&'static str> {
     match () {
         () if !ui.offers_search() || run.is_recording() || run.frame.nodes.is_empty() => None,
-        () if matches!(&run.screen_layout.way_back, Some((_, Intent::Own(msg))) if msg.is::<EditorMsg>()) => {
+        () if matches!(&run.screen_layout.way_back, Some((_, Intent::Feature(msg))) if msg.is::<EditorMsg>()) => {
             None
         }
         // A page that is saved as one file does not contain the editor.

@@ -81,5 +81,8 @@ impl Screen for CodeScreen {
     }
 }
 
-pub(crate) const GOAL_RUNNER: RunnerKind =
-    RunnerKind { name: "goals", create: |_| Some(on_demand!(part::CODE, check::new_runner())) };
+pub(crate) const GOAL_RUNNER: RunnerKind = RunnerKind {
+    name: "goals",
+    part: part::CODE,
+    create: |_| Some(on_demand!(part::CODE, check::new_runner())),
+};

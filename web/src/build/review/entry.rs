@@ -59,5 +59,8 @@ pub fn review_button(dispatch: &Callback<Intent>) -> El {
     button.child(path_icon(CLIPBOARD_ICON)).child(raw_message("build-review"))
 }
 
-pub(crate) const REVIEW_RUNNER: RunnerKind =
-    RunnerKind { name: "review", create: |_| Some(on_demand!(part::REVIEW, super::runner::new_runner())) };
+pub(crate) const REVIEW_RUNNER: RunnerKind = RunnerKind {
+    name: "review",
+    part: part::REVIEW,
+    create: |_| Some(on_demand!(part::REVIEW, super::runner::new_runner())),
+};

@@ -5,7 +5,6 @@ use std::mem::{replace, take};
 use netsplit_lab::batch::review::Format;
 use netsplit_lab::i18n::text::{problem_sentence, translate};
 use netsplit_lab::scenario::Problems;
-use netsplit_on_demand::part;
 
 use super::entry::{REVIEW_RUNNER, ResultId, ReviewMsg};
 use super::model::{ReviewJob, Reviews, SharedJob, Status};
@@ -104,7 +103,7 @@ impl ReviewScreen {
         };
         if !self.workers.is_working_on(&*job) {
             job.borrow_mut().review.release_jobs();
-            let parts = [systems::for_worker(&job.borrow().subject), vec![part::REVIEW]].concat();
+            let parts = systems::for_worker(&job.borrow().subject);
             self.workers.start(
                 job,
                 RunnerSetup { kind: REVIEW_RUNNER, parts, data: String::new() },

@@ -44,5 +44,6 @@ pub fn import_button(class: &'static str, ui: &Ui, dispatch: &Callback<Intent>) 
 
 pub(crate) const IMPORT_RUNNER: RunnerKind = RunnerKind {
     name: "import",
+    part: part::TRACE_IMPORT,
     create: |_| Some(on_demand!(part::TRACE_IMPORT, super::runner::new_runner())),
 };

@@ -4,7 +4,6 @@ use std::cell::RefCell;
 use std::mem::take;
 use std::rc::Rc;
 
-use netsplit_on_demand::part;
 use wasm_bindgen::JsCast;
 
 use super::entry::{IMPORT_RUNNER, ImportMsg};
@@ -85,7 +84,7 @@ impl Screen for ImportScreen {
                 transfer.borrow_mut().import.saved_answers = take(&mut self.saved_answers);
                 self.workers.start(
                     transfer.clone(),
-                    RunnerSetup { kind: IMPORT_RUNNER, parts: vec![part::TRACE_IMPORT], data: String::new() },
+                    RunnerSetup { kind: IMPORT_RUNNER, parts: Vec::new(), data: String::new() },
                     1,
                 );
                 self.transfer = Some(transfer);

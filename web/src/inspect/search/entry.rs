@@ -70,5 +70,8 @@ pub fn return_button(run: &Run, class: &'static str, dispatch: &Callback<Intent>
     Some(button.child(icon("i-left", "i16")).child(el("span").class("word").child(label)))
 }
 
-pub(crate) const SEARCH_RUNNER: RunnerKind =
-    RunnerKind { name: "search", create: |data| on_demand!(part::FINDER, runner::new_runner(data)) };
+pub(crate) const SEARCH_RUNNER: RunnerKind = RunnerKind {
+    name: "search",
+    part: part::FINDER,
+    create: |data| on_demand!(part::FINDER, runner::new_runner(data)),
+};

@@ -48,5 +48,8 @@ impl Runner for BatchRunner {
     }
 }
 
-pub(crate) const SWEEP_RUNNER: RunnerKind =
-    RunnerKind { name: "sweep", create: |data| on_demand!(part::SHEETS, new_sweep_runner(data)) };
+pub(crate) const SWEEP_RUNNER: RunnerKind = RunnerKind {
+    name: "sweep",
+    part: part::SHEETS,
+    create: |data| on_demand!(part::SHEETS, new_sweep_runner(data)),
+};

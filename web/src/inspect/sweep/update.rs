@@ -56,7 +56,7 @@ pub fn update_sweep(
                 .iter()
                 .map(|sweep| format!("#s={}", encode(&sweep.scenario)))
                 .collect();
-            let parts = [systems::for_worker(&document), vec![part::SHEETS]].concat();
+            let parts = systems::for_worker(&document);
             let setup = RunnerSetup { kind: SWEEP_RUNNER, parts, data: links.join("\n") };
             sweep_workers.start(sweep_sheet.sweeps.clone(), setup, MAX_WORKERS);
             cx.focus.pending_selector = Some(START_BUTTON_SELECTOR);

@@ -42,5 +42,8 @@ impl Why {
     }
 }
 
-pub(crate) const EXPLAIN_RUNNER: RunnerKind =
-    RunnerKind { name: "explain", create: |_| Some(on_demand!(part::FINDER, job::new_runner())) };
+pub(crate) const EXPLAIN_RUNNER: RunnerKind = RunnerKind {
+    name: "explain",
+    part: part::FINDER,
+    create: |_| Some(on_demand!(part::FINDER, job::new_runner())),
+};

@@ -9,7 +9,6 @@ use netsplit_lab::present::causality::event_at;
 use netsplit_lab::scenario::limits::LINE_CHARS;
 use netsplit_lab::scenario::{Cursor, Duration, Scenario, View};
 use netsplit_lab::teach::explanation::{Explanation, Question};
-use netsplit_on_demand::part;
 
 use super::entry::{EXPLAIN_RUNNER, Why};
 use super::job::ExplainJob;
@@ -67,8 +66,7 @@ fn ask(why: &mut Why, cx: &mut Context, inquiry: Inquiry) {
         None => session.current_branch_document(),
     };
     let scenario = Scenario { branches: Vec::new(), compare: None, view: View::default(), ..scenario };
-    let mut parts = systems::for_worker(&scenario);
-    parts.push(part::FINDER);
+    let parts = systems::for_worker(&scenario);
     // Only this thread has loaded a recording, which takes no replays to explain.
     let workers = usize::from(scenario.system.recording().is_none());
     let until = session.seek_target.unwrap_or(session.now());

@@ -33,8 +33,8 @@ pub fn drawer(why: &Why, cx: &Context) -> Option<El> {
         _ => fragment().child(explanation.map(Explanation::method).unwrap_or_default()),
     };
     let evidence = inquiry.evidence.clone().map(|(mut msg, label_id)| {
-        if let Intent::Own(own) = &msg
-            && let Some(SheetMsg::Open(Some(Sheet::Witness(_)))) = own.get()
+        if let Intent::Feature(feature_msg) = &msg
+            && let Some(SheetMsg::Open(Some(Sheet::Witness(_)))) = feature_msg.get()
             && let Some(harm) = explanation.and_then(|it| it.steps.last())
             && let Some(index) = cx.run.panels.violations.iter().position(|mark| mark.time == harm.at_ns)
         {

@@ -1,7 +1,7 @@
 //! The vocabulary in which a view asks for something: play, edit the run, show something, or open a scenario.
 //!
-//! It imports no feature. A feature's own messages implement [`FeatureMsg`], and travel unopened to `app`, which routes
-//! them. A callback of each message type would also do that, but would add a copy of every widget to the download.
+//! It imports no feature. A feature's own messages implement [`FeatureMsg`], and `app` downcasts and routes
+//! them. A callback for each message type would also work, but would add a copy of every widget to the download.
 
 pub(crate) mod edit;
 pub(crate) mod files;
@@ -55,7 +55,7 @@ pub(crate) enum Intent {
     Share,
     Export(ExportFormat),
     /// A message that only its feature and the layers above know.
-    Own(Rc<dyn FeatureMsg>),
+    Feature(Rc<dyn FeatureMsg>),
 }
 
 /// A feature's own message. `app::msg` or `app::registry` must list the type.
@@ -97,7 +97,7 @@ impl fmt::Debug for dyn FeatureMsg {
 
 impl<M: FeatureMsg> From<M> for Intent {
     fn from(msg: M) -> Self {
-        Self::Own(Rc::new(msg))
+        Self::Feature(Rc::new(msg))
     }
 }
 

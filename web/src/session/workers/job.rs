@@ -40,6 +40,8 @@ pub const EVENTS_PER_SLICE: u64 = 400;
 #[derive(Clone, Copy)]
 pub(crate) struct RunnerKind {
     pub name: &'static str,
+    /// The part with the runner's code.
+    pub part: &'static str,
     /// Returns `None` if the data is invalid.
     pub create: fn(data: &str) -> Option<Box<dyn Runner>>,
 }
@@ -47,7 +49,7 @@ pub(crate) struct RunnerKind {
 /// Describes a runner.
 pub(crate) struct RunnerSetup {
     pub kind: RunnerKind,
-    /// The parts that must load before the runner is created.
+    /// The parts of the runs that it simulates.
     pub parts: Vec<&'static str>,
     /// The data that all requests share.
     pub data: String,
@@ -62,7 +64,13 @@ impl RunnerSetup {
         let mut lines = text.splitn(3, '\n');
         let (name, parts, data) = (lines.next()?, lines.next()?, lines.next()?);
         let kind = *kinds.iter().find(|kind| kind.name == name)?;
-        Some(Self { kind, parts: parts.split(' ').collect(), data: data.to_owned() })
+        let parts = parts.split_terminator(' ').collect();
+        Some(Self { kind, parts, data: data.to_owned() })
+    }
+
+    /// Returns the parts that must load before the runner is created.
+    pub(super) fn required_parts(&self) -> Vec<&'static str> {
+        [&self.parts[..], &[self.kind.part]].concat()
     }
 
     pub(super) fn new_runner(&self) -> Option<Box<dyn Runner>> {

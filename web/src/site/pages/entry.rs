@@ -1,4 +1,4 @@
-//! The calls into the pages from the rest of the app.
+//! The entry points of the site's pages.
 //!
 //! Each call needs the `pages` part or the `glossary` part.
 

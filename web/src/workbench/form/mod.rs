@@ -1,4 +1,4 @@
-//! What the forms with a state of their own share: the settings, the fault dialog and the share dialog.
+//! The controls that the settings, the fault dialog and the share dialog have in common.
 
 pub(crate) mod controls;
 pub(crate) mod density;
