@@ -47,7 +47,7 @@ build-next-cache = Füge als Nächstes einen Cache hinzu, der wiederholte Reads 
 build-next-store = Füge als Nächstes eine Datenbank hinzu, die die Daten speichert.
 build-next-connect = Verbinde als Nächstes die Komponenten. Du kannst auch das Pluszeichen an einer Karte anklicken oder ziehen.
 build-next-explore = Klicke auf eine Komponente, um sie zu bearbeiten oder abstürzen zu lassen, oder auf eine Verbindung, um sie zu trennen.
-build-default-latency = Jede Nachricht braucht 5 bis 15 ms, wie es für Dateien voreingestellt ist. In einem Rechenzentrum sind 0,5 ms üblich.
+build-default-latency = Jede Nachricht braucht 5 bis 15 ms. Das ist der Standardwert, wenn ein Entwurf keine Latenz festlegt. In einem Rechenzentrum sind 0,5 ms üblich.
 build-use-data-center = 0,5 ms verwenden
 
 ## The map

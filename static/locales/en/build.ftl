@@ -47,7 +47,7 @@ build-next-cache = Next, add a cache to answer repeated reads.
 build-next-store = Next, add a database to keep the data.
 build-next-connect = Next, connect the parts. You can also click or drag the plus sign on a card.
 build-next-explore = Click a part to edit it or crash it, or a wire to cut it.
-build-default-latency = Each message takes 5 to 15 ms, which is the default for a file. Within one data center, 0.5 ms is typical.
+build-default-latency = Each message takes 5 to 15 ms, which is the default if a design sets no latency. Within one data center, 0.5 ms is typical.
 build-use-data-center = Use 0.5 ms
 
 ## The map

@@ -47,7 +47,7 @@ build-next-cache = Ahora añade una caché que responda a las lecturas repetidas
 build-next-store = Ahora añade una base de datos que guarde los datos.
 build-next-connect = Ahora conecta los componentes. También puedes pulsar o arrastrar el signo más de una tarjeta.
 build-next-explore = Haz clic en un componente para editarlo o provocar su caída, o en una conexión para cortarla.
-build-default-latency = Cada mensaje tarda de 5 a 15 ms, el valor predeterminado de un archivo. En un centro de datos, lo habitual es 0,5 ms.
+build-default-latency = Cada mensaje tarda de 5 a 15 ms, el valor predeterminado si el diseño no indica la latencia. En un centro de datos, lo habitual es 0,5 ms.
 build-use-data-center = Usar 0,5 ms
 
 ## The map

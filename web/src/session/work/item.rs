@@ -53,6 +53,16 @@ impl Kind {
         }
     }
 
+    pub(crate) fn icon_id(self) -> &'static str {
+        match self {
+            Self::Design => "i-service",
+            Self::Story => "i-play",
+            Self::Code => "i-code",
+            Self::Script => "i-store",
+            Self::Manifest => "i-containers",
+        }
+    }
+
     /// Returns the storage key of the item with this id.
     pub(crate) fn key(self, id: &str) -> String {
         [self.key_prefix(), id].concat()

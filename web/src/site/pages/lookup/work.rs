@@ -17,7 +17,7 @@ pub(super) fn extend(answer: &mut Answer, query: &str) {
     if results.coverage != Coverage::Full || results.hits.is_empty() {
         return;
     }
-    let entry = |item: &Item| Entry::new("i-edit", item.title(), "", Target::Url(item.address()));
+    let entry = |item: &Item| Entry::new(item.kind.icon_id(), item.title(), "", Target::Url(item.address()));
     let entries = results.hits.iter().take(MAX_ENTRIES).map(|hit| entry(&items[hit.index])).collect();
     let position = if answer.coverage == Coverage::Full { answer.groups.len() } else { 0 };
     answer.groups.insert(position, Group { kind: Kind::Work, entries });

@@ -156,14 +156,14 @@ impl WorkPage {
         for item in self.deleted.iter().filter(|item| item.kind == kind) {
             items.insert(items.partition_point(|other| other.changed() > item.changed()), item.clone());
         }
-        let (icon_id, heading_id) = match kind {
-            Kind::Design => ("i-service", "work-designs"),
-            Kind::Story => ("i-play", "work-stories"),
-            Kind::Code => ("i-code", "editor-name"),
-            Kind::Script => ("i-store", "work-scripts"),
-            Kind::Manifest => ("i-containers", "work-manifests"),
+        let heading_id = match kind {
+            Kind::Design => "work-designs",
+            Kind::Story => "work-stories",
+            Kind::Code => "editor-name",
+            Kind::Script => "work-scripts",
+            Kind::Manifest => "work-manifests",
         };
-        let heading = el("h2").child(icon(icon_id, "i20")).child(raw_message(heading_id));
+        let heading = el("h2").child(icon(kind.icon_id(), "i20")).child(raw_message(heading_id));
         let list = el("ul").children(items.iter().map(|item| self.row(item, dispatch)));
         (!items.is_empty()).then(|| el("section").child(heading).child(list))
     }
