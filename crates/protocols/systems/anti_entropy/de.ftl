@@ -31,10 +31,16 @@ members-anti-entropy-lww = Jedes Replikat hat eine feste Liste von Peers, daher 
 # The stage.
 scene-anti-entropy-replicas = Replikate
 scene-anti-entropy-up-to-date = aktuell
+    .remark = { $who } ist auf dem neuesten Stand.
+    .status = { $who } ist auf dem neuesten Stand.
 scene-anti-entropy-stale-keys =
     { $count ->
         [one] 1 Schlüssel veraltet
        *[other] { $count } Schlüssel veraltet
+    }
+    .remark = { $count ->
+        [one] { $who } ist bei einem Schlüssel veraltet.
+       *[other] { $who } ist bei { $count } Schlüsseln veraltet.
     }
 scene-anti-entropy-repair =
     { $count ->
@@ -42,14 +48,23 @@ scene-anti-entropy-repair =
        *[other] repariert { $count } Schlüssel
     }
 scene-anti-entropy-title = Was jedes Replikat speichert
+    .version = { $is_named ->
+        [true] { $who } hat für { $place } { $what }.
+       *[false] { $who } hat { $place } nicht.
+    }
 scene-anti-entropy-subtitle = der höhere Zeitstempel gewinnt
 scene-anti-entropy-timestamp = Stempel { $time }
 scene-anti-entropy-no-value = kein Wert
+    .spoken = keinen Wert
 scene-anti-entropy-lost = { $value } ist verloren, hier um { $time } geschrieben
+    .remark = Der Wert { $value }, der hier bei { $time } geschrieben wurde, ist verloren.
 scene-anti-entropy-current = Aktuelle Replikate
 scene-anti-entropy-divergent = Abweichende Schlüssel
 scene-anti-entropy-legend-highest = Höchster Zeitstempel
+    .spoken = { "" }
 scene-anti-entropy-legend-stale = Veraltet
+    .spoken = veraltet
 scene-anti-entropy-legend-lost = Bestätigt, dann verloren
 scene-anti-entropy-recently-lost = Zuletzt verloren
 scene-anti-entropy-won = { $value } gewinnt, hier um { $time } geschrieben
+    .remark = Der Wert { $value }, der hier bei { $time } geschrieben wurde, gewinnt.

@@ -31,10 +31,16 @@ members-anti-entropy-lww = Each replica has a fixed list of peers, so none can j
 # The stage.
 scene-anti-entropy-replicas = Replicas
 scene-anti-entropy-up-to-date = up to date
+    .remark = { $who } is up to date.
+    .status = { $who } is up to date.
 scene-anti-entropy-stale-keys =
     { $count ->
         [one] 1 stale key
        *[other] { $count } stale keys
+    }
+    .remark = { $count ->
+        [one] { $who } is out of date on one key.
+       *[other] { $who } is out of date on { $count } keys.
     }
 scene-anti-entropy-repair =
     { $count ->
@@ -42,14 +48,23 @@ scene-anti-entropy-repair =
        *[other] repairs { $count } keys
     }
 scene-anti-entropy-title = What each replica stores
+    .version = { $is_named ->
+        [true] { $who } has { $what } for { $place }.
+       *[false] { $who } lacks { $place }.
+    }
 scene-anti-entropy-subtitle = the higher timestamp wins
 scene-anti-entropy-timestamp = stamped { $time }
 scene-anti-entropy-no-value = no value
+    .spoken = no value
 scene-anti-entropy-lost = { $value } is lost, written here at { $time }
+    .remark = The value { $value }, which was written here at { $time }, is lost.
 scene-anti-entropy-current = Replicas up to date
 scene-anti-entropy-divergent = Keys that differ
 scene-anti-entropy-legend-highest = Highest timestamp
+    .spoken = { "" }
 scene-anti-entropy-legend-stale = Stale
+    .spoken = stale
 scene-anti-entropy-legend-lost = Acknowledged, then lost
 scene-anti-entropy-recently-lost = Recent writes lost
 scene-anti-entropy-won = { $value } wins, written here at { $time }
+    .remark = The value { $value }, which was written here at { $time }, wins.

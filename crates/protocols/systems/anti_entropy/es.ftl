@@ -31,10 +31,16 @@ members-anti-entropy-lww = Cada réplica tiene una lista fija de pares, así que
 # The stage.
 scene-anti-entropy-replicas = Réplicas
 scene-anti-entropy-up-to-date = al día
+    .remark = { $who } está al día.
+    .status = { $who } está al día.
 scene-anti-entropy-stale-keys =
     { $count ->
         [one] 1 clave obsoleta
        *[other] { $count } obsoletas
+    }
+    .remark = { $count ->
+        [one] { $who } tiene una clave obsoleta.
+       *[other] { $who } tiene { $count } claves obsoletas.
     }
 scene-anti-entropy-repair =
     { $count ->
@@ -42,14 +48,23 @@ scene-anti-entropy-repair =
        *[other] repara { $count } claves
     }
 scene-anti-entropy-title = Qué guarda cada réplica
+    .version = { $is_named ->
+        [true] Para { $place }, { $who } guarda esto: { $what }.
+       *[false] { $who } no tiene { $place }.
+    }
 scene-anti-entropy-subtitle = gana la marca de tiempo mayor
 scene-anti-entropy-timestamp = marca { $time }
 scene-anti-entropy-no-value = sin valor
+    .spoken = ningún valor
 scene-anti-entropy-lost = { $value } se pierde, escrito aquí a los { $time }
+    .remark = El valor { $value }, escrito aquí a los { $time }, se ha perdido.
 scene-anti-entropy-current = Réplicas al día
 scene-anti-entropy-divergent = Claves distintas
 scene-anti-entropy-legend-highest = Marca de tiempo mayor
+    .spoken = { "" }
 scene-anti-entropy-legend-stale = Obsoleto
+    .spoken = obsoleto
 scene-anti-entropy-legend-lost = Confirmado y perdido
 scene-anti-entropy-recently-lost = Pérdidas recientes
 scene-anti-entropy-won = { $value } gana, escrito aquí a los { $time }
+    .remark = Gana el valor { $value }, escrito aquí a los { $time }.

@@ -283,6 +283,7 @@ scene-bitcoin-revealed-rival = Sie wartete, bis ein ehrlicher Miner einen Rivale
 scene-bitcoin-revealed-luck = Mit { $percent } % der Hashrate lag sie durch Glück vorn.
 scene-bitcoin-periods-key = die Difficulty ändert sich alle { $count } Blöcke
 scene-bitcoin-retarget = Difficulty angepasst
+    .marker = Die Difficulty wurde zuletzt bei { $place } angepasst.
 scene-bitcoin-day = Tag { $day }
 scene-bitcoin-period = { $count ->
         [one] { $percent } %, noch { $count } Block

@@ -288,6 +288,7 @@ scene-bitcoin-periods-key = { $count ->
        *[other] the difficulty changes every { $count } blocks
     }
 scene-bitcoin-retarget = Difficulty adjusted
+    .marker = The difficulty was last adjusted at { $place }.
 scene-bitcoin-day = day { $day }
 scene-bitcoin-period = { $count ->
         [one] { $percent }%, changes in { $count } block

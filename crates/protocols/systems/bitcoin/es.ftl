@@ -283,6 +283,7 @@ scene-bitcoin-revealed-rival = Esperó a que un minero honesto hallara un rival.
 scene-bitcoin-revealed-luck = Con el { $percent } % de la tasa de hash, se adelantó por suerte.
 scene-bitcoin-periods-key = la dificultad cambia cada { $count } bloques
 scene-bitcoin-retarget = Dificultad ajustada
+    .marker = El último ajuste de la dificultad fue en este momento: { $place }.
 scene-bitcoin-day = día { $day }
 scene-bitcoin-period = { $count ->
         [one] { $percent } %, cambia en { $count } bloque

@@ -251,10 +251,13 @@ scene-cassandra-thrown-away = Verworfen
 scene-cassandra-lower-timestamp = später geschrieben, aber kleinerer Zeitstempel
 scene-cassandra-purged = Tombstone entfernt
 scene-cassandra-stale = veraltet
+    .remark = { $who } ist nicht auf dem neuesten Stand.
+    .status = { $who } ist nicht auf dem neuesten Stand.
 scene-cassandra-nothing = keine Zeile
 scene-cassandra-was-deleted = gelöscht, aber hier noch gespeichert
 scene-cassandra-hint-on = Hint auf { $node }
 scene-cassandra-waiting-for = wartet auf { $node }
+    .remark = Der Hint wartet auf die Zustellung an { $node }.
 scene-cassandra-timestamp = Zeitstempel { $time }
 scene-cassandra-placement = Replikate von sechs Zeilen
 scene-cassandra-layout =
@@ -272,6 +275,7 @@ scene-cassandra-owner = Besitzer
        *[false] Die Knoten teilen sich { $place }.
     }
 scene-cassandra-token-of = Token von { $key }
+    .marker = Das Token von { $key } liegt bei { $place } des Rings.
 scene-cassandra-legend-value = Wert
     .spoken = { "" }
 scene-cassandra-legend-tombstone = Tombstone (Löschung)

@@ -235,10 +235,13 @@ scene-cassandra-thrown-away = Discarded
 scene-cassandra-lower-timestamp = later write lost: its timestamp is lower
 scene-cassandra-purged = tombstone purged
 scene-cassandra-stale = stale
+    .remark = { $who } is out of date.
+    .status = { $who } is out of date.
 scene-cassandra-nothing = no row
 scene-cassandra-was-deleted = deleted, but still stored here
 scene-cassandra-hint-on = Hint on { $node }
 scene-cassandra-waiting-for = waiting for { $node }
+    .remark = The hint is waiting to be delivered to { $node }.
 scene-cassandra-timestamp = timestamp { $time }
 scene-cassandra-placement = Replicas of six rows
 scene-cassandra-layout =
@@ -256,6 +259,7 @@ scene-cassandra-owner = Owner
        *[false] The nodes share { $place }.
     }
 scene-cassandra-token-of = token of { $key }
+    .marker = The token of { $key } lies at { $place } of the ring.
 scene-cassandra-legend-value = Value
     .spoken = { "" }
 scene-cassandra-legend-tombstone = Tombstone (a delete)

@@ -251,10 +251,13 @@ scene-cassandra-thrown-away = Descartado
 scene-cassandra-lower-timestamp = escritura posterior con timestamp menor
 scene-cassandra-purged = tombstone purgado
 scene-cassandra-stale = obsoleta
+    .remark = { $who } no está al día.
+    .status = { $who } no está al día.
 scene-cassandra-nothing = sin fila
 scene-cassandra-was-deleted = borrada, pero sigue aquí
 scene-cassandra-hint-on = Hint en { $node }
 scene-cassandra-waiting-for = espera a { $node }
+    .remark = El hint espera a ser entregado a { $node }.
 scene-cassandra-timestamp = timestamp { $time }
 scene-cassandra-placement = Réplicas de seis filas
 scene-cassandra-layout =
@@ -272,6 +275,7 @@ scene-cassandra-owner = Dueño
        *[false] Los nodos se reparten { $place }.
     }
 scene-cassandra-token-of = token de { $key }
+    .marker = El token de { $key } está en el { $place } del anillo.
 scene-cassandra-legend-value = Valor
     .spoken = { "" }
 scene-cassandra-legend-tombstone = Tombstone (borrado)

@@ -68,6 +68,8 @@ scene-chain-tail = Tail
 scene-chain-only = Head und Tail
 scene-chain-joining = tritt bei
 scene-chain-removed = nicht in der Kette
+    .remark = { $who } gehört nicht mehr zur Kette.
+    .status = { $who } gehört nicht mehr zur Kette.
 scene-chain-length = Aktive Server
 scene-chain-logs = Schreibzugriffe pro Server
     .entries = { $count ->
@@ -81,6 +83,7 @@ scene-chain-scale =
        *[other] eine Zelle sind { $count } Schreibzugriffe
     }
 scene-chain-in-flight = gepuffert, bis der Tail sie hat
+    .bracket = Der Tail hat { $place } noch nicht erhalten.
 scene-chain-no-snapshot = wartet auf einen Snapshot
 scene-chain-skipped = { $count } kamen nie an
     .log = { $who } hat { $place } übersprungen.
@@ -101,5 +104,6 @@ scene-chain-queries = Versionsabfragen
 scene-chain-legend-clean = Clean: committet
 scene-chain-legend-dirty = Dirty: wartet auf den Tail
 scene-chain-commit-point = Commit-Punkt
+    .marker = Der Commit-Punkt liegt bei { $place }.
 scene-chain-monitors = überwacht die Kette
 scene-chain-not-removed = hat { $node } noch nicht entfernt

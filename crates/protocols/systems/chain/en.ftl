@@ -61,6 +61,8 @@ scene-chain-tail = tail
 scene-chain-only = head and tail
 scene-chain-joining = joining
 scene-chain-removed = out of the chain
+    .remark = { $who } is no longer part of the chain.
+    .status = { $who } is no longer part of the chain.
 scene-chain-length = Working servers
 scene-chain-logs = Writes on each server
     .entries = { $count ->
@@ -74,6 +76,7 @@ scene-chain-scale =
        *[other] one cell is { $count } writes
     }
 scene-chain-in-flight = kept until the tail has them
+    .bracket = The tail has not received { $place } yet.
 scene-chain-no-snapshot = waiting for a snapshot
 scene-chain-skipped = { $count } never arrived
     .log = { $who } has skipped { $place }.
@@ -94,5 +97,6 @@ scene-chain-queries = Version queries
 scene-chain-legend-clean = Clean: committed
 scene-chain-legend-dirty = Dirty: waiting for the tail
 scene-chain-commit-point = Commit point
+    .marker = The commit point is at { $place }.
 scene-chain-monitors = monitors the chain
 scene-chain-not-removed = has not removed { $node } yet

@@ -68,6 +68,8 @@ scene-chain-tail = cola
 scene-chain-only = cabeza y cola
 scene-chain-joining = uniéndose
 scene-chain-removed = fuera de la cadena
+    .remark = { $who } ya no forma parte de la cadena.
+    .status = { $who } ya no forma parte de la cadena.
 scene-chain-length = Servidores activos
 scene-chain-logs = Escrituras en cada servidor
     .entries = { $count ->
@@ -81,6 +83,7 @@ scene-chain-scale =
        *[other] una celda son { $count } escrituras
     }
 scene-chain-in-flight = guardadas hasta llegar a la cola
+    .bracket = La cola aún no ha recibido { $place }.
 scene-chain-no-snapshot = espera un snapshot
 scene-chain-skipped = { $count } nunca llegaron
     .log = { $who } ha omitido { $place }.
@@ -101,5 +104,6 @@ scene-chain-queries = Consultas de versión
 scene-chain-legend-clean = Limpia: confirmada
 scene-chain-legend-dirty = Sucia: espera a la cola
 scene-chain-commit-point = Punto de commit
+    .marker = El punto de commit está en { $place }.
 scene-chain-monitors = vigila la cadena
 scene-chain-not-removed = aún no ha retirado a { $node }

@@ -63,6 +63,7 @@ scene-hash-ring-modulo = Mod N verschöbe
 scene-hash-ring-load-on = Last auf { $node }
 scene-hash-ring-nodes-up = Laufende Knoten
 scene-hash-ring-board = Hash-Ring
+    .empty-row = { "" }
 scene-hash-ring-points =
     { $count ->
         [one] { $count } Punkt je Knoten
@@ -76,8 +77,20 @@ scene-hash-ring-owner = Ganzer Ring
 scene-hash-ring-hot-key = Hot Key { $key }: { $percent } % der Anfragen
     .marker = Der Hot Key { $key } liegt bei { $place } des Rings und erhält { $percent } % der Anfragen.
 scene-hash-ring-legend-owned = Eigener Bereich
+    .keys = { $is_named ->
+        [true] { $what } ist für { $place } zuständig.
+       *[false] { "" }
+    }
 scene-hash-ring-legend-copying = Wird kopiert
+    .keys = { $is_named ->
+        [true] { $what } übernimmt { $place } und kopiert die Schlüssel noch.
+       *[false] { "" }
+    }
 scene-hash-ring-legend-handed-over = Abgegeben
     .keys = { $who } hat { $place } übergeben.
 scene-hash-ring-legend-unavailable = Nicht verfügbar
+    .keys = { $is_named ->
+        [true] { $what } ist für { $place } zuständig, aber ausgefallen.
+       *[false] { $who } kann { $place } nicht bedienen.
+    }
 scene-hash-ring-sending = bedient und sendet Keys

@@ -56,6 +56,7 @@ scene-hash-ring-modulo = Mod N would move
 scene-hash-ring-load-on = Load on { $node }
 scene-hash-ring-nodes-up = Nodes up
 scene-hash-ring-board = Hash ring
+    .empty-row = { "" }
 scene-hash-ring-points =
     { $count ->
         [one] { $count } point per node
@@ -69,8 +70,20 @@ scene-hash-ring-owner = Whole ring
 scene-hash-ring-hot-key = hot key { $key }: { $percent }% of requests
     .marker = The hot key { $key } lies at { $place } of the ring, and gets { $percent }% of the requests.
 scene-hash-ring-legend-owned = Owned range
+    .keys = { $is_named ->
+        [true] { $what } owns { $place }.
+       *[false] { "" }
+    }
 scene-hash-ring-legend-copying = Being copied
+    .keys = { $is_named ->
+        [true] { $what } is taking over { $place }, and is still copying the keys.
+       *[false] { "" }
+    }
 scene-hash-ring-legend-handed-over = Handed over
     .keys = { $who } has handed over { $place }.
 scene-hash-ring-legend-unavailable = Unavailable
+    .keys = { $is_named ->
+        [true] { $what } owns { $place }, but is down.
+       *[false] { $who } cannot serve { $place }.
+    }
 scene-hash-ring-sending = serves and sends keys

@@ -63,6 +63,7 @@ scene-hash-ring-modulo = Mod N movería
 scene-hash-ring-load-on = Carga de { $node }
 scene-hash-ring-nodes-up = Nodos activos
 scene-hash-ring-board = Anillo hash
+    .empty-row = { "" }
 scene-hash-ring-points =
     { $count ->
         [one] { $count } punto por nodo
@@ -76,8 +77,20 @@ scene-hash-ring-owner = Todo el anillo
 scene-hash-ring-hot-key = clave caliente { $key }: { $percent } % de las peticiones
     .marker = La clave caliente { $key } está en el { $place } del anillo y recibe el { $percent } % de las peticiones.
 scene-hash-ring-legend-owned = Rango propio
+    .keys = { $is_named ->
+        [true] { $what } posee { $place }.
+       *[false] { "" }
+    }
 scene-hash-ring-legend-copying = Copiándose
+    .keys = { $is_named ->
+        [true] { $what } está asumiendo { $place } y aún copia las claves.
+       *[false] { "" }
+    }
 scene-hash-ring-legend-handed-over = Traspasado
     .keys = { $who } ha cedido { $place }.
 scene-hash-ring-legend-unavailable = No disponible
+    .keys = { $is_named ->
+        [true] { $what } posee { $place }, pero está caído.
+       *[false] { $who } no puede servir { $place }.
+    }
 scene-hash-ring-sending = atiende y envía claves

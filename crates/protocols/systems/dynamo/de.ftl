@@ -150,8 +150,11 @@ scene-dynamo-cluster = N = { $n } Replikate, R = { $r } zum Lesen, W = { $w } zu
 scene-dynamo-preference-list = Präferenzliste: { $nodes }
 scene-dynamo-forwarded = weitergeleitet
 scene-dynamo-handoff = Hinted Handoff
+    .remark = { $who } wurde durch Hinted Handoff aktualisiert.
 scene-dynamo-read-repair = Read Repair
+    .remark = { $who } wurde durch Read Repair aktualisiert.
 scene-dynamo-anti-entropy = Anti-Entropie
+    .remark = { $who } wurde durch Anti-Entropy aktualisiert.
 scene-dynamo-up-to-date = Aktuelle Replikate
 scene-dynamo-versions = Aktuelle Versionen
 scene-dynamo-items-back = Löschungen aufgehoben
@@ -172,12 +175,15 @@ scene-dynamo-siblings =
         [one] { $count } Sibling
        *[other] { $count } Siblings
     }
+    .remark = { $who } behält diese { $count } nebenläufigen Versionen als Siblings.
 scene-dynamo-adding = fügt { $item } hinzu
 scene-dynamo-removing = entfernt { $item }
 scene-dynamo-reading = liest den Warenkorb
 scene-dynamo-added = { $item } hinzugefügt
+    .remark = Dieser Write hat { $item } hinzugefügt.
 scene-dynamo-added-lost = { $item } hinzugefügt, verloren
 scene-dynamo-removed = { $item } entfernt
+    .remark = Dieser Write hat { $item } entfernt.
 scene-dynamo-read = sieht { $items }
 scene-dynamo-read-empty = las leeren Warenkorb
 scene-dynamo-versions-of = Versionen von „{ $key }“
@@ -194,9 +200,16 @@ scene-dynamo-merkle-root = Merkle-Wurzel
 scene-dynamo-next-in-line = springt ein, wenn ein Replikat fehlt
     .status = { $who } springt ein, wenn ein Replikat unerreichbar ist.
 scene-dynamo-item-back = { $items } ist zurück
+    .remark = Das Entfernen von { $items } wurde rückgängig gemacht.
+    .status = Das Entfernen von { $items } wurde rückgängig gemacht.
 scene-dynamo-item-lost = { $items } ist verloren
+    .remark = Der Warenkorb hat { $items } verloren.
+    .status = Der Warenkorb hat { $items } verloren.
 scene-dynamo-diverged = weicht ab
+    .remark = { $who } weicht von einem anderen Replikat ab.
 scene-dynamo-stale = veraltet
+    .remark = { $who } ist nicht auf dem neuesten Stand.
+    .status = { $who } ist nicht auf dem neuesten Stand.
 scene-dynamo-timestamp = Zeitstempel { $time }
 scene-dynamo-ring = Hash-Ring
 scene-dynamo-partitions = { $count } gleich große Partitionen
@@ -208,6 +221,7 @@ scene-dynamo-owner = Besitzer
 scene-dynamo-legend-version = Version, Farbe des Koordinators
     .spoken = { "" }
 scene-dynamo-legend-stale = Veraltet
+    .spoken = überholt
 scene-dynamo-legend-hint = Replikat mit Hint
 scene-dynamo-legend-owned = Eigene Partition
 scene-dynamo-legend-replicated = Replizierte Partition
@@ -220,10 +234,13 @@ scene-dynamo-column-wrote = Geschrieben
     .version = { $who } hat { $what } geschrieben.
 scene-dynamo-earlier-write = Früher geschrieben
 scene-dynamo-merged = hat die Siblings vereinigt
+    .remark = Dieser Write hat die Siblings zusammengeführt.
 scene-dynamo-merged-back = vereinigt: { $items } ist zurück
+    .remark = Dieser Write ist die Vereinigung der Siblings und bringt { $items } zurück.
 scene-dynamo-legend-sibling = Sibling, über { $node } geschrieben
 scene-dynamo-got-siblings =
     { $count ->
         [one] erhielt { $count } Sibling
        *[other] erhielt { $count } Siblings
     }
+    .remark = { $who } hat diese { $count } Versionen als Siblings erhalten.

@@ -134,8 +134,11 @@ scene-dynamo-cluster = N = { $n } replicas, R = { $r } to read, W = { $w } to wr
 scene-dynamo-preference-list = Preference list: { $nodes }
 scene-dynamo-forwarded = forwarded
 scene-dynamo-handoff = hinted handoff
+    .remark = { $who } was updated by hinted handoff.
 scene-dynamo-read-repair = read repair
+    .remark = { $who } was updated by read repair.
 scene-dynamo-anti-entropy = anti-entropy
+    .remark = { $who } was updated by anti-entropy.
 scene-dynamo-up-to-date = Replicas up to date
 scene-dynamo-versions = Current versions
 scene-dynamo-items-back = Removals undone
@@ -160,12 +163,15 @@ scene-dynamo-siblings =
         [one] { $count } sibling
        *[other] { $count } siblings
     }
+    .remark = { $who } keeps these { $count } concurrent versions as siblings.
 scene-dynamo-adding = adding { $item }
 scene-dynamo-removing = removing { $item }
 scene-dynamo-reading = reading the cart
 scene-dynamo-added = added { $item }
+    .remark = That write added { $item }.
 scene-dynamo-added-lost = added { $item }, now lost
 scene-dynamo-removed = removed { $item }
+    .remark = That write removed { $item }.
 scene-dynamo-read = sees { $items }
 scene-dynamo-read-empty = read an empty cart
 scene-dynamo-versions-of = Versions of “{ $key }”
@@ -182,9 +188,16 @@ scene-dynamo-merkle-root = Merkle root
 scene-dynamo-next-in-line = stands in if a replica is unreachable
     .status = { $who } stands in if a replica is unreachable.
 scene-dynamo-item-back = deleted { $items } is back
+    .remark = The removal of { $items } has been undone.
+    .status = The removal of { $items } has been undone.
 scene-dynamo-item-lost = { $items } is lost
+    .remark = The cart has lost { $items }.
+    .status = The cart has lost { $items }.
 scene-dynamo-diverged = diverged
+    .remark = { $who } has diverged from another replica.
 scene-dynamo-stale = stale
+    .remark = { $who } is out of date.
+    .status = { $who } is out of date.
 scene-dynamo-timestamp = timestamp { $time }
 scene-dynamo-ring = Hash ring
 scene-dynamo-partitions = { $count } equal partitions
@@ -196,6 +209,7 @@ scene-dynamo-owner = Owner
 scene-dynamo-legend-version = Version, colored by coordinator
     .spoken = { "" }
 scene-dynamo-legend-stale = Stale
+    .spoken = superseded
 scene-dynamo-legend-hint = Hinted replica
 scene-dynamo-legend-owned = Owned partition
 scene-dynamo-legend-replicated = Replicated partition
@@ -208,10 +222,13 @@ scene-dynamo-column-wrote = Wrote
     .version = { $who } wrote { $what }.
 scene-dynamo-earlier-write = Earlier write
 scene-dynamo-merged = merged the siblings
+    .remark = That write merged the siblings.
 scene-dynamo-merged-back = union: { $items } is back
+    .remark = That write is the union of the siblings, which brings back { $items }.
 scene-dynamo-legend-sibling = Sibling written through { $node }
 scene-dynamo-got-siblings =
     { $count ->
         [one] got { $count } sibling
        *[other] got { $count } siblings
     }
+    .remark = { $who } received these { $count } versions as siblings.

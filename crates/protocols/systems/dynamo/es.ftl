@@ -150,8 +150,11 @@ scene-dynamo-cluster = N = { $n } réplicas, R = { $r } para leer, W = { $w } pa
 scene-dynamo-preference-list = Lista de preferencia: { $nodes }
 scene-dynamo-forwarded = reenvío
 scene-dynamo-handoff = hinted handoff
+    .remark = { $who } se actualizó mediante hinted handoff.
 scene-dynamo-read-repair = read repair
+    .remark = { $who } se actualizó mediante read repair.
 scene-dynamo-anti-entropy = antientropía
+    .remark = { $who } se actualizó mediante antientropía.
 scene-dynamo-up-to-date = Réplicas al día
 scene-dynamo-versions = Versiones vigentes
 scene-dynamo-items-back = Borrados deshechos
@@ -176,12 +179,15 @@ scene-dynamo-siblings =
         [one] { $count } sibling
        *[other] { $count } siblings
     }
+    .remark = { $who } conserva estas { $count } versiones concurrentes como siblings.
 scene-dynamo-adding = añadiendo { $item }
 scene-dynamo-removing = quitando { $item }
 scene-dynamo-reading = leyendo el carrito
 scene-dynamo-added = añadió { $item }
+    .remark = Esa escritura añadió { $item }.
 scene-dynamo-added-lost = añadió { $item }, perdido
 scene-dynamo-removed = quitó { $item }
+    .remark = Esa escritura quitó { $item }.
 scene-dynamo-read = ve { $items }
 scene-dynamo-read-empty = leyó un carrito vacío
 scene-dynamo-versions-of = Versiones de «{ $key }»
@@ -198,9 +204,16 @@ scene-dynamo-merkle-root = Raíz de Merkle
 scene-dynamo-next-in-line = sustituye a una réplica inaccesible
     .status = { $who } sustituye a una réplica si esta es inaccesible.
 scene-dynamo-item-back = { $items } ha vuelto
+    .remark = Se ha deshecho el borrado de { $items }.
+    .status = Se ha deshecho el borrado de { $items }.
 scene-dynamo-item-lost = { $items } se perdió
+    .remark = El carrito ha perdido { $items }.
+    .status = El carrito ha perdido { $items }.
 scene-dynamo-diverged = diverge
+    .remark = { $who } ha divergido de otra réplica.
 scene-dynamo-stale = obsoleta
+    .remark = { $who } no está al día.
+    .status = { $who } no está al día.
 scene-dynamo-timestamp = timestamp { $time }
 scene-dynamo-ring = Anillo de hash
 scene-dynamo-partitions = { $count } particiones iguales
@@ -212,6 +225,7 @@ scene-dynamo-owner = Dueño
 scene-dynamo-legend-version = Versión, color del coordinador
     .spoken = { "" }
 scene-dynamo-legend-stale = Obsoleta
+    .spoken = versión superada
 scene-dynamo-legend-hint = Réplica con hint
 scene-dynamo-legend-owned = Partición propia
 scene-dynamo-legend-replicated = Partición replicada
@@ -224,10 +238,13 @@ scene-dynamo-column-wrote = Escribió
     .version = { $who } escribió { $what }.
 scene-dynamo-earlier-write = Escritura anterior
 scene-dynamo-merged = fusionó los siblings
+    .remark = Esa escritura fusionó los siblings.
 scene-dynamo-merged-back = unión: { $items } volvió
+    .remark = Esa escritura es la unión de los siblings, que trae de vuelta { $items }.
 scene-dynamo-legend-sibling = Sibling escrito a través de { $node }
 scene-dynamo-got-siblings =
     { $count ->
         [one] recibió { $count } sibling
        *[other] recibió { $count } siblings
     }
+    .remark = { $who } recibió estas { $count } versiones como siblings.

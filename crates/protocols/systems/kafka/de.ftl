@@ -327,12 +327,20 @@ scene-kafka-scale =
        *[other] eine Zelle sind { $count } Records
     }
 scene-kafka-high-watermark = High Watermark
+    .marker = Die High Watermark liegt bei { $place }.
 scene-kafka-only-on = nur auf { $broker }
+    .bracket = Nur { $broker } hat { $place }.
 scene-kafka-not-on-disk = noch auf keiner Platte
+    .bracket = Noch kein Broker hat { $place } auf die Platte geschrieben.
 scene-kafka-empty-disk = Platte verloren, Log ist leer
+    .status = { $who } hat die Platte verloren, daher ist das Log leer.
 scene-kafka-ends-at = Log endet bei Offset { $offset }
+    .log = { $who } hat { $place } nicht.
 scene-kafka-diverged = weicht ab
+    .remark = Dieses Log weicht von dem des Leaders ab.
 scene-kafka-truncated = { $count } verworfen
+    .remark = { $who } hat { $count } Records aus dem Log verworfen.
+    .status = { $who } hat { $count } Records aus dem Log verworfen.
 scene-kafka-lost-row = Verloren
     .log = Die Partition hat { $place } verloren.
     .lost = { "" }
@@ -341,13 +349,19 @@ scene-kafka-lost-note =
         [one] { $count } Record
        *[other] { $count } Records
     }
+    .remark = { $count ->
+        [one] Das ist ein Record.
+       *[other] Das sind { $count } Records.
+    }
 scene-kafka-acknowledged = Producern bestätigt
 scene-kafka-all-sent = Gesendet
 scene-kafka-in-sync = Replikate im ISR
 scene-kafka-single-copy = Nur auf einem Broker
 scene-kafka-lost = Verloren
 scene-kafka-legend-disk = Auf der Platte
+    .log = { $who } hat { $place } auf der Platte.
 scene-kafka-legend-cache = Im Page Cache
+    .log = { $who } hat { $place } im Page Cache, aber noch nicht auf der Platte.
 scene-kafka-legend-epoch = In der neuesten Leader-Epoche geschrieben
 scene-kafka-legend-diverged = Nicht im Log des Leaders
 scene-kafka-progress = Was die Gruppe verarbeitet hat
@@ -355,7 +369,9 @@ scene-kafka-progress-groups = Was jede Gruppe verarbeitet hat
 scene-kafka-no-consumer = kein Consumer
 scene-kafka-waiting = { $count } warten
 scene-kafka-committed-offset = Committeter Offset
+    .marker = Die Gruppe hat { $place } committet.
 scene-kafka-twice-note = { $count } doppelt verarbeitet
+    .bracket = Die Gruppe hat { $place } doppelt verarbeitet.
 scene-kafka-reads-here = { $consumer } liest hier
     .marker = { $consumer } liest bei { $place }.
 scene-kafka-skipped-note = { $count } ausgelassen
@@ -372,9 +388,12 @@ scene-kafka-legend-in-progress = In Arbeit
 scene-kafka-legend-waiting = Wartet
 scene-kafka-results = Ergebnis-Topic
 scene-kafka-stable-offset = Last Stable Offset
+    .marker = Der Last Stable Offset (LSO) liegt bei { $place }.
 scene-kafka-held-note = { $count } zurückgehalten
 scene-kafka-left-open = Transaktion von { $consumer } offen
+    .remark = Die Transaktion von { $consumer } ist noch offen.
 scene-kafka-aborted = abgebrochen: Transaktion von { $consumer }
+    .remark = Eine Transaktion von { $consumer } wurde abgebrochen.
 scene-kafka-results-total = Ergebnisse gelesen
 scene-kafka-held-back = Zurückgehalten
 scene-kafka-duplicates = Duplikate

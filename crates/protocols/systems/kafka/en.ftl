@@ -304,12 +304,20 @@ scene-kafka-scale =
        *[other] one cell is { $count } records
     }
 scene-kafka-high-watermark = High watermark
+    .marker = The high watermark is at { $place }.
 scene-kafka-only-on = only on { $broker }
+    .bracket = Only { $broker } has { $place }.
 scene-kafka-not-on-disk = not on any disk yet
+    .bracket = No broker has written { $place } to disk yet.
 scene-kafka-empty-disk = disk lost, log is empty
+    .status = { $who } has lost its disk, so its log is empty.
 scene-kafka-ends-at = log ends at offset { $offset }
+    .log = { $who } lacks { $place }.
 scene-kafka-diverged = diverged
+    .remark = Its log has diverged from the leader's.
 scene-kafka-truncated = { $count } truncated
+    .remark = { $who } has truncated { $count } records from its log.
+    .status = { $who } has truncated { $count } records from its log.
 scene-kafka-lost-row = Lost
     .log = The partition has lost { $place }.
     .lost = { "" }
@@ -318,13 +326,19 @@ scene-kafka-lost-note =
         [one] { $count } record
        *[other] { $count } records
     }
+    .remark = { $count ->
+        [one] That is one record.
+       *[other] That is { $count } records.
+    }
 scene-kafka-acknowledged = Acked to producers
 scene-kafka-all-sent = Sent by producers
 scene-kafka-in-sync = Replicas in the ISR
 scene-kafka-single-copy = On one broker only
 scene-kafka-lost = Lost
 scene-kafka-legend-disk = On disk
+    .log = { $who } has { $place } on disk.
 scene-kafka-legend-cache = In the page cache
+    .log = { $who } has { $place } in the page cache, but not yet on disk.
 scene-kafka-legend-epoch = Written in the latest leader epoch
 scene-kafka-legend-diverged = Not in the leader's log
 scene-kafka-progress = What the group has processed
@@ -332,7 +346,9 @@ scene-kafka-progress-groups = What each group has processed
 scene-kafka-no-consumer = no consumer
 scene-kafka-waiting = { $count } waiting
 scene-kafka-committed-offset = Committed offset
+    .marker = The group has committed { $place }.
 scene-kafka-twice-note = { $count } processed twice
+    .bracket = The group has processed { $place } twice.
 scene-kafka-reads-here = { $consumer } reads here
     .marker = { $consumer } reads at { $place }.
 scene-kafka-skipped-note = { $count } skipped
@@ -349,9 +365,12 @@ scene-kafka-legend-in-progress = In progress
 scene-kafka-legend-waiting = Waiting
 scene-kafka-results = Results topic
 scene-kafka-stable-offset = Last stable offset
+    .marker = The last stable offset (LSO) is at { $place }.
 scene-kafka-held-note = { $count } held back
 scene-kafka-left-open = { $consumer }'s transaction is open
+    .remark = The transaction of { $consumer } is still open.
 scene-kafka-aborted = aborted: { $consumer }'s transaction
+    .remark = A transaction of { $consumer } was aborted.
 scene-kafka-results-total = Results read
 scene-kafka-held-back = Held back
 scene-kafka-duplicates = Duplicates

@@ -331,12 +331,20 @@ scene-kafka-scale =
        *[other] una celda son { $count } registros
     }
 scene-kafka-high-watermark = High watermark
+    .marker = El high watermark está en { $place }.
 scene-kafka-only-on = solo en { $broker }
+    .bracket = Solo { $broker } tiene { $place }.
 scene-kafka-not-on-disk = aún en ningún disco
+    .bracket = Ningún broker ha escrito aún { $place } en disco.
 scene-kafka-empty-disk = disco perdido, log vacío
+    .status = { $who } ha perdido su disco, así que su log está vacío.
 scene-kafka-ends-at = el log acaba en el offset { $offset }
+    .log = { $who } no tiene { $place }.
 scene-kafka-diverged = diverge
+    .remark = Su log ha divergido del log del líder.
 scene-kafka-truncated = { $count } truncados
+    .remark = { $who } ha truncado { $count } registros de su log.
+    .status = { $who } ha truncado { $count } registros de su log.
 scene-kafka-lost-row = Perdidos
     .log = La partición ha perdido { $place }.
     .lost = { "" }
@@ -345,13 +353,19 @@ scene-kafka-lost-note =
         [one] { $count } registro
        *[other] { $count } registros
     }
+    .remark = { $count ->
+        [one] Es un registro.
+       *[other] Son { $count } registros.
+    }
 scene-kafka-acknowledged = Acks a productores
 scene-kafka-all-sent = Enviados
 scene-kafka-in-sync = Réplicas en el ISR
 scene-kafka-single-copy = En un solo broker
 scene-kafka-lost = Perdidos
 scene-kafka-legend-disk = En disco
+    .log = { $who } tiene { $place } en disco.
 scene-kafka-legend-cache = En la page cache
+    .log = { $who } tiene { $place } en la caché de páginas, pero aún no en disco.
 scene-kafka-legend-epoch = Escrito en la última época de líder
 scene-kafka-legend-diverged = No está en el log del líder
 scene-kafka-progress = Lo que ha procesado el grupo
@@ -359,7 +373,9 @@ scene-kafka-progress-groups = Lo que ha procesado cada grupo
 scene-kafka-no-consumer = sin consumidor
 scene-kafka-waiting = { $count } en espera
 scene-kafka-committed-offset = Offset confirmado
+    .marker = El grupo ha confirmado { $place }.
 scene-kafka-twice-note = { $count } procesados dos veces
+    .bracket = El grupo ha procesado dos veces { $place }.
 scene-kafka-reads-here = { $consumer } lee aquí
     .marker = { $consumer } lee en { $place }.
 scene-kafka-skipped-note = { $count } omitidos
@@ -376,9 +392,12 @@ scene-kafka-legend-in-progress = En curso
 scene-kafka-legend-waiting = En espera
 scene-kafka-results = Topic de resultados
 scene-kafka-stable-offset = Último offset estable
+    .marker = El último offset estable (LSO) está en { $place }.
 scene-kafka-held-note = { $count } retenidos
 scene-kafka-left-open = transacción de { $consumer } abierta
+    .remark = La transacción de { $consumer } sigue abierta.
 scene-kafka-aborted = abortada: transacción de { $consumer }
+    .remark = Se abortó una transacción de { $consumer }.
 scene-kafka-results-total = Resultados leídos
 scene-kafka-held-back = Retenidos
 scene-kafka-duplicates = Duplicados

@@ -37,8 +37,20 @@ logical-time-breach-lamport = { $cause } geschah vor { $effect }, aber ihre Lamp
 logical-time-breach-vector = { $event } hat den Vektor { $vector }, der nicht zu den vorangegangenen Ereignissen passt
 
 scene-logical-time-title-both = Vektoruhren und Lamport-Uhren (L)
+    .events = { $count ->
+        [one] Das Ereignis bei { $who } hat den Vektor { $what }.
+       *[other] Die Ereignisse bei { $who } haben der Reihe nach diese Vektoren: { $what }.
+    }
 scene-logical-time-title-lamport = Lamport-Uhren (L)
+    .events = { $count ->
+        [one] Das Ereignis bei { $who } hat den Zeitstempel { $what }.
+       *[other] Die Ereignisse bei { $who } haben der Reihe nach diese Zeitstempel: { $what }.
+    }
 scene-logical-time-title-vector = Vektoruhren
+    .events = { $count ->
+        [one] Das Ereignis bei { $who } hat den Vektor { $what }.
+       *[other] Die Ereignisse bei { $who } haben der Reihe nach diese Vektoren: { $what }.
+    }
 scene-logical-time-title-none = Ereignisse und Nachrichten
 scene-logical-time-hidden = ausgeblendete frühere Ereignisse: { $count }
 scene-logical-time-select = Wähle ein Ereignis, um seine Vergangenheit, seine Zukunft und die nebenläufigen Ereignisse zu sehen.
@@ -51,6 +63,7 @@ scene-logical-time-concurrent = Nebenläufig
 scene-logical-time-before = Geschah davor
 scene-logical-time-after = Geschah danach
 scene-logical-time-event = Ereignis
+    .spoken = { "" }
 scene-logical-time-events = Ereignisse
 scene-logical-time-message = Nachricht
 scene-logical-time-messages = Nachrichten

@@ -37,8 +37,20 @@ logical-time-breach-lamport = { $cause } happened before { $effect }, but their 
 logical-time-breach-vector = { $event } has the vector { $vector }, which does not match the events that happened before it
 
 scene-logical-time-title-both = Vector clocks and Lamport clocks (L)
+    .events = { $count ->
+        [one] The event at { $who } has the vector { $what }.
+       *[other] The events at { $who } have these vectors, in order: { $what }.
+    }
 scene-logical-time-title-lamport = Lamport clocks (L)
+    .events = { $count ->
+        [one] The event at { $who } has the timestamp { $what }.
+       *[other] The events at { $who } have these timestamps, in order: { $what }.
+    }
 scene-logical-time-title-vector = Vector clocks
+    .events = { $count ->
+        [one] The event at { $who } has the vector { $what }.
+       *[other] The events at { $who } have these vectors, in order: { $what }.
+    }
 scene-logical-time-title-none = Events and messages
 scene-logical-time-hidden = earlier events not shown: { $count }
 scene-logical-time-select = Select an event to see its past, its future and the events that are concurrent with it.
@@ -51,6 +63,7 @@ scene-logical-time-concurrent = Concurrent
 scene-logical-time-before = Happened before
 scene-logical-time-after = Happened after
 scene-logical-time-event = Event
+    .spoken = { "" }
 scene-logical-time-events = Events
 scene-logical-time-message = Message
 scene-logical-time-messages = Messages

@@ -37,8 +37,20 @@ logical-time-breach-lamport = { $cause } ocurrió antes que { $effect }, pero su
 logical-time-breach-vector = { $event } tiene el vector { $vector }, que no corresponde a los eventos que ocurrieron antes
 
 scene-logical-time-title-both = Relojes vectoriales y de Lamport (L)
+    .events = { $count ->
+        [one] El evento de { $who } tiene el vector { $what }.
+       *[other] Los eventos de { $who } tienen, en orden, estos vectores: { $what }.
+    }
 scene-logical-time-title-lamport = Relojes de Lamport (L)
+    .events = { $count ->
+        [one] El evento de { $who } tiene la marca de tiempo { $what }.
+       *[other] Los eventos de { $who } tienen, en orden, estas marcas de tiempo: { $what }.
+    }
 scene-logical-time-title-vector = Relojes vectoriales
+    .events = { $count ->
+        [one] El evento de { $who } tiene el vector { $what }.
+       *[other] Los eventos de { $who } tienen, en orden, estos vectores: { $what }.
+    }
 scene-logical-time-title-none = Eventos y mensajes
 scene-logical-time-hidden = eventos anteriores ocultos: { $count }
 scene-logical-time-select = Selecciona un evento para ver su pasado, su futuro y los eventos concurrentes con él.
@@ -51,6 +63,7 @@ scene-logical-time-concurrent = Concurrente
 scene-logical-time-before = Ocurrió antes
 scene-logical-time-after = Ocurrió después
 scene-logical-time-event = Evento
+    .spoken = { "" }
 scene-logical-time-events = Eventos
 scene-logical-time-message = Mensaje
 scene-logical-time-messages = Mensajes

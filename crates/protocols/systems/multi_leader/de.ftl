@@ -55,12 +55,15 @@ phrase-sites-differ = Standorte weichen ab
 scene-multi-leader-site = Standort { $number }
 scene-multi-leader-leader = Leader
 scene-multi-leader-up-to-date = aktuell
+    .remark = { $who } ist auf dem neuesten Stand.
+    .status = { $who } ist auf dem neuesten Stand.
 scene-multi-leader-behind =
     { $count ->
         [one] 1 Write fehlt
        *[other] { $count } Writes fehlen
     }
 scene-multi-leader-diverged = divergiert
+    .remark = { $who } hat dieselben Writes gesehen wie ein anderer Leader, speichert aber andere Daten.
 scene-multi-leader-accepted = Writes angenommen
 scene-multi-leader-agreeing = Gleiche Standorte
 scene-multi-leader-versions = Versionen bei jedem Leader
@@ -70,6 +73,7 @@ scene-multi-leader-merge = mit Versionsvektoren
 scene-multi-leader-timestamp = Stempel { $time }
 scene-multi-leader-no-value = kein Wert
 scene-multi-leader-dropped = Write von { $client } verworfen
+    .remark = { $who } hat einen Write von { $client } verworfen.
 scene-multi-leader-siblings = Konflikt, Versionen behalten
 scene-multi-leader-written-at = Geschrieben auf { $node }
 scene-multi-leader-applied = Angewendete Writes je Leader

@@ -55,12 +55,15 @@ phrase-sites-differ = sites differ
 scene-multi-leader-site = Site { $number }
 scene-multi-leader-leader = Leader
 scene-multi-leader-up-to-date = up to date
+    .remark = { $who } is up to date.
+    .status = { $who } is up to date.
 scene-multi-leader-behind =
     { $count ->
         [one] 1 write behind
        *[other] { $count } writes behind
     }
 scene-multi-leader-diverged = diverged
+    .remark = { $who } has seen the same writes as another leader, but stores different data.
 scene-multi-leader-accepted = Writes accepted
 scene-multi-leader-agreeing = Sites that agree
 scene-multi-leader-versions = Versions at each leader
@@ -70,6 +73,7 @@ scene-multi-leader-merge = with version vectors
 scene-multi-leader-timestamp = stamped { $time }
 scene-multi-leader-no-value = no value
 scene-multi-leader-dropped = dropped { $client }'s write
+    .remark = { $who } has dropped a write from { $client }.
 scene-multi-leader-siblings = conflict, versions kept
 scene-multi-leader-written-at = Written at { $node }
 scene-multi-leader-applied = Writes that each leader has applied

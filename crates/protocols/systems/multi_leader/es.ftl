@@ -55,12 +55,15 @@ phrase-sites-differ = los sitios difieren
 scene-multi-leader-site = Sitio { $number }
 scene-multi-leader-leader = Líder
 scene-multi-leader-up-to-date = al día
+    .remark = { $who } está al día.
+    .status = { $who } está al día.
 scene-multi-leader-behind =
     { $count ->
         [one] falta 1 escritura
        *[other] faltan { $count } escrituras
     }
 scene-multi-leader-diverged = divergente
+    .remark = { $who } ha visto las mismas escrituras que otro líder, pero guarda datos distintos.
 scene-multi-leader-accepted = Escrituras aceptadas
 scene-multi-leader-agreeing = Sitios iguales
 scene-multi-leader-versions = Versiones en cada líder
@@ -70,6 +73,7 @@ scene-multi-leader-merge = con vectores de versiones
 scene-multi-leader-timestamp = marca { $time }
 scene-multi-leader-no-value = sin valor
 scene-multi-leader-dropped = descartó lo de { $client }
+    .remark = { $who } ha descartado una escritura de { $client }.
 scene-multi-leader-siblings = conflicto, versiones guardadas
 scene-multi-leader-written-at = Escrito en { $node }
 scene-multi-leader-applied = Escrituras aplicadas por cada líder

@@ -43,7 +43,9 @@ scene-multi-paxos-missing =
        *[other] { $count } Slots fehlen
     }
 scene-multi-paxos-not-chosen = anderer Wert gewählt
+    .bracket = Für { $place } wurde ein anderer Wert gewählt.
 scene-multi-paxos-decided = Commit-Punkt
+    .marker = Der Commit-Punkt liegt bei { $place }.
 scene-multi-paxos-legend-chosen = Als gewählt bekannt
 scene-multi-paxos-legend-accepted = Akzeptiert, Ausgang unbekannt
 scene-multi-paxos-legend-empty = Leerer Slot

@@ -43,7 +43,9 @@ scene-multi-paxos-missing =
        *[other] { $count } slots missing
     }
 scene-multi-paxos-not-chosen = another value was chosen
+    .bracket = Another value was chosen for { $place }.
 scene-multi-paxos-decided = Commit point
+    .marker = The commit point is at { $place }.
 scene-multi-paxos-legend-chosen = Known to be chosen
 scene-multi-paxos-legend-accepted = Accepted, outcome unknown
 scene-multi-paxos-legend-empty = Empty slot

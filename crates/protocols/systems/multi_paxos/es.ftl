@@ -43,7 +43,9 @@ scene-multi-paxos-missing =
        *[other] faltan { $count } slots
     }
 scene-multi-paxos-not-chosen = se eligió otro valor
+    .bracket = Se eligió otro valor para { $place }.
 scene-multi-paxos-decided = Punto de commit
+    .marker = El punto de commit está en { $place }.
 scene-multi-paxos-legend-chosen = Se sabe elegido
 scene-multi-paxos-legend-accepted = Aceptado, resultado desconocido
 scene-multi-paxos-legend-empty = Slot vacío

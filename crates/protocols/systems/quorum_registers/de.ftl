@@ -69,6 +69,8 @@ scene-quorum-fallbacks = Ersatzserver
 scene-quorum-fallback = Ersatz
 scene-quorum-hint = Hint für { $node }
 scene-quorum-stale = veraltet
+    .remark = { $who } ist nicht auf dem neuesten Stand.
+    .status = { $who } ist nicht auf dem neuesten Stand.
 scene-quorum-fresh = aktuell
 scene-quorum-no-value = kein Wert
 scene-quorum-client-stale = veraltet: { $key } = { $value }

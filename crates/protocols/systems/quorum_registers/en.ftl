@@ -69,6 +69,8 @@ scene-quorum-fallbacks = Fallback servers
 scene-quorum-fallback = Fallback
 scene-quorum-hint = hint for { $node }
 scene-quorum-stale = stale
+    .remark = { $who } is out of date.
+    .status = { $who } is out of date.
 scene-quorum-fresh = fresh
 scene-quorum-no-value = no value
 scene-quorum-client-stale = stale read: { $key } = { $value }

@@ -69,6 +69,8 @@ scene-quorum-fallbacks = Servidores sustitutos
 scene-quorum-fallback = Sustituto
 scene-quorum-hint = hint para { $node }
 scene-quorum-stale = obsoleta
+    .remark = { $who } no está al día.
+    .status = { $who } no está al día.
 scene-quorum-fresh = al día
 scene-quorum-no-value = sin valor
 scene-quorum-client-stale = obsoleto: { $key } = { $value }

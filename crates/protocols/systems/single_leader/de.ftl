@@ -225,26 +225,46 @@ scene-sl-behind =
         [one] { $count } Write fehlt
        *[other] { $count } Writes fehlen
     }
+    .log = { $who } hat { $place } nicht erhalten.
 scene-sl-diverged = { $count } nicht auf { $leader }
+    .remark = { $count ->
+        [one] Einer dieser Writes fehlt im Log von { $leader }.
+       *[other] { $count } Writes aus diesem Log fehlen im Log von { $leader }.
+    }
 scene-sl-never-acknowledged = nie bestätigt
+    .remark = Dabei ging kein bestätigter Write verloren.
 scene-sl-discarded-by = Von { $node } verworfen
     .log = { $node } hat { $place } verworfen.
 scene-sl-only-on = { $count } committet, nur auf { $node }
+    .bracket = { $count ->
+        [one] Nur { $node } hat { $place }, daher ist ein committeter Write gefährdet.
+       *[other] Nur { $node } hat { $place }, daher sind { $count } committete Writes gefährdet.
+    }
 scene-sl-unconfirmed =
     { $count ->
         [one] { $count } wartet auf Follower
        *[other] { $count } warten auf Follower
     }
+    .bracket = Der Leader wartet darauf, dass Follower { $place } bestätigen.
 scene-sl-legend-write = Write, Farbe nach Epoche
     .spoken = { "" }
 scene-sl-legend-waiting = Noch nicht bestätigt
 scene-sl-legend-missing = Nicht erhalten
+    .log = { $who } hat { $place } nicht erhalten.
 scene-sl-legend-discarded = Verworfen
 scene-sl-axis = Log-Position
 scene-sl-subtitle = Zahlen sind die Epochen der Leader
     .spoken = { "" }
     .number = Epoche { $number }
 scene-sl-never-copied = { $count } bestätigt, aber nie auf { $leader } kopiert
+    .remark = { $count ->
+        [one] Ein Write wurde bestätigt, aber nie auf { $leader } kopiert.
+       *[other] { $count } Writes wurden bestätigt, aber nie auf { $leader } kopiert.
+    }
 scene-sl-partly-lost = { $count } verloren, { $others } unbeantwortet oder wiederholt
+    .remark = { $count ->
+        [one] Ein bestätigter Write ging verloren. Der Rest ({ $others }) blieb unbeantwortet oder wurde wiederholt.
+       *[other] { $count } bestätigte Writes gingen verloren. Der Rest ({ $others }) blieb unbeantwortet oder wurde wiederholt.
+    }
 scene-sl-was-cut-off = alter Leader, war isoliert
 scene-sl-was-leader = alter Leader

@@ -220,22 +220,42 @@ scene-sl-behind =
         [one] { $count } write behind
        *[other] { $count } writes behind
     }
+    .log = { $who } has not received { $place }.
 scene-sl-diverged = { $count } not on { $leader }
+    .remark = { $count ->
+        [one] One of its writes is not in the log of { $leader }.
+       *[other] { $count } of its writes are not in the log of { $leader }.
+    }
 scene-sl-never-acknowledged = never acknowledged
+    .remark = No acknowledged write was lost.
 scene-sl-discarded-by = Dropped by { $node }
     .log = { $node } has dropped { $place }.
 scene-sl-only-on = { $count } committed, only on { $node }
+    .bracket = { $count ->
+        [one] Only { $node } has { $place }, so one committed write is at risk.
+       *[other] Only { $node } has { $place }, so { $count } committed writes are at risk.
+    }
 scene-sl-unconfirmed = { $count } waiting for followers
+    .bracket = The leader is waiting for followers to confirm { $place }.
 scene-sl-legend-write = Write, colored by epoch
     .spoken = { "" }
 scene-sl-legend-waiting = Not acknowledged yet
 scene-sl-legend-missing = Not received
+    .log = { $who } has not received { $place }.
 scene-sl-legend-discarded = Dropped
 scene-sl-axis = Log position
 scene-sl-subtitle = numbers are the leaders’ epochs
     .spoken = { "" }
     .number = epoch { $number }
 scene-sl-never-copied = { $count } acknowledged, but never copied to { $leader }
+    .remark = { $count ->
+        [one] One write was acknowledged, but never copied to { $leader }.
+       *[other] { $count } writes were acknowledged, but never copied to { $leader }.
+    }
 scene-sl-partly-lost = { $count } lost, and { $others } unanswered or retried
+    .remark = { $count ->
+        [one] One acknowledged write was lost, and { $others } more went unanswered or had been retried.
+       *[other] { $count } acknowledged writes were lost, and { $others } more went unanswered or had been retried.
+    }
 scene-sl-was-cut-off = old leader, was cut off
 scene-sl-was-leader = old leader

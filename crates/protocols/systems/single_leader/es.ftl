@@ -225,8 +225,14 @@ scene-sl-behind =
         [one] falta { $count } escritura
        *[other] faltan { $count } escrituras
     }
+    .log = { $who } no ha recibido { $place }.
 scene-sl-diverged = { $count } sin copia en { $leader }
+    .remark = { $count ->
+        [one] Una de sus escrituras no está en el log de { $leader }.
+       *[other] { $count } de sus escrituras no están en el log de { $leader }.
+    }
 scene-sl-never-acknowledged = sin confirmar
+    .remark = No se perdió ninguna escritura confirmada.
 scene-sl-discarded-by = Descartes de { $node }
     .log = { $node } ha descartado { $place }.
 scene-sl-only-on =
@@ -234,17 +240,31 @@ scene-sl-only-on =
         [one] { $count } aplicada, solo en { $node }
        *[other] { $count } aplicadas, solo en { $node }
     }
+    .bracket = { $count ->
+        [one] Solo { $node } tiene { $place }, así que una escritura aplicada está en riesgo.
+       *[other] Solo { $node } tiene { $place }, así que { $count } escrituras aplicadas están en riesgo.
+    }
 scene-sl-unconfirmed = { $count } en espera de seguidores
+    .bracket = El líder espera a que los seguidores confirmen { $place }.
 scene-sl-legend-write = Escritura, color por época
     .spoken = { "" }
 scene-sl-legend-waiting = Aún sin confirmar
 scene-sl-legend-missing = No recibida
+    .log = { $who } no ha recibido { $place }.
 scene-sl-legend-discarded = Descartada
 scene-sl-axis = Posición
 scene-sl-subtitle = los números son las épocas de los líderes
     .spoken = { "" }
     .number = época { $number }
 scene-sl-never-copied = { $count } con confirmación, pero sin copia en { $leader }
+    .remark = { $count ->
+        [one] Una escritura se confirmó, pero nunca se copió a { $leader }.
+       *[other] { $count } escrituras se confirmaron, pero nunca se copiaron a { $leader }.
+    }
 scene-sl-partly-lost = perdidas: { $count }; sin respuesta o repetidas: { $others }
+    .remark = { $count ->
+        [one] Se perdió una escritura confirmada. El resto ({ $others }) quedó sin respuesta o se repitió.
+       *[other] Se perdieron { $count } escrituras confirmadas. El resto ({ $others }) quedó sin respuesta o se repitió.
+    }
 scene-sl-was-cut-off = líder anterior, estuvo aislado
 scene-sl-was-leader = líder anterior

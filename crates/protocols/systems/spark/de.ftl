@@ -254,6 +254,7 @@ scene-spark-lanes = eine Spur pro Kern
 scene-spark-executor-lost = Executor verloren
     .period = { $who } hat { $place } keinen Executor.
 scene-spark-finished = Job fertig
+    .marker = Der Job war bei { $place } fertig.
 scene-spark-aborted = Job abgebrochen
 scene-spark-driver-lost = Driver verloren
 scene-spark-task-lost = { $task }, verloren

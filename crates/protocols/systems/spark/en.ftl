@@ -254,6 +254,7 @@ scene-spark-lanes = one lane per core
 scene-spark-executor-lost = executor lost
     .period = { $who } has no executor { $place }.
 scene-spark-finished = job finished
+    .marker = The job finished at { $place }.
 scene-spark-aborted = job aborted
 scene-spark-driver-lost = driver lost
 scene-spark-task-lost = { $task }, lost

@@ -254,6 +254,7 @@ scene-spark-lanes = un carril por núcleo
 scene-spark-executor-lost = ejecutor perdido
     .period = { $who } no tiene ejecutor { $place }.
 scene-spark-finished = trabajo terminado
+    .marker = El trabajo terminó a los { $place }.
 scene-spark-aborted = trabajo abortado
 scene-spark-driver-lost = driver perdido
 scene-spark-task-lost = { $task }, perdida
