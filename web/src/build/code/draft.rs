@@ -31,6 +31,8 @@ pub struct Draft {
     last_run: Code,
     /// The code before it was last replaced as a whole.
     previous: Option<Code>,
+    /// Whether the code is as a file had it, so that the user has another copy.
+    is_from_file: bool,
     conflict: Option<Conflict>,
     /// The fields of the item that no edit changes.
     description: Value,
@@ -57,6 +59,7 @@ impl Draft {
             id: item.map(|item| item.id.clone()),
             code: item.and_then(|item| code_in(item, "code")).unwrap_or_else(|| running.clone()),
             previous: item.and_then(|item| code_in(item, "previous")),
+            is_from_file: item.is_some_and(|item| item.fields["is_from_file"] == true),
             conflict: (of_task.is_some() && item != of_task).then_some(conflict),
             description: json!({
                 "task": task,
@@ -96,6 +99,7 @@ impl Draft {
 
     pub fn edit(&mut self, file: String, text: String) {
         self.code.files.insert(file, text);
+        self.is_from_file = false;
         self.save();
     }
 
@@ -110,14 +114,33 @@ impl Draft {
     pub fn replace(&mut self, code: Code) {
         if code != self.code {
             self.previous = Some(std::mem::replace(&mut self.code, code));
+            self.is_from_file = false;
             self.save();
         }
+    }
+
+    /// Replaces the code with that of a file. Code that the user typed remains as a copy, because the next file
+    /// replaces the previous version too.
+    pub fn replace_from_file(&mut self, code: Code, starter: Option<&Code>) {
+        if code == self.code {
+            return;
+        }
+        let is_typed = !self.is_from_file && Some(&self.code) != starter;
+        if let Some(mut copy) = self.saved_key().and_then(|key| store::seen(&key)).filter(|_| is_typed) {
+            copy.assign_new_id();
+            copy.fields["origin"] = "file".into();
+            copy.fields["history_id"].take();
+            copy.write();
+        }
+        self.previous = Some(std::mem::replace(&mut self.code, code));
+        self.is_from_file = true;
+        self.save();
     }
 
     /// Makes the task open with this draft, or switches to the task's code. The other version remains as a copy.
     pub fn resolve(&mut self, keep_draft: bool) {
         let copy = self.saved_key().and_then(|key| Item::load(&key));
-        (self.id, self.conflict) = (Some(self.task.clone()), None);
+        (self.id, self.conflict, self.is_from_file) = (Some(self.task.clone()), None, false);
         if let Some(mut item) = Item::load(&Kind::Code.key(&self.task)) {
             store::open(&item);
             if keep_draft {
@@ -145,6 +168,7 @@ impl Draft {
         fields["code"] = encode(&self.code);
         fields["last_run"] = encode(&self.last_run);
         fields["previous"] = self.previous.as_ref().map(encode).into();
+        fields["is_from_file"] = self.is_from_file.into();
         let id = self.id.take().unwrap_or_else(|| match self.conflict {
             Some(_) => browser::new_history_id(),
             None => self.task.clone(),

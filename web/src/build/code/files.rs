@@ -42,12 +42,15 @@ fn open_script(screen: &mut CodeScreen, cx: &mut Context, name: &str, text: &str
     }
     set_dialog(cx, None);
     let Some(workspace) = screen.workspace.as_mut() else { return };
-    let Some(mut code) = workspace.draft.as_ref().map(|draft| draft.code().clone()) else { return };
+    let Some(draft) = workspace.draft.as_mut() else { return };
+    let mut code = draft.code().clone();
     let existing = code.files.keys().find(|path| base_name(path) == name).cloned();
     let path =
         existing.or_else(|| required_path(code.main_source(), name)).unwrap_or_else(|| code.main.clone());
     code.files.insert(path.clone(), text.to_owned());
-    workspace.replace_code(Some(code));
+    workspace.layout.offers_undo |= *draft.code() != code;
+    draft.replace_from_file(code, workspace.task.starter().as_ref());
+    workspace.reload_editor();
     workspace.select_file(&path);
     run(screen, cx);
 }

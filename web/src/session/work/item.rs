@@ -6,7 +6,7 @@
 //! | `summary` | A few words that tell untitled items apart |
 //! | `changed` | The time of the last edit, in milliseconds since 1970 |
 //! | `based_on` | That time of the version which this one replaced |
-//! | `origin` | `tab` or `import`, if the item was kept beside another version |
+//! | `origin` | `tab`, `import` or `file`, if the item was kept beside another version |
 //! | `history_id` | The history entry in which code was last edited, so that a reload finds the same version |
 //! | `link` | The run, as a URL fragment |
 //!
@@ -19,7 +19,7 @@ use serde_json::Value;
 use super::{migrate, storage};
 
 /// The fields that describe an item, as opposed to those that contain the work.
-const METADATA: [&str; 9] = [
+const METADATA: [&str; 10] = [
     "title",
     "default_title",
     "summary",
@@ -29,6 +29,7 @@ const METADATA: [&str; 9] = [
     "last_run",
     "algorithm",
     "history_id",
+    "is_from_file",
 ];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
