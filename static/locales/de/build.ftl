@@ -256,6 +256,7 @@ build-found-missing = { $count ->
 
 mechanism-name = Das Innere der Komponenten
 mechanism-scale = 1 Quadrat = { $number }
+mechanism-spoken = { $title }: { $shares }.
 mechanism-workers = Worker
 mechanism-waiting = { $count } { $count ->
     [one] wartet

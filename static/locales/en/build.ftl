@@ -256,6 +256,7 @@ build-found-missing = { $count ->
 
 mechanism-name = Inside the parts
 mechanism-scale = 1 square = { $number }
+mechanism-spoken = { $title }: { $shares }.
 mechanism-workers = Workers
 mechanism-waiting = { $count } waiting for { $target }
 mechanism-working = { $count } working

@@ -271,6 +271,7 @@ build-found-missing = { $count ->
 
 mechanism-name = Dentro de los componentes
 mechanism-scale = 1 cuadro = { $number }
+mechanism-spoken = { $title }: { $shares }.
 mechanism-workers = Workers
 mechanism-waiting = { $count } esperando a { $target }
 mechanism-working = { $count } trabajando

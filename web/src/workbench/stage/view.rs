@@ -41,7 +41,8 @@ const MAX_BUTTONS: usize = 256;
 pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch: &Callback<Intent>) -> El {
     let handlers = pointer_handlers(refs, dispatch);
     let session = run.session.as_ref();
-    let status = |text: String| el("p").class("slow").attr("role", "status").child(text);
+    // These are not live regions, because they would interrupt a story's captions.
+    let status = |text: String| el("p").class("slow").child(text);
     let lag_notice = session
         .and_then(|session| session.playback.achieved_fraction())
         .map(|fraction| status(translate("stage-behind", &[("speed", format::speed(fraction))])));

@@ -78,8 +78,14 @@ fn gauge(gauge: &Gauge) -> El {
     };
     let key = |share: &Share| el("span").child(el("i").class(share.tone)).child(&share.label);
     let unit = unit_label(unit).map(|label| el("small").child(label));
+    let shares = Vec::from_iter(gauge.shares.iter().map(|share| share.label.as_str())).join(", ");
     el("div")
         .class("build-gauge")
+        .attr("role", "img")
+        .attr(
+            "aria-label",
+            translate("mechanism-spoken", &[("title", gauge.title.clone()), ("shares", shares)]),
+        )
         .child(el("p").child(el("b").child(&gauge.title)).children(gauge.shares.iter().map(key)).child(unit))
         .child(el("div").attr("aria-hidden", true).children(gauge.shares.iter().flat_map(cells)))
 }

@@ -113,7 +113,7 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
         .child(is_unlabeled.then(|| el("p").class("build-key").child(raw_message("build-figures-key"))))
         .child(needs_overview.then(|| overview::overview(page, status)))
         .child(legend)
-        .child(notice.map(|text| el("p").class("slow").attr("role", "status").child(text)));
+        .child(notice.map(|text| el("p").class("slow").child(text)));
     let is_long = status.edges.iter().any(|edge| edge.has_pill)
         && depths(status.design.parts.len(), &status.edges).contains(&LONG_PATH);
     let stage = el("div").class("build-stage").bool_attr("data-long-map", is_long);
