@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
-import { button, EDITORS, SHOP } from './editors.mjs';
+import { button, EDITORS, field, SHOP } from './editors.mjs';
 import { slowTest } from './slow.mjs';
 import { drawn, fileChooser, listen, ready, shot, SOAK, suite } from './support.mjs';
-import { runMenu, siteMenu, switchSystem } from './workbench.mjs';
+import { menuItem, runMenu, siteMenu, switchSystem } from './workbench.mjs';
 
 const site = suite();
 const MARKUP = '<img src=x> & co';
@@ -363,7 +363,58 @@ slowTest('a pasted Secret stays out of permanent storage', async () => {
   const manifests = EDITORS['Kubernetes manifests'];
   const { page } = await site.open(manifests.address);
   await manifests.write(page, 'kind: "Secret"');
-  await page.reload();
+  await button(page, 'Not saved').waitFor();
+  await Promise.all([page.waitForEvent('dialog').then((dialog) => dialog.accept()), page.reload()]);
   assert.equal(await manifests.read(page), 'kind: "Secret"');
   assert.deepEqual(await stored(page), {});
+});
+
+slowTest('typed code survives the files that replace it', async () => {
+  const { page, errors } = await site.open('?autoplay=0#code');
+  await Code.write(page, 'typed');
+  for (const name of ['first', 'second']) {
+    const chooser = await fileChooser(page, () => siteMenu(page, 'Open file'));
+    await chooser.setFiles({ name: `${name}.js`, mimeType: 'text/javascript', buffer: Buffer.from(`// ${name}`) });
+    await page.locator('.cm-content', { hasText: name }).waitFor();
+  }
+  await showWork(page);
+  assert.deepEqual(await titles(page), ['Echo', 'Echo']);
+  await openRow(page, rows(page, 'Code').filter({ hasText: 'before you opened a file' }));
+  assert.equal(await Code.read(page), 'typed');
+  errors.none();
+});
+
+slowTest('a challenge keeps its changed settings until they are set back', async () => {
+  const address = '&scenario=challenge-flash-sale';
+  const { page, errors } = await site.page();
+  const workers = field(page, 'Shop: Workers per instance');
+  await visit(page, address);
+  const original = await workers.inputValue();
+  await workers.fill('77');
+  await workers.press('Enter');
+  await link(page, 'Saved').waitFor();
+  await visit(page, address);
+  assert.equal(await workers.inputValue(), '77');
+  await workers.fill(original);
+  await workers.press('Enter');
+  await link(page, 'Saved').waitFor({ state: 'detached' });
+  await visit(page, address);
+  assert.equal(await workers.inputValue(), original);
+  errors.none();
+});
+
+slowTest('a field that still has the focus is saved, and Continue moves on from a deleted item', async () => {
+  const { page, errors } = await site.open(SHOP);
+  await Designs.write(page, 'Older');
+  await part(page, 'shop').locator('.build-face').click();
+  await menuItem(page, 'Edit settings').click();
+  await field(page, 'Name').fill('Typed');
+  await visit(page, SHOP);
+  await Designs.write(page, 'Newer');
+  await showWork(page);
+  await rows(page, 'Designs').filter({ hasText: 'Older' }).getByText('Typed').waitFor();
+  await button(page, 'Delete').first().click();
+  await link(page, 'netsplit home page').click();
+  await link(page, 'Older Your last edit').waitFor();
+  errors.none();
 });

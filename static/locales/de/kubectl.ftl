@@ -60,6 +60,7 @@ manifest-lead = Deployments, StatefulSets, Services, Autoscaler und Disruption B
 manifest-example = Beispiel einfügen
 manifest-shared = Links zu diesem Lauf enthalten den ganzen Text. Lass Secrets deshalb weg.
 manifest-secret = Dieser Text enthält ein Secret und bleibt deshalb nur in diesem Tab. Wenn du ihn anwendest, steht er in deinem gespeicherten Lauf und in dessen Links.
+manifest-not-saved = Dein Manifest enthält ein Secret und bleibt deshalb nur erhalten, bis du diesen Tab schließt.
 manifest-unapplied = Du hast dein letztes YAML noch nicht angewendet.
 manifest-continue = Weiter bearbeiten
 manifest-apply = Auf diesen Cluster anwenden

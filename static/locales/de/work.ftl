@@ -10,6 +10,7 @@ work-both-kept = Das wurde auch in einem anderen Tab geändert, deshalb bearbeit
 work-changed = Geändert: { $time }
 work-changed-in-tab = Version aus einem zweiten Tab, geändert: { $time }
 work-changed-in-import = Importierte Version, geändert: { $time }
+work-changed-before-file = Version vor dem Öffnen einer Datei, geändert: { $time }
 work-changed-unknown = Von einer früheren Version von netsplit gespeichert
 work-recent-designs = Deine letzten Entwürfe
 work-show-all = Alle Arbeiten anzeigen

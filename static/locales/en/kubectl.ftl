@@ -60,6 +60,7 @@ manifest-lead = Paste Deployments, StatefulSets, Services, autoscalers and disru
 manifest-example = Insert an example
 manifest-shared = Links to this run include the whole text, so leave out secrets.
 manifest-secret = This text contains a Secret, so it stays in this tab only. If you apply it, your saved run and its links will include it.
+manifest-not-saved = Your manifest contains a Secret, so it is kept only until you close this tab.
 manifest-unapplied = You have not applied your latest YAML yet.
 manifest-continue = Continue editing
 manifest-apply = Apply to this cluster

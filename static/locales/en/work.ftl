@@ -12,6 +12,7 @@ work-both-kept = Another tab has also changed this item, so you are now editing 
 work-changed = Changed { $time }
 work-changed-in-tab = Version from a second tab, changed { $time }
 work-changed-in-import = Imported version, changed { $time }
+work-changed-before-file = Version from before you opened a file, changed { $time }
 work-changed-unknown = Saved by an earlier version of netsplit
 work-recent-designs = Your recent designs
 work-show-all = See all your work

@@ -60,6 +60,7 @@ manifest-lead = Se simulan Deployments, StatefulSets, Services, autoescaladores 
 manifest-example = Insertar un ejemplo
 manifest-shared = Los enlaces a esta ejecución incluyen todo el texto, así que no pegues secretos.
 manifest-secret = Este texto tiene un Secret, así que solo se conserva en esta pestaña. Si lo aplicas, se incluirá en tu ejecución guardada y en sus enlaces.
+manifest-not-saved = Tu manifiesto contiene un Secret, así que solo se conserva hasta que cierres esta pestaña.
 manifest-unapplied = Aún no has aplicado tu último YAML.
 manifest-continue = Seguir editando
 manifest-apply = Aplicar a este clúster

@@ -10,6 +10,7 @@ work-both-kept = Esto también se cambió en otra pestaña, así que ahora edita
 work-changed = Último cambio: { $time }
 work-changed-in-tab = Versión de una segunda pestaña, último cambio: { $time }
 work-changed-in-import = Versión importada, último cambio: { $time }
+work-changed-before-file = Versión anterior a abrir un archivo, último cambio: { $time }
 work-changed-unknown = Guardado con una versión anterior de netsplit
 work-recent-designs = Tus diseños recientes
 work-show-all = Ver todo tu trabajo

@@ -1,7 +1,8 @@
 //! Event listeners that are registered outside of Yew.
 
 use netsplit_on_demand::part;
-use web_sys::{Element, Event};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Event, HtmlInputElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
@@ -75,6 +76,19 @@ fn on_scroll(app: &App) {
     }
 }
 
+/// Returns a handler for leaving the page. It commits the field that is being edited, and asks before work is lost.
+fn protect_work(link: Scope<App>) -> impl Fn(Event) + use<> {
+    move |event| {
+        if let Some(Ok(field)) = browser::focused_element().map(JsCast::dyn_into::<HtmlInputElement>) {
+            let _ = field.blur();
+        }
+        let has_input = link.get_component().is_some_and(|app| app.cx.run.screen_layout.has_unsaved_input);
+        if !browser::iframe::is_framed() && (has_input || if_loaded!(part::WORKBENCH, has_unsaved_work())) {
+            event.prevent_default();
+        }
+    }
+}
+
 /// Registers the listeners on the window, the document and the theme media queries.
 pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Intent>) -> Vec<Listener> {
     let (window, document) = (browser::window(), browser::document());
@@ -87,11 +101,7 @@ pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Intent>) -
         Listener::new(&document, "fullscreenchange", emit(|| BrowserMsg::FullscreenChanged)),
         Listener::new(&window, "popstate", emit(|| BrowserMsg::UrlChanged)),
         Listener::new(&window, "pagehide", direct_handler(link, |app| save_position(&app.cx))),
-        Listener::new(&window, "beforeunload", |event: Event| {
-            if !browser::iframe::is_framed() && if_loaded!(part::WORKBENCH, has_unsaved_work()) {
-                event.prevent_default();
-            }
-        }),
+        Listener::new(&window, "beforeunload", protect_work(link.clone())),
         // A phone may discard a hidden tab without a `pagehide` event.
         Listener::new(&document, "visibilitychange", direct_handler(link, |app| save_position(&app.cx))),
         Listener::new(&window, "scroll", direct_handler(link, on_scroll)),

@@ -17,7 +17,8 @@ use crate::ui::widgets::icons::icon;
 /// Renders the run bar's [`save_status`] for the open run or lesson.
 pub(crate) fn run_status(ui: &Ui) -> Option<El> {
     match &ui.lesson {
-        Some(active) if active.attempt.next_step() == 0 || is_hosted() => None,
+        Some(_) if is_hosted() => None,
+        Some(active) if active.attempt.next_step() == 0 => save_status(active.saved_settings_key.as_ref()?),
         Some(_) => save_status(backup::PROGRESS_KEY),
         None if has_draft(ui) && ui.mode == Mode::Workbench => {
             status_link(&saved_key(&ui.history_id)?, "work-saved-in-story")
@@ -33,12 +34,20 @@ pub(crate) fn save_status(key: &str) -> Option<El> {
 
 fn status_link(key: &str, saved_label_id: &'static str) -> Option<El> {
     storage::get(key)?;
-    let (class, icon_id, label_id, hint_id) = match storage::is_refused(key) {
-        true => ("work-status c-bad", "i-warn", "work-not-saved", "work-refused"),
-        false => ("work-status", "i-check", saved_label_id, "work-saved-hint"),
+    let status = match storage::is_refused(key) {
+        true => not_saved(el("a"), "work-refused"),
+        false => labeled(el("a").class("work-status"), "i-check", saved_label_id, "work-saved-hint"),
     };
-    let link = el("a").class(class).attr("href", WORK_FRAGMENT).attr("title", raw_message(hint_id));
-    Some(link.child(icon(icon_id, "i14")).child(raw_message(label_id)))
+    Some(status.attr("href", WORK_FRAGMENT))
+}
+
+/// Makes a link or a button say "Not saved", with the reason as its tooltip.
+pub(crate) fn not_saved(control: El, reason_id: &'static str) -> El {
+    labeled(control.class("work-status c-bad"), "i-warn", "work-not-saved", reason_id)
+}
+
+fn labeled(control: El, icon_id: &'static str, label_id: &'static str, hint_id: &'static str) -> El {
+    control.attr("title", raw_message(hint_id)).child(icon(icon_id, "i14")).child(raw_message(label_id))
 }
 
 /// Offers a download if the browser has refused to store some work.
@@ -66,6 +75,7 @@ pub(crate) fn item_link(item: &Item) -> El {
         let message_id = match item.text("origin") {
             "tab" => "work-changed-in-tab",
             "import" => "work-changed-in-import",
+            "file" => "work-changed-before-file",
             _ => "work-changed",
         };
         translate(message_id, &[("time", time)])

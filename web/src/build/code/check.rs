@@ -13,7 +13,7 @@ use crate::session::loading::systems;
 use crate::session::navigation::code::task::Task;
 use crate::session::work::backup::SOLVED_PREFIX;
 use crate::session::work::item::{Item, Kind};
-use crate::session::work::{bookmark, storage};
+use crate::session::work::{storage, store};
 use crate::session::workers::job::{Job, Runner, RunnerSetup};
 use crate::session::workers::pool::WorkerPool;
 
@@ -170,6 +170,6 @@ pub fn is_solved(task: &Task) -> bool {
 pub fn mark_solved(task: &Task) {
     storage::set(&solved_key(task), "1");
     if let Some(item) = Item::load(&Kind::Code.key(&task.key())) {
-        bookmark::forget(&item);
+        store::withdraw_from_continue(&item);
     }
 }

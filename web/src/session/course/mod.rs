@@ -8,4 +8,5 @@ pub(crate) mod outline;
 pub(crate) mod progress;
 pub(crate) mod record;
 pub(crate) mod result;
+pub(crate) mod settings;
 pub(crate) mod store;

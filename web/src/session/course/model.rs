@@ -63,6 +63,8 @@ pub struct ActiveLesson {
     pub goal_run: Option<Scenario>,
     /// Whether the learner has asked for the solution.
     pub solution_shown: bool,
+    /// The storage key of a challenge's changed settings, while there are any.
+    pub(crate) saved_settings_key: Option<String>,
     /// The result card, while it is displayed in place of the last step.
     pub result: Option<ResultCard>,
 }
@@ -135,6 +137,7 @@ impl ActiveLesson {
             step_start: None,
             goal_run: None,
             solution_shown: false,
+            saved_settings_key: None,
             result: None,
         }
     }

@@ -17,6 +17,7 @@ use super::design::part_labels;
 use super::history::{save_run_to_history, share_link};
 use crate::session::context::Context;
 use crate::session::context::ui::Ui;
+use crate::session::course::settings;
 use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::Toast;
 use crate::session::loading::systems::needs_screen;
@@ -86,6 +87,9 @@ pub(crate) fn follow_run(cx: &mut Context) {
 }
 
 fn on_edit(cx: &mut Context, previous: &Scenario, document: &Rc<Scenario>) {
+    if let Some(active) = &mut cx.ui.lesson {
+        settings::save(active, document);
+    }
     // The story editor saves its own changes.
     if cx.run.session.as_ref().is_some_and(|session| session.narration.is_edited) {
         return;

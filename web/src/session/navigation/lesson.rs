@@ -7,7 +7,7 @@ use netsplit_on_demand::{on_demand, part};
 use crate::session::context::{Command, Context};
 use crate::session::course::model::ActiveLesson;
 use crate::session::course::outline::suggestions_after;
-use crate::session::course::store;
+use crate::session::course::{settings, store};
 use crate::session::intent::mode::Mode;
 use crate::session::loading::parts::once_loaded;
 use crate::ui::browser::iframe;
@@ -58,7 +58,8 @@ fn start_lesson(cx: &mut Context, scenario: Scenario) -> Scenario {
     cx.ui.lesson = resume_lesson(&scenario).map(Box::new);
     let Some(active) = cx.ui.lesson.as_deref_mut() else { return scenario };
     suggest_next_lessons(active, cx.ui.mode);
-    let scenario = active.entry_scenario();
+    let entry = active.entry_scenario();
+    let scenario = settings::restore(active, &entry).unwrap_or(entry);
     cx.request(Command::ResetBoard);
     scenario
 }

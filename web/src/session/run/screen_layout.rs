@@ -37,6 +37,8 @@ pub struct ScreenLayout {
     pub accepts_statements: bool,
     /// Whether a screen saves the work in the run, so that the run needs no bookmark.
     pub(crate) saves_work: bool,
+    /// Whether a screen has input that it keeps out of the store, so that closing the tab would lose it.
+    pub(crate) has_unsaved_input: bool,
     /// Whether a screen hides the whole run, whose shortcuts then do not apply.
     pub replaces_page: bool,
     /// Whether the story on display is being written. Its timeline then shows simulated time.

@@ -15,15 +15,16 @@ pub(crate) const VERSION: u64 = 1;
 pub(crate) const PROGRESS_KEY: &str = "lessons";
 /// The storage key of the exercise files that the user has opened, as a JSON object of texts by id.
 pub(crate) const EXERCISE_FILES_KEY: &str = "exercise-files";
-/// The starts of the storage keys of a lesson's answers, and of the mark that an exercise is solved.
+/// The starts of the storage keys of a lesson's answers, a challenge's settings, and the mark of a solved exercise.
 pub(crate) const ATTEMPT_PREFIX: &str = "attempt-";
+pub(crate) const SETTINGS_PREFIX: &str = "challenge-settings-";
 pub(crate) const SOLVED_PREFIX: &str = "solved-";
 
 /// Returns whether a storage key holds work, as opposed to a preference or a bookmark.
 pub(crate) fn is_work(key: &str) -> bool {
     Kind::split(key).is_some()
         || [PROGRESS_KEY, EXERCISE_FILES_KEY].contains(&key)
-        || [ATTEMPT_PREFIX, SOLVED_PREFIX].iter().any(|prefix| key.starts_with(prefix))
+        || [ATTEMPT_PREFIX, SETTINGS_PREFIX, SOLVED_PREFIX].iter().any(|prefix| key.starts_with(prefix))
 }
 
 /// Returns whether the browser has refused to store some work, which would be lost with the page.

@@ -6,6 +6,7 @@ use netsplit_lab::scenario::json;
 use netsplit_lab::small;
 use serde_json::{Value, json};
 
+use super::backup::SOLVED_PREFIX;
 use super::item::{Item, Kind};
 use super::{bookmark, migrate, storage};
 use crate::ui::browser::{self, Listener};
@@ -96,6 +97,16 @@ fn keep_overwritten(event: &web_sys::Event) -> Option<()> {
 
 pub(crate) fn delete(item: &Item) {
     storage::set(&item.key(), "");
-    bookmark::forget(item);
+    withdraw_from_continue(item);
     storage::retry();
+}
+
+/// If the home page offers to continue with a deleted or finished item, offers the latest unfinished one instead.
+pub(crate) fn withdraw_from_continue(item: &Item) {
+    if bookmark::forget(item) {
+        let is_unfinished =
+            |item: &Item| storage::get(&[SOLVED_PREFIX, item.text("task")].concat()).is_none();
+        let latest = Kind::ALL.into_iter().flat_map(list).filter(is_unfinished).max_by_key(Item::changed);
+        latest.iter().for_each(bookmark::set_last_edit);
+    }
 }

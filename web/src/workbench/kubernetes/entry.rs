@@ -12,9 +12,10 @@ use crate::session::intent::overlay::Dialog;
 use crate::session::intent::{FeatureMsg, Intent};
 use crate::session::loading::parts::if_loaded;
 use crate::session::run::model::Run;
+use crate::session::save_status::not_saved;
 use crate::session::settings::params;
 use crate::ui::browser;
-use crate::ui::widgets::dom::{El, fragment};
+use crate::ui::widgets::dom::{El, el, fragment};
 use crate::workbench::screen::{Input, Region, Screen, Stages};
 
 /// The sheet for pasting YAML.
@@ -40,6 +41,8 @@ impl Screen for KubectlState {
     }
 
     fn refresh(&mut self, _stages: &Stages<'_>, cx: &mut Context) {
+        cx.run.screen_layout.has_unsaved_input =
+            has_cluster(&cx.run) && if_loaded!(part::WORKBENCH, manifest::has_unsaved_secret(cx));
         let run = &mut cx.run;
         run.screen_layout.shortens_stage = self.panel == Some(Panel::Console) && has_cluster(run);
         // In Kubernetes, "node" means a worker, and not a process of the control plane.
@@ -52,6 +55,9 @@ impl Screen for KubectlState {
         let Context { run, ui, dispatch, .. } = cx;
         let page = &Page { state: self, run, ui, dispatch };
         match region {
+            Region::SaveStatus if run.screen_layout.has_unsaved_input => Some(on_demand!(part::WORKBENCH, {
+                not_saved(el("button"), "manifest-not-saved").emit_on_click(dispatch, ManifestMsg::Open)
+            })),
             Region::Tools if has_cluster(run) => menu::button(page),
             Region::Menu(menu::KUBECTL_MENU) => menu::items(page),
             Region::AboveStage if has_cluster(run) => Some(

@@ -10,8 +10,10 @@ use yew::prelude::*;
 
 use crate::session::navigation::design::BUILD_FRAGMENT;
 use crate::session::save_status::{download_button, item_link, refusal_notice};
+use crate::session::work::backup::PROGRESS_KEY;
+use crate::session::work::bookmark::{self, Bookmark};
 use crate::session::work::item::{Item, Kind};
-use crate::session::work::{bookmark, store};
+use crate::session::work::{storage, store};
 use crate::ui::browser::{self, Listener};
 use crate::ui::widgets::controls::{input_value, text_field};
 use crate::ui::widgets::dom::{El, el};
@@ -72,8 +74,8 @@ impl Component for WorkPage {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let dispatch = ctx.link().callback(|action| action);
-        let sections: Vec<El> =
-            Kind::ALL.into_iter().filter_map(|kind| self.section(kind, &dispatch)).collect();
+        let sections = Kind::ALL.into_iter().filter_map(|kind| self.section(kind, &dispatch));
+        let sections: Vec<El> = sections.chain(progress_section()).collect();
         let new_design = el("a").class("btn line").attr("href", BUILD_FRAGMENT);
         // `web/openfile.js` opens the file picker.
         let import = el("button").class("btn line").attr("data-open-file", "");
@@ -104,6 +106,14 @@ impl Component for WorkPage {
     fn destroy(&mut self, ctx: &Context<Self>) {
         ctx.props().on_close.emit(());
     }
+}
+
+/// Links to the course, if the user has started it.
+fn progress_section() -> Option<El> {
+    storage::get(PROGRESS_KEY)?;
+    let heading = el("h2").child(icon("i-book", "i20")).child(raw_message("work-progress"));
+    let link = el("a").attr("href", Bookmark::course().link).child(raw_message("work-progress-saved"));
+    Some(el("section").child(heading).child(el("p").child(link)))
 }
 
 impl WorkPage {

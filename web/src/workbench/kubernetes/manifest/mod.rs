@@ -134,11 +134,20 @@ fn save_draft(cx: &mut Context, text: &str) {
 
 /// Returns the text that was saved with the run, unless the run has applied it.
 fn unapplied_text(cx: &Context) -> Option<String> {
-    let text = autosave::open_item(cx)?.text(INPUT_FIELD).to_owned();
-    let scenario = cx.run.session.as_ref()?.experiment().document();
+    Some(autosave::open_item(cx)?.text(INPUT_FIELD).to_owned()).filter(|text| is_unapplied(cx, text))
+}
+
+/// Returns whether only this tab has the text, because it contains a Secret.
+pub(super) fn has_unsaved_secret(cx: &Context) -> bool {
+    storage::get_in_tab(&secret_key(cx)).is_some_and(|text| is_unapplied(cx, &text))
+}
+
+fn is_unapplied(cx: &Context, text: &str) -> bool {
+    let Some(session) = &cx.run.session else { return false };
+    let scenario = session.experiment().document();
     let applied = scenario.actions.iter().filter_map(|action| action.params.get("manifest")?.as_str());
     let is_applied = applied.chain(scenario.system.manifest()).any(|other| other.trim() == text.trim());
-    (!is_applied && !text.trim().is_empty()).then_some(text)
+    !is_applied && !text.trim().is_empty()
 }
 
 fn open(state: &mut KubectlState, cx: &mut Context, text: String) {

@@ -1,0 +1,48 @@
+//! Keeps the settings that a learner has changed in a challenge, because tuning a design can take a while.
+//!
+//! The stored JSON object has the system as the step started with it (`start`), and as the learner left it (`changed`).
+
+use netsplit_lab::Experiment;
+use netsplit_lab::scenario::{Scenario, from_value, json, to_value};
+use serde_json::json;
+
+use super::model::ActiveLesson;
+use super::progress::lesson_key;
+use crate::session::work::backup::SETTINGS_PREFIX;
+use crate::session::work::storage;
+use crate::ui::browser::iframe;
+
+/// Returns the key of a challenge's settings. An embed has none, because it starts where its host page says.
+fn storage_key(active: &ActiveLesson) -> Option<String> {
+    (active.is_challenge() && active.result.is_none() && !iframe::is_framed())
+        .then(|| [SETTINGS_PREFIX, &lesson_key(&active.document, &active.lesson)].concat())
+}
+
+/// Saves the settings of `run`, or removes the saved ones if the learner has not chosen them.
+pub(crate) fn save(active: &mut ActiveLesson, run: &Scenario) {
+    let Some((key, start)) = storage_key(active).zip(active.step_start.as_ref()) else { return };
+    let is_tuned = run.system != start.system
+        && run.system.algorithm == start.system.algorithm
+        && !active.solution_shown;
+    let text =
+        || json::compact(&json!({ "start": to_value(&start.system), "changed": to_value(&run.system) }));
+    storage::set(&key, &if is_tuned { text() } else { String::new() });
+    active.saved_settings_key = is_tuned.then_some(key);
+}
+
+/// Applies the saved settings to the step's `entry` scenario, unless they belong to another step or version of it.
+pub(crate) fn restore(active: &mut ActiveLesson, entry: &Scenario) -> Option<Scenario> {
+    let key = storage_key(active)?;
+    let saved = json::parse(&storage::get(&key)?).ok()?;
+    let mut start = Experiment::open(entry).ok()?;
+    if from_value(&saved["start"]).ok().as_ref() != Some(&start.document().system) {
+        return None;
+    }
+    let mut tuned = Scenario { system: from_value(&saved["changed"]).ok()?, ..entry.clone() };
+    tuned.view.clear_cursor();
+    Experiment::open(&tuned).ok()?;
+    // The goal's rules compare the learner's run with the unchanged one.
+    start.seek_to_opening();
+    (active.step_start, active.saved_settings_key) = (Some(start.scenario()), Some(key));
+    Some(tuned)
+}
