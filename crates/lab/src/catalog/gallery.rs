@@ -6,11 +6,12 @@
 use std::sync::OnceLock;
 
 use netsplit_protocols::registry::ALL_PATTERNS;
-use netsplit_scenario::{Compare, Moment, Scenario, design, from_value, json};
+use netsplit_scenario::{Compare, Moment, Scenario, design, from_value, json, read};
 use netsplit_sim::small;
 use serde::Serialize;
 use serde_json::Value;
 
+use crate::catalog::declarations::catalog;
 pub use crate::compat::gallery::*;
 use crate::i18n::bundle;
 
@@ -168,10 +169,7 @@ fn documents() -> impl Iterator<Item = (&'static str, &'static str)> {
 ///
 /// Does nothing if the scenario's moments or lesson steps no longer match the gallery's.
 pub fn localize(scenario: &mut Scenario) {
-    let text = scenario.view.story.as_deref().and_then(document);
-    let Some(translated) = text.and_then(|text| from_value::<Scenario>(&json::parse(text).ok()?).ok()) else {
-        return;
-    };
+    let Some(translated) = scenario.view.story.as_deref().and_then(translation) else { return };
     // A replay has the id of the story that it fixes, and an ending without a replay of its own.
     let may_be_replay = scenario.ending().is_some_and(|ending| !ending.has_replay);
     let translated = may_be_replay.then(|| translated.with_fix()).flatten().unwrap_or(translated);
@@ -195,6 +193,13 @@ pub fn localize(scenario: &mut Scenario) {
             compare.title = title;
         }
     }
+}
+
+/// The scenario with this id, in the current language.
+fn translation(id: &str) -> Option<Scenario> {
+    let text = document(id)?;
+    // Only validation completes the runs and solutions inside a lesson's steps.
+    if is_lesson(id) { read(text, catalog()).ok() } else { from_value(&json::parse(text).ok()?).ok() }
 }
 
 /// Whether [`localize`] would leave the scenario unchanged, which means that it would not overwrite the

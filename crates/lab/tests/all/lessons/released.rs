@@ -1,6 +1,8 @@
 //! Adding lessons leaves the released ones as they are.
 
-use netsplit_lab::teach::lesson::{content_hash, rules_hash};
+use netsplit_lab::scenario::{Decoded, decode, lesson};
+use netsplit_lab::teach::lesson::{built_in_id, content_hash, rules_hash};
+use netsplit_lab::{gallery, link, owned_catalog};
 
 use super::lessons;
 
@@ -20,6 +22,19 @@ fn released_lessons_keep_their_ids_numbers_and_hashes() {
             "{released} is not among:\n{}",
             current.join("\n")
         );
+    }
+}
+
+/// A reload opens the lesson from a link, and must not take it for somebody else's.
+#[test]
+fn a_lesson_is_still_built_in_after_it_has_been_a_link() {
+    let catalog = owned_catalog();
+    for (id, mut document, steps) in lessons() {
+        document.view.story = Some(id.to_owned());
+        let Decoded::Scenario(mut opened) = decode(&link(document), &catalog) else { panic!("{id}") };
+        gallery::localize(&mut opened);
+        assert!(lesson::from_scenario(&opened).as_ref() == Some(&steps), "{id}");
+        assert_eq!(built_in_id(&opened, &steps), Some(id));
     }
 }
 
