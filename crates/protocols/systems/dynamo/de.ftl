@@ -223,6 +223,7 @@ scene-dynamo-legend-version = Version, Farbe des Koordinators
 scene-dynamo-legend-stale = Veraltet
     .spoken = überholt
 scene-dynamo-legend-hint = Replikat mit Hint
+    .spoken = als Replikat mit Hint
 scene-dynamo-legend-owned = Eigene Partition
 scene-dynamo-legend-replicated = Replizierte Partition
 scene-dynamo-with-tombstone = { $items }, Tombstone für { $removed }

@@ -211,6 +211,7 @@ scene-dynamo-legend-version = Version, colored by coordinator
 scene-dynamo-legend-stale = Stale
     .spoken = superseded
 scene-dynamo-legend-hint = Hinted replica
+    .spoken = as a hinted replica
 scene-dynamo-legend-owned = Owned partition
 scene-dynamo-legend-replicated = Replicated partition
 scene-dynamo-with-tombstone = { $items }, tombstone for { $removed }

@@ -227,6 +227,7 @@ scene-dynamo-legend-version = Versión, color del coordinador
 scene-dynamo-legend-stale = Obsoleta
     .spoken = versión superada
 scene-dynamo-legend-hint = Réplica con hint
+    .spoken = como réplica con hint
 scene-dynamo-legend-owned = Partición propia
 scene-dynamo-legend-replicated = Partición replicada
 scene-dynamo-with-tombstone = { $items }, tombstone de { $removed }
