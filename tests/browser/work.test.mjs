@@ -393,6 +393,8 @@ slowTest('a challenge keeps its changed settings until they are set back', async
   await workers.fill('77');
   await workers.press('Enter');
   await link(page, 'Saved').waitFor();
+  await page.reload();
+  assert.equal(await workers.inputValue(), '77');
   await visit(page, address);
   assert.equal(await workers.inputValue(), '77');
   await workers.fill(original);

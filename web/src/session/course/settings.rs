@@ -18,16 +18,17 @@ fn storage_key(active: &ActiveLesson) -> Option<String> {
         .then(|| [SETTINGS_PREFIX, &lesson_key(&active.document, &active.lesson)].concat())
 }
 
-/// Saves the settings of `run`, or removes the saved ones if the learner has not chosen them.
+/// Saves the settings of `run`, or removes the saved ones if it has those that the step started with.
 pub(crate) fn save(active: &mut ActiveLesson, run: &Scenario) {
     let Some((key, start)) = storage_key(active).zip(active.step_start.as_ref()) else { return };
-    let is_tuned = run.system != start.system
-        && run.system.algorithm == start.system.algorithm
-        && !active.solution_shown;
-    let text =
-        || json::compact(&json!({ "start": to_value(&start.system), "changed": to_value(&run.system) }));
-    storage::set(&key, &if is_tuned { text() } else { String::new() });
-    active.saved_settings_key = is_tuned.then_some(key);
+    active.saved_settings_key = None;
+    if run.system == start.system {
+        storage::set(&key, "");
+    } else if !active.solution_shown {
+        let systems = json!({ "start": to_value(&start.system), "changed": to_value(&run.system) });
+        storage::set(&key, &json::compact(&systems));
+        active.saved_settings_key = Some(key);
+    }
 }
 
 /// Applies the saved settings to the step's `entry` scenario, unless they belong to another step or version of it.

@@ -41,9 +41,11 @@ impl Screen for KubectlState {
     }
 
     fn refresh(&mut self, _stages: &Stages<'_>, cx: &mut Context) {
-        cx.run.screen_layout.has_unsaved_input =
-            has_cluster(&cx.run) && if_loaded!(part::WORKBENCH, manifest::has_unsaved_secret(cx));
+        if has_cluster(&cx.run) {
+            self.has_unsaved_secret = if_loaded!(part::WORKBENCH, manifest::has_unsaved_secret(cx));
+        }
         let run = &mut cx.run;
+        run.screen_layout.has_unsaved_input |= self.has_unsaved_secret;
         run.screen_layout.shortens_stage = self.panel == Some(Panel::Console) && has_cluster(run);
         // In Kubernetes, "node" means a worker, and not a process of the control plane.
         let algorithm =
@@ -55,9 +57,11 @@ impl Screen for KubectlState {
         let Context { run, ui, dispatch, .. } = cx;
         let page = &Page { state: self, run, ui, dispatch };
         match region {
-            Region::SaveStatus if run.screen_layout.has_unsaved_input => Some(on_demand!(part::WORKBENCH, {
-                not_saved(el("button"), "manifest-not-saved").emit_on_click(dispatch, ManifestMsg::Open)
-            })),
+            Region::SaveStatus if self.has_unsaved_secret && has_cluster(run) => {
+                Some(on_demand!(part::WORKBENCH, {
+                    not_saved(el("button"), "manifest-not-saved").emit_on_click(dispatch, ManifestMsg::Open)
+                }))
+            }
             Region::Tools if has_cluster(run) => menu::button(page),
             Region::Menu(menu::KUBECTL_MENU) => menu::items(page),
             Region::AboveStage if has_cluster(run) => Some(

@@ -120,6 +120,8 @@ pub struct KubectlState {
     /// How many commands back the arrow keys have gone.
     pub recalled: usize,
     pub manifest_text: String,
+    /// Whether the last cluster that was open has a manifest that only this tab keeps.
+    pub has_unsaved_secret: bool,
     /// The result of checking `manifest_text`, unless that is blank.
     pub report: Option<Result<Report, Vec<Note>>>,
     /// Whether `manifest_text` has changed since `report` was made.

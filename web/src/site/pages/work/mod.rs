@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::session::navigation::design::BUILD_FRAGMENT;
 use crate::session::save_status::{download_button, item_link, refusal_notice};
-use crate::session::work::backup::PROGRESS_KEY;
+use crate::session::work::backup::{PROGRESS_KEY, SETTINGS_PREFIX};
 use crate::session::work::bookmark::{self, Bookmark};
 use crate::session::work::item::{Item, Kind};
 use crate::session::work::{storage, store};
@@ -110,7 +110,7 @@ impl Component for WorkPage {
 
 /// Links to the course, if the user has started it.
 fn progress_section() -> Option<El> {
-    storage::get(PROGRESS_KEY)?;
+    storage::keys().iter().find(|key| *key == PROGRESS_KEY || key.starts_with(SETTINGS_PREFIX))?;
     let heading = el("h2").child(icon("i-book", "i20")).child(raw_message("work-progress"));
     let link = el("a").attr("href", Bookmark::course().link).child(raw_message("work-progress-saved"));
     Some(el("section").child(heading).child(el("p").child(link)))
