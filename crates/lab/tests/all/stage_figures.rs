@@ -66,7 +66,8 @@ fn the_board_and_the_counters_have_one_number_of_lost_writes() {
     let [split, healed] = [6900, 11_000].map(|at| snapshot_at(&mut experiment, at, "logs"));
     assert_eq!(counter(&split, "Writes at risk"), counter(&split, "Writes being lost"));
     let board = describe_board(&healed).join("\n");
-    assert!(board.contains(&format!("{} lost, and", counter(&healed, "Writes lost"))), "{board}");
+    let lost = counter(&healed, "Writes lost");
+    assert!(board.contains(&format!("{lost} acknowledged writes were lost, and")), "{board}");
 }
 
 #[test]
@@ -203,7 +204,7 @@ fn a_lock_that_nobody_holds_is_described_in_the_past_tense() {
     let snapshot = snapshot_at(&mut documents::open_scenario(&story("etcd-no-quorum")), 22_000, "clocks");
     assert_eq!(counter(&snapshot, "Lock holders"), "0");
     let board = describe_board(&snapshot).join("\n");
-    assert!(board.contains("held the lock (") && !board.contains("holds the lock ("), "{board}");
+    assert!(board.contains("held the lock from") && !board.contains("holds the lock with"), "{board}");
 }
 
 #[test]
