@@ -3,6 +3,7 @@
 //! The stored JSON object has the system as the step started with it (`start`), and as the learner left it (`changed`).
 
 use netsplit_lab::Experiment;
+use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{Scenario, from_value, json, to_value};
 use serde_json::json;
 
@@ -22,6 +23,7 @@ fn storage_key(active: &ActiveLesson) -> Option<String> {
 pub(crate) fn save(active: &mut ActiveLesson, run: &Scenario) {
     let Some((key, start)) = storage_key(active).zip(active.step_start.as_ref()) else { return };
     active.saved_settings_key = None;
+    let (start, run) = (without_defaults(start), without_defaults(run));
     if run.system == start.system {
         storage::set(&key, "");
     } else if !active.solution_shown {
@@ -35,15 +37,23 @@ pub(crate) fn save(active: &mut ActiveLesson, run: &Scenario) {
 pub(crate) fn restore(active: &mut ActiveLesson, entry: &Scenario) -> Option<Scenario> {
     let key = storage_key(active)?;
     let saved = json::parse(&storage::get(&key)?).ok()?;
-    let mut start = Experiment::open(entry).ok()?;
-    if from_value(&saved["start"]).ok().as_ref() != Some(&start.document().system) {
+    let entry = without_defaults(entry);
+    let mut start = Experiment::open(&entry).ok()?;
+    if from_value(&saved["start"]).ok().as_ref() != Some(&without_defaults(start.document()).system) {
         return None;
     }
-    let mut tuned = Scenario { system: from_value(&saved["changed"]).ok()?, ..entry.clone() };
+    let mut tuned = Scenario { system: from_value(&saved["changed"]).ok()?, ..entry };
     tuned.view.clear_cursor();
     Experiment::open(&tuned).ok()?;
     // The goal's rules compare the learner's run with the unchanged one.
     start.seek_to_opening();
     (active.step_start, active.saved_settings_key) = (Some(start.scenario()), Some(key));
     Some(tuned)
+}
+
+/// A reload opens the challenge from a link, which omits the defaults that its file may spell out.
+fn without_defaults(scenario: &Scenario) -> Scenario {
+    let mut scenario = scenario.clone();
+    catalog().leave_out_defaults(&mut scenario);
+    scenario
 }
