@@ -244,4 +244,7 @@ scene-dynamo-got-siblings =
         [one] erhielt { $count } Sibling
        *[other] erhielt { $count } Siblings
     }
-    .remark = { $who } hat diese { $count } Versionen als Siblings erhalten.
+    .remark = { $count ->
+        [one] { $who } hat diese Version erhalten.
+       *[other] { $who } hat diese { $count } Versionen als Siblings erhalten.
+    }

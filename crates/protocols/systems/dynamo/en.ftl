@@ -232,4 +232,7 @@ scene-dynamo-got-siblings =
         [one] got { $count } sibling
        *[other] got { $count } siblings
     }
-    .remark = { $who } received these { $count } versions as siblings.
+    .remark = { $count ->
+        [one] { $who } received this version.
+       *[other] { $who } received these { $count } versions as siblings.
+    }

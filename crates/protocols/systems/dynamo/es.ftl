@@ -248,4 +248,7 @@ scene-dynamo-got-siblings =
         [one] recibió { $count } sibling
        *[other] recibió { $count } siblings
     }
-    .remark = { $who } recibió estas { $count } versiones como siblings.
+    .remark = { $count ->
+        [one] { $who } recibió esta versión.
+       *[other] { $who } recibió estas { $count } versiones como siblings.
+    }

@@ -339,8 +339,14 @@ scene-kafka-ends-at = Log endet bei Offset { $offset }
 scene-kafka-diverged = weicht ab
     .remark = Dieses Log weicht von dem des Leaders ab.
 scene-kafka-truncated = { $count } verworfen
-    .remark = { $who } hat { $count } Records aus dem Log verworfen.
-    .status = { $who } hat { $count } Records aus dem Log verworfen.
+    .remark = { $count ->
+        [one] { $who } hat einen Record aus dem Log verworfen.
+       *[other] { $who } hat { $count } Records aus dem Log verworfen.
+    }
+    .status = { $count ->
+        [one] { $who } hat einen Record aus dem Log verworfen.
+       *[other] { $who } hat { $count } Records aus dem Log verworfen.
+    }
 scene-kafka-lost-row = Verloren
     .log = Die Partition hat { $place } verloren.
     .lost = { "" }

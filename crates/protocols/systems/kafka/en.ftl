@@ -316,8 +316,14 @@ scene-kafka-ends-at = log ends at offset { $offset }
 scene-kafka-diverged = diverged
     .remark = Its log has diverged from the leader's.
 scene-kafka-truncated = { $count } truncated
-    .remark = { $who } has truncated { $count } records from its log.
-    .status = { $who } has truncated { $count } records from its log.
+    .remark = { $count ->
+        [one] { $who } has truncated one record from its log.
+       *[other] { $who } has truncated { $count } records from its log.
+    }
+    .status = { $count ->
+        [one] { $who } has truncated one record from its log.
+       *[other] { $who } has truncated { $count } records from its log.
+    }
 scene-kafka-lost-row = Lost
     .log = The partition has lost { $place }.
     .lost = { "" }

@@ -343,8 +343,14 @@ scene-kafka-ends-at = el log acaba en el offset { $offset }
 scene-kafka-diverged = diverge
     .remark = Su log ha divergido del log del líder.
 scene-kafka-truncated = { $count } truncados
-    .remark = { $who } ha truncado { $count } registros de su log.
-    .status = { $who } ha truncado { $count } registros de su log.
+    .remark = { $count ->
+        [one] { $who } ha truncado un registro de su log.
+       *[other] { $who } ha truncado { $count } registros de su log.
+    }
+    .status = { $count ->
+        [one] { $who } ha truncado un registro de su log.
+       *[other] { $who } ha truncado { $count } registros de su log.
+    }
 scene-kafka-lost-row = Perdidos
     .log = La partición ha perdido { $place }.
     .lost = { "" }

@@ -412,7 +412,7 @@ fn a_duplicate_is_explained_by_its_failure_and_its_checkpoint() {
 fn a_task_shows_its_snapshot_as_saved_only_once_the_job_manager_has_it() {
     let params = json!({"checkpoint_interval": "1s", "snapshot_time": "500ms", "rate": 100});
     let text = describe(&documents::run_until(&document(&params, 2, &json!([])), 1300 * MILLISECOND));
-    assert!(text.contains("Source 1 is “saving snapshot") && !text.contains("snapshot saved"), "{text}");
+    assert!(text.contains("Source 1 is saving its snapshot") && !text.contains("has saved"), "{text}");
 }
 
 #[test]
