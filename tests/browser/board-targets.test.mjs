@@ -20,7 +20,7 @@ test('a message that the user sends arrives at once, and its events can be selec
   await event(page, 'B3').press('Space');
   await isNamed(page, 'A3, Happened before');
   await event(page, 'B3').press('Enter');
-  await isNamed(page, 'A3, Event');
+  await isNamed(page, '(A3)');
 
   // At the end of the run, a button extends it.
   await skip(page, 10);
