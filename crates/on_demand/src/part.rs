@@ -12,6 +12,11 @@ pub const STYLES: &str = "styles";
 pub const TWINS: &str = "twins";
 /// The boards' sentences for screen readers.
 pub const SPEECH: &str = "speech";
+/// The live caption and the service state. A system's own narration is a part whose name is its folder followed by
+/// [`NARRATION_SUFFIX`].
+pub const NARRATION: &str = "narration";
+/// See [`NARRATION`].
+pub const NARRATION_SUFFIX: &str = "_narration";
 /// Changes or inspects a run: dialogs, settings and lessons.
 pub const WORKBENCH: &str = "workbench";
 /// The workbench's menus and its Details drawer.
