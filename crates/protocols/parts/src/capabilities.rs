@@ -22,6 +22,8 @@ mod vocabulary;
 use netsplit_sim::declare::{NodeRole, Settings};
 use netsplit_sim::time::{Nanos, SECOND};
 
+use crate::narration::Narrator;
+
 pub use actions::{ActionParam, ActionParamKind, ActionRules, OneTimeAction, StartAction};
 pub use part::PartRules;
 pub use vocabulary::Vocabulary;
@@ -80,6 +82,8 @@ pub struct Capabilities {
     pub one_time_action: Option<&'static OneTimeAction>,
     /// Returns its language and sessions, if a script drives it. Use `on_demand!` in the function.
     pub script: Option<fn() -> &'static dyn script::Script>,
+    /// Returns its explanations of itself.
+    pub narrator: Option<fn() -> &'static Narrator>,
     /// The numbers in its servers' names, if they do not count up from 1.
     pub server_numbers: Option<ServerNumbers>,
     /// Whether its guarantees are about nodes that join and fail, so that a search also attacks those that a scenario adds.
@@ -122,6 +126,7 @@ impl Capabilities {
         actions: &[],
         one_time_action: None,
         script: None,
+        narrator: None,
         server_numbers: None,
         has_churn: false,
         start_actions: &[],
@@ -141,6 +146,12 @@ impl Capabilities {
     #[must_use]
     pub const fn without_operations(self) -> Self {
         Self { accepts_operations: false, ..self }
+    }
+
+    /// Sets [`Self::narrator`]. Use [`narrator_on_demand!`](crate::narrator_on_demand) for the argument.
+    #[must_use]
+    pub const fn narrated_by(self, narrator: fn() -> &'static Narrator) -> Self {
+        Self { narrator: Some(narrator), ..self }
     }
 
     /// Sets [`Self::has_slow_events`].

@@ -30,7 +30,7 @@
 //!    [invariants](record::Invariant) in a [`Watch`](netsplit_sim::watch::Watch). Export a
 //!    [`FAULT_MODEL`](fault_model) that says which nodes they depend on, and how long recovery takes. Also export
 //!    its [`CAPABILITIES` and `VOCABULARY`](capabilities).
-//! 5. **Write its [texts](#texts)** in `en.ftl`.
+//! 5. **Write its [texts](#texts)** in `en.ftl`, and a [narrator](narration) that explains its waits and decisions.
 //! 6. **Add [planted bugs](#planted-bugs)** for learners to find.
 //!
 //! Test a single node with [`Bench`](netsplit_sim::Bench). `CONTRIBUTING.md` covers stories and the commands
@@ -251,6 +251,7 @@ pub mod keyhash;
 pub mod maglev;
 pub mod merkle;
 pub mod names;
+pub mod narration;
 pub mod node_roles;
 pub mod operations;
 pub mod paxos;

@@ -30,6 +30,7 @@ raft-refuses-old = verweigert { $candidate } die Stimme für Term { $term }, wei
 raft-refuses-leads = verweigert { $candidate } die Stimme für Term { $term }, weil er selbst Leader von Term { $now } ist
 raft-refuses-voted = verweigert { $candidate } die Stimme für Term { $term }, weil er schon für { $other } gestimmt hat
 raft-refuses-log = verweigert { $candidate } die Stimme für Term { $term }, weil das Log von { $candidate } (letzter Eintrag { $last }) weniger aktuell ist als sein eigenes (letzter Eintrag { $mine })
+raft-refuses-log-term = verweigert { $candidate } die Stimme für Term { $term }, weil das Log von { $candidate } in Term { $last } endet, sein eigenes aber in Term { $mine }
 raft-truncates = verwirft { $count ->
     [one] { $count } nicht committeten Eintrag, den
    *[other] { $count } nicht committete Einträge, die

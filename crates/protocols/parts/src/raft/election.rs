@@ -324,6 +324,10 @@ impl Replica {
             Text::new("raft-refuses-leads").with("now", self.term)
         } else if let Some(other) = conflicting_vote {
             Text::new("raft-refuses-voted").with("other", other)
+        } else if request.last_term < self.log.last_term() {
+            Text::new("raft-refuses-log-term")
+                .with("last", request.last_term)
+                .with("mine", self.log.last_term())
         } else {
             Text::new("raft-refuses-log").with("last", request.last_index).with("mine", self.log.last_index())
         };

@@ -30,6 +30,7 @@ raft-refuses-old = denies { $candidate } its vote for term { $term } because it 
 raft-refuses-leads = denies { $candidate } its vote for term { $term } because it is the leader of term { $now }
 raft-refuses-voted = denies { $candidate } its vote for term { $term } because it has already voted for { $other }
 raft-refuses-log = denies { $candidate } its vote for term { $term } because { $candidate }'s log (last entry { $last }) is behind its own (last entry { $mine })
+raft-refuses-log-term = denies { $candidate } its vote for term { $term } because { $candidate }'s log ends in term { $last }, and its own in term { $mine }
 raft-truncates = discards { $count ->
     [one] { $count } uncommitted entry
    *[other] { $count } uncommitted entries

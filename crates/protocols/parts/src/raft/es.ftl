@@ -30,6 +30,7 @@ raft-refuses-old = niega su voto a { $candidate } para el mandato { $term } porq
 raft-refuses-leads = niega su voto a { $candidate } para el mandato { $term } porque ya es el líder del mandato { $now }
 raft-refuses-voted = niega su voto a { $candidate } para el mandato { $term } porque ya votó por { $other }
 raft-refuses-log = niega su voto a { $candidate } para el mandato { $term } porque el log de { $candidate } (última entrada: { $last }) está menos actualizado que el suyo (última entrada: { $mine })
+raft-refuses-log-term = niega su voto a { $candidate } para el mandato { $term } porque el log de { $candidate } termina en el mandato { $last } y el suyo en el mandato { $mine }
 raft-truncates = descarta { $count ->
     [one] { $count } entrada
    *[other] { $count } entradas

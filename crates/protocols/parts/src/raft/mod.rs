@@ -27,6 +27,7 @@ mod log;
 mod members;
 mod membership;
 mod message;
+pub mod narration;
 mod persistence;
 mod reads;
 mod replica;

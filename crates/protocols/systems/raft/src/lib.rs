@@ -6,6 +6,7 @@
 
 mod capabilities;
 mod compat;
+mod narration;
 mod params;
 mod scene;
 mod server;

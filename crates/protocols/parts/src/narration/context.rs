@@ -1,0 +1,103 @@
+//! The inputs from which a system derives its waits.
+
+use std::ops::Deref;
+
+use netsplit_sim::declare::Settings;
+use netsplit_sim::fault::{Entry, FaultKind};
+use netsplit_sim::scene::SceneContext;
+use netsplit_sim::time::Nanos;
+use netsplit_sim::{Cluster, Node, NodeId, Simulation};
+
+use crate::client::Client;
+use crate::host::Hosted;
+
+/// A simulation at one instant. It has all the methods of a [`SceneContext`].
+///
+/// A narrator may use what no node knows, such as whether a silent peer has really crashed. That lets it report only the
+/// waits that matter: every follower always waits for a heartbeat, but only a late one is news.
+pub struct NarrationContext<'a> {
+    simulation: &'a dyn Simulation,
+    settings: &'a Settings,
+    scene: SceneContext<'a>,
+}
+
+impl<'a> Deref for NarrationContext<'a> {
+    type Target = SceneContext<'a>;
+
+    fn deref(&self) -> &SceneContext<'a> {
+        &self.scene
+    }
+}
+
+impl<'a> NarrationContext<'a> {
+    /// Observes a simulation that was built with these settings.
+    pub fn new(simulation: &'a dyn Simulation, settings: &'a Settings) -> Self {
+        Self { simulation, settings, scene: SceneContext::new(simulation.core()) }
+    }
+
+    /// Returns the simulation.
+    pub fn simulation(&self) -> &'a dyn Simulation {
+        self.simulation
+    }
+
+    /// Returns the system's settings, without the overrides for single nodes.
+    pub fn settings(&self) -> &'a Settings {
+        self.settings
+    }
+
+    /// Returns the states of all nodes, or none if they have another type. A crashed node has its initial state.
+    pub fn nodes<N: Node>(&self) -> &'a [N] {
+        let cluster = self.simulation.as_cluster().and_then(|any| any.downcast_ref::<Cluster<N>>());
+        cluster.map_or(&[], Cluster::nodes)
+    }
+
+    /// Returns the servers of a system [with clients](crate::host), except for spares that have not joined.
+    pub fn servers<S>(&self) -> Vec<(u32, &'a S)>
+    where
+        Hosted<S>: Node,
+    {
+        let nodes = (0..).zip(self.nodes::<Hosted<S>>()).filter(|(node, _)| self.is_present(*node));
+        nodes.filter_map(|(node, hosted)| Some((node, hosted.server()?))).collect()
+    }
+
+    /// Returns the clients of a system whose servers have the type `S`.
+    pub fn clients<S>(&self) -> Vec<(u32, &'a Client)>
+    where
+        Hosted<S>: Node,
+    {
+        let nodes = (0..).zip(self.nodes::<Hosted<S>>());
+        nodes.filter_map(|(node, hosted)| Some((node, hosted.client()?))).collect()
+    }
+
+    /// Returns whether both nodes are running, and messages pass in both directions.
+    pub fn are_connected(&self, one: u32, other: u32) -> bool {
+        self.can_reach(one, other) && self.can_reach(other, one)
+    }
+
+    /// Returns whether a node's machine refuses connections at once, because only its process is down.
+    pub fn refuses_connections(&self, node: u32) -> bool {
+        let state = &self.core.nodes[node as usize];
+        !state.up && !state.silent
+    }
+
+    /// Returns whether a node's disk is neither stalled nor full.
+    pub fn can_sync(&self, node: u32) -> bool {
+        let state = &self.core.nodes[node as usize];
+        !state.stalled && !state.full
+    }
+
+    /// Returns whether a fault slows down a node's work.
+    pub fn is_slow(&self, node: u32) -> bool {
+        self.core.active.iter().any(|index| match &self.core.entries[*index as usize] {
+            Entry::Fault(fault) if matches!(fault.kind, FaultKind::Slow(_)) => {
+                self.core.selected(&fault.from).contains(&NodeId(node))
+            }
+            _ => false,
+        })
+    }
+
+    /// Returns how long ago a node's [monotonic clock](netsplit_sim::Context::elapsed) showed this time.
+    pub fn since(&self, node: u32, elapsed: Nanos) -> Nanos {
+        self.status(node).elapsed.saturating_sub(elapsed)
+    }
+}

@@ -1,0 +1,108 @@
+//! Lets a system say what it is doing, and why.
+//!
+//! A system's `narration.rs` has one [`Narrator`], which gives two kinds of [`Reason`]:
+//!
+//! - A **wait** follows from the state of the nodes at one instant, like a scene: what they need, whom they wait for, and
+//!   until when. It stores nothing, so it changes no hash, costs nothing in a sweep, and survives rewinding.
+//! - A **decision** is one of the system's [notes](netsplit_sim::Context::note), together with the rule behind it.
+//!
+//! The live caption, "What happened", "Show why" and counterexamples all render these reasons.
+//!
+//! # Texts
+//!
+//! The messages are in the system's `narration/en.ftl`, which the page downloads only with the narrator. Their ids start
+//! with `why-`. A decision's message is `why-` followed by the id of its note.
+//!
+//! | Part | Content |
+//! | --- | --- |
+//! | value | One sentence with the numbers. A decision may omit it, and then uses its note's sentence. |
+//! | `.rule` | One sentence with the rule that applies. |
+//! | `.past` | For a wait with a [timer](Reason::timer), the sentence to show once it has ended. |
+//! | `.badge` | Optionally, a few words to show on each node that has a timer. |
+//!
+//! Each of them gets the arguments of the reason's text or note, and those that the methods of [`Reason`] name.
+//!
+//! # Example
+//!
+//! ```
+//! use netsplit_parts::narration::{Decision, NarrationContext, Narrator, Reason, WhatIf};
+//! use netsplit_sim::view::Text;
+//!
+//! const PRIMARY: u32 = 0;
+//! const BACKUP: u32 = 1;
+//!
+//! static NARRATOR: Narrator = Narrator::new(narrate, |note, _settings| match note.id {
+//!     "backup-takes-over" => Some(Reason::decision(Decision::Elect).setting("timeout")),
+//!     _ => None,
+//! });
+//!
+//! fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
+//!     if !context.can_reach(PRIMARY, BACKUP) {
+//!         let wait = Reason::blocking(Text::new("why-backup-silent")).by([PRIMARY]).awaiting([BACKUP]);
+//!         reasons.push(wait.what_if(WhatIf::new("why-backup-async").turn_on("asynchronous")));
+//!     }
+//!     reasons.push(Reason::standing_rule(Text::new("why-backup-rule")));
+//! }
+//! ```
+
+mod context;
+mod reason;
+mod what_if;
+
+use netsplit_sim::declare::Settings;
+use netsplit_sim::view::Text;
+
+pub use context::NarrationContext;
+pub use reason::{Countdown, Decision, Progress, Reason, ReasonKind};
+pub use what_if::{Change, WhatIf};
+
+/// A system's explanations of itself. [`Capabilities::narrated_by`](crate::capabilities::Capabilities::narrated_by)
+/// registers it.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Narrator {
+    /// Adds the standing rule, the risks and the current waits. Among those of one kind, the most important comes first.
+    /// It is called many times a second, so it should not scan a whole history.
+    pub narrate: fn(&NarrationContext<'_>, &mut Vec<Reason>),
+    /// Returns the [decision](Reason::decision) that a note reports, if it reports one.
+    pub decide: fn(&Text, &Settings) -> Option<Reason>,
+    /// The series that show what a fault costs, apart from failed and slow requests.
+    pub costs: &'static [Cost],
+}
+
+impl Narrator {
+    /// Creates a narrator without costs of its own.
+    pub const fn new(
+        narrate: fn(&NarrationContext<'_>, &mut Vec<Reason>),
+        decide: fn(&Text, &Settings) -> Option<Reason>,
+    ) -> Self {
+        Self { narrate, decide, costs: &[] }
+    }
+
+    /// Sets [`Self::costs`].
+    #[must_use]
+    pub const fn with_costs(self, costs: &'static [Cost]) -> Self {
+        Self { costs, ..self }
+    }
+}
+
+/// One of a system's [series](netsplit_sim::declare::Series), by its id, and how to sum it up over a period.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Cost {
+    /// The highest value of something undesirable, such as replication lag.
+    Peak(&'static str),
+    /// The lowest value of something desirable, such as the number of replicas in sync.
+    Lowest(&'static str),
+    /// The growth of a count of something undesirable, such as aborted tasks.
+    Increase(&'static str),
+}
+
+/// Wraps a static [`Narrator`], so that the page downloads it separately from its system.
+#[macro_export]
+macro_rules! narrator_on_demand {
+    ($narrator:expr) => {
+        // `concat!` cannot read `part::NARRATION_SUFFIX`. The build fails if the two differ.
+        || $crate::on_demand!(concat!(env!("CARGO_CRATE_NAME"), "_narration"), &$narrator)
+    };
+}

@@ -1,0 +1,9 @@
+why-raft-rule = One leader orders all writes, and commits each once a majority has it on disk.
+    .rule = A follower that hears no heartbeat for a random election timeout of at least { $value } starts an election.
+why-raft-lost-disks = Raft assumes that a server keeps what it has synced to disk.
+    .rule = A server that has lost its disk forgets its votes and entries, so it can help elect a leader that lacks a committed entry.
+why-raft-local-reads = The leader answers reads from its own state, without asking the other servers.
+    .rule = A leader that has been replaced may not know it yet, so it can return an old value.
+why-raft-lease-reads = The leader answers reads on its own while its lease is valid.
+    .rule = The lease is safe only if the servers' clocks run at nearly the same rate.
+why-raft-if-read-index = Every read waits for a round of heartbeats.

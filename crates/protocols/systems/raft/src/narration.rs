@@ -1,0 +1,30 @@
+//! Says what the cluster is waiting for and what it decides. Most of that is [Raft's own](netsplit_parts::raft::narration).
+
+use netsplit_parts::narration::{NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::raft::narration::{RaftSettings, decide, waits};
+use netsplit_sim::declare::Aspect;
+use netsplit_sim::view::Text;
+
+use crate::{Config, Reads, Server};
+
+const SETTINGS: RaftSettings = RaftSettings::new(&["election_min", "election_max"])
+    .with_check_quorum("check_quorum")
+    .with_pre_vote("pre_vote");
+
+pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, |note, _| decide(note, &SETTINGS));
+
+fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
+    let servers = context.servers::<Server>();
+    // A twin has its original's id.
+    let originals = servers.iter().filter(|(node, server)| server.replica.me().0 == *node);
+    reasons.extend(waits(originals.map(|(_, server)| &server.replica), context, &SETTINGS));
+    reasons.push(Reason::standing_rule(Text::new("why-raft-rule")).setting("election_min"));
+    reasons.push(Reason::risk(Aspect::Durability, Text::new("why-raft-lost-disks")));
+    let id = match Config::of(context.settings()).reads {
+        Reads::LeaderLocal => "why-raft-local-reads",
+        Reads::Lease => "why-raft-lease-reads",
+        Reads::Log | Reads::ReadIndex => return,
+    };
+    let confirm = WhatIf::new("why-raft-if-read-index").choose("reads", "read_index");
+    reasons.push(Reason::risk(Aspect::Consistency, Text::new(id)).setting("reads").what_if(confirm));
+}
