@@ -40,19 +40,22 @@ pub fn shrink(
     shrinker.result()
 }
 
-/// Explains why a run violates a guarantee, or why a request fails. Throws an `Error` if it has no such violation or
-/// request. This replays the run several times, and blocks until it is done.
+/// Explains what a fault leads to, why a run violates a guarantee, or why a request fails. Throws an `Error` if it has
+/// no such fault, violation or request. This replays the run several times, and blocks until it is done.
 #[wasm_bindgen]
 pub fn explain(
     scenario: &JsScenarioInput,
     options: Option<JsExplainOptions>,
 ) -> Result<JsExplanation, JsError> {
-    let options = Options::new(options.map(Into::into), &["promise", "request"])?;
-    let question = match (options.promise()?, options.get("request", "a whole number", parse_integer)?) {
-        (Some(_), Some(_)) => return Err(JsError::new("give either promise or request, but not both")),
-        (Some(id), None) => Question::Promise(id),
-        (None, Some(number)) => Question::Request(number),
-        (None, None) => Question::Worst,
+    let options = Options::new(options.map(Into::into), &["promise", "request", "fault"])?;
+    let number = |name| options.get(name, "a whole number", parse_integer);
+    let question = match (options.promise()?, number("request")?, number("fault")?) {
+        (Some(id), None, None) => Question::Promise(id),
+        (None, Some(number), None) => Question::Request(number),
+        (None, None, Some(number)) => Question::Fault(number),
+        (None, None, None) => Question::Worst,
+        (.., None) => return Err(JsError::new("give either promise or request, but not both")),
+        _ => return Err(JsError::new("give fault without promise or request")),
     };
     to_js(&explanation::explain(&read_scenario(scenario)?, &question)?)
 }

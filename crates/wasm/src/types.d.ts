@@ -403,12 +403,45 @@ export interface FindOptions {
   from?: number | string;
 }
 
-/** Without either option, the subject is the run's worst violation or, if it has none, a typical failed request. */
+/** Without an option, the subject is the run's worst violation, or else a typical failed request, or else its last fault. */
 export interface ExplainOptions {
   /** The id of the violated guarantee or invariant. */
   promise?: string;
   /** The number of a failed request. They are counted from 1, in the order in which they fail. */
   request?: number;
+  /** The number of a fault. They are counted from 1, in the order in which they begin. */
+  fault?: number;
+}
+
+export interface SettingName {
+  /** The id in `system.params`. */
+  id: string;
+  /** The real product's name for the setting if `is_product_name`, and otherwise its label. */
+  name: string;
+  is_product_name: boolean;
+}
+
+export interface ExplanationStep {
+  at_ns: number;
+  text: string;
+  /** The names of the nodes that the step is about. */
+  subjects: string[];
+  kind: "fault" | "healed" | "waiting" | "degraded" | "tolerated" | "detected" | "reacted" | "recovered" | "request" | "harm";
+  /** For a wait or a decision, the rule that applies. Otherwise empty. */
+  rule: string;
+  setting: SettingName | null;
+}
+
+/** A change of settings, with the result of its replay. */
+export interface WhatIf {
+  /** Overrides of `system.params`. */
+  params: Record<string, unknown>;
+  label: string;
+  changes: { setting: SettingName; from: string; to: string }[];
+  helps: boolean;
+  effect: string;
+  /** What the change gives up. May be empty. */
+  trade_off: string;
 }
 
 /** The result that `netsplit explain --json` prints. */
@@ -416,8 +449,23 @@ export interface Explanation {
   headline: string;
   promise: string | null;
   request: number | null;
-  /** What happened, in chronological order. The last step is the harm, and `subjects` are names of nodes. */
-  steps: { at_ns: number; text: string; subjects: string[] }[];
+  /** The run's faults. `is_subject` marks those that the report is about. */
+  faults: { number: number; at_ns: number; label: string; is_subject: boolean }[];
+  /** What happened, in chronological order. For a violation or a request, the last step is the harm. */
+  steps: ExplanationStep[];
+  /** How the steps of a fault end. */
+  ending: "recovered" | "waiting" | "unaffected" | "failed" | "unexplained" | null;
+  /** The rule that decided the outcome, and the setting behind it. */
+  rule: string;
+  setting: SettingName | null;
+  /** The index of the step that has that rule, if one has. */
+  deciding_step: number | null;
+  /** What the faults meant for clients. */
+  outcome: string;
+  /** The time from the fault to the recovery, divided by the decisions in between. */
+  phases: { id: string; label: string; from_ns: number; to_ns: number }[];
+  /** What the faults cost, against a replay without them. */
+  costs: { id: string; label: string; value: number; text: string; value_without_fault: number; text_without_fault: string }[];
   /** What the replays without the faults have shown. */
   cause: string;
   /** Whether the system allows the violation, and what prevents it. May be empty. */
@@ -426,6 +474,8 @@ export interface Explanation {
   fix: Record<string, unknown> | null;
   /** Those settings in words. Empty if there are none. */
   fix_label: string;
+  /** At most two changes of settings that have been replayed. */
+  what_if: WhatIf[];
   replays: number;
   replayed_until_ns: number;
 }

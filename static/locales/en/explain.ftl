@@ -14,7 +14,11 @@ explain-cause-action = The cause is the action at { $times }. In a replay withou
     [request] the client's requests do not fail at this point.
    *[violation] the violation does not occur.
  }
-explain-cause-together = There is no single cause: this takes the combination of the events at { $times }. In a replay that leaves out one of them, { $harm ->
+explain-cause-together = The cause is the combination of the events at { $times }. In a replay that leaves out one of them, { $harm ->
+    [request] the client's requests do not fail at this point.
+   *[violation] the violation does not occur.
+ }
+explain-cause-at-once = The cause is the combination of the faults at { $times }. In a replay that leaves out one of them, { $harm ->
     [request] the client's requests do not fail at this point.
    *[violation] the violation does not occur.
  }
@@ -87,20 +91,6 @@ explain-ends-client-crash = { $client } crashes while it is waiting for the repl
 explain-attempts = { $client } has made { $attempts } attempts.
 explain-in-doubt = { $client } cannot tell whether the request took effect.
 
-## The state of the cluster
-
-explain-state-no-majority = { $count ->
-    [0] No server is running.
-    [one] No two of the { $all } servers are running and connected, so there is no majority.
-   *[other] At most { $count } of the { $all } servers are running and connected, which is not a majority.
- }
-explain-state-minority = { $node } is on a side with only { $count } of the { $all } servers, which is not a majority.
-explain-state-no-quorum = A quorum is { $quorum } of the { $all } servers, but the largest group that is running and connected has { $count }.
-explain-state-side-without-quorum = { $node } is on a side with only { $count } of the { $all } servers, and a quorum is { $quorum }.
-explain-state-elections = No leader lasts: { $count } have been elected in the last 10 s.
-explain-state-no-leader = The cluster has no leader at this time.
-explain-exit = The process on { $node } exits.
-
 ## A message from $from to the $count nodes in $to. $what is one of the explain-content-… phrases.
 
 explain-content-request = the request
@@ -151,7 +141,11 @@ explain-span-retries = The call is retried.
 
 ## Questions without an answer
 
-explain-nothing = There is no violation or failed request to explain. The run’s report shows any other problem, such as a growing backlog.
+explain-no-fault = { $count ->
+    [0] This run has no faults.
+    [one] This run has only one fault, and its number is 1.
+   *[other] The faults of this run are numbered from 1 to { $count }.
+ }
 explain-holds = There is nothing to explain: no violation of “{ $name }” was found in this run.
 explain-undecided = “{ $name }” could not be decided in this run. { $reason }
 explain-no-failure = No such request has failed so far.

@@ -1,4 +1,4 @@
-//! `netsplit explain`: says why a run violated a guarantee, or why a request failed.
+//! `netsplit explain`: says what a fault led to, why a run violated a guarantee, or why a request failed.
 
 use clap::Args;
 use netsplit_lab::teach::explanation::{Explainer, Question};
@@ -11,12 +11,15 @@ pub(crate) struct ExplainArgs {
     #[command(flatten)]
     scenario: ScenarioArg,
     /// The violated guarantee or invariant. `netsplit run` lists the ids. The default is the run's worst violation or,
-    /// if it has none, a typical failed request.
+    /// if it has none, a typical failed request, or else its last fault.
     #[arg(long, value_name = "ID")]
     promise: Option<String>,
     /// Explain the Nth failed request instead, counting from 1.
     #[arg(long, value_name = "N", conflicts_with = "promise")]
     request: Option<u64>,
+    /// Report what happened after the Nth fault instead, counting from 1 in the order in which they begin.
+    #[arg(long, value_name = "N", conflicts_with_all = ["promise", "request"])]
+    fault: Option<u64>,
     #[command(flatten)]
     options: RunOptions,
     /// Print the result as a JSON object.
@@ -27,7 +30,7 @@ pub(crate) struct ExplainArgs {
 pub(crate) fn run(args: &ExplainArgs) -> Result<(), Failure> {
     let scenario = args.options.overrides.load(&args.scenario.source)?;
     let question = args.promise.clone().map(Question::Promise).or(args.request.map(Question::Request));
-    let question = question.unwrap_or(Question::Worst);
+    let question = question.or(args.fault.map(Question::Fault)).unwrap_or(Question::Worst);
     let explainer = progress::show_elapsed("Simulating", || {
         Explainer::new(&scenario, &question, args.options.stop_time())
     });
@@ -38,8 +41,8 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<(), Failure> {
         return output::print_json(&explanation);
     }
     output::print_line(&explanation.to_string())?;
-    let Some(fix) = &explanation.fix else { return Ok(()) };
+    let Some(what_if) = explanation.what_if.first().filter(|it| it.helps).map(|it| &it.params).or(explanation.fix.as_ref()) else { return Ok(()) };
     let flags: Vec<String> =
-        fix.iter().map(|(id, value)| format!("--set {id}={}", value.to_string().trim_matches('"'))).collect();
+        what_if.iter().map(|(id, value)| format!("--set {id}={}", value.to_string().trim_matches('"'))).collect();
     output::print_line(&format!("To replay it with the fix, add this to `netsplit run`: {}", flags.join(" ")))
 }

@@ -59,7 +59,7 @@ impl Experiment {
 }
 
 /// Whether the system has a leader that takes part in answering requests. A control plane's leader may not.
-pub(crate) fn requests_need_leader(algorithm: &Algorithm) -> bool {
+fn requests_need_leader(algorithm: &Algorithm) -> bool {
     let Leader::Marked(id) = algorithm.leader else { return algorithm.leader != Leader::None };
     let dependencies = registry::fault_model(algorithm).dependencies.iter();
     let mut for_liveness = dependencies.filter(|dependency| dependency.conditions.is_empty());

@@ -7,7 +7,8 @@
 //! The *cursor* is the point of the run that the user is looking at. The *frontier* is the furthest point
 //! that has been simulated, which is later than the cursor after a rewind.
 //!
-//! `stage` prepares the map and the board, [`kubernetes`] answers `kubectl`, and [`monitoring`] fills the dashboard.
+//! `stage` prepares the map and the board, and [`narration`] the caption above them. [`kubernetes`] answers `kubectl`, and
+//! [`monitoring`] fills the dashboard.
 
 pub mod breakpoint_choices;
 pub mod causality;
@@ -19,6 +20,7 @@ pub mod export;
 pub mod frame;
 pub mod kubernetes;
 pub mod monitoring;
+pub mod narration;
 pub mod node_diff;
 mod presenter;
 pub mod report;

@@ -94,8 +94,23 @@ impl RequestLog {
     }
 
     /// The number of requests that have ended, including the dropped ones.
-    pub(super) fn total(&self) -> u64 {
+    pub(crate) fn total(&self) -> u64 {
         self.dropped + self.requests.len() as u64
+    }
+
+    /// The requests after the run's first `count`, except those that have been dropped.
+    pub(crate) fn after(&self, count: u64) -> impl Iterator<Item = &EndedRequest> {
+        self.requests.range(count.saturating_sub(self.dropped) as usize, self.requests.len())
+    }
+
+    /// The time of the last success among the run's first `count` requests, and whether a failure follows it. If it has been
+    /// dropped, the time of the oldest request stands in for it.
+    pub(crate) fn last_success(&self, count: u64) -> (Option<u64>, bool) {
+        let end = (count.saturating_sub(self.dropped) as usize).min(self.requests.len());
+        let requests = || self.requests.range(0, end);
+        let success =
+            requests().rfind(|it| it.failure.is_none()).or(requests().next().filter(|_| self.dropped > 0));
+        (success.map(|it| it.time), requests().next_back().is_some_and(|it| it.failure.is_some()))
     }
 
     /// Forgets all requests after the run's first `count`.

@@ -13,7 +13,7 @@ use serde::Serialize;
 /// The histograms' precision for the whole run, in significant decimal digits.
 pub(super) const TOTAL_DIGITS: u8 = 3;
 /// The precision for a single bucket. It is lower because there are hundreds of buckets.
-pub(super) const BUCKET_DIGITS: u8 = 2;
+pub(crate) const BUCKET_DIGITS: u8 = 2;
 
 /// Latency statistics in milliseconds. A finished request counts with its real duration, and one that is still waiting
 /// with its age.
@@ -75,7 +75,7 @@ pub(crate) struct LatencyHistogram {
 }
 
 impl LatencyHistogram {
-    pub(super) fn new(digits: u8) -> Self {
+    pub(crate) fn new(digits: u8) -> Self {
         // These bounds are always valid, and the histogram grows beyond them as needed.
         let mut histogram = Histogram::new_with_bounds(1, 2, digits).unwrap_or_else(|_| unreachable!());
         histogram.auto(true);
@@ -89,7 +89,7 @@ impl LatencyHistogram {
         histogram
     }
 
-    pub(super) fn add(&mut self, nanos: u64) {
+    pub(crate) fn add(&mut self, nanos: u64) {
         self.sum += u128::from(nanos);
         self.max = self.max.max(nanos);
         // Recording cannot fail, because the histogram resizes itself.

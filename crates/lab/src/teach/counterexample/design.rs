@@ -2,6 +2,7 @@
 //! slow request.
 
 use netsplit_scenario::design::{Metric, Objective};
+use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
 
 use super::draft::{Draft, Topic};
@@ -30,6 +31,7 @@ pub(super) fn violated_objective(experiment: &Experiment, result: &CheckResult) 
         verdict: String::new(),
         terms: String::new(),
         is_stall: false,
+        aspect: Aspect::Liveness,
         step: Draft::new(experiment.now(), Topic::Violation, result.sentence.clone(), label, Vec::new()),
         operations,
     })
@@ -44,7 +46,7 @@ fn incidents(experiment: &Experiment, run: Run<'_>, metric: Metric) -> Vec<Draft
     let to_draft = |incident: &Incident| {
         let cause = render_attribute(&incident.sentence, "past", |node| experiment.node_name(node))?;
         let label = translate("counterexample-incident", &[]);
-        Some(Draft::new(incident.to, Topic::Note, cause, label, Vec::new()))
+        Some(Draft::new(incident.to, Topic::Evidence, cause, label, Vec::new()))
     };
     incidents.iter().rev().take(MAX_INCIDENTS).filter_map(to_draft).collect()
 }

@@ -1,13 +1,14 @@
 //! A step before it is presented, and the helpers that put sentences together.
 
-use netsplit_protocols::parts::names;
+use netsplit_protocols::parts::narration::ReasonKind;
 use netsplit_sim::view::{Arg, Text};
 
 use crate::check::explain::registers::truncate_duration;
 use crate::check::period::Period;
 use crate::i18n::numbers::format_duration;
-use crate::i18n::text::{render_text, translate};
-use crate::run::experiment::Experiment;
+use crate::i18n::text::translate;
+use crate::present::narration::SettingName;
+use crate::present::narration::statement::starts_with_name;
 use crate::teach::counterexample::Step;
 
 /// Separates the bold beginning of a sentence from the rest.
@@ -18,10 +19,14 @@ const LEAD_END: char = '|';
 pub(crate) enum Topic {
     /// A fault or an operator action.
     Disturbance,
-    /// A note that its first subject has become a leader.
-    Takeover,
-    /// Any other note from the event log.
-    Note,
+    /// The end of a fault.
+    Healing,
+    /// A system's wait or decision.
+    Reason(ReasonKind),
+    /// Any other evidence, such as a message that does not arrive.
+    Evidence,
+    /// The service is back.
+    Recovery,
     Operation,
     Violation,
 }
@@ -46,6 +51,10 @@ pub(crate) struct Draft {
     pub invoke: Option<usize>,
     /// The name of the partition or group that the step is about, if that is known.
     pub shard: Option<String>,
+    /// For a wait or a decision, the id of its message, the rule that applies, and the setting behind it.
+    pub reason_id: Option<&'static str>,
+    pub rule: String,
+    pub setting: Option<SettingName>,
 }
 
 impl Draft {
@@ -62,6 +71,9 @@ impl Draft {
             period,
             invoke: None,
             shard: None,
+            reason_id: None,
+            rule: String::new(),
+            setting: None,
         }
     }
 
@@ -77,7 +89,7 @@ impl Draft {
 }
 
 /// Renders the message `counterexample-ID`, and closes the gaps that empty arguments leave.
-pub(super) fn phrase(id: &str, args: &[(&str, String)]) -> String {
+pub(crate) fn phrase(id: &str, args: &[(&str, String)]) -> String {
     let mut text = translate(&format!("counterexample-{id}"), args).replace("  ", " ");
     for mark in ['.', ',', ':'] {
         text = text.replace(&format!(" {mark}"), &mark.to_string());
@@ -87,12 +99,12 @@ pub(super) fn phrase(id: &str, args: &[(&str, String)]) -> String {
 }
 
 /// Returns the bold beginning of a sentence, without its final punctuation.
-pub(super) fn lead_of(sentence: &str) -> &str {
+pub(crate) fn lead_of(sentence: &str) -> &str {
     sentence.split(LEAD_END).next().unwrap_or_default().trim_end_matches([',', '.', ':'])
 }
 
 /// Ends a system's own text with a period, and makes its first clause the bold beginning.
-pub(super) fn to_sentence(text: &str) -> String {
+pub(crate) fn to_sentence(text: &str) -> String {
     let text = text.trim_end_matches('.');
     let outside = text.split('(').next().unwrap_or_default();
     // A comma between two names, as in "b1, b2", does not end a clause. Nor does anything in parentheses.
@@ -105,37 +117,12 @@ pub(super) fn to_sentence(text: &str) -> String {
     }
 }
 
-/// Renders a system's text, with keys named as in the other steps: "k2" instead of "2".
-pub(super) fn render_system_text(experiment: &Experiment, text: &Text) -> String {
-    let mut text = text.clone();
-    for (name, arg) in &mut text.args {
-        if let ("key", Arg::Number(key)) = (*name, &*arg) {
-            *arg = Arg::Word(names::format_key(*key as u64));
-        }
-    }
-    render_text(&text, |node| experiment.node_name(node))
-}
-
 /// The name of the partition or group that a system's text is about.
-pub(super) fn shard_of(text: &Text) -> Option<&str> {
+pub(crate) fn shard_of(text: &Text) -> Option<&str> {
     text.args.iter().find_map(|(name, arg)| match (*name, arg) {
         ("partition" | "group", Arg::Word(shard)) => Some(shard.as_str()),
         _ => None,
     })
-}
-
-/// Whether the first word has a digit, like the name of a node.
-fn starts_with_name(text: &str) -> bool {
-    text.split(' ').next().is_some_and(|word| word.contains(|c: char| c.is_ascii_digit()))
-}
-
-/// Capitalizes the first word, unless it is a name such as "n1".
-pub(super) fn capitalize(text: &str) -> String {
-    let mut capitalized = text.to_owned();
-    if let Some(first) = capitalized.get_mut(..1).filter(|_| !starts_with_name(text)) {
-        first.make_ascii_uppercase();
-    }
-    capitalized
 }
 
 /// Joins the texts that are not empty with spaces.

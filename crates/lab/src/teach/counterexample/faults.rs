@@ -12,12 +12,11 @@ use crate::check::period::Period;
 use crate::i18n::labels;
 use crate::i18n::numbers::{decimal_separator, format_count, format_decimal};
 use crate::i18n::text::lookup;
+use crate::present::narration::statement::capitalize;
 use crate::run::experiment::Experiment;
 use crate::run::script::ScriptFormat;
 use crate::run::timeline::entry::{EntryKind, Origin};
-use crate::teach::counterexample::draft::{
-    Draft, Topic, capitalize, join_list, lead_of, phrase, rough_duration,
-};
+use crate::teach::counterexample::draft::{Draft, Topic, join_list, lead_of, phrase, rough_duration};
 
 /// With more faults and actions than this, the earlier ones share one step.
 const MAX_STEPS: usize = 6;
@@ -363,7 +362,7 @@ pub(crate) fn is_client(experiment: &Experiment, node: NodeId) -> bool {
 }
 
 /// Whether a system's servers form several groups, each with its own leader.
-pub(crate) fn has_shards(algorithm: &Algorithm) -> bool {
+fn has_shards(algorithm: &Algorithm) -> bool {
     algorithm.hues == Hues::Shards && fault_model(algorithm).quorum.is_none()
 }
 

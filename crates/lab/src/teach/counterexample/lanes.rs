@@ -1,5 +1,6 @@
 //! Builds the diagram: a lane each for the faults, the leaders and the clients.
 
+use netsplit_protocols::parts::narration::ReasonKind;
 use netsplit_sim::small;
 
 use crate::present::charts::Band;
@@ -69,7 +70,7 @@ fn leader_lane(experiment: &Experiment, drafts: &[Draft], promise: &str) -> Opti
 
     let to_bar = |band: &Band| {
         let announces_band = |draft: &Draft| {
-            matches!(draft.topic, Topic::Takeover | Topic::Note)
+            matches!(draft.topic, Topic::Reason(ReasonKind::Decision(_)))
                 && (draft.at..=draft.at + interval).contains(&band.from)
                 && draft.subjects.first().is_some_and(|node| mentions(band, node))
         };

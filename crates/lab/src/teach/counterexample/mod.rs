@@ -1,8 +1,8 @@
 //! Explains a run that violates a guarantee: as a headline, numbered steps, a small diagram and a story.
 //!
 //! [`explain`] replays the run, and collects a *draft* of each step. `violation` drafts the violation and the
-//! client `operations` that prove it, `faults` drafts the faults and operator actions before it, and `notes`
-//! picks the system's reactions from the event log. `deposed` and `setting` add context to the violation, and
+//! client `operations` that prove it, `faults` drafts the faults and operator actions before it, and the
+//! system's waits and decisions come from the same chain as an [explanation](super::explanation)'s. `deposed` and `setting` add context to the violation, and
 //! `lanes` and `story` then present the drafts. If a `script` drives the system, the steps are its `statements`.
 //!
 //! A step states only what happened. The steps are in chronological order, and none claims to cause the next.
@@ -12,7 +12,6 @@ pub(super) mod design;
 pub(super) mod draft;
 pub(super) mod faults;
 mod lanes;
-pub(super) mod notes;
 mod operations;
 pub mod report;
 pub(super) mod script;
@@ -25,14 +24,13 @@ use netsplit_scenario::{Problem, ProblemMessage, Problems, Scenario};
 use netsplit_sim::small;
 use serde::{Deserialize, Serialize};
 
+use crate::present::narration::statement::capitalize;
 use crate::run::experiment::Experiment;
 use crate::run::setup::part_name;
+use crate::teach::explanation::chain::add_reasons;
 use draft::{Draft, join_list, phrase};
 use faults::Disturbances;
 use violation::Violation;
-
-/// Notes from the event log are added until there are this many steps.
-const PREFERRED_STEPS: usize = 6;
 
 /// The topic that marks a scenario as a [`Counterexample::story`].
 pub const STORY_TOPIC: &str = "counterexample";
@@ -138,14 +136,8 @@ pub fn explain(scenario: &Scenario, promise: &str) -> Result<Counterexample, Pro
     let mut drafts = disturbances.steps;
     drafts.extend(violation.operations.iter().cloned());
     drafts.extend(operations::other_scripted_steps(&experiment, &drafts, &violation.step));
-    let room = PREFERRED_STEPS.saturating_sub(drafts.len() + 1);
-    drafts.extend(notes::relevant_notes(
-        part.as_ref().unwrap_or(&experiment),
-        &drafts,
-        &violation.step,
-        room,
-        &[],
-    ));
+    let rule = add_reasons(&experiment, &violation, &mut drafts);
+    violation.step.detail = draft::join_sentences(&[&violation.step.detail, &rule]);
     small::sort_by_key(&mut drafts, |draft| draft.at);
     drafts.push(violation.step.clone());
 
@@ -180,5 +172,5 @@ fn headline(disturbances: &Disturbances, violation: &Violation) -> String {
         ("causes", join_list(&causes)),
         ("effect", violation.effect.clone()),
     ];
-    draft::capitalize(&phrase("headline", &args))
+    capitalize(&phrase("headline", &args))
 }

@@ -98,5 +98,5 @@ impl Tracker {
 
 fn draft(at: u64, id: &str, args: &[(&str, String)]) -> Draft {
     let text = |attribute: &str| translate(&format!("interleavings-step-{id}{attribute}"), args);
-    Draft::new(at, Topic::Note, text(""), text(".label"), Vec::new())
+    Draft::new(at, Topic::Evidence, text(""), text(".label"), Vec::new())
 }

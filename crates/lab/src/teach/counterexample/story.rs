@@ -81,7 +81,7 @@ fn moment(drafts: &[Draft]) -> Option<Value> {
     if (1..=MAX_SUBJECTS).contains(&subjects.len()) {
         moment["subjects"] = subjects.into();
         // A note's label is only the beginning of its caption.
-        if last.topic != Topic::Note && !last.subjects.is_empty() {
+        if !matches!(last.topic, Topic::Reason(_) | Topic::Evidence) && !last.subjects.is_empty() {
             moment["callout"] = shorten(&last.label, CALLOUT_CHARS).into();
         }
     }

@@ -16,6 +16,7 @@ use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_one};
 use crate::check::{byzantine, watched};
 use crate::i18n::labels;
 use crate::i18n::text::{self, lookup, translate};
+use crate::present::narration::statement::capitalize;
 use crate::run::checker::{Finding, FindingKind, WitnessOperation};
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
@@ -23,15 +24,10 @@ use crate::run::recording::records::ViolationRecord;
 use crate::run::timeline::recovery::MIN_RECOVERY_TIME;
 use crate::teach::counterexample::design::violated_objective;
 use crate::teach::counterexample::draft::{
-    Draft, Topic, capitalize, join_list, join_sentences, lead_of, phrase, render_system_text, rough_duration,
-    shard_of, to_sentence,
+    Draft, Topic, join_list, join_sentences, lead_of, phrase, rough_duration, shard_of, to_sentence,
 };
 use crate::teach::counterexample::operations::{MAX_OPERATION_STEPS, Operation};
 use crate::teach::counterexample::setting::describe_required_setting;
-
-/// The descriptions of invariant violations that leave out their subject, which is the first node involved.
-const TEXTS_WITHOUT_SUBJECT: [&str; 4] =
-    ["breach-acknowledged-is-copied", "breach-lease-fenced", "search-breach-lacks", "search-breach-odd"];
 
 /// A violation in words.
 pub(crate) struct Violation {
@@ -47,6 +43,8 @@ pub(crate) struct Violation {
     pub terms: String,
     /// Whether the violation is that requests do not succeed.
     pub is_stall: bool,
+    /// The aspect of the guarantee. That of an invariant is consistency.
+    pub aspect: Aspect,
     pub step: Draft,
     /// The steps for the earlier operations that are needed to see the violation.
     pub operations: Vec<Draft>,
@@ -181,6 +179,7 @@ impl Violation {
             verdict,
             terms,
             is_stall,
+            aspect: result.aspect().unwrap_or(Aspect::Consistency),
             step,
             operations,
         }
@@ -293,17 +292,13 @@ fn violated_invariant(experiment: &Experiment, result: &CheckResult) -> Option<A
     let record = experiment.recorder.invariant_violations.iter().find(is_match)?;
     let nodes: Vec<String> = record.violation.nodes.iter().map(|node| experiment.node_name(node.0)).collect();
     let message = &record.violation.text;
-    let rendered = render_system_text(experiment, message);
-    let starts_with_key = message
-        .args
-        .iter()
-        .any(|(_, arg)| matches!(arg, Arg::Word(word) if rendered.split(' ').next() == Some(word.as_str())));
-    let description = match nodes.first() {
-        Some(node) if TEXTS_WITHOUT_SUBJECT.contains(&message.id) => format!("{node} {rendered}"),
-        _ if starts_with_key => rendered,
-        _ => capitalize(&rendered),
-    };
-    let mut step = Draft::new(record.time, Topic::Violation, to_sentence(&description), String::new(), nodes);
+    let mut step = Draft::new(
+        record.time,
+        Topic::Violation,
+        to_sentence(&experiment.violation_sentence(&record.violation)),
+        String::new(),
+        nodes,
+    );
     step.shard = shard_of(message).map(str::to_owned);
     Some(Account { kind: result.id.clone(), step, operations: Vec::new() })
 }
@@ -321,7 +316,7 @@ fn stall(experiment: &Experiment, first: &Operation) -> Option<Account> {
     let sentence = phrase("stall-begins", &first.args());
     let mut begins = Draft::new(
         first.from,
-        Topic::Note,
+        Topic::Evidence,
         sentence,
         phrase("stall-begins.label", &[]),
         step.subjects.clone(),

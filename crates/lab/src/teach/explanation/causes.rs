@@ -7,16 +7,15 @@
 use netsplit_scenario::Scenario;
 
 use super::chain;
-use super::harm::{Case, Harm, Trial};
+use super::harm::{Case, Harm, SAME_TIME, Trial};
+use super::incident::scenario_with;
 use crate::batch::search::{Interleaver, violations};
 use crate::catalog::ids::{FaultType, StringId};
 use crate::check::promises::DEFAULT_STEP_BUDGET;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
-use crate::run::recording::records::LogEvent;
 use crate::run::timeline::entry::Origin;
-use crate::run::twins::forget_missing_twins;
 use crate::teach::counterexample::draft::{join_list, join_sentences};
 use crate::teach::counterexample::faults::effective_origins;
 
@@ -34,8 +33,6 @@ pub(super) struct Causes {
     pub sentence: String,
     /// The faults and actions that the harm does not need.
     pub irrelevant: Vec<Origin>,
-    /// The ids of the notes that a replay without faults also has, from the time of the first suspect on.
-    pub routine_notes: Vec<&'static str>,
 }
 
 pub(super) struct CauseSearch {
@@ -44,7 +41,6 @@ pub(super) struct CauseSearch {
     untested: Option<Vec<usize>>,
     needed: Vec<usize>,
     has_undecided_replay: bool,
-    routine_notes: Vec<&'static str>,
 }
 
 impl CauseSearch {
@@ -60,17 +56,11 @@ impl CauseSearch {
             match suspects.last_mut() {
                 // A restart only ends a crash.
                 _ if matches!(origin, Origin::Fault(_)) && kind == FaultType::Restart.id() => {}
-                Some(last) if last.at == at && last.kind == kind => last.origins.push(origin),
+                Some(last) if at - last.at < SAME_TIME && last.kind == kind => last.origins.push(origin),
                 _ => suspects.push(Suspect { at, kind: kind.to_owned(), origins: vec![origin] }),
             }
         }
-        Self {
-            suspects,
-            untested: None,
-            needed: Vec::new(),
-            has_undecided_replay: false,
-            routine_notes: Vec::new(),
-        }
+        Self { suspects, untested: None, needed: Vec::new(), has_undecided_replay: false }
     }
 
     /// Runs the next replay. Returns the result once it is known.
@@ -101,6 +91,7 @@ impl CauseSearch {
             [only] if matches!(self.suspects[only].origins[0], Origin::Action(_)) => "action",
             [only] if self.suspects[only].origins.len() > 1 => "simultaneous",
             [_] => "fault",
+            _ if self.times(&self.needed) == self.times(&self.needed[..1]) => "at-once",
             _ => "together",
         };
         let mut causes = self.conclude(case, id);
@@ -178,15 +169,15 @@ impl CauseSearch {
     }
 
     fn replay_without_faults(&mut self, case: &mut Case) -> Option<Causes> {
-        let Some(first) = self.suspects.first() else {
+        if self.suspects.is_empty() {
             let id = if Self::is_due_to_order(case) { "order" } else { "no-faults" };
             return Some(self.conclude(case, id));
-        };
+        }
         if case.run.document().system.recording().is_some() {
             return Some(self.conclude(case, "recording"));
         }
-        let run = match case.replay(&self.scenario_with(case, &|_| false)) {
-            Trial::Unharmed(run) => run,
+        match case.replay(&self.scenario_with(case, &|_| false)) {
+            Trial::Unharmed(_) => {}
             Trial::Harmed => {
                 // The faults that are still active may have shaped this particular case.
                 let ended =
@@ -195,14 +186,6 @@ impl CauseSearch {
                 return Some(Causes { irrelevant, ..self.conclude(case, "anyway") });
             }
             Trial::Undecided => return Some(self.conclude(case, "unknown")),
-        };
-        for record in run.recorder.log.iter().filter(|record| record.time > first.at) {
-            match &record.kind {
-                LogEvent::Note(text, _) if !self.routine_notes.contains(&text.id) => {
-                    self.routine_notes.push(text.id)
-                }
-                _ => {}
-            }
         }
         let count = self.suspects.len();
         self.needed.extend((count == 1).then_some(0));
@@ -215,16 +198,18 @@ impl CauseSearch {
         let is_kept = |origin: Origin| {
             self.suspects.iter().position(|suspect| suspect.origins.contains(&origin)).is_none_or(keeps)
         };
-        let mut scenario = case.scenario();
-        let mut origins = (0..).map(Origin::Fault);
-        scenario.faults.retain(|fault| {
-            origins.next().is_some_and(is_kept)
-                && (fault.at.0 <= case.time() || fault.kind == FaultType::Restart.id())
-        });
-        let mut origins = (0..).map(Origin::Action);
-        scenario.actions.retain(|action| origins.next().is_some_and(is_kept) && action.at.0 <= case.time());
-        forget_missing_twins(&mut scenario);
-        scenario
+        let document = case.run.document();
+        scenario_with(&case.run, &|origin| {
+            is_kept(origin)
+                && match origin {
+                    Origin::Fault(index) => {
+                        let fault = &document.faults[index];
+                        fault.at.0 <= case.time() || fault.kind == FaultType::Restart.id()
+                    }
+                    Origin::Action(index) => document.actions[index].at.0 <= case.time(),
+                    Origin::Chaos(_) | Origin::Operation(_) => true,
+                }
+        })
     }
 
     /// Ends the search with the message `explain-cause-ID`.
@@ -239,6 +224,6 @@ impl CauseSearch {
             ("name", name.unwrap_or_default()),
         ];
         let sentence = translate(&format!("explain-cause-{id}"), &args);
-        Causes { sentence, irrelevant: Vec::new(), routine_notes: self.routine_notes.clone() }
+        Causes { sentence, irrelevant: Vec::new() }
     }
 }

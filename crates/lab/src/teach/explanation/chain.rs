@@ -1,39 +1,55 @@
-//! Chooses the steps of an explanation: the faults that matter, what they led to, and the harm.
+//! Chooses the steps of an explanation: the faults that matter, the waits and decisions that they led to, and the harm.
+
+use std::ops::RangeInclusive;
 
 use netsplit_checker::Call;
 use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::design::Objective;
+use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
 
 use super::causes::Causes;
+use super::design;
 use super::harm::{Case, Harm};
+use super::incident::Incident;
 use super::journey::{Fate, Hop, Journey};
 use super::request::{FailedRequest, hop_steps, list, span_step, unreachable_servers};
-use super::{Step, design, situation};
+use crate::check::period::Period;
 use crate::i18n::text::translate;
+use crate::present::narration::reasons::RunReason;
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
+use crate::run::timeline::entry::Origin;
 use crate::teach::counterexample::deposed::mention_deposed_leader;
 use crate::teach::counterexample::draft::{Draft, Topic, join_sentences};
-use crate::teach::counterexample::faults::Disturbances;
-use crate::teach::counterexample::notes::relevant_notes;
+use crate::teach::counterexample::faults::{Disturbances, effective_origins};
 use crate::teach::counterexample::statements;
 use crate::teach::counterexample::violation::{Violation, grade, marks};
 
-/// Notes from the event log are added until there are this many steps.
-const PREFERRED_STEPS: usize = 5;
+/// Waits and decisions are added until there are this many steps, but there is always room for a few.
+const PREFERRED_STEPS: usize = 7;
+const REASONS: RangeInclusive<usize> = 3..=4;
 
-pub(super) fn steps(case: &mut Case, causes: &Causes) -> Vec<Step> {
+/// The steps up to a harm.
+pub(super) struct Account {
+    pub steps: Vec<Draft>,
+    pub incident: Option<Incident>,
+    /// The wait, the decision or the rule that decided the harm.
+    pub deciding: Option<RunReason>,
+}
+
+pub(super) fn account(case: &mut Case, causes: &Causes) -> Account {
     let time = case.time();
     let Case { run, harm, until, .. } = case;
     let mut drafts = Disturbances::until(run, time, &causes.irrelevant).steps;
     let statements = statements::steps_until(run, time);
     run.seek(*until);
-    let (mut effects, run) = match harm {
-        Harm::Request(request) => (request.steps(run, &causes.routine_notes), run),
+    let (mut effects, aspect) = match harm {
+        Harm::Faults(_) => (Vec::new(), None),
+        Harm::Request(request) => (request.steps(run), None),
         Harm::Violation { id, violation, part, .. } => {
             let run = part.as_deref_mut().unwrap_or(run);
-            let mut effects = evidence(run, id, violation, &causes.routine_notes);
+            let mut effects = evidence(run, id, violation);
             let mut last = violation.step.clone();
             let count = grade(run, id).map_or(0, |result| marks(run, &result).len());
             if count > 1 {
@@ -41,32 +57,21 @@ pub(super) fn steps(case: &mut Case, causes: &Causes) -> Vec<Step> {
             }
             mention_deposed_leader(run, &mut last);
             effects.push(last);
-            (effects, run)
+            (effects, safety_aspect(violation))
         }
     };
-    let Some(mut last) = effects.pop() else { return Vec::new() };
+    let Some(mut last) = effects.pop() else {
+        return Account { steps: drafts, incident: None, deciding: None };
+    };
     drafts.extend(effects);
-    let room = PREFERRED_STEPS.saturating_sub(drafts.len() + 1);
-    let mut notes = relevant_notes(run, &drafts, &last, room, &causes.routine_notes);
-    // Those tend to be close to the harm. What the earlier faults led to explains why the last one was harmful.
-    let faults: Vec<u64> =
-        drafts.iter().filter(|it| it.topic == Topic::Disturbance).map(|it| it.at).collect();
-    if let [_, .., at] = faults[..]
-        && notes.iter().all(|note| note.at > at)
-    {
-        let before = Draft { at: at.saturating_sub(1), ..last.clone() };
-        notes.extend(relevant_notes(run, &drafts, &before, 0, &causes.routine_notes).into_iter().take(1));
-    }
-    // The notes of a system that a script drives would only repeat its statements.
+    let incident = observe(run, &drafts, &last, &causes.irrelevant, *until);
+    let deciding = incident.as_ref().and_then(|incident| incident.deciding_reason(&last, aspect));
+    // The decisions of a system that a script drives would only repeat its statements.
     if let Some(statement) = statements.last() {
         last.at = last.at.max(statement.at);
-        notes.clear();
-    }
-    drafts.extend(statements);
-    for note in situation::exits(run, time).into_iter().chain(notes) {
-        if drafts.iter().all(|draft| draft.sentence != note.sentence) {
-            drafts.push(note);
-        }
+        drafts.extend(statements);
+    } else if let Some(incident) = &incident {
+        drafts.extend(reason_steps(incident, &drafts, &last, deciding.as_ref()));
     }
     small::sort_by_key(&mut drafts, |draft| draft.at);
     drafts.push(last);
@@ -80,20 +85,79 @@ pub(super) fn steps(case: &mut Case, causes: &Causes) -> Vec<Step> {
         }
         is_one_step
     });
-    let to_step = |draft: Draft| Step {
-        at_ns: draft.at,
-        text: join_sentences(&[&draft.caption(), &draft.detail]),
-        subjects: draft.subjects,
-    };
-    drafts.into_iter().map(to_step).collect()
+    Account { steps: drafts, incident, deciding }
+}
+
+/// Adds the waits and decisions that lead to a counterexample's violation. The rule that decided it goes
+/// with its step, and is returned if it has none.
+pub(crate) fn add_reasons(run: &Experiment, violation: &Violation, drafts: &mut Vec<Draft>) -> String {
+    let harm = &violation.step;
+    let Some(incident) = observe(run, drafts, harm, &[], harm.at) else { return String::new() };
+    let deciding = incident.deciding_reason(harm, safety_aspect(violation));
+    drafts.extend(reason_steps(&incident, drafts, harm, deciding.as_ref()));
+    let Some(reason) = deciding else { return String::new() };
+    match drafts.iter_mut().rfind(|step| step.reason_id == Some(reason.id())) {
+        Some(step) => step.detail = step.rule.clone(),
+        None => return rule_in_words(run, &reason),
+    }
+    String::new()
+}
+
+/// States a reason with its rule. A planted bug overrides both.
+pub(super) fn rule_in_words(run: &Experiment, reason: &RunReason) -> String {
+    let statement = run.statement(reason);
+    run.planted_bug_sentence(reason.instance)
+        .unwrap_or_else(|| join_sentences(&[&statement.text, &statement.rule]))
+}
+
+/// Returns `None` for a violation that consists of failed or slow requests.
+fn safety_aspect(violation: &Violation) -> Option<Aspect> {
+    Some(violation.aspect).filter(|aspect| *aspect != Aspect::Liveness)
+}
+
+/// Observes the run up to `until` (ns) from the first fault that matters, or else from the first step.
+fn observe(
+    run: &Experiment,
+    drafts: &[Draft],
+    harm: &Draft,
+    irrelevant: &[Origin],
+    until: u64,
+) -> Option<Incident> {
+    let mut causes = effective_origins(run);
+    causes.retain(|(at, origin)| *at <= harm.at && !irrelevant.contains(origin));
+    let first_step = drafts.iter().chain([harm]).map(|draft| draft.period.from).min();
+    let from = causes.first().map(|(at, _)| *at).or(first_step)?;
+    let origins: Vec<Origin> = causes.into_iter().map(|(_, origin)| origin).collect();
+    let later = effective_origins(run).into_iter().map(|(at, _)| at).filter(|at| *at > harm.at).collect();
+    Incident::observe(run, &origins, Period { from, to: until }, later)
+}
+
+/// Drafts the waits and decisions that best explain the harm. `drafts` are the other steps before it.
+fn reason_steps(
+    incident: &Incident,
+    drafts: &[Draft],
+    harm: &Draft,
+    deciding: Option<&RunReason>,
+) -> Vec<Draft> {
+    let evidence = drafts.iter().chain([harm]).filter(|draft| draft.topic != Topic::Disturbance);
+    let involved: Vec<String> = evidence.flat_map(|draft| draft.subjects.clone()).collect();
+    let room = PREFERRED_STEPS.saturating_sub(drafts.len() + 1).clamp(*REASONS.start(), *REASONS.end());
+    let mut episodes = incident.episodes_before(harm, &involved, room);
+    if let Some(deciding) = deciding.filter(|it| episodes.iter().all(|episode| episode.first.id() != it.id()))
+    {
+        episodes
+            .extend(incident.observed.episodes.iter().rfind(|it| it.from <= harm.at && it.is_like(deciding)));
+    }
+    episodes.into_iter().map(|episode| incident.draft(episode.from, &episode.first)).collect()
 }
 
 /// The names of the nodes that the harm and its evidence are about.
 pub(super) fn nodes_involved(case: &Case) -> Vec<String> {
     let drafts = match &case.harm {
-        Harm::Request(request) => request.steps(&case.run, &[]),
+        Harm::Request(request) => request.steps(&case.run),
+        Harm::Faults(_) => Vec::new(),
         Harm::Violation { id, violation, part, .. } => {
-            [evidence(part.as_deref().unwrap_or(&case.run), id, violation, &[]), vec![violation.step.clone()]]
+            [evidence(part.as_deref().unwrap_or(&case.run), id, violation), vec![violation.step.clone()]]
                 .concat()
         }
     };
@@ -102,7 +166,7 @@ pub(super) fn nodes_involved(case: &Case) -> Vec<String> {
 
 /// The operations that show a violation, with the messages that they caused and that did not arrive. If the violation
 /// is that requests fail, one of them stands for all.
-fn evidence(run: &Experiment, id: &str, violation: &Violation, routine_notes: &[&str]) -> Vec<Draft> {
+fn evidence(run: &Experiment, id: &str, violation: &Violation) -> Vec<Draft> {
     if Objective::is_id(id) {
         return violation.operations.clone();
     }
@@ -126,7 +190,7 @@ fn evidence(run: &Experiment, id: &str, violation: &Violation, routine_notes: &[
         _ => None,
     };
     if let Some(request) = failure.filter(|request| request.ended <= violation.step.at) {
-        return request.steps(run, routine_notes);
+        return request.steps(run);
     }
 
     let mut drafts = violation.operations.clone();
@@ -158,7 +222,7 @@ fn evidence(run: &Experiment, id: &str, violation: &Violation, routine_notes: &[
                     missed.subjects.retain(|name| !operation.subjects.contains(name));
                     operation.subjects.append(&mut missed.subjects);
                 }
-                None => drafts.push(Draft { topic: Topic::Note, ..missed }),
+                None => drafts.push(Draft { topic: Topic::Evidence, ..missed }),
             }
         }
     }

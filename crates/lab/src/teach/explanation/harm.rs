@@ -1,20 +1,24 @@
-//! Finds the violation or the failed request that a question is about, and looks for it in changed runs.
+//! Finds the violation, the failed request or the fault that a question is about, and looks for it in changed runs.
 
 use netsplit_scenario::design::Objective;
 use netsplit_scenario::{Scenario, Seed};
 use netsplit_sim::history::{Cause, Outcome};
 use netsplit_sim::small;
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{MILLISECOND, SECOND};
 
+use super::incident::{event_limit, scenario_with};
+use super::observed::advance;
 use super::request::FailedRequest;
-use super::{Explanation, Question};
+use super::{Explanation, FaultSummary, Question};
 use crate::batch::search::{SearchError, check_known, violations};
+use crate::catalog::ids::FaultType;
 use crate::check::consistency::LINEARIZABLE;
 use crate::check::grade::Grade;
 use crate::check::promises::{DEFAULT_STEP_BUDGET, check_one};
 use crate::run::experiment::Experiment;
 use crate::run::experiment::options::Options;
 use crate::run::recording::records::{LogEvent, LogRecord};
+use crate::run::timeline::faults::FaultBlock;
 use crate::teach::counterexample::faults::effective_origins;
 use crate::teach::counterexample::violated_part;
 use crate::teach::counterexample::violation::{Violation, grade, marks};
@@ -22,9 +26,8 @@ use crate::teach::counterexample::violation::{Violation, grade, marks};
 /// A replay goes on for at least this long after the run, so that a change that only delays a violation is not taken
 /// for one that prevents it (ns).
 const MIN_EXTRA_TIME: u64 = 20 * SECOND;
-/// A replay is abandoned after this many times the events of the run, plus [`EXTRA_EVENTS`].
-const MAX_EVENT_RATIO: u64 = 10;
-const EXTRA_EVENTS: u64 = 2_000_000;
+/// Faults that begin less than this far apart count as simultaneous (ns).
+pub(super) const SAME_TIME: u64 = MILLISECOND;
 /// The number of other seeds that tell an effect from luck.
 const OTHER_SEEDS: u64 = 3;
 const DURABLE: &str = "durable";
@@ -39,6 +42,8 @@ pub(super) enum Harm {
         since: u64,
     },
     Request(FailedRequest),
+    /// No harm in particular, but whatever follows from these simultaneous faults. There are none in a run without faults.
+    Faults(Vec<FaultBlock>),
 }
 
 /// The result of a replay.
@@ -84,8 +89,9 @@ impl Case {
             Harm::Violation { id, .. } if Objective::is_id(id) => until,
             Harm::Violation { .. } => until + until.max(MIN_EXTRA_TIME),
             Harm::Request(request) => request.ended + (request.ended - request.sent),
+            Harm::Faults(_) => until,
         };
-        let event_limit = run.total_events(run.simulation.as_ref()) * MAX_EVENT_RATIO + EXTRA_EVENTS;
+        let event_limit = event_limit(&run);
         let is_lasting_loss =
             matches!(&harm, Harm::Violation { id, .. } if id == DURABLE) && !is_durable(&run);
         Ok(Self {
@@ -104,6 +110,7 @@ impl Case {
         match &self.harm {
             Harm::Violation { violation, .. } => violation.step.at,
             Harm::Request(request) => request.ended,
+            Harm::Faults(_) => self.until,
         }
     }
 
@@ -114,6 +121,7 @@ impl Case {
                 violation.operations.first().unwrap_or(&violation.step).period.from
             }
             Harm::Request(request) => request.sent,
+            Harm::Faults(faults) => faults.first().map_or(0, |fault| fault.from),
         }
     }
 
@@ -122,8 +130,18 @@ impl Case {
         let (headline, promise, request) = match &self.harm {
             Harm::Violation { id, violation, .. } => (violation.outcome.clone(), Some(id.clone()), None),
             Harm::Request(request) => (request.headline(&self.run), None, Some(request.number)),
+            Harm::Faults(_) => Default::default(),
+        };
+        let numbered = numbered_faults(&self.run);
+        let faults = if let Harm::Faults(faults) = &self.harm { &faults[..] } else { &[] };
+        let summarize = |(number, fault): (u64, &FaultBlock)| FaultSummary {
+            number,
+            at_ns: fault.from,
+            label: fault.label.clone(),
+            is_subject: faults.iter().any(|it| it.index == fault.index),
         };
         Explanation {
+            faults: (1..).zip(&numbered).map(summarize).collect(),
             headline,
             promise,
             request,
@@ -134,8 +152,7 @@ impl Case {
 
     /// The run's scenario, without the sections that could refer to a fault that a replay leaves out.
     pub(super) fn scenario(&self) -> Scenario {
-        let scenario = self.run.document().clone();
-        Scenario { branches: Vec::new(), compare: None, moments: Vec::new(), lesson: None, ..scenario }
+        scenario_with(&self.run, &|_| true)
     }
 
     /// Runs a changed scenario, and looks for the same kind of harm.
@@ -151,7 +168,7 @@ impl Case {
         let end = (self.horizon + slack).min(run.duration());
         // Lost data can come back, so a violation at the first time may be gone at the second.
         for time in (is_violation && self.until < end).then_some(self.until).into_iter().chain([end]) {
-            if !self.advance(&mut run, time) {
+            if advance(&mut run, time, self.event_limit).is_none() {
                 return Trial::Undecided;
             }
             while !run.run_checker(u64::MAX) {}
@@ -167,17 +184,7 @@ impl Case {
     pub(super) fn rerun(&mut self, scenario: &Scenario) -> Option<Experiment> {
         let mut run = Experiment::open_lightweight(scenario).ok()?;
         self.replays += 1;
-        self.advance(&mut run, self.until).then_some(run)
-    }
-
-    /// Returns false if the run takes too many events.
-    fn advance(&self, run: &mut Experiment, time: u64) -> bool {
-        while !run.advance(time, self.event_limit).done {
-            if run.total_events(run.simulation.as_ref()) >= self.event_limit {
-                return false;
-            }
-        }
-        true
+        advance(&mut run, self.until, self.event_limit).map(|()| run)
     }
 
     /// Returns a seed other than the run's with which a changed scenario has the harm, if it finds one.
@@ -217,6 +224,7 @@ impl Case {
                 };
                 Some(run.recorder.log.iter().any(is_failure))
             }
+            Harm::Faults(_) => Some(false),
         }
     }
 }
@@ -245,14 +253,20 @@ fn find_harm(run: &Experiment, question: &Question) -> Result<Harm, SearchError>
                 return find_violation(run, &worst.id);
             }
             // A statement can fail, but it is not a request.
-            if run.capabilities.script.is_some() {
+            if run.capabilities.script.is_some() && numbered_faults(run).is_empty() {
                 return Err(SearchError::new("interleavings-no-anomaly", &[]));
             }
             let failures_before =
                 |time: u64| FailedRequest::last(run, &|it| it.ended < time).map_or(0, |it| it.number);
-            let middle = (failures_before(since) + failures_before(u64::MAX)).div_ceil(2);
-            request(Some(middle), None, "explain-nothing")
+            let (earlier, all) = (failures_before(since), failures_before(u64::MAX));
+            // The requests that failed before the first fault say nothing about it.
+            if earlier == all || run.capabilities.script.is_some() {
+                return find_faults(run, None);
+            }
+            request(Some((earlier + all).div_ceil(2)), None, "explain-no-request")
         }
+        Question::Fault(number) => find_faults(run, Some(*number)),
+        Question::LastFault => find_faults(run, None),
         Question::Promise(id) => find_violation(run, id),
         Question::Anomaly => {
             let mut ids = run.instance().algorithm().operations.iter().map(|object| object.promise);
@@ -262,6 +276,30 @@ fn find_harm(run: &Experiment, question: &Question) -> Result<Harm, SearchError>
         Question::Request(number) => request(Some(*number), None, "explain-no-request"),
         Question::LastFailure(client) => request(None, client.as_deref(), "explain-no-failure"),
     }
+}
+
+/// The faults that have begun by the cursor, in the order of their start times. A restart only ends another.
+pub(super) fn numbered_faults(run: &Experiment) -> Vec<FaultBlock> {
+    let mut faults = run.faults();
+    faults.retain(|fault| fault.from <= run.now() && fault.fault_type() != Some(FaultType::Restart));
+    small::sort_by_key(&mut faults, |fault| fault.from);
+    faults
+}
+
+/// Finds the fault with this number, or else the last, and those that begin together with it.
+fn find_faults(run: &Experiment, number: Option<u64>) -> Result<Harm, SearchError> {
+    let mut faults = numbered_faults(run);
+    let fault = match number {
+        None => faults.last(),
+        Some(number) => Some(
+            (1..).zip(&faults).find_map(|(other, fault)| (other == number).then_some(fault)).ok_or_else(
+                || SearchError::new("explain-no-fault", &[("count", faults.len().to_string())]),
+            )?,
+        ),
+    };
+    let time = fault.map_or(0, |fault| fault.from);
+    faults.retain(|fault| fault.from.abs_diff(time) < SAME_TIME);
+    Ok(Harm::Faults(faults))
 }
 
 fn find_violation(run: &Experiment, id: &str) -> Result<Harm, SearchError> {

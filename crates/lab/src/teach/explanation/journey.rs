@@ -50,8 +50,6 @@ pub(super) struct Hop {
 pub(super) struct Journey {
     /// In the order in which they were sent.
     pub hops: Vec<Hop>,
-    /// The notes that nodes made during the request's events, or during the event that caused the last one.
-    pub notes: Vec<Observation>,
     /// The last event.
     pub end: Option<TraceRecord>,
     /// All messages from and to the client, whichever request they belong to.
@@ -66,7 +64,7 @@ impl Journey {
         let mut replay = Replay::before_event(run, first);
         replay.run_to_event(run, first - 1, until);
         let mut tracker = Tracker { client, first, ..Tracker::default() };
-        let (mut records, mut observations, mut notes, mut end) = (Vec::new(), Vec::new(), Vec::new(), None);
+        let (mut records, mut observations, mut end) = (Vec::new(), Vec::new(), None);
         let mut is_done = false;
         while !is_done && replay.simulation.events() < last {
             // One event at a time, so that the state of the network is that at each loss.
@@ -80,17 +78,15 @@ impl Journey {
                 let is_held = |hop: &Hop| hop.sent == replay.simulation.now() && hop.fate != Fate::Late;
                 tracker.held.extend(in_flight(run, &replay).into_iter().filter(is_held));
             }
-            notes.extend(observations.drain(..).filter(|it| matches!(it.what, ObservationKind::Note(..))));
+            observations.clear();
         }
         for hop in in_flight(run, &replay) {
             let is_caused = tracker.events.values().any(|event| *event == (hop.from, hop.sent));
             tracker.add(hop, is_caused);
         }
-        let reply_cause = end.filter(|record| record.kind == Kind::Arrive).map(|record| record.cause);
-        notes.retain(|note| tracker.events.get(&note.event).is_some() || Some(note.event) == reply_cause);
         small::sort_by_key(&mut tracker.hops, |hop| u64::from(hop.to));
         small::sort_by_key(&mut tracker.hops, |hop| hop.sent);
-        Self { hops: tracker.hops, notes, end, client_traffic: tracker.client_traffic, replay }
+        Self { hops: tracker.hops, end, client_traffic: tracker.client_traffic, replay }
     }
 }
 

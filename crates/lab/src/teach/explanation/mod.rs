@@ -1,41 +1,55 @@
-//! "Show why": explains a violation or a failed request in the user's own run, from the fault to the harm.
+//! "What happened" and "Show why": explains a fault, a violation or a failed request in the user's own run.
 //!
-//! Unlike a [counterexample](super::counterexample), an explanation keeps the run's times and nodes, and it names
-//! causes. Each such claim rests on a replay:
+//! The systems [say](netsplit_protocols::parts::narration) what they wait for and what they decide, and every claim about a
+//! cause rests on a replay:
 //!
 //! 1. `harm` finds what is to be explained, and tests whether a changed run still has it.
-//! 2. `causes` replays the run without each fault.
-//! 3. `chain` puts the needed faults, their effects and the harm into sentences. `journey` follows a request's
-//!    messages for it, and `request` describes them. In a design, `design` describes its spans instead.
-//!    `situation` adds what state the cluster is in.
-//! 4. `fixes` lists settings, of which the first that prevents the violation in a replay is offered.
+//! 2. For a violation or a request, `causes` replays the run without each fault.
+//! 3. `observed` records the waits and decisions of a run, and `impact` what its clients experience. An `incident` is two
+//!    such runs, with and without the faults. Its *chain* is what only the first has, and `costs` compares their figures.
+//! 4. `report` reads the chain forward from a fault. `chain` reads it backward from a harm, and adds the evidence: `journey`
+//!    follows a request's messages, and `request` describes them. In a design, `design` describes its spans instead.
+//! 5. `fixes` replays the run with other settings, starting with those that the chain suggests.
+//!
+//! Unlike a [counterexample](super::counterexample), an explanation keeps the run's times and nodes.
 
+mod answer;
 mod causes;
-mod chain;
+pub(super) mod chain;
+mod costs;
 mod design;
 mod fixes;
 mod harm;
+mod impact;
+mod incident;
 mod journey;
+mod observed;
+mod report;
 mod request;
-mod situation;
 
-use std::fmt;
-
-use netsplit_scenario::{Params, Scenario};
+use netsplit_protocols::parts::narration::ReasonKind;
+use netsplit_scenario::Scenario;
+use netsplit_sim::declare::Aspect;
 use serde::{Deserialize, Serialize};
 
 use crate::batch::search::SearchError;
-use crate::i18n::numbers::format_time;
+use crate::check::period::Period;
 use crate::i18n::text::translate;
+use crate::run::timeline::entry::Origin;
+pub use answer::{Cost, Ending, Explanation, FaultSummary, Phase, SettingChange, Step, StepKind, WhatIf};
 use causes::CauseSearch;
+use chain::{Account, rule_in_words};
 use fixes::FixSearch;
-use harm::Case;
+use harm::{Case, Harm, SAME_TIME};
+use impact::Outcome;
+use incident::Incident;
+pub use report::key_moments;
 
 /// The thing to explain.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Question {
-    /// The run's worst violation or, if it has none, a typical failed request.
+    /// The run's worst violation or, if it has none, a typical failed request, or else its last fault.
     Worst,
     /// A violation of the guarantee or invariant with this id: the first after the latest fault that is followed by one.
     Promise(String),
@@ -45,92 +59,34 @@ pub enum Question {
     Request(u64),
     /// The last failed request of the client with this name, or of any client.
     LastFailure(Option<String>),
-}
-
-/// The answer to a [`Question`], in the active language. The field names are JSON keys, so they cannot change.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct Explanation {
-    /// A summary of the harm, such as "Acknowledged writes are lost".
-    pub headline: String,
-    /// The id of the violated guarantee or invariant, unless this is about a request.
-    pub promise: Option<String>,
-    /// The number of the failed request, unless this is about a violation.
-    pub request: Option<u64>,
-    /// The events, in chronological order. The last step is the harm.
-    pub steps: Vec<Step>,
-    /// The result of the replays without the faults.
-    pub cause: String,
-    /// Whether the system allows the violation, and what prevents it. May be empty.
-    pub prevention: String,
-    /// The settings that prevent the violation, as overrides of `system.params`.
-    pub fix: Option<Params>,
-    /// Those settings in words, such as `“Replication” set to “Synchronous”`. Empty if there are none.
-    pub fix_label: String,
-    /// The number of replays behind `cause` and `prevention`.
-    pub replays: u64,
-    /// The time beyond which no replay has looked (ns).
-    pub replayed_until_ns: u64,
-}
-
-/// One step of an [`Explanation`].
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct Step {
-    /// The time of the step (ns).
-    pub at_ns: u64,
-    /// One or more sentences.
-    pub text: String,
-    /// The names of the nodes that the step is about.
-    pub subjects: Vec<String>,
-}
-
-impl Explanation {
-    /// Returns `scenario` with the settings of [`Self::fix`].
-    pub fn fixed(&self, scenario: &Scenario) -> Option<Scenario> {
-        fixes::apply(scenario, self.fix.as_ref()?)
-    }
-
-    /// Says how the claims were checked. Empty if there was nothing to check.
-    pub fn method(&self) -> String {
-        let args = [("count", self.replays.to_string()), ("time", format_time(self.replayed_until_ns))];
-        if self.replays == 0 { String::new() } else { translate("explain-method", &args) }
-    }
-}
-
-impl fmt::Display for Explanation {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.headline)?;
-        for (number, step) in (1..).zip(&self.steps) {
-            write!(f, "\n{number:>3}. {:>9}  {}", format_time(step.at_ns), step.text)?;
-        }
-        let method = self.method();
-        let mut paragraphs =
-            [&self.cause, &self.prevention, &method].into_iter().filter(|text| !text.is_empty());
-        paragraphs.try_for_each(|text| write!(f, "\n\n{text}"))
-    }
+    /// The fault with this number, and those that begin together with it. They are counted from 1, in the order in which they
+    /// begin. A restart does not count.
+    Fault(u64),
+    /// The last of those faults. If there is none, the answer is the system's standing rule.
+    LastFault,
 }
 
 /// Answers a question about a whole run.
 ///
 /// # Errors
-/// Fails if the scenario is invalid, or if its run lacks that violation or failed request.
+/// Fails if the scenario is invalid, or if its run lacks that violation, failed request or fault.
 pub fn explain(scenario: &Scenario, question: &Question) -> Result<Explanation, SearchError> {
     let mut explainer = Explainer::new(scenario, question, u64::MAX)?;
     while !explainer.step() {}
     Ok(explainer.explanation)
 }
 
-enum Phase {
+enum Stage {
+    Report,
     Causes(CauseSearch),
-    Fixes(FixSearch),
+    Fixes(Box<FixSearch>),
     Done,
 }
 
-/// Does the work of [`explain`] one replay at a time, so that a frontend can show its progress and stop early.
+/// Does the work of [`explain`] a few replays at a time, so that a frontend can show its progress and stop early.
 pub struct Explainer {
     case: Case,
-    phase: Phase,
+    stage: Stage,
     explanation: Explanation,
 }
 
@@ -138,39 +94,111 @@ impl Explainer {
     /// Runs the scenario up to the time `until` (ns), and finds what the question is about.
     ///
     /// # Errors
-    /// Fails if the scenario is invalid, or if its run lacks that violation or failed request by then.
+    /// Fails if the scenario is invalid, or if its run lacks that violation, failed request or fault by then.
     pub fn new(scenario: &Scenario, question: &Question, until: u64) -> Result<Self, SearchError> {
         let case = Case::open(scenario, question, until)?;
-        Ok(Self { phase: Phase::Causes(CauseSearch::new(&case)), explanation: case.outline(), case })
+        let stage = if matches!(case.harm, Harm::Faults(_)) {
+            Stage::Report
+        } else {
+            Stage::Causes(CauseSearch::new(&case))
+        };
+        Ok(Self { stage, explanation: case.outline(), case })
     }
 
-    /// Runs the next replay. Returns true once the explanation is complete.
+    /// Runs the next replays. Returns true once the explanation is complete.
     pub fn step(&mut self) -> bool {
-        let Self { case, phase, explanation } = self;
-        match phase {
-            Phase::Causes(search) => {
-                if let Some(causes) = search.step(case) {
-                    explanation.steps = chain::steps(case, &causes);
-                    explanation.cause = causes.sentence;
-                    *phase = Phase::Fixes(FixSearch::new(case));
+        match &mut self.stage {
+            Stage::Report => {
+                let account = self.report_faults();
+                self.present(account);
+            }
+            Stage::Causes(search) => {
+                if let Some(causes) = search.step(&mut self.case) {
+                    let account = chain::account(&mut self.case, &causes);
+                    self.explanation.cause = causes.sentence;
+                    self.present(account);
                 }
             }
-            Phase::Fixes(search) => {
-                if let Some(result) = search.step(case) {
-                    (explanation.prevention, explanation.fix) = result;
-                    explanation.fix_label =
-                        explanation.fix.as_ref().map(|fix| search.label(fix)).unwrap_or_default();
-                    *phase = Phase::Done;
+            Stage::Fixes(search) => {
+                if search.step(&mut self.case, &mut self.explanation) {
+                    self.stage = Stage::Done;
                 }
             }
-            Phase::Done => {}
+            Stage::Done => {}
         }
-        explanation.replays = case.replays;
-        matches!(phase, Phase::Done)
+        self.explanation.replays = self.case.replays;
+        matches!(self.stage, Stage::Done)
     }
 
-    /// The explanation so far. The headline is known first, then the steps and the cause, and then the prevention.
+    /// The explanation so far. The steps, the cause and the costs come first, and then the other settings.
     pub fn explanation(&self) -> &Explanation {
         &self.explanation
+    }
+
+    fn report_faults(&mut self) -> Account {
+        let (period, Case { run, harm, .. }) =
+            (Period { from: self.case.start(), to: self.case.until }, &mut self.case);
+        let faults = if let Harm::Faults(faults) = harm { &faults[..] } else { &[] };
+        let origins: Vec<Origin> = faults.iter().map(|fault| Origin::Fault(fault.index)).collect();
+        // The report ends before a later fault, unless the system is still in trouble by then.
+        let later = self
+            .explanation
+            .faults
+            .iter()
+            .map(|it| it.at_ns)
+            .filter(|at| *at >= period.from + SAME_TIME)
+            .collect();
+        let Some(incident) =
+            (!faults.is_empty()).then(|| Incident::observe(run, &origins, period, later)).flatten()
+        else {
+            self.explanation.headline =
+                translate(if faults.is_empty() { "report-no-faults" } else { "explain-cause-unknown" }, &[]);
+            let deciding = run.reasons().into_iter().find(|it| it.kind() == ReasonKind::StandingRule);
+            return Account { steps: Vec::new(), incident: None, deciding };
+        };
+        let report = report::report(run, &incident, faults);
+        self.explanation.headline = incident.headline();
+        self.explanation.ending = Some(report.ending);
+        Account { steps: report.steps, incident: Some(incident), deciding: report.deciding }
+    }
+
+    /// Fills in everything but the other settings, and starts the search for those.
+    fn present(&mut self, Account { steps, incident, deciding }: Account) {
+        let Self { case, explanation, .. } = self;
+        let mut reasons = Vec::from_iter(deciding.as_ref());
+        if let Some(reason) = &deciding {
+            explanation.rule = rule_in_words(&case.run, reason);
+            explanation.setting = case.run.statement(reason).setting;
+        }
+        let is_about_service =
+            !matches!(&case.harm, Harm::Violation { violation, .. } if violation.aspect != Aspect::Liveness);
+        let mut is_costly = !matches!(case.harm, Harm::Faults(_));
+        if let Some(incident) = &incident {
+            case.replays += u64::from(incident.baseline.is_some());
+            reasons.extend(incident.chain().into_iter().map(|episode| &episode.first));
+            if let Some(baseline) = &incident.baseline {
+                explanation.outcome = incident.headline();
+                explanation.costs = costs::costs(&incident.observed, baseline);
+                is_costly |=
+                    incident.outcome() != Outcome::Unharmed || costs::is_costly(&incident.observed, baseline);
+                if is_about_service {
+                    explanation.phases = report::phases(incident, case.run.faults());
+                }
+            }
+        }
+        // A violation of safety has other remedies than the outage that comes with it.
+        let risks = case.run.reasons();
+        let is_relevant = |kind| match (&case.harm, kind) {
+            (Harm::Violation { violation, .. }, ReasonKind::Risk(aspect)) => aspect == violation.aspect,
+            _ => false,
+        };
+        reasons.truncate(if is_about_service { usize::MAX } else { 1 });
+        reasons.extend(risks.iter().filter(|it| is_relevant(it.kind())));
+        let suggestions: Vec<_> =
+            reasons.iter().filter(|_| is_costly).flat_map(|it| it.reason.what_ifs.clone()).collect();
+        explanation.deciding_step =
+            deciding.as_ref().and_then(|it| steps.iter().rposition(|step| step.reason_id == Some(it.id())));
+        explanation.steps = steps.into_iter().map(Step::new).collect();
+        self.stage = Stage::Fixes(Box::new(FixSearch::new(case, incident, &suggestions)));
     }
 }

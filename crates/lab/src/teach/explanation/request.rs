@@ -10,7 +10,7 @@ use netsplit_sim::trace::Kind;
 
 use super::design::{self, SpanStep};
 use super::journey::{Fate, Hop, Journey, obstacle};
-use super::situation::quorum_trouble;
+use crate::check::period::Period;
 use crate::i18n::labels;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
@@ -19,7 +19,6 @@ use crate::run::time_travel::replay::Replay;
 use crate::run::trace::TraceRecord;
 use crate::teach::counterexample::draft::{Draft, Topic, join_list, join_sentences, rough_duration};
 use crate::teach::counterexample::faults::{describe_nodes, is_client};
-use crate::teach::counterexample::notes::note_sentence;
 
 const EVENTS_PER_SLICE: u64 = 4_096;
 /// The most steps about the client's attempts, about servers passing the request on, and about other messages.
@@ -112,16 +111,15 @@ impl FailedRequest {
         translate(if self.is_plain() { "explain-request-plain" } else { "explain-request" }, &self.args(run))
     }
 
-    /// The steps from sending the request to its failure, which is the last one.
-    pub(super) fn steps(&self, run: &Experiment, routine_notes: &[&str]) -> Vec<Draft> {
+    /// The steps from sending the request to its failure, which is the last one and covers the request's whole time.
+    pub(super) fn steps(&self, run: &Experiment) -> Vec<Draft> {
         let spans = run
             .capabilities
             .traces_requests
             .then(|| on_demand!(part::DESIGN, design::failure(run, self.client, self.ended)))
             .flatten();
         if let Some(spans) = spans {
-            let failure = Draft { topic: Topic::Violation, ..self.failure_step(run, None) };
-            return spans.into_iter().map(span_step).chain([failure]).collect();
+            return spans.into_iter().map(span_step).chain([self.failure_step(run, None)]).collect();
         }
         let mut journey = Journey::follow(run, self.client, self.first_event, self.last_event, self.ended);
         let is_background = |hop: &Hop| {
@@ -145,27 +143,14 @@ impl FailedRequest {
         if steps.is_empty() {
             steps.extend(self.backlog_step(run, &journey));
         }
-        let reason = journey.notes.iter().rev().find_map(|note| match &note.what {
-            ObservationKind::Note(text, _)
-                if note.node.0 != self.client && !routine_notes.contains(&text.id) =>
-            {
-                Some(step(run, note.time, note_sentence(run, note.node.0, text), &[note.node.0]))
-            }
-            _ => None,
-        });
-        steps.extend(reason);
-        let server =
-            journey.hops.iter().rfind(|hop| is_attempt(hop) && hop.fate == Fate::Delivered).map(|hop| hop.to);
-        let trouble = quorum_trouble(run, &journey.replay, server);
         steps.extend(self.silence_step(run, &journey));
-        steps.extend(trouble.map(|sentence| step(run, self.ended, sentence, server.as_slice())));
         let begins = translate("explain-request-begins", &self.args(run));
         match steps.first_mut().filter(|first| first.at == self.sent) {
             Some(_) if self.is_plain() => {}
             Some(first) => first.sentence = join_sentences(&[&begins, &first.sentence]),
             None => steps.insert(0, step(run, self.sent, begins, &[self.client])),
         }
-        steps.push(Draft { topic: Topic::Violation, ..self.failure_step(run, journey.end) });
+        steps.push(self.failure_step(run, journey.end));
         steps
     }
 
@@ -233,7 +218,8 @@ impl FailedRequest {
             !matches!(self.operation.function.id(), "read" | "poll" | "balances" | "search" | "call");
         sentences.extend((self.is_in_doubt && may_write).then(|| translate("explain-in-doubt", &args)));
         let nodes: Vec<u32> = [self.client].into_iter().chain(reply.map(|reply| reply.peer)).collect();
-        step(run, self.ended, sentences.join(" "), &nodes)
+        let period = Period { from: self.sent, to: self.ended };
+        Draft { topic: Topic::Violation, period, ..step(run, self.ended, sentences.join(" "), &nodes) }
     }
 }
 

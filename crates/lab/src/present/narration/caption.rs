@@ -1,0 +1,162 @@
+//! Chooses the one thing that is most worth saying at the cursor.
+//!
+//! In order, that is a recent violation, a wait that blocks clients, a recent decision, a state that degrades the service,
+//! an older decision, a fault that the system tolerates, and the system's standing rule.
+
+use netsplit_protocols::parts::narration::ReasonKind;
+use netsplit_sim::declare::Aspect;
+use netsplit_sim::time::SECOND;
+
+use super::reasons::RunReason;
+use super::statement::Statement;
+use crate::i18n::labels;
+use crate::run::experiment::Experiment;
+use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
+use crate::run::recording::records::{LogEvent, LogRecord};
+
+/// A violation or a decision is news for this long (ns).
+const NEWS_TIME: u64 = 2 * SECOND;
+/// After this long, a decision is no longer shown at all (ns).
+const MAX_DECISION_AGE: u64 = 5 * SECOND;
+/// The search for decisions goes back no further than this many records of the event log, which bounds its time.
+const MAX_RECORDS: usize = 2_000;
+
+/// What a [`Caption`] is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum CaptionKind {
+    /// A guarantee or an invariant has just been violated.
+    Violation,
+    /// The system is waiting, or is working worse than usual.
+    Wait,
+    /// A node has decided something.
+    Decision,
+    /// The system copes with a fault.
+    Coping,
+    /// There is no news, so the caption states how the system works.
+    Rule,
+}
+
+/// The two lines above the map.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Caption {
+    /// What it is about.
+    pub kind: CaptionKind,
+    /// The id of its message. It stays the same while only the numbers change.
+    pub id: &'static str,
+    /// The time of its violation or decision (ns).
+    pub at: Option<u64>,
+    /// Its sentences.
+    pub statement: Statement,
+}
+
+impl Experiment {
+    /// The caption at the cursor.
+    pub fn caption(&self) -> Caption {
+        let reasons = self.reasons();
+        let first = |kind: ReasonKind| reasons.iter().find(|reason| reason.kind() == kind);
+        let caption = |kind, at, reason: &RunReason| Caption {
+            kind,
+            id: reason.id(),
+            at,
+            statement: self.statement(reason),
+        };
+        let state = |kind, reason_kind| first(reason_kind).map(|reason| caption(kind, None, reason));
+        let decision = self.latest_decision();
+        let decided_within = |age: u64| {
+            let (at, reason) = decision.as_ref().filter(|(at, _)| at + age > self.now())?;
+            Some(caption(CaptionKind::Decision, Some(*at), reason))
+        };
+        self.violation_caption(&reasons)
+            .or_else(|| state(CaptionKind::Wait, ReasonKind::Blocking))
+            .or_else(|| decided_within(NEWS_TIME))
+            .or_else(|| state(CaptionKind::Wait, ReasonKind::Degrading))
+            .or_else(|| decided_within(MAX_DECISION_AGE))
+            .or_else(|| state(CaptionKind::Coping, ReasonKind::Tolerated))
+            .or_else(|| state(CaptionKind::Rule, ReasonKind::StandingRule))
+            .unwrap_or_else(|| {
+                let text = labels::system_summary(self.instance().algorithm());
+                Caption {
+                    kind: CaptionKind::Rule,
+                    id: "",
+                    at: None,
+                    statement: Statement { text, ..Statement::default() },
+                }
+            })
+    }
+
+    /// The newest decision since a fault last began or ended, with its time. One that keeps being repeated is not new.
+    fn latest_decision(&self) -> Option<(u64, RunReason)> {
+        let log = &self.recorder.log;
+        let end = log.partition_point(|record| record.event <= self.events() && record.time <= self.now());
+        let is_recent = |record: &&LogRecord| {
+            record.time + MAX_DECISION_AGE + NEWS_TIME > self.now()
+                && !matches!(record.kind, LogEvent::Fault { .. })
+        };
+        // Each kind of decision, with the start of its latest series of repetitions.
+        let mut latest: Vec<(&str, &LogRecord, Option<usize>)> = Vec::new();
+        for (age, record) in
+            log.range(end.saturating_sub(MAX_RECORDS), end).rev().take_while(is_recent).enumerate()
+        {
+            let LogEvent::Note(note, _) = &record.kind else { continue };
+            match latest.iter_mut().find(|(id, ..)| *id == note.id) {
+                Some((_, first, Some(first_age))) if record.time + NEWS_TIME > first.time => {
+                    (*first, *first_age) = (record, age);
+                }
+                Some(_) => {}
+                None => latest.push((note.id, record, self.decision(record).map(|_| age))),
+            }
+        }
+        let (_, record) =
+            latest.iter().filter_map(|(_, record, age)| Some(((*age)?, record))).min_by_key(|it| it.0)?;
+        Some((record.time, self.decision(record)?))
+    }
+
+    /// Describes a violation that is news, with the rule that allows it. Of a series of violations, it names the first, so
+    /// that the caption stays still.
+    fn violation_caption(&self, reasons: &[RunReason]) -> Option<Caption> {
+        let invariants = &self.recorder.invariant_violations;
+        let marks = self.instance().checker().violations();
+        let invariant = self.start_of_news(invariants.iter().map(|record| (record.event, record.time)));
+        let (at, id, aspect, text) = match invariant.map(|index| &invariants[index]) {
+            Some(record) => {
+                let id = record.violation.invariant;
+                let aspect =
+                    if id == ACKED_WRITES_SURVIVE { Aspect::Durability } else { Aspect::Consistency };
+                (record.time, id, aspect, self.violation_sentence(&record.violation))
+            }
+            None => {
+                let finding =
+                    self.checks().finding(self.start_of_news(marks.iter().map(|it| (it.event, it.time)))?)?;
+                (finding.time, finding.kind, Aspect::Consistency, finding.sentence)
+            }
+        };
+        let rule =
+            reasons.iter().find(|it| it.kind() == ReasonKind::Risk(aspect)).map(|risk| self.statement(risk));
+        let (rule, setting) = rule.map(|it| (it.text, it.setting)).unwrap_or_default();
+        let statement = Statement {
+            text,
+            rule: self.planted_bug_sentence(0).unwrap_or(rule),
+            setting,
+            ..Statement::default()
+        };
+        Some(Caption { kind: CaptionKind::Violation, id, at: Some(at), statement })
+    }
+
+    /// Given the event and the time of each violation, returns the index of the first in the series that is still news.
+    fn start_of_news(
+        &self,
+        marks: impl DoubleEndedIterator<Item = (u64, u64)> + ExactSizeIterator,
+    ) -> Option<usize> {
+        let past = marks
+            .enumerate()
+            .rev()
+            .skip_while(|(_, (event, time))| *event > self.events() || *time > self.now());
+        let mut later = self.now();
+        let series =
+            past.take_while(|(_, (_, time))| time + NEWS_TIME > std::mem::replace(&mut later, *time));
+        // A series that never ends would hide everything else.
+        series.last().filter(|(_, (_, time))| time + MAX_DECISION_AGE > self.now()).map(|(index, _)| index)
+    }
+}

@@ -1,0 +1,57 @@
+//! The waits that any system can have, because they concern only its clients or the engine's worker queues.
+
+use netsplit_protocols::parts::narration::{NarrationContext, Reason};
+use netsplit_protocols::registry::Algorithm;
+use netsplit_scenario::Mode;
+use netsplit_sim::view::{Arg, Text};
+
+use crate::run::experiment::Experiment;
+
+/// The id of the wait in which only the clients' timeout holds things up. Any reason of the system itself says more.
+pub(crate) const CLIENTS_WAIT: &str = "why-clients-wait";
+/// A shorter queue is not worth a caption.
+const MIN_BACKLOG: u32 = 8;
+
+pub(super) fn common_waits(context: &NarrationContext<'_>, algorithm: &Algorithm) -> Vec<Reason> {
+    let core = context.core;
+    if core.active.is_empty() {
+        return Vec::new();
+    }
+    let is_client = |node: &u32| {
+        algorithm.roles.get(usize::from(core.meta[*node as usize].role)).is_some_and(|role| role.client)
+    };
+    let present = (0..core.nodes.len() as u32).filter(|node| context.is_present(*node));
+    let (clients, mut servers): (Vec<u32>, Vec<u32>) = present.partition(is_client);
+    servers.retain(|server| context.is_running(*server));
+    let (mut cut_off, stopped): (Vec<u32>, Vec<u32>) =
+        clients.iter().partition(|it| context.is_running(**it));
+    cut_off.retain(|client| servers.iter().all(|server| !context.are_connected(*client, *server)));
+
+    let mut waits = Vec::new();
+    if !cut_off.is_empty() && !servers.is_empty() {
+        let wait = Reason::blocking(Text::new("why-client-cut-off"));
+        let is_everyone = cut_off.len() + stopped.len() == clients.len();
+        waits.push(if is_everyone { wait } else { wait.at_most_degrading() }.by(cut_off));
+    }
+    let has_extra_traffic = core.traffic.extra_permille > 0 || core.traffic.hot_permille > 0;
+    let queued = |server: &u32| core.nodes[*server as usize].queued;
+    if let Some(server) = servers.iter().copied().max_by_key(queued)
+        && queued(&server) >= MIN_BACKLOG
+        && (has_extra_traffic || context.is_slow(server))
+    {
+        waits.push(Reason::degrading(Text::new("why-backlog")).by([server]).with("count", queued(&server)));
+    }
+    if !stopped.is_empty() {
+        waits.push(Reason::tolerated(Text::new("why-client-stopped")).by(stopped));
+    }
+    waits
+}
+
+/// Returns the wait of clients that send nothing new, because all of them wait for a reply that a fault has held up.
+pub(super) fn clients_wait(run: &Experiment) -> Option<Reason> {
+    let (workload, tally, now) = (&run.document().workload, run.tally(), run.now());
+    let (elapsed, limit) = (now - tally.open_start_times().min()?.min(now), workload.timeout.0);
+    let is_stuck = tally.overdue_count(now) >= workload.clients.into() && workload.mode != Mode::Open;
+    let wait = Reason::blocking(Text::new(CLIENTS_WAIT)).with("limit", Arg::Time(limit));
+    (is_stuck && elapsed <= limit && !run.simulation.core().active.is_empty()).then_some(wait)
+}

@@ -1,0 +1,15 @@
+//! Puts a system's own [reasons](netsplit_protocols::parts::narration) into words: the live [`Caption`], and the
+//! [`Service`] that clients experience.
+//!
+//! Both depend only on the cursor, so rewinding restores them. `reasons` collects what the systems of a run say, and
+//! `common` adds what is true of any system. `statement` renders one reason, for captions and for explanations alike.
+
+mod caption;
+pub(crate) mod common;
+pub(crate) mod reasons;
+pub(crate) mod service;
+pub(crate) mod statement;
+
+pub use caption::{Caption, CaptionKind};
+pub use service::{Service, ServiceState};
+pub use statement::{NodeWait, SettingName, Statement};

@@ -1,0 +1,117 @@
+//! Collects the waits and decisions of all systems in a run.
+
+use netsplit_protocols::parts::narration::{NarrationContext, Narrator, Reason, ReasonKind};
+use netsplit_protocols::registry;
+use netsplit_sim::view::{Arg, Text};
+
+use super::common::{clients_wait, common_waits};
+use crate::run::experiment::Experiment;
+use crate::run::instance::Instance;
+use crate::run::recording::records::{LogEvent, LogRecord};
+
+/// A system's reason, with the node numbers and the parameter ids of the whole run.
+#[derive(Clone, Debug)]
+pub(crate) struct RunReason {
+    /// The index of the instance that gave it.
+    pub instance: usize,
+    pub reason: Reason,
+    /// For a decision, the note that reports it.
+    pub note: Option<Text>,
+}
+
+impl RunReason {
+    pub(crate) fn kind(&self) -> ReasonKind {
+        self.reason.kind
+    }
+
+    /// The id of its note or message.
+    pub(crate) fn id(&self) -> &'static str {
+        self.note.as_ref().unwrap_or(&self.reason.text).id
+    }
+
+    /// The nodes that it is about, starting with those that wait or act.
+    pub(crate) fn subjects(&self) -> Vec<u32> {
+        let args = self.note.iter().chain([&self.reason.text]).flat_map(|text| &text.args);
+        let named = args.filter_map(|(_, arg)| if let Arg::Node(node) = arg { Some(node) } else { None });
+        let mut subjects = Vec::new();
+        for node in self.reason.nodes.iter().chain(named).chain(&self.reason.awaited).take(MAX_SUBJECTS) {
+            if !subjects.contains(node) {
+                subjects.push(*node);
+            }
+        }
+        subjects
+    }
+}
+
+const MAX_SUBJECTS: usize = 12;
+
+fn narrator(instance: &Instance) -> Option<&'static Narrator> {
+    let algorithm = instance.algorithm();
+    registry::capabilities(algorithm.pattern.id, algorithm.id).narrator.map(|narrator| narrator())
+}
+
+impl Experiment {
+    /// The narrator of the main instance.
+    pub(crate) fn narrator(&self) -> Option<&'static Narrator> {
+        narrator(self.instance())
+    }
+
+    /// The systems that the run is about. A Prometheus that only monitors them is not one.
+    pub fn narrated_instances(&self) -> &[Instance] {
+        &self.instances()[..self.instances().len().min(1 + self.simulation.members().len())]
+    }
+
+    /// The rules and the waits at the cursor. Among those of one kind, the most important comes first.
+    pub(crate) fn reasons(&self) -> Vec<RunReason> {
+        let mut all = Vec::new();
+        // What a design's part waits for is the cause of what its callers wait for.
+        for (index, instance) in self.narrated_instances().iter().enumerate().rev() {
+            let simulation = instance.numbering.simulation_in(self.simulation.as_ref());
+            let context = NarrationContext::new(simulation, instance.settings());
+            let mut reasons = Vec::new();
+            if let Some(narrator) = narrator(instance) {
+                (narrator.narrate)(&context, &mut reasons);
+            }
+            if index > 0 {
+                reasons.retain(|it| !matches!(it.kind, ReasonKind::StandingRule | ReasonKind::Progress(_)));
+                reasons.iter_mut().for_each(|reason| renumber_nodes(instance, reason));
+            } else if !self.capabilities.traces_requests {
+                reasons.extend(common_waits(&context, instance.algorithm()));
+                if reasons.iter().all(|it| !matches!(it.kind, ReasonKind::Blocking | ReasonKind::Degrading)) {
+                    reasons.extend(clients_wait(self));
+                }
+            }
+            let locate =
+                |reason| RunReason { instance: index, reason: qualify(instance, reason), note: None };
+            all.extend(reasons.into_iter().map(locate));
+        }
+        all
+    }
+
+    /// The decision that a record of the event log reports, if any.
+    pub(crate) fn decision(&self, record: &LogRecord) -> Option<RunReason> {
+        let LogEvent::Note(note, _) = &record.kind else { return None };
+        let index = self.locate_event(record.source).0.numbering.index;
+        let instance = self.narrated_instances().get(index)?;
+        let reason = (narrator(instance)?.decide)(note, instance.settings())?.by([record.node]);
+        Some(RunReason { instance: index, reason: qualify(instance, reason), note: Some(note.clone()) })
+    }
+}
+
+fn renumber_nodes(instance: &Instance, reason: &mut Reason) {
+    let lists = reason.lists.iter_mut().flat_map(|(_, nodes)| nodes);
+    let args = reason.text.args.iter_mut();
+    let named = args.filter_map(|(_, arg)| if let Arg::Node(node) = arg { Some(node) } else { None });
+    let timed = reason.countdowns.iter_mut().map(|countdown| &mut countdown.node);
+    for node in reason.nodes.iter_mut().chain(&mut reason.awaited).chain(lists).chain(named).chain(timed) {
+        *node = instance.numbering.node(*node);
+    }
+}
+
+fn qualify(instance: &Instance, mut reason: Reason) -> Reason {
+    let changes = reason.what_ifs.iter_mut().flat_map(|what_if| &mut what_if.changes);
+    for id in reason.setting.iter_mut().chain(changes.map(|(id, _)| id)) {
+        *id = instance.qualify(id);
+    }
+    reason
+}

@@ -1,0 +1,109 @@
+//! Sums up what clients have experienced in the last second, or how the work of a system without clients is going.
+
+use netsplit_protocols::parts::narration::{Progress, ReasonKind};
+use netsplit_sim::time::SECOND;
+
+use super::reasons::RunReason;
+use super::statement::format_digits;
+use crate::i18n::text::{translate, translate_count};
+use crate::run::experiment::Experiment;
+use crate::run::monitors::lost_writes;
+
+/// In a busy system, a few requests are always unusually slow. They count if there is one for this many successes, or if one
+/// has waited for a second.
+const SUCCESSES_PER_OVERDUE: u64 = 50;
+/// A system whose clients rarely send anything still counts as serving for this long after a success (ns).
+const MAX_IDLE_TIME: u64 = 5 * SECOND;
+
+/// How well a system is doing its job.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ServiceState {
+    /// There are no requests to judge by, or the first leader is not ready yet.
+    Idle,
+    /// Requests succeed, or the work is progressing or done.
+    Serving,
+    /// Some requests fail or are overdue, or a part of the work is stuck.
+    Degraded,
+    /// Requests fail or are overdue and none succeeds, or the work is stuck or has failed.
+    Down,
+}
+
+/// The first part of the status line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Service {
+    /// The state.
+    pub state: ServiceState,
+    /// The state in a word, such as "Serving" or "Stalled".
+    pub label: String,
+    /// The evidence, such as "No request has succeeded for 3.3 s".
+    pub detail: String,
+    /// The number of acknowledged writes that are missing. If there are any, even a serving system is not doing well.
+    pub lost_writes: u64,
+}
+
+/// Returns the progress that the main instance reports, with its reason.
+pub(crate) fn progress(reasons: &[RunReason]) -> Option<(Progress, &RunReason)> {
+    reasons.iter().find_map(|it| {
+        if let ReasonKind::Progress(progress) = it.kind() { Some((progress, it)) } else { None }
+    })
+}
+
+impl Experiment {
+    /// The state of the service at the cursor.
+    pub fn service(&self) -> Service {
+        let reasons = self.reasons();
+        let (state, label, mut detail) = match progress(&reasons) {
+            Some((progress, reason)) => {
+                let (state, label) = match progress {
+                    Progress::Impaired => (ServiceState::Degraded, "degraded"),
+                    Progress::Stalled => (ServiceState::Down, "stalled"),
+                    Progress::Failed => (ServiceState::Down, "failed"),
+                    Progress::Finished => (ServiceState::Serving, "finished"),
+                    _ => (ServiceState::Serving, "running"),
+                };
+                (state, label, self.statement(reason).text)
+            }
+            None => self.request_service(reasons.iter().any(|it| it.kind() == ReasonKind::Blocking)),
+        };
+        let lost_writes = lost_writes::values_for_picture(self).len() as u64;
+        if lost_writes > 0 && matches!(state, ServiceState::Serving | ServiceState::Idle) {
+            detail = translate_count("service-lost-writes", lost_writes);
+        }
+        Service { state, label: translate(&format!("service-{label}"), &[]), detail, lost_writes }
+    }
+
+    /// Returns the state, the end of its label's id, and the evidence.
+    fn request_service(&self, is_blocked: bool) -> (ServiceState, &'static str, String) {
+        let (second, tally, now) = (self.last_second(), self.tally(), self.now());
+        let (ok, failed, overdue) = (second.ok, second.unsuccessful(), tally.overdue_count(now));
+        let is_late = overdue * SUCCESSES_PER_OVERDUE > ok
+            || tally.open_start_times().any(|start| start + SECOND < now);
+        let (last_success, has_failed_since) = self.recorder.requests.last_success(tally.ok + tally.failed);
+        let silence = now - last_success.unwrap_or(0).min(now);
+        let is_starting =
+            || tally.ok == 0 && self.startup().is_some_and(|it| it.failed_with_warm_up >= tally.failed);
+        let (state, label, id) = match (ok, failed) {
+            _ if failed > 0 && is_starting() => (ServiceState::Idle, "starting", "starting"),
+            (0, _) if failed > 0 || is_late => {
+                (ServiceState::Down, "down", if last_success.is_some() { "silent" } else { "never" })
+            }
+            (_, 1..) => (ServiceState::Degraded, "degraded", "failures"),
+            _ if is_late => (ServiceState::Degraded, "degraded", "overdue"),
+            (1.., _) => (ServiceState::Serving, "serving", "latency"),
+            _ if last_success.is_some() && silence < MAX_IDLE_TIME && !has_failed_since && !is_blocked => {
+                (ServiceState::Serving, "serving", "quiet")
+            }
+            _ => (ServiceState::Idle, "idle", "quiet"),
+        };
+        let args = [
+            ("time", format_digits(silence, 2)),
+            ("median", format_digits((second.p50.unwrap_or(0.0) * 1e6) as u64, 2)),
+            ("lost", failed.to_string()),
+            ("all", (ok + failed).to_string()),
+            ("count", overdue.to_string()),
+        ];
+        (state, label, translate(&format!("service-detail-{id}"), &args))
+    }
+}

@@ -1,0 +1,276 @@
+//! "What if": replays the run with other settings, and measures what they change.
+//!
+//! The first change that prevents the harm is the explanation's *fix*. It is offered with at most one other change.
+
+mod candidates;
+mod wording;
+
+use netsplit_checker::{Call, Event, Outcome};
+use netsplit_protocols::parts::narration::WhatIf as Suggestion;
+use netsplit_scenario::catalogue::ParamDecl;
+use netsplit_scenario::design::Objective;
+use netsplit_scenario::{Params, Scenario, to_value, validate};
+
+use super::costs::paired_figures;
+use super::harm::{Case, Harm, Trial};
+use super::incident::Incident;
+use super::observed::Observed;
+use super::{Explanation, WhatIf};
+use crate::catalog::declarations::catalog;
+use crate::check::terms::Terms;
+use crate::i18n::numbers::format_count;
+use crate::i18n::text::translate;
+use crate::run::experiment::Experiment;
+use crate::teach::counterexample::draft::{join_list, join_sentences};
+use candidates::{Candidate, Guarantee, Source, current_settings, removes_bug};
+use wording::{current_option, describe_changes, describe_lost_guarantee, label};
+
+const MAX_OFFERS: usize = 2;
+/// The most settings that a sentence names as tried.
+const MAX_NAMED: usize = 3;
+
+/// Returns the scenario with other settings, or `None` if they are invalid.
+pub(super) fn apply(scenario: &Scenario, changes: &Params) -> Option<Scenario> {
+    let mut scenario = scenario.clone();
+    scenario.system.params.extend(changes.clone());
+    // This also moves the settings of a design into its parts.
+    validate(to_value(&scenario), catalog()).ok()
+}
+
+/// A change that prevents the harm.
+struct Fix {
+    changes: Params,
+    /// The result of its replay, in a sentence that names it.
+    result: String,
+    /// What the replay shows that it costs. May be empty.
+    price: String,
+}
+
+pub(super) struct FixSearch {
+    /// Every setting, with its value in the run as its default.
+    settings: Vec<ParamDecl>,
+    /// The next one is the last.
+    candidates: Vec<Candidate>,
+    incident: Option<Incident>,
+    /// The labels of the settings that have been tried.
+    tried: Vec<String>,
+    fix: Option<Fix>,
+    offers: Vec<WhatIf>,
+}
+
+impl FixSearch {
+    pub(super) fn new(case: &mut Case, incident: Option<Incident>, suggestions: &[Suggestion]) -> Self {
+        case.run.seek(case.until);
+        let settings = current_settings(&case.run);
+        let mut candidates = candidates::list(case, &settings, suggestions);
+        candidates.reverse();
+        Self { settings, candidates, incident, tried: Vec::new(), fix: None, offers: Vec::new() }
+    }
+
+    /// Tries the next candidate. Once there are no more, completes the explanation and returns true.
+    pub(super) fn step(&mut self, case: &mut Case, explanation: &mut Explanation) -> bool {
+        let helpful = self.offers.iter().filter(|offer| offer.helps).count();
+        let is_fixed = self.fix.is_some() || (helpful > 0 && !matches!(case.harm, Harm::Violation { .. }));
+        let is_wanted =
+            |it: &Candidate| !is_fixed || (matches!(it.source, Source::Suggested(_)) && helpful < MAX_OFFERS);
+        let Some(candidate) = self.candidates.pop().filter(is_wanted) else {
+            self.conclude(case, explanation);
+            return true;
+        };
+        let offer = self.evaluate(case, candidate);
+        self.offers.extend(offer.filter(|offer| self.offers.iter().all(|it| it.params != offer.params)));
+        false
+    }
+
+    fn evaluate(&mut self, case: &mut Case, candidate: Candidate) -> Option<WhatIf> {
+        for setting in self.settings.iter().filter(|setting| candidate.changes.contains_key(&setting.id)) {
+            let label = translate("counterexample-quoted", &[("text", setting.label.clone())]);
+            if !self.tried.contains(&label) {
+                self.tried.push(label);
+            }
+        }
+        let fix = match case.harm {
+            Harm::Violation { .. } => self.prevent_violation(case, &candidate),
+            Harm::Request(_) if self.fix.is_none() => self.reduce_failures(case, &candidate.changes),
+            Harm::Request(_) | Harm::Faults(_) => None,
+        };
+        let trade_off = match candidate.source {
+            Source::Suggested(id) => Some(id),
+            _ if fix.is_none() => return None,
+            _ => None,
+        };
+        let (params, price) = fix
+            .as_ref()
+            .map_or((candidate.changes, String::new()), |it| (it.changes.clone(), it.price.clone()));
+        let is_fix = fix.is_some();
+        self.fix = self.fix.take().or(fix);
+        let (helps, effect) = match &case.harm {
+            Harm::Violation { violation, .. } if !violation.is_stall => (
+                is_fix,
+                translate(if is_fix { "report-if-prevents" } else { "report-if-still-violated" }, &[]),
+            ),
+            _ => self.measure(case, &params, is_fix)?,
+        };
+        let changes = describe_changes(&case.run, &self.settings, &params);
+        let declared = trade_off.map(|id| {
+            translate(id, &[("value", changes.first().map(|it| it.to.clone()).unwrap_or_default())])
+        });
+        let trade_off = join_sentences(&[&declared.unwrap_or_default(), &price]);
+        Some(WhatIf { label: label(&self.settings, &params), params, changes, helps, effect, trade_off })
+    }
+
+    /// Observes the incident with other settings. Returns whether they help, and their effect in words.
+    fn measure(&self, case: &mut Case, changes: &Params, is_fix: bool) -> Option<(bool, String)> {
+        let incident = self.incident.as_ref()?;
+        let original = &incident.observed;
+        let changed = Observed::run(&apply(&case.scenario(), changes)?, &original.window)?;
+        case.replays += 1;
+        // If another node has become the leader, the fault is no longer the same.
+        if changed.leader != original.leader && !is_fix {
+            return None;
+        }
+        let (before, after) =
+            (incident.outcome(), changed.impact.outcome(incident.baseline.as_ref().map(|it| &it.impact)));
+        let duration =
+            |outcome: super::impact::Outcome| outcome.recovery().map(|time| time - original.window.from);
+        let is_sooner = match (duration(after), duration(before)) {
+            (Some(new), Some(old)) => 5 * new < 4 * old,
+            _ => before.is_unresolved() && !after.is_unresolved(),
+        };
+        let figures = paired_figures(&changed, original);
+        let gain = figures.iter().find(|(new, old)| new.is_better_than(old));
+        let loss = figures.iter().find(|(new, old)| old.is_better_than(new));
+        let compare = |(new, old): &(super::costs::Figure, super::costs::Figure)| {
+            translate(
+                "report-if-figure",
+                &[("name", new.label.clone()), ("new", new.text.clone()), ("old", old.text.clone())],
+            )
+        };
+        let is_worse = after.is_unresolved() && !before.is_unresolved();
+        let helps = is_fix
+            || (!is_worse
+                && (is_sooner
+                    || (gain.is_some()
+                        && (loss.is_none() || changed.impact.troubled() < original.impact.troubled()))));
+        let outcome = changed.impact.describe(after) + ".";
+        let effect = match helps {
+            true => join_sentences(&[
+                &outcome,
+                &gain.filter(|_| !is_sooner).map(compare).unwrap_or_default(),
+                &loss.map(compare).unwrap_or_default(),
+            ]),
+            false => join_sentences(&[&translate("report-if-no-help", &[]), &outcome]),
+        };
+        Some((helps, effect))
+    }
+
+    /// Returns the candidate without its needless changes, if it prevents the violation.
+    fn prevent_violation(&self, case: &mut Case, candidate: &Candidate) -> Option<Fix> {
+        let Harm::Violation { id, .. } = &case.harm else { return None };
+        let (id, mut changes) = (id.clone(), candidate.changes.clone());
+        let mut run = replay_unharmed(case, &changes, candidate.source)?;
+        for key in candidate.changes.keys() {
+            let mut fewer = changes.clone();
+            fewer.remove(key);
+            // A change is needed if the guarantee depends on it, even if this run happens to do without it.
+            let guarantee = Guarantee::new(&case.run, &id);
+            let is_guaranteed = guarantee.is_improved_by(&fewer);
+            if !fewer.is_empty()
+                && (is_guaranteed || !guarantee.is_improved_by(&changes))
+                && let Some(shorter) = replay_unharmed(
+                    case,
+                    &fewer,
+                    if is_guaranteed { Source::Reasoned } else { Source::Guessed },
+                )
+            {
+                (changes, run) = (fewer, shorter);
+            }
+        }
+        let message_id = match Terms::of(&run, &id).promised && !Objective::is_id(&id) {
+            _ if removes_bug(&changes) => "explain-fix-bug",
+            true => "explain-fix",
+            false => "explain-fix-this-run",
+        };
+        let args = [
+            ("settings", label(&self.settings, &changes)),
+            ("bug", current_option(&self.settings, &changes)),
+        ];
+        case.run.seek(case.horizon);
+        let (before, after) = (case.run.tally().failed, run.tally().failed);
+        let counts = [("after", format_count(after)), ("before", format_count(before))];
+        let failures = if after > before + before / 10 {
+            translate("explain-fix-price", &counts)
+        } else {
+            String::new()
+        };
+        let price =
+            join_sentences(&[&failures, &describe_lost_guarantee(&case.run, &run).unwrap_or_default()]);
+        case.run.seek(case.until);
+        Some(Fix { changes, result: translate(message_id, &args), price })
+    }
+
+    /// No setting saves every request from a fault, so one counts as a fix if it saves this one and at least halves the
+    /// failures.
+    fn reduce_failures(&self, case: &mut Case, changes: &Params) -> Option<Fix> {
+        let scenario = apply(&case.scenario(), changes)?;
+        let run = case.rerun(&scenario)?;
+        let (before, after) = (case.run.tally(), run.tally());
+        let args = [
+            ("settings", label(&self.settings, changes)),
+            ("before", format_count(before.failed)),
+            ("after", format_count(after.failed)),
+        ];
+        let price = describe_lost_guarantee(&case.run, &run).unwrap_or_default();
+        (after.failed * 2 <= before.failed
+            && after.ok > before.ok
+            && matches!(case.replay(&scenario), Trial::Unharmed(_)))
+        .then(|| Fix { changes: changes.clone(), result: translate("explain-fix-fewer", &args), price })
+    }
+
+    fn conclude(&mut self, case: &mut Case, explanation: &mut Explanation) {
+        let (mut offers, useless): (Vec<WhatIf>, Vec<WhatIf>) =
+            self.offers.drain(..).partition(|offer| offer.helps);
+        if let Some(index) =
+            offers.iter().position(|it| self.fix.as_ref().is_some_and(|fix| fix.changes == it.params))
+        {
+            offers[..=index].rotate_right(1);
+        }
+        explanation.what_if = offers.into_iter().chain(useless).take(MAX_OFFERS).collect();
+        case.run.seek(case.time());
+        let remedy = case.run.remedy().map(|remedy| remedy.sentence).unwrap_or_default();
+        let violation =
+            if let Harm::Violation { violation, .. } = &case.harm { Some(violation) } else { None };
+        let terms = violation.map_or("", |violation| &violation.terms);
+        explanation.prevention = match (&self.fix, violation) {
+            (Some(fix), _) => join_sentences(&[terms, &fix.result, &fix.price]),
+            (None, Some(violation)) if !violation.is_stall || remedy.is_empty() => {
+                let named = &self.tried[..self.tried.len().min(MAX_NAMED)];
+                let result = (!named.is_empty())
+                    .then(|| translate("explain-fix-none", &[("settings", join_list(named))]));
+                join_sentences(&[terms, &result.unwrap_or_default(), &remedy])
+            }
+            (None, _) => remedy,
+        };
+        explanation.fix = self.fix.take().map(|fix| fix.changes);
+        explanation.fix_label =
+            explanation.fix.as_ref().map(|fix| label(&self.settings, fix)).unwrap_or_default();
+    }
+}
+
+/// Returns the run with these changes, if it works and lacks the violation.
+fn replay_unharmed(case: &mut Case, changes: &Params, source: Source) -> Option<Box<Experiment>> {
+    let scenario = apply(&case.scenario(), changes)?;
+    let Trial::Unharmed(run) = case.replay(&scenario) else { return None };
+    // A system that serves nobody, or accepts no write, has nothing to get wrong.
+    let is_idle =
+        (run.tally().ok == 0 && case.run.tally().ok > 0) || (has_writes(&case.run) && !has_writes(&run));
+    (!is_idle && (source != Source::Guessed || case.harmful_seed(&scenario).is_none())).then_some(run)
+}
+
+fn has_writes(run: &Experiment) -> bool {
+    let history = run.instance().history();
+    history.records().iter().any(|record| {
+        matches!(record.what, Event::Complete { outcome: Outcome::Ok(_), .. })
+            && matches!(history.call(record), Some(Call::Write { .. }))
+    })
+}

@@ -1,0 +1,77 @@
+//! Puts changes of settings into words. `settings` always has every setting, with its value in the run as its default.
+
+use netsplit_scenario::catalogue::{ParamDecl, ParamKind};
+use netsplit_scenario::{ParamValue, Params};
+use netsplit_sim::declare::Promise;
+use serde_json::Value;
+
+use crate::check::promises::promise_implying;
+use crate::i18n::labels;
+use crate::i18n::numbers::format_duration;
+use crate::i18n::text::translate;
+use crate::run::experiment::Experiment;
+use crate::teach::counterexample::draft::join_list;
+use crate::teach::explanation::SettingChange;
+
+/// Pairs each new value with its setting, in the order of the settings.
+fn with_settings<'a>(
+    settings: &'a [ParamDecl],
+    changes: &'a Params,
+) -> impl Iterator<Item = (&'a ParamDecl, &'a Value)> {
+    settings.iter().filter_map(|setting| Some((setting, changes.get(&setting.id)?)))
+}
+
+fn describe_value(setting: &ParamDecl, value: &Value) -> String {
+    match (setting.read(value), &setting.kind) {
+        (Some(ParamValue::Bool(is_on)), _) => translate("why-switch", &[("state", is_on.to_string())]),
+        (Some(ParamValue::Duration(time)), _) => format_duration(time.0),
+        (Some(ParamValue::Text(id)), ParamKind::Choice { options }) => {
+            options.iter().find(|(option, _)| *option == id).map_or(id, |(_, label)| label.clone())
+        }
+        _ => value.to_string(),
+    }
+}
+
+pub(super) fn describe_changes(
+    run: &Experiment,
+    settings: &[ParamDecl],
+    changes: &Params,
+) -> Vec<SettingChange> {
+    let describe = |(setting, value): (&ParamDecl, &Value)| SettingChange {
+        setting: run.setting_name(&setting.id),
+        from: describe_value(setting, &setting.default),
+        to: describe_value(setting, value),
+    };
+    with_settings(settings, changes).map(describe).collect()
+}
+
+/// Returns a phrase such as `“Replicas” set to 3`.
+pub(super) fn label(settings: &[ParamDecl], changes: &Params) -> String {
+    let describe = |(setting, value): (&ParamDecl, &Value)| {
+        let form = match (value, &setting.kind) {
+            (Value::Bool(true), _) => "on",
+            (Value::Bool(false), _) => "off",
+            (_, ParamKind::Choice { .. }) => "option",
+            _ => "number",
+        };
+        let args = [("setting", setting.label.clone()), ("value", describe_value(setting, value))];
+        translate(&format!("explain-setting-{form}"), &args)
+    };
+    join_list(&with_settings(settings, changes).map(describe).collect::<Vec<_>>())
+}
+
+/// The value that the run has in place of the first change.
+pub(super) fn current_option(settings: &[ParamDecl], changes: &Params) -> String {
+    with_settings(settings, changes).next().map(|(it, _)| describe_value(it, &it.default)).unwrap_or_default()
+}
+
+/// Names the first guarantee that the original run gives and the fixed one does not.
+pub(super) fn describe_lost_guarantee(original: &Experiment, fixed: &Experiment) -> Option<String> {
+    original.instances().iter().zip(fixed.instances()).find_map(|(before, after)| {
+        let remaining = after.promises();
+        let is_lost =
+            |promise: &&Promise| promise.promised && promise_implying(&remaining, promise.id).is_none();
+        let guarantee = labels::promise(before.algorithm(), before.promises().iter().find(is_lost)?);
+        Some(translate("explain-fix-gives-up", &[("guarantee", guarantee)]))
+    })
+}

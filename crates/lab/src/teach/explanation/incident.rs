@@ -1,0 +1,252 @@
+//! An *incident* is a run from the start of some faults on, beside the same run without them.
+//!
+//! Its *chain* has the waits and decisions that only the first run has. "What happened" reads it forward from the fault,
+//! and "Show why" and counterexamples read it backward from a harm.
+
+use netsplit_protocols::parts::narration::{Decision, ReasonKind};
+use netsplit_scenario::Scenario;
+use netsplit_sim::declare::Aspect;
+use netsplit_sim::small;
+
+use super::impact::Outcome;
+use super::observed::{Episode, Observed, Window};
+use crate::check::period::Period;
+use crate::i18n::text::translate_count;
+use crate::present::narration::common::CLIENTS_WAIT;
+use crate::present::narration::reasons::RunReason;
+use crate::run::experiment::Experiment;
+use crate::run::timeline::entry::Origin;
+use crate::run::twins::forget_missing_twins;
+use crate::teach::counterexample::draft::{Draft, Topic, lead_of, phrase, shard_of, to_sentence};
+
+/// A replay is abandoned after this many times the events of the run, plus [`EXTRA_EVENTS`].
+const MAX_EVENT_RATIO: u64 = 10;
+const EXTRA_EVENTS: u64 = 2_000_000;
+/// A decision is routine if the run without the fault makes it this often, and at least half as often.
+const MIN_ROUTINE_COUNT: usize = 2;
+/// A wait gets no step if another is this many times as long.
+const BRIEF_WAIT_RATIO: u64 = 10;
+
+/// The number of events after which a replay of this run is abandoned.
+pub(super) fn event_limit(run: &Experiment) -> u64 {
+    run.total_events(run.simulation.as_ref()) * MAX_EVENT_RATIO + EXTRA_EVENTS
+}
+
+/// The run's scenario with only the faults and actions that `keeps` accepts, and without the sections that could refer to
+/// the others.
+pub(super) fn scenario_with(run: &Experiment, keeps: &dyn Fn(Origin) -> bool) -> Scenario {
+    let document = run.document().clone();
+    let mut scenario =
+        Scenario { branches: Vec::new(), compare: None, moments: Vec::new(), lesson: None, ..document };
+    let (mut faults, mut actions) = ((0..).map(Origin::Fault), (0..).map(Origin::Action));
+    scenario.faults.retain(|_| faults.next().is_some_and(keeps));
+    scenario.actions.retain(|_| actions.next().is_some_and(keeps));
+    forget_missing_twins(&mut scenario);
+    scenario
+}
+
+pub(crate) struct Incident {
+    pub observed: Observed,
+    /// `None` if there is no fault to leave out, or if the run cannot do without it.
+    pub baseline: Option<Observed>,
+}
+
+impl Incident {
+    /// Observes `run` during `period`, with and without `causes`. `run` must have reached the end of the period. The
+    /// incident may end just before one of the times in `early_ends`.
+    pub(crate) fn observe(
+        run: &Experiment,
+        causes: &[Origin],
+        period: Period,
+        early_ends: Vec<u64>,
+    ) -> Option<Self> {
+        let window = Window {
+            from: period.from,
+            until: period.to.max(period.from),
+            changes: run
+                .faults()
+                .iter()
+                .flat_map(|fault| [fault.from, fault.to])
+                .filter(|at| *at >= period.from)
+                .collect(),
+            early_ends,
+            slow_after: None,
+            event_limit: event_limit(run),
+        };
+        let observed = Observed::run(&scenario_with(run, &|_| true), &window)?;
+        let can_compare = !causes.is_empty() && run.document().system.recording().is_none();
+        let without = can_compare.then(|| scenario_with(run, &|origin| !causes.contains(&origin)));
+        Some(Self {
+            baseline: without.and_then(|scenario| Observed::run(&scenario, &observed.window)),
+            observed,
+        })
+    }
+
+    pub(super) fn outcome(&self) -> Outcome {
+        self.observed.impact.outcome(self.baseline.as_ref().map(|baseline| &baseline.impact))
+    }
+
+    /// The outcome in words. Lost writes matter more than anything else that clients experience.
+    pub(super) fn headline(&self) -> String {
+        let usual = self.baseline.as_ref().map_or(0, Observed::lost_writes);
+        match self.observed.lost_writes() {
+            lost if lost > usual => translate_count("report-lost-writes", lost),
+            _ => self.observed.impact.describe(self.outcome()),
+        }
+    }
+
+    /// The waits and decisions that the faults have caused, in the order in which they began.
+    pub(super) fn chain(&self) -> Vec<&Episode> {
+        self.observed.episodes.iter().filter(|episode| !self.is_routine(episode)).collect()
+    }
+
+    fn is_routine(&self, episode: &Episode) -> bool {
+        let Some(baseline) = &self.baseline else { return false };
+        let alike = |run: &'_ Observed| run.episodes.iter().filter(|it| it.is_like(&episode.first)).count();
+        let is_shared = |other: &Episode| {
+            other.is_like(&episode.first) && other.from <= episode.from && other.to >= episode.to
+        };
+        // A wait that the other run has for most of the time is routine, even if their samples differ a little.
+        let overlaps = |other: &Episode| {
+            other.is_like(&episode.first)
+                && 2 * overlap(other, episode.from, episode.to) > episode.to - episode.from
+        };
+        baseline.episodes.iter().any(|other| is_shared(other) || overlaps(other))
+            || (alike(baseline) >= MIN_ROUTINE_COUNT && 2 * alike(baseline) >= alike(&self.observed))
+    }
+
+    /// The first of the system's rules that has this kind.
+    pub(super) fn rule(&self, kind: ReasonKind) -> Option<RunReason> {
+        self.observed.run.reasons().into_iter().find(|reason| reason.kind() == kind)
+    }
+
+    /// Returns the one of `episodes` that is still open and that its system considers the most important of this kind.
+    pub(super) fn open_wait<'a>(&self, kind: ReasonKind, episodes: &[&'a Episode]) -> Option<&'a Episode> {
+        let open =
+            || episodes.iter().copied().filter(|it| it.kind() == kind && it.to == self.observed.window.until);
+        self.observed.run.reasons().iter().find_map(|reason| open().find(|it| it.is_like(reason)))
+    }
+
+    /// The wait of this kind that covers most of the period.
+    fn longest_wait(&self, kind: ReasonKind, Period { from, to }: Period) -> Option<&Episode> {
+        // An earlier fault may have left the system in the state that matters, so routine waits count too.
+        let all =
+            self.observed.episodes.iter().filter(|it| it.kind() == kind && it.from <= to && it.to >= from);
+        all.rev()
+            .max_by_key(|it| (it.first.id() != CLIENTS_WAIT, !self.is_routine(it), overlap(it, from, to)))
+    }
+
+    /// Returns the reason that decides a harm. `aspect` is `None` if requests fail.
+    pub(crate) fn deciding_reason(&self, harm: &Draft, aspect: Option<Aspect>) -> Option<RunReason> {
+        let period = Period { from: harm.period.from.min(harm.at), to: harm.at };
+        let wait = |kind| {
+            self.longest_wait(kind, period)
+                .map(|it| if it.to <= harm.at { &it.last } else { &it.first }.clone())
+        };
+        let decision = |wanted: &[Decision]| {
+            let is_wanted = |it: &&Episode| {
+                it.from <= harm.at && wanted.iter().any(|kind| it.kind() == ReasonKind::Decision(*kind))
+            };
+            self.chain().into_iter().rfind(is_wanted).map(|it| it.first.clone())
+        };
+        let reason = match aspect {
+            // The system's rules do not bind a Byzantine server.
+            Some(_) if self.observed.run.has_twins() => wait(ReasonKind::Degrading),
+            Some(aspect) => self.rule(ReasonKind::Risk(aspect)).or_else(|| decision(&[Decision::Discard])),
+            None => wait(ReasonKind::Blocking),
+        };
+        let refusal = || decision(&[Decision::Refuse, Decision::Discard]).filter(|_| aspect.is_none());
+        reason
+            .or_else(|| wait(ReasonKind::Degrading))
+            .or_else(refusal)
+            .or_else(|| self.rule(ReasonKind::StandingRule))
+    }
+
+    /// Returns the `count` waits and decisions that best explain a harm. `involved` names the nodes of its evidence.
+    pub(crate) fn episodes_before(&self, harm: &Draft, involved: &[String], count: usize) -> Vec<&Episode> {
+        let run = &self.observed.run;
+        let is_involved =
+            |it: &Episode| it.first.subjects().iter().any(|node| involved.contains(&run.node_name(*node)));
+        let mut chain = self.chain();
+        chain.retain(|it| {
+            let shard = shard_of(it.first.note.as_ref().unwrap_or(&it.first.reason.text));
+            it.from <= harm.at
+                && (shard.is_none() || harm.shard.is_none() || shard == harm.shard.as_deref())
+                && (self.baseline.is_some() || is_involved(it))
+        });
+        // Of a repeated decision, the latest one that concerns the harm's nodes matters most.
+        chain.reverse();
+        small::sort_by_key(&mut chain, |it| u64::from(!is_involved(it)));
+        most_telling(chain, &[], count)
+    }
+
+    /// Drafts the step of a wait or a decision at `at` (ns).
+    pub(crate) fn draft(&self, at: u64, reason: &RunReason) -> Draft {
+        let run = &self.observed.run;
+        let statement = run.statement(reason);
+        let subjects: Vec<String> = reason.subjects().into_iter().map(|node| run.node_name(node)).collect();
+        let (topic, sentence) = (Topic::Reason(reason.kind()), to_sentence(&statement.text));
+        let becomes_leader = reason.kind() == ReasonKind::Decision(Decision::Elect) && subjects.len() == 1;
+        let label = if becomes_leader {
+            phrase("label-takeover", &[("node", subjects.concat())])
+        } else {
+            lead_of(&sentence).to_owned()
+        };
+        let shard = reason.note.as_ref().and_then(shard_of).map(str::to_owned);
+        Draft {
+            shard,
+            reason_id: Some(reason.id()),
+            rule: statement.rule,
+            setting: statement.setting,
+            ..Draft::new(at, topic, sentence, label, subjects)
+        }
+    }
+}
+
+fn overlap(episode: &Episode, from: u64, to: u64) -> u64 {
+    episode.to.min(to).saturating_sub(episode.from.max(from))
+}
+
+/// Picks up to `count` episodes, in chronological order. Among those with one message, it takes the first in `episodes`.
+///
+/// Each kind gets a turn before any gets a second. The times in `turns`, such as the end of a fault, start a new round.
+pub(super) fn most_telling<'a>(episodes: Vec<&'a Episode>, turns: &[u64], count: usize) -> Vec<&'a Episode> {
+    let is_wait = |it: &Episode| matches!(it.kind(), ReasonKind::Blocking | ReasonKind::Degrading);
+    let length =
+        |id: &str| episodes.iter().filter(|it| it.first.id() == id).map(|it| it.to - it.from).sum::<u64>();
+    let blocking = episodes.iter().filter(|it| it.kind() == ReasonKind::Blocking);
+    let longest = blocking.map(|it| it.to - it.from).max().unwrap_or(0);
+    let round = |it: &Episode| turns.iter().filter(|time| **time <= it.from).count();
+    let mut ranked: Vec<(u64, &Episode)> = Vec::new();
+    for &episode in &episodes {
+        let peers = || ranked.iter().map(|(_, it)| *it).filter(|it| round(it) == round(episode));
+        if !peers().any(|it| it.first.id() == episode.first.id())
+            && (episode.is_decision()
+                || (is_wait(episode) && length(episode.first.id()) * BRIEF_WAIT_RATIO >= longest))
+        {
+            let turn = peers().filter(|it| it.kind() == episode.kind()).count() as u32;
+            ranked.push((small::sort_key([turn, importance(episode.kind())]), episode));
+        }
+    }
+    small::sort_by_key(&mut ranked, |(rank, _)| *rank);
+    let mut chosen: Vec<&Episode> = ranked.into_iter().take(count).map(|(_, episode)| episode).collect();
+    // At one instant, a decision leads to the wait.
+    small::sort_by_key(&mut chosen, |it| u64::from(!it.is_decision()));
+    small::sort_by_key(&mut chosen, |it| it.from);
+    chosen
+}
+
+/// Lower is more important.
+fn importance(kind: ReasonKind) -> u32 {
+    match kind {
+        ReasonKind::Decision(Decision::Discard) => 0,
+        ReasonKind::Decision(Decision::Elect) => 1,
+        ReasonKind::Blocking => 2,
+        ReasonKind::Decision(Decision::Detect) => 3,
+        ReasonKind::Decision(Decision::Reroute) => 4,
+        ReasonKind::Degrading => 5,
+        ReasonKind::Decision(Decision::Repair) => 6,
+        ReasonKind::Decision(Decision::Recover) => 7,
+        _ => 8,
+    }
+}

@@ -1,0 +1,268 @@
+//! "What happened": reads an incident's chain forward, from the fault to a recovery, an open wait, or the reason that nothing
+//! happened.
+
+use netsplit_protocols::parts::narration::{Decision, ReasonKind};
+use netsplit_scenario::Scenario;
+use netsplit_sim::{NodeId, small};
+
+use super::harm::{Case, numbered_faults};
+use super::impact::Outcome;
+use super::incident::{Incident, most_telling};
+use super::observed::Episode;
+use super::{Ending, Phase, Question, Step};
+use crate::catalog::ids::FaultType;
+use crate::catalog::no_op_faults::no_op_reason;
+use crate::check::period::Period;
+use crate::i18n::nodes;
+use crate::i18n::text::translate;
+use crate::present::narration::common::CLIENTS_WAIT;
+use crate::present::narration::reasons::RunReason;
+use crate::run::experiment::Experiment;
+use crate::run::timeline::entry::Origin;
+use crate::run::timeline::faults::FaultBlock;
+use crate::teach::counterexample::draft::{Draft, Topic};
+use crate::teach::counterexample::faults::{Disturbances, effective_origins};
+
+/// The most waits and decisions between the fault and the ending.
+const MAX_REACTIONS: usize = 5;
+
+/// An incident's steps.
+pub(super) struct Report {
+    pub steps: Vec<Draft>,
+    pub ending: Ending,
+    /// The wait or the decision that determined the outcome.
+    pub deciding: Option<RunReason>,
+}
+
+/// Describes an incident that began with `faults`. This moves the cursor of `run`.
+pub(super) fn report(run: &mut Experiment, incident: &Incident, faults: &[FaultBlock]) -> Report {
+    let (window, outcome, chain) = (&incident.observed.window, incident.outcome(), incident.chain());
+    let mut steps = fault_steps(run, faults, Period { from: window.from, to: window.until });
+    let turns: Vec<u64> = steps.iter().map(|step| step.at).filter(|at| *at > window.from).collect();
+    // Unless the service is back, a wait that an earlier fault has caused can also be the reason that it is not.
+    let open = |kind| incident.open_wait(kind, &chain);
+    let all: Vec<&Episode> = incident.observed.episodes.iter().filter(|_| outcome.is_unresolved()).collect();
+    let open_wait = [ReasonKind::Blocking, ReasonKind::Degrading]
+        .into_iter()
+        .find_map(|kind| open(kind).or_else(|| incident.open_wait(kind, &all)));
+    let tolerated = open(ReasonKind::Tolerated)
+        .or_else(|| chain.iter().copied().find(|it| it.kind() == ReasonKind::Tolerated));
+
+    let mut reactions = most_telling(chain.clone(), &turns, MAX_REACTIONS);
+    // The ending has the open wait, so only a blocking one needs another step, and only if something happens in between.
+    let is_open = |it: &Episode| open_wait.is_some_and(|wait| wait.first.id() == it.first.id());
+    reactions.retain(|it| !is_open(it) || it.kind() == ReasonKind::Blocking);
+    reactions.pop_if(|last| is_open(last));
+    steps.extend(reactions.iter().map(|it| incident.draft(it.from, &it.first)));
+    steps.extend(outcome.recovery().map(|time| recovery_step(incident, outcome, time)));
+    let ending = match (open_wait, tolerated) {
+        (Some(wait), _) => {
+            steps.push(last_step(incident, wait, &steps));
+            Ending::Waiting
+        }
+        _ if outcome.is_unresolved() => {
+            let at = if let Outcome::Failed(time) = outcome { time } else { window.until };
+            let sentence = incident.observed.impact.describe(outcome) + ".";
+            steps.push(Draft::new(at, Topic::Violation, sentence, String::new(), Vec::new()));
+            if matches!(outcome, Outcome::Failed(_)) { Ending::Failed } else { Ending::Unexplained }
+        }
+        (None, tolerated) => {
+            let is_uneventful = reactions.is_empty() && outcome.recovery().is_none();
+            if let Some(wait) = tolerated.filter(|it| it.to == window.until) {
+                steps.push(last_step(incident, wait, &steps));
+            } else if let Some(wait) = tolerated.filter(|_| is_uneventful) {
+                steps.push(incident.draft(wait.from, &wait.first));
+            } else if is_uneventful {
+                steps.push(no_reaction_step(run, incident, faults));
+            }
+            if is_uneventful { Ending::Unaffected } else { Ending::Recovered }
+        }
+    };
+    small::sort_by_key(&mut steps, |step| step.at);
+    Report { steps, ending, deciding: deciding_reason(incident, &chain, open_wait, tolerated) }
+}
+
+/// The step of a wait that is still open. It follows the other steps at once, unless its numbers have changed since it began.
+fn last_step(incident: &Incident, wait: &Episode, steps: &[Draft]) -> Draft {
+    let (first, last) = (incident.draft(wait.from, &wait.first), incident.draft(wait.to, &wait.last));
+    let at = steps.iter().map(|step| step.at).fold(wait.from, u64::max);
+    if first.sentence == last.sentence { Draft { at, ..first } } else { last }
+}
+
+/// The wait that took the most time, or else the first decision, or else the reason that none was needed.
+fn deciding_reason(
+    incident: &Incident,
+    chain: &[&Episode],
+    open: Option<&Episode>,
+    tolerated: Option<&Episode>,
+) -> Option<RunReason> {
+    let longest = |kind| {
+        chain
+            .iter()
+            .copied()
+            .rev()
+            .filter(|it| it.kind() == kind)
+            .max_by_key(|it| (it.first.id() != CLIENTS_WAIT, it.to - it.from))
+    };
+    let decision = |wanted| chain.iter().copied().find(|it| it.kind() == ReasonKind::Decision(wanted));
+    let open_blocking = open.filter(|it| it.kind() == ReasonKind::Blocking);
+    let episode = match incident.outcome() {
+        Outcome::Failed(_) => {
+            chain.iter().copied().rfind(|it| it.kind() == ReasonKind::Decision(Decision::Discard))
+        }
+        Outcome::Unharmed => open.or(tolerated),
+        Outcome::Degraded(None) => open,
+        _ => open_blocking,
+    };
+    let episode =
+        episode.or_else(|| longest(ReasonKind::Blocking)).or(open).or_else(|| longest(ReasonKind::Degrading));
+    let episode = episode.or_else(|| decision(Decision::Detect)).or_else(|| chain.first().copied());
+    episode.map(|it| it.last.clone()).or_else(|| incident.rule(ReasonKind::StandingRule))
+}
+
+/// The steps of `faults`, of their ends, and of the other faults and actions in the period.
+fn fault_steps(run: &mut Experiment, faults: &[FaultBlock], period: Period) -> Vec<Draft> {
+    let earlier: Vec<Origin> =
+        effective_origins(run).into_iter().filter(|(at, _)| *at < period.from).map(|it| it.1).collect();
+    let mut steps = Disturbances::until(run, period.to, &earlier).steps;
+    for fault in faults {
+        if fault.no_effect && steps.iter().all(|step| step.at != fault.from) {
+            let sentence = translate("report-fault-begins", &[("name", fault.name())]);
+            steps.push(Draft::new(fault.from, Topic::Disturbance, sentence, fault.name(), Vec::new()));
+        }
+        if fault.from < fault.to && fault.to < period.to && !fault.no_effect {
+            match steps.iter_mut().find(|step| step.at == fault.to) {
+                // A restart has a step already.
+                Some(step) => step.topic = Topic::Healing,
+                None => {
+                    let start = steps.iter().find(|step| step.at == fault.from);
+                    steps.push(healing_step(
+                        fault,
+                        start.map(|step| step.subjects.clone()).unwrap_or_default(),
+                    ));
+                }
+            }
+        }
+    }
+    steps
+}
+
+fn healing_step(fault: &FaultBlock, subjects: Vec<String>) -> Draft {
+    let id = match fault.fault_type() {
+        Some(FaultType::Crash) if !subjects.is_empty() => "report-restarts",
+        Some(FaultType::Pause) if !subjects.is_empty() => "report-resumes",
+        Some(FaultType::Partition) => "report-partition-heals",
+        _ => "report-fault-ends",
+    };
+    let names: Vec<&str> = subjects.iter().map(String::as_str).collect();
+    let args = [
+        ("name", fault.name()),
+        ("nodes", nodes::list(&names, nodes::MAX_NAMES)),
+        ("count", names.len().to_string()),
+    ];
+    Draft::new(fault.to, Topic::Healing, translate(id, &args), fault.name(), subjects)
+}
+
+fn recovery_step(incident: &Incident, outcome: Outcome, time: u64) -> Draft {
+    let id = match outcome {
+        _ if incident.observed.impact.progress.is_some() => "report-step-work-resumes",
+        Outcome::Normal(_) => "report-step-last-trouble",
+        _ => "report-step-resumed",
+    };
+    Draft::new(time, Topic::Recovery, translate(id, &[]), String::new(), Vec::new())
+}
+
+/// Says why a fault has had no effect, if the system itself does not.
+fn no_reaction_step(run: &Experiment, incident: &Incident, faults: &[FaultBlock]) -> Draft {
+    let unused =
+        faults.iter().map(|fault| no_op_reason(run.document(), &fault.kind)).collect::<Option<Vec<_>>>();
+    let is_about = |types: &[FaultType]| {
+        faults.iter().all(|it| it.fault_type().is_some_and(|kind| types.contains(&kind)))
+    };
+    // A node that cannot write tells nothing about whether it would.
+    let core = incident.baseline.as_ref().unwrap_or(&incident.observed).run.simulation.core();
+    let targets = run.engine_faults().filter(|it| it.at == incident.observed.window.from);
+    let targets: Vec<NodeId> = targets.flat_map(|fault| core.selected(&fault.from)).collect();
+    let is_diskless = !targets.is_empty() && targets.iter().all(|node| core.write_counts(*node).0 == 0);
+    let id = match () {
+        () if faults.iter().all(|fault| fault.no_effect) => "report-no-target",
+        () if is_about(&[FaultType::DiskStalled, FaultType::DiskFull]) && is_diskless => "report-no-writes",
+        () if is_about(&[FaultType::ClockDrift]) => "report-no-reaction-drift",
+        () if is_about(&[FaultType::ClockOffset, FaultType::ClockJump]) => "report-no-reaction-clock",
+        () if is_about(&[FaultType::Slow, FaultType::Latency]) => "report-no-reaction-slow",
+        () => "report-no-reaction",
+    };
+    let sentence =
+        unused.and_then(|reasons| reasons.into_iter().next()).unwrap_or_else(|| translate(id, &[]));
+    Draft::new(
+        incident.observed.window.from,
+        Topic::Reason(ReasonKind::Tolerated),
+        sentence,
+        String::new(),
+        Vec::new(),
+    )
+}
+
+/// Divides the time from the fault to the recovery. Each phase is named after the event that ends it.
+pub(super) fn phases(incident: &Incident, faults: Vec<FaultBlock>) -> Vec<Phase> {
+    let (window, outcome) = (&incident.observed.window, incident.outcome());
+    let lasting =
+        faults.iter().filter(|it| it.from >= window.from && it.from < it.to && it.to < window.until);
+    let healings: Vec<u64> = lasting.map(|fault| fault.to).collect();
+    let mut events: Vec<(u64, &str)> = Vec::new();
+    for episode in most_telling(incident.chain(), &healings, usize::MAX) {
+        events.push(match episode.kind() {
+            ReasonKind::Decision(Decision::Detect) => (episode.from, "detection"),
+            ReasonKind::Decision(Decision::Elect) => (episode.from, "election"),
+            ReasonKind::Decision(Decision::Repair | Decision::Recover) => (episode.from, "repair"),
+            ReasonKind::Decision(Decision::Reroute | Decision::Discard) => (episode.from, "reaction"),
+            _ => continue,
+        });
+    }
+    let is_work = incident.observed.impact.progress.is_some();
+    let (end, last_phase) = match outcome.recovery() {
+        Some(time) => (time, Some(if is_work { "recovery" } else { "clients" })),
+        None if matches!(outcome, Outcome::Down(_) | Outcome::Degraded(_)) => (window.until, Some("waiting")),
+        None => (healings.iter().min().map_or(window.until, |time| time - 1), None),
+    };
+    events.extend(healings.into_iter().map(|time| (time, "fault")));
+    events.retain(|(time, _)| *time <= end);
+    small::sort_by_key(&mut events, |(time, _)| *time);
+    // Without a decision or the end of the fault, there is nothing to divide.
+    events.extend(last_phase.filter(|_| !events.is_empty()).map(|id| (end, id)));
+
+    let mut phases: Vec<Phase> = Vec::new();
+    for (to_ns, id) in events {
+        let from_ns = phases.last().map_or(window.from, |last| last.to_ns);
+        // A second round of detection or election belongs to the phase that it prolongs.
+        let is_repeated = phases.iter().any(|phase| phase.id == id);
+        match phases.last_mut() {
+            Some(last) if is_repeated => last.to_ns = to_ns,
+            _ if from_ns == to_ns => {}
+            _ => phases.push(Phase {
+                id: id.to_owned(),
+                label: translate(&format!("report-phase-{id}"), &[]),
+                from_ns,
+                to_ns,
+            }),
+        }
+    }
+    phases
+}
+
+/// Returns the moments of a run that a story about it could stop at: its faults, and the chain that follows from them. The
+/// result is empty if the scenario is invalid or has no fault by the time `until` (ns).
+pub fn key_moments(scenario: &Scenario, until: u64) -> Vec<Step> {
+    let Ok(Case { mut run, until, .. }) = Case::open(scenario, &Question::LastFault, until) else {
+        return Vec::new();
+    };
+    let faults = numbered_faults(&run);
+    let Some(first) = faults.first() else { return Vec::new() };
+    let origins: Vec<Origin> = faults.iter().map(|fault| Origin::Fault(fault.index)).collect();
+    let incident = Incident::observe(&run, &origins, Period { from: first.from, to: until }, Vec::new());
+    incident
+        .into_iter()
+        .flat_map(|incident| report(&mut run, &incident, &faults).steps)
+        .map(Step::new)
+        .collect()
+}

@@ -1,0 +1,106 @@
+# "What happened": the report on a fault.
+
+## The outcome, as a headline. $trouble is "failed", "slow" or "both".
+
+report-no-faults = No fault has been injected
+report-lost-writes = { $count ->
+    [one] An acknowledged write was lost
+   *[other] { $count } acknowledged writes were lost
+ }
+report-requests-no-requests = No request has ended since the fault
+report-requests-unharmed = No request failed or was unusually slow
+report-requests-no-worse = About as many requests failed or were slow as without the fault
+report-requests-worse = More requests failed or were slow than without the fault
+report-requests-resumed = Requests resumed { $time } after the fault
+report-requests-normal = Requests were back to normal { $time } after the fault
+report-requests-partly-resumed = Requests resumed { $time } after the fault, but some { $trouble ->
+    [failed] still fail
+    [slow] are still slow
+   *[both] still fail or are slow
+ }
+report-requests-degraded = Some requests { $trouble ->
+    [failed] still fail
+    [slow] are still slow
+   *[both] still fail or are slow
+ } { $time } after the fault
+report-requests-down = No request has succeeded for { $time }
+report-work-unharmed = The fault did not hold up the system
+report-work-normal = The system was back to normal about { $time } after the fault
+report-work-degraded = The system is still degraded { $time } after the fault
+report-work-down = The system has been stalled for about { $time }
+report-work-failed = The system gave up about { $time } after the fault
+
+## Steps
+
+report-kind-fault = Fault.
+report-kind-healed = Healed.
+report-kind-waiting = Waiting.
+report-kind-degraded = Degraded.
+report-kind-tolerated = Tolerated.
+report-kind-detected = Detected.
+report-kind-reacted = Reacted.
+report-kind-recovered = Recovered.
+report-fault-begins = The fault “{ $name }” begins.
+report-fault-ends = The fault “{ $name }” ends.
+report-restarts = { $nodes } { $count ->
+    [one] restarts.
+   *[other] restart.
+ }
+report-resumes = { $nodes } { $count ->
+    [one] resumes.
+   *[other] resume.
+ }
+report-partition-heals = The partition heals.
+report-step-resumed = A request succeeds again.
+report-step-last-trouble = The last failed or slow request ends.
+report-step-work-resumes = The system is no longer held up.
+report-no-target = The fault changes nothing, because its target is missing or already in that state.
+report-no-writes = The node writes nothing to its disk in this run, so it does not notice.
+report-no-reaction = The system does not react, because it waits for nothing that the fault holds up.
+report-no-reaction-drift = The node's timers run at another rate, but not enough to make the system react.
+report-no-reaction-clock = The node's clock is wrong, but timeouts use a monotonic clock, and the system does not react.
+report-no-reaction-slow = The delay is too short to make the system react.
+
+## The phases of an outage
+
+report-phase-detection = Detection
+report-phase-election = Election
+report-phase-reaction = Reaction
+report-phase-repair = Repair
+report-phase-fault = Until the fault ends
+report-phase-clients = Client retry
+report-phase-recovery = Recovery
+report-phase-waiting = Still waiting
+
+## Costs. $name is the name of a chart.
+
+report-cost-failed = Failed requests
+report-cost-slow = Requests slower than { $time }
+report-cost-slowest = Slowest request
+report-cost-median = Median latency
+report-cost-succeeded = Requests that did not fail
+report-cost-lost-writes = Acknowledged writes lost
+report-cost-anomalies = Stale or inconsistent results
+report-cost-time-stuck = Time stalled or degraded
+report-cost-finished-at = Finished at
+report-cost-unfinished = not finished
+report-cost-share = { $count } of { $all }
+report-cost-peak = { $name } (peak)
+report-cost-lowest = { $name } (lowest)
+report-cost-increase = { $name }
+
+## What if
+
+report-if-prevents = The violation does not occur.
+report-if-still-violated = It does not help. The violation still occurs.
+report-if-no-help = It does not help.
+report-if-figure = { $name }: { $new } instead of { $old }.
+
+## Headings
+
+report-heading-rule = The deciding rule
+report-heading-cost = Cost
+report-heading-this-run = This run
+report-heading-no-fault = No fault
+report-heading-what-if = What if
+report-heading-trade-off = Trade-off
