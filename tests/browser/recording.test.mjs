@@ -65,7 +65,7 @@ test('a recording replays with the same hash and verdict, and offers no changes'
   await page.getByText('it can only be replayed').first().waitFor();
 
   await page.getByRole('button', { name: 'Show why' }).first().click();
-  await page.locator('.chain li').filter({ hasText: 'generate' }).first().waitFor();
+  await page.locator('.why-steps li').filter({ hasText: 'generate' }).first().waitFor();
   await page.keyboard.press('Escape');
   await skip(page, -15);
   await page.keyboard.press('4');

@@ -108,7 +108,7 @@ slowTest('tutorial: break a cluster', async () => {
   const why = page.getByRole('region', { name: 'Why did this happen?' });
   const replay = button(page, 'Replay with “Replication” set to “Synchronous”');
   await replay.waitFor();
-  assert.match(await why.innerText(), /An acknowledged write is lost.*Cause.*“Partition”.*Prevention.*“Synchronous”/s);
+  assert.match(await why.innerText(), /An acknowledged write is lost.*Cause.*“Partition”.*What if.*“Synchronous”/s);
   await page.setViewportSize({ width: 1280, height: 900 });
   await picture(page, 'break-why', [why.getByRole('heading').first(), why.getByRole('status')], 10);
 

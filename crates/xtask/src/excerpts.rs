@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use netsplit_on_demand::part::CATALOG;
+use netsplit_on_demand::part::{CATALOG, NARRATION, NARRATION_SUFFIX};
 use netsplit_words::Language;
 use serde_json::json;
 
@@ -70,7 +70,12 @@ fn plan(mentioned_ids: &MentionedIds) -> Result<BTreeMap<String, Excerpt>> {
     let mut all_ids = BTreeSet::from([netsplit_words::messages::LANGUAGE_ID.to_owned()]);
     add(MAIN, &all_ids);
     for (file, ids) in netsplit_words::messages::ids_by_file(&root())? {
+        let is_narration =
+            file.strip_prefix(root()).is_ok_and(|path| path.iter().any(|folder| folder == NARRATION));
         match system_of(&file) {
+            Some(system) if is_narration => add(&(system + NARRATION_SUFFIX), &ids),
+            // The shared narration of Raft and others has computed ids, and the code that names them is in the systems' parts.
+            None if is_narration => add(NARRATION, &ids),
             Some(system) => [&system, CATALOG].iter().for_each(|part| add(part, &ids)),
             None => add(part_of_messages(&stem(&file)), &ids),
         }

@@ -12,7 +12,11 @@ explain-cause-action = Die Aktion bei { $times } ist die Ursache. In einer Wiede
     [request] scheitert zu dieser Zeit keine Anfrage dieses Clients.
    *[violation] tritt die Verletzung nicht auf.
  }
-explain-cause-together = Es gibt keine einzelne Ursache: Die Ereignisse bei { $times } bewirken das nur gemeinsam. In einer Wiederholung ohne eines davon { $harm ->
+explain-cause-together = Die Ereignisse bei { $times } sind gemeinsam die Ursache. In einer Wiederholung ohne eines davon { $harm ->
+    [request] scheitert zu dieser Zeit keine Anfrage dieses Clients.
+   *[violation] tritt die Verletzung nicht auf.
+ }
+explain-cause-at-once = Die Störungen bei { $times } sind gemeinsam die Ursache. In einer Wiederholung ohne eine davon { $harm ->
     [request] scheitert zu dieser Zeit keine Anfrage dieses Clients.
    *[violation] tritt die Verletzung nicht auf.
  }
@@ -77,17 +81,6 @@ explain-ends-overload = Die Anfrage wird wegen Überlast abgewiesen.
 explain-ends-client-crash = { $client } stürzt ab, während er auf die Antwort wartet.
 explain-attempts = { $client } hat es { $attempts }-mal versucht.
 explain-in-doubt = { $client } weiß nicht, ob die Anfrage gewirkt hat.
-explain-state-no-majority = { $count ->
-    [0] Kein Server läuft.
-    [one] Keine zwei der { $all } Server laufen und sind verbunden, also gibt es keine Mehrheit.
-   *[other] Höchstens { $count } der { $all } Server laufen und sind verbunden. Das ist keine Mehrheit.
- }
-explain-state-minority = Die Seite von { $node } hat nur { $count } der { $all } Server. Das ist keine Mehrheit.
-explain-state-no-quorum = Ein Quorum umfasst { $quorum } der { $all } Server, aber die größte laufende und verbundene Gruppe hat { $count }.
-explain-state-side-without-quorum = { $node } ist auf einer Seite mit nur { $count } der { $all } Server, und ein Quorum umfasst { $quorum }.
-explain-state-elections = Kein Leader hält sich: In den letzten 10 s wurden { $count } gewählt.
-explain-state-no-leader = Der Cluster hat zu dieser Zeit keinen Leader.
-explain-exit = Der Prozess auf { $node } beendet sich.
 explain-content-request = die Anfrage
 explain-content-retry = die Anfrage erneut
 explain-content-reply = eine Antwort
@@ -130,7 +123,11 @@ explain-span-error = Der Aufruf von { $part } an { $target } endet mit einem Feh
 explain-span-hit = { $part } erhält von { $target } einen Wert aus dem Cache.
 explain-span-stored = { $target } bestätigt die Daten von { $part }.
 explain-span-retries = Der Aufruf wird wiederholt.
-explain-nothing = Es gibt keine Verletzung und keine gescheiterte Anfrage zu erklären. Andere Probleme, etwa ein wachsender Rückstand, stehen im Bericht.
+explain-no-fault = { $count ->
+    [0] Dieser Lauf hat keine Störungen.
+    [one] Dieser Lauf hat nur eine Störung. Sie hat die Nummer 1.
+   *[other] Die Störungen dieses Laufs haben die Nummern 1 bis { $count }.
+ }
 explain-holds = Es gibt nichts zu erklären: In diesem Lauf wurde keine Verletzung von „{ $name }“ gefunden.
 explain-undecided = „{ $name }“ ließ sich in diesem Lauf nicht entscheiden. { $reason }
 explain-no-failure = Bisher ist keine solche Anfrage gescheitert.
@@ -141,7 +138,6 @@ explain-no-request = { $count ->
  }
 explain-title = Warum ist das passiert?
 explain-heading-cause = Ursache
-explain-heading-fix = Abhilfe
 explain-finding-cause = Der Lauf wird wiederholt, um die Ursache zu finden …
 explain-finding-fix = Andere Einstellungen werden ausprobiert …
 explain-aborted = Die Erklärung wurde unerwartet abgebrochen. Dein Lauf ist unverändert.

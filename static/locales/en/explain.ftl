@@ -159,7 +159,6 @@ explain-no-request = { $count ->
 
 explain-title = Why did this happen?
 explain-heading-cause = Cause
-explain-heading-fix = Prevention
 explain-finding-cause = Replaying the run to find the cause…
 explain-finding-fix = Trying other settings…
 explain-aborted = The explanation stopped unexpectedly. Your run is unchanged.

@@ -55,7 +55,6 @@ why-tally = { $have } of { $need }
 
 ## The caption
 
-caption-label = What the system is doing
 caption-at = At { $time }:
 caption-what-happened = What happened
 caption-setting = Change this setting

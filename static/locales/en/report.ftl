@@ -104,3 +104,10 @@ report-heading-this-run = This run
 report-heading-no-fault = No fault
 report-heading-what-if = What if
 report-heading-trade-off = Trade-off
+
+## The drawer
+
+report-fault-choice = The fault to report on
+report-what-if-method = Tested with the same seed and faults
+report-replay = Replay
+report-update = Extend to the playhead

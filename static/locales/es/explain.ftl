@@ -12,7 +12,11 @@ explain-cause-action = La acción en { $times } es la causa. Al repetir la ejecu
     [request] no falla ninguna petición de este cliente en ese momento.
    *[violation] la violación no ocurre.
  }
-explain-cause-together = No hay una sola causa: los eventos en { $times } solo provocan esto juntos. Al repetir la ejecución sin uno de ellos, { $harm ->
+explain-cause-together = La causa es la combinación de los eventos en { $times }. Al repetir la ejecución sin uno de ellos, { $harm ->
+    [request] no falla ninguna petición de este cliente en ese momento.
+   *[violation] la violación no ocurre.
+ }
+explain-cause-at-once = La causa es la combinación de los fallos en { $times }. Al repetir la ejecución sin uno de ellos, { $harm ->
     [request] no falla ninguna petición de este cliente en ese momento.
    *[violation] la violación no ocurre.
  }
@@ -77,17 +81,6 @@ explain-ends-overload = La petición se rechaza por sobrecarga.
 explain-ends-client-crash = { $client } se cae mientras espera la respuesta.
 explain-attempts = { $client } ha hecho { $attempts } intentos.
 explain-in-doubt = { $client } no sabe si la petición tuvo efecto.
-explain-state-no-majority = { $count ->
-    [0] No hay ningún servidor en marcha.
-    [one] De los { $all } servidores, no hay dos en marcha y conectados, así que no hay mayoría.
-   *[other] Como mucho { $count } de los { $all } servidores están en marcha y conectados, lo que no es mayoría.
- }
-explain-state-minority = El lado de { $node } solo tiene { $count } de los { $all } servidores, lo que no es mayoría.
-explain-state-no-quorum = El quórum es de { $quorum } de los { $all } servidores, pero el mayor grupo en marcha y conectado tiene { $count }.
-explain-state-side-without-quorum = { $node } está en un lado con solo { $count } de los { $all } servidores, y el quórum es de { $quorum }.
-explain-state-elections = Ningún líder dura: se han elegido { $count } en los últimos 10 s.
-explain-state-no-leader = El clúster no tiene líder en este momento.
-explain-exit = El proceso de { $node } termina.
 explain-content-request = la petición
 explain-content-retry = de nuevo la petición
 explain-content-reply = una respuesta
@@ -130,7 +123,11 @@ explain-span-error = La llamada de { $part } a { $target } termina con un error.
 explain-span-hit = { $part } obtiene de { $target } un valor en caché.
 explain-span-stored = { $target } confirma los datos de { $part }.
 explain-span-retries = La llamada se reintenta.
-explain-nothing = No hay ninguna violación ni petición fallida que explicar. El informe muestra los demás problemas, como una cola que crece.
+explain-no-fault = { $count ->
+    [0] Esta ejecución no tiene fallos.
+    [one] Esta ejecución solo tiene un fallo, el número 1.
+   *[other] Los fallos de esta ejecución van del 1 al { $count }.
+ }
 explain-holds = No hay nada que explicar: no se encontró ninguna violación de «{ $name }» en esta ejecución.
 explain-undecided = No se pudo decidir «{ $name }» en esta ejecución. { $reason }
 explain-no-failure = Hasta ahora no ha fallado ninguna petición así.
@@ -141,7 +138,6 @@ explain-no-request = { $count ->
  }
 explain-title = ¿Por qué ocurrió?
 explain-heading-cause = Causa
-explain-heading-fix = Prevención
 explain-finding-cause = Repitiendo la ejecución para encontrar la causa…
 explain-finding-fix = Probando otros ajustes…
 explain-aborted = La explicación se detuvo de forma inesperada. Tu ejecución no ha cambiado.

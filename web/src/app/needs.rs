@@ -80,7 +80,10 @@ fn required_parts(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         _ if msg.feature_msg().is_some_and(FeatureMsg::sets_field_text) => vec![part::WORKBENCH],
         _ if !EDITING_PARTS.into_iter().all(parts::is_loaded) => EDITING_PARTS.to_vec(),
         _ => on_demand!(part::WORKBENCH, {
-            let feature_parts = msg.feature_msg().map(FeatureMsg::parts).unwrap_or_default();
+            let mut feature_parts = msg.feature_msg().map(FeatureMsg::parts).unwrap_or_default();
+            if feature_parts.contains(&part::FINDER) {
+                feature_parts.extend(systems::narration_parts(&cx.run.scenario));
+            }
             [parts_to_open(cx, msg), feature_parts].concat()
         }),
     }

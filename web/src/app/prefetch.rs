@@ -1,5 +1,5 @@
 //! Loads what the visitor will probably need next, once the picture is moving. An embed loads only the text for
-//! screen readers.
+//! screen readers and, unless it is a story, the live caption.
 
 use gloo_timers::callback::Timeout;
 use netsplit_on_demand::part;
@@ -7,6 +7,7 @@ use web_sys::Event;
 use yew::Callback;
 
 use super::msg::Msg;
+use crate::session::context::Context;
 use crate::session::intent::Intent;
 use crate::session::intent::mode::Mode;
 use crate::session::loading::parts::{self, PREFETCH_DELAY_MS};
@@ -16,7 +17,8 @@ use crate::site::welcome::directory::load_directory;
 use crate::ui::browser;
 
 /// Starts prefetching after a pause.
-pub fn start_prefetch(mode: Mode, dispatch: Callback<Intent>) {
+pub fn start_prefetch(cx: &Context) {
+    let (mode, dispatch) = (cx.ui.mode, cx.dispatch.clone());
     if mode == Mode::Welcome {
         let (dispatch, deferred) = (dispatch.clone(), Some(Box::new(Msg::LoadParts(vec![part::PAGES]))));
         load_directory(move |success| dispatch.emit(Msg::PartsLoaded { success, deferred }.into()));
@@ -24,6 +26,14 @@ pub fn start_prefetch(mode: Mode, dispatch: Callback<Intent>) {
     let rerender = dispatch.reform(|success| Msg::PartsLoaded { success, deferred: None }.into());
     let load_speech = || parts::load_all(&[part::SPEECH], move |success| rerender.emit(success));
     Timeout::new(PREFETCH_DELAY_MS, load_speech).forget();
+    if cx.ui.explains_live(&cx.run) {
+        // Any message refreshes the page, and this one does nothing else.
+        let deferred = |success: bool| success.then(|| Box::new(Msg::LoadParts(Vec::new())));
+        let refresh =
+            dispatch.reform(move |success| Msg::PartsLoaded { success, deferred: deferred(success) }.into());
+        let load_caption = || parts::load_all(&[part::NARRATION], move |success| refresh.emit(success));
+        Timeout::new(PREFETCH_DELAY_MS, load_caption).forget();
+    }
     let mut queue = vec![part::WORKBENCH, part::LIBRARY, part::PAGES];
     match mode {
         _ if mode == Mode::Embed || browser::iframe::is_framed() => return,

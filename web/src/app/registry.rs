@@ -19,6 +19,8 @@ use crate::inspect::sweep::runner::SWEEP_RUNNER;
 use crate::inspect::why::entry::EXPLAIN_RUNNER;
 use crate::learn::quiz;
 use crate::learn::quiz::entry::QuizMsg;
+use crate::play::caption;
+use crate::play::caption::entry::OpenSetting;
 use crate::session::context::Context;
 use crate::session::intent::FeatureMsg;
 use crate::session::intent::overlay::Tab;
@@ -91,6 +93,11 @@ pub(super) const SCREENS: &[ScreenRow] = &[
         create: || on_demand!(part::CONSOLE, console::screen::new_screen()),
         handles: |msg| msg.is::<ConsoleMsg>(),
         applies_to: |cx| has_console(cx) && parts::request(part::CONSOLE),
+    },
+    ScreenRow {
+        create: caption::entry::new_screen,
+        handles: |msg| msg.is::<OpenSetting>(),
+        applies_to: |cx| cx.ui.explains_live(&cx.run) && parts::is_loaded(part::NARRATION),
     },
     // The dashboard comes last, because it fits itself into the room that the others leave.
     ScreenRow {

@@ -74,7 +74,7 @@ impl App {
         self.frame_count += 1;
         // The second frame is the first in which anything moves.
         if self.frame_count == 2 {
-            start_prefetch(self.cx.ui.mode, self.cx.dispatch.clone());
+            start_prefetch(&self.cx);
         }
         if self.offscreen {
             return false;

@@ -66,7 +66,8 @@ impl App {
         let Context { run, ui, dispatch, .. } = &self.cx;
         let session = run.session.as_ref();
         let body = if ui.mode == Mode::Welcome {
-            home_page(run, ui, stage_view(run, ui, &self.stage, &self.surfaces.refs, dispatch), dispatch)
+            let stage = stage_view(run, ui, &self.stage, &self.surfaces.refs, dispatch);
+            home_page(run, ui, stage, self.view_live_caption(), dispatch)
         } else {
             on_demand!(part::VIEWER, self.view_run())
         };
@@ -180,6 +181,11 @@ impl App {
         self.screens.iter().find_map(|screen| screen.view(region, &stages, &self.cx))
     }
 
+    /// Renders the live caption's row. It has its height before its content has loaded, so that the map never moves.
+    fn view_live_caption(&self) -> El {
+        el("div").class("live-caption").child(self.view_region(Region::LiveCaption))
+    }
+
     fn view_screen_tools(&self) -> Option<El> {
         let stages = Stages { stage: &self.stage, comparison: &self.comparison, surfaces: &self.surfaces };
         let tools = self.screens.iter().filter_map(|screen| screen.view(Region::Tools, &stages, &self.cx));
@@ -269,6 +275,7 @@ impl App {
             .child(narrates.then(|| {
                 self.view_region(Region::Caption).unwrap_or_else(|| narration(run, snapshot, dispatch))
             }))
+            .child(ui.has_live_caption(run).then(|| self.view_live_caption()))
             .child((!story_mode).then(|| self.view_region(Region::AboveStage)).flatten())
             .child(stages)
             .child(self.view_region(Region::BelowStage))

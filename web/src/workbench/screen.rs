@@ -85,6 +85,8 @@ pub enum Region<'a> {
     Rail,
     /// A story's caption.
     Caption,
+    /// The content of the row that says what the system is doing.
+    LiveCaption,
     /// The card beside a story's stage.
     StoryCard,
     /// The last lines of a story's end card.

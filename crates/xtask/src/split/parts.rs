@@ -22,8 +22,9 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     (STYLES, &[], &[]),
     (TWINS, &[VIEWER], &["twins"]),
     (SPEECH, &[], &["speech"]),
+    (NARRATION, &[VIEWER], &["narration"]),
     (WORKBENCH, &[COMPARE, STYLES], &["files", "lesson", "panels", "results", "work"]),
-    (PANELS, &[WORKBENCH], &[]),
+    (PANELS, &[WORKBENCH, NARRATION], &[]),
     (DECLARATIONS, &[], &[]),
     (CATALOG, &[DECLARATIONS], &[]),
     (LIBRARY, &[], &["offline"]),
@@ -31,7 +32,11 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     (REFERENCE, &[PAGES], &[]),
     (GLOSSARY, &[], &[]),
     (SHEETS, &[WORKBENCH, CATALOG], &["cap", "sweep"]),
-    (FINDER, &[WORKBENCH, TWINS, CATALOG], &["counterexample", "explain", "interleavings", "search"]),
+    (
+        FINDER,
+        &[WORKBENCH, TWINS, CATALOG, NARRATION],
+        &["counterexample", "explain", "interleavings", "report", "search"],
+    ),
     (QUIZ, &[WORKBENCH], &["quiz"]),
     (STORY_EDITOR, &[QUIZ, TWINS, CATALOG], &["story-editor"]),
     (CHECKERS, &[], &[]),
@@ -96,9 +101,12 @@ pub struct Parts {
 impl Parts {
     pub fn load() -> Result<Self> {
         let mut bases = board_needs(&root().join(SYSTEMS_FOLDER))?;
-        let systems = bases.keys().cloned().collect();
+        let systems: Vec<String> = bases.keys().cloned().collect();
         let boards: Vec<String> = bases.values().flatten().cloned().collect();
         bases.extend(boards.into_iter().map(|board| (board, Vec::new())));
+        for system in &systems {
+            bases.insert([system, NARRATION_SUFFIX].concat(), vec![system.clone(), NARRATION.to_owned()]);
+        }
         for &(name, feature_bases, _) in FEATURES {
             bases
                 .entry(name.to_owned())

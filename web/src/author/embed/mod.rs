@@ -41,7 +41,8 @@ pub fn preferred_height(width: f64, show_controls: bool, content: Content) -> f6
     let stage_height = (width * 0.45).clamp(200.0, 520.0).round();
     let is_narrow = width < 600.0;
     match content {
-        Content::Run => bars_height + stage_height,
+        // This matches `.live-caption` in `static/css/stage.css`.
+        Content::Run => bars_height + stage_height + if is_narrow { 68.0 } else { 52.0 },
         Content::Story => {
             // These match `.narration` in `static/css/narration.css`.
             let caption_height = if is_narrow { 136.0 } else { 80.0 };

@@ -7,6 +7,7 @@ use netsplit_lab::scenario::Problems;
 use netsplit_lab::scenario::json::parse;
 use netsplit_on_demand::{on_demand, part};
 use serde_json::{Value, json};
+use wasm_bindgen::JsCast;
 use web_sys::Element;
 
 use super::protocol::{self, HostCommand, Resource, to_seconds};
@@ -197,12 +198,13 @@ pub fn notify_host(host: &mut Option<HostConnection>, cx: &Context) {
 /// Points the "Open in netsplit" link at the run's current state. The link requests this just before it
 /// is followed.
 pub fn refresh_external_link(cx: &Context) {
-    // `.away` is the link's class in `embed_header`.
-    let link = browser::document().query_selector(".away").ok().flatten();
-    if let (Some(link), Some(_)) = (link, cx.run.session.as_ref()) {
-        let mode = if cx.ui.narrates(&cx.run) { STORY_SUFFIX } else { "" };
-        let _ =
-            link.set_attribute("href", &(browser::base_url() + &share_link(cx, LinkTarget::Cursor) + mode));
+    // `.away` is the link's class in `embed_header`. The live caption has further links.
+    let links = browser::document().query_selector_all(".away,[data-opens-run]");
+    let (Ok(links), Some(_)) = (links, cx.run.session.as_ref()) else { return };
+    let mode = if cx.ui.narrates(&cx.run) { STORY_SUFFIX } else { "" };
+    let address = browser::base_url() + &share_link(cx, LinkTarget::Cursor) + mode;
+    for link in (0..links.length()).filter_map(|index| links.item(index)) {
+        let _ = link.unchecked_into::<Element>().set_attribute("href", &address);
     }
 }
 

@@ -30,7 +30,8 @@ pub enum EditorMsg {
 
 impl FeatureMsg for EditorMsg {
     fn parts(&self) -> Vec<&'static str> {
-        vec![part::STORY_EDITOR]
+        // A new draft starts with the moments of an explanation.
+        [part::STORY_EDITOR].into_iter().chain(matches!(self, Self::Open).then_some(part::FINDER)).collect()
     }
 
     fn is_typing(&self) -> bool {

@@ -15,6 +15,7 @@ mod issues;
 mod names;
 mod outcome;
 pub(crate) mod screen;
+mod suggestions;
 #[cfg(test)]
 mod tests;
 mod view;

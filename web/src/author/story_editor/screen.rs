@@ -10,6 +10,7 @@ use super::draft::{Draft, DraftMoment};
 use super::editor::{Editor, Saved};
 use super::entry::{Edit, EditorMsg, Page};
 use super::issues::IssueKind;
+use super::suggestions::suggested_moments;
 use super::view::{CAPTION_SELECTOR, View};
 use crate::session::context::{Context, SAVE_DEBOUNCE_MS, Timer};
 use crate::session::intent::FeatureMsg;
@@ -70,6 +71,9 @@ impl EditorScreen {
         }
         if session.differs_from_story() {
             draft.mark_unchecked_from(0);
+        }
+        if draft.moments.is_empty() {
+            draft.moments = suggested_moments(session);
         }
         let mut editor = Editor::new(without_story(session.current_branch_document()), draft);
         session.current_moment().into_iter().for_each(|cue| editor.select(Page::Moment(cue.index)));

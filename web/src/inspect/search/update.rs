@@ -110,7 +110,7 @@ fn run_job(search: &mut Search, cx: &mut Context) {
     // The button that was pressed may be gone after the next render.
     cx.focus.pending_selector = Some(START_BUTTON_SELECTOR);
     let Some(job) = sheet.job.as_ref().filter(|job| job.borrow().is_running()) else { return };
-    let parts = systems::for_worker(&sheet.scenario);
+    let parts = systems::for_explaining_worker(&sheet.scenario);
     let setup = RunnerSetup { kind: SEARCH_RUNNER, parts, data: encode(&job.borrow().subject) };
     // Each step of shrinking depends on the previous one.
     let max_workers = if job.borrow().stage == Stage::Searching { MAX_WORKERS } else { 1 };

@@ -14,8 +14,10 @@ pub enum WhyMsg {
     Reopen,
     /// Pauses at the step with this index, and spotlights its subjects.
     GoToStep(usize),
-    /// Applies the settings that prevent the violation, and plays the run again.
-    ReplayWithFix,
+    /// Reports on the fault with this number instead.
+    ChooseFault(u64),
+    /// Applies the change of settings with this index, and plays the run again.
+    Replay(usize),
 }
 
 impl FeatureMsg for WhyMsg {

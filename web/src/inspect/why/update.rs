@@ -32,7 +32,11 @@ pub fn update(why: &mut Why, cx: &mut Context, msg: WhyMsg) {
     let explanation =
         why.open.as_ref().and_then(|(_, job)| job.borrow().result.clone().ok()).unwrap_or_default();
     match msg {
-        WhyMsg::Ask(inquiry) => ask(why, cx, *inquiry),
+        WhyMsg::Ask(inquiry) => ask(why, cx, *inquiry, None),
+        WhyMsg::ChooseFault(number) => {
+            let inquiry = Inquiry { question: Question::Fault(number), run_index: 0, evidence: None };
+            ask(why, cx, inquiry, cx.ui.explained_until);
+        }
         WhyMsg::Reopen => open_drawer(cx),
         WhyMsg::GoToStep(index) => {
             let Some(step) = explanation.steps.into_iter().nth(index) else { return };
@@ -43,7 +47,7 @@ pub fn update(why: &mut Why, cx: &mut Context, msg: WhyMsg) {
             (why.step, cx.ui.explained_nodes) = (Some(index), step.subjects);
             cx.request(Command::BringMapToFront);
         }
-        WhyMsg::ReplayWithFix => replay_with_fix(cx, &explanation),
+        WhyMsg::Replay(index) => replay(cx, &explanation, index),
     }
 }
 
@@ -55,7 +59,8 @@ fn find_event(cx: &Context, node: &str, time: Option<u64>) -> Option<u64> {
     event_at(experiment, node, time.or_else(|| experiment.last_failure_of(node))?)
 }
 
-fn ask(why: &mut Why, cx: &mut Context, inquiry: Inquiry) {
+/// Explains the run up to the playhead, or up to `min_until` (ns) if that is later.
+fn ask(why: &mut Why, cx: &mut Context, inquiry: Inquiry, min_until: Option<u64>) {
     if let Question::LastFailure(Some(client)) = &inquiry.question {
         cx.run.selected_event = find_event(cx, client, None);
     }
@@ -66,10 +71,10 @@ fn ask(why: &mut Why, cx: &mut Context, inquiry: Inquiry) {
         None => session.current_branch_document(),
     };
     let scenario = Scenario { branches: Vec::new(), compare: None, view: View::default(), ..scenario };
-    let parts = systems::for_worker(&scenario);
+    let parts = systems::for_explaining_worker(&scenario);
     // Only this thread has loaded a recording, which takes no replays to explain.
     let workers = usize::from(scenario.system.recording().is_none());
-    let until = session.seek_target.unwrap_or(session.now());
+    let until = session.seek_target.unwrap_or(session.now()).max(min_until.unwrap_or(0));
     let job = Rc::new(RefCell::new(ExplainJob::new(&(scenario, inquiry.question.clone(), until))));
     why.workers.start(job.clone(), RunnerSetup { kind: EXPLAIN_RUNNER, parts, data: String::new() }, workers);
     (why.open, why.step) = (Some((inquiry, job)), None);
@@ -86,11 +91,12 @@ fn open_drawer(cx: &mut Context) {
     cx.focus.pending_selector = Some(".explanation");
 }
 
-/// Plays the run with the fix. Its title and its story describe the failure, so they go. Undo brings them back.
-fn replay_with_fix(cx: &mut Context, explanation: &Explanation) {
+/// Plays the run with other settings. Its title and its story describe the failure, so they go. Undo brings them back.
+fn replay(cx: &mut Context, explanation: &Explanation, index: usize) {
+    let Some(what_if) = explanation.what_if.get(index) else { return };
     let Some(run) = cx.run.session.as_ref().map(Session::document) else { return };
     let start = explanation.steps.first().map_or(0, |step| step.at_ns.saturating_sub(LEAD_IN));
-    let title = translate("explain-replay-title", &[("settings", explanation.fix_label.clone())]);
+    let title = translate("explain-replay-title", &[("settings", what_if.label.clone())]);
     let cursor = Some(Cursor { time: Duration(start), events: 0 });
     let run = Scenario {
         title: if run.title.is_empty() { String::new() } else { title.chars().take(LINE_CHARS).collect() },
@@ -98,7 +104,7 @@ fn replay_with_fix(cx: &mut Context, explanation: &Explanation) {
         branches: run.branches.clone(),
         ..bare_run(run)
     };
-    if explanation.fixed(&run).is_some_and(|fixed| open_playing(cx, fixed)) {
+    if what_if.applied_to(&run).is_some_and(|fixed| open_playing(cx, fixed)) {
         autosave::detach(cx);
         if cx.run.screen_layout.reopens_at_end {
             show_outcome(cx);

@@ -1,8 +1,11 @@
-//! Renders the "Show why" drawer: the steps, the cause and the fix.
+//! Renders the drawer of "What happened" and "Show why": the steps, the cause, the cost, and other settings.
 
 use netsplit_lab::i18n::numbers::format_time;
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::teach::explanation::{Explanation, Step};
+use netsplit_lab::present::narration::SettingName;
+use netsplit_lab::teach::explanation::{
+    Cost, Explanation, FaultSummary, Phase, Question, Step, StepKind, WhatIf,
+};
 
 use super::entry::Why;
 use super::model::WhyMsg;
@@ -13,17 +16,18 @@ use crate::session::intent::Intent;
 use crate::session::intent::inquiry::Inquiry;
 use crate::session::intent::overlay::Sheet;
 use crate::session::workers::job::Job;
+use crate::ui::widgets::controls::{dropdown, option};
 use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::icons::icon;
 
 pub fn drawer(why: &Why, cx: &Context) -> Option<El> {
     let (inquiry, job) = why.open.as_ref()?;
     let job = job.borrow();
-    let (body, actions) = match &job.result {
-        Ok(explanation) => (account(why, explanation, cx), replay_button(inquiry, explanation, cx)),
-        Err(reason) => (el("p").attr("role", "alert").child(reason), None),
-    };
     let explanation = job.result.as_ref().ok();
+    let body = match &job.result {
+        Ok(explanation) => sections(why, inquiry, explanation, cx),
+        Err(reason) => el("section").child(el("p").attr("role", "alert").child(reason)),
+    };
     let status = match explanation {
         Some(explanation) if job.is_running() => {
             let id =
@@ -32,73 +36,225 @@ pub fn drawer(why: &Why, cx: &Context) -> Option<El> {
         }
         _ => fragment().child(explanation.map(Explanation::method).unwrap_or_default()),
     };
-    let evidence = inquiry.evidence.clone().map(|(mut msg, label_id)| {
-        if let Intent::Feature(feature_msg) = &msg
-            && let Some(SheetMsg::Open(Some(Sheet::Witness(_)))) = feature_msg.get()
-            && let Some(harm) = explanation.and_then(|it| it.steps.last())
-            && let Some(index) = cx.run.panels.violations.iter().position(|mark| mark.time == harm.at_ns)
-        {
-            msg = SheetMsg::Open(Some(Sheet::Witness(index))).into();
-        }
-        el("button")
-            .class("btn line sm evidence")
-            .emit_on_click(&cx.dispatch, msg)
-            .child(raw_message(label_id))
-    });
     let can_simplify = inquiry.run_index == 0
         && explanation.is_some_and(|it| it.promise.is_some())
         && cx.run.scenario.system.recording().is_none();
+    let actions = el("div")
+        .class("acts")
+        .child(evidence_button(inquiry, explanation, cx))
+        .child(can_simplify.then(|| simplify_button(&cx.dispatch)))
+        .child(update_button(inquiry, cx));
+    let title_id = match () {
+        () if is_about_fault(inquiry) => "caption-what-happened",
+        () if cx.run.is_comparing() => "explain-title-of",
+        () => "explain-title",
+    };
+    let title = translate(title_id, &[("run", if inquiry.run_index == 0 { "A" } else { "B" }.to_owned())]);
     let panel = el("div")
         .class("panel explanation")
         .attr("role", "region")
         .attr("tabindex", "0")
-        .attr("aria-label", raw_message("explain-title"))
+        .attr("aria-label", &title)
         .child(body)
-        .child(el("p").class("muted").attr("role", "status").child(status))
         .child(
-            el("div")
-                .class("acts")
-                .child(evidence)
-                .child(can_simplify.then(|| simplify_button(&cx.dispatch))),
+            el("footer").child(el("p").class("muted").attr("role", "status").child(status)).child(actions),
         );
-    let run = ("run", if inquiry.run_index == 0 { "A" } else { "B" }.to_owned());
-    let title = translate(if cx.run.is_comparing() { "explain-title-of" } else { "explain-title" }, &[run]);
-    let title = el("div").class("tabs named").child(el("h2").child(title));
-    Some(fragment().child(title).child(panel).child(actions))
-}
-
-fn account(why: &Why, explanation: &Explanation, cx: &Context) -> El {
-    let item = |(index, step): (usize, &Step)| {
-        let is_harm = index + 1 == explanation.steps.len();
-        let button = el("button")
-            .attr("aria-current", why.step == Some(index))
-            .emit_on_click(&cx.dispatch, WhyMsg::GoToStep(index))
-            .child(el("time").child(format_time(step.at_ns)))
-            .child(" ")
-            .child(&step.text);
-        el("li")
-            .child(el("span").class(if is_harm { "k bad" } else { "k" }).child((index + 1).to_string()))
-            .child(button)
-    };
-    let section = |title_id: &'static str, text: &String| {
-        (!text.is_empty())
-            .then(|| fragment().child(el("h4").child(raw_message(title_id))).child(el("p").child(text)))
-    };
-    fragment()
-        .child((!explanation.headline.is_empty()).then(|| el("h3").child(&explanation.headline)))
-        .child(el("ol").class("chain").children(explanation.steps.iter().enumerate().map(item)))
-        .child(section("explain-heading-cause", &explanation.cause))
-        .child(section("explain-heading-fix", &explanation.prevention))
-}
-
-fn replay_button(inquiry: &Inquiry, explanation: &Explanation, cx: &Context) -> Option<El> {
-    explanation.fix.as_ref().filter(|_| inquiry.run_index == 0 && cx.ui.lesson.is_none())?;
-    let button = el("button").class("btn solid").emit_on_click(&cx.dispatch, WhyMsg::ReplayWithFix);
+    let subject = explanation.filter(|_| is_about_fault(inquiry)).and_then(|it| fault_choice(&it.faults, cx));
     Some(
-        el("div").class("foot").child(
-            button
-                .child(icon("i-play", "i16"))
-                .child(translate("explain-replay", &[("settings", explanation.fix_label.clone())])),
-        ),
+        fragment()
+            .child(el("div").class("tabs named").child(el("h2").child(title)).child(subject))
+            .child(panel),
     )
+}
+
+fn is_about_fault(inquiry: &Inquiry) -> bool {
+    matches!(inquiry.question, Question::Fault(_) | Question::LastFault)
+}
+
+/// Names the fault that the report is about, and offers the run's other faults.
+fn fault_choice(faults: &[FaultSummary], cx: &Context) -> Option<El> {
+    let current = faults.iter().find(|fault| fault.is_subject)?;
+    if faults.iter().all(|fault| fault.is_subject) {
+        let labels = Vec::from_iter(faults.iter().map(|fault| fault.label.as_str())).join(", ");
+        return Some(el("p").attr("title", &labels).child(labels));
+    }
+    let to_option = |fault: &FaultSummary| {
+        let label = format!("{}, {}", fault.label, format_time(fault.at_ns));
+        option(fault.number.to_string(), label, fault.number == current.number)
+    };
+    let select = el("select")
+        .class("select sm")
+        .attr("aria-label", raw_message("report-fault-choice"))
+        .emit_on_change(&cx.dispatch, |number| WhyMsg::ChooseFault(number.parse().unwrap_or(1)));
+    Some(dropdown("pick", select.children(faults.iter().map(to_option))))
+}
+
+fn evidence_button(inquiry: &Inquiry, explanation: Option<&Explanation>, cx: &Context) -> Option<El> {
+    let (mut msg, label_id) = inquiry.evidence.clone()?;
+    if let Intent::Feature(feature_msg) = &msg
+        && let Some(SheetMsg::Open(Some(Sheet::Witness(_)))) = feature_msg.get()
+        && let Some(harm) = explanation.and_then(|it| it.steps.last())
+        && let Some(index) = cx.run.panels.violations.iter().position(|mark| mark.time == harm.at_ns)
+    {
+        msg = SheetMsg::Open(Some(Sheet::Witness(index))).into();
+    }
+    Some(
+        el("button")
+            .class("btn line sm evidence")
+            .emit_on_click(&cx.dispatch, msg)
+            .child(raw_message(label_id)),
+    )
+}
+
+/// Offers to extend a fault's report, once the playhead has moved past its end.
+fn update_button(inquiry: &Inquiry, cx: &Context) -> Option<El> {
+    cx.ui.explained_until.filter(|until| is_about_fault(inquiry) && *until < cx.run.panels.now)?;
+    let button = el("button").class("btn line sm").emit_on_click(&cx.dispatch, inquiry.clone());
+    Some(button.child(raw_message("report-update")))
+}
+
+fn sections(why: &Why, inquiry: &Inquiry, explanation: &Explanation, cx: &Context) -> El {
+    let paragraph = |text: &String| (!text.is_empty()).then(|| el("p").child(text));
+    let is_harm = !is_about_fault(inquiry);
+    let rule = (explanation.deciding_step.is_none() && !explanation.rule.is_empty())
+        .then(|| el("p").class("deciding").child(rule_text(&explanation.rule, explanation.setting.as_ref())));
+    let steps = explanation
+        .steps
+        .iter()
+        .enumerate()
+        .map(|(index, step)| step_item(why, explanation, index, step, cx));
+    let account = el("section")
+        .child((!explanation.headline.is_empty()).then(|| el("h3").child(&explanation.headline)))
+        .child((!is_harm).then(|| phase_bar(&explanation.phases)).flatten())
+        .child(el("ol").class("why-steps").children(steps))
+        .child(rule);
+    let cause = (!explanation.cause.is_empty()).then(|| {
+        el("section")
+            .child(el("h4").child(raw_message("explain-heading-cause")))
+            .child(paragraph(&explanation.cause))
+    });
+    let cost = (!explanation.costs.is_empty()).then(|| {
+        let timing = fragment()
+            .child(paragraph(&format!("{}.", explanation.outcome)))
+            .child(phase_bar(&explanation.phases));
+        el("section")
+            .child((is_harm && !explanation.phases.is_empty()).then_some(timing))
+            .child(cost_table(&explanation.costs))
+    });
+    let can_replay = inquiry.run_index == 0 && cx.ui.lesson.is_none();
+    let cards = explanation
+        .what_if
+        .iter()
+        .enumerate()
+        .map(|(index, it)| what_if_card(it, can_replay.then_some(index), cx));
+    let what_if = (!explanation.what_if.is_empty() || !explanation.prevention.is_empty()).then(|| {
+        let method = (!explanation.what_if.is_empty())
+            .then(|| el("small").child(raw_message("report-what-if-method")));
+        el("section")
+            .child(el("h4").child(raw_message("report-heading-what-if")).child(method))
+            .child(paragraph(&explanation.prevention))
+            .child(fragment().children(cards))
+    });
+    fragment().child(account).child(cause).child(cost).child(what_if)
+}
+
+fn setting_name(setting: &SettingName) -> El {
+    el(if setting.is_product_name { "code" } else { "span" }).child(&setting.name)
+}
+
+fn rule_text(rule: &str, setting: Option<&SettingName>) -> El {
+    let setting = setting.map(|setting| fragment().child(" (").child(setting_name(setting)).child(")"));
+    let heading = el("b").child(raw_message("report-heading-rule")).child(": ");
+    fragment().child(heading).child(rule.to_owned()).child(setting)
+}
+
+/// Renders a step, with its rule if that decided the outcome or if the user has chosen the step.
+fn step_item(why: &Why, explanation: &Explanation, index: usize, step: &Step, cx: &Context) -> El {
+    let label = Some(step.kind.label()).filter(|label| !label.is_empty());
+    let rule = match () {
+        () if step.rule.is_empty() => None,
+        () if explanation.deciding_step == Some(index) => {
+            Some(el("span").class("deciding").child(rule_text(&step.rule, step.setting.as_ref())))
+        }
+        () => (why.step == Some(index)).then(|| el("small").child(&step.rule)),
+    };
+    let text = el("span")
+        .child(label.map(|label| el("b").child(label).child(" ")))
+        .child(&step.text)
+        .child(" ")
+        .child(rule);
+    let dot = match step.kind {
+        StepKind::Fault => "fault",
+        StepKind::Harm => "bad",
+        StepKind::Waiting | StepKind::Degraded => "waiting",
+        _ => "",
+    };
+    let button = el("button")
+        .attr("aria-current", why.step == Some(index))
+        .emit_on_click(&cx.dispatch, WhyMsg::GoToStep(index))
+        .child(el("time").child(format_time(step.at_ns)))
+        .child(" ")
+        .child(el("i").class(dot))
+        .child(text);
+    el("li").child(button)
+}
+
+/// Renders the phases to scale, with a legend that has their lengths.
+fn phase_bar(phases: &[Phase]) -> Option<El> {
+    let total = phases.last()?.to_ns - phases.first()?.from_ns;
+    let swatch = |phase: &Phase| el("i").attr("data-phase", &phase.id);
+    let segment = |phase: &Phase| {
+        let permille = (phase.to_ns - phase.from_ns) as f64 / total as f64 * 1000.0;
+        swatch(phase).attr("data-css", format!("--share:{}", permille as u32))
+    };
+    let entry = |phase: &Phase| {
+        el("span")
+            .child(swatch(phase))
+            .child(&phase.label)
+            .child(" ")
+            .child(el("b").child(phase.length()))
+            .child(" ")
+    };
+    let bar = el("div").class("phase-bar").attr("aria-hidden", true).children(phases.iter().map(segment));
+    Some(fragment().child(bar).child(el("p").class("phase-names").children(phases.iter().map(entry))))
+}
+
+fn cost_table(costs: &[Cost]) -> El {
+    let headings = ["report-heading-cost", "report-heading-this-run", "report-heading-no-fault"];
+    let head = el("tr").children(headings.map(|id| el("th").attr("scope", "col").child(raw_message(id))));
+    let row = |cost: &Cost| {
+        el("tr")
+            .child(el("th").attr("scope", "row").child(&cost.label))
+            .child(el("td").child(&cost.text))
+            .child(el("td").child(&cost.text_without_fault))
+    };
+    el("table")
+        .class("fault-cost")
+        .child(el("thead").child(head))
+        .child(el("tbody").children(costs.iter().map(row)))
+}
+
+/// Renders a change of settings. It can be replayed if it has an `index`.
+fn what_if_card(what_if: &WhatIf, index: Option<usize>, cx: &Context) -> El {
+    let changes = what_if.changes.iter().map(|change| {
+        let from = el("span").class("from").child(&change.from).child(" → ");
+        el("p").child(setting_name(&change.setting)).child(" ").child(from).child(el("b").child(&change.to))
+    });
+    let replay = index.map(|index| {
+        el("button")
+            .class("btn sm")
+            .attr("aria-label", translate("explain-replay", &[("settings", what_if.label.clone())]))
+            .emit_on_click(&cx.dispatch, WhyMsg::Replay(index))
+            .child(icon("i-play", "i14"))
+            .child(raw_message("report-replay"))
+    });
+    let trade_off = (!what_if.trade_off.is_empty()).then(|| {
+        el("small").child(raw_message("report-heading-trade-off")).child(": ").child(&what_if.trade_off)
+    });
+    el("div")
+        .class("what-if")
+        .child(replay)
+        .child(fragment().children(changes))
+        .child(el("p").child(&what_if.effect))
+        .child(trade_off)
 }

@@ -1,4 +1,4 @@
-//! Renders the status line: the guarantees, failing requests, the active faults and the system's counters.
+//! Renders the status line: the service state, the guarantees, the active faults and the system's counters.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::stage::Snapshot;
@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::availability::availability;
 use super::faults::fault_sentences;
 use crate::inspect::why::model::WhyMsg;
+use crate::play::caption::entry::service_state;
 use crate::session::context::ui::Ui;
 use crate::session::intent::Intent;
 use crate::session::intent::edit::RunMsg;
@@ -37,7 +38,10 @@ pub fn single_run_line(
     violation: Option<&Guarantee>,
     dispatch: &Callback<Intent>,
 ) -> El {
-    let requests = Some(availability(&run.panels.operations)).filter(|it| it.tone == Tone::Warn);
+    let service = service_state(run, ui, dispatch);
+    // A story does not download the service state, so it mentions failing requests beside its faults.
+    let requests =
+        Some(availability(&run.panels.operations)).filter(|it| it.tone == Tone::Warn && service.is_none());
     // A narrow line has no other place for failing requests.
     let brief = requests.as_ref().filter(|_| violation.is_none()).map(|_| {
         let counts = &run.panels.operations;
@@ -65,7 +69,7 @@ pub fn single_run_line(
         let link = el("button").class("link").attr("title", raw_message("explain-failure"));
         line.child(link.emit_on_click(dispatch, explain_failure(None)).child(status.text))
     });
-    line().child(result).child(faults_part(run, ui, requests, invites, dispatch))
+    line().child(service).child(result).child(faults_part(run, ui, requests, invites, dispatch))
 }
 
 /// Returns the message and the label of "Show why". An explanation's steps lead to times before its violation, from

@@ -21,6 +21,11 @@ impl Announcer {
     pub fn enqueue(&mut self, newest: Option<(u64, &str)>, wall_ms: f64) -> Option<f64> {
         let (event, sentence) = newest.filter(|(event, _)| *event > self.last_event)?;
         self.last_event = event;
+        self.enqueue_sentence(sentence, wall_ms)
+    }
+
+    /// Like [`Self::enqueue`], for a sentence that is known to be new.
+    pub fn enqueue_sentence(&mut self, sentence: &str, wall_ms: f64) -> Option<f64> {
         let was_idle = self.pending.replace(sentence.to_owned()).is_none();
         was_idle
             .then(|| self.last_announced_ms.map_or(0.0, |last| (last + MIN_INTERVAL_MS - wall_ms).max(0.0)))

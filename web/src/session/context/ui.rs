@@ -148,6 +148,21 @@ impl Ui {
         self.mode == Mode::Story || (wants_captions && has_room && !run.scenario.moments.is_empty())
     }
 
+    /// Returns whether the system itself says what it is doing. Stories and lessons have their own words for that.
+    pub fn explains_live(&self, run: &Run) -> bool {
+        !self.narrates(run) && self.lesson.is_none() && !run.is_comparing() && !run.frame.nodes.is_empty()
+    }
+
+    /// Returns whether the live caption has a row above the map.
+    pub fn has_live_caption(&self, run: &Run) -> bool {
+        let is_wanted = self.mode != Mode::Embed || self.options.show_captions;
+        is_wanted
+            && self.explains_live(run)
+            && self.sheet.is_none()
+            && !self.shows_diagram()
+            && !self.presenting
+    }
+
     /// Returns whether the timeline is the story's, whose axis is viewing time.
     pub fn has_story_timeline(&self, run: &Run) -> bool {
         self.mode != Mode::Workbench && self.narrates(run) && !run.screen_layout.edits_story

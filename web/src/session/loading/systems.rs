@@ -1,5 +1,7 @@
 //! Works out which parts a scenario needs. A system's part is named after its folder.
 
+use std::cell::RefCell;
+
 use netsplit_lab::catalog::declarations;
 use netsplit_lab::run::checker::needs_object_checkers;
 use netsplit_lab::scenario::Scenario;
@@ -89,6 +91,30 @@ pub fn for_scenario(scenario: &Scenario) -> Vec<&'static str> {
     parts
 }
 
+/// Returns the parts with the narration of a scenario's systems.
+pub fn narration_parts(scenario: &Scenario) -> Vec<&'static str> {
+    thread_local! {
+        /// A part's name has to be static, so each is built only once.
+        static NAMES: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
+    }
+    let is_system = |part: &&str| declarations::algorithm_index().any(|entry| entry.folder() == *part);
+    let name = |system| {
+        let name = [system, part::NARRATION_SUFFIX].concat();
+        NAMES.with_borrow_mut(|names| {
+            names.iter().copied().find(|known| *known == name).unwrap_or_else(|| {
+                names.push(name.leak());
+                names[names.len() - 1]
+            })
+        })
+    };
+    for_scenario(scenario).into_iter().filter(is_system).map(name).collect()
+}
+
+/// Like [`for_worker`], for one that explains runs.
+pub fn for_explaining_worker(scenario: &Scenario) -> Vec<&'static str> {
+    [for_worker(scenario), narration_parts(scenario)].concat()
+}
+
 /// Like [`for_scenario`], but for a worker, which draws nothing.
 pub fn for_worker(scenario: &Scenario) -> Vec<&'static str> {
     for_scenario(scenario).into_iter().filter(|part| ![part::BUILD, part::DASHBOARD].contains(part)).collect()
@@ -97,6 +123,7 @@ pub fn for_worker(scenario: &Scenario) -> Vec<&'static str> {
 /// Like [`for_scenario`], but for a page that is saved as one file, which cannot download an editor later.
 pub fn for_saved_page(scenario: &Scenario) -> Vec<&'static str> {
     let mut parts = for_scenario(scenario);
+    parts.extend(narration_parts(scenario));
     parts.extend(parts.contains(&part::BUILD).then_some(part::DESIGN_EDITOR));
     parts.extend(declarations::capabilities_of(scenario).script.map(|_| part::CONSOLE));
     parts

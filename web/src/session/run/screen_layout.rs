@@ -1,5 +1,6 @@
 //! The changes that the open screens make to the rest of the page.
 
+use netsplit_lab::present::narration::Service;
 use netsplit_lab::stage::Rect;
 
 use crate::session::intent::Intent;
@@ -83,4 +84,8 @@ pub struct ScreenLayout {
     pub observer_count: u64,
     /// Whether the heading omits the number of clients.
     pub hides_client_count: bool,
+    /// The state with which the status line begins.
+    pub service: Option<Service>,
+    /// Whether the nodes count down the live caption's wait.
+    pub shows_waits: bool,
 }

@@ -17,7 +17,7 @@ use crate::ui::widgets::dom::{El, el};
 use crate::ui::widgets::icons::{icon, message_glyph};
 
 /// Renders the card: the pattern tabs, `stage`, and the words and buttons around it.
-pub fn live_cluster(run: &Run, ui: &Ui, stage: El, dispatch: &Callback<Intent>) -> El {
+pub fn live_cluster(run: &Run, ui: &Ui, stage: El, caption: El, dispatch: &Callback<Intent>) -> El {
     let screen = FirstScreen::from_scenario(&run.scenario);
     let screen = screen.as_ref();
     let intro = el("div")
@@ -46,6 +46,7 @@ pub fn live_cluster(run: &Run, ui: &Ui, stage: El, dispatch: &Callback<Intent>) 
         .class("live")
         .child(pattern_bar(run, ui, dispatch))
         .child(intro)
+        .child(caption)
         .child(screen.map(|screen| metric_card(run, screen)))
         // `stage::controls` finds the main run's nodes in the first `.half`.
         .child(el("div").class("live-stage").child(el("div").class("half").child(stage)))

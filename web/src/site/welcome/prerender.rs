@@ -86,6 +86,7 @@ fn welcome_page() -> El {
         &run,
         &ui,
         static_stage(&snapshot),
+        el("div").class("live-caption"),
         &Callback::noop(),
     ))
 }

@@ -27,13 +27,13 @@ const NAMED_SYSTEMS: u64 = 4;
 /// The description of each of the [`DESTINATIONS`].
 const WAY_DESCRIPTIONS: [&str; 4] = ["home-learn", "home-explore", "home-build", "home-code"];
 
-/// Renders the home page around `stage`.
-pub fn home_page(run: &Run, ui: &Ui, stage: El, dispatch: &Callback<Intent>) -> El {
+/// Renders the home page around `stage` and its live `caption`.
+pub fn home_page(run: &Run, ui: &Ui, stage: El, caption: El, dispatch: &Callback<Intent>) -> El {
     let hero = el("div")
         .class("hero home-column")
         .child(pitch(&run.catalog))
         .child(common_questions(dispatch))
-        .child(live_cluster(run, ui, stage, dispatch))
+        .child(live_cluster(run, ui, stage, caption, dispatch))
         .child(ways_in(dispatch));
     el("div")
         // The key keeps Yew from reusing these elements for the workbench.

@@ -49,7 +49,7 @@ pub fn param_control(param: ParamControl<'_>) -> El {
         (_, Control::Slider { .. }) => slider_control(&param),
         _ => text_control(&param),
     };
-    control.key(param.key)
+    control.attr("data-param", &decl.id).key(param.key)
 }
 
 /// Renders the parameter's label, and the product's name for it.

@@ -55,6 +55,9 @@ pub fn take_snapshot(stage: &mut StageState, cx: &Context, wall_ms: f64, lookup_
             experiment.latency_counters(&[question, &step.takeaway].join(" "))
         ));
     }
+    if cx.run.screen_layout.shows_waits {
+        on_demand!(part::NARRATION, super::waits::show_waits(experiment, &mut snapshot));
+    }
     if let Some(position) = frame.sought {
         mark_key(&mut snapshot, position, lookup_key);
     }

@@ -41,4 +41,5 @@ pub mod targets;
 pub mod theme;
 pub mod update;
 pub mod view;
+mod waits;
 pub mod wheel;

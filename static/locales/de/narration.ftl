@@ -1,0 +1,47 @@
+service-serving = Verfügbar
+service-degraded = Eingeschränkt
+service-down = Ausgefallen
+service-idle = Im Leerlauf
+service-starting = Startet
+service-running = Läuft
+service-stalled = Stockt
+service-finished = Fertig
+service-failed = Gescheitert
+service-detail-latency = Anfragen dauern etwa { $median }
+service-detail-quiet = In der letzten Sekunde endete keine Anfrage
+service-detail-starting = Der erste Leader ist noch nicht bereit
+service-detail-silent = Seit { $time } gelingt keine Anfrage
+service-detail-never = Bisher ist keine Anfrage gelungen
+service-detail-failures = Letzte Sekunde: { $lost } von { $all } gescheitert
+service-detail-overdue = { $count ->
+    [one] 1 Anfrage ist überfällig
+   *[other] { $count } Anfragen sind überfällig
+ }
+service-lost-writes = { $count ->
+    [one] 1 bestätigter Schreibvorgang ist verloren
+   *[other] { $count } bestätigte Schreibvorgänge sind verloren
+ }
+why-client-cut-off = Zwischen { $node } und den laufenden Servern kommt kein Austausch zustande.
+    .rule = Ein Client kann ein gestörtes Netz nicht von einem ausgefallenen Server unterscheiden. Er wartet oder wiederholt, bis sein Timeout abläuft.
+why-client-stopped = { $node } { $node-count ->
+    [one] ist ein Client und sendet keine Anfragen, solange er steht.
+   *[other] sind Clients und senden keine Anfragen, solange sie stehen.
+ }
+    .rule = Eine Anfrage, die schon unterwegs war, kann noch wirksam werden.
+why-clients-wait = Jeder Client wartet auf eine Antwort, höchstens bis zu seinem Timeout von { $limit }.
+    .rule = Ein Client kann eine verlorene Anfrage nicht von einer langsamen unterscheiden. Die nächste sendet er erst nach der Antwort oder dem Timeout.
+why-backlog = { $node } kommt nicht nach: In seiner Warteschlange { $count ->
+    [one] wartet { $count } Auftrag.
+   *[other] warten { $count } Aufträge.
+ }
+    .rule = Kommt Arbeit schneller an, als ein Server sie erledigt, wächst seine Warteschlange, und jede Anfrage wartet länger.
+why-planted-bug = Dieser Lauf hat den eingebauten Fehler „{ $bug }“, daher bricht das System eine seiner eigenen Regeln.
+why-switch = { $state ->
+    [true] an
+   *[false] aus
+ }
+why-time-left = noch { $left }
+why-tally = { $have } von { $need }
+caption-at = Bei { $time }:
+caption-what-happened = Was ist passiert?
+caption-setting = Diese Einstellung ändern

@@ -1,0 +1,91 @@
+report-no-faults = Es wurde keine Störung ausgelöst
+report-lost-writes = { $count ->
+    [one] Ein bestätigter Schreibvorgang ging verloren
+   *[other] { $count } bestätigte Schreibvorgänge gingen verloren
+ }
+report-requests-no-requests = Seit der Störung hat keine Anfrage geendet
+report-requests-unharmed = Keine Anfrage scheiterte oder war ungewöhnlich langsam
+report-requests-no-worse = Etwa so viele Anfragen wie ohne die Störung scheiterten oder waren langsam
+report-requests-worse = Mehr Anfragen als ohne die Störung scheiterten oder waren langsam
+report-requests-resumed = { $time } nach der Störung gelangen wieder Anfragen
+report-requests-normal = { $time } nach der Störung liefen die Anfragen wieder normal
+report-requests-partly-resumed = { $time } nach der Störung gelangen wieder Anfragen, aber manche { $trouble ->
+    [failed] scheitern noch
+    [slow] sind noch langsam
+   *[both] scheitern noch oder sind langsam
+ }
+report-requests-degraded = { $time } nach der Störung { $trouble ->
+    [failed] scheitern noch manche Anfragen
+    [slow] sind manche Anfragen noch langsam
+   *[both] scheitern noch manche Anfragen oder sind langsam
+ }
+report-requests-down = Seit { $time } ist keine Anfrage gelungen
+report-work-unharmed = Die Störung hat das System nicht aufgehalten
+report-work-normal = Etwa { $time } nach der Störung lief das System wieder normal
+report-work-degraded = { $time } nach der Störung ist das System noch eingeschränkt
+report-work-down = Das System stockt seit etwa { $time }
+report-work-failed = Das System gab etwa { $time } nach der Störung auf
+report-kind-fault = Störung.
+report-kind-healed = Behoben.
+report-kind-waiting = Warten.
+report-kind-degraded = Eingeschränkt.
+report-kind-tolerated = Toleriert.
+report-kind-detected = Erkannt.
+report-kind-reacted = Reaktion.
+report-kind-recovered = Erholt.
+report-fault-begins = Die Störung „{ $name }“ beginnt.
+report-fault-ends = Die Störung „{ $name }“ endet.
+report-restarts = { $nodes } { $count ->
+    [one] startet neu.
+   *[other] starten neu.
+ }
+report-resumes = { $nodes } { $count ->
+    [one] läuft weiter.
+   *[other] laufen weiter.
+ }
+report-partition-heals = Die Partition endet.
+report-step-resumed = Eine Anfrage gelingt wieder.
+report-step-last-trouble = Die letzte gescheiterte oder langsame Anfrage endet.
+report-step-work-resumes = Das System wird nicht mehr aufgehalten.
+report-no-target = Die Störung ändert nichts, weil ihr Ziel fehlt oder schon in diesem Zustand ist.
+report-no-writes = Der Knoten schreibt in diesem Lauf nichts auf seine Platte und bemerkt die Störung daher nicht.
+report-no-reaction = Das System reagiert nicht, weil es auf nichts wartet, was die Störung aufhält.
+report-no-reaction-drift = Die Timer des Knotens laufen in einem anderen Tempo, aber nicht so sehr, dass das System reagiert.
+report-no-reaction-clock = Die Uhr des Knotens geht falsch, aber Timeouts nutzen eine monotone Uhr, und das System reagiert nicht.
+report-no-reaction-slow = Die Verzögerung ist zu kurz, als dass das System reagiert.
+report-phase-detection = Erkennung
+report-phase-election = Wahl
+report-phase-reaction = Reaktion
+report-phase-repair = Reparatur
+report-phase-fault = Bis zum Ende der Störung
+report-phase-clients = Neuer Versuch der Clients
+report-phase-recovery = Erholung
+report-phase-waiting = Wartet noch
+report-cost-failed = Gescheiterte Anfragen
+report-cost-slow = Anfragen über { $time }
+report-cost-slowest = Langsamste Anfrage
+report-cost-median = Median der Latenz
+report-cost-succeeded = Nicht gescheiterte Anfragen
+report-cost-lost-writes = Verlorene bestätigte Schreibvorgänge
+report-cost-anomalies = Veraltete oder widersprüchliche Ergebnisse
+report-cost-time-stuck = Zeit im Stocken oder eingeschränkt
+report-cost-finished-at = Fertig bei
+report-cost-unfinished = nicht fertig
+report-cost-share = { $count } von { $all }
+report-cost-peak = { $name } (Höchstwert)
+report-cost-lowest = { $name } (Tiefstwert)
+report-cost-increase = { $name }
+report-if-prevents = Die Verletzung tritt nicht auf.
+report-if-still-violated = Das hilft nicht. Die Verletzung tritt weiterhin auf.
+report-if-no-help = Das hilft nicht.
+report-if-figure = { $name }: { $new } statt { $old }.
+report-heading-rule = Die entscheidende Regel
+report-heading-cost = Kosten
+report-heading-this-run = Dieser Lauf
+report-heading-no-fault = Ohne Störung
+report-heading-what-if = Was wäre, wenn
+report-heading-trade-off = Preis
+report-fault-choice = Die Störung, um die es geht
+report-what-if-method = Mit demselben Seed und denselben Störungen geprüft
+report-replay = Wiederholen
+report-update = Bis zur Abspielposition erweitern

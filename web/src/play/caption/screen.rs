@@ -1,0 +1,132 @@
+//! Refreshes the caption and the service state, announces their changes, and loads each system's narration.
+
+use netsplit_lab::present::narration::{CaptionKind, ServiceState};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+
+use super::entry::OpenSetting;
+use super::model::{Moment, ShownCaption, next_caption};
+use super::view;
+use crate::session::context::{Context, Timer};
+use crate::session::intent::FeatureMsg;
+use crate::session::intent::mode::Mode;
+use crate::session::intent::overlay::Drawer;
+use crate::session::intent::selection::Selection;
+use crate::session::loading::{parts, systems};
+use crate::ui::browser;
+use crate::ui::widgets::dom::El;
+use crate::workbench::screen::{Region, Screen, Stages};
+
+#[derive(Default)]
+struct CaptionScreen {
+    shown: Option<ShownCaption>,
+    service: Option<ServiceState>,
+    /// The parts whose download has been started.
+    requested: Vec<&'static str>,
+    /// Those of them that the open run still lacks.
+    awaited: Vec<&'static str>,
+    /// The id of the setting that gets the focus once its drawer has rendered.
+    pending_setting: Option<String>,
+}
+
+pub fn new_screen() -> Box<dyn Screen> {
+    browser::add_style_sheet(include_str!("../../../../static/css/caption.css"));
+    Box::<CaptionScreen>::default()
+}
+
+impl CaptionScreen {
+    /// Returns whether the narration of the run's systems has loaded, and otherwise loads it. Nothing waits for that, and a
+    /// failed download only leaves the caption out.
+    fn has_narration(&mut self, cx: &Context) -> bool {
+        let missing = parts::missing(&systems::narration_parts(&cx.run.scenario));
+        for &name in &missing {
+            if !self.requested.contains(&name) {
+                self.requested.push(name);
+                parts::load_all(&[name], |_| {});
+            }
+        }
+        self.awaited = missing;
+        self.awaited.is_empty()
+    }
+}
+
+fn announce(cx: &mut Context, sentence: &str, wall_ms: f64) {
+    if let Some(delay_ms) = cx.ui.announcer.enqueue_sentence(sentence, wall_ms) {
+        cx.start_timer(Timer::Announce, delay_ms);
+    }
+}
+
+impl Screen for CaptionScreen {
+    fn update(&mut self, msg: &dyn FeatureMsg, _stages: &Stages<'_>, cx: &mut Context) {
+        let Some(OpenSetting(id)) = msg.get() else { return };
+        (cx.ui.drawer, cx.ui.selection, cx.ui.menu) = (Drawer::Settings, Selection::None, None);
+        self.pending_setting = Some(id.clone());
+    }
+
+    fn refresh(&mut self, _stages: &Stages<'_>, cx: &mut Context) {
+        let (previous, previous_state) = (self.shown.take(), self.service.take());
+        let has_status = cx.ui.mode != Mode::Welcome && cx.ui.has_status_line();
+        if !cx.ui.explains_live(&cx.run) || !self.has_narration(cx) {
+            return;
+        }
+        let Some(session) = cx.run.session.as_ref() else { return };
+        let (experiment, wall_ms) = (session.experiment(), browser::now_ms());
+        let is_playing = session.playback.playing && session.seek_target.is_none() && !cx.run.timeline_frozen;
+        let previous_id = previous.as_ref().map(|shown| shown.caption.id);
+        let shown =
+            next_caption(previous, experiment.caption(), Moment { now: session.now(), wall_ms, is_playing });
+        let service = has_status.then(|| experiment.service());
+
+        let is_news =
+            previous_id.is_some_and(|id| id != shown.caption.id) && shown.caption.kind != CaptionKind::Rule;
+        let new_state = service.as_ref().filter(|it| previous_state.is_some_and(|state| state != it.state));
+        let news = [
+            new_state.map(|it| format!("{}: {}.", it.label, it.detail)),
+            is_news.then(|| shown.caption.statement.text.clone()),
+        ];
+        let news = Vec::from_iter(news.into_iter().flatten());
+        if !news.is_empty() {
+            announce(cx, &news.join(" "), wall_ms);
+        }
+        // The picture is taken before the screens refresh, so the first one has no countdowns.
+        cx.ui.needs_redraw |= previous_id.is_none();
+        cx.run.screen_layout.shows_waits = cx.ui.has_live_caption(&cx.run);
+        (self.shown, self.service) = (Some(shown), service.as_ref().map(|it| it.state));
+        cx.run.screen_layout.service = service;
+    }
+
+    fn view(&self, region: Region<'_>, _stages: &Stages<'_>, cx: &Context) -> Option<El> {
+        self.shown
+            .as_ref()
+            .filter(|_| matches!(region, Region::LiveCaption))
+            .map(|shown| view::caption(shown, cx))
+    }
+
+    fn poll(&mut self, _wall_ms: f64, _budget_ms: f64, stages: &Stages<'_>, cx: &mut Context) -> bool {
+        let is_rendered = || cx.ui.drawer != Drawer::Settings || browser::element_exists(".settings-filter");
+        if let Some(id) = self.pending_setting.take_if(|_| is_rendered()) {
+            focus_setting(&id);
+        }
+        let has_loaded = !self.awaited.is_empty() && self.awaited.iter().all(|part| parts::is_loaded(part));
+        if has_loaded {
+            self.awaited.clear();
+            self.refresh(stages, cx);
+        }
+        has_loaded
+    }
+
+    fn invalidate(&mut self, _is_new_run: bool) {
+        // The user wants to see the effect of an edit at once.
+        self.shown.iter_mut().for_each(ShownCaption::expire);
+    }
+}
+
+/// Unfolds a setting's section in the drawer, and focuses its control.
+fn focus_setting(id: &str) -> Option<()> {
+    let selector = format!(".drawer [data-param='{id}'] :is(input,select,button:not(.term))");
+    let control = browser::document().query_selector(&selector).ok()??;
+    if let Ok(Some(section)) = control.closest("details") {
+        section.set_attribute("open", "").ok()?;
+    }
+    control.unchecked_into::<HtmlElement>().focus().ok()
+}
