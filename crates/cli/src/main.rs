@@ -46,7 +46,7 @@ enum Command {
     Review(review::ReviewArgs),
     /// Search for faults that violate a guarantee, and shrink the first failing run. Exits with 1 if there is one.
     Find(find::FindArgs),
-    /// Explain why a run violates a guarantee, or why a request fails, and which setting would prevent it.
+    /// Explain what a fault leads to, or why a guarantee is violated or a request fails, and which setting would help.
     Explain(explain::ExplainArgs),
     /// Reduce a failing scenario until no single fault or operation can be removed.
     Shrink(shrink::ShrinkArgs),

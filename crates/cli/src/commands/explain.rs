@@ -41,8 +41,14 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<(), Failure> {
         return output::print_json(&explanation);
     }
     output::print_line(&explanation.to_string())?;
-    let Some(what_if) = explanation.what_if.first().filter(|it| it.helps).map(|it| &it.params).or(explanation.fix.as_ref()) else { return Ok(()) };
-    let flags: Vec<String> =
-        what_if.iter().map(|(id, value)| format!("--set {id}={}", value.to_string().trim_matches('"'))).collect();
+    let Some(what_if) =
+        explanation.what_if.first().filter(|it| it.helps).map(|it| &it.params).or(explanation.fix.as_ref())
+    else {
+        return Ok(());
+    };
+    let flags: Vec<String> = what_if
+        .iter()
+        .map(|(id, value)| format!("--set {id}={}", value.to_string().trim_matches('"')))
+        .collect();
     output::print_line(&format!("To replay it with the fix, add this to `netsplit run`: {}", flags.join(" ")))
 }

@@ -35,6 +35,7 @@ mod lessons;
 mod locale;
 mod metrics;
 mod no_op_faults;
+mod narration;
 mod operations;
 mod outages;
 mod pictures;

@@ -1,0 +1,230 @@
+//! Every system explains every fault of a node's menu, and the explanations are true of the run.
+
+use netsplit_lab::catalog::declarations::{algorithm_index, catalog};
+use netsplit_lab::present::narration::{CaptionKind, ServiceState};
+use netsplit_lab::scenario::catalogue::TargetKind;
+use netsplit_lab::scenario::{Scenario, read, to_value};
+use netsplit_lab::teach::explanation::{
+    Ending, Explainer, Explanation, Question, StepKind, explain, key_moments,
+};
+use netsplit_lab::{Experiment, no_op_reason, workbench_scenario};
+use netsplit_testkit::documents::{advance, open_scenario};
+use netsplit_testkit::parallel::for_each_in_parallel;
+use netsplit_testkit::sample;
+use serde_json::{Value, json};
+
+const MS: u64 = 1_000_000;
+const SECOND: u64 = 1_000 * MS;
+
+fn workbench(algorithm: &str) -> Scenario {
+    let entry = algorithm_index().find(|entry| entry.id == algorithm).expect("an algorithm");
+    workbench_scenario(entry.pattern, entry.id)
+}
+
+fn with_faults(scenario: &Scenario, faults: Value) -> Scenario {
+    let mut document = to_value(scenario);
+    document["faults"] = faults;
+    read(&document.to_string(), catalog()).expect("valid")
+}
+
+fn leader_crash(algorithm: &str) -> Scenario {
+    with_faults(&workbench(algorithm), json!([{"at": "4s", "kind": "crash", "node": "leader"}]))
+}
+
+fn report(scenario: &Scenario, question: &Question, until: u64) -> Explanation {
+    let mut explainer = Explainer::new(scenario, question, until).expect("a fault");
+    while !explainer.step() {}
+    explainer.explanation().clone()
+}
+
+fn run_to(scenario: &Scenario, time: u64) -> Experiment {
+    let mut run = open_scenario(scenario);
+    advance(&mut run, time);
+    run
+}
+
+/// Fails if a message or one of its arguments is missing.
+#[track_caller]
+fn assert_is_rendered(text: &str, context: &str) {
+    let has_argument = text.split('$').skip(1).any(|rest| rest.starts_with(char::is_alphabetic));
+    assert!(
+        !text.is_empty() && !has_argument && !text.contains("why-") && !text.contains("report-"),
+        "{context}: {text}"
+    );
+}
+
+/// The workbench's scenario of every algorithm, with a time by which it has started up and a later time to look at (ns).
+fn systems() -> Vec<(Scenario, u64, u64)> {
+    let algorithms =
+        catalog().patterns.iter().flat_map(|pattern| pattern.algorithms.iter().map(move |it| (pattern, it)));
+    let with_times = |scenario: Scenario| match scenario.duration.0 {
+        long if long > 300 * SECOND => (scenario, long / 8, long / 2),
+        _ => (scenario, 4 * SECOND, 20 * SECOND),
+    };
+    algorithms
+        .map(|(pattern, algorithm)| with_times(workbench_scenario(&pattern.id, &algorithm.id)))
+        .collect()
+}
+
+/// The faults that a node's menu offers, on the leader and on one node of each role.
+fn menu_faults(scenario: &Scenario, at: u64) -> Vec<Value> {
+    let run = run_to(scenario, at - 1);
+    let (mut nodes, mut roles) = (Vec::from_iter(run.leader()), Vec::new());
+    for node in run.frame().nodes.into_iter().filter(|node| node.is_present()) {
+        if !roles.contains(&node.role) && !nodes.contains(&node.name) {
+            roles.push(node.role);
+            nodes.push(node.name);
+        }
+    }
+    let kinds = catalog().faults.iter().filter(|it| it.target == TargetKind::Node && it.kind != "restart");
+    let kinds = kinds.filter(|it| no_op_reason(scenario, &it.kind).is_none());
+    let at = format!("{at}ns");
+    let mut faults = Vec::new();
+    for node in &nodes {
+        faults.extend(kinds.clone().map(|it| json!({"at": at, "kind": it.kind, "node": node})));
+        faults.push(json!({"at": at, "kind": "crash", "node": node, "host": true}));
+        faults.push(json!({"at": at, "kind": "partition", "groups": [[node]]}));
+    }
+    faults
+}
+
+#[test]
+fn every_fault_ends_in_a_recovery_an_open_wait_or_a_reason() {
+    let mut cases = Vec::new();
+    for (scenario, at, until) in sample(systems()) {
+        cases.extend(menu_faults(&scenario, at).into_iter().map(|fault| (scenario.clone(), fault, until)));
+    }
+    let unexplained = std::sync::Mutex::new(Vec::new());
+    for_each_in_parallel(sample(sample(cases)), |(scenario, fault, until)| {
+        let context = format!("{} {fault}", scenario.system.algorithm);
+        let mut explainer =
+            Explainer::new(&with_faults(&scenario, json!([fault])), &Question::Fault(1), until)
+                .expect("valid");
+        // The first step has everything but the other settings.
+        explainer.step();
+        let report = explainer.explanation();
+        assert_is_rendered(&report.to_string(), &context);
+        assert_is_rendered(&report.rule, &context);
+        report
+            .steps
+            .iter()
+            .for_each(|step| assert_is_rendered(&format!("{}{}", step.text, step.rule), &context));
+        assert!(report.steps.iter().map(|step| step.at_ns).chain([until]).is_sorted(), "{context}: {report}");
+        let has = |kinds: &[StepKind]| report.steps.iter().any(|step| kinds.contains(&step.kind));
+        let is_explained = match report.ending.expect("an ending") {
+            Ending::Waiting => has(&[StepKind::Waiting, StepKind::Degraded]),
+            Ending::Unaffected => has(&[StepKind::Tolerated]),
+            Ending::Recovered | Ending::Failed => report.steps.len() > 1,
+            _ => false,
+        };
+        if !is_explained {
+            unexplained.lock().unwrap().push(format!("{context}: {}", report.headline));
+        }
+    });
+    let unexplained = unexplained.into_inner().unwrap();
+    assert!(unexplained.is_empty(), "{}", unexplained.join("\n"));
+}
+
+#[test]
+fn every_system_has_a_caption_and_a_service_state_without_faults() {
+    for_each_in_parallel(sample(systems()), |(scenario, at, _)| {
+        let (context, mut run) = (&scenario.system.algorithm, open_scenario(&scenario));
+        for time in [0, at / 8, at] {
+            advance(&mut run, time);
+            let (caption, service, hash) = (run.caption(), run.service(), run.trace_hash());
+            assert!(!caption.id.is_empty(), "{context} has no narrator");
+            assert_is_rendered(&format!("{}{}", caption.statement.text, caption.statement.rule), context);
+            assert_is_rendered(&service.detail, context);
+            assert_eq!(hash, run_to(&scenario, time).trace_hash(), "{context}");
+        }
+    });
+}
+
+#[test]
+fn the_numbers_of_a_report_are_those_of_the_run() {
+    let scenario = leader_crash("raft");
+    let report = report(&scenario, &Question::Fault(1), 10 * SECOND);
+    let time_of = |kind| report.steps.iter().find(|step| step.kind == kind).expect("a step").at_ns;
+    let (elected, recovered) = (time_of(StepKind::Reacted), time_of(StepKind::Recovered));
+    assert!(
+        run_to(&scenario, elected - 1).leader().is_none() && run_to(&scenario, elected).leader().is_some()
+    );
+    let successes = |time| run_to(&scenario, time).tally().ok;
+    assert!(successes(elected) == successes(recovered - 1) && successes(recovered) > successes(elected));
+    let phases: Vec<_> = report.phases.iter().map(|phase| (phase.id.as_str(), phase.to_ns)).collect();
+    assert_eq!(
+        phases,
+        [("detection", time_of(StepKind::Detected)), ("election", elected), ("clients", recovered)]
+    );
+
+    let failed = report.costs.iter().find(|cost| cost.id == "failed").expect("a cost");
+    assert_eq!(
+        (failed.value as u64, failed.value_without_fault as u64),
+        (run_to(&scenario, 10 * SECOND).tally().failed, 0)
+    );
+    assert_eq!(report.setting.expect("a setting").id, "election_min");
+}
+
+#[test]
+fn a_what_if_is_measured_and_names_its_price() {
+    let scenario = leader_crash("kafka");
+    let original = report(&scenario, &Question::LastFault, 20 * SECOND);
+    let what_if = &original.what_if[0];
+    assert!(what_if.helps && !what_if.trade_off.is_empty() && original.what_if.len() <= 2, "{original}");
+    assert_eq!(what_if.changes[0].setting.name, "broker.session.timeout.ms");
+    let replayed = report(&what_if.applied_to(&scenario).expect("valid"), &Question::LastFault, 20 * SECOND);
+    assert!(
+        what_if.effect.starts_with(&replayed.headline) && replayed.headline != original.headline,
+        "{original}\n{replayed}"
+    );
+}
+
+#[test]
+fn the_caption_counts_down_and_survives_rewinding() {
+    let mut run = run_to(&leader_crash("kafka"), 7 * SECOND);
+    let (caption, service) = (run.caption(), run.service());
+    assert_eq!((caption.kind, service.state), (CaptionKind::Wait, ServiceState::Down));
+    advance(&mut run, 8 * SECOND);
+    assert!(run.caption().statement.waiting[0].remaining < caption.statement.waiting[0].remaining);
+    advance(&mut run, 20 * SECOND);
+    assert_eq!(run.service().state, ServiceState::Serving);
+    run.seek(7 * SECOND);
+    assert_eq!((run.caption(), run.service()), (caption, service));
+}
+
+#[test]
+fn a_system_that_serves_again_still_reports_its_lost_writes() {
+    let partition = json!([{"at": "3s", "for": "6s", "kind": "partition", "groups": [["n1", "c1"]]}]);
+    let service = run_to(&with_faults(&workbench("single_leader"), partition), 20 * SECOND).service();
+    assert!(service.state == ServiceState::Serving && service.lost_writes > 0, "{service:?}");
+    assert!(service.detail.contains("lost"), "{service:?}");
+}
+
+#[test]
+fn each_fault_has_its_own_report() {
+    let faults = json!([
+        {"at": "6s", "kind": "crash", "node": "leader"},
+        {"at": "2s", "for": "1s", "kind": "disk_stalled", "node": "leader"},
+    ]);
+    let scenario = with_faults(&workbench("raft"), faults);
+    let [first, second] = [1, 2].map(|number| report(&scenario, &Question::Fault(number), 10 * SECOND));
+    assert!(first.steps.iter().all(|step| step.at_ns < 6 * SECOND), "{first}");
+    assert_eq!([first.ending, second.ending], [Some(Ending::Unaffected), Some(Ending::Recovered)]);
+    let error = explain(&scenario, &Question::Fault(3)).expect_err("there are two");
+    assert!(error.to_string().contains("numbered from 1 to 2"), "{error}");
+    assert!(key_moments(&scenario, 10 * SECOND).iter().any(|step| step.text.contains("becomes the leader")));
+}
+
+#[test]
+fn a_users_program_gets_a_service_state_and_a_cost() {
+    let system = json!({"algorithm": "code_echo", "nodes": 1, "code": "node.on('echo', (m) => node.reply(m, { echo: m.body.echo }));"});
+    let document =
+        json!({"duration": "10s", "system": system, "faults": [{"at": "2s", "kind": "pause", "node": "n0"}]});
+    let scenario = read(&document.to_string(), catalog()).expect("valid");
+    assert_eq!(
+        [SECOND, 6 * SECOND].map(|time| run_to(&scenario, time).service().state),
+        [ServiceState::Serving, ServiceState::Down]
+    );
+    let report = report(&scenario, &Question::Fault(1), 8 * SECOND);
+    assert!(report.costs.iter().any(|cost| cost.value > cost.value_without_fault), "{report}");
+}
