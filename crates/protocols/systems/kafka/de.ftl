@@ -177,6 +177,9 @@ kafka-unfences = lässt { $node } wieder zu, weil der Broker das Metadaten-Log a
 kafka-leads = wird ab Offset { $end } Leader von { $partition }, in Epoche { $epoch } und mit der ISR { $isr }
 kafka-follows = tritt als Leader von { $partition } zurück, weil Epoche { $epoch } begonnen hat
 kafka-shrinks = beantragt, die ISR von { $partition } auf { $isr } zu verkleinern, weil die anderen Replikate zu lange zurückliegen
+kafka-expands = beantragt, { $follower } in die ISR von { $partition } aufzunehmen, weil das Replikat aufgeholt hat
+kafka-reroutes = aktualisiert seine Metadaten und schickt seine Records für { $partition } an den neuen Leader { $leader }
+kafka-resumes = liest { $partition } ab dem committeten Offset { $offset } weiter
 kafka-truncates = kürzt { $partition } bei Offset { $end } und verwirft { $count ->
     [one] { $count } Record, den
    *[other] { $count } Records, die

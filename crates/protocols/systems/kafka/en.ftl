@@ -177,6 +177,9 @@ kafka-unfences = unfences { $node }, which has caught up with the metadata log
 kafka-leads = leads { $partition } from offset { $end } in epoch { $epoch }, with ISR { $isr }
 kafka-follows = steps down as leader of { $partition } because epoch { $epoch } has begun
 kafka-shrinks = asks to shrink the ISR of { $partition } to { $isr } because the other replicas have lagged for too long
+kafka-expands = asks to add { $follower } to the ISR of { $partition } because it has caught up
+kafka-reroutes = refreshes its metadata and sends its records for { $partition } to the new leader, { $leader }
+kafka-resumes = resumes { $partition } at the committed offset { $offset }
 kafka-truncates = truncates { $partition } at offset { $end }, discarding { $count ->
     [one] { $count } record
    *[other] { $count } records

@@ -177,6 +177,9 @@ kafka-unfences = readmite a { $node }, que se ha puesto al día con el log de me
 kafka-leads = lidera { $partition } desde el offset { $end } en la época { $epoch }, con el ISR { $isr }
 kafka-follows = deja de liderar { $partition } porque ha empezado la época { $epoch }
 kafka-shrinks = pide reducir el ISR de { $partition } a { $isr } porque las demás réplicas llevan demasiado tiempo atrasadas
+kafka-expands = pide añadir a { $follower } al ISR de { $partition } porque se ha puesto al día
+kafka-reroutes = actualiza sus metadatos y envía sus registros de { $partition } al nuevo líder, { $leader }
+kafka-resumes = reanuda { $partition } en el offset confirmado { $offset }
 kafka-truncates = trunca { $partition } en el offset { $end } y descarta { $count ->
     [one] { $count } registro
    *[other] { $count } registros

@@ -3,10 +3,15 @@
 use netsplit_parts::capabilities::ignored::Condition::{Because, Both, Is};
 use netsplit_parts::capabilities::ignored::{Fact, NO_CONSUMER, Rule};
 use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
+use netsplit_parts::narrator_on_demand;
+
+use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities =
-    Capabilities::DEFAULT.with_key_settings("acks min_insync unclean").with_part_rules(
+pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .narrated_by(narrator_on_demand!(NARRATOR))
+    .with_key_settings("acks min_insync unclean")
+    .with_part_rules(
         &PartRules::DEFAULT
             .replacing(&["consumer", "reader"], &["consumers", "processing", "readers"])
             .with_connectors()

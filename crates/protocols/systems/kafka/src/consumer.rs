@@ -166,6 +166,11 @@ impl Consumer {
         for (partition, position) in self.lines.iter_mut().filter(|(_, position)| position.next.is_none()) {
             if let Some((_, offset)) = offsets.iter().find(|(other, _)| other == partition) {
                 *position = PartitionPosition { next: Some(*offset), until: *offset, last_epoch: None };
+                ctx.note(|| {
+                    Text::new("kafka-resumes")
+                        .with("partition", self.plan.name(*partition))
+                        .with("offset", *offset)
+                });
             } else if self.plan.has_transactions() && !self.plan.group_start.skips_records() {
                 position.next = Some(0);
             } else if let Some(leader) = self.metadata.leader(*partition) {

@@ -85,7 +85,7 @@ pub struct Transaction {
     /// The partitions in the transaction. Once it is decided, only those that still lack a marker.
     pub partitions: Vec<u32>,
     /// When the transaction added its first partition (ns of elapsed time).
-    started_at: Nanos,
+    pub(crate) started_at: Nanos,
     /// Whether the previous transaction committed.
     previous_committed: Option<bool>,
     /// Whether a change is waiting to be committed in the transaction log.

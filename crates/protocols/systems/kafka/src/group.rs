@@ -46,7 +46,7 @@ pub struct GroupMember {
     pub(super) assigned_partitions: Arc<[u32]>,
     /// Whether the member is waiting for a `JoinGroup` or `SyncGroup` response.
     pub waits: bool,
-    last_heartbeat: Nanos,
+    pub(crate) last_heartbeat: Nanos,
 }
 
 impl GroupMember {

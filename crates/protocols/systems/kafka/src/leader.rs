@@ -25,7 +25,7 @@ pub struct FollowerState {
     /// The follower's log end offset.
     pub end: u64,
     /// When the follower was last caught up (ns of elapsed time).
-    last_caught_up: Option<Nanos>,
+    pub(crate) last_caught_up: Option<Nanos>,
     /// The time of its last fetch, and the leader's log end offset at that time.
     last_fetch: (Nanos, u64),
     /// Its broker epoch.
@@ -193,7 +193,10 @@ impl Broker {
                 if epoch > 0 {
                     ctx.notable(|| {
                         let text = Text::new("kafka-leads").with("partition", self.plan.name(partition));
+                        // An unclean election leaves only its winner in the ISR.
+                        let is_clean = metadata.unclean == 0 || metadata.isr.len() > 1;
                         text.with("epoch", epoch)
+                            .with("clean", if is_clean { "yes" } else { "unknown" })
                             .with("end", end)
                             .with("isr", super::format_brokers(&metadata.isr))
                     });
@@ -442,6 +445,10 @@ impl Broker {
             let mut isr = leader_state.isr.clone();
             isr.push(node);
             leader_state.wish = Some(isr);
+            ctx.note(|| {
+                let text = Text::new("kafka-expands").with("follower", NodeId(node));
+                text.with("partition", self.plan.name(position.partition))
+            });
             self.send_alter_partition(ctx);
         }
         self.advance_high_watermark(position.partition, ctx);

@@ -49,6 +49,7 @@ mod membership;
 mod message;
 mod metadata;
 mod metadata_cache;
+mod narration;
 mod observer;
 mod offset_reset;
 mod offsets;

@@ -126,6 +126,30 @@ impl Producer {
         stored.map_or(0, |stored| stored.next_sequence.saturating_sub(partition_queue.acked_sequence).into())
     }
 
+    /// Whether a partition has records that wait to be sent or retried.
+    pub(crate) fn has_backlog(&self, partition: u32) -> bool {
+        self.partitions.get(partition as usize).is_some_and(|queue| self.send_time(queue).is_some())
+    }
+
+    /// The broker of each request in flight and the time at which it was sent (ns of elapsed time), oldest first.
+    pub(crate) fn requests_in_flight(&self) -> impl Iterator<Item = (u32, Nanos)> {
+        self.in_flight_requests.values().map(|request| (request.broker, request.deadline - REQUEST_TIMEOUT))
+    }
+
+    /// Notes the first partition whose waiting records get a new leader from a metadata response.
+    fn note_new_leader(&self, leaders: &[(Option<u32>, u32)], ctx: &mut Ctx<'_, Member>) {
+        let news = (0..).zip(leaders).find_map(|(partition, (leader, epoch))| {
+            let is_new = self.has_backlog(partition) && *epoch > self.metadata.epoch(partition);
+            Some((partition, leader.filter(|_| is_new)?))
+        });
+        if let Some((partition, leader)) = news {
+            ctx.note(|| {
+                let text = Text::new("kafka-reroutes").with("leader", NodeId(leader));
+                text.with("partition", self.plan.name(partition))
+            });
+        }
+    }
+
     fn enqueue(&mut self, request: &Request, ctx: &mut Ctx<'_, Member>) {
         let operation = request.operation;
         let timeout = if request.patience == 0 { DELIVERY_TIMEOUT } else { request.patience };
@@ -408,6 +432,7 @@ impl Role<Member> for Producer {
                 self.handle_produce_response(number, &codes, ctx)
             }
             Envelope::Server(Kafka::Leaders(leaders)) => {
+                self.note_new_leader(&leaders, ctx);
                 self.metadata.apply_response(from, &leaders);
                 self.send(ctx);
             }
