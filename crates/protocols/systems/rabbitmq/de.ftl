@@ -136,6 +136,7 @@ rabbitmq-crashes = stürzt bei Nachricht { $place } ab, die mit { $count ->
 rabbitmq-cancelled = wird nach einem Timeout von { $broker } abgemeldet und meldet sich neu an
 rabbitmq-too-late = hat Nachricht { $place } verarbeitet, kann sie aber nicht bestätigen, weil die zugehörige Verbindung geschlossen ist
 rabbitmq-late-ack = ignoriert die Bestätigung von { $consumer } für Nachricht { $place }, weil diese Zustellung abgelaufen ist
+rabbitmq-reloads = stellt die Classic Queue aus dem wieder her, was auf seiner Platte liegt
 rabbitmq-write-failed = stürzt ab, weil die Classic Queue eine Nachricht nicht auf die volle Platte schreiben kann
 rabbitmq-dead-letter-queue = (Dead-Letter-Queue) { $sentence }
 rabbitmq-remedy-partition = Das Netz funktioniert wieder, aber Mnesia hält { $broker } vom Broker mit der Queue getrennt. Ein Neustart von { $broker } bringt ihn zurück in den Cluster.

@@ -136,6 +136,7 @@ rabbitmq-crashes = crashes on message { $place }, which returns to the queue wit
 rabbitmq-cancelled = is canceled by { $broker } after a timeout, and subscribes again
 rabbitmq-too-late = has processed message { $place }, but cannot acknowledge it because the connection that delivered it has closed
 rabbitmq-late-ack = ignores the acknowledgment of message { $place } from { $consumer } because that delivery has timed out
+rabbitmq-reloads = restores the classic queue from whatever is on its disk
 rabbitmq-write-failed = crashes because the classic queue cannot write a message to the full disk
 rabbitmq-dead-letter-queue = (dead-letter queue) { $sentence }
 rabbitmq-remedy-partition = The network has healed, but Mnesia keeps { $broker } partitioned from the broker that hosts the queue. Restart { $broker } so that it rejoins the cluster.

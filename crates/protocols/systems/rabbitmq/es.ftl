@@ -136,6 +136,7 @@ rabbitmq-crashes = se cae con el mensaje { $place }, que vuelve a la cola junto 
 rabbitmq-cancelled = es cancelado por { $broker } tras un timeout, y se suscribe de nuevo
 rabbitmq-too-late = ha procesado el mensaje { $place }, pero no puede confirmarlo porque la conexión por la que llegó se ha cerrado
 rabbitmq-late-ack = ignora la confirmación del mensaje { $place } de { $consumer }, porque esa entrega ha caducado
+rabbitmq-reloads = restaura la classic queue con lo que haya en su disco
 rabbitmq-write-failed = se cae porque la classic queue no puede escribir un mensaje en el disco lleno
 rabbitmq-dead-letter-queue = (cola de dead letters) { $sentence }
 rabbitmq-remedy-partition = La red se ha recuperado, pero Mnesia mantiene a { $broker } separado del broker que tiene la cola. Reinicia { $broker } para que vuelva al clúster.

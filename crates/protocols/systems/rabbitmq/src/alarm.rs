@@ -11,7 +11,7 @@ use super::{Broker, MAIN, Member, QUEUES, envelope};
 
 /// The longest interval between disk checks, which also applies during a disk alarm (ns;
 /// `DEFAULT_MAX_DISK_CHECK_INTERVAL`).
-const MAX_DISK_CHECK_INTERVAL: Nanos = 10 * SECOND;
+pub(crate) const MAX_DISK_CHECK_INTERVAL: Nanos = 10 * SECOND;
 /// The delay before the next disk check, per free byte above the limit (ns). It is twice the time that
 /// filling the space takes at 250 MB/s (`FAST_RATE`).
 const CHECK_DELAY_PER_BYTE: Nanos = 8;
@@ -40,7 +40,7 @@ pub struct Capacity {
     /// The disk space per message (bytes).
     message_size: u64,
     /// When the next disk check is due (ns of elapsed time).
-    next_disk_check: Nanos,
+    pub(crate) next_disk_check: Nanos,
 }
 
 impl Capacity {

@@ -10,6 +10,7 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw::Purpose;
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Set;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Detail, NodeView, Text};
@@ -79,6 +80,8 @@ pub struct Broker {
     pub(super) fifo_clients: Vec<FifoClient>,
     /// The failure detector for the other brokers.
     pub peers: Detector,
+    /// When the failure detector is next polled (ns of elapsed time).
+    pub(crate) next_poll: DisplayOnly<Nanos>,
     /// The consumer sessions that are open on this broker.
     pub sessions: Set<u64>,
     /// The ids of the dead letters that this broker is forwarding to the dead-letter queue.
@@ -147,6 +150,7 @@ impl Broker {
             queues: (0..QUEUES).map(new_queue).collect(),
             fifo_clients: (0..QUEUES).map(|_| FifoClient::default()).collect(),
             peers: Detector::default(),
+            next_poll: DisplayOnly(0),
             sessions: Set::new(),
             dead_letters_in_flight: Set::new(),
             capacity,
@@ -303,6 +307,11 @@ impl Broker {
         }
     }
 
+    fn schedule_poll(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Member>) {
+        self.next_poll.0 = ctx.elapsed() + delay;
+        ctx.set_timer(delay, Timer::Poll);
+    }
+
     /// Polls the failure detector, and tells each replica if its leader has fallen silent or is back.
     fn poll_detector(&mut self, ctx: &mut Ctx<'_, Member>) {
         for (peer, alive) in self.peers.poll(ctx.elapsed()) {
@@ -363,10 +372,7 @@ impl Role<Member> for Broker {
         ctx.set_timer(0, Timer::Beat);
         ctx.set_timer(CHECK_INTERVAL, Timer::Look);
         // Brokers do not boot at the same instant, so their polls are out of phase.
-        ctx.set_timer(
-            ctx.draw(POLL_PHASE, u64::from(self.incarnation)) % detector::POLL_INTERVAL,
-            Timer::Poll,
-        );
+        self.schedule_poll(ctx.draw(POLL_PHASE, u64::from(self.incarnation)) % detector::POLL_INTERVAL, ctx);
         self.finish_event(ctx);
     }
 
@@ -413,7 +419,7 @@ impl Role<Member> for Broker {
             }
             Timer::Poll => {
                 self.poll_detector(ctx);
-                ctx.set_timer(detector::POLL_INTERVAL, Timer::Poll);
+                self.schedule_poll(detector::POLL_INTERVAL, ctx);
             }
             Timer::Subscribe | Timer::Processed => {}
         }

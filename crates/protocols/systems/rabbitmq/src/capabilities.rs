@@ -3,9 +3,13 @@
 use netsplit_parts::capabilities::ignored::Condition::{Is, Off};
 use netsplit_parts::capabilities::ignored::{NO_CONSUMER, Rule};
 use netsplit_parts::capabilities::{ActionRules, Capabilities, PartRules, Vocabulary};
+use netsplit_parts::narrator_on_demand;
+
+use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("kind delivery_mode prefetch")
     .with_actions(&[ActionRules::on_roles(&["restart_broker", "add_capacity"], &["server"])])
     .with_part_rules(

@@ -22,6 +22,9 @@ impl Broker {
     /// Starts the queue with what its journal holds.
     pub(super) fn recover_classic(&mut self, ctx: &mut Ctx<'_, Member>) {
         let is_new = self.queues[MAIN as usize].replica.log.last_index() == 0;
+        if self.incarnation > 0 {
+            ctx.note(|| Text::new("rabbitmq-reloads"));
+        }
         let steps = [
             (is_new && self.incarnation > 0, CommandKind::DiskLost),
             (true, CommandKind::Recover),

@@ -63,6 +63,8 @@ pub struct Consumer {
     pub processed: u64,
     /// The message that crashed the consumer, until it subscribes again.
     pub(super) crashed_on: DisplayOnly<Option<u64>>,
+    /// When it last lost its connection (ns of elapsed time).
+    pub(crate) disconnected_at: DisplayOnly<Option<Nanos>>,
 }
 
 impl Consumer {
@@ -84,6 +86,7 @@ impl Consumer {
             got: false,
             processed: 0,
             crashed_on: DisplayOnly(None),
+            disconnected_at: DisplayOnly(None),
             plan,
         }
     }
@@ -212,6 +215,7 @@ impl Consumer {
     /// Discards the prefetched messages, and schedules a reconnect.
     fn handle_disconnect(&mut self, ctx: &mut Ctx<'_, Member>) {
         (self.session, self.first_session) = (None, None);
+        self.disconnected_at.0 = Some(ctx.elapsed());
         self.held.clear();
         self.canceled_prefetch.clear();
         ctx.set_timer(self.plan.config.recovery, Timer::Subscribe);

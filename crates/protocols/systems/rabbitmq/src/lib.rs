@@ -33,6 +33,7 @@ mod detector;
 mod fifo;
 mod fifo_client;
 mod message;
+mod narration;
 mod params;
 mod partition;
 mod remedy;
