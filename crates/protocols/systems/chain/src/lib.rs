@@ -17,6 +17,7 @@ mod compat;
 mod link;
 mod master;
 mod message;
+mod narration;
 mod reads;
 mod scene;
 mod server;

@@ -17,13 +17,13 @@ use netsplit_parts::host::Envelope;
 /// The master: a single node that all servers trust.
 #[derive(Clone, Debug)]
 pub struct Master {
-    config: Arc<Config>,
+    pub(crate) config: Arc<Config>,
     /// The latest chain configuration. It is empty until the master starts.
     pub plan: Arc<Plan>,
     /// The latest configuration on disk. Only this one is announced to the servers.
-    durable_plan: Arc<Plan>,
+    pub(crate) durable_plan: Arc<Plan>,
     /// When each server's last heartbeat arrived (elapsed ns).
-    last_heartbeat: Vec<Nanos>,
+    pub(crate) last_heartbeat: Vec<Nanos>,
     disk: Durable<Arc<Plan>, Write>,
 }
 
