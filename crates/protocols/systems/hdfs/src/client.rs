@@ -19,7 +19,7 @@ use netsplit_parts::host::Envelope;
 /// The number of times that a reader looks up a block before it reports the block as missing.
 const MAX_BLOCK_LOOKUPS: u32 = 3;
 /// ipc.client.connect.timeout: how long a client waits for a silent NameNode before it tries the other one.
-const NAMENODE_TIMEOUT: Nanos = 20 * SECOND;
+pub(crate) const NAMENODE_TIMEOUT: Nanos = 20 * SECOND;
 
 /// The reply that an operation is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,7 +65,7 @@ pub(super) struct Op {
 pub struct Writer {
     pub(super) plan: Arc<Plan>,
     /// The index of the NameNode that the client believes is active.
-    active: usize,
+    pub(crate) active: usize,
     /// The timeout that runs from a call to that NameNode until its next reply.
     namenode_timer: Option<TimerId>,
     pub(super) last_number: u64,

@@ -34,6 +34,7 @@ mod datanode;
 mod journal;
 mod message;
 mod namenode;
+mod narration;
 mod operator;
 mod pipeline;
 mod scene;

@@ -289,6 +289,9 @@ impl Role<Member> for NameNode {
             Hdfs::Heartbeat => self.handle_heartbeat(from, false, ctx),
             Hdfs::HeartbeatFull => self.handle_heartbeat(from, true, ctx),
             Hdfs::Report(blocks) => {
+                if self.is_active() && self.nodes.get(&from).is_some_and(|descriptor| descriptor.known) {
+                    ctx.note(|| Text::new("hdfs-new-report").with("node", from));
+                }
                 self.remove_replicas_of(from);
                 self.last_block_report = ctx.elapsed();
                 let descriptor = self.nodes.get_or_insert_with(from, DatanodeDescriptor::default);

@@ -210,6 +210,7 @@ impl NameNode {
         // The reply to a resent log can also repeat the count. Taking it for a gap would resend the log forever.
         if is_stuck && self.resent.remove(&from).is_none() {
             // The JournalNode has missed edits, so send it the whole log.
+            ctx.note(|| Text::new("hdfs-resends-log").with("node", from));
             self.resend_log(from, ctx);
         }
         self.commit(ctx);
