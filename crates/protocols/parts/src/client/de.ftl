@@ -1,6 +1,6 @@
 role-client = Client
 client-timeout = Operation { $number } lief beim Warten auf { $server } in einen Timeout
-client-refused = { $server } lehnte die Verbindung für Operation { $number } ab
+client-refused = Operation { $number } schlug fehl, weil eine Verbindung zu { $server } oder zu einem Server dahinter abgelehnt wurde oder abbrach
 client-overload = { $server } lehnte Operation { $number } ab, weil seine Warteschlange voll war
 client-unavailable = { $server } konnte Operation { $number } nicht ausführen
 client-error = { $server } antwortete auf Operation { $number } mit einem Fehler

@@ -1,6 +1,6 @@
 role-client = Client
 client-timeout = operation { $number } timed out waiting for { $server }
-client-refused = { $server } refused the connection for operation { $number }
+client-refused = operation { $number } failed because a connection to { $server }, or to a server behind it, was refused or lost
 client-overload = { $server } rejected operation { $number } because its queue was full
 client-unavailable = { $server } could not serve operation { $number }
 client-error = { $server } answered operation { $number } with an error

@@ -1,6 +1,6 @@
 role-client = Cliente
 client-timeout = la operación { $number } agotó su timeout esperando a { $server }
-client-refused = { $server } rechazó la conexión para la operación { $number }
+client-refused = la operación { $number } falló porque se rechazó o se perdió una conexión con { $server } o con un servidor detrás de él
 client-overload = { $server } rechazó la operación { $number } porque su cola estaba llena
 client-unavailable = { $server } no pudo atender la operación { $number }
 client-error = { $server } respondió con un error a la operación { $number }
