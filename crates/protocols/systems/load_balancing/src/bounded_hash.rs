@@ -84,6 +84,10 @@ impl BoundedHash {
 }
 
 impl Rule for BoundedHash {
+    fn algorithm(&self) -> &'static str {
+        "bounded_hash"
+    }
+
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         if self.generation != view.generation {
             self.build(view);

@@ -3,9 +3,13 @@
 use netsplit_parts::capabilities::ignored::Condition::{AllOff, Because, Both, Is, Off};
 use netsplit_parts::capabilities::ignored::{Condition, Fact, Rule};
 use netsplit_parts::capabilities::{ActionRules, Capabilities, FirstDifference, PartRules, Vocabulary};
+use netsplit_parts::narrator_on_demand;
+
+use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("nodes service retries check_interval")
     .comparing(FirstDifference::Algorithm(Some("two_choices")))
     .with_actions(&[ActionRules::on_roles(&["decommission"], &["backend"])])

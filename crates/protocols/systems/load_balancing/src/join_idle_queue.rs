@@ -36,6 +36,10 @@ struct JoinIdleQueue {
 }
 
 impl Rule for JoinIdleQueue {
+    fn algorithm(&self) -> &'static str {
+        "join_idle_queue"
+    }
+
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         while let Some(idle) = self.idle.pop_front() {
             if view.is_ready(idle) {

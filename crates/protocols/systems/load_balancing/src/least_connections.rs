@@ -93,6 +93,10 @@ fn ranks_ahead(view: &View<'_>, a: u32, b: u32) -> bool {
 }
 
 impl Rule for LeastConnections {
+    fn algorithm(&self) -> &'static str {
+        "least_connections"
+    }
+
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         let pick = match &mut self.ranking {
             Ranking::Haproxy { turn } => {

@@ -54,6 +54,10 @@ impl LeastResponseTime {
 }
 
 impl Rule for LeastResponseTime {
+    fn algorithm(&self) -> &'static str {
+        "least_response_time"
+    }
+
     fn pick(&mut self, _request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         let pick = view.best(self.turn, |a, b| self.score(a, view) < self.score(b, view))?;
         self.turn = pick + 1;

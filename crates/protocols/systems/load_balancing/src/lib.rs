@@ -14,6 +14,7 @@ pub mod join_idle_queue;
 pub mod least_connections;
 pub mod least_response_time;
 pub mod maglev;
+mod narration;
 pub mod peak_ewma;
 mod presets;
 pub mod random;

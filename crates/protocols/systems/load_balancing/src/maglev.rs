@@ -66,6 +66,10 @@ struct Maglev {
 }
 
 impl Rule for Maglev {
+    fn algorithm(&self) -> &'static str {
+        "maglev"
+    }
+
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         if self.generation != view.generation {
             self.generation = view.generation;

@@ -54,6 +54,10 @@ impl PeakEwma {
 }
 
 impl Rule for PeakEwma {
+    fn algorithm(&self) -> &'static str {
+        "peak_ewma"
+    }
+
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         two_choices::distinct(request.word, view.ready.len() as u32, 2, &mut self.drawn);
         let first = view.ready[*self.drawn.first()? as usize];

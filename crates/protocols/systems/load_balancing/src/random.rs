@@ -25,6 +25,10 @@ struct Random {
 }
 
 impl Rule for Random {
+    fn algorithm(&self) -> &'static str {
+        "random"
+    }
+
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         let pick = view.any(request.word)?;
         self.last_pick = Some((pick, view.ready.len() as u32));

@@ -28,6 +28,10 @@ struct RoundRobin {
 }
 
 impl Rule for RoundRobin {
+    fn algorithm(&self) -> &'static str {
+        "round_robin"
+    }
+
     fn pick(&mut self, _request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         let pick = view.in_turn(self.turn)?;
         self.turn = pick + 1;

@@ -133,6 +133,11 @@ impl View<'_> {
 
 /// A policy for picking backends.
 pub trait Rule: Debug {
+    /// The id of the algorithm, for narration. A rule from another crate has none.
+    fn algorithm(&self) -> &'static str {
+        ""
+    }
+
     /// Picks an eligible backend. Returns `None` only if there is none.
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32>;
     /// Called with the response time when a backend responds successfully.

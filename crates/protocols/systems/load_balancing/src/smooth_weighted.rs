@@ -52,6 +52,10 @@ struct SmoothWeighted {
 }
 
 impl Rule for SmoothWeighted {
+    fn algorithm(&self) -> &'static str {
+        "smooth_weighted"
+    }
+
     fn pick(&mut self, _request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         let mut total = 0;
         let mut best: Option<u32> = None;

@@ -33,6 +33,10 @@ struct SourceHash {
 }
 
 impl Rule for SourceHash {
+    fn algorithm(&self) -> &'static str {
+        "source_hash"
+    }
+
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         // Use the full weights, because the changing weights of a slow start would keep moving clients.
         let weight = |index: &u32| u64::from(view.peers[*index as usize].weight);

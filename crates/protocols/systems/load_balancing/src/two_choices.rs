@@ -102,6 +102,10 @@ struct Choices {
 }
 
 impl Rule for Choices {
+    fn algorithm(&self) -> &'static str {
+        "two_choices"
+    }
+
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         if view.even {
             distinct(request.word, view.ready.len() as u32, self.choices, &mut self.drawn);

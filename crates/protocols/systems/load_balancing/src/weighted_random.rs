@@ -34,6 +34,10 @@ struct WeightedRandom {
 }
 
 impl Rule for WeightedRandom {
+    fn algorithm(&self) -> &'static str {
+        "weighted_random"
+    }
+
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
         let total: u64 = view.ready.iter().map(|index| view.weight(*index)).sum();
         let mut remaining = scale_draw(request.word, total);

@@ -14,6 +14,7 @@ mod router;
 mod scene;
 mod tier;
 mod view;
+pub(crate) mod waits;
 mod watch;
 
 use std::sync::Arc;

@@ -7,6 +7,7 @@
 mod attempt;
 mod call;
 mod handshake;
+pub(super) mod health;
 mod limits;
 pub(super) mod outlier;
 mod passive;
@@ -301,7 +302,7 @@ impl Balancer {
     }
 
     /// Whether the maximum ejection percentage allows another ejection.
-    fn may_eject(&self) -> bool {
+    pub(super) fn may_eject(&self) -> bool {
         let members = self.peers.members();
         let (ejected, total) = members.fold((0, 0), |(ejected, total), (_, peer)| {
             (ejected + usize::from(peer.outlier.is_out()), total + 1)

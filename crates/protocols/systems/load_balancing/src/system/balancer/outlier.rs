@@ -25,7 +25,7 @@ const MIN_HOSTS: usize = 5;
 #[derive(Clone, Copy, Debug, Default)]
 pub(in super::super) struct Outlier {
     /// The number of consecutive failures.
-    consecutive_failures: u32,
+    pub(super) consecutive_failures: u32,
     /// The successful requests in this interval, out of `requests`.
     successes: u32,
     requests: u32,
@@ -36,6 +36,11 @@ pub(in super::super) struct Outlier {
 }
 
 impl Outlier {
+    /// Returns the start and the length of the current ejection, if any.
+    pub(super) fn ejection(&self, base: Nanos) -> Option<(Nanos, Nanos)> {
+        self.ejected_at.map(|start| (start, ejection_time(base, self.multiplier)))
+    }
+
     pub(super) fn is_out(&self) -> bool {
         self.ejected_at.is_some()
     }

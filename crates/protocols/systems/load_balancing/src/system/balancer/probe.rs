@@ -36,6 +36,12 @@ pub(in super::super) struct ActiveCheck {
 }
 
 impl ActiveCheck {
+    /// Returns the consecutive results that contradict the current state, and the number that changes it.
+    pub(super) fn progress(&self, fall: u32, rise: u32) -> (u32, u32) {
+        let needed = if self.down { rise } else { fall };
+        (self.contrary_results, if self.has_result { needed } else { 1 })
+    }
+
     /// Replaces the backend's check timer.
     fn wake_after(&mut self, delay: Nanos, backend: u32, ctx: &mut Ctx<'_, Tier>) {
         let timer = ctx.set_timer(delay, TierTimer::Balancer(BalancerTimer::Check(backend)));

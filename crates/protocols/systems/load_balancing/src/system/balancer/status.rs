@@ -13,6 +13,10 @@ impl Balancer {
         &self.config
     }
 
+    pub(in crate::system) fn algorithm(&self) -> &'static str {
+        self.rule.algorithm()
+    }
+
     pub(in crate::system) fn is_in_panic(&self) -> bool {
         self.peers.panic
     }

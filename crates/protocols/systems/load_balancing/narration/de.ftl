@@ -1,0 +1,144 @@
+why-lb-rule = { $algorithm ->
+    [round_robin] Der Balancer schickt Anfragen reihum an die Backends, egal wie ausgelastet sie sind.
+    [smooth_weighted] Der Balancer schickt Anfragen reihum an die Backends, im Verhältnis ihrer Gewichte.
+    [random] Der Balancer schickt jede Anfrage an ein zufälliges Backend, egal wie ausgelastet es ist.
+    [weighted_random] Der Balancer wählt für jede Anfrage ein zufälliges Backend, im Verhältnis der Gewichte.
+    [least_connections] Der Balancer wählt das Backend, das gemessen an seinem Gewicht die wenigsten aktiven Anfragen hat.
+    [least_request] Der Balancer bevorzugt die Backends mit weniger aktiven Anfragen.
+    [two_choices] Der Balancer zieht für jede Anfrage einige Backends und wählt das am wenigsten belastete.
+    [least_response_time] Der Balancer wählt das Backend mit dem kleinsten Produkt aus mittlerer Antwortzeit und Last.
+    [peak_ewma] Der Balancer zieht zwei Backends und wählt das mit dem kleineren Produkt aus Latenz und Last.
+    [join_idle_queue] Der Balancer wählt ein Backend, das sich als frei gemeldet hat, und sonst ein zufälliges.
+    [source_hash] Der Balancer wählt das Backend nach dem Hash der Client-Adresse, egal wie ausgelastet es ist.
+    [bounded_hash] Der Balancer hasht jede Anfrage auf einen Ring und wählt das nächste Backend unter seiner Lastgrenze.
+    [ring] Der Balancer hasht jede Anfrage auf einen Ring und wählt das nächste Backend, egal wie ausgelastet es ist.
+    [maglev] Der Balancer hasht jede Anfrage in eine Tabelle von Backends, egal wie ausgelastet sie sind.
+    [sticky] Der Balancer hält jeden Client beim selben Backend, solange es in der Rotation ist.
+   *[other] Der Balancer wählt für jede Anfrage eines der Backends in der Rotation.
+ }
+    .rule = { $checks ->
+        [active] Er prüft jedes Backend alle { $interval } mit einem Health Check und entscheidet so, welche in der Rotation bleiben.
+        [passive] Er sendet keine Health Checks und erfährt daher erst von einem Ausfall, wenn echte Anfragen fehlschlagen.
+       *[off] Health Checks sind aus, daher bleibt ein Backend auch nach einem Ausfall in der Rotation.
+    }
+why-lb-no-retries = Der Balancer sendet jede Anfrage nur einmal.
+    .rule = Ohne Retries scheitert eine Anfrage mit ihrem Backend, auch wenn andere Backends sie bedienen könnten.
+
+why-lb-in-rotation = { $case ->
+    [refuses-load] { $awaited } lehnt Verbindungen sofort ab und wirkt daher immer am wenigsten belastet.
+    [refuses-time] { $awaited } lehnt Verbindungen sofort ab und wirkt daher frei und nie langsam.
+    [refuses-idle] { $awaited } lehnt Verbindungen ab, kann aber weiter zufällig gewählt werden.
+    [refuses-hash] { $awaited } lehnt Verbindungen ab, aber der Hash weist ihm weiter Anfragen zu.
+    [refuses-bounded] { $awaited } lehnt Verbindungen sofort ab und bleibt daher unter seiner Lastgrenze.
+    [refuses-sticky] { $awaited } lehnt Verbindungen ab, aber seine Sticky Sessions bleiben bei ihm.
+    [refuses-blind] { $awaited } lehnt Verbindungen ab, aber der Algorithmus wählt es weiter.
+    [errors-load] { $awaited } liefert nur Fehler, und schnelle Fehler lassen es weniger belastet wirken.
+    [errors-idle] { $awaited } liefert nur Fehler und meldet sich danach wieder als frei.
+    [errors-blind] { $awaited } liefert nur Fehler, aber der Algorithmus wählt es weiter.
+    [silent-load] { $awaited } antwortet nicht, daher bleiben seine Anfragen offen und es wirkt ausgelastet.
+    [silent-idle] { $awaited } antwortet nicht, kann aber weiter zufällig gewählt werden.
+    [silent-hash] { $awaited } antwortet nicht, aber der Hash weist ihm weiter Anfragen zu.
+    [silent-bounded] { $awaited } antwortet nicht, und nur seine Lastgrenze lenkt Anfragen um.
+    [silent-sticky] { $awaited } antwortet nicht, aber seine Sticky Sessions bleiben bei ihm.
+    [silent-blind] { $awaited } antwortet nicht, aber der Algorithmus wählt es weiter.
+    [slow-load] { $awaited } ist langsam, daher bleiben seine Anfragen länger offen und es wirkt ausgelastet.
+    [slow-time] { $awaited } ist langsam, und jede langsame Antwort macht es zu einer schlechteren Wahl.
+    [slow-idle] { $awaited } ist langsam und meldet sich daher seltener als frei.
+    [slow-hash] { $awaited } ist langsam, aber der Hash ignoriert die Last und weist ihm weiter Anfragen zu.
+    [slow-bounded] { $awaited } ist langsam, und nur seine Lastgrenze lenkt Anfragen um.
+    [slow-sticky] { $awaited } ist langsam, aber seine Sticky Sessions bleiben bei ihm.
+    [slow-blind] { $awaited } ist langsam, aber der Algorithmus ignoriert die Last und wählt es weiter.
+    [retried] { $awaited } lehnt Verbindungen ab, daher wiederholt { $node } diese Anfragen an einem anderen Backend.
+   *[hedged] { $awaited } antwortet nicht, aber { $node } schickt eine Kopie jeder überfälligen Anfrage an ein anderes Backend.
+ }{ $share ->
+    [none] { "" }
+   *[other] { " " }Es erhält jetzt { $share } % der Anfragen.
+ }
+    .rule = { $detection ->
+        [off] Health Checks sind aus, daher wird es nicht aus der Rotation genommen.
+        [active] Der Balancer zählt seine fehlgeschlagenen Health Checks in Folge und entfernt es bei { $need }. Der Zähler steht bei { $have }.
+        [outlier] Die Outlier Detection zählt seine Fehler in Folge und schließt es bei { $need } aus. Der Zähler steht bei { $have }.
+        [passive] Passive Health Checks zählen seine fehlgeschlagenen Anfragen und entfernen es für eine Weile, wenn der Zähler { $fails } erreicht.
+        [timeout] Nur fehlgeschlagene Anfragen können es entfernen, und eine unbeantwortete Anfrage gilt erst nach { $timeout } als fehlgeschlagen.
+        [canceled] Nur Fehlschläge können es entfernen, aber die Clients brechen ihre Anfragen ab, bevor sie nach dem Timeout von { $timeout } zählen.
+        [capped] Die Outlier Detection darf höchstens { $percent } % der Backends ausschließen, und mit diesem wären es mehr.
+        [tcp] Der Kernel nimmt auch für einen pausierten Prozess Verbindungen an, daher gelingt der TCP-Health-Check.
+        [shallow] Der Health Check erledigt nichts von der Arbeit einer echten Anfrage und gelingt daher weiter.
+        [panic] Weniger als { $percent } % der Backends sind gesund, daher ist der Balancer im Panikmodus und ignoriert Health Checks.
+       *[none] Kein Health Check hat es als down markiert, daher bleibt es in der Rotation.
+    }
+why-lb-all-failing = { $node } erhält von keinem Backend seiner Rotation eine erfolgreiche Antwort: { $awaited }.
+    .rule = Ein Balancer leitet Anfragen nur weiter. Health Checks und Retries helfen nur, wenn er ein funktionierendes Backend erreicht.
+
+why-lb-empty-rotation = { $node } hat kein Backend mehr in der Rotation und lehnt daher jede Anfrage ab.
+    .rule = Ein Balancer nutzt kein Backend, das im Draining oder als ungesund markiert ist, selbst wenn es antworten könnte.
+why-lb-down = { $node } schickt keine neuen Anfragen an { $awaited }, weil Health Checks es als down markiert haben.
+    .rule = { $need ->
+        [one] Der Balancer prüft es weiter und nimmt es wieder in die Rotation, sobald ein Check gelingt.
+       *[other] Der Balancer prüft es weiter und nimmt es wieder in die Rotation, sobald { $need } Checks in Folge gelingen.
+    }
+why-lb-rising = { $awaited } hat { $have } der { $need } Health Checks in Folge bestanden, die es für die Rückkehr braucht.
+    .rule = Mehrere Checks verhindern, dass ein instabiles Backend ständig in die Rotation kommt und sie wieder verlässt.
+why-lb-unavailable = { $node } lässt { $awaited } nach Fehlschlägen aus der Rotation: { $elapsed } von { $limit }.
+    .past = { $node } ließ { $awaited } nach Fehlschlägen bis zu { $limit } aus der Rotation.
+    .rule = Passive Checks sehen keine Erholung. Nach dem Fail-Timeout testet der Balancer das Backend mit einer echten Anfrage.
+why-lb-ejection = { $node } hat { $awaited } als Outlier ausgeschlossen: { $elapsed } von { $limit }.
+    .past = { $node } hielt { $awaited } als Outlier ausgeschlossen.
+    .rule = Das Backend kehrt beim ersten Durchlauf danach zurück, auch wenn es noch fehlschlägt. Wiederholte Ausschlüsse dauern länger.
+why-lb-overload = Ohne { $awaited } schaffen die Backends etwa { $capacity } Anfragen pro Sekunde, aber die Clients senden { $demand }.
+    .rule = Die Last eines entfernten Backends geht an die anderen. Fehlt ihnen Reserve, wachsen ihre Warteschlangen, bis Anfragen fehlschlagen.
+why-lb-backlog = { $node } hat einen Rückstau von { $count } Anfragen, also etwa { $work } Arbeit.
+    .rule = Es kommen weiter neue Anfragen, daher baut nur die freie Kapazität einen Rückstau ab. Deshalb überdauert er den Fehler.
+
+why-lb-no-entry = Die Clients erreichen { $awaited } nicht und haben keinen anderen Weg zu den Backends.
+    .rule = Ein Balancer schützt vor dem Ausfall eines Backends, aber der Einstiegspunkt selbst ist ein Single Point of Failure.
+why-lb-entry-missing = Clients schicken weiter Anfragen an { $awaited }, obwohl sie keine Antwort erhalten.
+    .rule = Clients prüfen ihre Einstiegspunkte nicht, daher hilft ein zweiter nur den Anfragen, die an ihn gehen.
+why-lb-no-balancer = { $node } erhält von keinem Balancer eine Antwort und kann daher keine Anfragen zustellen.
+    .rule = Ein Router leitet Pakete nur an einen Balancer weiter. Die Backends kennt er nicht.
+why-lb-balancer-unnoticed = { $node } leitet Clients weiter an { $awaited }, obwohl keine Antwort kommt.
+    .rule = Ein Router prüft jeden Balancer alle { $interval } und entfernt ihn nach einer abgelehnten Verbindung oder { $probes } verpassten Checks in Folge.
+why-lb-balancer-bypassed = { $node } erhält keine Antwort von { $awaited } und nutzt daher nur die übrigen Balancer.
+    .rule = Jeder Balancer kennt alle Backends, daher kann jeder von ihnen jeden Client bedienen.
+why-lb-database-refuses = { $awaited } lehnt Verbindungen ab, daher antwortet jedes Backend mit Fehlern.
+    .rule = Alle Backends teilen sich eine Datenbank, daher hilft weder die Wahl des Backends noch ein Retry.
+why-lb-database-silent = Die Worker von { $node } warten auf { $awaited }, erhalten aber keine Antwort.
+    .rule = Eine Anfrage belegt einen Worker, während sie auf die Datenbank wartet, daher stauen sich spätere Anfragen dahinter.
+why-lb-database-slow = { $awaited } ist langsam, daher dauern Anfragen auf jedem Backend länger.
+    .rule = Alle Backends teilen sich eine Datenbank, und eine Anfrage belegt einen Worker, während sie auf ihre Abfrage wartet.
+
+why-lb-check-down =
+    .rule = Ein Fehlschlag kann ein Ausreißer sein, daher entfernt der Balancer ein Backend erst, wenn die Fehlschläge in Folge { $value } erreichen.
+why-lb-check-dead =
+    .rule = Solange ein Backend keinen Health Check bestanden hat, genügt ein einziger Fehlschlag, um es als down zu markieren.
+why-lb-left-out =
+    .rule = Passive Health Checks zählen echte fehlgeschlagene Anfragen und lassen das Backend für den Fail-Timeout aus.
+why-lb-ejected =
+    .rule = Die Outlier Detection schließt ein Backend aus, dessen Anfragen wiederholt fehlschlagen, sofern nicht schon zu viele ausgeschlossen sind.
+why-lb-outlier-rate =
+    .rule = Die Outlier Detection vergleicht die Erfolgsraten der Backends und schließt die aus, die weit unter dem Mittel liegen.
+why-lb-check-up =
+    .rule = Ein Backend kehrt in die Rotation zurück, wenn seine bestandenen Health Checks in Folge { $value } erreichen.
+why-lb-returned =
+    .rule = Nach dem Fail-Timeout testet eine echte Anfrage das Backend. Schlägt sie nicht fehl, wird der Fehlerzähler zurückgesetzt.
+why-lb-back-in =
+    .rule = Ein Ausschluss endet, wenn seine Zeit abgelaufen ist oder sobald das Backend einen aktiven Health Check besteht.
+why-lb-front-changed =
+    .rule = Ein Router hasht jeden Client auf die Balancer, die seine Checks beantworten. Ändert sich diese Menge, wandern Clients.
+why-lb-joined =
+    .rule = Ein Backend kommt in die Rotation, wenn es sich beim Balancer registriert.
+why-lb-left =
+    .rule = Ein Backend im Draining beendet seine laufenden Anfragen und erhält keine neuen.
+
+why-lb-if-checks = Health Checks erzeugen Verkehr, und ein Backend, das einige verpasst, wird entfernt, auch wenn es noch funktioniert.
+why-lb-if-deep-checks = Tiefe Health Checks kosten echte Arbeit und können bei Überlast jedes Backend entfernen.
+why-lb-if-check-often = Es gibt mehr Health Checks, und schon eine kürzere Störung entfernt ein Backend.
+why-lb-if-retry = Retries erhöhen die Last, wenn Backends ohnehin ausfallen, und eine Anfrage kann zweimal ausgeführt werden.
+why-lb-if-hedge = Die Kopien erhöhen die Last, und eine Anfrage kann zweimal ausgeführt werden.
+why-lb-if-eject-more = Eine Häufung von Fehlern kann mehr Backends ausschließen und die übrigen überlasten.
+why-lb-if-panic = Im Panikmodus gehen Anfragen auch an Backends, die wirklich ausgefallen sind.
+why-lb-if-workers = Die Reserve kostet Geld und liegt brach, bis ein Backend ausfällt.
+why-lb-if-deadline = Jede Schicht muss die Deadline weitergeben, und fast fertige Arbeit wird verworfen.
+why-lb-if-router = Es braucht mehr Maschinen, und jetzt ist der Router der Single Point of Failure.
+why-lb-if-balancers = Es braucht mehr Maschinen, und jeder Balancer sieht nur seinen eigenen Anteil der Last.
+why-lb-if-probe-often = Schon eine kürzere Pause eines Balancers verschiebt jetzt seine Clients.

@@ -1,0 +1,201 @@
+//! The standing rule and the waits of all balancing algorithms, tier by tier.
+
+mod detection;
+mod front;
+mod rotation;
+
+use netsplit_parts::host::Hosted;
+use netsplit_parts::narration::{NarrationContext, Reason, WhatIf};
+use netsplit_parts::workload::Workload;
+use netsplit_sim::declare::{Aspect, Value};
+use netsplit_sim::fault::{Entry, FaultKind};
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Arg, Text};
+
+use super::Tier;
+use super::backend::Backend;
+use super::balancer::{Balancer, BalancerConfig};
+use super::params::{PlantedBug, Sticky};
+use super::router::Router;
+use rotation::Rotation;
+
+/// Fewer requests than this are never a backlog.
+const MIN_BACKLOG: u64 = 10;
+/// A queue is a backlog once this many of them would add up to the clients' timeout.
+const BACKLOGS_PER_TIMEOUT: u64 = 3;
+
+/// All nodes by role, with their node indices.
+struct Tiers<'a> {
+    context: &'a NarrationContext<'a>,
+    config: &'a BalancerConfig,
+    workload: Option<&'a Workload>,
+    clients: Vec<u32>,
+    routers: Vec<(u32, &'a Router)>,
+    balancers: Vec<(u32, &'a Balancer)>,
+    /// The backends in the balancers' order, including absent spares.
+    backends: Vec<(u32, &'a Backend)>,
+    database: Option<u32>,
+    /// For each node, whether a fault slows it down.
+    is_slow: Vec<bool>,
+}
+
+pub(crate) fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
+    let Some(tiers) = Tiers::new(context) else { return };
+    let front_waits = front::waits(&tiers);
+    let serving = || tiers.balancers.iter().filter(|(node, _)| front::gets_requests(&tiers, *node));
+    let mut waits = Vec::from_iter(tiers.database_wait());
+    // With this bug, the health checks no longer decide which backends get requests.
+    if tiers.config.tiers.broken != PlantedBug::LeftOutChosen {
+        let is_alone = serving().count() == 1;
+        for (node, balancer) in serving() {
+            for wait in Rotation::new(&tiers, *node, balancer).waits() {
+                let is_same = |other: &Reason| other.text.id == wait.text.id && other.awaited == wait.awaited;
+                if !waits.iter().any(is_same) {
+                    waits.push(if is_alone { wait } else { wait.at_most_degrading() });
+                }
+            }
+        }
+    }
+    waits.extend(tiers.backlog());
+    reasons.extend(front_waits.into_iter().chain(waits));
+    reasons.push(tiers.standing_rule());
+    if tiers.config.settings.retries == 0 {
+        let risk = Reason::risk(Aspect::Durability, Text::new("why-lb-no-retries"));
+        reasons.push(risk.setting("retries").what_if(retry_elsewhere("why-lb-if-retry")));
+    }
+}
+
+/// Suggests sending a request that fails or times out to another backend.
+fn retry_elsewhere(trade_off: &'static str) -> WhatIf {
+    WhatIf::new(trade_off)
+        .set("retries", Value::Int(2))
+        .choose("retry_on", "timeout")
+        .turn_on("retry_elsewhere")
+}
+
+/// Marks the slow nodes in one pass, because asking for each of thousands of backends takes quadratic time.
+fn slow_nodes(context: &NarrationContext<'_>) -> Vec<bool> {
+    let core = context.core;
+    let mut is_slow = vec![false; core.nodes.len()];
+    for index in &core.active {
+        if let Entry::Fault(fault) = &core.entries[*index as usize]
+            && matches!(fault.kind, FaultKind::Slow(_))
+        {
+            core.selected(&fault.from).iter().for_each(|node| is_slow[node.index()] = true);
+        }
+    }
+    is_slow
+}
+
+impl<'a> Tiers<'a> {
+    fn new(context: &'a NarrationContext<'a>) -> Option<Self> {
+        let nodes = context.nodes::<Hosted<Tier>>();
+        let mut tiers = Self {
+            context,
+            config: nodes.first()?.server()?.balancer()?.config(),
+            workload: nodes.last()?.client().map(|client| &client.config().workload),
+            clients: Vec::new(),
+            routers: Vec::new(),
+            balancers: Vec::new(),
+            backends: Vec::new(),
+            database: None,
+            is_slow: slow_nodes(context),
+        };
+        for (node, hosted) in (0..).zip(nodes) {
+            match hosted.server() {
+                Some(Tier::Balancer(balancer)) => tiers.balancers.push((node, balancer)),
+                Some(Tier::Router(router)) => tiers.routers.push((node, router)),
+                Some(Tier::Backend(server)) if server.is_database() => tiers.database = Some(node),
+                Some(Tier::Backend(server)) => tiers.backends.push((node, server)),
+                None => tiers.clients.push(node),
+            }
+        }
+        Some(tiers)
+    }
+
+    /// The id of the algorithm that places most requests.
+    fn algorithm(&self) -> &'static str {
+        match self.balancers.first() {
+            _ if self.config.settings.sticky == Sticky::Client => "sticky",
+            Some((_, balancer)) => balancer.algorithm(),
+            None => "",
+        }
+    }
+
+    /// What the algorithm looks at when it picks a backend, which decides how it treats a failing one.
+    fn policy(&self) -> &'static str {
+        let settings = self.context.settings();
+        match self.algorithm() {
+            "two_choices" if settings.int("choices") == 1 => "blind",
+            "least_connections" | "two_choices" => "load",
+            "least_response_time" | "peak_ewma" => "time",
+            "join_idle_queue" => "idle",
+            "bounded_hash" if settings.int("load_bound") > 0 => "bounded",
+            "bounded_hash" | "source_hash" | "maglev" => "hash",
+            "sticky" => "sticky",
+            _ => "blind",
+        }
+    }
+
+    fn standing_rule(&self) -> Reason {
+        let algorithm = match self.algorithm() {
+            "bounded_hash" if self.policy() == "hash" => "ring",
+            "two_choices" if self.policy() == "blind" => "random",
+            "least_connections" if self.context.settings().choice("ranking") == "envoy" => "least_request",
+            algorithm => algorithm,
+        };
+        let settings = &self.config.settings;
+        let has_passive =
+            settings.max_fails > 0 || settings.outlier_errors > 0 || settings.outlier_success > 0;
+        let checks = match settings.check_interval {
+            0 if has_passive => "passive",
+            0 => "off",
+            _ => "active",
+        };
+        let rule = Reason::standing_rule(Text::new("why-lb-rule")).with("algorithm", algorithm);
+        rule.with("checks", checks).with("interval", Arg::Time(settings.check_interval))
+    }
+
+    /// Reports the longest queue, if it may be the aftermath of a fault and makes clients wait noticeably.
+    fn backlog(&self) -> Option<Reason> {
+        let context = self.context;
+        let has_begun = |entry: &Entry| matches!(entry, Entry::Fault(fault) if fault.at <= context.now());
+        if !context.core.active.is_empty() || !context.core.entries.iter().any(has_begun) {
+            return None;
+        }
+        let queues = self.backends.iter().map(|(node, backend)| {
+            let ((queued, running), settings) = (backend.load(), &backend.config.settings);
+            let count = queued as u64 + u64::from(running);
+            (*node, count, (count as f64 * settings.service.mean() / f64::from(settings.workers)) as Nanos)
+        });
+        let (node, count, work) = queues.max_by_key(|(_, _, work)| *work)?;
+        let is_long =
+            count >= MIN_BACKLOG && work.saturating_mul(BACKLOGS_PER_TIMEOUT) >= self.config.client_timeout;
+        is_long.then(|| {
+            let wait = Reason::degrading(Text::new("why-lb-backlog")).by([node]);
+            let wait = wait.with("count", count).with("work", Arg::Time(work));
+            wait.what_if(WhatIf::new("why-lb-if-deadline").choose("abandoned", "deadline"))
+        })
+    }
+
+    /// Explains why the shared database holds up the backends, if it does.
+    fn database_wait(&self) -> Option<Reason> {
+        let (context, database) = (self.context, self.database?);
+        let running = || self.backends.iter().map(|(node, _)| *node).filter(|node| context.is_running(*node));
+        let cut_off = Vec::from_iter(running().filter(|node| !context.are_connected(*node, database)));
+        let wait = if cut_off.is_empty() {
+            self.is_slow[database as usize].then(|| Reason::degrading(Text::new("why-lb-database-slow")))?
+        } else if context.refuses_connections(database) {
+            Reason::blocking(Text::new("why-lb-database-refuses"))
+        } else if cut_off.len() == running().count() {
+            Reason::blocking(Text::new("why-lb-database-silent")).by(cut_off)
+        } else {
+            // A backend that the balancers cannot reach either has no requests to run.
+            let is_in_use =
+                |node: &u32| self.balancers.iter().any(|(balancer, _)| context.can_reach(*balancer, *node));
+            Reason::degrading(Text::new("why-lb-database-silent"))
+                .by([cut_off.into_iter().find(is_in_use)?])
+        };
+        Some(wait.awaiting([database]))
+    }
+}

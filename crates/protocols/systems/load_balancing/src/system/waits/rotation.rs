@@ -1,0 +1,212 @@
+//! The waits of one balancer: failing backends that it still uses, and those that it leaves out.
+
+use netsplit_parts::narration::{Reason, ReasonKind, WhatIf};
+use netsplit_parts::workload::Arrivals;
+use netsplit_sim::NodeId;
+use netsplit_sim::declare::Value;
+use netsplit_sim::fault::Entry;
+use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::view::{Arg, Text};
+
+use super::{Tiers, retry_elsewhere};
+use crate::system::balancer::Balancer;
+use crate::system::balancer::health::Exclusion;
+use crate::system::params::{Hedge, RetryOn};
+
+/// The most backends that get a wait of their own, both in and out of rotation.
+const MAX_NAMED_BACKENDS: usize = 3;
+/// Shares of the traffic mean little below this many attempts per second.
+const MIN_ATTEMPTS_FOR_SHARES: u64 = 10;
+/// Envoy's default panic threshold, in percent.
+const PANIC_THRESHOLD: i64 = 50;
+
+/// How a backend's fault appears to a balancer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Symptom {
+    /// Its machine refuses connections at once.
+    Refuses,
+    /// Nothing comes back.
+    Silent,
+    /// Its kernel accepts connections, but its process is paused.
+    Frozen,
+    /// It answers with errors.
+    Errors,
+    Slow,
+}
+
+impl Symptom {
+    /// Returns the variant of `why-lb-in-rotation` that says how this [policy](Tiers::policy) reacts.
+    fn case(self, policy: &str) -> String {
+        match (self, policy) {
+            (Self::Refuses, _) => format!("refuses-{policy}"),
+            (Self::Silent | Self::Frozen, "time") => "silent-load".to_owned(),
+            (Self::Silent | Self::Frozen, _) => format!("silent-{policy}"),
+            (Self::Errors, "load" | "idle") => format!("errors-{policy}"),
+            (Self::Errors, _) => "errors-blind".to_owned(),
+            (Self::Slow, _) => format!("slow-{policy}"),
+        }
+    }
+}
+
+/// A balancer's backends, by their index in its list.
+pub(super) struct Rotation<'a> {
+    pub tiers: &'a Tiers<'a>,
+    pub balancer: &'a Balancer,
+    node: u32,
+    now: Nanos,
+    pub included: Vec<usize>,
+    pub excluded: Vec<usize>,
+}
+
+impl<'a> Rotation<'a> {
+    pub(super) fn new(tiers: &'a Tiers<'a>, node: u32, balancer: &'a Balancer) -> Self {
+        let now = tiers.context.status(node).elapsed;
+        let is_excluded = balancer.ejections(now);
+        let members = (0..is_excluded.len()).filter(|backend| balancer.peers()[*backend].member);
+        let (excluded, included) = members.partition(|backend| is_excluded[*backend]);
+        Self { tiers, balancer, node, now, included, excluded }
+    }
+
+    pub(super) fn waits(&self) -> Vec<Reason> {
+        let with_symptom = |backend: &usize| Some((*backend, self.symptom(*backend)?));
+        let (slow, failing): (Vec<_>, Vec<_>) =
+            self.included.iter().filter_map(with_symptom).partition(|(_, symptom)| *symptom == Symptom::Slow);
+        let mut waits = Vec::new();
+        if self.included.is_empty() {
+            waits.push(self.empty_rotation());
+        } else if failing.len() == self.included.len() {
+            let wait = Reason::blocking(Text::new("why-lb-all-failing")).by([self.node]);
+            waits.push(wait.awaiting(failing.iter().map(|(backend, _)| self.node_of(*backend))));
+        } else {
+            let faulty = failing.iter().chain(&slow).take(MAX_NAMED_BACKENDS);
+            waits.extend(faulty.map(|(backend, symptom)| self.still_used(*backend, *symptom, failing.len())));
+        }
+        if waits.is_empty() {
+            waits.extend(self.overload());
+        }
+        let excluded = self.excluded.iter().take(MAX_NAMED_BACKENDS);
+        waits.extend(excluded.filter_map(|backend| self.left_out(*backend)));
+        waits
+    }
+
+    fn node_of(&self, backend: usize) -> u32 {
+        self.tiers.backends[backend].0
+    }
+
+    fn symptom(&self, backend: usize) -> Option<Symptom> {
+        let (context, (node, server)) = (self.tiers.context, self.tiers.backends[backend]);
+        let (here, there) = (NodeId(self.node), NodeId(node));
+        if context.core.is_cut(here, there) || context.core.is_cut(there, here) {
+            Some(Symptom::Silent)
+        } else if !context.is_up(node) {
+            Some(if context.refuses_connections(node) { Symptom::Refuses } else { Symptom::Silent })
+        } else if !context.is_running(node) {
+            Some(Symptom::Frozen)
+        } else if server.failing {
+            Some(Symptom::Errors)
+        } else {
+            self.tiers.is_slow[node as usize].then_some(Symptom::Slow)
+        }
+    }
+
+    fn empty_rotation(&self) -> Reason {
+        let wait = Reason::blocking(Text::new("why-lb-empty-rotation")).by([self.node]);
+        if self.excluded.is_empty() {
+            return wait;
+        }
+        let panic = WhatIf::new("why-lb-if-panic").set("panic_threshold", Value::Int(PANIC_THRESHOLD));
+        wait.setting("panic_threshold").what_if(panic)
+    }
+
+    /// Says how the algorithm treats a faulty backend that is in rotation, and what will remove it.
+    fn still_used(&self, backend: usize, symptom: Symptom, failing_count: usize) -> Reason {
+        let settings = &self.tiers.config.settings;
+        let is_hedged = settings.hedge != Hedge::Off && settings.non_idempotent == 0 && failing_count <= 1;
+        let text = |case: &str| Text::new("why-lb-in-rotation").with("case", case);
+        let wait = match symptom {
+            Symptom::Refuses if self.retries_refusals(failing_count) => Reason::tolerated(text("retried")),
+            Symptom::Silent | Symptom::Frozen if is_hedged => Reason::tolerated(text("hedged")),
+            _ => Reason::degrading(text(&symptom.case(self.tiers.policy()))),
+        };
+        let wait = wait.by([self.node]).awaiting([self.node_of(backend)]);
+        let share = self.share(backend).filter(|_| wait.kind == ReasonKind::Degrading);
+        let wait = wait.with("share", share.map_or(Arg::from("none"), Arg::from));
+        let wait = self.with_detection(wait, backend, symptom);
+        wait.what_if(match symptom {
+            Symptom::Refuses => retry_elsewhere("why-lb-if-retry"),
+            Symptom::Errors => {
+                WhatIf::new("why-lb-if-retry").set("retries", Value::Int(2)).choose("retry_on", "error")
+            }
+            _ => WhatIf::new("why-lb-if-hedge").choose("hedge", "hedged"),
+        })
+    }
+
+    /// Returns whether every refused request is retried until it has reached a working backend.
+    fn retries_refusals(&self, failing_count: usize) -> bool {
+        let settings = &self.tiers.config.settings;
+        // Without a connect timeout, connections count as open, so a refusal is a reset after the request was sent.
+        let may_resend = settings.non_idempotent == 0 || self.tiers.config.retries_non_idempotent;
+        let is_retried =
+            settings.connect_timeout > 0 || (settings.retry_on >= RetryOn::Timeout && may_resend);
+        let is_limited = settings.retry_open > 0 || settings.retry_budget > 0;
+        is_retried && !is_limited && settings.retry_elsewhere && settings.retries as usize >= failing_count
+    }
+
+    /// Returns a backend's percentage of this balancer's attempts in the last second, unless that second had few
+    /// attempts or began before a fault.
+    fn share(&self, backend: usize) -> Option<u64> {
+        let core = self.tiers.context.core;
+        let is_new = |index: &u32| match &core.entries[*index as usize] {
+            Entry::Fault(fault) => self.tiers.context.now() < fault.at.saturating_add(SECOND),
+            _ => false,
+        };
+        let attempts = |backend: usize| self.balancer.recent_attempts(backend, self.now);
+        let total = (0..self.tiers.backends.len()).map(attempts).sum::<u64>();
+        let is_meaningful = total >= MIN_ATTEMPTS_FOR_SHARES && !core.active.iter().any(is_new);
+        is_meaningful.then(|| (attempts(backend) * 100 + total / 2) / total)
+    }
+
+    /// Says which health check keeps a backend out of rotation, and until when.
+    fn left_out(&self, backend: usize) -> Option<Reason> {
+        let timed = |id, elapsed, limit| Reason::tolerated(Text::new(id)).timer(self.node, elapsed, limit);
+        let wait = match self.balancer.exclusion(backend, self.now)? {
+            Exclusion::Down => {
+                let (passed, needed) = self.balancer.check_progress(backend);
+                let id = if passed > 0 { "why-lb-rising" } else { "why-lb-down" };
+                let wait = Reason::tolerated(Text::new(id)).by([self.node]);
+                wait.tally(passed.into(), needed.into()).setting("check_rise")
+            }
+            Exclusion::Unavailable { elapsed, limit } => {
+                timed("why-lb-unavailable", elapsed, limit).setting("fail_timeout")
+            }
+            Exclusion::Ejected { elapsed, limit } => {
+                timed("why-lb-ejection", elapsed, limit).setting("outlier_ejection")
+            }
+        };
+        Some(wait.awaiting([self.node_of(backend)]))
+    }
+
+    /// Reports that the backends left in rotation cannot carry an open workload.
+    fn overload(&self) -> Option<Reason> {
+        let (context, workload) = (self.tiers.context, self.tiers.workload?);
+        let is_sending = workload.arrivals == Arrivals::Open
+            && (workload.start..workload.stop).contains(&context.now())
+            && self.tiers.clients.iter().all(|client| context.is_running(*client));
+        if self.excluded.is_empty() || !is_sending {
+            return None;
+        }
+        let spike = 1.0 + f64::from(context.core.traffic.extra_permille) / 1000.0;
+        let demand = (workload.rate * spike * f64::from(self.tiers.config.tiers.fan_out)).round() as u64;
+        let capacity_of = |backend: &usize| {
+            let settings = &self.tiers.backends[*backend].1.config.settings;
+            f64::from(settings.workers) * SECOND as f64 / settings.service.mean().max(1.0)
+        };
+        let capacity = self.included.iter().map(capacity_of).sum::<f64>().round() as u64;
+        (demand > capacity).then(|| {
+            let wait = Reason::degrading(Text::new("why-lb-overload")).by([self.node]);
+            let wait = wait.awaiting(self.excluded.iter().map(|backend| self.node_of(*backend)));
+            let wait = wait.with("capacity", capacity).with("demand", demand);
+            wait.setting("workers").what_if(WhatIf::new("why-lb-if-workers").scale("workers", 2.0))
+        })
+    }
+}
