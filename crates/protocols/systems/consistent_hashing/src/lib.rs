@@ -23,6 +23,7 @@ mod capabilities;
 mod compat;
 mod message;
 mod moves;
+mod narration;
 mod ownership;
 mod scene;
 mod server;

@@ -1,0 +1,48 @@
+why-hash-ring-rule = Jeder Schlüssel liegt auf nur einem Knoten: dem nächsten im Uhrzeigersinn ab seinem Hash auf dem Ring.
+    .rule = Jeder Knoten leitet Anfragen an den Besitzer des Schlüssels weiter. Schlüssel wandern nur bei Beitritt oder Austritt, nicht bei Ausfall.
+why-hash-ring-entry = { $share ->
+    [0] Alle Anfragen von { $node } schlagen fehl, egal für welchen Schlüssel, weil sie über { $awaited } in den Cluster gehen.
+   *[other] Anfragen von { $node } schlagen fehl, weil sie über { $awaited } in den Cluster gehen. Das sind { $share } % aller Fehlschläge.
+ }
+    .rule = Ein Client bleibt bei seinem Einstiegsknoten, auch wenn er ihn nicht erreicht, und kommt so auch an Schlüssel auf gesunden Knoten nicht heran.
+why-hash-ring-random-entry = Anfragen, die über { $awaited } in den Cluster gehen, schlagen fehl, egal welchem Knoten ihr Schlüssel gehört.
+    .rule = Ein Client wählt für jede Anfrage einen zufälligen Einstiegsknoten und merkt sich nicht, welche ausgefallen sind.
+why-hash-ring-owner = { $awaited-count ->
+    [one] Anfragen erhalten keine Antwort von { $awaited }, wo die einzige Kopie von { $share } % der genutzten Schlüssel liegt.
+   *[other] Anfragen erhalten keine Antwort von { $awaited }, wo die einzigen Kopien von { $share } % der genutzten Schlüssel liegen.
+ }
+    .rule = Dieser Ring hat weder Replikate noch Failover, daher kann kein anderer Knoten diese Schlüssel bedienen.
+why-hash-ring-all-down = Kein Knoten läuft, daher lässt sich kein Schlüssel lesen oder schreiben.
+    .rule = Jeder Knoten hält seine Schlüssel auf der eigenen Platte und bedient sie wieder, sobald er läuft.
+why-hash-ring-full = Schreibvorgänge auf { $share } % der genutzten Schlüssel werden abgelehnt, weil auf { $awaited } kein Plattenplatz frei ist.
+    .rule = Nur der Besitzer darf einen Schlüssel speichern, egal wie viel Platz die anderen Knoten haben. Lesen funktioniert weiter.
+why-hash-ring-stalled = Schreibvorgänge auf { $share } % der genutzten Schlüssel warten auf einen Platten-Sync auf { $awaited }.
+    .rule = Der Besitzer bestätigt einen Schreibvorgang erst, wenn er auf der Platte ist. Bis dahin wartet auch das Lesen dieses Schlüssels.
+why-hash-ring-slow = { $awaited-count ->
+    [one] { $awaited } ist langsam, und kein anderer Knoten kann seine { $share } % der genutzten Schlüssel bedienen.
+   *[other] { $awaited } sind langsam, und kein anderer Knoten kann ihre { $share } % der genutzten Schlüssel bedienen.
+ }
+    .rule = Allein der Hash bestimmt, welcher Knoten einen Schlüssel bedient, daher wandert keine Last von einem langsamen Knoten ab.
+why-hash-ring-wiped = { $awaited-count ->
+    [one] { $awaited } hat seine Platte verloren, auf der die einzige Kopie seines Shards lag.
+   *[other] { $awaited } haben ihre Platten verloren, auf denen die einzigen Kopien ihrer Shards lagen.
+ }
+    .rule = Dieser Ring hat keine Replikate, daher kann nichts die Daten wiederherstellen. Ein Schlüssel hat keinen Wert, bis er neu geschrieben wird.
+why-hash-ring-no-keys = Fast keiner der genutzten Schlüssel fällt auf { $awaited }, daher können die anderen Knoten die Anfragen bedienen.
+    .rule = Ein Fehler auf einem Knoten trifft nur dessen Schlüssel und die Clients, die über ihn in den Cluster gehen.
+why-hash-ring-copying = { $node } kopiert Schlüsselbereiche von { $awaited }, in Batches zu je { $value }.
+    .rule = Der alte Besitzer bedient einen Bereich während des Kopierens weiter und sendet bei der Übergabe die letzten Schreibvorgänge.
+why-hash-ring-handover = { $node } kann die Übernahme von Schlüsselbereichen nicht abschließen, weil von { $awaited } keine Antwort kommt.
+    .rule = Nur der Besitzer kann einen Bereich abgeben, daher wiederholt der neue Besitzer seine Anfrage, bis er eine Antwort erhält.
+why-hash-ring-if-batch = Größere Batches nehmen den Anfragen der Clients mehr Netz- und Plattenleistung weg.
+
+why-ring-joins =
+    .rule = Ein neuer Knoten übernimmt nur die Bereiche, die an seinen Punkten auf dem Ring enden. Alle anderen Schlüssel bleiben, wo sie sind.
+why-ring-leaves =
+    .rule = Jeder Bereich eines austretenden Knotens geht an den nächsten im Uhrzeigersinn. Alle anderen Schlüssel bleiben, wo sie sind.
+why-ring-hands-over =
+    .rule = Der alte Besitzer gibt einen Bereich auf, bevor der neue ihn bedient, daher hat ein Schlüssel nie zwei Besitzer.
+why-ring-takes-over =
+    .rule = Der neue Besitzer bedient einen Bereich erst, wenn er die letzten Schreibvorgänge des alten auf der Platte hat.
+why-ring-left =
+    .rule = Ein ausgetretener Knoten besitzt keine Schlüssel und verweist seine Clients an die Besitzer.
