@@ -103,6 +103,8 @@ impl Role<Member> for Cache {
             let copies = self.plan.config.copies as usize;
             let is_local = |key: &u64| self.plan.placing.servers(hash(*key), copies).contains(&self.me.0);
             self.items = (0..self.plan.keys).filter(is_local).map(|key| (key, (None, 0))).collect();
+        } else {
+            ctx.note(|| Text::new("cache-restarts-empty"));
         }
     }
 

@@ -8,7 +8,7 @@ use netsplit_sim::node::{Ctx, NodeId, NodeStatus, Storage};
 use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{Detail, NodeView};
+use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::message::{Cached, Row};
 use super::{Member, Plan, Timer, view};
@@ -82,8 +82,11 @@ impl Database {
 }
 
 impl Role<Member> for Database {
-    fn start(&mut self, disk: &Disk, _: &mut Ctx<'_, Member>) {
+    fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
         self.recall(disk);
+        if ctx.incarnation() > 0 {
+            ctx.note(|| Text::new("cache-database-restarts").with("count", disk.0.len() as u64));
+        }
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {

@@ -20,6 +20,7 @@ mod capabilities;
 mod database;
 mod library;
 mod message;
+mod narration;
 mod scene;
 mod view;
 mod watch;

@@ -7,6 +7,7 @@ use netsplit_sim::digest::Digest;
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Body, Detail, Item, KeyMovement, NodeView, Text};
@@ -21,8 +22,8 @@ use netsplit_parts::placement::{Placement, modulo_moved_fraction};
 
 const COPY: Purpose = Purpose::named("cache.copy");
 /// `server_failure_limit` and `server_retry_timeout` of twemproxy.
-const FAILURE_LIMIT: u32 = 2;
-const RETRY_TIMEOUT: Nanos = 30 * SECOND;
+pub(super) const FAILURE_LIMIT: u32 = 2;
+pub(super) const RETRY_TIMEOUT: Nanos = 30 * SECOND;
 /// The number of keys sampled to estimate how many a membership change moves.
 const SAMPLED_KEYS: u64 = 2_000;
 
@@ -58,9 +59,11 @@ struct PendingOperation {
 pub struct Library {
     plan: Arc<Plan>,
     /// This client's view of the server list.
-    servers: Set<u32>,
+    pub(super) servers: Set<u32>,
     /// The servers that this client has ejected.
-    ejected: Set<u32>,
+    pub(super) ejected: Set<u32>,
+    /// The time of each server's latest ejection.
+    pub(super) ejected_at: DisplayOnly<Map<u32, Nanos>>,
     pub(super) placing: Arc<Placement>,
     /// The placement before the last change of the list.
     previous_placement: Arc<Placement>,
@@ -75,6 +78,7 @@ impl Library {
         Self {
             servers: plan.initial_caches().map(|server| (server, ())).collect(),
             ejected: Set::new(),
+            ejected_at: DisplayOnly(Map::new()),
             placing: Arc::clone(&plan.placing),
             previous_placement: Arc::clone(&plan.placing),
             failures: Map::new(),
@@ -238,6 +242,7 @@ impl Library {
         if self.plan.config.eject && *failures == FAILURE_LIMIT {
             ctx.notable(|| Text::new("cache-ejects").with("server", NodeId(server)));
             ctx.set_timer(RETRY_TIMEOUT, Timer::Back(server));
+            self.ejected_at.0.insert(server, ctx.elapsed());
             self.update_servers(
                 |library| {
                     library.ejected.add(server);
