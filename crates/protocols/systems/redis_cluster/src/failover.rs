@@ -2,6 +2,7 @@
 
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::node::NodeId;
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
@@ -11,7 +12,7 @@ use super::slots::Span;
 
 const ELECTION_DELAY: Purpose = Purpose::named("redis.delay");
 /// `CLUSTER_WRITABLE_DELAY`: the time for which a restarted master refuses commands.
-const WRITABLE_DELAY: Nanos = 2 * SECOND;
+pub(super) const WRITABLE_DELAY: Nanos = 2 * SECOND;
 /// `repl-ping-replica-period`.
 pub(super) const REPLICA_PING_PERIOD: Nanos = 10 * SECOND;
 
@@ -22,12 +23,14 @@ const MANUAL_TIMEOUT: Nanos = 5 * SECOND;
 #[derive(Clone, Debug)]
 pub struct Candidacy {
     /// The time at which it requests votes.
-    request_at: Nanos,
+    pub(super) request_at: Nanos,
+    /// The time at which it scheduled that request.
+    pub(super) scheduled_at: DisplayOnly<Nanos>,
     /// The number of replicas with a higher replication offset.
     rank: u64,
     /// The election's epoch, once it has requested votes.
-    epoch: Option<u64>,
-    votes: usize,
+    pub(super) epoch: Option<u64>,
+    pub(super) votes: usize,
 }
 
 impl Server {
@@ -50,7 +53,7 @@ impl Server {
             return;
         }
         // After a partition, a master waits for configuration updates before it accepts writes again.
-        let rejoin_delay = self.plan.config.timeout.clamp(500 * MILLISECOND, 5 * SECOND);
+        let rejoin_delay = self.rejoin_delay();
         if is_ok
             && self.leads()
             && self.last_in_minority.is_some_and(|at| now.saturating_sub(at) < rejoin_delay)
@@ -64,6 +67,11 @@ impl Server {
             _ => "redis-down-slots",
         };
         ctx.notable(|| Text::new(message_id));
+    }
+
+    /// The time for which a master refuses commands after it has been in a minority.
+    pub(super) fn rejoin_delay(&self) -> Nanos {
+        self.plan.config.timeout.clamp(500 * MILLISECOND, 5 * SECOND)
     }
 
     /// The number of its master's other replicas that have a higher replication offset.
@@ -94,7 +102,13 @@ impl Server {
             return false;
         }
         let now = ctx.elapsed();
-        self.candidacy = Some(Candidacy { request_at: now, rank: u64::MAX, epoch: None, votes: 0 });
+        self.candidacy = Some(Candidacy {
+            request_at: now,
+            scheduled_at: DisplayOnly(now),
+            rank: u64::MAX,
+            epoch: None,
+            votes: 0,
+        });
         (self.forced_until, self.too_stale) = (now + MANUAL_TIMEOUT, false);
         true
     }
@@ -121,7 +135,13 @@ impl Server {
         else {
             let random = ctx.draw(ELECTION_DELAY, self.cron_count);
             let delay = 500 * MILLISECOND + u64::from(draw::below(random, 500)) * MILLISECOND + rank * SECOND;
-            self.candidacy = Some(Candidacy { request_at: now + delay, rank, epoch: None, votes: 0 });
+            self.candidacy = Some(Candidacy {
+                request_at: now + delay,
+                scheduled_at: DisplayOnly(now),
+                rank,
+                epoch: None,
+                votes: 0,
+            });
             ctx.note(|| Text::new("redis-will-stand").with("delay", delay / MILLISECOND).with("rank", rank));
             return self.pong_siblings(ctx);
         };

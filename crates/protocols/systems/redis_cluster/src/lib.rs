@@ -30,6 +30,7 @@ mod disk;
 mod failover;
 mod message;
 mod migrate;
+mod narration;
 mod operator;
 mod params;
 mod persist;

@@ -36,7 +36,7 @@ pub(super) struct Persistence {
     /// The current iteration has to end with a sync.
     needs_sync: bool,
     /// The event loop is waiting for that sync.
-    blocked: bool,
+    pub(super) blocked: bool,
     /// Replies and announcements that wait for that sync.
     after_sync: Vec<AfterSync>,
     /// Events that arrived in the meantime.
