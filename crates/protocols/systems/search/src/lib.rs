@@ -23,6 +23,7 @@ mod compat;
 mod index;
 mod leaf;
 mod message;
+mod narration;
 mod root;
 mod scene;
 mod view;
