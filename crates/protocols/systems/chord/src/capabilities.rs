@@ -3,8 +3,10 @@
 use netsplit_parts::capabilities::{
     ActionParam, ActionParamKind, ActionRules, Capabilities, FeaturedAction, FirstDifference, Vocabulary,
 };
+use netsplit_parts::narrator_on_demand;
 use netsplit_sim::declare::ActionKind;
 
+use crate::narration::NARRATOR;
 use crate::{Config, identifiers};
 
 pub(crate) const LOOKUP: &str = "lookup";
@@ -23,6 +25,7 @@ const KEY: ActionParam =
 
 /// The capabilities of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("nodes successors stabilize timeout")
     .without_clients()
     .with_churn()

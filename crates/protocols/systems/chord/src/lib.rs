@@ -10,6 +10,7 @@
 mod capabilities;
 mod identifiers;
 mod message;
+mod narration;
 mod peer;
 mod routing;
 mod scene;

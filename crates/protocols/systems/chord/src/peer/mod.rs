@@ -47,6 +47,8 @@ struct Request {
     target: Id,
     task: Task,
     timeout: TimerId,
+    /// The time at which it was sent. Only the narrator reads it.
+    sent_at: Nanos,
 }
 
 #[derive(Clone)]
@@ -103,6 +105,12 @@ impl Peer {
         self.requests.iter().find(|request| matches!(request.task, Task::Query(_))).map(|request| request.id)
     }
 
+    /// The time at which this node asked its first successor for its state, if it is waiting for the answer.
+    pub fn successor_asked_at(&self) -> Option<Nanos> {
+        let is_for_successor = |request: &&Request| matches!(request.task, Task::Query(Query::Successor));
+        self.requests.iter().find(is_for_successor).map(|request| request.sent_at)
+    }
+
     fn next_number(&mut self) -> u64 {
         self.sequence += 1;
         self.sequence
@@ -135,7 +143,7 @@ impl Peer {
         }
         ctx.send(self.directory.address(target), message);
         let timeout = ctx.set_timer(self.config.timeout, Timer::Timeout(id));
-        self.requests.push(Request { id, target, task, timeout });
+        self.requests.push(Request { id, target, task, timeout, sent_at: ctx.elapsed() });
     }
 
     /// Returns the reply to a message, if the message is a request.
