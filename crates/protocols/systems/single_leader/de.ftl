@@ -157,6 +157,7 @@ sl-waits-again = repliziert wieder semisynchron, weil die Follower aufgeholt hab
 sl-too-few = übernimmt nicht, weil nur { $here } von { $all } Servern erreichbar sind
 sl-stands-back = übernimmt nicht, weil { $node } ein aktuelleres Log oder bei Gleichstand Vorrang hat
 sl-read-waits = verzögert den Lesezugriff von { $client }, bis Schreibvorgang { $number } angewendet ist
+sl-resends = sendet einen Teil seines Logs erneut, weil { $follower } Einträge fehlen
 sl-panics = beendet sich, weil die Platte mit dem Write-Ahead-Log voll ist
 sl-wait-canceled = macht den Schreibvorgang auf Schlüssel { $key } ohne Bestätigung sichtbar, weil { $client } ihn abgebrochen hat
 sl-sender-timeout = wartet nicht mehr auf { $node }: seit { $time } keine Antwort

@@ -157,6 +157,7 @@ sl-waits-again = resumes semi-synchronous replication because the followers have
 sl-too-few = does not take over because only { $here } of { $all } servers are reachable
 sl-stands-back = does not take over because { $node } has a more up-to-date log or wins the tiebreak
 sl-read-waits = delays { $client }'s read until write { $number } is applied
+sl-resends = resends part of its log because { $follower } is missing entries
 sl-panics = shuts down because the disk with its write-ahead log is full
 sl-wait-canceled = makes the write to key { $key } visible before a follower has acknowledged it, because { $client } canceled the wait
 sl-sender-timeout = stops waiting for { $node }, which has been silent for { $time }

@@ -157,6 +157,7 @@ sl-waits-again = reanuda la replicación semisíncrona porque los seguidores se 
 sl-too-few = no toma el relevo porque solo responden { $here } de { $all } servidores
 sl-stands-back = no toma el relevo porque { $node } tiene un log más avanzado o gana el desempate
 sl-read-waits = retrasa la lectura de { $client } hasta aplicar la escritura { $number }
+sl-resends = reenvía parte de su log porque a { $follower } le faltan entradas
 sl-panics = se detiene porque el disco de su write-ahead log está lleno
 sl-wait-canceled = hace visible la escritura en la clave { $key } sin confirmación, porque { $client } la canceló
 sl-sender-timeout = deja de esperar a { $node }, que lleva { $time } sin responder

@@ -16,7 +16,7 @@ use netsplit_parts::host::Envelope;
 #[derive(Clone, Debug)]
 pub struct Poll {
     /// When the poll began (elapsed ns).
-    started_at: Nanos,
+    pub(crate) started_at: Nanos,
     pub(super) is_manual: bool,
     /// The second round, in which the server has claimed its new epoch.
     has_claimed_epoch: bool,
@@ -229,7 +229,7 @@ impl Server {
 
     /// How long this server waits before it takes over without a poll: one failover timeout for each place in
     /// line.
-    fn takeover_delay(&self) -> Nanos {
+    pub(crate) fn takeover_delay(&self) -> Nanos {
         let succession: Vec<NodeId> = {
             let mut servers = self.peers.clone();
             servers.push(self.me);
@@ -241,7 +241,7 @@ impl Server {
     }
 
     /// A restarted leader that could resume on its own gives a successor as long to answer as a follower would.
-    fn poll_timeout(&self, poll: &Poll) -> Nanos {
+    pub(crate) fn poll_timeout(&self, poll: &Poll) -> Nanos {
         let may_be_replaced =
             self.was_leader && !self.rules.is_classic && !poll.is_manual && self.is_quorum(1);
         if may_be_replaced {
@@ -251,14 +251,18 @@ impl Server {
         }
     }
 
+    /// With `successor: any`, the next follower in line takes over without a poll.
+    pub(crate) fn skips_poll(&self) -> bool {
+        self.rules.successor == Successor::Any && !self.was_leader
+    }
+
     /// The periodic check: drops expired reads, ends an overdue poll, and starts a failover if the leader is
     /// silent.
     pub(super) fn check_leader(&mut self, ctx: &mut Ctx<'_, Self>) {
         let now = ctx.elapsed();
         self.waiting_reads.retain(|(_, deadline)| *deadline > now);
         let silence = now.saturating_sub(self.last_leader_contact);
-        // With `successor: any`, the next follower in line takes over without a poll.
-        let skips_poll = self.rules.successor == Successor::Any && !self.was_leader;
+        let skips_poll = self.skips_poll();
         match &self.poll {
             _ if self.leads() => {}
             Some(poll) if now - poll.started_at >= self.poll_timeout(poll) => self.finish_poll(ctx),

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
 use super::message::{AppendPosition, Entry, ReplicationMessage};
@@ -128,6 +129,9 @@ impl Server {
     pub(super) fn on_leader_durable(&mut self, index: u64, ctx: &mut Ctx<'_, Self>) {
         let before = self.durable;
         self.durable = before.max(index);
+        if self.pending_writes.keys().next().is_some_and(|oldest| *oldest > before) {
+            self.waiting_since.0 = ctx.elapsed();
+        }
         if !self.rules.is_classic {
             if self.rules.fallback > 0 && self.waits_for_followers {
                 let deadline = ctx.elapsed().saturating_add(self.rules.fallback);
@@ -165,14 +169,18 @@ impl Server {
         ctx.set_timer(self.rules.heartbeat, Timer::Heartbeat(self.epoch));
     }
 
+    /// The effective `wal_sender_timeout`. A healthy follower answers every heartbeat, but no more often than that.
+    pub(crate) fn standby_timeout(&self) -> Nanos {
+        self.rules.wal_sender_timeout.max(2 * self.rules.heartbeat)
+    }
+
     /// Applies `wal_sender_timeout`, so that the next follower in order replaces a silent one.
     fn drop_silent_followers(&mut self, ctx: &mut Ctx<'_, Self>) {
         let timeout = self.rules.wal_sender_timeout;
         if !self.rules.uses_priority || timeout == 0 || self.needed() == 0 {
             return;
         }
-        // A healthy follower answers every heartbeat, but no more often than that.
-        let limit = timeout.max(2 * self.rules.heartbeat);
+        let limit = self.standby_timeout();
         let mut dropped = false;
         for (peer, follower) in self.followers.iter_mut() {
             if follower.is_streaming && ctx.elapsed() - follower.last_progress >= limit {
@@ -236,6 +244,9 @@ impl Server {
         if gap && is_classic && stored > 0 && stored + MAX_BATCH as u64 / 2 >= follower.confirmed {
             follower.next = (stored + 1).max(follower.confirmed + 1).min(follower.next);
         } else if gap {
+            if follower.is_streaming || self.rules.acks_only_gaps() {
+                ctx.note(|| Text::new("sl-resends").with("follower", from));
+            }
             // The follower may have lost unsynced entries.
             follower.next = (stored + 1).min(follower.next);
             (follower.confirmed, follower.received) =
@@ -305,6 +316,7 @@ impl Server {
             if let Some(entry) = self.log.get(index as usize - 1) {
                 self.acknowledged.insert(index, *entry);
                 self.last_acknowledged.0 = index;
+                self.waiting_since.0 = ctx.elapsed();
             }
             let session = if self.rules.is_classic { 0 } else { session_token(self.epoch, index) };
             reply(&request, Answer::Ok(None), session, ctx);

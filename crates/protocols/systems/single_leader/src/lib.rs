@@ -25,6 +25,7 @@ mod failover;
 mod follower;
 mod leader;
 mod message;
+mod narration;
 mod presets;
 mod rules;
 mod scene;

@@ -126,6 +126,8 @@ pub struct Server {
     pub vanished: u64,
     /// The log position of the last write that this server acknowledged, even before a crash.
     pub(super) last_acknowledged: DisplayOnly<u64>,
+    /// When the oldest unacknowledged write began to wait for followers, to within a round trip (elapsed ns).
+    pub(crate) waiting_since: DisplayOnly<Nanos>,
     /// The entries that were last dropped from the log.
     pub(super) discarded: DisplayOnly<Option<Discarded>>,
     /// The last read that came before its client's own write was applied: the client and the operation's number.
@@ -147,6 +149,7 @@ impl Server {
             values: Map::new(),
             acknowledged: Map::new(),
             last_acknowledged: DisplayOnly(0),
+            waiting_since: DisplayOnly(0),
             unconfirmed_reads: Map::new(),
             written: 0,
             flush_scheduled: false,

@@ -1,0 +1,159 @@
+//! The waits of a running leader: for its own disk, and for its followers.
+
+use netsplit_parts::narration::{Reason, WhatIf};
+use netsplit_sim::view::{Arg, Text};
+
+use super::{Snapshot, about, read_from_leader, wait_for_followers};
+use crate::{Confirm, FullDisk, Reads, Server};
+
+impl Snapshot<'_, '_> {
+    /// Explains what holds up the leader's writes, or why a fault does not.
+    pub(super) fn replication(&self, leader: &Server) -> Vec<Reason> {
+        let followers = self.servers.iter().filter(|server| server.me != leader.me);
+        let missing: Vec<u32> = followers.filter(|it| !self.confirms(it, leader)).map(|it| it.me.0).collect();
+        let blocker = self.own_work(leader).or_else(|| self.confirmations(leader, &missing));
+        if let Some(wait) = blocker {
+            // Clients that cannot reach this leader are waiting for a failover instead.
+            return vec![if self.has_clients(leader) { wait } else { wait.at_most_degrading() }];
+        }
+        let waits = [
+            self.stale_reads(leader, &missing),
+            self.without(leader, &missing),
+            self.slowness(leader, &missing),
+        ];
+        waits.into_iter().flatten().collect()
+    }
+
+    /// Returns whether a follower can confirm the leader's writes.
+    fn confirms(&self, follower: &Server, leader: &Server) -> bool {
+        let disk = &self.context.core.nodes[follower.me.index()];
+        let stores = !disk.full && (!disk.stalled || follower.rules.confirm == Confirm::Received);
+        stores && self.hears(follower, leader) && self.are_connected(follower, leader)
+    }
+
+    /// Describes a leader that is held up by its backlog or its disk.
+    fn own_work(&self, leader: &Server) -> Option<Reason> {
+        let rules = &leader.rules;
+        let wait = |id| Reason::blocking(Text::new(id)).by([leader.me.0]);
+        if leader.applied < leader.inherited {
+            let backlog = wait("why-single-leader-backlog").with("count", leader.inherited - leader.applied);
+            return Some(about(backlog, rules, "apply", None));
+        }
+        if self.context.can_sync(leader.me.0) {
+            return None;
+        }
+        Some(if self.context.core.nodes[leader.me.index()].full {
+            let reaction = match rules.full_disk {
+                FullDisk::Reject => "reject",
+                FullDisk::Panic => "panic",
+                FullDisk::Wait => "wait",
+            };
+            let shut_down = WhatIf::new("why-single-leader-if-panic").choose("full_disk", "panic");
+            about(
+                wait("why-single-leader-full").with("reaction", reaction),
+                rules,
+                "full_disk",
+                Some(shut_down),
+            )
+        } else if rules.waits_for_local_sync || leader.waits_for_followers && leader.needed() > 0 {
+            wait("why-single-leader-stalled")
+        } else {
+            about(wait("why-single-leader-unflushed").at_most_degrading(), rules, "own_disk", None)
+        })
+    }
+
+    /// Describes writes that wait for the followers in `missing`.
+    fn confirmations(&self, leader: &Server, missing: &[u32]) -> Option<Reason> {
+        let (rules, needed, me) = (&leader.rules, leader.needed(), leader.me.0);
+        let available = leader.peers.len().saturating_sub(missing.len());
+        let silent: Vec<u32> = synchronous_standbys(leader).filter(|node| missing.contains(node)).collect();
+        if !leader.waits_for_followers || available >= needed && silent.is_empty() {
+            return None;
+        }
+        let (have, awaited) =
+            if available < needed { (available, missing) } else { (needed - silent.len(), &silent[..]) };
+        let wait = |id| {
+            Reason::blocking(Text::new(id))
+                .awaiting(awaited.iter().copied())
+                .tally(have as u64, needed as u64)
+        };
+        let is_waiting = leader.pending_writes.keys().next().is_some_and(|oldest| *oldest <= leader.durable);
+        if rules.fallback > 0 && is_waiting {
+            let elapsed = self.context.since(me, leader.waiting_since.0);
+            let sooner = WhatIf::new("why-single-leader-if-fallback").scale("fallback", 0.25);
+            let wait = wait("why-single-leader-semi-sync").timer(me, elapsed, rules.fallback);
+            return Some(wait.setting("fallback").what_if(sooner));
+        }
+        let standby = silent.first().and_then(|node| leader.followers.get(node));
+        if let Some(standby) = standby.filter(|_| available >= needed && rules.wal_sender_timeout > 0) {
+            let elapsed = self.context.since(me, standby.last_progress);
+            let any = WhatIf::new("why-single-leader-if-any").choose("standbys", "any");
+            let wait = wait("why-single-leader-standby").timer(me, elapsed, leader.standby_timeout());
+            return Some(wait.setting("wal_sender_timeout").what_if(any));
+        }
+        let wait = wait("why-single-leader-sync").by([me]).with("fallback", Arg::Time(rules.fallback));
+        let wait = wait.with("mode", if rules.fallback > 0 { "semi" } else { "sync" });
+        let semi_sync =
+            WhatIf::new("why-single-leader-if-semi-sync").choose("replication", "semi_synchronous");
+        Some(about(wait, rules, "replication", Some(semi_sync)))
+    }
+
+    /// Describes followers that answer reads although they apply no new writes.
+    fn stale_reads(&self, leader: &Server, missing: &[u32]) -> Option<Reason> {
+        let id = match leader.rules.reads {
+            Reads::Leader => return None,
+            Reads::Followers => "why-single-leader-stale-reads",
+            Reads::Position => "why-single-leader-delayed-reads",
+        };
+        let is_frozen = |it: &Server| !self.hears(it, leader) || !self.context.can_sync(it.me.0);
+        let stale =
+            self.running().find(|it| missing.contains(&it.me.0) && is_frozen(it) && self.has_clients(it))?;
+        Some(Reason::degrading(Text::new(id)).by([stale.me.0]).setting("reads").what_if(read_from_leader()))
+    }
+
+    /// Explains why the leader can acknowledge writes without the followers in `missing`.
+    fn without(&self, leader: &Server, missing: &[u32]) -> Option<Reason> {
+        let available = leader.peers.len().saturating_sub(missing.len()) as u64;
+        let (wait, setting, what_if) = match leader.needed() {
+            _ if !leader.waits_for_followers => (
+                Reason::degrading(Text::new("why-single-leader-fell-back")),
+                "fallback",
+                Some(wait_for_followers()),
+            ),
+            _ if missing.is_empty() => return None,
+            0 if available == 0 => (
+                Reason::degrading(Text::new("why-single-leader-alone")),
+                "replication",
+                Some(wait_for_followers()),
+            ),
+            0 => (Reason::tolerated(Text::new("why-single-leader-async")), "replication", None),
+            needed => {
+                let wait = Reason::tolerated(Text::new("why-single-leader-enough"));
+                (wait.tally(available, needed as u64), "confirmations", None)
+            }
+        };
+        Some(about(wait.by([leader.me.0]).awaiting(missing.iter().copied()), &leader.rules, setting, what_if))
+    }
+
+    fn slowness(&self, leader: &Server, missing: &[u32]) -> Option<Reason> {
+        if self.context.is_slow(leader.me.0) {
+            return Some(Reason::degrading(Text::new("why-single-leader-slow-leader")).by([leader.me.0]));
+        }
+        let working = leader.peers.iter().map(|peer| peer.0).filter(|peer| !missing.contains(peer));
+        let (slow, fast): (Vec<u32>, Vec<u32>) = working.partition(|peer| self.context.is_slow(*peer));
+        let is_needed =
+            fast.len() < leader.needed() || synchronous_standbys(leader).any(|it| slow.contains(&it));
+        let wait = if is_needed && leader.waits_for_followers {
+            Reason::degrading(Text::new("why-single-leader-slow-needed"))
+        } else {
+            Reason::tolerated(Text::new("why-single-leader-slow-follower"))
+        };
+        (!slow.is_empty()).then(|| wait.by([leader.me.0]).awaiting(slow))
+    }
+}
+
+/// Returns the followers whose confirmations count, if they are chosen by priority.
+fn synchronous_standbys(leader: &Server) -> impl Iterator<Item = u32> {
+    let streaming = leader.followers.iter().filter(|(_, follower)| follower.is_streaming);
+    streaming.map(|(node, _)| *node).take(if leader.rules.uses_priority { leader.needed() } else { 0 })
+}
