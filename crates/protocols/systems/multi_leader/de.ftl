@@ -36,7 +36,7 @@ multi-leader-promise-concurrent-dropped = Nehmen zwei Standorte nebenläufige Sc
 multi-leader-promise-available = Auch wenn die Standorte voneinander getrennt sind, wartet kein Client länger als 10 s auf eine erfolgreiche Antwort.
 
 role-site = Standort
-ml-drops = verwirft den bestätigten Schreibzugriff von { $client } auf Schlüssel { $key }, weil ein nebenläufiger von { $site } gewinnt
+ml-drops = verwirft den Schreibzugriff von { $client } auf Schlüssel { $key }, weil ein nebenläufiger von { $site } gewinnt
 ml-conflict = erkennt nebenläufige Versionen von Schlüssel { $key } und liefert die von { $site }
 ml-open = Schlüssel mit Konflikten
 ml-dropped = lokal verworfen

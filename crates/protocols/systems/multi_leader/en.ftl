@@ -36,7 +36,7 @@ multi-leader-promise-concurrent-dropped = If two sites accept concurrent writes 
 multi-leader-promise-available = Even if the sites are partitioned from each other, no client goes unserved for more than 10 s.
 
 role-site = Site
-ml-drops = drops { $client }'s acknowledged write to key { $key } because it loses to a concurrent write from { $site }
+ml-drops = drops { $client }'s write to key { $key } because it loses to a concurrent write from { $site }
 ml-conflict = detects concurrent versions of key { $key } and serves the one from { $site }
 ml-open = keys with conflicts
 ml-dropped = local writes dropped

@@ -36,7 +36,7 @@ multi-leader-promise-concurrent-dropped = Si dos sitios aceptan escrituras concu
 multi-leader-promise-available = Aunque los sitios estén aislados entre sí, ningún cliente pasa más de 10 s sin ser atendido.
 
 role-site = Sitio
-ml-drops = descarta la escritura confirmada de { $client } en la clave { $key } porque gana una escritura concurrente de { $site }
+ml-drops = descarta la escritura de { $client } en la clave { $key } porque gana una escritura concurrente de { $site }
 ml-conflict = detecta versiones concurrentes de la clave { $key } y sirve la de { $site }
 ml-open = claves con conflictos
 ml-dropped = escrituras descartadas

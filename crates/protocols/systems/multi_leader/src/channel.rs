@@ -3,6 +3,7 @@
 //! replica sends no acknowledgments, and the source keeps no state for it beyond the connection.
 
 use netsplit_sim::node::{Ctx, NodeId};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 
@@ -35,6 +36,8 @@ struct Source {
     failed_attempts: u32,
     /// Whether a reconnect timer is pending.
     is_reconnect_pending: bool,
+    /// The elapsed time at which that timer was set.
+    reconnect_scheduled_at: DisplayOnly<Nanos>,
 }
 
 /// A site's incoming and outgoing replication channels.
@@ -61,6 +64,12 @@ impl Channels {
     /// The sites that this site replicates from.
     pub(super) fn sources(&self) -> impl Iterator<Item = u32> + '_ {
         self.sources.keys().copied()
+    }
+
+    /// When the wait for the next connection attempt to a source began, if there is such a wait (elapsed ns).
+    pub(crate) fn reconnecting_since(&self, site: u32) -> Option<Nanos> {
+        let source = self.sources.get(&site)?;
+        (source.is_reconnect_pending && source.failed_attempts > 0).then_some(source.reconnect_scheduled_at.0)
     }
 
     /// Records a message from a source. `is_contiguous` is false if a lost connection left a gap before it. Returns
@@ -138,6 +147,7 @@ impl Site {
         if source.failed_attempts == 0 {
             self.connect(peer.0, ctx);
         } else if !std::mem::replace(&mut source.is_reconnect_pending, true) {
+            source.reconnect_scheduled_at.0 = ctx.elapsed();
             ctx.set_timer(self.config.again, Timer::Connect(peer.0));
         }
     }

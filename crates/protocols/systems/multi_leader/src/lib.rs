@@ -25,6 +25,7 @@ mod aliases;
 mod capabilities;
 mod channel;
 mod compat;
+mod narration;
 mod scene;
 mod site;
 mod state;

@@ -7,7 +7,7 @@ use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus};
 use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{Detail, NodeView, Text};
+use netsplit_sim::view::{Arg, Detail, NodeView, Text};
 
 use super::channel::Channels;
 use super::state::{Change, MAX_SITES, SiteState, Write};
@@ -106,7 +106,7 @@ impl Site {
     }
 
     /// Whether this site forwards the changes that it receives.
-    fn forwards_changes(&self) -> bool {
+    pub(crate) fn forwards_changes(&self) -> bool {
         match self.config.topology {
             Topology::AllToAll => false,
             Topology::Ring => true,
@@ -137,11 +137,15 @@ impl Site {
             Some(lost) if lost.site == self.me.0 => {
                 self.dropped += 1;
                 ctx.count_for_scene(crate::scene::DROPPED_WRITES);
+                let clock = ctx.clock();
                 ctx.notable(|| {
+                    let winner_time = self.state.visible_version(lost.key).map_or(0, |winner| winner.time);
                     Text::new("ml-drops")
                         .with("client", lost.client)
                         .with("key", lost.key)
                         .with("site", NodeId(winner_site))
+                        .with("age", Arg::Time(clock.saturating_sub(lost.time)))
+                        .with("ahead", Arg::Time(winner_time.saturating_sub(clock)))
                 });
             }
             _ if effect.conflict => {

@@ -97,7 +97,7 @@ fn accepted(origin: usize, sites: &[&Site]) -> u64 {
 }
 
 /// Returns the number of writes that have not reached a site.
-fn lag(site: &Site, sites: &[&Site]) -> u64 {
+pub(crate) fn lag(site: &Site, sites: &[&Site]) -> u64 {
     (0..sites.len()).map(|origin| accepted(origin, sites) - u64::from(site.state.known[origin])).sum()
 }
 

@@ -1,0 +1,149 @@
+//! Says what keeps the sites from agreeing, and how they resolve conflicts.
+
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_sim::declare::{Aspect, Settings};
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
+use netsplit_sim::view::{Arg, Text};
+
+use crate::scene::lag;
+use crate::{Config, Conflicts, Site};
+
+/// A smaller difference between two clocks is not worth reporting.
+const NOTABLE_SKEW: Nanos = 50 * MILLISECOND;
+/// A conflict that is found sooner after the write is routine, and needs no fault.
+const NOTABLE_DELAY: Nanos = SECOND;
+
+pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
+    Cost::Peak("divergent_keys"),
+    Cost::Peak("conflicts"),
+    Cost::Increase("dropped"),
+]);
+
+fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
+    let conflicts = Config::of(context.settings()).conflicts;
+    let sites = Sites { context, all: context.servers::<Site>().into_iter().map(|(_, site)| site).collect() };
+    let clients = context.clients::<Site>();
+    let has_clients = |site: u32| clients.iter().any(|(client, _)| context.are_connected(*client, site));
+    let has_any_clients = sites.running().any(|(site, _)| has_clients(site));
+    let is_silent = |site| !context.is_running(site) || has_any_clients && !has_clients(site);
+    let waits = [
+        sites.broken_relay(),
+        sites.unavailable("why-multi-leader-down", is_silent),
+        sites
+            .unavailable("why-multi-leader-disk", |site| context.is_running(site) && !context.can_sync(site)),
+        sites.cut_channel(),
+        sites.lost_log(),
+        sites.reconnect(),
+        sites.clock_skew().filter(|_| conflicts == Conflicts::LastWriter),
+        sites
+            .unavailable("why-multi-leader-slow", |site| context.is_slow(site))
+            .map(Reason::at_most_degrading),
+    ];
+    reasons.extend(waits.into_iter().flatten());
+    let policy = context.settings().choice("conflicts");
+    let about_policy = |reason: Reason| reason.with("policy", policy).setting("conflicts");
+    reasons.push(about_policy(Reason::standing_rule(Text::new("why-multi-leader-rule"))));
+    for aspect in [Aspect::Durability, Aspect::Consistency] {
+        if conflicts != Conflicts::Merge {
+            reasons.push(
+                about_policy(Reason::risk(aspect, Text::new("why-multi-leader-drops"))).what_if(keep_both()),
+            );
+        }
+        reasons.push(Reason::risk(aspect, Text::new("why-multi-leader-asynchronous")));
+    }
+}
+
+/// Reports only the dropped writes that a wrong clock or delayed replication accounts for.
+fn decide(note: &Text, _: &Settings) -> Option<Reason> {
+    let exceeds = |name, limit| {
+        note.args.iter().any(|arg| arg.0 == name && matches!(arg.1, Arg::Time(time) if time > limit))
+    };
+    let cause = match note.id {
+        "ml-drops" if exceeds("ahead", NOTABLE_SKEW) => "clock",
+        "ml-drops" if exceeds("age", NOTABLE_DELAY) => "delay",
+        _ => return None,
+    };
+    Some(Reason::decision(Decision::Discard).with("cause", cause).setting("conflicts").what_if(keep_both()))
+}
+
+fn keep_both() -> WhatIf {
+    WhatIf::new("why-multi-leader-if-merge").choose("conflicts", "merge")
+}
+
+/// All sites at one instant, in the order of their node ids.
+struct Sites<'a, 'b> {
+    context: &'a NarrationContext<'b>,
+    all: Vec<&'a Site>,
+}
+
+impl<'a> Sites<'a, '_> {
+    fn running(&self) -> impl Iterator<Item = (u32, &'a Site)> {
+        (0..).zip(self.all.iter().copied()).filter(|(node, _)| self.context.is_running(*node))
+    }
+
+    /// Names the sites that have a fault. Only their own clients are affected.
+    fn unavailable(&self, id: &'static str, has_fault: impl Fn(u32) -> bool) -> Option<Reason> {
+        let faulty: Vec<u32> = (0..self.all.len() as u32).filter(|site| has_fault(*site)).collect();
+        let kind = if faulty.len() == self.all.len() { Reason::blocking } else { Reason::degrading };
+        (!faulty.is_empty()).then(|| kind(Text::new(id)).by(faulty))
+    }
+
+    /// Describes a site in a ring, or the center of a star, that has stopped forwarding between the others.
+    fn broken_relay(&self) -> Option<Reason> {
+        let is_broken = |node: u32| !self.context.is_running(node) || !self.context.can_sync(node);
+        let (relay, _) =
+            (0..).zip(&self.all).find(|(node, site)| site.forwards_changes() && is_broken(*node))?;
+        let replicas =
+            self.running().filter(|(_, site)| site.channels.sources().any(|source| source == relay));
+        let wait = Reason::degrading(Text::new("why-multi-leader-relay")).by(replicas.map(|(node, _)| node));
+        let direct = WhatIf::new("why-multi-leader-if-all-to-all").choose("topology", "all_to_all");
+        (self.all.len() > 2 && !wait.nodes.is_empty())
+            .then(|| wait.awaiting([relay]).setting("topology").what_if(direct))
+    }
+
+    /// Describes the site that is cut off from the most sources.
+    fn cut_channel(&self) -> Option<Reason> {
+        let cut_sources = |node: u32, site: &Site| -> Vec<u32> {
+            let running = site.channels.sources().filter(|source| self.context.is_running(*source));
+            running.filter(|source| !self.context.can_reach(*source, node)).collect()
+        };
+        let cuts = self.running().map(|(node, site)| (node, site, cut_sources(node, site)));
+        let (node, site, sources) = cuts.filter(|cut| !cut.2.is_empty()).max_by_key(|cut| cut.2.len())?;
+        let wait = Reason::degrading(Text::new("why-multi-leader-cut")).by([node]).awaiting(sources);
+        Some(wait.with("count", lag(site, &self.all)).what_if(keep_both()))
+    }
+
+    /// Describes a source whose log is shorter than the position that one of its replicas has reached.
+    fn lost_log(&self) -> Option<Reason> {
+        self.running().find_map(|(source, site)| {
+            let length = site.state.log.len() as u64;
+            let positions =
+                self.running().filter_map(|(node, it)| Some((node, *it.state.places.get(&source)?)));
+            let (replica, position) = positions.max_by_key(|(_, position)| *position)?;
+            let wait =
+                Reason::degrading(Text::new("why-multi-leader-lost-log")).by([replica]).awaiting([source]);
+            (position > length).then(|| wait.tally(length, position))
+        })
+    }
+
+    /// Describes a site whose source is back, but that has yet to try again.
+    fn reconnect(&self) -> Option<Reason> {
+        self.running().find_map(|(node, site)| {
+            let mut sources =
+                site.channels.sources().filter(|source| self.context.are_connected(node, *source));
+            let (source, since) = sources.find_map(|it| Some((it, site.channels.reconnecting_since(it)?)))?;
+            let wait = Reason::degrading(Text::new("why-multi-leader-reconnect")).awaiting([source]);
+            let wait = wait.timer(node, self.context.since(node, since), site.config.again).setting("again");
+            Some(wait.what_if(WhatIf::new("why-multi-leader-if-retry").scale("again", 0.25)))
+        })
+    }
+
+    fn clock_skew(&self) -> Option<Reason> {
+        let clocks = || self.running().map(|(node, _)| (self.context.status(node).clock, node));
+        let ((latest, ahead), (earliest, behind)) = (clocks().max()?, clocks().min()?);
+        let wait =
+            Reason::degrading(Text::new("why-multi-leader-skew")).by([ahead]).with_nodes("behind", [behind]);
+        let wait = wait.with("skew", Arg::Time(latest - earliest)).setting("conflicts").what_if(keep_both());
+        (latest - earliest > NOTABLE_SKEW).then_some(wait)
+    }
+}
