@@ -33,6 +33,17 @@ two-phase-aborts = bricht { $txn } ab
 two-phase-dies = stimmt bei { $txn } mit Nein, weil die ältere Transaktion { $older } dasselbe Konto braucht
 two-phase-waits = lässt { $txn } auf { $others } warten
 two-phase-doubts = ist im Ungewissen: Er hat bei { $txn } mit Ja gestimmt, kennt aber das Ergebnis nicht
+two-phase-learns = erfährt das Ergebnis von { $txn } und gibt die Sperren frei
+two-phase-reads-commits = startet neu und findet { $count ->
+    [0] keinen unbestätigten Commit
+    [one] { $count } unbestätigten Commit
+   *[other] { $count } unbestätigte Commits
+ } in seinem Log
+two-phase-reads-prepared = startet neu und findet { $count ->
+    [0] keine zugesagte Transaktion
+    [one] { $count } zugesagte Transaktion
+   *[other] { $count } zugesagte Transaktionen
+ } in seinem Log
 two-phase-alone = bricht { $txn } nach einem Timeout eigenmächtig ab, obwohl er mit Ja gestimmt hat
 invariant-one-outcome = Atomarität
 invariant-commit-kept = dauerhafte Commits

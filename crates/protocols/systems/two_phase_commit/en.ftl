@@ -33,6 +33,17 @@ two-phase-aborts = aborts { $txn }
 two-phase-dies = votes no on { $txn } because the older transaction { $older } needs the same account
 two-phase-waits = makes { $txn } wait for { $others }
 two-phase-doubts = is in doubt: it voted yes on { $txn } but has not learned the outcome
+two-phase-learns = learns the outcome of { $txn } and releases its locks
+two-phase-reads-commits = restarts and finds { $count ->
+    [0] no unacknowledged commit
+    [one] { $count } unacknowledged commit
+   *[other] { $count } unacknowledged commits
+ } in its log
+two-phase-reads-prepared = restarts and finds { $count ->
+    [0] no prepared transaction
+    [one] { $count } prepared transaction
+   *[other] { $count } prepared transactions
+ } in its log
 two-phase-alone = times out and aborts { $txn } on its own, although it voted yes
 invariant-one-outcome = atomicity
 invariant-commit-kept = durable commits

@@ -33,6 +33,17 @@ two-phase-aborts = aborta { $txn }
 two-phase-dies = vota no a { $txn } porque la transacción { $older }, más antigua, necesita la misma cuenta
 two-phase-waits = hace que { $txn } espere a { $others }
 two-phase-doubts = está en duda: votó sí a { $txn } pero no conoce el resultado
+two-phase-learns = conoce el resultado de { $txn } y libera sus bloqueos
+two-phase-reads-commits = se reinicia y encuentra { $count ->
+    [0] 0 commits sin confirmar
+    [one] { $count } commit sin confirmar
+   *[other] { $count } commits sin confirmar
+ } en su log
+two-phase-reads-prepared = se reinicia y encuentra { $count ->
+    [0] 0 transacciones preparadas
+    [one] { $count } transacción preparada
+   *[other] { $count } transacciones preparadas
+ } en su log
 two-phase-alone = aborta { $txn } por su cuenta tras un timeout, aunque votó sí
 invariant-one-outcome = atomicidad
 invariant-commit-kept = commits duraderos

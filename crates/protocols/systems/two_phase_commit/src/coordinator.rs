@@ -8,6 +8,7 @@ use std::sync::Arc;
 use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{NodeId, NodeStatus, Storage};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Body, Detail, Item, Mark, NodeView, Text, localized};
@@ -43,12 +44,14 @@ pub(super) struct ActiveTxn {
     blocked_by: Option<Txn>,
     /// The `(account, balance)` pairs read so far.
     balances: Vec<(u64, u64)>,
+    /// When its vote timeout started (elapsed ns).
+    pub(crate) began: DisplayOnly<Nanos>,
 }
 
 /// The coordinator.
 #[derive(Clone, Debug)]
 pub struct Coordinator {
-    config: Arc<Config>,
+    pub(crate) config: Arc<Config>,
     participants: u32,
     /// The number of transactions started since the last restart.
     started_count: u32,
@@ -89,10 +92,10 @@ impl Coordinator {
         };
         self.started_count += 1;
         let txn = Txn { life: ctx.incarnation(), number: self.started_count, attempt: 0 };
-        let phase = Phase::Voting(Vec::new());
+        let (phase, began) = (Phase::Voting(Vec::new()), DisplayOnly(ctx.elapsed()));
         self.active.insert(
             txn.age(),
-            ActiveTxn { txn, request, task, phase, blocked_by: None, balances: Vec::new() },
+            ActiveTxn { txn, request, task, phase, blocked_by: None, balances: Vec::new(), began },
         );
         ctx.set_timer(self.config.timeout, Timer::Patience(txn));
         self.prepare(txn, ctx);
@@ -231,6 +234,9 @@ impl Role<Server> for Coordinator {
     fn start(&mut self, disk: &Ledger, ctx: &mut Context<'_>) {
         self.ledger = disk.clone();
         let committed: Vec<Txn> = self.ledger.committed.keys().copied().collect();
+        if ctx.incarnation() > 0 {
+            ctx.note(|| Text::new("two-phase-reads-commits").with("count", committed.len() as u64));
+        }
         for txn in committed {
             self.send_commit(txn, ctx);
         }

@@ -13,6 +13,7 @@ mod compat;
 mod coordinator;
 mod ledger;
 mod message;
+mod narration;
 mod participant;
 mod scene;
 mod server;

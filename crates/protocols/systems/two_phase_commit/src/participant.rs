@@ -187,7 +187,9 @@ impl Participant {
 
     fn record_outcome(&mut self, txn: Txn, is_committed: bool, ctx: &mut Context<'_>) {
         self.write(Record::Ended(txn, is_committed), ctx);
-        self.doubt.remove(&txn);
+        if self.doubt.remove(&txn).is_some() {
+            ctx.note(|| Text::new("two-phase-learns").with("txn", txn.name()));
+        }
         self.resume_waiting(ctx);
     }
 
@@ -247,6 +249,9 @@ impl Role<Server> for Participant {
     fn start(&mut self, disk: &Ledger, ctx: &mut Context<'_>) {
         self.books = disk.clone();
         let prepared: Vec<Txn> = self.books.prepared.keys().copied().collect();
+        if ctx.incarnation() > 0 {
+            ctx.note(|| Text::new("two-phase-reads-prepared").with("count", prepared.len() as u64));
+        }
         for txn in prepared {
             self.ask_for_outcome(txn, ctx);
         }
