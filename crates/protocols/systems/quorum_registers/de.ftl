@@ -53,6 +53,11 @@ quorum-differs = erhält von { $node } eine andere Version von { $key }; die bis
 quorum-misses = liefert eine Version von { $key }, die älter ist als der letzte Write von { $client }
 quorum-overloaded = Bei { $time } Arbeit pro Nachricht kommen die Server mit dieser Last nicht nach. Anfragen können auch ohne Fehler in den Timeout laufen.
 quorum-stands-in = nutzt { $other } als Ersatz, weil { $home } nicht antwortet
+quorum-restarts = startet mit { $count ->
+    [0] 0 Schlüsseln
+    [one] { $count } Schlüssel
+   *[other] { $count } Schlüsseln
+ } auf der Platte neu und antwortet sofort wieder
 quorum-returned = hat { $key } an { $home } übergeben
 invariant-tags-rise = steigende Tags
 breach-quorum-write = { breach-quorum-write.headline }: { breach-quorum-write.detail }

@@ -53,6 +53,11 @@ quorum-differs = gets a different version of { $key } from { $node }; the newest
 quorum-misses = returns a version of { $key } that is older than the last write by { $client }
 quorum-overloaded = With { $time } of work per message, the servers cannot keep up with this workload. Requests may time out even without a fault.
 quorum-stands-in = uses { $other } as a fallback because { $home } does not respond
+quorum-restarts = restarts with { $count ->
+    [0] no keys
+    [one] { $count } key
+   *[other] { $count } keys
+ } on its disk, and answers requests at once
 quorum-returned = has handed off { $key } to { $home }
 invariant-tags-rise = increasing tags
 breach-quorum-write = { breach-quorum-write.headline }: { breach-quorum-write.detail }

@@ -53,6 +53,11 @@ quorum-differs = recibe de { $node } una versión distinta de { $key }; la más 
 quorum-misses = da a { $client } una versión de { $key } anterior a su propia última escritura
 quorum-overloaded = Con { $time } de trabajo por mensaje, los servidores no dan abasto con esta carga. Las peticiones pueden agotar su timeout incluso sin fallos.
 quorum-stands-in = usa a { $other } como sustituto porque { $home } no responde
+quorum-restarts = se reinicia con { $count ->
+    [0] 0 claves
+    [one] { $count } clave
+   *[other] { $count } claves
+ } en su disco y responde de inmediato
 quorum-returned = ha entregado { $key } a { $home }
 invariant-tags-rise = etiquetas crecientes
 breach-quorum-write = { breach-quorum-write.headline }: { breach-quorum-write.detail }

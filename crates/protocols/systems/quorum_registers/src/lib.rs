@@ -17,6 +17,7 @@ mod compat;
 mod coordinator;
 mod copies;
 mod message;
+mod narration;
 mod scene;
 mod server;
 mod view;

@@ -175,6 +175,9 @@ impl Node for Server {
 
     fn start(&mut self, disk: &Copies, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
+        if self.keeps && ctx.incarnation() > 0 {
+            ctx.note(|| Text::new("quorum-restarts").with("count", self.copies.held.len() as u64));
+        }
         if !self.copies.hints.is_empty() {
             self.schedule_handoff(ctx);
         }

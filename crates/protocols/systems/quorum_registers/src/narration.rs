@@ -1,0 +1,233 @@
+//! Says whether the coordinators can gather their quorums, and what the quorum sizes allow.
+
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_sim::declare::{Aspect, Settings, Value};
+use netsplit_sim::time::{MILLISECOND, Nanos};
+use netsplit_sim::view::{Arg, Text};
+
+use crate::{Config, ContactPolicy, CoordinatorPlacement, Server, Tags};
+
+/// A smaller difference between two clocks is not worth reporting.
+const NOTABLE_SKEW: Nanos = 50 * MILLISECOND;
+
+pub(crate) static NARRATOR: Narrator =
+    Narrator::new(narrate, decide).with_costs(&[Cost::Peak("behind"), Cost::Peak("hints")]);
+
+fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
+    let Some(cluster) = Snapshot::new(context) else { return };
+    let waits = [cluster.lost_coordinators(), cluster.quorum(), cluster.clock_skew(), cluster.slowness()];
+    let rule =
+        Reason::standing_rule(Text::new("why-quorum-rule")).with("overlap", cluster.overlap()).setting("w");
+    let all = waits.into_iter().flatten().chain([rule]).chain(cluster.risks());
+    reasons.extend(all.map(|reason| reason.with("n", cluster.n).with("r", cluster.r).with("w", cluster.w)));
+}
+
+fn decide(note: &Text, _: &Settings) -> Option<Reason> {
+    Some(match note.id {
+        "quorum-stands-in" => Reason::decision(Decision::Reroute).setting("sloppy"),
+        "quorum-returned" => Reason::decision(Decision::Repair),
+        "quorum-restarts" => Reason::decision(Decision::Recover),
+        _ => return None,
+    })
+}
+
+fn set_size(trade_off: &'static str, id: &str, size: u32) -> WhatIf {
+    WhatIf::new(trade_off).set(id, Value::Int(size.into()))
+}
+
+/// The cluster at one instant. The servers have the first node ids, and the first `n` are the replicas.
+struct Snapshot<'a, 'b> {
+    context: &'a NarrationContext<'b>,
+    config: Config,
+    servers: u32,
+    n: u32,
+    r: u32,
+    w: u32,
+    running_clients: Vec<u32>,
+}
+
+impl<'a, 'b> Snapshot<'a, 'b> {
+    fn new(context: &'a NarrationContext<'b>) -> Option<Self> {
+        let config = Config::of(context.settings());
+        let servers = context.servers::<Server>().first()?.1.servers.len() as u32;
+        let ((r, w), n) = (config.quorums(servers), config.copies.min(servers));
+        let clients = servers..context.core.nodes.len() as u32;
+        let running_clients = clients.filter(|client| context.is_running(*client)).collect();
+        Some(Self { context, config, servers, n, r, w, running_clients })
+    }
+
+    /// Returns the servers that clients use as coordinators.
+    fn entry_servers(&self) -> std::ops::Range<u32> {
+        match self.config.coordinator {
+            CoordinatorPlacement::Client => 0..0,
+            CoordinatorPlacement::Asked => 0..self.servers,
+            CoordinatorPlacement::First => 0..1,
+        }
+    }
+
+    fn has_clients(&self, server: u32) -> bool {
+        self.running_clients.iter().any(|client| self.context.are_connected(*client, server))
+    }
+
+    /// Returns the nodes that coordinate requests now, without the clients that are cut off from every running server.
+    fn coordinators(&self) -> Vec<u32> {
+        if self.config.coordinator != CoordinatorPlacement::Client {
+            return self.entry_servers().filter(|server| self.has_clients(*server)).collect();
+        }
+        let running = || (0..self.servers).filter(|server| self.context.is_running(*server));
+        let is_connected = |client: &u32| {
+            running().next().is_none() || running().any(|it| self.context.are_connected(*client, it))
+        };
+        self.running_clients.iter().copied().filter(is_connected).collect()
+    }
+
+    fn lost_coordinators(&self) -> Option<Reason> {
+        let has_any_contact = (0..self.servers).any(|server| self.has_clients(server));
+        let is_lost = |it: &u32| !self.context.is_running(*it) || has_any_contact && !self.has_clients(*it);
+        let lost: Vec<u32> = self.entry_servers().filter(is_lost).collect();
+        let kind =
+            if lost.len() == self.entry_servers().len() { Reason::blocking } else { Reason::degrading };
+        let own = WhatIf::new("why-quorum-if-client").choose("coordinator", "client");
+        (!lost.is_empty()).then(|| {
+            kind(Text::new("why-quorum-no-coordinator")).by(lost).setting("coordinator").what_if(own)
+        })
+    }
+
+    /// Returns how many servers answer a coordinator's reads, and how many of them can also store its writes.
+    fn responses(&self, coordinator: u32) -> (u32, u32) {
+        let eligible = if self.config.sloppy { self.servers } else { self.n };
+        let answering = (0..eligible).filter(|server| self.context.are_connected(coordinator, *server));
+        answering
+            .fold((0, 0), |(reads, writes), it| (reads + 1, writes + u32::from(self.context.can_sync(it))))
+    }
+
+    fn stores_for(&self, coordinator: u32, server: u32) -> bool {
+        self.context.are_connected(coordinator, server) && self.context.can_sync(server)
+    }
+
+    /// Describes the quorums of the coordinator that gets the fewest responses.
+    fn quorum(&self) -> Option<Reason> {
+        let counts = Vec::from_iter(self.coordinators().into_iter().map(|it| (self.responses(it), it)));
+        let has_quorums = |(reads, writes): (u32, u32)| reads >= self.r && writes >= self.w;
+        let ((reads, writes), coordinator) = *counts.iter().min_by_key(|(it, _)| (has_quorums(*it), it.1))?;
+        let missing = Vec::from_iter((0..self.n).filter(|replica| !self.stores_for(coordinator, *replica)));
+        if has_quorums((reads, writes)) {
+            return self.without(coordinator, missing);
+        }
+        let (id, setting, have, need) = if reads < self.r {
+            ("why-quorum-too-few-reads", "r", reads, self.r)
+        } else {
+            ("why-quorum-too-few-writes", "w", writes, self.w)
+        };
+        let mut smaller = WhatIf::new("why-quorum-if-smaller");
+        for (id, available, size) in [("r", reads, self.r), ("w", writes, self.w)] {
+            if available < size {
+                smaller = smaller.set(id, Value::Int(available.max(1).into()));
+            }
+        }
+        let kind =
+            if counts.iter().any(|(it, _)| has_quorums(*it)) { Reason::degrading } else { Reason::blocking };
+        let stuck = counts.iter().filter(|(it, _)| *it == (reads, writes)).map(|(_, node)| *node);
+        let wait = kind(Text::new(id)).by(stuck).awaiting(missing).tally(have.into(), need.into());
+        let wait = wait.setting(setting).what_if(smaller);
+        Some(if self.servers > self.n {
+            wait.what_if(WhatIf::new("why-quorum-if-sloppy").turn_on("sloppy"))
+        } else {
+            wait
+        })
+    }
+
+    /// Explains how a coordinator gets its quorums without the replicas in `missing`.
+    fn without(&self, coordinator: u32, missing: Vec<u32>) -> Option<Reason> {
+        if missing.is_empty() {
+            let spares =
+                Vec::from_iter((self.n..self.servers).filter(|it| !self.stores_for(coordinator, *it)));
+            return (!spares.is_empty())
+                .then(|| Reason::tolerated(Text::new("why-quorum-no-replica")).by(spares));
+        }
+        let working = self.n - missing.len() as u32;
+        let answering = (0..self.n).filter(|it| self.context.are_connected(coordinator, *it)).count() as u32;
+        let asks_all = self.config.ask == ContactPolicy::All;
+        let wait = if asks_all && answering >= self.r && working >= self.w {
+            Reason::tolerated(Text::new("why-quorum-enough"))
+                .tally(working.into(), self.w.into())
+                .setting("w")
+        } else if self.config.sloppy {
+            let wait = Reason::degrading(Text::new("why-quorum-sloppy"))
+                .with("timeout", Arg::Time(self.config.patience));
+            wait.setting("patience").what_if(WhatIf::new("why-quorum-if-timeout").scale("patience", 0.5))
+        } else {
+            let wait = Reason::degrading(Text::new("why-quorum-random")).setting("ask");
+            wait.what_if(WhatIf::new("why-quorum-if-all").choose("ask", "all"))
+        };
+        Some(wait.awaiting(missing))
+    }
+
+    fn slowness(&self) -> Option<Reason> {
+        let slow = Vec::from_iter(
+            (0..self.servers).filter(|it| self.config.service > 0 && self.context.is_slow(*it)),
+        );
+        let is_fast =
+            |it: &u32| self.context.is_running(*it) && self.context.can_sync(*it) && !slow.contains(it);
+        let fast = (0..self.n).filter(is_fast).count() as u32;
+        let is_avoided =
+            self.config.ask == ContactPolicy::All && fast >= self.r.max(self.w) || fast == self.n;
+        let wait = if is_avoided && !slow.iter().any(|it| self.entry_servers().contains(it)) {
+            Reason::tolerated(Text::new("why-quorum-slow-ignored"))
+        } else {
+            Reason::degrading(Text::new("why-quorum-slow"))
+        };
+        (!slow.is_empty()).then(|| wait.awaiting(slow))
+    }
+
+    fn clock_skew(&self) -> Option<Reason> {
+        if self.config.tags != Tags::Clock {
+            return None;
+        }
+        let clocks =
+            Vec::from_iter(self.coordinators().into_iter().map(|it| (self.context.status(it).clock, it)));
+        let ((latest, ahead), (earliest, behind)) = (*clocks.iter().max()?, *clocks.iter().min()?);
+        let wait = Reason::degrading(Text::new("why-quorum-skew")).by([ahead]).with_nodes("behind", [behind]);
+        (latest - earliest > NOTABLE_SKEW)
+            .then(|| about_tags(wait.with("skew", Arg::Time(latest - earliest))))
+    }
+
+    fn overlap(&self) -> &'static str {
+        match self.r + self.w > self.n {
+            false => "none",
+            true if self.config.sloppy => "sloppy",
+            true => "always",
+        }
+    }
+
+    fn risks(&self) -> Vec<Reason> {
+        let risk = |id| Reason::risk(Aspect::Consistency, Text::new(id));
+        let mut risks = Vec::new();
+        if self.r + self.w <= self.n {
+            let overlap = set_size("why-quorum-if-larger", "r", self.n + 1 - self.w);
+            risks.push(risk("why-quorum-risk-overlap").setting("r").what_if(overlap));
+        }
+        if self.config.sloppy {
+            let strict = WhatIf::new("why-quorum-if-strict").set("sloppy", Value::Bool(false));
+            risks.push(risk("why-quorum-risk-sloppy").setting("sloppy").what_if(strict));
+        }
+        if self.config.tags == Tags::Clock {
+            let position = if self.clock_skew().is_some() { 0 } else { risks.len() };
+            risks.insert(position, about_tags(risk("why-quorum-risk-clock")));
+        }
+        if !self.config.write_back {
+            let write_back = WhatIf::new("why-quorum-if-write-back").turn_on("write_back");
+            risks.push(risk("why-quorum-risk-write-back").setting("write_back").what_if(write_back));
+        }
+        for aspect in [Aspect::Consistency, Aspect::Durability] {
+            let more = set_size("why-quorum-if-larger", "w", self.n.min(self.w + 1));
+            let risk = Reason::risk(aspect, Text::new("why-quorum-risk-disks")).setting("w");
+            risks.push(if self.w < self.n { risk.what_if(more) } else { risk });
+        }
+        risks
+    }
+}
+
+fn about_tags(reason: Reason) -> Reason {
+    reason.setting("tags").what_if(WhatIf::new("why-quorum-if-query").choose("tags", "query"))
+}
