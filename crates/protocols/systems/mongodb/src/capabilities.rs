@@ -3,9 +3,13 @@
 use netsplit_parts::capabilities::ignored::Condition::{Because, Is, Off};
 use netsplit_parts::capabilities::ignored::{Fact, NO_READS, NO_WRITES, Rule};
 use netsplit_parts::capabilities::{ActionRules, Capabilities, PartRules, Vocabulary};
+use netsplit_parts::narrator_on_demand;
+
+use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("shard_key balancer write_concern read_concern read_preference journaled")
     .with_actions(&[ActionRules::on_roles(&["resync", "initiate"], &["server", "mongod", "config"])])
     .with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED_PARAMS));

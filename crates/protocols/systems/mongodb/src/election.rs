@@ -46,7 +46,7 @@ pub struct Candidacy {
     pub dry: bool,
     /// The members that voted yes.
     pub votes: Vec<NodeId>,
-    refused_by: Vec<NodeId>,
+    pub(crate) refused_by: Vec<NodeId>,
     /// In a catch-up takeover, the primary whose vote is required.
     primary: Option<NodeId>,
 }
@@ -65,6 +65,7 @@ impl Server {
         if self.state == State::Secondary && self.member_config().electable() {
             let due = ctx.elapsed() + self.config.election + self.election_offset(ctx);
             self.election_timeout.set(due, Timer::Election, ctx);
+            self.election_timeout_start.0 = ctx.elapsed();
         } else {
             self.election_timeout.clear();
         }

@@ -44,7 +44,7 @@ pub struct Fetcher {
     /// The fetcher's state.
     pub step: Step,
     pub(super) number: u32,
-    timeout: Deadline,
+    pub(crate) timeout: Deadline,
     choose_deadline: Deadline,
     has_restarted: bool,
     source_rollback_id: u64,

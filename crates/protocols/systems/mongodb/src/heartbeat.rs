@@ -38,13 +38,13 @@ pub struct Peer {
     /// The number of heartbeats that it has answered.
     pub pings: u32,
     /// When it was last known to be alive, directly or through a forwarded position.
-    last_contact: Nanos,
-    stale: bool,
+    pub(crate) last_contact: Nanos,
+    pub(crate) stale: bool,
     /// Whether a heartbeat to it has completed or failed since heartbeats were restarted.
     pub(super) updated_since_restart: bool,
     pub(super) number: u32,
     /// When the pending heartbeat was first sent, and when it was last retried.
-    pending_heartbeat: Option<(Nanos, Nanos)>,
+    pub(crate) pending_heartbeat: Option<(Nanos, Nanos)>,
     retries: u32,
     timer: Deadline,
 }

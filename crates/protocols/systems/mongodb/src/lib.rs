@@ -33,6 +33,7 @@ mod election;
 mod fetch;
 mod heartbeat;
 mod message;
+mod narration;
 mod operator;
 mod oplog;
 mod params;

@@ -138,6 +138,8 @@ pub struct Server {
     /// The member that this one believes is the primary.
     pub primary: Option<NodeId>,
     pub(super) election_timeout: Deadline,
+    /// When the election timeout was last reset (elapsed ns).
+    pub(crate) election_timeout_start: DisplayOnly<Nanos>,
     pub(super) election_draws: u64,
     pub(super) liveness_check: Deadline,
     pub(super) takeover: Deadline,
@@ -204,6 +206,7 @@ impl Server {
             journal_flush: Deadline::default(),
             primary: None,
             election_timeout: Deadline::default(),
+            election_timeout_start: DisplayOnly(0),
             election_draws: 0,
             liveness_check: Deadline::default(),
             takeover: Deadline::default(),

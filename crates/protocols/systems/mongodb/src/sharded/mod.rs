@@ -25,6 +25,7 @@ mod data;
 mod donor;
 mod member;
 mod message;
+pub(crate) mod narration;
 mod recipient;
 mod router;
 pub(crate) mod routing_table;

@@ -40,7 +40,7 @@ pub struct Router {
     calls: Calls,
     /// The cached routing table.
     pub chart: Option<Arc<RoutingTable>>,
-    is_refreshing: bool,
+    pub(crate) is_refreshing: bool,
     last_number: u64,
     pending: Map<u64, PendingRequest>,
     /// The number of requests that shards rejected with `StaleConfig`.
