@@ -4,7 +4,7 @@ use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::Set;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::view::Text;
+use netsplit_sim::view::{Arg, Text};
 
 use super::message::Ceph;
 use super::{Member, Osd, Timer};
@@ -19,7 +19,7 @@ const MIN_PEERS: usize = 10;
 #[derive(Clone, Debug, Default)]
 pub struct HeartbeatInfo {
     /// The send times of the unanswered pings.
-    unanswered_pings: Vec<Nanos>,
+    pub(crate) unanswered_pings: Vec<Nanos>,
     /// The time of the peer's latest reply.
     last_reply: Option<Nanos>,
     /// When it was last reported to the monitors as silent.
@@ -102,7 +102,7 @@ impl Osd {
             if is_repeated {
                 ctx.send(self.plan.monitor, Envelope::Server(report));
             } else {
-                ctx.note(|| Text::new("ceph-misses").with("osd", NodeId(osd)));
+                ctx.note(|| Text::new("ceph-misses").with("osd", NodeId(osd)).with("time", Arg::Time(grace)));
                 self.send_to_monitors(report, ctx);
             }
         }

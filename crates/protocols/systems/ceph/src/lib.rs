@@ -29,6 +29,7 @@ mod map;
 mod map_updates;
 mod message;
 mod monitor;
+mod narration;
 mod objecter;
 mod osd;
 mod params;

@@ -7,7 +7,7 @@ use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::view::{Detail, NodeView, Remedy, Text};
+use netsplit_sim::view::{Arg, Detail, NodeView, Remedy, Text};
 
 use super::crush::ONE;
 use super::map::{Maps, OsdMap};
@@ -19,7 +19,11 @@ use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 
 /// `mon_osd_min_down_reporters`. The reporters must be on different hosts (`mon_osd_reporter_subtree_level`).
-const MIN_DOWN_REPORTERS: usize = 2;
+pub(crate) const MIN_DOWN_REPORTERS: usize = 2;
+/// `mon_osd_min_up_ratio` (%).
+pub(crate) const MIN_UP_PERCENT: usize = 30;
+/// `mon_osd_min_in_ratio` (%).
+pub(crate) const MIN_IN_PERCENT: usize = 75;
 /// The number of random OSDs that are sent each new map: one for each of three monitors.
 const RANDOM_RECIPIENTS: u64 = 3;
 const RECIPIENT: Purpose = Purpose::named("ceph.told");
@@ -227,9 +231,35 @@ impl Monitor {
         osds.iter().filter(|osd| counts(osd)).count() * 100 >= percent * osds.len()
     }
 
+    /// Whether enough OSDs are up that one more may be marked down.
+    pub(crate) fn may_mark_down(&self) -> bool {
+        self.meets_ratio(MIN_UP_PERCENT, |osd| osd.up)
+    }
+
+    /// Whether all OSDs in this one's rack are down, and there are other racks.
+    fn is_rack_down(&self, osd: u32) -> bool {
+        let rack = self.plan.racks[osd as usize];
+        let mut rack_osds = (0..self.plan.osds).filter(|other| self.plan.racks[*other as usize] == rack);
+        let has_other_racks = rack_osds.clone().count() < self.plan.osds as usize;
+        has_other_racks && !rack_osds.any(|other| self.newest().is_up(other))
+    }
+
+    /// When an OSD was marked down, unless something keeps it from being marked out (elapsed ns).
+    pub(crate) fn out_timer_start(&self, osd: u32) -> Option<Nanos> {
+        let may_mark_out = self.plan.config.marks_out
+            && !self.is_rack_down(osd)
+            && self.meets_ratio(MIN_IN_PERCENT, |osd| osd.taken > 0);
+        self.down_since.get(&osd).copied().filter(|_| may_mark_out)
+    }
+
+    /// Whether the monitors have a store, without which they cannot run.
+    pub(crate) fn has_store(&self) -> bool {
+        self.store == StoreState::Intact
+    }
+
     /// Marks an OSD as down. `is_dead` says that its process is known to be gone, and `note` explains why.
     fn mark_down(&mut self, osd: u32, is_dead: bool, note: Text, ctx: &mut Ctx<'_, Member>) {
-        if !self.newest().is_up(osd) || !self.meets_ratio(30, |osd| osd.up) {
+        if !self.newest().is_up(osd) || !self.may_mark_down() {
             return;
         }
         let state = &mut self.pending_map_mut(ctx).osds[osd as usize];
@@ -276,7 +306,9 @@ impl Monitor {
         if let Some(reporter) = reporter.filter(|_| {
             hosts.len() >= MIN_DOWN_REPORTERS && now - since >= self.plan.config.heartbeat_grace()
         }) {
-            self.mark_down(osd, false, Text::new("ceph-down-silent").with("by", NodeId(reporter)), ctx);
+            let grace = Arg::Time(self.plan.config.heartbeat_grace());
+            let note = Text::new("ceph-down-silent").with("by", NodeId(reporter)).with("time", grace);
+            self.mark_down(osd, false, note, ctx);
         }
     }
 
@@ -286,7 +318,12 @@ impl Monitor {
         let (now, timeout) = (ctx.elapsed(), self.plan.config.beacon_timeout());
         let overdue = self.beacons.iter().filter(|(_, at)| now - **at > timeout).map(|(osd, _)| *osd);
         for osd in overdue.collect::<Vec<_>>() {
-            self.mark_down(osd, false, Text::new("ceph-down-no-beacon"), ctx);
+            self.mark_down(
+                osd,
+                false,
+                Text::new("ceph-down-no-beacon").with("time", Arg::Time(timeout)),
+                ctx,
+            );
         }
     }
 
@@ -300,19 +337,17 @@ impl Monitor {
         let now = ctx.elapsed();
         let down: Vec<(u32, Nanos)> = self.down_since.iter().map(|(osd, since)| (*osd, *since)).collect();
         for (osd, since) in down {
-            let rack = self.plan.racks[osd as usize];
-            let rack_osds = (0..self.plan.osds).filter(|other| self.plan.racks[*other as usize] == rack);
-            let has_other_racks = rack_osds.clone().count() < self.plan.osds as usize;
-            if has_other_racks && !rack_osds.clone().any(|other| self.newest().is_up(other)) {
+            if self.is_rack_down(osd) {
                 self.down_since.insert(osd, now);
                 continue;
             }
             let is_in = self.newest().osds[osd as usize].taken > 0;
             let is_due = self.plan.config.marks_out && now - since >= self.plan.config.down_out_interval();
-            if is_due && is_in && self.meets_ratio(75, |osd| osd.taken > 0) {
+            if is_due && is_in && self.meets_ratio(MIN_IN_PERCENT, |osd| osd.taken > 0) {
                 let state = &mut self.pending_map_mut(ctx).osds[osd as usize];
                 (state.taken, state.auto_out) = (0, true);
-                ctx.notable(|| Text::new("ceph-out").with("osd", NodeId(osd)));
+                let interval = Arg::Time(self.plan.config.down_out_interval());
+                ctx.notable(|| Text::new("ceph-out").with("osd", NodeId(osd)).with("time", interval));
             }
         }
         ctx.set_timer(self.plan.config.monitor_tick_interval(), Timer::Slow);
