@@ -21,6 +21,8 @@ const PARTNER: Purpose = Purpose::named("cassandra.gossip");
 const SEEDS: u32 = 2;
 /// The number of heartbeat intervals in the failure detector's window.
 const SAMPLES: u64 = 1_000;
+/// ln 10, in millionths.
+const LN: u128 = 2_302_585;
 
 /// A node's membership status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -62,7 +64,7 @@ pub struct Peer {
     /// When the peer was marked as down (ns of elapsed time).
     pub since: Nanos,
     /// When its heartbeat last increased (ns).
-    last_heartbeat: Nanos,
+    pub(super) last_heartbeat: Nanos,
     /// The number and the sum of the intervals between heartbeats in the window.
     interval_count: u64,
     interval_sum: Nanos,
@@ -99,11 +101,15 @@ impl Peer {
     /// Whether phi exceeds the threshold. Phi is -log10 of the probability of a silence this long, assuming
     /// exponentially distributed intervals.
     fn is_convicted(&self, now: Nanos, config: &Config) -> bool {
-        /// ln 10, in millionths.
-        const LN: u128 = 2_302_585;
         let silence =
             u128::from(now.saturating_sub(self.last_heartbeat)) * u128::from(self.interval_count) * 1_000_000;
         silence > u128::from(config.phi_convict_threshold) * LN * u128::from(self.interval_sum.max(1))
+    }
+
+    /// The silence after which phi exceeds the threshold.
+    pub(super) fn tolerated_silence(&self, config: &Config) -> Nanos {
+        let scaled_sum = u128::from(config.phi_convict_threshold) * LN * u128::from(self.interval_sum);
+        (scaled_sum / (u128::from(self.interval_count) * 1_000_000)) as Nanos
     }
 
     pub(super) fn digest(&self) -> u64 {

@@ -31,6 +31,7 @@ mod hints;
 mod lwt;
 mod message;
 mod moves;
+mod narration;
 mod params;
 mod read;
 mod repair;

@@ -263,15 +263,13 @@ impl Server {
     }
 
     /// Whether it accepts clients. It does not while it starts or joins, or after it has left or halted.
-    fn accepts_clients(&self, ctx: &Ctx<'_, Self>) -> bool {
+    pub(super) fn accepts_clients(&self, incarnation: u32, elapsed: Nanos) -> bool {
         let is_member = matches!(self.own.status, Status::Normal | Status::Leaving);
-        is_member
-            && self.halted.is_none()
-            && (ctx.incarnation() == 0 || ctx.elapsed() >= self.config.settle_time())
+        is_member && self.halted.is_none() && (incarnation == 0 || elapsed >= self.config.settle_time())
     }
 
     fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
-        if !self.accepts_clients(ctx) {
+        if !self.accepts_clients(ctx.incarnation(), ctx.elapsed()) {
             return request.reply(Answer::Redirect(None), ctx);
         }
         let operation = request.operation;

@@ -223,7 +223,7 @@ fn partitioning(nodes: &[(usize, &Server)], ring: &Ring) -> Partitioning {
 }
 
 /// A range's size as a fraction of the ring.
-fn share_of((from, to): &RingRange) -> f64 {
+pub(super) fn share_of((from, to): &RingRange) -> f64 {
     match to.wrapping_sub(*from) {
         0 => 1.0,
         size => size as f64 / (1u128 << 64) as f64,
