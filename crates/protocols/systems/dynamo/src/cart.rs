@@ -82,7 +82,12 @@ impl Server {
             cart_operation.to = Some(to);
         }
         self.send_request(to, id, key, object_request, false, ctx);
-        ctx.set_timer(self.config.patience.saturating_mul(3), Timer::Silent(id, step));
+        ctx.set_timer(self.request_timeout(), Timer::Silent(id, step));
+    }
+
+    /// How long a client waits for a node, which may have to forward the request and wait for replicas.
+    pub(super) fn request_timeout(&self) -> Nanos {
+        self.config.patience.saturating_mul(3)
     }
 
     /// The load balancer's choice among the healthy nodes: fixed per client with affinity, and random

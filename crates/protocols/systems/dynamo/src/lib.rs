@@ -27,6 +27,7 @@ mod compat;
 mod coordinate;
 mod members;
 mod message;
+mod narration;
 mod params;
 mod repair;
 mod ring;
