@@ -9,6 +9,7 @@
 
 mod capabilities;
 mod compat;
+mod narration;
 mod protocol;
 mod scene;
 mod view;
