@@ -16,6 +16,7 @@ mod capabilities;
 mod compat;
 mod items;
 mod message;
+mod narration;
 mod near;
 mod rumor;
 mod scene;

@@ -58,7 +58,7 @@ pub enum Timer {
 pub struct Site {
     pub(super) config: Arc<Config>,
     peer_selector: PeerSelector,
-    sites: u32,
+    pub(super) sites: u32,
     phase: Nanos,
     pub(super) items: Items,
     is_cycle_timer_set: bool,

@@ -1,0 +1,151 @@
+//! Says how each fault affects the spread of updates.
+//!
+//! There may be thousands of sites, so the waits start from the faults instead of examining every site.
+
+use netsplit_parts::client::Route;
+use netsplit_parts::host::Hosted;
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_sim::declare::{Aspect, Settings};
+use netsplit_sim::fault::{Entry, Fault, FaultKind};
+use netsplit_sim::time::MILLISECOND;
+use netsplit_sim::view::{Arg, Text};
+
+use crate::{Config, Repair, RumorMode, Site};
+
+pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[Cost::Peak("copies")]);
+
+/// The number of faults that are examined, which bounds the work in a large cluster.
+const MAX_FAULTS: usize = 4;
+
+fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
+    let Some(first) = context.nodes::<Hosted<Site>>().first().and_then(Hosted::server) else { return };
+    let (config, sites) = (Config::of(context.settings()), first.sites);
+    let (running, stopped): (Vec<u32>, Vec<u32>) = (0..sites).partition(|site| context.is_running(*site));
+    reasons.extend(failing_requests(context, sites, &running));
+    if !stopped.is_empty() && !running.is_empty() {
+        reasons.push(missed_updates("why-epidemics-absent", &config).awaiting(stopped));
+    }
+    for fault in current_faults(context, &config).take(MAX_FAULTS) {
+        let affected = context.core.selected(&fault.from).into_iter().map(|node| node.0);
+        let site = affected.filter(|node| *node < sites).find(|site| context.is_running(*site));
+        reasons.extend(match fault.kind {
+            FaultKind::Partition(_) | FaultKind::Cut | FaultKind::OneWay | FaultKind::Flap(_) => {
+                site.or(running.first().copied()).and_then(|site| cut_link(context, site, &running, &config))
+            }
+            _ => site.and_then(|site| own_wait(context, site, &fault.kind, &config)),
+        });
+    }
+    let spread = match config.rumors {
+        RumorMode::Off if config.mail => "mail",
+        RumorMode::Off => "none",
+        _ => "rumors",
+    };
+    let rule = Reason::standing_rule(Text::new("why-epidemics-rule")).with("spread", spread);
+    reasons.push(about_repair(rule.with("cycle", Arg::Time(config.cycle)), &config));
+    add_risks(&config, reasons);
+}
+
+/// Returns the active faults, and the disks that were lost within the last anti-entropy interval.
+fn current_faults<'a>(
+    context: &'a NarrationContext<'_>,
+    config: &'a Config,
+) -> impl Iterator<Item = &'a Fault> {
+    (0..).zip(&context.core.entries).filter_map(|(index, entry)| {
+        let Entry::Fault(fault) = entry else { return None };
+        let is_current = match fault.kind {
+            FaultKind::Crash { .. } | FaultKind::Pause => false,
+            FaultKind::LoseDisk => context.now().checked_sub(fault.at)? < config.anti_entropy_every,
+            FaultKind::ClockJump(_) => fault.at <= context.now(),
+            _ => context.core.active.binary_search(&index).is_ok(),
+        };
+        is_current.then_some(fault)
+    })
+}
+
+/// Adds whether and how often anti-entropy repairs the sites that have missed an update.
+fn about_repair(reason: Reason, config: &Config) -> Reason {
+    let reason = reason.with("every", Arg::Time(config.anti_entropy_every));
+    if config.anti_entropy == Repair::Off {
+        let repair = WhatIf::new("why-epidemics-if-anti-entropy").choose("anti_entropy", "push_pull");
+        reason.with("repair", "off").setting("anti_entropy").what_if(repair)
+    } else {
+        let sooner = WhatIf::new("why-epidemics-if-interval").scale("anti_entropy_every", 0.5);
+        reason.with("repair", "on").setting("anti_entropy_every").what_if(sooner)
+    }
+}
+
+/// Describes a fault through which sites miss updates.
+fn missed_updates(id: &'static str, config: &Config) -> Reason {
+    about_repair(Reason::degrading(Text::new(id)), config)
+}
+
+/// Reports a client that sends requests to a site that it cannot reach, although it could reach another.
+fn failing_requests(context: &NarrationContext<'_>, sites: u32, running: &[u32]) -> Option<Reason> {
+    if running.is_empty() {
+        return Some(Reason::blocking(Text::new("why-epidemics-no-site")));
+    }
+    let clients = context.nodes::<Hosted<Site>>().get(sites as usize..)?;
+    let is_sticky = clients.first()?.client()?.config().route == Route::Sticky;
+    let indices = if is_sticky { 0..clients.len() as u32 } else { 0..1 };
+    indices.filter(|index| context.is_running(sites + index)).find_map(|index| {
+        let (node, own_site) = (sites + index, index % sites);
+        let (id, targets) = if is_sticky {
+            ("why-epidemics-sticky", own_site..own_site + 1)
+        } else {
+            ("why-epidemics-any", 0..sites)
+        };
+        let reaches = |site: &u32| context.are_connected(node, *site);
+        let silent = Vec::from_iter(targets.filter(|site| !reaches(site)));
+        (!silent.is_empty() && running.iter().any(reaches))
+            .then(|| Reason::degrading(Text::new(id)).by([node]).awaiting(silent))
+    })
+}
+
+/// Reports the running sites with which a site cannot gossip.
+fn cut_link(context: &NarrationContext<'_>, site: u32, running: &[u32], config: &Config) -> Option<Reason> {
+    let (near, far): (Vec<u32>, Vec<u32>) =
+        running.iter().partition(|other| context.are_connected(site, **other));
+    let first = *far.first()?;
+    let relays = config.rumors != RumorMode::Off || config.anti_entropy != Repair::Off;
+    let wait = if relays && near.iter().any(|relay| context.are_connected(*relay, first)) {
+        Reason::tolerated(Text::new("why-epidemics-detour")).awaiting([first])
+    } else {
+        missed_updates("why-epidemics-split", config).awaiting(far)
+    };
+    Some(wait.by([site]))
+}
+
+fn own_wait(context: &NarrationContext<'_>, site: u32, fault: &FaultKind, config: &Config) -> Option<Reason> {
+    let clock_error = context.status(site).clock.abs_diff(context.now());
+    let wait = match fault {
+        FaultKind::FillDisk => missed_updates("why-epidemics-disk-full", config),
+        FaultKind::LoseDisk => missed_updates("why-epidemics-empty-disk", config),
+        FaultKind::StallDisk => Reason::degrading(Text::new("why-epidemics-disk-stalled")),
+        FaultKind::Slow(_) => Reason::tolerated(Text::new("why-epidemics-slow")),
+        FaultKind::ClockOffset(_) | FaultKind::ClockDrift(_) | FaultKind::ClockJump(_)
+            if clock_error >= MILLISECOND =>
+        {
+            Reason::degrading(Text::new("why-epidemics-clock")).with("error", Arg::Time(clock_error))
+        }
+        _ => return None,
+    };
+    Some(wait.by([site]))
+}
+
+fn add_risks(config: &Config, reasons: &mut Vec<Reason>) {
+    let risk = |id| Reason::risk(Aspect::Consistency, Text::new(id));
+    reasons.push(about_repair(risk("why-epidemics-stale"), config));
+    reasons.push(if config.certificates {
+        let longer = WhatIf::new("why-epidemics-if-retention").scale("certificate_for", 4.0);
+        risk("why-epidemics-expiry").setting("certificate_for").what_if(longer)
+    } else {
+        let certificates = WhatIf::new("why-epidemics-if-certificates").turn_on("certificates");
+        risk("why-epidemics-no-certificates").setting("certificates").what_if(certificates)
+    });
+    let mail = WhatIf::new("why-epidemics-if-mail").turn_on("mail");
+    reasons.push(Reason::risk(Aspect::Durability, Text::new("why-epidemics-one-copy")).what_if(mail));
+}
+
+fn decide(note: &Text, _: &Settings) -> Option<Reason> {
+    (note.id == "epidemics-awakens").then(|| Reason::decision(Decision::Repair).setting("dormant_for"))
+}
