@@ -23,6 +23,7 @@ mod deltas;
 mod history;
 mod kept;
 mod message;
+mod narration;
 mod plain;
 mod replica;
 mod scene;
