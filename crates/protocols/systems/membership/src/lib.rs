@@ -19,6 +19,7 @@ mod compat;
 mod health;
 mod member;
 mod message;
+mod narration;
 mod news;
 mod scene;
 mod view;

@@ -82,7 +82,7 @@ pub struct Member {
     /// The remaining probe targets of this round, last one first.
     remaining_targets: Vec<u32>,
     rounds: u64,
-    arrivals: Vec<Arrivals>,
+    pub(super) arrivals: Vec<Arrivals>,
     /// The number of messages sent.
     pub(super) sent: u64,
     /// The start of the next period (local elapsed time, ns).
@@ -154,7 +154,7 @@ impl Member {
 
     /// Returns the suspicion timeout, which shrinks as more members confirm the suspicion (Lifeguard, section
     /// 3.2).
-    fn suspicion_timeout(&self, confirmations: u32) -> Nanos {
+    pub(super) fn suspicion_timeout(&self, confirmations: u32) -> Nanos {
         let min_timeout =
             (f64::from(self.config.suspicion_mult) * self.scale() * self.config.period as f64) as Nanos;
         let expected_confirmations = self.config.suspicion_mult.saturating_sub(2);
@@ -360,7 +360,7 @@ impl Member {
         }
     }
 
-    fn is_silent(&self, arrivals: &Arrivals, now: Nanos) -> bool {
+    pub(super) fn is_silent(&self, arrivals: &Arrivals, now: Nanos) -> bool {
         match self.config.detector {
             Detector::Phi => {
                 arrivals.phi(now, self.config.deviation, self.config.pause) > self.config.threshold
