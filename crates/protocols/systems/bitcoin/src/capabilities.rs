@@ -3,10 +3,14 @@
 use netsplit_parts::capabilities::{
     ActionRules, Capabilities, FeaturedAction, FirstDifference, OneTimeAction, Vocabulary,
 };
+use netsplit_parts::narrator_on_demand;
 use netsplit_sim::time::{Nanos, SECOND};
+
+use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("confirmations attack attacker_share propagation_delay")
     .without_clients()
     .featuring(&[

@@ -17,6 +17,7 @@ mod mempool;
 mod message;
 mod metrics;
 mod mining;
+mod narration;
 mod node;
 mod params;
 mod peers;

@@ -22,7 +22,7 @@ use crate::transaction::Transaction;
 use crate::wallet::Wallet;
 
 /// The time after which a supervisor restarts a node that has shut down because its disk is full.
-const RESTART_DELAY: Nanos = MINUTE;
+pub(crate) const RESTART_DELAY: Nanos = MINUTE;
 
 /// The action in which Alice hands her payment to the shop.
 pub const PAY: &str = "pay";

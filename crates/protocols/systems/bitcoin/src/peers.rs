@@ -10,7 +10,7 @@ use crate::node::{Context, FullNode, Timer};
 use crate::params::MINUTE;
 
 /// Bitcoin Core's `-timeout`.
-const CONNECT_TIMEOUT: Nanos = 5 * SECOND;
+pub(crate) const CONNECT_TIMEOUT: Nanos = 5 * SECOND;
 /// The interval at which Bitcoin Core retries a peer from `-addnode`.
 const REDIAL_INTERVAL: Nanos = MINUTE;
 
