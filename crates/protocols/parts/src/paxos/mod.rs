@@ -9,6 +9,7 @@
 //! [`Replica::next_decided`]. Single-decree Paxos reuses the messages and the disk format.
 
 mod message;
+pub mod narration;
 mod replica;
 pub mod views;
 mod watch;
