@@ -17,6 +17,7 @@ multi-paxos-series-decided = Entschiedene Slots
 multi-paxos-series-order-lost = Verletzungen der Primary Order
 multi-paxos-promise-primary-order = Ein Befehl eines Leaders wird nur entschieden, wenn auch alle seine früheren Befehle entschieden werden.
 members-multi-paxos = Multi-Paxos kann seine Mitglieder über das Log ändern, aber in diesem Modell stehen sie fest.
+multi-paxos-starts-empty = startet ohne Zusagen und akzeptierte Werte auf seiner Platte neu
 
 phrase-node-round = { $node }, Runde { $round }
 

@@ -17,6 +17,7 @@ multi-paxos-series-decided = Posiciones decididas
 multi-paxos-series-order-lost = Violaciones del orden primario
 multi-paxos-promise-primary-order = Un comando de un líder solo se decide si también se deciden todos sus comandos anteriores.
 members-multi-paxos = Multi-Paxos puede cambiar sus miembros mediante el log, pero en este modelo son fijos.
+multi-paxos-starts-empty = se reinicia sin promesas ni valores aceptados en su disco
 
 phrase-node-round = { $node }, ronda { $round }
 

@@ -10,6 +10,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
+mod narration;
 mod scene;
 mod server;
 mod watch;

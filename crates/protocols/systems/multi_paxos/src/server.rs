@@ -6,7 +6,7 @@ use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{ClusterView, Detail, Item, NodeView, StoredData, localized};
+use netsplit_sim::view::{ClusterView, Detail, Item, NodeView, StoredData, Text, localized};
 
 use netsplit_parts::client::{Answer, Client, ClientMessage, Request};
 use netsplit_parts::declare::gauge;
@@ -88,6 +88,9 @@ impl Node for Server {
     type Watch = super::watch::Watch;
 
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Self>) {
+        if ctx.incarnation() > 0 && disk.promised == 0 && disk.chosen.is_empty() {
+            ctx.note(|| Text::new("multi-paxos-starts-empty"));
+        }
         self.with_replica(ctx, |replica, ctx| replica.start(disk, ctx));
     }
 

@@ -1,0 +1,9 @@
+why-multi-paxos-rule = Un líder propone un valor para cada slot, que queda elegido cuando una mayoría lo tiene en disco.
+    .rule = Una réplica que no oye heartbeats durante un timeout aleatorio de al menos { $value } inicia la fase 1 con un ballot mayor.
+why-multi-paxos-unreachable-leader = Una mayoría de las réplicas alcanza al líder, { $awaited }, pero { $node } no.
+    .rule = Las demás réplicas solo redirigen a los clientes al líder. Siguen oyendo sus heartbeats, así que no lo sustituyen.
+why-multi-paxos-window = Un líder puede tener { $value } propuestas pendientes, y cada slot se decide por separado.
+    .rule = Tras un failover puede elegirse un comando posterior aunque se pierda uno anterior del mismo líder.
+why-multi-paxos-starts-empty =
+    .rule = Vuelve a recibir del líder los valores elegidos. Pero vota de inmediato, y Paxos solo es seguro si las réplicas nunca olvidan.
+why-multi-paxos-if-window = El líder solo confirma un comando por cada ida y vuelta.
