@@ -8,6 +8,7 @@
 
 mod capabilities;
 mod message;
+mod narration;
 mod scene;
 mod server;
 mod view;

@@ -66,13 +66,18 @@ pub struct Server {
     pub store: Store,
     pub(super) attempt: Option<Attempt>,
     attempts: u64,
-    refusals: u32,
+    /// The number of its failed ballots since it last learned a decision.
+    pub(super) refusals: u32,
     highest_rejecting_ballot: Ballot,
     /// Pending client requests, each with its deadline (ns of elapsed time).
     pub(super) queue: VecDeque<(Nanos, Request)>,
     /// The latest client request, recorded for the invariant checks.
     pub asked: Option<(NodeId, Operation)>,
     timer: Option<TimerId>,
+    /// The last timer, as `(elapsed time when it was set, delay)`.
+    pub(super) timer_span: DisplayOnly<(Nanos, Nanos)>,
+    /// Whether one of its ballots has timed out since it last learned a decision.
+    pub(super) has_timed_out: DisplayOnly<bool>,
     /// The number of its ballots that were rejected since it started.
     pub preempted: u64,
     /// Its latest rejected attempts, each with the higher ballot that an acceptor had promised.
@@ -100,6 +105,8 @@ impl Server {
             queue: VecDeque::new(),
             asked: None,
             timer: None,
+            timer_span: DisplayOnly::default(),
+            has_timed_out: DisplayOnly(false),
             preempted: 0,
             rejected: DisplayOnly::default(),
             durable: Durable::default(),
@@ -123,6 +130,7 @@ impl Server {
         if let Some(timer) = self.timer.take() {
             ctx.cancel(timer);
         }
+        self.timer_span.0 = (ctx.elapsed(), delay);
         self.timer = Some(ctx.set_timer(delay, Again(self.attempts)));
     }
 
@@ -181,6 +189,13 @@ impl Server {
         for peer in Arc::clone(&self.peers).iter() {
             self.send(*peer, Decree::Prepare(decree, ballot), ctx);
         }
+    }
+
+    /// Gives up an attempt that no majority has answered.
+    fn time_out(&mut self, Attempt { decree, ballot, .. }: Attempt, ctx: &mut Ctx<'_, Self>) {
+        self.has_timed_out.0 = true;
+        ctx.note(|| Text::new("decree-times-out").with("decree", decree).with("ballot", ballot_name(ballot)));
+        self.back_off(ctx);
     }
 
     /// Backs off after a rejection or a timeout.
@@ -274,6 +289,7 @@ impl Server {
             self.voted.remove(&decree);
             self.decided.push(value);
             (self.highest_rejecting_ballot, self.refusals) = (0, 0);
+            self.has_timed_out.0 = false;
             if self.config.broken != PlantedBug::AcceptorForgets {
                 self.durable.write(Write::Decided(value), ctx);
             }
@@ -340,7 +356,10 @@ impl Node for Server {
     type Disk = Disk;
     type Watch = super::watch::Watch;
 
-    fn start(&mut self, disk: &Disk, _: &mut Ctx<'_, Self>) {
+    fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Self>) {
+        if ctx.incarnation() > 0 && disk.open.is_empty() && disk.decided.is_empty() {
+            ctx.note(|| Text::new("decree-starts-empty"));
+        }
         self.recall(disk);
     }
 
@@ -376,7 +395,10 @@ impl Node for Server {
         self.durable.retry(ctx);
         self.timer = None;
         if timer.0 == self.attempts {
-            if self.attempt.is_some() { self.back_off(ctx) } else { self.propose(ctx) }
+            match self.attempt {
+                Some(attempt) => self.time_out(attempt, ctx),
+                None => self.propose(ctx),
+            }
         }
         self.stop_if_idle(ctx);
     }
