@@ -16,6 +16,7 @@ mod capabilities;
 mod compat;
 mod lock;
 mod message;
+mod narration;
 mod node;
 mod recent;
 mod scene;

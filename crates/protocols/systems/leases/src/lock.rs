@@ -7,6 +7,7 @@ use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::message::{Disk, Lease, RequestId, Token, Write};
@@ -34,6 +35,8 @@ pub struct Lock {
     /// Requests that this server has proposed, and answers once they are decided.
     proposed: Map<(u32, RequestId), ()>,
     pub(super) grants: DisplayOnly<Grants>,
+    /// When it last started the lease's expiry timer as the leader (ns of elapsed time).
+    pub(super) expiry_started: DisplayOnly<Nanos>,
 }
 
 /// Builds a log command. `Cas` acquires the lease, `Write` renews it, and `Call` expires it.
@@ -54,6 +57,7 @@ impl Lock {
             was_leader: false,
             proposed: Map::new(),
             grants: DisplayOnly::default(),
+            expiry_started: DisplayOnly(0),
         }
     }
 
@@ -82,6 +86,7 @@ impl Lock {
 
     fn set_expiry_timer(&mut self, ctx: &mut Ctx<'_, Node>) {
         if self.holder.is_some() {
+            self.expiry_started.0 = ctx.elapsed();
             ctx.set_timer(self.config.ttl, Timer::Expire(self.token, self.renewals));
         }
     }
@@ -178,6 +183,9 @@ impl Lock {
 
 impl Role<Node> for Lock {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Node>) {
+        if ctx.incarnation() > 0 && disk.log.promised == 0 && disk.log.chosen.is_empty() {
+            ctx.note(|| Text::new("lease-lock-starts-empty"));
+        }
         self.with_replica(ctx, |replica, ctx| replica.start(&disk.log, ctx));
     }
 

@@ -119,7 +119,10 @@ impl Store {
 }
 
 impl Role<Node> for Store {
-    fn start(&mut self, disk: &Disk, _: &mut Ctx<'_, Node>) {
+    fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Node>) {
+        if ctx.incarnation() > 0 && disk.kept.token == 0 && disk.kept.last.is_empty() {
+            ctx.note(|| Text::new("lease-store-starts-empty"));
+        }
         self.recall(disk);
     }
 

@@ -5,7 +5,6 @@ use netsplit_sim::view::{
     Body, ClusterView, Detail, IntervalStyle, Item, Mark, NodeView, Text, TimelineInterval, localized,
 };
 
-use super::Clock;
 use super::lock::Lock;
 use super::node::Node;
 use super::store::Store;
@@ -43,7 +42,7 @@ pub(super) fn worker(worker: &Worker, status: &NodeStatus, detail: Detail) -> No
         }
         return view;
     };
-    let now = if worker.config.clock == Clock::Wall { status.clock } else { status.elapsed };
+    let now = worker.lease_clock(status);
     // Mark it as in doubt if its own clock says that the lease has expired.
     view.mark = if now < worker.lease_expiry { Mark::Leader } else { Mark::LeaderInDoubt };
     view.hue = token as u32;

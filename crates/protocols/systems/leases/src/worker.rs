@@ -85,6 +85,16 @@ impl Worker {
         if self.config.clock == Clock::Wall { ctx.clock() } else { ctx.elapsed() }
     }
 
+    /// The reading of that clock, for an observer.
+    pub(super) fn lease_clock(&self, status: &NodeStatus) -> Nanos {
+        if self.config.clock == Clock::Wall { status.clock } else { status.elapsed }
+    }
+
+    /// Whether it is waiting for the answer to this request for the lease.
+    pub(super) fn awaits(&self, request_id: RequestId) -> bool {
+        self.lease_request.is_some_and(|lease_request| lease_request.request_id == request_id)
+    }
+
     fn next_request_id(&mut self) -> RequestId {
         self.last_request_id += 1;
         self.last_request_id
