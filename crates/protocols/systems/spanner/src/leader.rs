@@ -58,7 +58,7 @@ pub struct ActiveTxn {
     /// The participants that have prepared, with their prepare timestamps.
     pub(super) prepare_votes: Vec<(u32, Nanos)>,
     /// The time of its last activity (ns of elapsed time).
-    last_active: Nanos,
+    pub(super) last_active: Nanos,
     /// The nodes that asked for the outcome, and for which group.
     outcome_waiters: Vec<(NodeId, u32)>,
     /// Whether it blocks an older transaction in any group. If so, it may finish but must not wait for a

@@ -14,6 +14,7 @@ mod lease;
 mod library;
 mod locks;
 mod message;
+mod narration;
 mod reads;
 mod recent;
 mod replica;

@@ -18,7 +18,7 @@ use super::server::{Context, Member, Timer};
 use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
-use netsplit_parts::truetime::{Daemon, TrueTime};
+use netsplit_parts::truetime::{Daemon, Interval, TrueTime};
 
 /// A transaction's progress at the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -74,6 +74,8 @@ pub struct Library {
     /// Each client's server for reads that do not need the leader.
     local_replicas: Arc<[NodeId]>,
     pub(super) recent: DisplayOnly<ClientEvents>,
+    /// The TrueTime interval and the local clock reading when it last chose a read timestamp (ns).
+    pub(super) last_reading: DisplayOnly<Option<(Interval, Nanos)>>,
 }
 
 /// The distinct groups of these keys.
@@ -147,7 +149,13 @@ impl Library {
             works: Map::new(),
             local_replicas,
             recent: DisplayOnly::default(),
+            last_reading: DisplayOnly(None),
         }
+    }
+
+    /// A client's server for reads that do not need the leader.
+    pub(super) fn local_replica(&self, client: NodeId) -> NodeId {
+        self.local_replicas.get((client.0 - self.servers) as usize).copied().unwrap_or_default()
     }
 
     fn send(to: NodeId, rpc: Rpc, ctx: &mut Context<'_>) {
@@ -161,7 +169,7 @@ impl Library {
             return request.reply(Answer::Refused(Cause::Error), ctx);
         }
         let client = ctx.me().0 - self.servers + 1;
-        let local_replica = self.local_replicas.get(client as usize - 1).copied().unwrap_or_default();
+        let local_replica = self.local_replica(ctx.me());
         let pending = PendingTxn {
             request,
             local_replica,
@@ -194,7 +202,11 @@ impl Library {
         pending.stage = Stage::Reading;
         if pending.groups(true, groups).is_empty() {
             let reads_latest = self.config.staleness == 0;
-            let timestamp = || self.daemon.now(&self.time, ctx).latest.saturating_sub(self.config.staleness);
+            let timestamp = || {
+                let now = self.daemon.now(&self.time, ctx);
+                self.last_reading.0 = Some((now, ctx.clock()));
+                now.latest.saturating_sub(self.config.staleness)
+            };
             pending.stage = Stage::Snapshot((read_groups.len() > 1 || !reads_latest).then(timestamp));
         }
         pending.missing.clone_from(&read_groups);

@@ -251,6 +251,7 @@ impl Replica {
             if leader_is_silent && elapsed - free_since >= rank * event.config.patience {
                 self.last_attempt_at = elapsed;
                 self.vote_free_since = None;
+                event.ctx.note(|| Text::new("spanner-stands").with("group", group_name(self.group)));
                 self.request_votes(0, event);
             }
         } else {

@@ -7,7 +7,7 @@ use netsplit_sim::node::{Ctx, NodeId, NodeStatus, Storage};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos};
-use netsplit_sim::view::{ClusterView, Detail, NodeView, localized};
+use netsplit_sim::view::{ClusterView, Detail, NodeView, Text, localized};
 
 use super::Config;
 use super::leader::Stage;
@@ -130,6 +130,12 @@ pub struct Server {
     pub(super) last_reading: (Interval, Nanos),
 }
 
+/// Moves an interval from the local clock reading at which it was taken to a later one.
+pub(super) fn advanced((interval, read_at): (Interval, Nanos), clock: Nanos) -> Interval {
+    let advance = |time: Nanos| (time + clock).saturating_sub(read_at);
+    Interval { earliest: advance(interval.earliest), latest: advance(interval.latest) }
+}
+
 impl Server {
     pub(super) fn new(config: Arc<Config>, me: NodeId, nodes: u32) -> Self {
         let replicas = (0..config.groups).map(|group| Replica::new(group, me, nodes, &config)).collect();
@@ -140,6 +146,11 @@ impl Server {
             replicas,
             last_reading: (Interval::default(), 0),
         }
+    }
+
+    /// Its TrueTime interval, advanced from its last event to when its local clock shows `clock`.
+    pub(super) fn interval_at(&self, clock: Nanos) -> Interval {
+        advanced(self.last_reading, clock)
     }
 
     /// Runs `action` on the replica of one group, or on all replicas.
@@ -168,6 +179,9 @@ impl Server {
 
 impl Role<Member> for Server {
     fn start(&mut self, disk: &Disk, ctx: &mut Context<'_>) {
+        if ctx.incarnation() > 0 && disk.logs.is_empty() && disk.votes.is_empty() {
+            ctx.note(|| Text::new("spanner-starts-empty"));
+        }
         self.with_replicas(None, ctx, |replica, event| {
             replica.start(disk, event);
             replica.tick(event);

@@ -68,10 +68,7 @@ impl Cluster<'_> {
 
     /// A server's TrueTime interval, advanced from its last event to now.
     fn interval(&self, node: u32) -> Interval {
-        let (interval, clock) = self.servers[node as usize].last_reading;
-        let now = self.context.status(node).clock;
-        let advance = |time: Nanos| (time + now).saturating_sub(clock);
-        Interval { earliest: advance(interval.earliest), latest: advance(interval.latest) }
+        self.servers[node as usize].interval_at(self.context.status(node).clock)
     }
 
     fn reaches_majority(&self, node: u32) -> bool {
@@ -98,7 +95,7 @@ fn milliseconds(duration: Nanos) -> String {
 }
 
 /// The paper's ε, which is half of an interval's width.
-fn uncertainty(interval: Interval) -> Nanos {
+pub(crate) fn uncertainty(interval: Interval) -> Nanos {
     interval.latest.saturating_sub(interval.earliest) / 2
 }
 
