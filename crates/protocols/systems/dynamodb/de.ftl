@@ -105,6 +105,8 @@ dynamodb-throttles-read = drosselt einen Lesezugriff, weil Partition { $partitio
 dynamodb-no-writes = drosselt einen Schreibzugriff, weil die Schreibkapazität der Tabelle aufgebraucht ist
 dynamodb-no-reads = drosselt einen Lesezugriff, weil die Lesekapazität der Tabelle aufgebraucht ist
 dynamodb-old-map = erfährt, dass { $node } Partition { $partition } nicht bedient
+dynamodb-router-restarts = startet mit leerem Cache neu
+dynamodb-directory-restarts = startet mit einer leeren Karte der Partitionen neu
 dynamodb-loses = verwirft den bestätigten Wert { $key } = { $lost }, weil eine andere Region nebenläufig { $kept } mit einem um { $later } späteren Zeitstempel geschrieben hat
 invariant-strong-reads-fresh = aktuelle Strong Reads
 invariant-one-leader-serves = nur ein aktiver Leader

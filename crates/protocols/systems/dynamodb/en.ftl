@@ -105,6 +105,8 @@ dynamodb-throttles-read = throttles a read because partition { $partition } has 
 dynamodb-no-writes = throttles a write because the table has no write capacity left
 dynamodb-no-reads = throttles a read because the table has no read capacity left
 dynamodb-old-map = learns that { $node } does not serve partition { $partition }
+dynamodb-router-restarts = restarts with an empty cache
+dynamodb-directory-restarts = restarts with an empty partition map
 dynamodb-loses = discards the acknowledged write { $key } = { $lost }, because another region concurrently wrote { $kept } with a timestamp that is { $later } newer
 invariant-strong-reads-fresh = up-to-date strong reads
 invariant-one-leader-serves = one serving leader

@@ -105,6 +105,8 @@ dynamodb-throttles-read = limita una lectura porque la partición { $partition }
 dynamodb-no-writes = limita una escritura porque la tabla ha agotado su capacidad de escritura
 dynamodb-no-reads = limita una lectura porque la tabla ha agotado su capacidad de lectura
 dynamodb-old-map = descubre que { $node } no atiende la partición { $partition }
+dynamodb-router-restarts = se reinicia con la caché vacía
+dynamodb-directory-restarts = se reinicia con el mapa de particiones vacío
 dynamodb-loses = descarta la escritura confirmada { $key } = { $lost } porque otra región escribió a la vez { $kept } con un timestamp { $later } posterior
 invariant-strong-reads-fresh = lecturas fuertes actualizadas
 invariant-one-leader-serves = un solo líder activo

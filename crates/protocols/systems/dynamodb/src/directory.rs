@@ -10,7 +10,7 @@ use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{Nanos, SECOND};
-use netsplit_sim::view::{Detail, NodeView};
+use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::message::{Dynamo, Entry, Rpc};
 use super::params::Layout;
@@ -91,7 +91,11 @@ impl Role<Member> for Directory {
 
     fn timer(&mut self, _: Timer, _: &mut Ctx<'_, Member>) {}
 
-    fn start(&mut self, _: &Disk, _: &mut Ctx<'_, Member>) {}
+    fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
+        if ctx.incarnation() > 0 {
+            ctx.note(|| Text::new("dynamodb-directory-restarts"));
+        }
+    }
 
     fn demand(&self, _: NodeId, _: &Envelope<Dynamo>) -> Nanos {
         self.plan.config.service

@@ -31,6 +31,7 @@ mod data;
 mod directory;
 mod leader;
 mod message;
+mod narration;
 mod params;
 mod recent;
 mod repair;

@@ -209,16 +209,25 @@ impl Replica {
         }) as u64
     }
 
+    /// Whether it may start an election.
+    pub(super) fn may_lead(&self) -> bool {
+        !self.log_only && self.standing == MemberStatus::Votes && self.core.is_member()
+    }
+
+    /// When it suspects the leader, unless it hears from it first (ns of elapsed time).
+    pub(super) fn leader_deadline(&self, layout: &Layout) -> Nanos {
+        let timeout = layout.config.silence + self.candidate_rank(layout) * layout.config.heartbeat;
+        self.no_election_until.max(self.last_leader_contact + timeout)
+    }
+
     /// If the leader has timed out, asks the other replicas whether they still hear it.
     pub(super) fn check_leader_timeout(&mut self, event: &mut EventContext<'_, '_>) {
         let (now, config) = (event.now, &event.plan.config);
-        let is_eligible = !self.log_only && self.standing == MemberStatus::Votes && self.core.is_member();
-        let timeout = || config.silence + self.candidate_rank(event.plan) * config.heartbeat;
         let is_asking = self.pre_vote.is_some_and(|(since, _)| now < since + config.silence);
-        if !is_eligible
+        if !self.may_lead()
             || self.core.role == Role::Leading
             || is_asking
-            || now < self.no_election_until.max(self.last_leader_contact + timeout())
+            || now < self.leader_deadline(event.plan)
         {
             return;
         }

@@ -22,7 +22,7 @@ use netsplit_parts::paxos::nodes_in;
 
 const COPY: Purpose = Purpose::named("dynamodb.copy");
 /// The delay before retrying an unanswered read, or a request that could not be routed (ns).
-const RETRY_DELAY: Nanos = 250 * MILLISECOND;
+pub(crate) const RETRY_DELAY: Nanos = 250 * MILLISECOND;
 /// The number of redirects after which a request fails.
 const MAX_REDIRECTS: u32 = 4;
 /// How long a token grant lasts (ns): "in the order of few seconds".
@@ -244,6 +244,9 @@ impl Router {
 
 impl Role<Member> for Router {
     fn start(&mut self, _: &super::server::Disk, ctx: &mut Ctx<'_, Member>) {
+        if ctx.incarnation() > 0 {
+            ctx.note(|| Text::new("dynamodb-router-restarts"));
+        }
         ctx.set_timer(GRANT_PERIOD, Timer::Tick);
     }
 

@@ -29,11 +29,11 @@ use crate::server::Member;
 pub(crate) const THROTTLED_REQUESTS: &str = "throttled";
 
 /// The nodes and the engine's state.
-struct Cluster<'a> {
+pub(crate) struct Cluster<'a> {
     /// All nodes except the clients, by node number.
-    members: &'a [(usize, &'a Member)],
-    plan: &'a Layout,
-    context: &'a SceneContext<'a>,
+    pub(crate) members: &'a [(usize, &'a Member)],
+    pub(crate) plan: &'a Layout,
+    pub(crate) context: &'a SceneContext<'a>,
 }
 
 pub(crate) fn scene(
@@ -61,12 +61,12 @@ impl<'a> Cluster<'a> {
         self.plan.regions.len() > 1 || self.plan.index().is_some()
     }
 
-    fn replica(&self, node: NodeId, partition: u32) -> Option<&'a Replica> {
+    pub(crate) fn replica(&self, node: NodeId, partition: u32) -> Option<&'a Replica> {
         self.members.get(node.index())?.1.storage()?.replica(partition)
     }
 
     /// A partition's replicas on all storage nodes and log nodes of a region, including those without a copy.
-    fn replicas(&self, region: u32, partition: u32) -> impl Iterator<Item = &'a Replica> {
+    pub(crate) fn replicas(&self, region: u32, partition: u32) -> impl Iterator<Item = &'a Replica> {
         let nodes = self
             .plan
             .regions
@@ -77,7 +77,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// The running leader with the highest ballot, even if it may not serve.
-    fn leader(&self, region: u32, partition: u32) -> Option<&'a Replica> {
+    pub(crate) fn leader(&self, region: u32, partition: u32) -> Option<&'a Replica> {
         self.replicas(region, partition).filter(|it| it.reign.is_some()).max_by_key(|it| it.core.ballot)
     }
 
@@ -87,7 +87,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// The voting members of a partition.
-    fn voters(&self, region: u32, partition: u32) -> Vec<NodeId> {
+    pub(crate) fn voters(&self, region: u32, partition: u32) -> Vec<NodeId> {
         match self.newest(region, partition).filter(|newest| newest.core.is_member()) {
             Some(newest) => nodes_in(newest.core.members()).collect(),
             None => self.plan.home(region, partition),
@@ -106,7 +106,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// The current reading of a replica's monotonic clock.
-    fn elapsed(&self, replica: &Replica) -> Nanos {
+    pub(crate) fn elapsed(&self, replica: &Replica) -> Nanos {
         self.context.status(replica.me.0).elapsed
     }
 
