@@ -56,6 +56,7 @@ pbft-joins = schließt sich dem Wechsel zu View { $view } an, weil f + 1 Replika
 pbft-starts-view = wird mit Unterstützung von { $count } der Replikate Primary von View { $view }
 pbft-enters-early = akzeptiert View { $view }, obwohl weniger als ein Quorum sie verlangt hat
 pbft-enters-view = wechselt in View { $view } mit dem Primary { $primary }
+pbft-starts-empty = startet ohne Log und Checkpoint auf seiner Platte neu
 
 role-pbft-changing = Wechselt die View
 pbft-timer = View-Wechsel

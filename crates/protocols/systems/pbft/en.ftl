@@ -56,6 +56,7 @@ pbft-joins = joins the change to view { $view } because f + 1 replicas have left
 pbft-starts-view = becomes the primary of view { $view } with the support of { $count } of the replicas
 pbft-enters-early = accepts view { $view }, although no quorum asked for it
 pbft-enters-view = enters view { $view }, whose primary is { $primary }
+pbft-starts-empty = restarts with no log or checkpoint on its disk
 
 role-pbft-changing = Changing view
 pbft-timer = view change

@@ -56,6 +56,7 @@ pbft-joins = se une al cambio a la vista { $view } porque f + 1 réplicas han de
 pbft-starts-view = pasa a ser el primario de la vista { $view } con el apoyo de { $count } de las réplicas
 pbft-enters-early = acepta la vista { $view }, aunque no la pidió un quórum
 pbft-enters-view = entra en la vista { $view }, cuyo primario es { $primary }
+pbft-starts-empty = se reinicia sin log ni checkpoint en su disco
 
 role-pbft-changing = Cambiando de vista
 pbft-timer = cambio de vista

@@ -13,6 +13,7 @@ mod client;
 mod log;
 mod member;
 mod message;
+mod narration;
 mod params;
 mod quorums;
 mod replica;

@@ -45,7 +45,7 @@ pub struct Waiting {
     /// The client's attempt, which the reply repeats.
     attempt: u32,
     /// Whether it has a sequence number in the current view.
-    is_assigned: bool,
+    pub(crate) is_assigned: bool,
 }
 
 #[derive(Clone)]

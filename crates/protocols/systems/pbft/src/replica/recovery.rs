@@ -7,6 +7,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::NodeId;
+use netsplit_sim::view::Text;
 
 use super::{Replica, Tally, send};
 use crate::log::Log;
@@ -60,6 +61,9 @@ impl Replica {
             }
         }
         if ctx.incarnation() > 0 {
+            if disk.view == 0 && disk.stable.sequence == 0 && disk.slots.is_empty() {
+                ctx.note(|| Text::new("pbft-starts-empty"));
+            }
             self.send_status(ctx);
         }
     }

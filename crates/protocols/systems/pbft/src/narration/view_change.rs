@@ -1,0 +1,58 @@
+//! Explains how the backups notice a faulty primary, and how they replace it.
+
+use netsplit_parts::narration::Reason;
+use netsplit_sim::view::Text;
+
+use super::{Cluster, about_resending, about_timeout};
+use crate::replica::Replica;
+
+impl Cluster<'_> {
+    /// Explains why the backups in `voting` get no request executed, unless they do.
+    pub(super) fn primary_wait(&self, primary: u32, voting: &[u32]) -> Option<Reason> {
+        let leads = |(node, it): &(u32, &Replica)| {
+            it.me.0 == primary && self.context.can_sync(*node) && self.is_quorum(&self.working(*node))
+        };
+        let can_lead = voting.contains(&primary) && self.replicas.iter().any(leads);
+        let wait = self.with_timers(Reason::blocking(Text::new("why-pbft-silent-primary")), voting);
+        // Every request starts the backups' timers, so a primary that can lead is suspected only once they are half over.
+        let overdue = wait.countdowns.iter().filter(|timer| timer.elapsed > timer.limit / 2).count();
+        if can_lead && overdue <= self.quorums.faulty as usize {
+            return None;
+        }
+        let cause = if self.context.can_sync(primary) { "silence" } else { "disk" };
+        let unnoticed = || about_resending(Reason::blocking(Text::new("why-pbft-unnoticed")));
+        // A request that already has a sequence number usually executes without the primary.
+        let is_unordered =
+            |(_, it): (u32, &Replica)| it.view_timer.is_some() && it.waiting.iter().any(|it| !it.is_assigned);
+        let has_noticed =
+            !wait.countdowns.is_empty() && (overdue > 0 || self.copies(voting).any(is_unordered));
+        let wait = if has_noticed { about_timeout(wait) } else { unnoticed() };
+        Some(wait.awaiting([primary]).with("cause", cause))
+    }
+
+    /// Describes the view change of a working quorum that has too few replicas left in its last view.
+    pub(super) fn view_change(&self, working: &[u32]) -> Reason {
+        let view = self.copies(working).map(|(_, it)| it.log.view).max().unwrap_or(0);
+        let supporters = self.identities(|node, it| {
+            working.contains(&it.me.0) && self.context.is_running(node) && it.log.view == view
+        });
+        let wait = self.with_timers(Reason::blocking(Text::new("why-pbft-new-view")), &supporters);
+        if !wait.countdowns.is_empty() {
+            return about_timeout(wait.awaiting([self.quorums.primary(view).0]).with("view", view));
+        }
+        let have = supporters.len().min(self.quorums.size as usize);
+        let wait = Reason::blocking(Text::new("why-pbft-view-change")).by(supporters).with("view", view);
+        wait.tally(have as u64, self.quorums.size.into())
+    }
+
+    /// Adds the running view-change timers of these replicas.
+    fn with_timers(&self, mut wait: Reason, identities: &[u32]) -> Reason {
+        for (node, replica) in self.copies(identities).filter(|(node, it)| *node == it.me.0) {
+            if let Some(timer) = replica.view_timer {
+                let elapsed = self.context.since(node, timer.deadline - timer.timeout);
+                wait = wait.timer(node, elapsed, timer.timeout);
+            }
+        }
+        wait
+    }
+}
