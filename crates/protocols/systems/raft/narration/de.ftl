@@ -1,0 +1,9 @@
+why-raft-rule = Ein Leader ordnet alle Schreibzugriffe und committet jeden, sobald eine Mehrheit ihn auf der Platte hat.
+    .rule = Ein Follower startet eine Wahl, wenn er für einen zufälligen Election-Timeout von mindestens { $value } keinen Heartbeat hört.
+why-raft-lost-disks = Raft setzt voraus, dass ein Server behält, was er auf die Platte geschrieben hat.
+    .rule = Ohne seine Platte vergisst ein Server Stimmen und Einträge. So kann er einen Leader mitwählen, dem ein committeter Eintrag fehlt.
+why-raft-local-reads = Der Leader beantwortet Lesezugriffe aus seinem eigenen Zustand, ohne die anderen Server zu fragen.
+    .rule = Ein abgelöster Leader weiß das womöglich noch nicht und kann deshalb einen alten Wert liefern.
+why-raft-lease-reads = Der Leader beantwortet Lesezugriffe allein, solange seine Lease gilt.
+    .rule = Die Lease ist nur sicher, wenn die Uhren der Server fast gleich schnell laufen.
+why-raft-if-read-index = Jeder Lesezugriff wartet auf eine Runde Heartbeats.

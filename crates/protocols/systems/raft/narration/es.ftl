@@ -1,0 +1,9 @@
+why-raft-rule = Un líder ordena todas las escrituras y confirma cada una cuando una mayoría la tiene en disco.
+    .rule = Un seguidor inicia una elección si no recibe heartbeats durante un timeout aleatorio de al menos { $value }.
+why-raft-lost-disks = Raft supone que un servidor conserva lo que ha guardado en disco.
+    .rule = Un servidor que pierde su disco olvida sus votos y entradas, y puede ayudar a elegir un líder al que le falta una entrada confirmada.
+why-raft-local-reads = El líder responde a las lecturas con su propio estado, sin consultar a los demás servidores.
+    .rule = Un líder que ha sido sustituido quizá aún no lo sepa, así que puede devolver un valor antiguo.
+why-raft-lease-reads = El líder responde a las lecturas por su cuenta mientras su lease está vigente.
+    .rule = El lease solo es seguro si los relojes de los servidores avanzan casi al mismo ritmo.
+why-raft-if-read-index = Cada lectura espera una ronda de heartbeats.
