@@ -5,6 +5,7 @@
 mod events;
 mod lessor;
 mod message;
+pub mod narration;
 mod params;
 mod serve;
 mod server;

@@ -3,9 +3,13 @@
 use netsplit_parts::capabilities::ignored::Condition::{AllOff, Both, Off};
 use netsplit_parts::capabilities::ignored::{NO_READS, Rule};
 use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
+use netsplit_parts::narrator_on_demand;
+
+use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("nodes election reads pre_vote")
     .with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED_PARAMS));
 

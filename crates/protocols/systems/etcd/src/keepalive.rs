@@ -8,7 +8,7 @@ use netsplit_parts::parameters;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 /// gRPC raises a shorter keepalive time to this (`WithKeepaliveParams` in grpc-go's `dialoptions.go`).
-const MIN_TIME: Nanos = 10 * SECOND;
+pub(crate) const MIN_TIME: Nanos = 10 * SECOND;
 
 parameters! {
     /// The keepalive settings.

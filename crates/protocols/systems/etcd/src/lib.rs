@@ -12,6 +12,7 @@ mod aliases;
 mod capabilities;
 mod keepalive;
 mod member;
+mod narration;
 mod promises;
 mod scene;
 mod session;

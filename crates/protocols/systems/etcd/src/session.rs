@@ -121,7 +121,7 @@ pub struct Session {
     watch_id: u32,
     /// The revision up to which the client has seen every event.
     pub revision: u64,
-    last_heard: Nanos,
+    pub(super) last_heard: Nanos,
     is_new_watch: bool,
     last_request_number: u64,
     pending_request: Option<PendingRequest>,

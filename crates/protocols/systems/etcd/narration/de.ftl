@@ -1,0 +1,52 @@
+why-etcd-rule = Ein Leader ordnet alle Schreibzugriffe und committet jeden, sobald eine Mehrheit ihn auf der Platte hat.
+    .rule = Ein Follower startet eine Wahl, wenn er für einen zufälligen Election-Timeout von mindestens { $value } keinen Heartbeat hört.
+
+## Risks
+
+why-etcd-serializable = Jedes Member beantwortet serialisierbare Lesezugriffe aus seinem eigenen Zustand, ohne den Leader zu fragen.
+    .rule = Ein Member, das zurückliegt oder abgeschnitten ist, liefert alte Werte, obwohl neuere Schreibzugriffe bestätigt sind.
+why-etcd-two-holders = Die Sperre geht an den nächsten Client, wenn die Lease ihres Halters abläuft.
+    .rule = Ein pausierter Halter kann das nicht bemerken. Die geschützte Ressource muss deshalb die Revision als Fencing-Token prüfen.
+why-etcd-lost-disks = etcd setzt voraus, dass ein Member behält, was es auf die Platte geschrieben hat.
+    .rule = Ohne seine Platte vergisst ein Member Stimmen und Einträge. So kann es einen Leader mitwählen, dem ein committeter Eintrag fehlt.
+
+## Waits
+
+why-etcd-silent-member = { $node } wartet auf eine Antwort von { $awaited }, aber es kommt keine.
+    .rule = Ein Client bleibt bei einem Member, bis seine Anfrage in den Timeout läuft oder die Verbindung abbricht. Dann versucht er das nächste.
+why-etcd-member-behind = { $node } wartet auf { $awaited }, das das Log des Leaders nicht anwendet.
+    .rule = Ein Member beantwortet Schreib- und linearisierbare Lesezugriffe erst, wenn es den Leader eingeholt hat. Die Anfrage läuft also in den Timeout.
+why-etcd-lease = { $node } erhält keine Keep-alives für die Lease von { $awaited } und wartet auf ihren Ablauf: { $elapsed } von { $limit }.
+    .past = { $node } erhielt keine Keep-alives für die Lease von { $awaited } und wartete auf ihren Ablauf.
+    .rule = Der Schlüssel eines Clients lebt so lange wie seine Lease. Die Clients hinter ihm in der Warteschlange müssen also warten.
+why-etcd-expired-holder = { $node } glaubt noch, die Sperre zu halten, obwohl seine Lease widerrufen wurde.
+    .rule = Der Leader widerruft eine Lease ohne Zustimmung des Halters. Dieser erfährt es erst durch eine Antwort oder seinen eigenen Timer.
+why-etcd-watch-hangs = Der Watch von { $node } hängt, weil { $awaited } nicht antwortet und das Keepalive aus ist.
+    .rule = Ohne Keepalive kann ein Client ein verstummtes Member nicht von einem unterscheiden, das nichts zu melden hat.
+why-etcd-watch-keepalive = Der Watch von { $node } erhält nichts von { $awaited }: { $elapsed } von { $limit }.
+    .past = Der Watch von { $node } erhielt nichts von { $awaited }.
+    .rule = Nach der Keepalive-Zeit und ihrem Timeout setzt der Client den Watch ab seiner letzten Revision auf dem nächsten Member fort.
+why-etcd-watch-behind = Der Watch von { $node } erhält keine neuen Events, weil { $awaited } das Log des Leaders nicht anwendet.
+    .rule = Ein Watch meldet nur, was sein Member angewendet hat. Das Member bricht ihn nur ab, wenn es weiß, dass es keinen Leader hat.
+why-etcd-watcher-away = Der Watcher { $node } hat keinen Kontakt, aber kein Schreibzugriff wartet auf ihn.
+    .rule = etcd bewahrt den Verlauf der Revisionen auf. Ein Watch kann also dort fortsetzen, wo er stand, sofern dieser Teil nicht kompaktiert ist.
+why-etcd-contender-away = { $node } hat keinen Kontakt und keinen Schlüssel in der Warteschlange, also wartet kein anderer Client auf ihn.
+    .rule = Der Platz eines Clients in der Warteschlange ist ein Schlüssel, der an seiner Lease hängt und mit ihr verschwindet.
+
+## Decisions
+
+why-etcd-expired =
+    .rule = Der Leader kann einen ausgefallenen Client nicht von einem langsamen unterscheiden. Der Widerruf löscht die Schlüssel und gibt so die Sperre frei.
+why-etcd-loses =
+    .rule = Ein Client verlässt sich nicht mehr auf die Sperre, wenn seine Lease weg ist oder eine ganze TTL lang kein Keep-alive bestätigt wurde.
+why-etcd-lease-lost =
+    .rule = Ein Client fordert eine neue Lease an, wenn die alte weg ist oder eine ganze TTL lang kein Keep-alive bestätigt wurde.
+why-etcd-compacted =
+    .rule = Ein Watch kann nicht bei einer kompaktierten Revision fortsetzen. Die Änderungen dazwischen sieht der Client also nie.
+
+## Trade-offs
+
+why-etcd-if-ttl = Schon eine kürzere Pause kostet einen Client nun seine Sperre.
+why-etcd-if-long-ttl = Die Sperre eines wirklich abgestürzten Clients bleibt länger blockiert.
+why-etcd-if-keepalive = Clients verlassen auch ein Member, das ihre Pings nur langsam beantwortet.
+why-etcd-if-linearizable = Jeder Lesezugriff wartet auf eine Runde Heartbeats und scheitert ohne Mehrheit.

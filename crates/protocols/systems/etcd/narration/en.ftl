@@ -1,0 +1,52 @@
+why-etcd-rule = One leader orders all writes, and commits each once a majority has it on disk.
+    .rule = A follower that hears no heartbeat for a random election timeout of at least { $value } starts an election.
+
+## Risks
+
+why-etcd-serializable = Each member answers serializable reads from its own state, without asking the leader.
+    .rule = A member that lags behind or is cut off returns old values, although newer writes have been acknowledged.
+why-etcd-two-holders = The lock passes to the next client when the holder's lease expires.
+    .rule = A paused holder cannot notice that, so the protected resource must check the revision as a fencing token.
+why-etcd-lost-disks = etcd assumes that a member keeps what it has synced to disk.
+    .rule = A member that has lost its disk forgets its votes and entries, so it can help elect a leader that lacks a committed entry.
+
+## Waits
+
+why-etcd-silent-member = { $node } waits for a reply from { $awaited }, which does not answer.
+    .rule = A client stays with one member until its request times out or its connection breaks. Then it tries the next.
+why-etcd-member-behind = { $node } waits for { $awaited }, which is not applying the leader's log.
+    .rule = A member answers a write or a linearizable read only after it has caught up with the leader, so the request times out.
+why-etcd-lease = { $node } gets no keep-alives for { $awaited }'s lease, and waits for it to expire: { $elapsed } of { $limit }.
+    .past = { $node } got no keep-alives for { $awaited }'s lease, and waited for it to expire.
+    .rule = A client's key lasts as long as its lease, so the clients behind it in the lock's queue have to wait.
+why-etcd-expired-holder = { $node } still believes that it holds the lock, although its lease has been revoked.
+    .rule = The leader revokes a lease without the holder's consent. The holder finds out only from a reply or its own timer.
+why-etcd-watch-hangs = The watch of { $node } hangs, because { $awaited } does not answer and the keepalive is off.
+    .rule = Without a keepalive, a client cannot tell a silent member from one that has nothing to report.
+why-etcd-watch-keepalive = The watch of { $node } gets nothing from { $awaited }: { $elapsed } of { $limit }.
+    .past = The watch of { $node } got nothing from { $awaited }.
+    .rule = After the keepalive time and its timeout, the client resumes the watch on the next member, from its last revision.
+why-etcd-watch-behind = The watch of { $node } gets no new events, because { $awaited } is not applying the leader's log.
+    .rule = A watch reports only what its own member has applied. The member cancels it only if it knows that it has no leader.
+why-etcd-watcher-away = The watcher { $node } is out of contact, but no write waits for it.
+    .rule = etcd keeps a history of revisions, so a watch can resume where it stopped, unless that part has been compacted.
+why-etcd-contender-away = { $node } is out of contact and has no key in the lock's queue, so no other client waits for it.
+    .rule = A client's place in the queue is a key that is attached to its lease, and is deleted when the lease expires.
+
+## Decisions
+
+why-etcd-expired =
+    .rule = The leader cannot tell a failed client from a slow one. Revoking a lease deletes its keys, which frees any lock.
+why-etcd-loses =
+    .rule = A client stops relying on the lock if its lease is gone, or if no keep-alive has been confirmed for a whole TTL.
+why-etcd-lease-lost =
+    .rule = A client requests a new lease if its old one is gone, or if no keep-alive has been confirmed for a whole TTL.
+why-etcd-compacted =
+    .rule = A watch cannot resume from a compacted revision, so the client never sees the changes in between.
+
+## Trade-offs
+
+why-etcd-if-ttl = A shorter pause is now enough for a client to lose its lock.
+why-etcd-if-long-ttl = The lock of a client that has really crashed stays blocked for longer.
+why-etcd-if-keepalive = Clients also leave a member that is merely slow to answer their pings.
+why-etcd-if-linearizable = Every read waits for a round of heartbeats, and fails without a majority.

@@ -1,0 +1,52 @@
+why-etcd-rule = Un líder ordena todas las escrituras y confirma cada una cuando una mayoría la tiene en disco.
+    .rule = Un seguidor inicia una elección si no recibe heartbeats durante un timeout aleatorio de al menos { $value }.
+
+## Risks
+
+why-etcd-serializable = Cada miembro responde a las lecturas serializables con su propio estado, sin consultar al líder.
+    .rule = Un miembro retrasado o aislado devuelve valores antiguos, aunque ya se hayan confirmado escrituras más recientes.
+why-etcd-two-holders = El lock pasa al siguiente cliente cuando vence el lease de quien lo tiene.
+    .rule = Un cliente en pausa no puede notarlo, así que el recurso protegido debe comprobar la revisión como fencing token.
+why-etcd-lost-disks = etcd supone que un miembro conserva lo que ha guardado en disco.
+    .rule = Un miembro que pierde su disco olvida sus votos y entradas, y puede ayudar a elegir un líder al que le falta una entrada confirmada.
+
+## Waits
+
+why-etcd-silent-member = { $node } espera una respuesta de { $awaited }, que no contesta.
+    .rule = Un cliente sigue con un miembro hasta que su petición agota el timeout o se corta la conexión. Entonces prueba con el siguiente.
+why-etcd-member-behind = { $node } espera a { $awaited }, que no está aplicando el log del líder.
+    .rule = Un miembro solo responde a una escritura o a una lectura linealizable tras alcanzar al líder, así que la petición agota el timeout.
+why-etcd-lease = { $node } no recibe keep-alives del lease de { $awaited } y espera a que venza: { $elapsed } de { $limit }.
+    .past = { $node } no recibió keep-alives del lease de { $awaited } y esperó a que venciera.
+    .rule = La clave de un cliente dura lo que su lease, así que los que van detrás en la cola del lock tienen que esperar.
+why-etcd-expired-holder = { $node } aún cree que tiene el lock, aunque su lease ha sido revocado.
+    .rule = El líder revoca un lease sin el consentimiento de su titular, que solo se entera por una respuesta o por su propio temporizador.
+why-etcd-watch-hangs = El watch de { $node } está colgado, porque { $awaited } no responde y el keepalive está desactivado.
+    .rule = Sin keepalive, un cliente no distingue un miembro que calla de uno que no tiene nada que contar.
+why-etcd-watch-keepalive = El watch de { $node } no recibe nada de { $awaited }: { $elapsed } de { $limit }.
+    .past = El watch de { $node } no recibió nada de { $awaited }.
+    .rule = Tras el tiempo de keepalive y su timeout, el cliente reanuda el watch en el siguiente miembro, desde su última revisión.
+why-etcd-watch-behind = El watch de { $node } no recibe eventos nuevos, porque { $awaited } no está aplicando el log del líder.
+    .rule = Un watch solo informa de lo que ha aplicado su miembro. Este solo lo cancela si sabe que no tiene líder.
+why-etcd-watcher-away = El watcher { $node } está incomunicado, pero ninguna escritura lo espera.
+    .rule = etcd guarda un historial de revisiones, así que un watch puede seguir donde se quedó, salvo que esa parte se haya compactado.
+why-etcd-contender-away = { $node } está incomunicado y no tiene clave en la cola del lock, así que ningún otro cliente lo espera.
+    .rule = El puesto de un cliente en la cola es una clave ligada a su lease, que se borra cuando este vence.
+
+## Decisions
+
+why-etcd-expired =
+    .rule = El líder no distingue un cliente caído de uno lento. Revocar un lease borra sus claves, lo que libera el lock si lo tenía.
+why-etcd-loses =
+    .rule = Un cliente deja de confiar en el lock si su lease ya no existe, o si no se confirma ningún keep-alive durante todo un TTL.
+why-etcd-lease-lost =
+    .rule = Un cliente pide un lease nuevo si el anterior ya no existe, o si no se confirma ningún keep-alive durante todo un TTL.
+why-etcd-compacted =
+    .rule = Un watch no puede reanudarse desde una revisión compactada, así que el cliente nunca ve los cambios intermedios.
+
+## Trade-offs
+
+why-etcd-if-ttl = Ahora basta una pausa más corta para que un cliente pierda su lock.
+why-etcd-if-long-ttl = El lock de un cliente que de verdad se ha caído sigue bloqueado más tiempo.
+why-etcd-if-keepalive = Los clientes también abandonan a un miembro que solo tarda en responder a sus pings.
+why-etcd-if-linearizable = Cada lectura espera una ronda de heartbeats, y falla si no hay mayoría.
