@@ -57,6 +57,7 @@ zk-elected = wurde mit { $votes ->
    *[other] { $votes } Stimmen
  } gewählt und bereitet eine neue Epoche vor
 zk-follows = folgt { $leader }
+zk-in-sync = ist mit { $leader } synchron und bedient nun Clients
 zk-leads = führt Epoche { $epoch } mit { $servers ->
     [one] { $servers } synchronisiertem Server
    *[other] { $servers } synchronisierten Servern
@@ -67,6 +68,7 @@ zk-no-quorum = tritt mangels Quorum zurück, weil nur { $count ->
     [one] { $count } Follower übrig ist
    *[other] { $count } Follower übrig sind
  }
+zk-drops-follower = trennt die Verbindung zu { $follower }, weil eine Antwort oder Bestätigung zu lange aussteht
 zk-behind = tritt zurück, weil { $follower } eine neuere Historie hat
 zk-lost-leader = hat die Verbindung zu { $leader } verloren
 zk-leader-silent = folgt { $leader } nach einem Timeout nicht mehr

@@ -57,6 +57,7 @@ zk-elected = wins the election with { $votes ->
    *[other] { $votes } votes
  } and prepares a new epoch
 zk-follows = follows { $leader }
+zk-in-sync = is in sync with { $leader } and starts serving clients
 zk-leads = starts leading epoch { $epoch } with { $servers ->
     [one] { $servers } server
    *[other] { $servers } servers
@@ -67,6 +68,7 @@ zk-no-quorum = steps down because it has lost its quorum, with { $count ->
     [one] { $count } follower
    *[other] { $count } followers
  } left
+zk-drops-follower = disconnects { $follower }, which has been silent or has owed an acknowledgment for too long
 zk-behind = steps down because { $follower } has a more recent history
 zk-lost-leader = loses its connection to { $leader }
 zk-leader-silent = times out waiting for { $leader } and stops following it

@@ -57,6 +57,7 @@ zk-elected = fue elegido con { $votes ->
    *[other] { $votes } votos
  }, y prepara una época nueva
 zk-follows = sigue a { $leader }
+zk-in-sync = está sincronizado con { $leader } y empieza a atender a los clientes
 zk-leads = empieza a liderar la época { $epoch } con { $servers ->
     [one] { $servers } servidor sincronizado
    *[other] { $servers } servidores sincronizados
@@ -67,6 +68,7 @@ zk-no-quorum = renuncia por falta de quórum, ya que solo { $count ->
     [one] queda { $count } seguidor
    *[other] quedan { $count } seguidores
  }
+zk-drops-follower = desconecta a { $follower }, que lleva demasiado tiempo sin responder o sin confirmar una propuesta
 zk-behind = renuncia porque { $follower } tiene un historial más reciente
 zk-lost-leader = perdió su conexión con { $leader }
 zk-leader-silent = deja de seguir a { $leader } tras agotarse el timeout

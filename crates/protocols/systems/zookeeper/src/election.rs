@@ -16,9 +16,9 @@ use super::server::{Server, Timer, ZkCtx};
 use netsplit_parts::host::Envelope;
 
 /// finalizeWait, and minNotificationInterval.
-const FINALIZE_WAIT: Nanos = 200 * MILLISECOND;
+pub(super) const FINALIZE_WAIT: Nanos = 200 * MILLISECOND;
 /// maxNotificationInterval.
-const MAX_NOTIFICATION_INTERVAL: Nanos = 60 * SECOND;
+pub(super) const MAX_NOTIFICATION_INTERVAL: Nanos = 60 * SECOND;
 
 /// The last election notification from a peer.
 #[derive(Clone, Copy, Debug)]
@@ -140,7 +140,7 @@ impl Server {
     }
 
     /// Counts the votes that match this server's vote, including its own.
-    fn supporters(&self) -> usize {
+    pub(super) fn supporters(&self) -> usize {
         let agrees = |other: &&Notification| (other.vote, other.round) == (self.vote, self.round);
         1 + self.notifications.values().filter(agrees).count()
     }

@@ -31,7 +31,7 @@ pub(super) struct Following {
     connect_retries: u32,
     /// Whether the leader has replied with LEADERINFO.
     has_leader_info: bool,
-    started_at: Nanos,
+    pub started_at: Nanos,
     pub last_heard: Nanos,
 }
 
@@ -141,6 +141,7 @@ impl Server {
                 self.commit = self.commit.max(zxid);
                 self.apply_committed(ctx);
                 self.serving = true;
+                ctx.note(|| Text::new("zk-in-sync").with("leader", from));
             }
             Zab::Proposal(txn) => {
                 let keep = self.log.len();

@@ -49,7 +49,7 @@ pub(super) struct Leading {
     pub has_synced_epoch: bool,
     /// The zxid of the last proposal on the leader's own disk.
     pub durable_zxid: u64,
-    started_at: Nanos,
+    pub started_at: Nanos,
     half_ticks: u64,
     /// `sync` requests that are waiting for earlier proposals to commit.
     pub pending_syncs: Vec<PendingSync>,
@@ -184,6 +184,7 @@ impl Server {
                 .get(&peer)
                 .is_some_and(|learner| learner.has_timed_out(now, init_limit, sync_limit))
             {
+                ctx.note(|| Text::new("zk-drops-follower").with("follower", NodeId(peer)));
                 self.drop_learner(NodeId(peer), ctx);
             }
         }

@@ -18,6 +18,7 @@ mod leader;
 mod learner;
 mod member;
 mod message;
+mod narration;
 mod params;
 mod recent;
 mod recovery;

@@ -10,7 +10,7 @@ use crate::{Contender, Member, Server};
 use netsplit_parts::client::Client;
 
 /// The servers and the contenders, with their node numbers.
-pub(super) struct Ensemble<'a> {
+pub(crate) struct Ensemble<'a> {
     pub context: SceneContext<'a>,
     pub servers: Vec<(u32, &'a Server)>,
     pub contenders: Vec<(u32, &'a Contender)>,
@@ -22,7 +22,7 @@ pub(super) struct Ensemble<'a> {
 
 impl<'a> Ensemble<'a> {
     /// Returns `None` if there is no server.
-    pub(super) fn new(members: &[(usize, &'a Member)], context: &SceneContext<'a>) -> Option<Self> {
+    pub(crate) fn new(members: &[(usize, &'a Member)], context: &SceneContext<'a>) -> Option<Self> {
         let servers: Vec<_> =
             members.iter().filter_map(|(node, member)| Some((*node as u32, member.server()?))).collect();
         let contenders =
@@ -57,7 +57,7 @@ impl<'a> Ensemble<'a> {
     }
 
     /// Returns whether a session has ended, whether or not its client knows.
-    pub(super) fn has_ended(&self, session: u64) -> bool {
+    pub(crate) fn has_ended(&self, session: u64) -> bool {
         let tree = &self.latest.1.tree;
         // A session's id is the zxid that opened it.
         (1..=tree.zxid).contains(&session) && !tree.sessions.contains_key(&session)

@@ -6,7 +6,7 @@
 //! - Logs board: `committed`, `only-on-one`, `discarded`, and `log-n1` and so on for the rows.
 //! - Clocks board: `cut-off`, `expiry`, `expired-holder`, `wakeups`, and `lock-p1` and so on for the rows.
 
-mod ensemble;
+pub(crate) mod ensemble;
 mod labels;
 mod lock;
 mod logs;

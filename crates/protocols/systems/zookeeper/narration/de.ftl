@@ -1,0 +1,116 @@
+why-zookeeper-rule = Ein Leader ordnet alle Schreibzugriffe und committet jeden, sobald ein Quorum ihn auf der Platte hat.
+    .rule = Ein Follower startet eine Wahl, wenn sein Leader syncLimit × tickTime = { $sync } × { $tick } lang schweigt.
+
+## Risks
+
+why-zookeeper-local-reads = Jeder Server beantwortet Lesezugriffe aus seinem eigenen Zustand, ohne den Leader zu fragen.
+    .rule = Ein Server, der zurückliegt oder abgeschnitten ist, liefert alte Werte, obwohl neuere Schreibzugriffe bestätigt sind.
+why-zookeeper-synced-reads = Ein sync wartet auf den Leader des Servers, aber nicht auf ein Quorum.
+    .rule = Ein abgelöster Leader weiß das womöglich noch nicht. Selbst ein Lesezugriff nach einem sync kann daher veraltet sein.
+why-zookeeper-two-holders = Die Sperre geht an den nächsten Client, wenn die Session ihres Halters abläuft.
+    .rule = Ein pausierter oder abgeschnittener Halter erfährt das nicht. So können sich zwei Clients zugleich auf die Sperre verlassen.
+why-zookeeper-lost-disks = ZooKeeper setzt voraus, dass ein Server behält, was er auf die Platte geschrieben hat.
+    .rule = Ein Server, der seine Platte verloren hat, kann einen Leader mitwählen, dem eine committete Transaktion fehlt.
+
+## The waits of servers
+
+why-zookeeper-no-quorum = { $have ->
+    [0] Kein Server läuft, und ein Quorum braucht { $need } von { $servers }.
+    [one] Kein Server erreicht einen anderen, und ein Quorum braucht { $need } von { $servers }.
+   *[other] Nur { $have } der { $servers } Server laufen und sind verbunden, und ein Quorum braucht { $need }.
+ }
+    .rule = Jede Wahl und jeder Commit braucht ein Quorum. Ein Server, der seinen Leader aufgegeben hat, verweigert selbst Lesezugriffe.
+why-zookeeper-no-disks = { $have ->
+    [0] Kein verbundener Server kann auf die Platte schreiben, und ein Quorum braucht { $need } von { $servers }.
+   *[other] Transaktionen gelangen nur bei { $have } von { $servers } Servern auf die Platte, und ein Quorum braucht { $need }.
+ }
+    .rule = Ein Server bestätigt eine Transaktion oder neue Epoche erst, wenn sie auf der Platte steht. Es kann also nichts committet werden.
+why-zookeeper-silent-leader = Die Follower warten auf eine Nachricht von { $awaited }: { $elapsed } von { $limit }.
+    .past = Die Follower warteten bis zu { $limit } auf eine Nachricht von { $awaited }.
+    .rule = { $awaited } ist vielleicht nur langsam. Sie starten deshalb erst nach syncLimit × tickTime = { $sync } × { $tick } eine Wahl.
+why-zookeeper-silent-new-leader = Die Follower wollen sich mit { $awaited } synchronisieren, erhalten aber keine Antwort: { $elapsed } von { $limit }.
+    .past = Die Follower wollten sich mit { $awaited } synchronisieren, erhielten aber keine Antwort.
+    .rule = Sie geben einem neu gewählten Leader initLimit × tickTime = { $init } × { $tick }, bevor sie erneut wählen.
+why-zookeeper-election = Die Server wählen einen Leader. { $candidate } hat { $have ->
+    [one] { $have } Stimme und braucht { $need }.
+   *[other] { $have } Stimmen und braucht { $need }.
+ }
+    .rule = Jeder Server stimmt für den neuesten Verlauf, von dem er hört. Ein Quorum wartet dann { $delay } auf eine bessere Stimme.
+why-zookeeper-resending = { $node } hat kein Quorum gefunden und wartet, bis er seine Stimme erneut sendet: { $elapsed } von { $limit }.
+    .past = { $node } hatte kein Quorum gefunden und wartete, bis er seine Stimme erneut sendete.
+    .rule = Ein Server, der keine Antworten erhält, verdoppelt den Abstand zwischen seinen Stimmen, bis zu { $max }.
+why-zookeeper-synchronizing = { $node } hat die Wahl gewonnen und { $have } der { $need } nötigen Server synchronisiert.
+    .past = { $node } hatte die Wahl gewonnen und wartete, bis sich ein Quorum synchronisiert hatte.
+    .rule = Ein neuer Leader bedient Clients erst, wenn ein Quorum seinen Verlauf hat. Nach initLimit × tickTime = { $init } × { $tick } gibt er auf.
+why-zookeeper-epoch-unsaved = { $node } hat die Wahl gewonnen, kann aber seine neue Epoche nicht speichern: { $elapsed } von { $limit }.
+    .past = { $node } hatte die Wahl gewonnen, konnte aber seine neue Epoche nicht speichern.
+    .rule = Stimmen vergleichen Verläufe, nicht Platten. Nach initLimit × tickTime = { $init } × { $tick } kann derselbe Server wieder gewinnen.
+why-zookeeper-cut-off-leader = { $node } hält sich noch für den Leader, hat aber nur { $have } der { $need } Server, die ein Quorum braucht.
+    .rule = Er kann nichts committen und tritt zurück, sobald er seine stummen Follower getrennt hat, binnen syncLimit × tickTime = { $sync } × { $tick }.
+why-zookeeper-cut-off-follower = { $node } hört { $awaited } nicht, nimmt aber noch Clients an: { $elapsed } von { $limit }.
+    .past = { $node } hörte { $awaited } nicht, nahm aber noch Clients an.
+    .rule = Sein Zustand veraltet, und die Schreibzugriffe seiner Clients warten. Nach syncLimit × tickTime = { $sync } × { $tick } stellt er den Dienst ein.
+why-zookeeper-minority-missing = { $node } committet ohne { $awaited }, weil { $have } der { $servers } Server ein Quorum sind.
+    .rule = Eine Transaktion ist committet, sobald { $need } Server sie auf der Platte haben. Die anderen synchronisieren sich bei ihrer Rückkehr.
+why-zookeeper-follower-without-disk = Die Platte von { $awaited } nimmt nichts an, aber { $node } committet mit { $have } der { $servers } Server.
+    .rule = Ein Commit braucht { $need } Bestätigungen. Der Leader trennt einen Follower, der ihm syncLimit Ticks lang eine schuldet.
+why-zookeeper-leader-without-disk = { $node } kann sein eigenes Log nicht sichern, aber { $have } Follower können es und bilden ein Quorum.
+    .rule = Eine Transaktion ist committet, sobald beliebige { $need } der { $servers } Server sie auf der Platte haben. Der Leader muss nicht dazugehören.
+why-zookeeper-slow-follower = { $node } wartet nicht auf { $awaited }, weil { $have } schnellere Server ein Quorum sind.
+    .rule = Eine Transaktion ist committet, sobald die schnellsten { $need } Server sie gespeichert haben. Auf einen langsamen warten nur seine eigenen Clients.
+why-zookeeper-slow-quorum = { $node } muss auf einen langsamen Follower warten, weil ein Commit { $need } der { $servers } Server braucht.
+    .rule = Der langsamste Server des Quorums bestimmt das Tempo jedes Schreibzugriffs.
+why-zookeeper-slow-leader = { $node } ist langsam, bleibt aber Leader, solange seine Pings rechtzeitig ankommen.
+    .rule = ZooKeeper ersetzt nur einen Leader, der schweigt. Jeder Schreibzugriff läuft über den Leader, also bestimmt er das Tempo.
+
+## The waits of clients
+
+why-zookeeper-silent-server = { $node } wartet auf eine Antwort von { $awaited }, aber es kommt keine.
+    .rule = Ein Client bleibt bei einem Server, bis seine Anfrage in den Timeout läuft oder die Verbindung abbricht. Dann versucht er den nächsten.
+why-zookeeper-session = { $node } erhält keine Pings für die Session von { $awaited } und wartet auf ihren Ablauf: { $elapsed } von { $limit }.
+    .past = { $node } erhielt keine Pings für die Session von { $awaited } und wartete auf ihren Ablauf.
+    .rule = Ein ephemerer Znode lebt so lange wie seine Session. Die Clients hinter ihm in der Warteschlange müssen also warten.
+why-zookeeper-expired-holder = { $node } glaubt noch, die Sperre zu halten, obwohl seine Session abgelaufen ist.
+    .rule = Nur ein Server kann einem Client sagen, dass seine Session abgelaufen ist. Er erfährt es also erst beim Neuverbinden.
+
+## Decisions
+
+why-zk-lost-leader =
+    .rule = Ein Follower startet sofort eine Wahl, wenn die Verbindung zurückgesetzt wird, sonst nach syncLimit × tickTime = { $sync } × { $tick } Stille.
+why-zk-leader-silent =
+    .rule = Ein Follower wartet syncLimit = { $sync } Ticks zu { $tick } auf seinen Leader, beim Synchronisieren initLimit = { $init } Ticks.
+why-zk-no-quorum =
+    .rule = Ein Leader verliert einen Follower, der sich trennt oder syncLimit × tickTime = { $sync } × { $tick } überfällig ist, und braucht ein Quorum.
+why-zk-drops-follower =
+    .rule = Ein Follower hat syncLimit = { $sync } Ticks zu { $tick } für Antwort oder Bestätigung, beim Synchronisieren initLimit = { $init } Ticks.
+why-zk-no-followers =
+    .rule = Ein neuer Leader hat initLimit × tickTime = { $init } × { $tick }, um seine Epoche und seinen Verlauf auf die Platten eines Quorums zu bringen.
+why-zk-exits-disk-full =
+    .rule = Ein Server kann nicht bestätigen, was er nicht speichern kann. Ein Schreibfehler im Transaktionslog ist deshalb fatal.
+why-zk-expires =
+    .rule = Der Leader kann einen ausgefallenen Client nicht von einem langsamen unterscheiden. Er löscht dessen ephemere Znodes und gibt so die Sperre frei.
+why-zk-told-expired =
+    .rule = Eine abgelaufene Session lässt sich nicht fortsetzen. Der Client öffnet eine neue und stellt sich wieder hinten an.
+why-zk-elected =
+    .rule = Der Server mit dem neuesten Verlauf gewinnt: Stimmen vergleichen die Epoche, dann die letzte zxid, dann die Server-ID.
+why-zk-leads =
+    .rule = Ein neuer Leader bedient Clients erst, wenn ein Quorum seinen Verlauf hat. So überlebt jede committete Transaktion.
+why-zk-behind =
+    .rule = Ein Leader holt nie Transaktionen von einem Follower. Er muss also selbst den neuesten Verlauf haben.
+why-zk-refuses-epoch =
+    .rule = Ein Server, der eine Epoche akzeptiert hat, folgt nie dem Leader einer älteren.
+why-zk-truncates =
+    .rule = Der Verlauf des Leaders gilt. Ein Follower verwirft die Transaktionen, die nicht dazugehören.
+why-zk-snapshot =
+    .rule = Der Leader sendet einen Snapshot, wenn die letzten { $value } Transaktionen nicht reichen, um das Log eines Followers zu reparieren.
+why-zk-in-sync =
+    .rule = Ein Follower bedient Clients erst, wenn er den Verlauf des Leaders erhalten und auf die Platte geschrieben hat.
+
+## Trade-offs
+
+why-zookeeper-if-sync-limit = Schon eine kürzere Pause oder Verzögerung löst nun eine unnötige Wahl aus.
+why-zookeeper-if-init-limit = Einem Follower, der viel nachzuholen hat, reicht die Zeit zum Synchronisieren womöglich nicht.
+why-zookeeper-if-session = Schon eine kürzere Pause kostet einen Client nun seine Sperre.
+why-zookeeper-if-long-session = Die Sperre eines wirklich abgestürzten Clients bleibt länger blockiert.
+why-zookeeper-if-sync = Jeder Lesezugriff wartet auf den Leader, und ein abgelöster Leader kann trotzdem zu veralteten Werten führen.
+why-zookeeper-if-write = Jeder Lesezugriff kostet so viel wie ein Schreibzugriff und scheitert ohne Quorum.

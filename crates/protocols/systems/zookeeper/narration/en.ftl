@@ -1,0 +1,116 @@
+why-zookeeper-rule = One leader orders all writes, and commits each once a quorum has it on disk.
+    .rule = A follower starts an election if its leader is silent for syncLimit × tickTime = { $sync } × { $tick }.
+
+## Risks
+
+why-zookeeper-local-reads = Each server answers reads from its own state, without asking the leader.
+    .rule = A server that lags behind or is cut off returns old values, although newer writes have been acknowledged.
+why-zookeeper-synced-reads = A sync waits for the server's own leader, but not for a quorum.
+    .rule = A leader that has been replaced may not know it yet, so even a read after a sync can be stale.
+why-zookeeper-two-holders = The lock passes to the next client when the holder's session expires.
+    .rule = A holder that is paused or cut off cannot learn of that, so two clients can rely on the lock at once.
+why-zookeeper-lost-disks = ZooKeeper assumes that a server keeps what it has synced to disk.
+    .rule = A server that has lost its disk can help elect a leader that lacks a committed transaction.
+
+## The waits of servers
+
+why-zookeeper-no-quorum = { $have ->
+    [0] No server is running, and a quorum is { $need } of { $servers }.
+    [one] No server can reach another, and a quorum is { $need } of { $servers }.
+   *[other] Only { $have } of the { $servers } servers are running and connected, and a quorum is { $need }.
+ }
+    .rule = Both an election and a commit need a quorum. A server that has given up on its leader refuses even reads.
+why-zookeeper-no-disks = { $have ->
+    [0] No connected server can sync to disk, and a quorum is { $need } of { $servers }.
+   *[other] Only { $have } of the { $servers } servers can sync transactions to disk, and a quorum is { $need }.
+ }
+    .rule = A server acknowledges a transaction or a new epoch only once it is on disk, so nothing can be committed.
+why-zookeeper-silent-leader = The followers wait to hear from { $awaited }: { $elapsed } of { $limit }.
+    .past = The followers waited up to { $limit } to hear from { $awaited }.
+    .rule = { $awaited } might only be slow, so they start an election only after syncLimit × tickTime = { $sync } × { $tick }.
+why-zookeeper-silent-new-leader = The followers wait to synchronize with { $awaited }, which does not answer: { $elapsed } of { $limit }.
+    .past = The followers waited to synchronize with { $awaited }, which did not answer.
+    .rule = They give a newly elected leader initLimit × tickTime = { $init } × { $tick } before they start another election.
+why-zookeeper-election = The servers are electing a leader. { $candidate } has { $have ->
+    [one] { $have } vote and needs { $need }.
+   *[other] { $have } votes and needs { $need }.
+ }
+    .rule = Each server votes for the most recent history that it hears of. A quorum then waits { $delay } for a better vote.
+why-zookeeper-resending = { $node } has found no quorum, and waits to send its vote again: { $elapsed } of { $limit }.
+    .past = { $node } had found no quorum, and waited to send its vote again.
+    .rule = A server that gets no replies doubles the interval between its votes, up to { $max }.
+why-zookeeper-synchronizing = { $node } has won the election, and has { $have } of the { $need } servers that it needs in sync.
+    .past = { $node } had won the election, and waited for a quorum to synchronize with it.
+    .rule = A new leader serves clients only once a quorum has its history. It gives up after initLimit × tickTime = { $init } × { $tick }.
+why-zookeeper-epoch-unsaved = { $node } has won the election, but cannot sync its new epoch to disk: { $elapsed } of { $limit }.
+    .past = { $node } had won the election, but could not sync its new epoch to disk.
+    .rule = Votes compare histories, not disks, so the same server can win again after initLimit × tickTime = { $init } × { $tick }.
+why-zookeeper-cut-off-leader = { $node } still acts as the leader, but has only { $have } of the { $need } servers that a quorum needs.
+    .rule = It cannot commit. It steps down once it has dropped its silent followers, within syncLimit × tickTime = { $sync } × { $tick }.
+why-zookeeper-cut-off-follower = { $node } cannot hear { $awaited }, but still accepts clients: { $elapsed } of { $limit }.
+    .past = { $node } could not hear { $awaited }, but still accepted clients.
+    .rule = Its state grows stale, and its clients' writes wait. It stops serving after syncLimit × tickTime = { $sync } × { $tick }.
+why-zookeeper-minority-missing = { $node } commits without { $awaited }, because { $have } of the { $servers } servers are a quorum.
+    .rule = A transaction is committed once { $need } servers have it on disk. The others synchronize with the leader when they return.
+why-zookeeper-follower-without-disk = { $awaited } cannot sync to disk, but { $node } commits because { $have } of the { $servers } servers can.
+    .rule = A commit needs { $need } acknowledgments. The leader drops a follower that owes it one for syncLimit ticks.
+why-zookeeper-leader-without-disk = { $node } cannot sync its own log, but { $have } followers can, and they are a quorum.
+    .rule = A transaction is committed once any { $need } of the { $servers } servers have it on disk. The leader need not be one of them.
+why-zookeeper-slow-follower = { $node } does not wait for { $awaited }, because { $have } faster servers are a quorum.
+    .rule = A transaction is committed as soon as the fastest { $need } servers have it on disk. Only a slow server's own clients wait for it.
+why-zookeeper-slow-quorum = { $node } has to wait for a slow follower, because a commit needs { $need } of the { $servers } servers.
+    .rule = The slowest server of the quorum sets the pace of every write.
+why-zookeeper-slow-leader = { $node } is slow, but it stays the leader as long as its pings arrive in time.
+    .rule = ZooKeeper replaces only a silent leader. Every write goes through the leader, so it sets the pace.
+
+## The waits of clients
+
+why-zookeeper-silent-server = { $node } waits for a reply from { $awaited }, which does not answer.
+    .rule = A client stays with one server until its request times out or its connection breaks. Then it tries the next.
+why-zookeeper-session = { $node } gets no pings for { $awaited }'s session, and waits for it to expire: { $elapsed } of { $limit }.
+    .past = { $node } got no pings for { $awaited }'s session, and waited for it to expire.
+    .rule = An ephemeral znode lasts as long as its session, so the clients behind it in the lock's queue have to wait.
+why-zookeeper-expired-holder = { $node } still believes that it holds the lock, although its session has expired.
+    .rule = Only a server can tell a client that its session has expired, so the client finds out when it reconnects.
+
+## Decisions
+
+why-zk-lost-leader =
+    .rule = A follower starts an election at once if the connection is reset, or after a silence of syncLimit × tickTime = { $sync } × { $tick }.
+why-zk-leader-silent =
+    .rule = A follower waits syncLimit = { $sync } ticks of { $tick } for its leader, or initLimit = { $init } ticks while it is synchronizing.
+why-zk-no-quorum =
+    .rule = A leader drops a follower that disconnects or is overdue by syncLimit × tickTime = { $sync } × { $tick }, and needs a quorum to go on.
+why-zk-drops-follower =
+    .rule = A follower has syncLimit = { $sync } ticks of { $tick } to answer or acknowledge, or initLimit = { $init } ticks while it is synchronizing.
+why-zk-no-followers =
+    .rule = A new leader has initLimit × tickTime = { $init } × { $tick } to get its epoch and history onto the disks of a quorum.
+why-zk-exits-disk-full =
+    .rule = A server cannot acknowledge what it cannot store, so a failed write to its transaction log is fatal.
+why-zk-expires =
+    .rule = The leader cannot tell a failed client from a slow one. It deletes the session's ephemeral znodes, which frees any lock.
+why-zk-told-expired =
+    .rule = An expired session cannot be resumed. The client opens a new one, and joins the end of the lock's queue.
+why-zk-elected =
+    .rule = The server with the most recent history wins: votes compare the epoch, then the last zxid, then the server id.
+why-zk-leads =
+    .rule = A new leader serves clients only once a quorum has its history, so every committed transaction survives.
+why-zk-behind =
+    .rule = A leader never fetches transactions from a follower, so it must have the most recent history itself.
+why-zk-refuses-epoch =
+    .rule = A server that has accepted an epoch never follows the leader of an older one.
+why-zk-truncates =
+    .rule = The leader's history wins. A follower discards the transactions that are not part of it.
+why-zk-snapshot =
+    .rule = The leader sends a snapshot if the last { $value } transactions are not enough to repair a follower's log.
+why-zk-in-sync =
+    .rule = A follower serves clients only after it has received the leader's history and synced it to disk.
+
+## Trade-offs
+
+why-zookeeper-if-sync-limit = A shorter pause or delay is now enough to start a needless election.
+why-zookeeper-if-init-limit = A follower with a lot to catch up on may run out of time to synchronize.
+why-zookeeper-if-session = A shorter pause is now enough for a client to lose its lock.
+why-zookeeper-if-long-session = The lock of a client that has really crashed stays blocked for longer.
+why-zookeeper-if-sync = Every read waits for the leader, and a deposed leader can still cause a stale read.
+why-zookeeper-if-write = Every read costs as much as a write, and fails without a quorum.
