@@ -4,11 +4,14 @@ use netsplit_parts::capabilities::ActionParamKind::{Count, File, Flag, Name, Tex
 use netsplit_parts::capabilities::ignored::Condition::{Because, Both, Is, Off};
 use netsplit_parts::capabilities::ignored::{Fact, Rule};
 use netsplit_parts::capabilities::{ActionParam, ActionRules, Capabilities, PartRules, Vocabulary};
+use netsplit_parts::narrator_on_demand;
 
+use crate::narration::NARRATOR;
 use crate::spec::MAX_REPLICAS;
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("replicas readiness_probe pre_stop autoscaler")
     .with_containers()
     .with_actions(ACTION_RULES)

@@ -28,6 +28,7 @@ mod etcd;
 pub mod events;
 mod member;
 mod message;
+mod narration;
 mod objects;
 mod params;
 mod placement;

@@ -10,6 +10,7 @@ use netsplit_parts::raft::Disk;
 use netsplit_parts::roles;
 use netsplit_sim::composite::Signal;
 use netsplit_sim::node::{Action, NodeStatus};
+use netsplit_sim::scene::SceneContext;
 use netsplit_sim::time::{MICROSECOND, Nanos, SECOND};
 use netsplit_sim::view::{Detail, NodeView};
 use netsplit_sim::{Ctx, NodeId};
@@ -171,6 +172,15 @@ impl<'a> Components<'a> {
             database: all().find_map(Member::database).expect(BUILT),
             admin: all().find_map(Member::admin).expect(BUILT),
         }
+    }
+
+    /// Returns whether a pod would answer a user's request.
+    pub fn can_serve(&self, context: &SceneContext<'_>, node: NodeId, uid: u64) -> bool {
+        let container = self.workers.get(node.index()).and_then(|worker| worker.containers.get(&uid));
+        let entry = self.topology.service.0;
+        container.is_some_and(|container| container.is_listening)
+            && context.can_reach(entry, node.0)
+            && context.can_reach(node.0, entry)
     }
 
     /// Returns the stored objects. They come from etcd if the API server is down.

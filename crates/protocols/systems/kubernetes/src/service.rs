@@ -23,9 +23,9 @@ use crate::proxy::Proxy;
 use crate::topology::Topology;
 use crate::worker::CONNECTION_REFUSED;
 
-const HEALTH_CHECK_INTERVAL: Nanos = 5 * SECOND;
+pub(crate) const HEALTH_CHECK_INTERVAL: Nanos = 5 * SECOND;
 /// A worker gets no requests once it has missed this many health checks.
-const UNHEALTHY_THRESHOLD: u32 = 2;
+pub(crate) const UNHEALTHY_THRESHOLD: u32 = 2;
 
 /// A request that is waiting for a pod's response.
 #[derive(Clone, Copy, Debug)]
@@ -65,6 +65,11 @@ impl ServiceEntry {
             unanswered_checks: Map::new(),
             disconnected: Vec::new(),
         }
+    }
+
+    /// Returns whether a worker still passes the health checks of [`Entry::NodePort`].
+    pub fn is_in_rotation(&self, worker: NodeId) -> bool {
+        self.unanswered_checks.get(&worker).is_some_and(|count| *count <= UNHEALTHY_THRESHOLD)
     }
 
     /// Chooses a worker and, unless its kube-proxy will do so, a pod. A retry avoids the worker that failed.

@@ -26,7 +26,7 @@ use crate::topology::Topology;
 
 const TICK: Nanos = SECOND;
 /// How long a transaction may take before the API server tries the next etcd member.
-const ETCD_TIMEOUT: Nanos = 3 * SECOND;
+pub(crate) const ETCD_TIMEOUT: Nanos = 3 * SECOND;
 
 /// A client and the number of its request.
 type RequestId = (NodeId, u64);
@@ -105,7 +105,8 @@ impl ApiServer {
         self.endpoints_replaced_at.0.get(&endpoints_digest(endpoints)).copied()
     }
 
-    fn etcd_member(&self) -> NodeId {
+    /// Returns the member of etcd that it currently uses.
+    pub fn etcd_member(&self) -> NodeId {
         self.topology.etcd[self.failovers as usize % self.topology.etcd.len()]
     }
 

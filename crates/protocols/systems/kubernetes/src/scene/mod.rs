@@ -145,8 +145,7 @@ impl Cluster<'_> {
 
     /// Returns whether a pod would answer a user's request.
     fn can_serve(&self, node: NodeId, uid: u64) -> bool {
-        self.container(node, uid).is_some_and(|container| container.is_listening)
-            && self.are_connected(self.components.topology.service, node)
+        self.components.can_serve(self.context, node, uid)
     }
 
     fn routes(&self) -> Routes {
