@@ -15,7 +15,7 @@ pub(crate) const FIRST_BACKOFF: Nanos = 100 * MILLISECOND;
 pub(crate) const MAX_BACKOFF: Nanos = 60 * SECOND;
 /// A run of at least this length resets the backoff.
 pub(crate) const STABLE_RUN: Nanos = 10 * SECOND;
-const DAEMON_STARTUP: Nanos = 2 * SECOND;
+pub(crate) const DAEMON_STARTUP: Nanos = 2 * SECOND;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Daemon {
@@ -45,6 +45,7 @@ impl Host {
     /// Replaces the container's pending task.
     pub fn schedule(&mut self, service: Service, delay: Nanos, task: Task, ctx: &mut Context<'_>) {
         self.cancel_task(service);
+        self.task_spans.0[service] = (ctx.elapsed(), delay);
         ctx.set_timer(delay, Timer::Task(service, self.containers[service].task, task));
     }
 
@@ -163,6 +164,7 @@ impl Host {
 
     pub fn launch_daemon(&mut self, ctx: &mut Context<'_>) {
         self.daemon = Daemon::Down;
+        self.daemon_launched_at.0 = ctx.elapsed();
         ctx.set_timer(DAEMON_STARTUP, Timer::DaemonStarted);
     }
 

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use netsplit_parts::client::{ClientMessage, Request};
 use netsplit_parts::host::Envelope;
 use netsplit_sim::node::{Action, Message, NodeStatus, Storage};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView};
 use netsplit_sim::{Ctx, Node, NodeId, digest};
@@ -92,6 +93,10 @@ pub(crate) struct Host {
     /// The journal's time at boot.
     pub booted_at: Nanos,
     pub journal: Arc<VecDeque<(Nanos, JournalEntry)>>,
+    /// When each container's latest task was scheduled (time since boot), and its delay.
+    pub task_spans: DisplayOnly<PerService<(Nanos, Nanos)>>,
+    /// The time since boot at which the daemon last began to start.
+    pub daemon_launched_at: DisplayOnly<Nanos>,
     /// The records of the last checkpoint, or `None` if the next one is overdue.
     written: Option<PerService<Record>>,
     pending_syncs: u32,
@@ -110,6 +115,8 @@ impl Host {
             incarnation: 0,
             booted_at: 0,
             journal: Arc::default(),
+            task_spans: DisplayOnly::default(),
+            daemon_launched_at: DisplayOnly(0),
             written: None,
             pending_syncs: 0,
         }

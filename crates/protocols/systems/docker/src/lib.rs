@@ -15,6 +15,7 @@ mod daemon;
 mod health;
 mod host;
 mod invariants;
+mod narration;
 mod params;
 mod scene;
 mod view;
