@@ -10,6 +10,7 @@
 mod capabilities;
 mod compat;
 mod message;
+mod narration;
 mod scene;
 mod server;
 mod watch;

@@ -96,6 +96,11 @@ impl Server {
         2 * (self.config.patience + self.config.check) + 8 * self.config.timeout
     }
 
+    /// Returns when the timer was set (local elapsed time, ns), and its delay.
+    pub(crate) fn timer_span(&self) -> (Nanos, Nanos) {
+        (self.timer_set_at, self.timer_delay)
+    }
+
     /// Resets the node's only timer, whose meaning depends on the phase.
     fn restart_timer(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Self>) {
         if let Some(timer) = self.timer.take() {
