@@ -12,6 +12,7 @@
 mod capabilities;
 mod compat;
 mod message;
+mod narration;
 mod scene;
 mod server;
 mod view;

@@ -51,6 +51,8 @@ pub struct Server {
     /// The time of the node's last event (local elapsed time, ns).
     pub now: Nanos,
     check_sequence: u64,
+    /// When the latest check was sent (local elapsed time, ns).
+    checked_at: DisplayOnly<Nanos>,
     /// The distance to the nearest node that has answered the current check, or n if none has.
     nearest_responder: u32,
     pub(super) jobs: u64,
@@ -76,6 +78,7 @@ impl Server {
             sent: [0; 2],
             now: 0,
             check_sequence: 0,
+            checked_at: DisplayOnly(0),
             nearest_responder: 0,
             jobs: 0,
             retry_timer: None,
@@ -117,6 +120,18 @@ impl Server {
     /// Returns the node that is `steps` positions further along the ring.
     pub fn along(&self, steps: u32) -> NodeId {
         NodeId((self.me.0 + steps) % self.count())
+    }
+
+    /// Returns for how long the successor has gone without answering a new check, and after how long it is skipped.
+    pub(crate) fn successor_silence(&self, now: Nanos) -> (Nanos, Nanos) {
+        let since_check = now.saturating_sub(self.checked_at.0);
+        let Config { check, timeout, .. } = *self.config;
+        if !self.is_successor_confirmed {
+            return (since_check, timeout);
+        }
+        let period = timeout + check;
+        let has_answered = self.nearest_responder <= self.ahead;
+        (if has_answered { since_check } else { period + since_check }, period + timeout)
     }
 
     /// Forwards a token, unless its owner is being skipped, in which case it would circulate forever.
@@ -218,6 +233,7 @@ impl Server {
     /// Sends a liveness check to the successor and to every skipped node before it.
     fn send_checks(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.check_sequence += 1;
+        self.checked_at.0 = ctx.elapsed();
         self.nearest_responder = self.count();
         for steps in 1..=self.ahead.min(self.count() - 1) {
             ctx.send(self.along(steps), Envelope::Server(Ring::Check(self.check_sequence)));

@@ -1,0 +1,105 @@
+//! Says what the nodes are waiting for and what they decide.
+
+use netsplit_parts::narration::{Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_sim::declare::{Aspect, Settings};
+use netsplit_sim::view::Text;
+
+use crate::Server;
+
+pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide);
+
+fn decide(note: &Text, _: &Settings) -> Option<Reason> {
+    Some(match note.id {
+        "ring-skips" => about_checks(Reason::decision(Decision::Detect)),
+        "ring-stuck" => about_retry(Reason::decision(Decision::Detect)),
+        "ring-drops" => Reason::decision(Decision::Discard),
+        "ring-elected" => Reason::decision(Decision::Elect),
+        "ring-back" | "ring-gives-way" => Reason::decision(Decision::Recover),
+        _ => return None,
+    })
+}
+
+fn about_checks(reason: Reason) -> Reason {
+    let check_sooner = WhatIf::new("why-ring-if-checks").scale("timeout", 0.5).scale("check", 0.5);
+    reason.setting("timeout").what_if(check_sooner)
+}
+
+fn about_retry(reason: Reason) -> Reason {
+    reason.setting("retry").what_if(WhatIf::new("why-ring-if-retry").scale("retry", 0.5))
+}
+
+fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
+    reasons.push(Reason::standing_rule(Text::new("why-ring-rule")).setting("timeout"));
+    let wait_longer = WhatIf::new("why-ring-if-longer").scale("timeout", 4.0);
+    reasons.push(Reason::risk(Aspect::Consistency, Text::new("why-ring-risk")).what_if(wait_longer));
+
+    let mut running = context.servers::<Server>();
+    running.retain(|(node, _)| context.is_running(*node));
+    let coordinators =
+        Vec::from_iter(running.iter().filter(|(_, it)| it.coordinates()).map(|(node, _)| *node));
+    let clients = context.clients::<Server>();
+    let has_clients = |node: &u32| clients.iter().any(|(client, _)| context.are_connected(*client, *node));
+    let is_serving = coordinators.iter().any(has_clients);
+    if coordinators.len() > 1 {
+        reasons.push(Reason::degrading(Text::new("why-ring-split")).by(coordinators.iter().copied()));
+    }
+    let wait = if is_serving { Reason::tolerated } else { Reason::blocking };
+    let waits = [silent_neighbor(context, &running, wait), election(context, &running, wait)];
+    let is_reacting = waits.iter().any(Option::is_some);
+    reasons.extend(waits.into_iter().flatten());
+    match coordinators[..] {
+        _ if is_reacting && !is_serving => {}
+        [] if running.is_empty() => reasons.push(Reason::blocking(Text::new("why-ring-none-running"))),
+        [] => reasons.push(Reason::blocking(Text::new("why-ring-no-coordinator"))),
+        [coordinator] => reasons.extend(faults_around(coordinator, context)),
+        _ => {}
+    }
+}
+
+/// Describes a node that is about to skip its neighbor. One that checks its coordinator comes first.
+fn silent_neighbor(
+    context: &NarrationContext<'_>,
+    running: &[(u32, &Server)],
+    wait: fn(Text) -> Reason,
+) -> Option<Reason> {
+    let checks = running.iter().map(|(node, server)| (*node, *server, server.along(server.ahead)));
+    let (node, server, neighbor) = checks
+        .filter(|(node, _, neighbor)| neighbor.0 != *node && !context.are_connected(*node, neighbor.0))
+        .max_by_key(|(_, server, neighbor)| server.coordinator == Some(*neighbor))?;
+    let (elapsed, limit) = server.successor_silence(context.status(node).elapsed);
+    Some(about_checks(wait(Text::new("why-ring-silent")).awaiting([neighbor.0]).timer(node, elapsed, limit)))
+}
+
+/// Describes the nodes that have sent an ID and do not know the result yet.
+fn election(
+    context: &NarrationContext<'_>,
+    running: &[(u32, &Server)],
+    wait: fn(Text) -> Reason,
+) -> Option<Reason> {
+    let mut wait = wait(Text::new("why-ring-election"));
+    for (node, server) in running.iter().filter(|(_, server)| server.participant) {
+        wait = wait.timer(*node, context.since(*node, server.waiting_since), server.config.retry);
+    }
+    (!wait.nodes.is_empty()).then(|| about_retry(wait))
+}
+
+/// Describes the faults that leave a single coordinator in place.
+fn faults_around(coordinator: u32, context: &NarrationContext<'_>) -> Vec<Reason> {
+    let servers = Vec::from_iter(context.servers::<Server>().into_iter().map(|(node, _)| node));
+    let is_redirected = |client: &u32| {
+        !context.are_connected(*client, coordinator)
+            && servers.iter().any(|node| context.are_connected(*client, *node))
+    };
+    let redirected = context.clients::<Server>().into_iter().map(|(client, _)| client).filter(is_redirected);
+    let slow = Some(coordinator).filter(|node| context.is_slow(*node));
+    let unneeded = servers.iter().copied().filter(|node| {
+        *node != coordinator && (context.is_slow(*node) || !context.are_connected(coordinator, *node))
+    });
+    let mut waits = vec![
+        Reason::degrading(Text::new("why-ring-redirected")).by(redirected).awaiting([coordinator]),
+        Reason::degrading(Text::new("why-ring-slow")).by(slow).awaiting([coordinator]).setting("timeout"),
+        Reason::tolerated(Text::new("why-ring-unneeded")).by([coordinator]).awaiting(unneeded),
+    ];
+    waits.retain(|wait| !wait.nodes.is_empty() && !wait.awaited.is_empty());
+    waits
+}
