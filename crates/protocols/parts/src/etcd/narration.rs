@@ -1,7 +1,7 @@
 //! The [waits and decisions](crate::narration) of an etcd cluster, for every system that hosts one.
 //!
-//! They are [Raft's](crate::raft::narration), except for disks: a stalled one blocks etcd's whole Raft loop, and a full
-//! one ends the process.
+//! They are [Raft's](crate::raft::narration), except for disks: a stalled one blocks etcd's whole
+//! Raft loop, and a full one ends the process.
 
 use netsplit_sim::view::Text;
 

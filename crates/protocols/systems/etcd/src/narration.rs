@@ -47,7 +47,9 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         let risk = Reason::risk(Aspect::Consistency, Text::new("why-etcd-two-holders"));
         reasons.push(risk.setting("ttl").what_if(longer));
     }
-    if !is_down {
+    let clients = context.clients::<Member>();
+    let is_reachable = clients.is_empty() || clients.iter().any(|(node, _)| cluster.reaches_a_member(*node));
+    if !is_down && is_reachable {
         reasons.extend(cluster.stuck_client());
         reasons.extend(cluster.expiring_lease());
     }
@@ -113,7 +115,7 @@ impl Cluster<'_> {
         self.sessions.iter().find(|(_, it)| it.holds && is_revoked(it.lease)).map(|(node, _)| *node)
     }
 
-    /// Describes the next lease to expire among those that have a key in the lock's queue and are not being renewed.
+    /// Describes the next lease to expire among those in the lock's queue that are not being renewed.
     fn expiring_lease(&self) -> Option<Reason> {
         let (node, leader) = self.working_leader()?;
         let unrenewed = leader.lessor.expiry.iter().filter_map(|(lease, until)| {

@@ -1,6 +1,7 @@
 //! Says what the nodes are waiting for and what they decide.
 
 use netsplit_parts::narration::{Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::Text;
 
@@ -51,7 +52,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         _ if is_reacting && !is_serving => {}
         [] if running.is_empty() => reasons.push(Reason::blocking(Text::new("why-ring-none-running"))),
         [] => reasons.push(Reason::blocking(Text::new("why-ring-no-coordinator"))),
-        [coordinator] => reasons.extend(faults_around(coordinator, context)),
+        [coordinator] => reasons.extend(faults_around(coordinator, &running, context)),
         _ => {}
     }
 }
@@ -84,7 +85,11 @@ fn election(
 }
 
 /// Describes the faults that leave a single coordinator in place.
-fn faults_around(coordinator: u32, context: &NarrationContext<'_>) -> Vec<Reason> {
+fn faults_around(
+    coordinator: u32,
+    running: &[(u32, &Server)],
+    context: &NarrationContext<'_>,
+) -> Vec<Reason> {
     let servers = Vec::from_iter(context.servers::<Server>().into_iter().map(|(node, _)| node));
     let is_redirected = |client: &u32| {
         !context.are_connected(*client, coordinator)
@@ -92,8 +97,10 @@ fn faults_around(coordinator: u32, context: &NarrationContext<'_>) -> Vec<Reason
     };
     let redirected = context.clients::<Server>().into_iter().map(|(client, _)| client).filter(is_redirected);
     let slow = Some(coordinator).filter(|node| context.is_slow(*node));
+    let is_skipped = |node: u32| running.iter().any(|(_, server)| server.is_skipped(NodeId(node)));
     let unneeded = servers.iter().copied().filter(|node| {
-        *node != coordinator && (context.is_slow(*node) || !context.are_connected(coordinator, *node))
+        *node != coordinator
+            && (context.is_slow(*node) || is_skipped(*node) || !context.are_connected(coordinator, *node))
     });
     let mut waits = vec![
         Reason::degrading(Text::new("why-ring-redirected")).by(redirected).awaiting([coordinator]),

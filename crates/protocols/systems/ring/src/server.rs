@@ -152,7 +152,7 @@ impl Server {
     }
 
     /// Whether `node` is being skipped because it seemed to be down.
-    fn is_skipped(&self, node: NodeId) -> bool {
+    pub(crate) fn is_skipped(&self, node: NodeId) -> bool {
         (1..self.ahead).contains(&((node.0 + self.count() - self.me.0) % self.count()))
     }
 

@@ -25,7 +25,7 @@ impl Cluster<'_> {
         waits
     }
 
-    /// Counts down to `NotReady`, if a worker that the controller still takes for `Ready` cannot send heartbeats.
+    /// Counts down to `NotReady`, if a worker that is still `Ready` cannot send heartbeats.
     pub(super) fn grace_period(
         &self,
         worker: NodeId,
