@@ -12,6 +12,7 @@ mod declare;
 pub mod diagram;
 mod host;
 mod link;
+pub mod narration;
 mod state;
 
 use std::hash::Hash;
