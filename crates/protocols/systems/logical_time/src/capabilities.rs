@@ -4,8 +4,10 @@ use netsplit_parts::capabilities::{
     ActionParam, ActionParamKind, ActionRules, Capabilities, FeaturedAction, FirstDifference, StartAction,
     Vocabulary,
 };
+use netsplit_parts::narrator_on_demand;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 
+use crate::narration::NARRATOR;
 use crate::{LOCAL_EVENT, SEND};
 
 const RECEIVER: ActionParam = ActionParam::new("to", "logical-time-receiver", ActionParamKind::Node);
@@ -23,6 +25,7 @@ const EXAMPLE: &[StartAction] = &[
 
 /// The capabilities of this system. A run is long, so that it does not end while the user adds events.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .narrated_by(narrator_on_demand!(NARRATOR))
     .without_clients()
     .in_real_time()
     .lasting(60 * SECOND, 3_600 * SECOND)

@@ -8,6 +8,7 @@
 mod capabilities;
 mod clock;
 mod event;
+mod narration;
 mod peer;
 mod scene;
 mod view;
