@@ -10,6 +10,7 @@ mod capabilities;
 mod holdback;
 mod member;
 mod message;
+mod narration;
 mod scene;
 mod settled;
 mod view;
