@@ -82,6 +82,10 @@ pub struct Recording {
 }
 
 impl Recording {
+    pub(crate) fn has_marker_from(&self, peer: u32) -> bool {
+        !self.awaits_marker[peer as usize]
+    }
+
     pub fn open_channels(&self) -> u32 {
         self.awaits_marker.iter().map(|awaits| u32::from(*awaits)).sum()
     }

@@ -3,9 +3,11 @@
 use netsplit_parts::capabilities::{
     ActionParam, ActionParamKind, ActionRules, Capabilities, FeaturedAction, FirstDifference, Vocabulary,
 };
+use netsplit_parts::narrator_on_demand;
 use netsplit_sim::time::SECOND;
 
 use crate::account::DEFAULT_AMOUNT;
+use crate::narration::NARRATOR;
 use crate::{MAX_NODES, OPENING_BALANCE, SNAPSHOT_ACTION, TRANSFER_ACTION};
 
 const TRANSFER_PARAMS: &[ActionParam] = &[
@@ -20,6 +22,7 @@ const TRANSFER_PARAMS: &[ActionParam] = &[
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("fifo nodes rate jitter")
     .without_clients()
     .checking_every_property()

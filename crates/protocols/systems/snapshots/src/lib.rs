@@ -7,6 +7,7 @@
 
 mod account;
 mod capabilities;
+mod narration;
 mod scene;
 mod view;
 mod watch;
