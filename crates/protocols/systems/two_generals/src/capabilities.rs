@@ -1,10 +1,14 @@
 //! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::{Capabilities, FirstDifference, Vocabulary};
+use netsplit_parts::narrator_on_demand;
 use netsplit_sim::time::SECOND;
+
+use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("acknowledgments messengers capture")
     .without_clients()
     .checking_every_property()

@@ -11,8 +11,8 @@ use crate::journal::{Entry, Journal, Metrics};
 use crate::{Config, PlantedBug, scene, watch};
 
 // Times within a round, in percent of its length.
-const PLAN_TIME: u64 = 5;
-const DEADLINE: u64 = 50;
+pub(crate) const PLAN_TIME: u64 = 5;
+pub(crate) const DEADLINE: u64 = 50;
 /// The time between two messengers with the same message.
 const MESSENGER_GAP: Nanos = 4 * MILLISECOND;
 

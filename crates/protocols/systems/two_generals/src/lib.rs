@@ -9,6 +9,7 @@
 mod capabilities;
 mod general;
 mod journal;
+mod narration;
 mod scene;
 mod watch;
 
