@@ -8,6 +8,7 @@
 mod capabilities;
 mod compat;
 pub mod estimate;
+mod narration;
 mod protocol;
 mod scene;
 mod view;
