@@ -118,6 +118,10 @@ isolation-sends = sendet { $statement }
 isolation-blocks = lässt Sitzung { $session } auf eine Sperre von Sitzung { $blocker } warten
 isolation-fails = antwortet Sitzung { $session } mit Fehler { $code }
 isolation-disconnects = rollt die Transaktion von Sitzung { $session } zurück, weil deren Verbindung abgebrochen ist
+isolation-recovers = startet mit { $count ->
+    [one] { $count } festgeschriebenen Zeile
+   *[other] { $count } festgeschriebenen Zeilen
+    } von der Platte neu
 
 # The results of statements.
 isolation-result-queued = eingereiht

@@ -118,6 +118,10 @@ isolation-sends = sends { $statement }
 isolation-blocks = makes session { $session } wait for a lock of session { $blocker }
 isolation-fails = answers session { $session } with error { $code }
 isolation-disconnects = rolls back session { $session }’s transaction, because its connection was lost
+isolation-recovers = restarts with { $count ->
+    [one] { $count } committed row
+   *[other] { $count } committed rows
+    } from its disk
 
 # The results of statements.
 isolation-result-queued = queued

@@ -118,6 +118,10 @@ isolation-sends = envía { $statement }
 isolation-blocks = hace que la sesión { $session } espere un lock de la sesión { $blocker }
 isolation-fails = responde a la sesión { $session } con el error { $code }
 isolation-disconnects = revierte la transacción de la sesión { $session } porque se perdió su conexión
+isolation-recovers = se reinicia con { $count ->
+    [one] { $count } fila confirmada
+   *[other] { $count } filas confirmadas
+    } de su disco
 
 # The results of statements.
 isolation-result-queued = en cola

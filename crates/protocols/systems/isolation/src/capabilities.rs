@@ -4,13 +4,16 @@ use netsplit_parts::capabilities::script::Script;
 use netsplit_parts::capabilities::{
     ActionParam, ActionParamKind, ActionRules, Capabilities, FirstDifference, StartAction, Vocabulary,
 };
+use netsplit_parts::narrator_on_demand;
 use netsplit_parts::on_demand;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 
+use crate::narration::NARRATOR;
 use crate::script::{SET_ROWS, STATEMENT, Sql};
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .narrated_by(narrator_on_demand!(NARRATOR))
     .without_clients()
     .in_real_time()
     .checking_every_property()

@@ -11,6 +11,7 @@ mod config;
 mod findings;
 mod member;
 mod message;
+mod narration;
 mod outcome;
 mod scene;
 mod script;

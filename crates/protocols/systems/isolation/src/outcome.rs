@@ -77,6 +77,19 @@ pub(crate) fn error_code(error: &Error, product: Product) -> String {
         .map_or_else(|| error.sqlstate(product).unwrap_or_default().to_owned(), |code| code.to_string())
 }
 
+/// Names the rule behind an error, because the products' codes do not tell them all apart.
+pub(crate) fn error_cause(error: &Error) -> &'static str {
+    match error {
+        Error::Deadlock => "deadlock",
+        Error::LockWaitTimeout => "timeout",
+        Error::ConcurrentUpdate | Error::ConcurrentDelete => "conflict",
+        Error::ReadWriteDependencies => "dependencies",
+        Error::TransactionAborted => "aborted",
+        Error::ConnectionLost => "connection",
+        _ => "other",
+    }
+}
+
 fn error_text(error: &Error, product: Product) -> Text {
     let text = match error {
         Error::DuplicateKey(id) => Text::new("isolation-error-duplicate").with("row", i64::from(*id)),
@@ -110,11 +123,19 @@ fn describe_wait(
     row_message: &'static str,
     gap_message: &'static str,
 ) -> Text {
-    let text = match wait.target {
-        LockTarget::Row(id) | LockTarget::NextKey { id, .. } if wait.mode != LockMode::InsertIntention => {
-            Text::new(row_message).with("row", i64::from(id))
-        }
-        _ => Text::new(gap_message),
+    let text = match awaited_row(wait) {
+        Some(id) => Text::new(row_message).with("row", i64::from(id)),
+        None => Text::new(gap_message),
     };
     text.with("session", NAMES[session]).with("blocker", NAMES[wait.blocker])
+}
+
+/// Returns the id of the row whose lock is awaited, or `None` for a gap.
+pub(crate) fn awaited_row(wait: Wait) -> Option<i32> {
+    match wait.target {
+        LockTarget::Row(id) | LockTarget::NextKey { id, .. } if wait.mode != LockMode::InsertIntention => {
+            Some(id)
+        }
+        _ => None,
+    }
 }

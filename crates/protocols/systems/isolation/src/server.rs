@@ -61,6 +61,10 @@ pub(crate) struct Server {
     /// Every response waits until the commits before it are durable. `None` only requests a sync.
     responses: Durable<Option<(SessionId, Wire)>, Rows>,
     pub findings: DisplayOnly<Findings>,
+    /// When each session's latest wait for a lock began, on the monotonic clock.
+    pub wait_starts: DisplayOnly<[Nanos; MAX_SESSIONS]>,
+    /// The number of times that rows were written and have yet to be synced.
+    pub unsynced_saves: DisplayOnly<usize>,
 }
 
 fn open(config: &Config, rows: &[(i32, i32)]) -> Database {
@@ -82,6 +86,8 @@ impl Server {
             saved_rows,
             responses: Durable::default(),
             findings: DisplayOnly::default(),
+            wait_starts: DisplayOnly::default(),
+            unsynced_saves: DisplayOnly(0),
         }
     }
 
@@ -91,6 +97,7 @@ impl Server {
         } else {
             self.saved_rows.clone_from(&disk.0);
             self.load(&disk.0);
+            ctx.note(|| Text::new("isolation-recovers").with("count", disk.0.len() as u64));
         }
     }
 
@@ -168,8 +175,11 @@ impl Server {
     }
 
     pub fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
-        for (session, response) in self.responses.synced(ticket).into_iter().flatten() {
-            ctx.send(session::node(session), response);
+        for effect in self.responses.synced(ticket) {
+            match effect {
+                Some((session, response)) => ctx.send(session::node(session), response),
+                None => self.unsynced_saves.0 -= 1,
+            }
         }
     }
 
@@ -205,6 +215,7 @@ impl Server {
                 Event::Blocked { session, wait, .. } => {
                     ctx.notable(|| Text { id: "isolation-blocks", ..outcome::wait_text(session, wait) });
                     let request = self.connections[session].latest_request.unwrap_or_default();
+                    self.wait_starts.0[session] = ctx.elapsed();
                     ctx.set_timer(self.config.wait_timeout(), Timer::Wait(session, request, wait.id));
                 }
                 _ => {}
@@ -215,7 +226,7 @@ impl Server {
     fn save(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.saved_rows = self.database.committed_rows();
         self.responses.write(self.saved_rows.clone(), ctx);
-        self.responses.when_durable(None, ctx);
+        self.unsynced_saves.0 += usize::from(self.responses.when_durable(None, ctx).is_none());
         if self.responses.refused_writes() == 1 {
             ctx.set_timer(RETRY_INTERVAL, Timer::RetryWrite);
         }
@@ -226,7 +237,8 @@ impl Server {
             && !error.is_refusal()
         {
             let code = outcome::error_code(error, self.config.product());
-            ctx.notable(|| Text::new("isolation-fails").with("session", NAMES[session]).with("code", code));
+            let text = || Text::new("isolation-fails").with("session", NAMES[session]).with("code", code);
+            ctx.notable(|| text().with("cause", outcome::error_cause(error)));
         }
         let Connection { latest_request, took_snapshot, was_in_transaction, .. } = self.connections[session];
         // After MySQL has rolled back a deadlock's victim, the script's COMMIT must not look like a success.

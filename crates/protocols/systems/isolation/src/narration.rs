@@ -1,0 +1,173 @@
+//! Says which lock, disk or machine a statement waits for, why a statement fails, and what the isolation level allows.
+
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Progress, Reason, WhatIf};
+use netsplit_sim::declare::{Aspect, Settings};
+use netsplit_sim::view::{Arg, Text};
+use netsplit_sql::{Database, Level, MAX_SESSIONS, Product, SessionId, Wait};
+
+use crate::DATABASE;
+use crate::config::Config;
+use crate::member::{self, Member};
+use crate::outcome::awaited_row;
+use crate::server::Server;
+use crate::session::{self, NAMES, Session};
+
+pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
+    Cost::Peak("blocked_sessions"),
+    Cost::Increase("rollbacks"),
+    Cost::Increase("deadlocks"),
+]);
+
+fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
+    let cause = note.args.iter().find_map(|(name, arg)| match (*name, arg) {
+        ("cause", Arg::Word(cause)) => Some(cause.as_str()),
+        _ => None,
+    });
+    let refusal = Reason::decision(Decision::Refuse);
+    Some(match (note.id, cause) {
+        ("isolation-disconnects", _) => Reason::decision(Decision::Discard),
+        ("isolation-recovers", _) => Reason::decision(Decision::Recover),
+        ("isolation-fails", Some("deadlock")) => Reason::decision(Decision::Discard),
+        ("isolation-fails", Some("timeout")) => refusal.setting("lock_wait_timeout"),
+        ("isolation-fails", Some("conflict" | "dependencies"))
+            if Config::of(settings).level() > Level::ReadCommitted =>
+        {
+            refusal
+                .setting("level")
+                .what_if(WhatIf::new("why-isolation-if-weaker").choose("level", "read_committed"))
+        }
+        ("isolation-fails", Some("conflict" | "dependencies" | "aborted" | "connection")) => refusal,
+        _ => return None,
+    })
+}
+
+fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
+    let (server, sessions) = member::split(context.nodes::<Member>());
+    let outage = outage(context, server, &sessions);
+    let (mut lock_waits, mut absences) = (Vec::new(), Vec::new());
+    // At time 0, the nodes have yet to start.
+    if context.is_running(DATABASE.0) && context.now() > 0 {
+        for session in 0..sessions.len() {
+            lock_waits
+                .extend(server.database.wait(session).map(|wait| lock_wait(context, server, session, wait)));
+            absences
+                .extend((!is_connected(context, session)).then(|| absent_session(context, server, session)));
+        }
+    }
+    let (progress, text) = match (&outage, lock_waits.len() as u64) {
+        (Some(_), _) => (Progress::Stalled, Text::new("why-isolation-stalled")),
+        (None, count @ 1..) => (Progress::Impaired, Text::new("why-isolation-blocked").with("count", count)),
+        _ if !absences.is_empty() => (Progress::Impaired, Text::new("why-isolation-absent")),
+        _ => (Progress::Running, Text::new("why-isolation-running")),
+    };
+    reasons.push(Reason::progress(progress, text));
+    if outage.is_none() && !context.can_sync(DATABASE.0) {
+        reasons.push(Reason::tolerated(Text::new("why-isolation-no-commit-yet")).by([DATABASE.0]));
+    }
+    reasons.extend(outage.into_iter().chain(lock_waits).chain(absences).chain(rules(&server.config)));
+}
+
+fn is_connected(context: &NarrationContext<'_>, session: SessionId) -> bool {
+    context.are_connected(session::node(session).0, DATABASE.0)
+}
+
+/// Returns the reason why the database answers no statement.
+fn outage(context: &NarrationContext<'_>, server: &Server, sessions: &[&Session]) -> Option<Reason> {
+    let outages = [
+        (!context.is_up(DATABASE.0), "why-isolation-down"),
+        (!context.is_running(DATABASE.0), "why-isolation-paused"),
+        (server.unsynced_saves.0 > 0 && !context.can_sync(DATABASE.0), "why-isolation-no-sync"),
+        (!sessions.iter().any(|it| is_connected(context, it.id)), "why-isolation-unreachable"),
+    ];
+    // At time 0, the nodes have yet to start.
+    let (_, id) = outages.into_iter().find(|(applies, _)| *applies && context.now() > 0)?;
+    Some(Reason::blocking(Text::new(id)).by([DATABASE.0]))
+}
+
+/// Describes a statement's wait for a lock, with the timeout that will end it, if any.
+fn lock_wait(context: &NarrationContext<'_>, server: &Server, session: SessionId, wait: Wait) -> Reason {
+    let (node, config) = (session::node(session).0, &server.config);
+    let elapsed = context.since(DATABASE.0, server.wait_starts.0[session]);
+    let blocking = |id| Reason::blocking(Text::new(id));
+    let reason = match config.product() {
+        Product::MySql => blocking("why-isolation-timed-lock")
+            .timer(node, elapsed, config.lock_wait_timeout)
+            .setting("lock_wait_timeout")
+            .what_if(WhatIf::new("why-isolation-if-lock-timeout").scale("lock_wait_timeout", 0.1)),
+        Product::Postgres
+            if is_deadlocked(&server.database, session) && elapsed < config.deadlock_timeout =>
+        {
+            blocking("why-isolation-deadlock")
+                .timer(node, elapsed, config.deadlock_timeout)
+                .setting("deadlock_timeout")
+                .what_if(WhatIf::new("why-isolation-if-deadlock-timeout").scale("deadlock_timeout", 0.25))
+        }
+        Product::Postgres if is_deadlocked(&server.database, session) => {
+            return Reason::degrading(
+                Text::new("why-isolation-checked-deadlock").with("session", NAMES[session]),
+            )
+            .by([node]);
+        }
+        Product::Postgres if is_connected(context, wait.blocker) => blocking("why-isolation-lock").by([node]),
+        _ => about_keepalive(blocking("why-isolation-silent-holder").by([node])),
+    };
+    let row = awaited_row(wait);
+    let reason = reason.awaiting([session::node(wait.blocker).0]);
+    let reason = reason.with("session", NAMES[session]).with("blocker", NAMES[wait.blocker]);
+    reason.with("target", if row.is_some() { "row" } else { "gap" }).with("row", i64::from(row.unwrap_or(0)))
+}
+
+/// Returns whether following the waits from a session leads back to it.
+fn is_deadlocked(database: &Database, session: SessionId) -> bool {
+    let blocker = |waiter: &SessionId| database.wait(*waiter).map(|wait| wait.blocker);
+    std::iter::successors(blocker(&session), blocker).take(MAX_SESSIONS).any(|other| other == session)
+}
+
+/// Says what the database does about a session that it has no contact with.
+fn absent_session(context: &NarrationContext<'_>, server: &Server, session: SessionId) -> Reason {
+    let node = session::node(session).0;
+    let reason = match server.database.current(session) {
+        Some(_) => about_keepalive(Reason::degrading(Text::new("why-isolation-open-transaction"))),
+        None if context.is_running(node) => {
+            Reason::degrading(Text::new("why-isolation-cut-off")).setting("keepalive")
+        }
+        None => Reason::degrading(Text::new("why-isolation-stopped")),
+    };
+    reason.by([node]).with("session", NAMES[session])
+}
+
+fn about_keepalive(reason: Reason) -> Reason {
+    reason.setting("keepalive").what_if(WhatIf::new("why-isolation-if-keepalive").scale("keepalive", 0.25))
+}
+
+/// Returns the level's standing rule, and its risk with the stronger levels, the weakest first.
+fn rules(config: &Config) -> [Reason; 2] {
+    let (product, level) = (config.product(), config.level());
+    let (rule, risk) = match (product, level) {
+        (Product::MySql, Level::ReadUncommitted) => {
+            ("why-isolation-uncommitted", "why-isolation-risk-uncommitted")
+        }
+        (_, Level::ReadUncommitted | Level::ReadCommitted) => {
+            ("why-isolation-committed", "why-isolation-risk-committed")
+        }
+        (Product::Postgres, Level::RepeatableRead) => {
+            ("why-isolation-snapshot", "why-isolation-risk-snapshot")
+        }
+        (Product::MySql, Level::RepeatableRead) => {
+            ("why-isolation-repeatable", "why-isolation-risk-repeatable")
+        }
+        (Product::Postgres, Level::Serializable) => ("why-isolation-ssi", "why-isolation-risk-own-level"),
+        _ => ("why-isolation-locking", "why-isolation-risk-own-level"),
+    };
+    let stronger = [
+        (Level::ReadCommitted, "read_committed", "why-isolation-if-committed"),
+        (Level::RepeatableRead, "repeatable_read", "why-isolation-if-repeatable"),
+        (Level::Serializable, "serializable", "why-isolation-if-serializable"),
+    ];
+    // PostgreSQL runs Read Uncommitted as Read Committed.
+    let level = if product == Product::Postgres { level.max(Level::ReadCommitted) } else { level };
+    let what_ifs = stronger.into_iter().filter(|(other, ..)| *other > level);
+    let what_ifs = what_ifs.map(|(_, option, trade_off)| WhatIf::new(trade_off).choose("level", option));
+    let risk = Reason::risk(Aspect::Consistency, Text::new(risk)).setting("level");
+    [Reason::standing_rule(Text::new(rule)).setting("level"), what_ifs.fold(risk, Reason::what_if)]
+}
