@@ -47,6 +47,10 @@ phrase-prometheus-samples = { $samples } Samples
 prometheus-scraped = fragt { $target } ab, dessen Anfragezähler bei { $value } steht
 prometheus-scrape-failed = erreicht { $target } nicht und speichert deshalb up = 0
 prometheus-not-stored = verwirft die Samples von { $target }, weil der Speicher voll ist oder die Uhr zurückgestellt wurde
+prometheus-restarts = startet mit { $count ->
+    [one] { $count } Sample
+   *[other] { $count } Samples
+    } von der Platte neu
 prometheus-alert-pending = startet die Wartezeit von { $alert }, weil die Bedingung gilt
 prometheus-alert-firing = löst { $alert } aus und meldet das dem Alertmanager
 prometheus-alert-resolved = hebt { $alert } auf, weil die Abfrage die Zeitreihe nicht mehr liefert

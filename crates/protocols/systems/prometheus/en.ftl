@@ -44,6 +44,10 @@ phrase-prometheus-samples = { $samples } samples
 prometheus-scraped = scrapes { $target }, whose request counter is at { $value }
 prometheus-scrape-failed = fails to scrape { $target }, so it records up = 0
 prometheus-not-stored = drops the samples of { $target }, because its storage is full or its clock was set back
+prometheus-restarts = restarts with { $count ->
+    [one] { $count } sample
+   *[other] { $count } samples
+    } from its disk
 prometheus-alert-pending = marks { $alert } as pending, because its condition holds
 prometheus-alert-firing = fires { $alert } and sends it to Alertmanager
 prometheus-alert-resolved = resolves { $alert }, because its query no longer returns the series

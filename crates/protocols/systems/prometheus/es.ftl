@@ -47,6 +47,10 @@ phrase-prometheus-samples = { $samples } muestras
 prometheus-scraped = lee { $target }, cuyo contador de peticiones vale { $value }
 prometheus-scrape-failed = no consigue leer { $target }, así que registra up = 0
 prometheus-not-stored = descarta las muestras de { $target }, porque su almacenamiento está lleno o su reloj se atrasó
+prometheus-restarts = se reinicia con { $count ->
+    [one] { $count } muestra
+   *[other] { $count } muestras
+    } de su disco
 prometheus-alert-pending = marca { $alert } como pendiente, porque se cumple su condición
 prometheus-alert-firing = dispara { $alert } y la envía a Alertmanager
 prometheus-alert-resolved = resuelve { $alert }, porque su consulta ya no devuelve la serie

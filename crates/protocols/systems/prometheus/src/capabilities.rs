@@ -1,9 +1,14 @@
 //! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::{Capabilities, Vocabulary};
+use netsplit_parts::narrator_on_demand;
+
+use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT.with_key_settings("nodes latency error_share");
+pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .narrated_by(narrator_on_demand!(NARRATOR))
+    .with_key_settings("nodes latency error_share");
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

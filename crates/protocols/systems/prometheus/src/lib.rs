@@ -10,6 +10,7 @@ mod app;
 mod capabilities;
 mod invariants;
 pub mod monitoring;
+mod narration;
 mod reality;
 mod scene;
 

@@ -12,7 +12,7 @@ pub(crate) mod metrics;
 mod monitor;
 mod overlay;
 pub(crate) mod process;
-mod rules;
+pub(crate) mod rules;
 pub(crate) mod server;
 pub(crate) mod view;
 

@@ -22,7 +22,7 @@ use super::{Rule, RuleKind, RuleOptions, timestamp};
 use crate::PlantedBug;
 
 /// The time after which an unchanged alert is sent again.
-const RESEND_DELAY: Nanos = 60 * SECOND;
+pub(crate) const RESEND_DELAY: Nanos = 60 * SECOND;
 /// How long a resolved alert keeps being sent.
 const RESOLVED_RETENTION: Nanos = 15 * 60 * SECOND;
 const SEND_TIMEOUT: Nanos = 10 * SECOND;

@@ -88,13 +88,13 @@ pub(crate) struct Server {
     pub(super) alerts: BTreeMap<u32, BTreeMap<Labels, ActiveAlert>>,
     pub(super) reports: Vec<Report>,
     /// The next scrape and the next evaluation of each group, on the monotonic clock.
-    pub(super) scrape_due: Nanos,
+    pub scrape_due: Nanos,
     pub(super) evaluations_due: Vec<Nanos>,
     latest_batches: BTreeMap<Source, Rc<Batch>>,
     in_flight: BTreeMap<u64, Target>,
     last_number: u64,
     /// The start of the scrapes in flight, as a timestamp and on the monotonic clock.
-    pub(super) scrape_start: (i64, Nanos),
+    pub scrape_start: (i64, Nanos),
     /// Whether the disk has yet to respond since the last scrape started.
     pub(super) awaits_disk: bool,
 }
@@ -137,6 +137,14 @@ impl Server {
         // A late response to an earlier incarnation must not match a new scrape.
         self.last_number = u64::from(ctx.incarnation()) << 32;
         self.reports.push(Report::Started);
+        if ctx.incarnation() > 0 {
+            ctx.note(|| Text::new("prometheus-restarts").with("count", self.store.sample_count() as u64));
+        }
+    }
+
+    /// Returns whether a scrape of this node is waiting for its response.
+    pub(crate) fn is_scraping(&self, node: NodeId) -> bool {
+        self.in_flight.values().any(|target| target.node == node)
     }
 
     pub(super) fn scrape(&mut self, ctx: &mut Ctx<'_, Process>) {
