@@ -185,6 +185,10 @@ spark-retries-fetch = holt die Blöcke für { $task } in { $delay } erneut von {
 spark-gives-up-fetch = gibt es auf, die Blöcke für { $task } von { $host } zu holen
 spark-commits-task = committet für { $host } die Datei der Partition { $partition }
 spark-publishes = committet den Job und veröffentlicht damit dessen Dateien
+spark-store-restarts = startet mit { $count ->
+        [one] { $count } festgeschriebenen Datei
+       *[other] { $count } festgeschriebenen Dateien
+    } auf der Platte neu
 spark-remedy-aborted = Der Job wurde abgebrochen, und Spark wiederholt keine ganzen Jobs. Behebe die Ursache und starte den Job erneut.
 spark-remedy-restarted = Der Driver wurde neu gestartet und kennt keinen Job mehr. Starte den Job erneut.
 spark-warning-heartbeat = Das Heartbeat-Intervall muss kürzer sein als der Netzwerk-Timeout, sonst gelten gesunde Executors als verloren. Ein echter Spark-Cluster startet mit diesen Einstellungen nicht.

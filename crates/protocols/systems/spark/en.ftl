@@ -185,6 +185,10 @@ spark-retries-fetch = will fetch the blocks of { $task } from { $host } again in
 spark-gives-up-fetch = gives up fetching the blocks of { $task } from { $host }
 spark-commits-task = commits the file of partition { $partition } for { $host }
 spark-publishes = commits the job, which publishes its files
+spark-store-restarts = restarts with { $count ->
+        [one] { $count } committed file
+       *[other] { $count } committed files
+    } on its disk
 spark-remedy-aborted = The job was aborted, and Spark does not retry a whole job. Remove the cause, and submit the job again.
 spark-remedy-restarted = The driver has restarted and remembers no job. Submit the job again.
 spark-warning-heartbeat = The heartbeat interval must be shorter than the network timeout, or healthy executors count as lost. A real Spark cluster refuses to start with these settings.

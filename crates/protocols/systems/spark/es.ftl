@@ -185,6 +185,10 @@ spark-retries-fetch = volverá a pedir los bloques de { $task } a { $host } en {
 spark-gives-up-fetch = desiste de obtener los bloques de { $task } desde { $host }
 spark-commits-task = confirma el archivo de la partición { $partition } para { $host }
 spark-publishes = confirma el trabajo y publica así sus archivos
+spark-store-restarts = se reinicia con { $count ->
+        [one] { $count } archivo confirmado
+       *[other] { $count } archivos confirmados
+    } en su disco
 spark-remedy-aborted = El trabajo se abortó, y Spark no reintenta un trabajo entero. Elimina la causa y vuelve a enviarlo.
 spark-remedy-restarted = El driver se ha reiniciado y no recuerda ningún trabajo. Vuelve a enviar el trabajo.
 spark-warning-heartbeat = El intervalo de heartbeat debe ser menor que el timeout de red; si no, los ejecutores sanos se dan por perdidos. Un clúster real de Spark no arranca con estos ajustes.

@@ -1,9 +1,13 @@
 //! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::{ActionRules, Capabilities, FeaturedAction, FirstDifference, Vocabulary};
+use netsplit_parts::narrator_on_demand;
+
+use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("job shuffle_service speculation")
     .without_clients()
     .featuring(&[

@@ -25,6 +25,7 @@ mod input;
 mod invariants;
 mod member;
 mod message;
+mod narration;
 mod operators;
 mod params;
 mod plan;

@@ -115,6 +115,13 @@ impl Role<Member> for Store {
         true
     }
 
+    fn start(&mut self, _: &Disk, ctx: &mut Context<'_>) {
+        if ctx.incarnation() > 0 {
+            let count = self.files.committed.len() + self.files.published.len();
+            ctx.note(|| Text::new("spark-store-restarts").with("count", count as u64));
+        }
+    }
+
     fn receive(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
         let (request, is_valid, change) = match message {
             Message::WriteOutput(task, rows) => {

@@ -10,6 +10,7 @@ use std::sync::Arc;
 
 use netsplit_parts::declare::Role;
 use netsplit_sim::node::{Action, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Arg, Detail, NodeView, Text};
@@ -71,6 +72,8 @@ pub(crate) struct Driver {
     pub history: History,
     /// The history's time when the process started.
     pub started_at: Nanos,
+    /// The note that says why the latest job was aborted, if it was.
+    pub abort_reason: DisplayOnly<Option<Text>>,
     last_id: u64,
     /// The host that gets the next offer, so that tasks are dealt out in turn.
     next_host: usize,
@@ -86,6 +89,7 @@ impl Driver {
             last_accepted: None,
             history: History::default(),
             started_at: 0,
+            abort_reason: DisplayOnly(None),
             last_id: 0,
             next_host: 0,
         }
@@ -112,6 +116,7 @@ impl Driver {
     fn submit_job(&mut self, ctx: &mut Context<'_>) {
         let stages = self.env.plan.stages.iter().map(|stage| Stage::new(stage.tasks)).collect();
         self.job = Job { id: self.next_id(), state: JobState::Running, stages, ..Job::default() };
+        self.abort_reason.0 = None;
         self.log(Event::JobStarted(self.job.id), ctx);
         ctx.note(|| Text::new("spark-starts-job").with("job", self.history.totals.jobs_started));
         if self.env.config.speculation {
@@ -131,7 +136,8 @@ impl Driver {
     }
 
     fn abort_job(&mut self, reason: Text, ctx: &mut Context<'_>) {
-        ctx.notable(|| reason);
+        ctx.notable(|| reason.clone());
+        self.abort_reason.0 = Some(reason);
         self.job.state = JobState::Idle;
         self.kill_tasks(|_| true, ctx);
         self.log(Event::JobEnded(JobEnd::Aborted), ctx);

@@ -13,8 +13,8 @@ use crate::params::PlantedBug;
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct RunningTask {
-    description: TaskDescription,
-    executor: ExecutorId,
+    pub description: TaskDescription,
+    pub executor: ExecutorId,
     core: u32,
     launched_at: Nanos,
     /// Whether the executor has reported it as running.
@@ -136,10 +136,17 @@ impl Driver {
         let failures =
             self.task_set_of(&task).map_or(0, |set| set.fail(task.partition, state == AttemptState::Failed));
         if failures >= self.env.config.task_failures {
-            self.abort_job(
-                self.task_text("spark-aborts-task", &task, executor.host).with("count", failures),
-                ctx,
-            );
+            let text = self.task_text("spark-aborts-task", &task, executor.host).with("count", failures);
+            self.abort_job(text.with("cause", self.failure_cause(&task, end)), ctx);
+        }
+    }
+
+    /// Names the cause of a failed attempt. A task without parents makes no requests, so only its disk can fail it.
+    fn failure_cause(&self, task: &TaskDescription, end: TaskEnd) -> &'static str {
+        match end {
+            TaskEnd::ExecutorLost => "executor",
+            _ if self.env.plan.stage(task.stage).parents.is_empty() => "disk",
+            _ => "error",
         }
     }
 
