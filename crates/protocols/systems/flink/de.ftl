@@ -230,6 +230,10 @@ flink-pre-commits = hat die Transaktion für Checkpoint { $checkpoint } vorberei
 flink-commits = hat eine Transaktion committet
 flink-commit-fails = kann eine abgelaufene Transaktion nicht committen, sodass ihre Ergebnisse verloren sind
 flink-transaction-timed-out = bricht eine abgelaufene Transaktion ab
+flink-store-restarts = startet mit { $count ->
+        [one] { $count } sichtbaren Ergebnis
+       *[other] { $count } sichtbaren Ergebnissen
+    } auf der Platte neu
 flink-remedy = Der Job ist fehlgeschlagen, und seine Neustartstrategie startet ihn nicht neu. Reiche ihn erneut ein: Er setzt beim letzten Checkpoint fort oder beginnt ohne Checkpoint von vorn.
 flink-warning-no-commit = Eine transaktionale Senke committet nur, wenn ein Checkpoint abgeschlossen ist. Setze ein Checkpoint-Intervall, sonst wird nie ein Ergebnis sichtbar.
 flink-warning-unaligned = Unaligned Checkpoints haben ohne Checkpoint-Intervall keine Wirkung.

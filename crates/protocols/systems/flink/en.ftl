@@ -230,6 +230,10 @@ flink-pre-commits = has pre-committed its transaction for checkpoint { $checkpoi
 flink-commits = has committed a transaction
 flink-commit-fails = cannot commit a transaction that has timed out, so its results are lost
 flink-transaction-timed-out = aborts a transaction that has timed out
+flink-store-restarts = restarts with { $count ->
+        [one] { $count } visible result
+       *[other] { $count } visible results
+    } on its disk
 flink-remedy = The job has failed, and its restart strategy will not restart it. Submit it again: it resumes from its last checkpoint, or starts over if it has none.
 flink-warning-no-commit = A transactional sink commits only when a checkpoint completes. Set a checkpoint interval, or no result will ever be visible.
 flink-warning-unaligned = Unaligned checkpoints have no effect without a checkpoint interval.

@@ -230,6 +230,10 @@ flink-pre-commits = ha preconfirmado su transacción para el checkpoint { $check
 flink-commits = ha confirmado una transacción
 flink-commit-fails = no puede confirmar una transacción caducada, así que sus resultados se pierden
 flink-transaction-timed-out = aborta una transacción que ha caducado
+flink-store-restarts = se reinicia con { $count ->
+        [one] { $count } resultado visible
+       *[other] { $count } resultados visibles
+    } en su disco
 flink-remedy = El job ha fallado y su estrategia no lo reiniciará. Vuelve a enviarlo: continuará desde su último checkpoint, o empezará de cero si no tiene ninguno.
 flink-warning-no-commit = Un sumidero transaccional solo confirma cuando se completa un checkpoint. Fija un intervalo de checkpoint o ningún resultado será visible.
 flink-warning-unaligned = Los checkpoints no alineados no tienen efecto sin un intervalo de checkpoint.

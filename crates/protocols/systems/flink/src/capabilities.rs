@@ -3,9 +3,13 @@
 use netsplit_parts::capabilities::ignored::Condition::{Is, Off};
 use netsplit_parts::capabilities::ignored::Rule;
 use netsplit_parts::capabilities::{Capabilities, FeaturedAction, FirstDifference, PartRules, Vocabulary};
+use netsplit_parts::narrator_on_demand;
+
+use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("sink checkpoint_interval unaligned")
     .without_clients()
     .featuring(&[FeaturedAction::new("submit_job").offered_by(&["jobmanager"]).only_as_remedy()])

@@ -24,6 +24,7 @@ mod invariants;
 mod job_manager;
 mod log;
 mod message;
+mod narration;
 mod operators;
 mod params;
 mod process;

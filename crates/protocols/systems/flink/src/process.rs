@@ -136,7 +136,7 @@ impl Node for Process {
             Self::JobManager(manager) => manager.start(ctx),
             Self::TaskManager(manager) => manager.start(ctx),
             Self::Log(log) => log.tick(ctx),
-            Self::Store(store) => store.tick(ctx),
+            Self::Store(store) => store.start(ctx),
         }
     }
 

@@ -74,6 +74,8 @@ pub(crate) struct JobManager {
     pub restarts: u32,
     /// The cause of the latest outage, and when it began, on the monotonic clock.
     pub last_failure: DisplayOnly<Option<(Cause, Nanos)>>,
+    /// When the latest restart delay began, on the monotonic clock, and its length.
+    pub restart_delay: DisplayOnly<(Nanos, Nanos)>,
 }
 
 impl JobManager {
@@ -88,6 +90,7 @@ impl JobManager {
             slot_timeout: None,
             restarts: 0,
             last_failure: DisplayOnly(None),
+            restart_delay: DisplayOnly((0, 0)),
         }
     }
 
@@ -154,7 +157,7 @@ impl JobManager {
             }
             JobState::Deploying if all_are(SlotState::Running) => {
                 self.state = JobState::Running;
-                ctx.note(|| Text::new("flink-job-runs"));
+                ctx.note(|| Text::new("flink-job-runs").with("attempt", self.attempt));
                 if self.config.has_checkpoints() {
                     set_timer(self.config.checkpoint_interval, Timer::CheckpointInterval(self.attempt), ctx);
                 }
@@ -176,7 +179,7 @@ impl JobManager {
         self.state = JobState::Deploying;
         match &self.checkpoints.last_completed {
             Some(checkpoint) => ctx.notable(|| Text::new("flink-restores").with("checkpoint", checkpoint.id)),
-            None => ctx.note(|| Text::new("flink-deploys")),
+            None => ctx.note(|| Text::new("flink-deploys").with("attempt", self.attempt)),
         }
         for slot in 0..self.slots.len() {
             self.slots[slot].state = SlotState::Deploying;
@@ -211,6 +214,7 @@ impl JobManager {
             Some(delay) => {
                 self.state = JobState::Restarting;
                 self.restarts += 1;
+                self.restart_delay.0 = (ctx.elapsed(), delay);
                 set_timer(delay, Timer::RestartDelay(self.attempt), ctx);
                 ctx.notable(|| Text::new("flink-restarts").with("delay", Arg::Time(delay)));
             }

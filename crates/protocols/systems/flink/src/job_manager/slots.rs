@@ -5,6 +5,8 @@
 
 use netsplit_sim::NodeId;
 use netsplit_sim::node::TimerId;
+use netsplit_sim::scene::DisplayOnly;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
 use super::{Cause, JobManager, Timer, set_timer};
@@ -27,7 +29,9 @@ pub(crate) struct Slot {
     pub is_alive: bool,
     pub incarnation: u32,
     /// The number of heartbeats in a row that its machine has refused.
-    failed_heartbeats: u32,
+    pub failed_heartbeats: u32,
+    /// When its TaskManager last reported, on the monotonic clock.
+    pub last_report: DisplayOnly<Nanos>,
     timeout: Option<TimerId>,
 }
 
@@ -67,6 +71,7 @@ impl JobManager {
         }
         let slot = &mut self.slots[index];
         (slot.is_alive, slot.incarnation, slot.failed_heartbeats) = (true, report.incarnation, 0);
+        slot.last_report.0 = ctx.elapsed();
         let timeout = set_timer(self.config.heartbeat_timeout, Timer::HeartbeatTimeout(index), ctx);
         if let Some(previous) = slot.timeout.replace(timeout) {
             ctx.cancel(previous);

@@ -32,6 +32,13 @@ impl Store {
         Self { config: Arc::clone(config), ledger: Ledger::default(), unsynced: VecDeque::new() }
     }
 
+    pub fn start(&mut self, ctx: &mut Context<'_>) {
+        if ctx.incarnation() > 0 {
+            ctx.note(|| Text::new("flink-store-restarts").with("count", self.ledger.visible()));
+        }
+        self.tick(ctx);
+    }
+
     /// If the disk is full, a call gets no answer, and the sink retries it.
     fn write(&mut self, change: Change, caller: Option<NodeId>, ctx: &mut Context<'_>) {
         if persist(Write::Ledger(change.clone()), 0, ctx) {

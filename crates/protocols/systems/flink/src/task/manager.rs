@@ -33,6 +33,8 @@ pub(crate) struct TaskManager {
     /// The credit limits from receivers whose attempt was deployed before this task's.
     early_credits: Map<NodeId, (Attempt, u64)>,
     heartbeat_timeout: Option<TimerId>,
+    /// When that timeout began, on the monotonic clock.
+    pub last_heartbeat: DisplayOnly<Nanos>,
 }
 
 impl TaskManager {
@@ -48,6 +50,7 @@ impl TaskManager {
             previous_late_records: DisplayOnly(0),
             early_credits: Map::new(),
             heartbeat_timeout: None,
+            last_heartbeat: DisplayOnly(0),
         }
     }
 
@@ -68,6 +71,7 @@ impl TaskManager {
     }
 
     fn expect_heartbeat(&mut self, ctx: &mut Context<'_>) {
+        self.last_heartbeat.0 = ctx.elapsed();
         let timeout = ctx.set_timer(self.config.heartbeat_timeout, Timer::HeartbeatTimeout);
         if let Some(previous) = self.heartbeat_timeout.replace(timeout) {
             ctx.cancel(previous);
