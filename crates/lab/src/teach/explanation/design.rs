@@ -3,10 +3,9 @@
 use netsplit_scenario::catalogue::ParamDecl;
 
 use crate::catalog::design::designs;
-use crate::i18n::text::{render_text, translate};
+use crate::i18n::text::translate;
 use crate::run::design::{Action, Ending, Finding, Run, Span, SpanKind};
 use crate::run::experiment::Experiment;
-use crate::run::time_travel::replay::Replay;
 
 /// A request with more remarkable spans than this gets steps for the first ones only.
 const MAX_STEPS: usize = 4;
@@ -19,20 +18,12 @@ pub(super) fn settings(experiment: &Experiment) -> Vec<ParamDecl> {
     experiment.plan().design().params(designs())
 }
 
-/// Describes the request of `client` that failed at `time` (ns), and the design's bottleneck at that time.
+/// Describes the request of `client` that failed at `time` (ns).
 pub(super) fn failure(experiment: &Experiment, client: u32, time: u64) -> Option<Vec<SpanStep>> {
     let run = experiment.design()?;
     let is_wanted = |span: &Span| (span.node, span.end) == (client, time) && span.ending.is_failure();
-    let (number, request) = run.ended_requests().find(|(_, span)| is_wanted(span))?;
-    let mut steps = request_steps(experiment, run, number, time, false)?;
-    let mut replay = Replay::before_time(experiment, time.max(1));
-    replay.run(experiment, time, u64::MAX);
-    let bottleneck = Run::of(replay.simulation.as_ref())?.bottleneck();
-    if let Some(part) = bottleneck.part {
-        let sentence = render_text(&bottleneck.sentence, |node| experiment.node_name(node));
-        steps.push((request.end, sentence, vec![run.design().parts[part].name.clone()]));
-    }
-    Some(steps)
+    let (number, _) = run.ended_requests().find(|(_, span)| is_wanted(span))?;
+    request_steps(experiment, run, number, time, false)
 }
 
 /// Describes the first request that violates the design's own guarantee `id`, up to `time` (ns).

@@ -14,6 +14,7 @@ mod consumers;
 mod endpoint;
 mod ledger;
 mod message;
+mod narration;
 mod node;
 pub mod params;
 mod pipeline;

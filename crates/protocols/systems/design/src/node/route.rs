@@ -11,7 +11,7 @@ use crate::endpoint::RequestLine;
 use crate::params::StepConfig;
 
 /// How long a client stays away from its first-choice edge after a failure.
-const STEERING_PAUSE: Nanos = 10 * SECOND;
+pub(crate) const STEERING_PAUSE: Nanos = 10 * SECOND;
 
 #[derive(Clone, Debug)]
 pub(crate) enum Nodes {

@@ -13,6 +13,7 @@ mod ignored;
 mod kubernetes;
 mod laws;
 mod leases;
+mod narration;
 mod objectives;
 mod patterns;
 mod regions;

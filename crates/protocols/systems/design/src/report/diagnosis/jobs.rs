@@ -85,7 +85,7 @@ impl Run<'_> {
     }
 
     /// Returns the transaction timeout that a job asks for, and the longest one that its output topic accepts.
-    pub(super) fn transaction_timeouts(&self, job: usize) -> Option<(Nanos, Nanos)> {
+    pub(crate) fn transaction_timeouts(&self, job: usize) -> Option<(Nanos, Nanos)> {
         let spec = &self.design().parts[job];
         let topic = &self.design().parts[spec.writes_to?].settings;
         let timeout = spec.own_transaction_timeout().unwrap_or(topic.duration("transaction"));

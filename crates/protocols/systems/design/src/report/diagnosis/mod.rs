@@ -8,7 +8,7 @@
 //!    that leads to several parts, the bottleneck is the one that fails the most requests ([`failures`]), or else
 //!    the one that does the most harm. [`limits`] finds a
 //!    setting that is too small, [`jobs`] a job that keeps failing, and [`aftereffects`] a cause that has passed.
-//! 3. [`sentence`] puts the result into words.
+//! 3. [`sentence`] puts the result into words, and [`wait`] hands it to the narrator.
 //! 4. [`observer`] repeats this every second of the run, [`incidents`] and [`episodes`] join the results, [`figures`]
 //!    measures each incident, and [`summary`] sums them up.
 
@@ -31,6 +31,7 @@ mod sentence;
 mod summary;
 mod suspects;
 mod symptoms;
+mod wait;
 
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
@@ -45,6 +46,8 @@ use links::Flight;
 pub(crate) use observer::{Observer, observe};
 use outage::{Outage, OutageKind};
 pub use summary::Diagnosis;
+use symptoms::Evidence;
+pub(crate) use wait::Assessment;
 
 /// The part that holds up the design at one moment, and the evidence for it.
 #[derive(Clone, Debug, PartialEq)]
@@ -216,24 +219,34 @@ impl Finding {
 /// The fraction of failed calls from which the live sentence reports a part that has no other symptom.
 const NOTICEABLE_FAILURES: f64 = 0.05;
 
-impl Run<'_> {
+impl<'a> Run<'a> {
     /// Returns the bottleneck of the last second. [`Self::diagnosis`] covers the whole run.
     pub fn bottleneck(&self) -> Bottleneck {
-        let start = self.ledger().observer.recent_mark(self.now());
-        let evidence = self.evidence(start, &self.mark(), NOTICEABLE_FAILURES);
-        match evidence.causes().first() {
-            Some(finding) => match evidence.describe_tolerated(finding) {
+        let evidence = self.recent_evidence();
+        evidence.bottleneck(evidence.causes().first())
+    }
+
+    fn recent_evidence(&self) -> Evidence<'a> {
+        self.evidence(self.ledger().observer.recent_mark(self.now()), &self.mark(), NOTICEABLE_FAILURES)
+    }
+}
+
+impl Evidence<'_> {
+    /// Describes the main cause, or the design's health if there is none.
+    fn bottleneck(&self, cause: Option<&Finding>) -> Bottleneck {
+        match cause {
+            Some(finding) => match self.describe_tolerated(finding) {
                 Some(sentence) => Bottleneck { part: None, blocked: None, sentence },
                 None => Bottleneck {
                     part: finding.culprit(),
                     blocked: finding.blocked,
-                    sentence: evidence
+                    sentence: self
                         .describe_missing_failover(finding)
                         .filter(|_| matches!(finding.cause, Cause::Outage(Outage { is_over: false, .. })))
-                        .unwrap_or_else(|| evidence.describe(finding)),
+                        .unwrap_or_else(|| self.describe(finding)),
                 },
             },
-            None => Bottleneck { part: None, blocked: None, sentence: evidence.describe_health() },
+            None => Bottleneck { part: None, blocked: None, sentence: self.describe_health() },
         }
     }
 }

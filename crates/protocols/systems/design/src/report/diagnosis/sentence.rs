@@ -16,9 +16,9 @@ use crate::report::load::{Resource, Usage, mean_load};
 use crate::spec::{Category, Endpoint};
 
 /// The hit rate below which a cache is worth mentioning when the part behind it is saturated.
-const LOW_HIT_RATE: f64 = 0.5;
+pub(super) const LOW_HIT_RATE: f64 = 0.5;
 /// The share of retries among the calls to a saturated part from which they are worth mentioning.
-const MANY_RETRIES: f64 = 1.0 / 3.0;
+pub(super) const MANY_RETRIES: f64 = 1.0 / 3.0;
 /// The load in percent below which it does not matter which part is the busiest.
 pub(super) const LOW_LOAD: u64 = 5;
 /// The share of the time from which one activity dominates.
@@ -267,7 +267,7 @@ impl Evidence<'_> {
     }
 
     /// Returns true if every running server of a cache holds as many keys as it can.
-    fn is_full(&self, cache: usize) -> bool {
+    pub(super) fn is_full(&self, cache: usize) -> bool {
         let mut running = self.run.present_nodes(cache).filter(|(_, is_running)| *is_running).peekable();
         running.peek().is_some()
             && running

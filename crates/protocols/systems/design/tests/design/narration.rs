@@ -1,0 +1,75 @@
+//! Checks the rules that explanations of designs name, and the changes that they suggest.
+
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::gallery;
+use netsplit_lab::teach::explanation::{Explanation, Question, explain};
+use serde_json::{Value, json};
+
+use super::design;
+
+fn explain_worst(document: &str) -> Explanation {
+    let scenario = netsplit_lab::scenario::read(document, catalog()).unwrap();
+    explain(&scenario, &Question::Worst).unwrap()
+}
+
+fn suggests(explanation: &Explanation, setting: &str) -> bool {
+    explanation.what_if.iter().any(|it| it.params.contains_key(setting) && !it.trade_off.is_empty())
+}
+
+/// A service with these settings, whose second endpoint is this one and gets all requests.
+fn shop(params: Value, mut endpoint: Value, faults: Value) -> Value {
+    endpoint["name"] = json!("GET /a");
+    let endpoints = json!([{"name": "GET /", "steps": []}, endpoint]);
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 50}, "calls": "shop", "mix": {"GET /a": 1}},
+        {"name": "shop", "system": "service", "nodes": 1, "params": params, "endpoints": endpoints},
+        {"name": "stock", "system": "service", "nodes": 1},
+        {"name": "db", "system": "postgresql", "nodes": 1, "params": {"cores": 16}},
+    ]);
+    design("5s", systems, faults)
+}
+
+#[test]
+fn each_finding_has_its_own_rule_and_fix() {
+    for (story, words, setting) in [
+        ("orders-double-charge", "no idempotency key", "checkout.1.idempotency_key"),
+        ("orders-saga", "only in memory", "orders.1.two_phase"),
+        ("memcache-stale-set", "never expire", "cache.leases"),
+        ("clicks-billed-twice", "before a checkpoint", "flink.sink"),
+    ] {
+        let explanation = explain_worst(gallery::document(story).unwrap());
+        assert!(explanation.rule.contains(words) && suggests(&explanation, setting), "{explanation}");
+    }
+}
+
+#[test]
+fn each_limit_suggests_its_own_setting() {
+    let read = json!({"steps": [{"do": "read", "to": "db", "query_time": "30ms"}]});
+    for (params, endpoint, setting) in [
+        (json!({}), json!({"rate_limit": 30}), "shop.GET /a.rate_limit"),
+        (json!({"pool_size": 1, "pool_timeout": "50ms"}), read, "shop.pool_size"),
+        (json!({"cpu": 0.04, "max_queue_wait": "50ms"}), json!({"work": "1ms"}), "shop.cpu"),
+    ] {
+        let explanation = explain_worst(&shop(params, endpoint, json!([])).to_string());
+        assert!(suggests(&explanation, setting), "{explanation}");
+    }
+}
+
+#[test]
+fn a_silent_part_is_explained_by_the_timeout_of_a_nested_step() {
+    let calls = json!([{"do": "read", "to": "db"}, {"do": "call", "to": "stock"}]);
+    let endpoint = json!({"steps": [{"do": "parallel", "steps": calls}]});
+    let pause = json!([{"at": "1s", "kind": "pause", "node": "stock"}]);
+    let explanation = explain_worst(&shop(json!({}), endpoint, pause).to_string());
+    assert_eq!(explanation.setting.as_ref().unwrap().id, "shop.GET /a.1.2.timeout", "{explanation}");
+    assert!(suggests(&explanation, "shop.GET /a.1.2.breaker"), "{explanation}");
+}
+
+#[test]
+fn repeated_calls_that_violate_a_latency_objective_are_batched() {
+    let endpoint = json!({"steps": [{"do": "read", "to": "db", "query_time": "10ms", "repeat": 5}]});
+    let mut document = shop(json!({}), endpoint, json!([]));
+    document["objectives"] = json!(["p50 < 40ms"]);
+    let explanation = explain_worst(&document.to_string());
+    assert!(suggests(&explanation, "shop.GET /a.1.repeat"), "{explanation}");
+}
