@@ -1,4 +1,4 @@
-// The trace of a request: reaching it from the timeline, choosing another request, and forking the run with a fix.
+// The trace of a request: reaching it from the timeline, choosing another request, and finding a fix.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -16,7 +16,8 @@ const STILL = { reducedMotion: 'reduce' };
 
 /** The story of the double charge, without its narration, paused after the provider has recovered. */
 const { systems, faults, network } = JSON.parse(readFileSync(story('orders-double-charge'), 'utf8'));
-const ORDERS = linkTo({ version: 1, duration: '12s', network, systems, faults, view: { cursor: { time: '11s', events: 0 } } });
+const RUN = { version: 1, duration: '12s', network, systems, faults, view: { cursor: { time: '11s', events: 0 } } };
+const ORDERS = linkTo(RUN);
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const headline = (page, name) => page.locator('.build-trace').getByRole('heading', { name }).waitFor();
@@ -84,15 +85,23 @@ slowTest('a request can be followed into the replication of its database, where 
   errors.none();
 });
 
-slowTest('a fix forks the run, and the fork can be kept and undone', async () => {
+slowTest('a trace opens the explanation, which replays the run with a fix', async () => {
   const { page, errors } = await site.open(ORDERS, STILL);
   await button(page, 'Show why').click();
   await showEvidence(page);
-  const before = await total(page, 'Orders charged more than once').textContent();
-  await page.getByRole('radio', { name: /Send an idempotency key/ }).check();
-  await button(page, 'Fork with this fix').click();
+  await button(page, 'Find a fix').click();
+  await page.locator('.build-trace').waitFor({ state: 'detached' });
+  await page.getByRole('button', { name: /^Replay with .*Idempotency key/ }).click();
+  await page.getByText('No customer was charged twice').first().waitFor();
+  errors.none();
+});
+
+slowTest('a compared setting shows its effect on the totals, and can be kept and undone', async () => {
+  const compare = { params: { 'checkout.1.idempotency_key': true } };
+  const { page, errors } = await site.open(linkTo({ ...RUN, compare, view: { ...RUN.view, compare: true } }), STILL);
+  await page.locator('[data-time="11000000000"]').first().waitFor();
+  await total(page, 'Orders charged more than once').filter({ hasText: /^A[1-9]/ }).waitFor();
   await total(page, 'Orders charged more than once').filter({ hasText: /^B0$/ }).waitFor();
-  assert.deepEqual(await total(page, 'Orders charged more than once').allTextContents(), [`A${before}`, 'B0']);
   await shot(page, 'build-fork');
   await noViolations(page);
 
@@ -104,7 +113,7 @@ slowTest('a fix forks the run, and the fork can be kept and undone', async () =>
   await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) >= 11e9);
   await page.getByText('No customer was charged twice').waitFor();
   await page.keyboard.press('Control+z');
-  await total(page, 'Orders charged more than once').filter({ hasText: `A${before}` }).waitFor();
+  await total(page, 'Orders charged more than once').filter({ hasText: /^A[1-9]/ }).waitFor();
   errors.none();
 });
 

@@ -90,10 +90,8 @@ build-why-lost = Bei { $time } ist der Write verloren.
 
 ## Fixes, and the totals that show their effect
 
-build-fixes = Probiere eine Lösung aus
-build-fork = Mit dieser Lösung abzweigen
-build-fork-hint = Wiederholt dieselbe Last und dieselben Störungen mit dieser einen Änderung, neben dem Original.
-build-forked = Lauf A ist das Original, und Lauf B enthält die Lösung.
+build-find-fix = Lösung suchen
+build-find-fix-hint = Öffnet die Erklärung. Sie wiederholt den Lauf mit den Einstellungen, die helfen könnten.
 build-keep = B übernehmen
 build-keep-hint = Die Einstellung von B übernehmen und den Vergleich beenden
 build-fork-kept = Die Einstellung von B wurde übernommen.
@@ -105,30 +103,6 @@ build-count-lost = Verlorene Writes
 build-count-stale = Veraltete Reads
 build-count-failed = Fehler oder Timeout
 build-count-latency = Mittl. Latenz bisher
-build-fix-short-timeout = Timeout für { $to } auf { $value } senken
-    .help = Ein unbeantworteter Aufruf belegt einen Worker in { $from } kürzer, aber auch langsame Aufrufe schlagen nun fehl.
-build-fix-copies = Auf die Replikate von { $to } warten
-    .help = Ein Write wird erst bestätigt, wenn er repliziert ist. Writes dauern länger und stocken, solange die Replikate nicht erreichbar sind.
-build-fix-flush = Jeden Write in { $to } sofort auf die Platte schreiben
-    .help = Writes überstehen einen Neustart, können aber bei einem Failover weiterhin verloren gehen.
-build-fix-no-failover = Automatischen Failover abschalten
-    .help = { $to } befördert kein Replikat, das im Rückstand ist, aber Writes schlagen fehl, solange der Primary ausgefallen ist.
-build-fix-idempotency = Idempotenzschlüssel senden
-    .help = { $to } erkennt den Retry und belastet den Kunden nicht erneut.
-build-fix-timeout = Timeout auf { $value } erhöhen
-    .help = Das kann hier helfen, aber bei einer noch langsameren Antwort wird wieder doppelt belastet.
-build-fix-no-retries = Retries abschalten
-    .help = Dieser Schritt belastet nicht mehr doppelt, aber manche Kunden bezahlen eine Bestellung, die dann fehlschlägt.
-build-fix-compensate = Fehlgeschlagene Bestellungen erstatten
-    .help = { $from } macht die Belastung rückgängig, wenn dieser oder ein späterer Schritt fehlschlägt.
-build-fix-leases = Leases in { $to } einschalten
-    .help = Eine Invalidierung hebt die Lease auf, sodass ein später Leser keinen alten Wert speichern kann.
-build-fix-ttl = Einträge nach { $value } verfallen lassen
-    .help = Veraltete Werte kommen weiter vor, bleiben aber nicht mehr für immer.
-build-fix-breaker = Circuit Breaker für { $to } einbauen
-    .help = Nach { $value } Fehlschlägen in Folge lehnt { $from } diese Aufrufe sofort ab und hat so Worker für andere Anfragen frei.
-build-fix-workers = { $to } auf { $value } Worker erhöhen
-    .help = Anfragen stehen kürzer in der Queue, außer wenn die Worker auf eine andere Komponente warten.
 
 ## Stream processing
 
@@ -144,12 +118,6 @@ build-why-undelivered = Das Ergebnis von { $to } erreicht den Consumer nie.
     .help = Das passiert, wenn seine Transaktion vor dem Commit in den Timeout läuft, wenn das Topic es verliert oder wenn der Consumer es überspringt.
 build-why-no-result = { $to } bestätigt den Record, aber es kommt kein Ergebnis dafür an.
     .help = Das Topic hat ihn verloren, der Job hat ihn als verspätet verworfen, oder das Ergebnis seines Fensters ging verloren.
-build-fix-transactional-sink = Transaktionale Sink in { $to } verwenden
-    .help = Ergebnisse werden erst committet, wenn ein Checkpoint abgeschlossen ist. Der Consumer muss außerdem read_committed verwenden.
-build-fix-read-committed = Nur committete Ergebnisse aus { $to } lesen
-    .help = Der Consumer überspringt abgebrochene Transaktionen, erhält aber jedes Ergebnis erst nach dem nächsten Checkpoint.
-build-fix-transaction-timeout = Transaktions-Timeout von { $to } auf { $value } erhöhen
-    .help = Eine Transaktion übersteht dann einen längeren Ausfall von { $from }, blockiert aber so lange die Consumer.
 
 ## Groups of steps, pools and limits
 
@@ -171,13 +139,3 @@ build-why-tolerated = Der optionale Aufruf von { $to } schlägt fehl.
     .help = Der Erfolg der Anfrage hängt nicht von diesem Aufruf ab.
 build-why-optional = { $from } macht ohne { $to } weiter.
     .help = Der Erfolg der Anfrage hängt nicht von diesem Aufruf ab.
-build-fix-pool = Poolgröße von { $from } auf { $value } erhöhen
-    .help = Mehr Abfragen laufen gleichzeitig. Das hilft nur, wenn { $to } noch Kapazität hat.
-build-fix-cores = CPU von { $to } verdoppeln
-    .help = Anfragen, die auf einen Kern warten, kommen früher an die Reihe.
-build-fix-rate-limit = Rate Limit von { $to } verdoppeln
-    .help = Weniger Anfragen werden abgelehnt, aber die Last steigt.
-build-fix-endpoint-rate-limit = Rate Limit dieses Endpunkts von { $to } verdoppeln
-    .help = Weniger Anfragen werden abgelehnt, aber die Last steigt.
-build-fix-batch = Aufrufe von { $to } bündeln
-    .help = { $from } sendet einen Aufruf statt mehrerer. Das setzt voraus, dass ein Batch nicht länger dauert als ein einzelner Aufruf.

@@ -90,10 +90,8 @@ build-why-lost = The write is gone at { $time }.
 
 ## Fixes, and the totals that show their effect
 
-build-fixes = Try a fix
-build-fork = Fork with this fix
-build-fork-hint = Replays the same traffic and faults with this one change, beside the original.
-build-forked = Run A is the original, and run B has the fix.
+build-find-fix = Find a fix
+build-find-fix-hint = Opens the explanation, which replays the run with the settings that could help.
 build-keep = Keep B
 build-keep-hint = Apply B's setting to the design and end the comparison
 build-fork-kept = The design now has B's setting.
@@ -105,30 +103,6 @@ build-count-lost = Lost writes
 build-count-stale = Stale reads
 build-count-failed = Failed or timed out
 build-count-latency = Mean latency so far
-build-fix-short-timeout = Lower the timeout for { $to } to { $value }
-    .help = A call that gets no answer holds a worker in { $from } for less time, but slow calls now fail too.
-build-fix-copies = Wait for the replicas of { $to }
-    .help = A write is acknowledged only once it has been replicated. Writes take longer, and stall while the replicas are unreachable.
-build-fix-flush = Flush every write in { $to } to disk
-    .help = Writes survive a restart, but a failover can still lose them.
-build-fix-no-failover = Turn off automatic failover
-    .help = { $to } never promotes a replica that is behind, but writes fail while its primary is down.
-build-fix-idempotency = Send an idempotency key
-    .help = { $to } recognizes the retry and does not charge again.
-build-fix-timeout = Raise the timeout to { $value }
-    .help = This may help here, but a slower reply would bring the double charges back.
-build-fix-no-retries = Turn off retries
-    .help = This step no longer charges twice, but some customers pay for an order that then fails.
-build-fix-compensate = Refund failed orders
-    .help = { $from } undoes the charge if this step or a later one fails.
-build-fix-leases = Turn on leases in { $to }
-    .help = An invalidation cancels the lease, so a late reader cannot store an old value.
-build-fix-ttl = Expire entries after { $value }
-    .help = Stale values still occur, but they no longer stay forever.
-build-fix-breaker = Add a circuit breaker for { $to }
-    .help = After { $value } consecutive failures, { $from } fails these calls immediately, which frees its workers for other requests.
-build-fix-workers = Give { $to } { $value } workers
-    .help = Requests queue for less time, unless the workers are waiting for another part.
 
 ## Stream processing
 
@@ -144,12 +118,6 @@ build-why-undelivered = The result of { $to } never reaches the consumer.
     .help = This happens if its transaction times out before the commit, if the topic loses it, or if the consumer skips it.
 build-why-no-result = { $to } acknowledges the record, but no result for it arrives.
     .help = The topic has lost it, the job has dropped it as late, or the result of its window was lost.
-build-fix-transactional-sink = Use a transactional sink in { $to }
-    .help = Results are committed only when a checkpoint completes. The consumer also has to use read_committed.
-build-fix-read-committed = Read only committed results from { $to }
-    .help = The consumer skips aborted transactions, but gets each result only after the next checkpoint.
-build-fix-transaction-timeout = Raise the transaction timeout of { $to } to { $value }
-    .help = A transaction then survives a longer outage of { $from }, but blocks consumers for that long.
 
 ## Groups of steps, pools and limits
 
@@ -171,13 +139,3 @@ build-why-tolerated = The optional call to { $to } fails.
     .help = The request’s success does not depend on this call.
 build-why-optional = { $from } continues without { $to }.
     .help = The request’s success does not depend on this call.
-build-fix-pool = Raise the pool size of { $from } to { $value }
-    .help = More queries run at the same time, which helps only if { $to } has capacity to spare.
-build-fix-cores = Double the CPU of { $to }
-    .help = Requests queue for less time if they are waiting for a core.
-build-fix-rate-limit = Double the rate limit of { $to }
-    .help = Fewer requests are rejected, but the load rises.
-build-fix-endpoint-rate-limit = Double the rate limit of this endpoint of { $to }
-    .help = Fewer requests are rejected, but the load rises.
-build-fix-batch = Batch the calls to { $to }
-    .help = { $from } makes one call instead of several. This assumes that a batch takes no longer than a single call.

@@ -90,10 +90,8 @@ build-why-lost = La escritura desaparece a los { $time }.
 
 ## Fixes, and the totals that show their effect
 
-build-fixes = Prueba una solución
-build-fork = Bifurcar con esta solución
-build-fork-hint = Repite el mismo tráfico y los mismos fallos con este único cambio, junto al original.
-build-forked = La ejecución A es la original y la B incluye la solución.
+build-find-fix = Buscar una solución
+build-find-fix-hint = Abre la explicación, que repite la ejecución con los ajustes que podrían ayudar.
 build-keep = Conservar B
 build-keep-hint = Aplicar el ajuste de B al diseño y terminar la comparación
 build-fork-kept = El diseño tiene ahora el ajuste de B.
@@ -105,30 +103,6 @@ build-count-lost = Escrituras perdidas
 build-count-stale = Lecturas obsoletas
 build-count-failed = Fallo o timeout
 build-count-latency = Latencia media total
-build-fix-short-timeout = Bajar el timeout de { $to } a { $value }
-    .help = Una llamada sin respuesta ocupa menos tiempo un worker de { $from }, pero las llamadas lentas también fallan.
-build-fix-copies = Esperar a las réplicas de { $to }
-    .help = Una escritura solo se confirma cuando se ha replicado. Las escrituras tardan más y se detienen mientras las réplicas no son accesibles.
-build-fix-flush = Volcar a disco cada escritura de { $to }
-    .help = Las escrituras sobreviven a un reinicio, pero un failover todavía puede perderlas.
-build-fix-no-failover = Desactivar el failover automático
-    .help = { $to } nunca promueve una réplica atrasada, pero las escrituras fallan mientras su primario está caído.
-build-fix-idempotency = Enviar una clave de idempotencia
-    .help = { $to } reconoce el reintento y no vuelve a cobrar.
-build-fix-timeout = Subir el timeout a { $value }
-    .help = Puede ayudar aquí, pero una respuesta más lenta volvería a causar cobros dobles.
-build-fix-no-retries = Desactivar los reintentos
-    .help = Este paso ya no cobra dos veces, pero algunos clientes pagan un pedido que luego falla.
-build-fix-compensate = Reembolsar los pedidos fallidos
-    .help = { $from } deshace el cobro si falla este paso o uno posterior.
-build-fix-leases = Activar los leases en { $to }
-    .help = Una invalidación cancela el lease, así que un lector tardío no puede guardar un valor antiguo.
-build-fix-ttl = Hacer que las entradas caduquen tras { $value }
-    .help = Sigue habiendo valores obsoletos, pero ya no duran para siempre.
-build-fix-breaker = Añadir un circuit breaker para { $to }
-    .help = Tras { $value } fallos seguidos, { $from } rechaza estas llamadas de inmediato y libera sus workers para otras peticiones.
-build-fix-workers = Dar { $value } workers a { $to }
-    .help = Las peticiones pasan menos tiempo en cola, salvo que los workers estén esperando a otro componente.
 
 ## Stream processing
 
@@ -144,12 +118,6 @@ build-why-undelivered = El resultado de { $to } nunca llega al consumidor.
     .help = Ocurre si su transacción caduca antes del commit, si el topic lo pierde o si el consumidor se lo salta.
 build-why-no-result = { $to } confirma el registro, pero no llega ningún resultado.
     .help = El topic lo ha perdido, el job lo ha descartado por tardío o se perdió el resultado de su ventana.
-build-fix-transactional-sink = Usar un sink transaccional en { $to }
-    .help = Los resultados solo se confirman al completarse un checkpoint. Además, el consumidor debe usar read_committed.
-build-fix-read-committed = Leer solo resultados confirmados de { $to }
-    .help = El consumidor omite las transacciones abortadas, pero recibe cada resultado solo tras el siguiente checkpoint.
-build-fix-transaction-timeout = Subir el timeout de transacción de { $to } a { $value }
-    .help = Así una transacción sobrevive a una caída más larga de { $from }, pero bloquea a los consumidores durante ese tiempo.
 
 ## Groups of steps, pools and limits
 
@@ -171,13 +139,3 @@ build-why-tolerated = La llamada opcional a { $to } falla.
     .help = El éxito de la petición no depende de esta llamada.
 build-why-optional = { $from } continúa sin { $to }.
     .help = El éxito de la petición no depende de esta llamada.
-build-fix-pool = Ampliar el pool de { $from } a { $value }
-    .help = Se ejecutan más consultas a la vez, lo que solo ayuda si a { $to } le sobra capacidad.
-build-fix-cores = Duplicar la CPU de { $to }
-    .help = Las peticiones que esperan un núcleo pasan menos tiempo en cola.
-build-fix-rate-limit = Duplicar el límite de tasa de { $to }
-    .help = Se rechazan menos peticiones, pero la carga aumenta.
-build-fix-endpoint-rate-limit = Duplicar el límite de tasa de este endpoint de { $to }
-    .help = Se rechazan menos peticiones, pero la carga aumenta.
-build-fix-batch = Agrupar las llamadas a { $to }
-    .help = { $from } hace una llamada en vez de varias. Se supone que un lote no tarda más que una sola llamada.

@@ -114,7 +114,7 @@ impl Explainer<'_> {
 
     /// Returns the argument that names the bottleneck, if the row's part calls it.
     fn bottleneck_behind(&self, row: &Row) -> Option<(&'static str, String)> {
-        let (_, bottleneck) = self.case.step_to_bottleneck(row)?;
+        let bottleneck = self.case.bottleneck_called_by(row)?;
         Some(("bottleneck", self.case.design.parts[bottleneck].label().to_owned()))
     }
 

@@ -1,14 +1,15 @@
 //! The trace of one request, which takes the place of the map.
 //!
 //! - `log` samples a run's requests, and `lane` draws them in the timeline.
-//! - `waterfall` turns a request's spans into rows, `explain` says what went wrong, and `fixes` suggests settings.
+//! - `waterfall` turns a request's spans into rows, and `explain` says what went wrong.
+//! - `question` chooses what to ask of the run's explanation, which is where fixes are searched for.
 //! - `view`, `table`, `side` and `counts` render the trace, and `update` handles its messages.
 
 pub mod counts;
 mod explain;
-mod fixes;
 pub mod lane;
 pub mod log;
+mod question;
 pub mod side;
 mod table;
 #[cfg(test)]
@@ -20,11 +21,10 @@ mod waterfall;
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::translate_count;
 use netsplit_lab::run::design::{Finding, LostRequest, Trace};
-use netsplit_lab::scenario::design::{Design, StepPath};
+use netsplit_lab::scenario::design::Design;
 use netsplit_lab::small::sort_by_key;
 
 use self::explain::Reason;
-use self::fixes::Fix;
 use self::log::RequestLog;
 use self::waterfall::Row;
 
@@ -103,7 +103,7 @@ impl Subject {
     }
 }
 
-/// A request and its circumstances, from which its explanation and its fixes are derived.
+/// A request and its circumstances, from which its explanation is derived.
 struct Case<'a> {
     subject: Subject,
     rows: &'a [Row],
@@ -118,28 +118,11 @@ impl Case<'_> {
         self.rows[0].duration()
     }
 
-    /// Returns the step in which a row's part calls the bottleneck, and the bottleneck's index. Endpoints share their
-    /// workers, so the step belongs to another endpoint if the row's own has none.
-    fn step_to_bottleneck(&self, row: &Row) -> Option<(StepPath, usize)> {
+    /// Returns the index of the bottleneck, if a row's part calls it. Endpoints share their workers, so any of them counts.
+    fn bottleneck_called_by(&self, row: &Row) -> Option<usize> {
         let name = &self.design.parts[self.bottleneck?].name;
-        let steps =
-            self.design.parts[row.part()].step_tree().into_iter().filter(|(_, step)| step.to == *name);
-        steps
-            .map(|(path, _)| path)
-            .min_by_key(|path| path.endpoint != self.endpoint_of(row))
-            .zip(self.bottleneck)
-    }
-
-    /// Returns the index of the endpoint that serves a row.
-    fn endpoint_of(&self, row: &Row) -> Option<usize> {
-        self.design.parts[row.part()].endpoints.iter().position(|it| Some(&it.name) == row.endpoint.as_ref())
-    }
-
-    /// Returns whether the rows that delayed the answer and are like `row` take over a quarter of the response time.
-    fn is_costly(&self, row: &Row) -> bool {
-        let key = |row: &Row| (row.span.kind, row.span.part, row.span.step);
-        let alike = self.rows.iter().filter(|other| other.is_critical && key(other) == key(row));
-        alike.map(Row::duration).sum::<u64>() * 4 > self.latency()
+        let mut steps = self.design.parts[row.part()].step_tree().into_iter();
+        self.bottleneck.filter(|_| steps.any(|(_, step)| step.to == *name))
     }
 
     fn is_job(&self, row: &Row) -> bool {
@@ -170,8 +153,8 @@ pub struct TraceSheet {
     reasons: Vec<Reason>,
     /// The labels of the faults that may have affected the request.
     faults: Vec<String>,
-    fixes: Vec<Fix>,
-    selected_fix: usize,
+    /// Whether [`Self::question`] has something to ask.
+    has_question: bool,
 }
 
 impl TraceSheet {
@@ -218,6 +201,8 @@ impl TraceSheet {
         let since = root.start.saturating_sub(FAULT_AFTERMATH);
         let faults = experiment.faults().into_iter().zip(experiment.fault_descriptions());
         let faults = faults.filter(|(fault, _)| !fault.no_effect && fault.from <= until && since <= fault.to);
+        let faults: Vec<String> = faults.map(|(_, description)| description).collect();
+        let has_question = subject != Subject::Slow || question::about_delay(experiment, &faults).is_some();
         Some(Self {
             run,
             subject,
@@ -226,9 +211,8 @@ impl TraceSheet {
             request_count: report.request_count(),
             lost_row: rows.iter().position(|row| case.is_lost(row)),
             reasons: explain::reasons(&case),
-            faults: faults.map(|(_, description)| description).collect(),
-            fixes: fixes::fixes(&case),
-            selected_fix: 0,
+            faults,
+            has_question,
             trace,
             rows,
         })

@@ -1,9 +1,8 @@
-//! The panel beside a trace: why it happened, and the fixes to try.
+//! The panel beside a trace: why it happened, and the way to a fix.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 
 use super::explain::Reason;
-use super::fixes::Fix;
 use super::update::TraceMsg;
 use super::{Subject, TraceSheet};
 use crate::build::design::model::can_edit;
@@ -30,29 +29,16 @@ pub fn side_panel(page: &Page<'_>, sheet: &TraceSheet) -> El {
         .child(el("ol").class("build-reasons").children(sheet.reasons.iter().enumerate().map(reason)))
         .child(sheet.reasons.is_empty().then(|| hint(translate("build-why-nothing", &[]))))
         .child((!faults.is_empty()).then(|| hint(translate("build-why-faults", &[("faults", faults)]))));
-    // A fork differs from the open run in one setting, so it cannot be forked in turn.
-    let has_fixes = can_edit(page.ui) && sheet.run == 0 && !sheet.fixes.is_empty();
     let panel = el("div").class("panel ins build-why").attr("tabindex", "0");
-    panel.child(why).child(has_fixes.then(|| fix_form(page, sheet)))
+    panel.child(why).child((can_edit(page.ui) && sheet.has_question).then(|| fix_section(page)))
 }
 
-fn fix_form(page: &Page<'_>, sheet: &TraceSheet) -> El {
-    let choice = |(index, fix): (usize, &Fix)| {
-        let radio = el("input")
-            .attr("type", "radio")
-            .attr("name", "fix")
-            .checked(index == sheet.selected_fix)
-            .on_change(page.dispatch.reform(move |_| TraceMsg::SelectFix(index).into()));
-        el("label").child(radio).child(el("b").child(&fix.title)).child(el("small").child(&fix.detail))
-    };
-    let choices = el("div").attr("role", "radiogroup").attr("aria-label", raw_message("build-fixes"));
-    let fork = page.button("btn solid", TraceMsg::Fork).child(icon("i-fork", "i16"));
+fn fix_section(page: &Page<'_>) -> El {
+    let button = page.button("btn solid", TraceMsg::Explain).child(icon("i-search", "i16"));
     el("section")
         .class("build-fixes")
-        .child(el("h3").child(raw_message("build-fixes")))
-        .child(choices.children(sheet.fixes.iter().enumerate().map(choice)))
-        .child(el("p").class("hint").child(raw_message("build-fork-hint")))
-        .child(fork.child(raw_message("build-fork")))
+        .child(el("p").class("hint").child(raw_message("build-find-fix-hint")))
+        .child(button.child(raw_message("build-find-fix")))
 }
 
 /// Renders the number that links a reason to its row.

@@ -1,10 +1,10 @@
 use netsplit_lab::Experiment;
-use netsplit_lab::run::design::SegmentKind;
+use netsplit_lab::run::design::{CHARGED_ONCE, SegmentKind};
 use netsplit_lab::scenario::Scenario;
+use netsplit_lab::teach::explanation::Question;
 
 use super::log::{RequestLog, Sample};
 use super::{Subject, TraceSheet};
-use crate::build::design::edit::Edit;
 use crate::build::design::tests::{open, run_for};
 
 const SECOND: u64 = 1_000_000_000;
@@ -34,23 +34,17 @@ fn titles(sheet: &TraceSheet) -> Vec<&str> {
     sheet.reasons.iter().map(|reason| reason.title.as_str()).collect()
 }
 
-fn apply_first_fix(sheet: &TraceSheet, scenario: &mut Scenario) {
-    let fix = &sheet.fixes[0];
-    Edit::Set { key: fix.key.clone(), value: fix.value.clone() }.apply(scenario).expect("a valid setting");
-}
-
 #[test]
-fn a_double_charge_is_explained_and_its_first_fix_prevents_it() {
-    let mut scenario = open(DOUBLE_CHARGE);
-    let sheet = find(Subject::ChargedTwice, &run_for(&scenario, 3));
+fn a_double_charge_is_explained_and_leads_to_its_guarantee() {
+    let experiment = run_for(&open(DOUBLE_CHARGE), 3);
+    let sheet = find(Subject::ChargedTwice, &experiment);
     assert_eq!(sheet.subject, Subject::ChargedTwice);
     for title in
         ["shop times out.", "The abandoned call goes through anyway.", "The retry looks like a new order."]
     {
         assert!(titles(&sheet).contains(&title), "{:?}", titles(&sheet));
     }
-    apply_first_fix(&sheet, &mut scenario);
-    assert_eq!(Subject::ChargedTwice.requests(&run_for(&scenario, 3)), [0_u32; 0]);
+    assert_eq!(sheet.question(&experiment), Some(Question::Promise(CHARGED_ONCE.to_owned())));
 }
 
 #[test]
@@ -70,8 +64,8 @@ fn a_rejection_is_blamed_on_the_part_that_holds_the_workers() {
         run.ended_requests().find(|(_, span)| span.end - span.start < SECOND / 5).expect("one");
     let sheet = sheet_of(&experiment, rejected);
     assert!(sheet.reasons[0].detail.contains("waiting for db"), "{}", sheet.reasons[0].detail);
-    let keys: Vec<&str> = sheet.fixes.iter().map(|fix| fix.key.as_str()).collect();
-    assert_eq!(keys, ["shop.1.breaker", "shop.1.timeout"]);
+    let (first, _) = run.ended_requests().filter(|(_, span)| span.ending.is_failure()).last().expect("one");
+    assert_eq!(sheet_of(&experiment, first).question(&experiment), Some(Question::Request(1)));
 }
 
 #[test]
@@ -129,35 +123,26 @@ fn only_the_slowest_parallel_call_explains_a_delay() {
     let steps = r#""steps": [{"do": "call", "to": "fast", "background": true}, {"do": "parallel", "steps": [
         {"do": "call", "to": "fast"}, {"do": "call", "to": "slow", "repeat": 3}]}]"#;
     let sheet = find(Subject::Slow, &run_for(&shop("", steps), 1));
+    assert!(!sheet.has_question);
     assert_eq!(sheet.rows[0].endpoint.as_deref(), Some("GET /a.json"));
     assert_eq!(titles(&sheet), [format!("slow takes {}.", crate::ui::util::format::duration(SECOND / 10))]);
     assert_eq!(sheet.rows.iter().filter_map(|row| row.repetition).collect::<Vec<_>>(), [1, 2, 3]);
 }
 
 #[test]
-fn each_limit_has_its_own_explanation_and_a_fix_that_applies() {
+fn each_limit_has_its_own_explanation() {
     let read = r#""steps": [{"do": "read", "to": "db", "query_time": "30ms", "repeat": 2}]"#;
     let late = r#""steps": [{"do": "parallel", "steps": [{"do": "call", "to": "fast"},
         {"do": "call", "to": "slow", "timeout": "80ms", "on_failure": "continue"}]}]"#;
-    for (params, endpoint, subject, words, key) in [
-        ("", read, Subject::Slow, "total for 2 calls", "shop.GET /a.json.1.repeat"),
-        ("", late, Subject::Slow, "does not depend on", "shop.GET /a.json.1.2.breaker"),
-        ("", r#""rate_limit": 5"#, Subject::Failed, "rate limit", "shop.GET /a.json.rate_limit"),
-        (r#""pool_size": 1, "pool_timeout": "50ms""#, read, Subject::Failed, "never sent", "shop.pool_size"),
-        (
-            r#""cpu": 0.02, "max_queue_wait": "20ms""#,
-            r#""steps": []"#,
-            Subject::Failed,
-            "is shed",
-            "shop.cpu",
-        ),
+    for (params, endpoint, subject, words) in [
+        ("", read, Subject::Slow, "total for 2 calls"),
+        ("", late, Subject::Slow, "does not depend on"),
+        ("", r#""rate_limit": 5"#, Subject::Failed, "rate limit"),
+        (r#""pool_size": 1, "pool_timeout": "50ms""#, read, Subject::Failed, "never sent"),
+        (r#""cpu": 0.02, "max_queue_wait": "20ms""#, r#""steps": []"#, Subject::Failed, "is shed"),
     ] {
-        let mut scenario = shop(params, endpoint);
-        let sheet = find(subject, &run_for(&scenario, 1));
-        assert!(sheet.reasons.iter().any(|it| it.detail.contains(words)), "{key}: {:?}", titles(&sheet));
-        assert_eq!(sheet.fixes[0].key, key);
-        apply_first_fix(&sheet, &mut scenario);
-        assert!(Experiment::open(&scenario).is_ok(), "{key}");
+        let sheet = find(subject, &run_for(&shop(params, endpoint), 1));
+        assert!(sheet.reasons.iter().any(|it| it.detail.contains(words)), "{words}: {:?}", titles(&sheet));
     }
 }
 

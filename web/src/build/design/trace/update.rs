@@ -3,7 +3,7 @@
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::causality::event_at;
-use netsplit_lab::scenario::{Compare, Scenario};
+use netsplit_lab::scenario::Scenario;
 
 use super::{Subject, TraceSheet};
 use crate::build::design::edit::Edit;
@@ -11,12 +11,11 @@ use crate::build::design::model::{BuildMsg, Editor, can_edit};
 use crate::inspect::spacetime::model::{DiagramMsg, TimeWindow};
 use crate::session::context::Context;
 use crate::session::intent::Intent;
+use crate::session::intent::inquiry::Inquiry;
 use crate::session::intent::overlay::{Drawer, Tab, Toast};
 use crate::session::intent::ui::UiMsg;
-use crate::session::navigation::edit::apply_effects;
 use crate::session::navigation::history::SEEK_BUDGET_MS;
 use crate::session::navigation::open::install_session;
-use crate::session::run::actions::Effects;
 use crate::session::run::model::error_toast;
 use crate::session::simulation::Session;
 use crate::session::simulation::playback::PlayState;
@@ -35,16 +34,9 @@ const MAX_FOLLOW_MARGIN: u64 = 200_000_000;
 #[derive(Clone, Debug)]
 pub enum TraceMsg {
     /// Traces a request, after moving the cursor forward to `until` if it is earlier than that.
-    Show {
-        run: usize,
-        request: u32,
-        until: u64,
-    },
+    Show { run: usize, request: u32, until: u64 },
     /// Traces the most relevant request with this property.
-    Find {
-        run: usize,
-        subject: Subject,
-    },
+    Find { run: usize, subject: Subject },
     /// Shows the event that a node has at this time in the space-time diagram, or its first effect in the part that it calls.
     Follow {
         part: usize,
@@ -53,9 +45,8 @@ pub enum TraceMsg {
         /// How long the call took.
         duration: u64,
     },
-    SelectFix(usize),
-    /// Opens a second run with the selected fix beside the original.
-    Fork,
+    /// Opens the explanation of the traced request's problem, which has the settings to try.
+    Explain,
     /// Applies the second run's settings to the design, and ends the comparison.
     KeepFork,
 }
@@ -108,14 +99,9 @@ pub fn update(editor: &mut Editor, cx: &mut Context, msg: &TraceMsg) {
             cx.route(UiMsg::SelectTab(Tab::SpaceTime).into());
             cx.focus.pending_selector = Some(".because [aria-current=true]");
         }
-        TraceMsg::SelectFix(index) => {
-            if let Some(sheet) = editor.trace.as_mut() {
-                sheet.selected_fix = index;
-            }
-        }
-        TraceMsg::Fork if can_edit(&cx.ui) => fork(editor, cx),
+        TraceMsg::Explain => explain(editor, cx),
         TraceMsg::KeepFork if can_edit(&cx.ui) => keep_fork(cx),
-        TraceMsg::Fork | TraceMsg::KeepFork => {}
+        TraceMsg::KeepFork => {}
     }
 }
 
@@ -140,20 +126,19 @@ fn show(editor: &mut Editor, cx: &mut Context, run: usize, request: Option<u32>,
     cx.ui.needs_redraw = true;
 }
 
-fn fork(editor: &mut Editor, cx: &mut Context) {
-    let Some(session) = cx.run.session.as_mut() else { return };
-    let Some(fix) = editor.trace.as_ref().and_then(|sheet| sheet.fixes.get(sheet.selected_fix)) else {
-        return;
+fn explain(editor: &mut Editor, cx: &mut Context) {
+    let inquiry = editor.trace.as_ref().and_then(|sheet| {
+        let question = sheet.question(experiment_of(cx.run.session.as_ref()?, sheet.run)?)?;
+        let back =
+            TraceMsg::Show { run: sheet.run, request: sheet.trace.request, until: sheet.trace.root().end };
+        Some(Inquiry { question, run_index: sheet.run, evidence: Some((back.into(), "explain-trace")) })
+    });
+    let Some(inquiry) = inquiry else {
+        return cx.show_toast(Toast::notice(translate("build-trace-none", &[]), NOTICE_MS));
     };
-    let mut compare = Compare { title: fix.title.clone(), ..Compare::default() };
-    compare.params.insert(fix.key.clone(), fix.value.clone());
-    if let Err(problems) = session.start_comparison(compare) {
-        return cx.show_toast(error_toast(&problems));
-    }
+    // The trace's side panel would cover the explanation.
     editor.trace = None;
-    apply_effects(cx, Effects { comparison_started: true, ..Effects::run_changed() });
-    browser::announce(&translate("build-forked", &[]));
-    cx.focus.pending_selector = Some(".build-counts");
+    cx.route(inquiry.into());
 }
 
 fn keep_fork(cx: &mut Context) {
@@ -194,12 +179,8 @@ pub fn refresh(editor: &mut Editor, session: &Session, wall_ms: f64) {
         let (run, experiment) = (old.run, experiment_of(session, old.run)?);
         let (design, log) = (&editor.runs[run].design, &editor.requests[run]);
         // The trace stays as it is if the cursor moves to before the request's start.
-        Some(match TraceSheet::new((run, old.trace.request), Some(old.subject), experiment, design, log) {
-            Some(new) if old.selected_fix < new.fixes.len() => {
-                TraceSheet { selected_fix: old.selected_fix, ..new }
-            }
-            new => new.unwrap_or(old),
-        })
+        let new = TraceSheet::new((run, old.trace.request), Some(old.subject), experiment, design, log);
+        Some(new.unwrap_or(old))
     });
 }
 
