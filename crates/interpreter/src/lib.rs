@@ -22,3 +22,4 @@ pub use effect::{Crash, CrashKind, Effect, Level, Location};
 pub use meter::work_done;
 pub use program::Program;
 pub use runtime::{Clocks, Input, Runtime, Start};
+pub use wire::UNHANDLED_RPC_ADVICE;

@@ -13,6 +13,8 @@ use crate::{Clocks, Crash, CrashKind, Effect, Level, Start, diagnose};
 
 /// The result of `flush`, in place of records, if promise jobs have to run first.
 pub(crate) const BUSY: &str = "busy";
+/// The last sentence of the [`Crash`] of a program that has not caught an `RpcError`.
+pub const UNHANDLED_RPC_ADVICE: &str = "Handle it with try/catch or .catch().";
 const FIELD_END: &str = "\x1f\x1e\x1d";
 const NANOS_PER_MILLI: u64 = 1_000_000;
 /// The date at the start of every run, 2025-01-01T00:00:00Z.
@@ -72,10 +74,7 @@ pub(crate) fn decode<'a>(
             "stopped" => trap_stack = second,
             "exception" => return crash(CrashKind::Exception, first),
             "rejection" if first.starts_with("RpcError") => {
-                return crash(
-                    CrashKind::Exception,
-                    &format!("{first}. Handle it with try/catch or .catch()."),
-                );
+                return crash(CrashKind::Exception, &format!("{first}. {UNHANDLED_RPC_ADVICE}"));
             }
             "rejection" => return crash(CrashKind::Exception, first),
             "exit" => {

@@ -1,9 +1,13 @@
 //! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::{Capabilities, FirstDifference, Vocabulary};
+use netsplit_parts::narrator_on_demand;
+
+use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
+    .narrated_by(narrator_on_demand!(NARRATOR))
     .without_operations()
     .with_slow_events()
     .with_immune_clients()

@@ -61,6 +61,8 @@ pub struct Failure {
     pub crash: Crash,
     /// The message that the program was handling, if any.
     pub cause: Option<Packet>,
+    /// If it failed when a timer fired, the message that it had sent just before it set the timer, with its destination.
+    pub(crate) expired_request: Option<(NodeId, Packet)>,
 }
 
 impl Failure {

@@ -19,6 +19,7 @@ mod journal;
 mod kinds;
 mod member;
 mod message;
+mod narration;
 mod network;
 mod records;
 mod scene;

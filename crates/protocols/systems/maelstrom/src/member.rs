@@ -125,7 +125,7 @@ pub struct FailureWatch;
 
 impl Watch<Member> for FailureWatch {
     fn after(&mut self, members: &[Member], node: NodeId, _up: &[bool]) -> Option<Violation> {
-        let failure = members[node.index()].server()?.report.failure.as_ref()?;
+        let failure = members[node.index()].server()?.report.failure.clone()?.with_cause_of_timeout(members);
         Some(Violation::new(failure.kind.id(), &[node.index()], failure.text(node)))
     }
 }

@@ -118,7 +118,9 @@ impl Testbed {
             if let Member::Server(server) = self.cluster.node_mut(node)
                 && !server.report.is_empty()
             {
-                let report = std::mem::take(&mut server.report);
+                let mut report = std::mem::take(&mut server.report);
+                report.failure =
+                    report.failure.map(|failure| failure.with_cause_of_timeout(self.cluster.nodes()));
                 if let Some((sender, packet)) = &report.received {
                     self.observer.record_message(*sender, node, packet, &self.directory, self.cluster.core());
                 }

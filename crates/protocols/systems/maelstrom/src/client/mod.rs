@@ -46,7 +46,7 @@ pub enum Timer {
 pub struct Client {
     directory: Arc<Directory>,
     index: u32,
-    timeout: Nanos,
+    pub(crate) timeout: Nanos,
     final_reads_at: Nanos,
     generator: Generator,
     /// The task that the timer is set for.

@@ -4,6 +4,7 @@ mod disk;
 mod error_loop;
 mod handshake;
 mod process;
+mod unanswered;
 mod view;
 
 use std::collections::{BTreeMap, VecDeque};
@@ -24,6 +25,7 @@ use error_loop::ErrorExchanges;
 use handshake::{Handshake, Step};
 use process::Process;
 pub use process::Source;
+use unanswered::Unanswered;
 
 const RANDOM_SEED: Purpose = Purpose::named("code.random");
 /// The length at which an error cuts off the line that it quotes.
@@ -45,7 +47,8 @@ pub struct Server {
     error_exchanges: ErrorExchanges,
     /// Messages to pass to the program before the current event ends.
     inbox: VecDeque<Packet>,
-    timers: BTreeMap<u32, TimerId>,
+    timers: BTreeMap<u32, PendingTimer>,
+    unanswered: Unanswered,
     /// The disk as the program sees it, including unsynced writes.
     disk: Disk,
     /// The names and values from `node.show`, which are safe to display.
@@ -53,6 +56,13 @@ pub struct Server {
     messages_received: u64,
     messages_sent: u64,
     pub(crate) report: Report,
+}
+
+#[derive(Clone)]
+struct PendingTimer {
+    id: TimerId,
+    /// The message that was sent just before it was set, with its destination. For an RPC's timeout, that is the request.
+    request: Option<(NodeId, Packet)>,
 }
 
 fn clocks(ctx: &Ctx<'_, Member>) -> Clocks {
@@ -71,6 +81,7 @@ impl Server {
             error_exchanges: ErrorExchanges::default(),
             inbox: VecDeque::new(),
             timers: BTreeMap::new(),
+            unanswered: Unanswered::default(),
             disk: Disk::default(),
             shown_values: Vec::new(),
             messages_received: 0,
@@ -121,8 +132,11 @@ impl Server {
     }
 
     pub(crate) fn timer(&mut self, id: u32, ctx: &mut Ctx<'_, Member>) {
-        self.timers.remove(&id);
+        let request = self.timers.remove(&id).and_then(|timer| timer.request);
         self.run(Input::Timer(id), None, ctx);
+        if let Some(failure) = &mut self.report.failure {
+            failure.expired_request = request;
+        }
         self.deliver_inbox(ctx);
     }
 
@@ -140,6 +154,10 @@ impl Server {
                 is_outgoing: false,
                 packet: packet.clone(),
             });
+            // Only a script has `node.rpc`.
+            if matches!(self.source, Source::Script(_)) && self.directory.is_server(packet.src) {
+                self.unanswered.receive(&packet);
+            }
             self.run(Input::Message(&packet.line_with_id(id)), Some(&packet), ctx);
         }
     }
@@ -153,18 +171,21 @@ impl Server {
 
     /// Carries out effects in order, until one of them stops the program.
     fn apply(&mut self, effects: Vec<Effect>, cause: Option<&Packet>, ctx: &mut Ctx<'_, Member>) {
+        let mut sent = None;
         for effect in effects {
             if self.process.is_none() {
                 return;
             }
             match effect {
-                Effect::Output(line) => self.send(&line, cause, ctx),
+                Effect::Output(line) => sent = self.send(&line, cause, ctx),
                 Effect::SetTimer { id, delay } => {
-                    self.timers.insert(id, ctx.set_timer(delay, Timer::Program(id)));
+                    let timer =
+                        PendingTimer { id: ctx.set_timer(delay, Timer::Program(id)), request: sent.take() };
+                    self.timers.insert(id, timer);
                 }
                 Effect::CancelTimer(id) => {
                     if let Some(timer) = self.timers.remove(&id) {
-                        ctx.cancel(timer);
+                        ctx.cancel(timer.id);
                     }
                 }
                 Effect::Log { level, text, location } => {
@@ -188,7 +209,13 @@ impl Server {
         }
     }
 
-    fn send(&mut self, line: &str, cause: Option<&Packet>, ctx: &mut Ctx<'_, Member>) {
+    /// Returns the destination and the message, if the line is a message to another node.
+    fn send(
+        &mut self,
+        line: &str,
+        cause: Option<&Packet>,
+        ctx: &mut Ctx<'_, Member>,
+    ) -> Option<(NodeId, Packet)> {
         let parsed = parse_output(&self.directory, line);
         if let Ok((_, packet)) = &parsed {
             self.report.transfers.push(Transfer {
@@ -206,8 +233,10 @@ impl Server {
                 if self.directory.is_error(&packet) && self.error_exchanges.send_error(dest) {
                     self.report.answered_errors.push((dest, packet.clone()));
                 }
-                ctx.send(dest, packet);
+                self.unanswered.send(dest, &packet);
+                ctx.send(dest, packet.clone());
                 self.release_held_messages();
+                return Some((dest, packet));
             }
             Err(reason) => {
                 let line = if line.trim().is_empty() { "(an empty line)" } else { line };
@@ -221,6 +250,7 @@ impl Server {
                 );
             }
         }
+        None
     }
 
     fn count(&mut self, packet: &Packet, dest: NodeId) {
@@ -243,7 +273,7 @@ impl Server {
         }
         crash.message = displayable(&crash.message, MAX_LOG_CHARS);
         crash.stack = displayable(&crash.stack, MAX_LOG_CHARS);
-        self.report.failure = Some(Failure { kind, crash, cause: cause.cloned() });
+        self.report.failure = Some(Failure { kind, crash, cause: cause.cloned(), expired_request: None });
         self.process = None;
         self.handshake = None;
         ctx.halt();
@@ -255,7 +285,7 @@ impl Server {
     }
 
     pub(crate) fn heap(&self) -> usize {
-        let timers = self.timers.len() * 2 * size_of::<(u32, TimerId)>();
+        let timers = self.timers.len() * 2 * size_of::<(u32, PendingTimer)>() + self.unanswered.heap();
         let buffers = self.disk.heap() + self.error_exchanges.heap() + size_of_val(&self.held_messages[..]);
         size_of::<Self>() + timers + buffers + self.process.as_ref().map_or(0, Process::heap)
     }

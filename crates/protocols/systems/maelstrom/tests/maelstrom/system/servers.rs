@@ -1,4 +1,5 @@
 use netsplit_lab::present::code::message_body;
+use netsplit_lab::teach::explanation::{Question, explain};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use serde_json::json;
 
@@ -30,6 +31,30 @@ fn an_exception_halts_the_node_until_a_fault_restarts_it() {
     assert_eq!(run.crash_count(), 0);
     run.run_to_event(crash.event);
     assert_eq!((run.crash_count(), run.now()), (1, crash.time));
+}
+
+#[test]
+fn an_rpc_timeout_blames_the_handler_only_if_it_received_the_request_and_did_not_reply() {
+    let cut = json!([{"at": "0s", "kind": "partition", "groups": [["n1"]]}]);
+    let late = json!([{"at": "0s", "kind": "latency", "link": "n1>n0", "add": "2s"}]);
+    let crash = json!([{"at": "500ms", "for": "100ms", "kind": "crash", "node": "n1"}]);
+    for (handler, faults, is_blamed) in [
+        ("", json!([]), true),
+        ("", cut, false),
+        ("", crash, false),
+        ("node.reply(message, {})", late, false),
+    ] {
+        let code = format!(
+            "{ECHO} node.on('vote', (message) => {{ {handler} }});
+            if (node.id === 'n0') setTimeout(() => node.rpc('n1', {{ type: 'vote' }}), 100);"
+        );
+        let run = finish(open(document("code_echo", &code, faults)));
+        let explanation = explain(run.document(), &Question::Worst).unwrap().to_string();
+        for text in [&run.crashes()[0].message, &explanation] {
+            assert_eq!(text.contains("n1 received the request and did not reply"), is_blamed, "{text}");
+            assert_eq!(text.contains("try/catch"), !is_blamed, "{text}");
+        }
+    }
 }
 
 #[test]
