@@ -297,6 +297,7 @@ impl Replica {
     ) {
         ctx.note(|| {
             let text = match self.leader {
+                _ if self.role == Role::Leader => Text::new("raft-refuses-leads").with("now", self.term),
                 Some(leader) => Text::new("raft-refuses-hears").with("leader", leader),
                 None => Text::new("raft-refuses-lease"),
             };
@@ -318,7 +319,8 @@ impl Replica {
     /// Explains why a vote was denied.
     fn rejection_text(&self, candidate: NodeId, request: VoteRequest) -> Text {
         let conflicting_vote = self.vote.filter(|vote| !request.pre && *vote != candidate);
-        let reason = if request.term < self.term {
+        // A pre-vote asks about a term that has not begun yet.
+        let reason = if request.term < self.term || (request.pre && request.term == self.term) {
             Text::new("raft-refuses-old").with("now", self.term)
         } else if self.role == Role::Leader {
             Text::new("raft-refuses-leads").with("now", self.term)
