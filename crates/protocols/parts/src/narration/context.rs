@@ -19,6 +19,7 @@ pub struct NarrationContext<'a> {
     simulation: &'a dyn Simulation,
     settings: &'a Settings,
     scene: SceneContext<'a>,
+    slow: Vec<NodeId>,
 }
 
 impl<'a> Deref for NarrationContext<'a> {
@@ -32,7 +33,13 @@ impl<'a> Deref for NarrationContext<'a> {
 impl<'a> NarrationContext<'a> {
     /// Observes a simulation that was built with these settings.
     pub fn new(simulation: &'a dyn Simulation, settings: &'a Settings) -> Self {
-        Self { simulation, settings, scene: SceneContext::new(simulation.core()) }
+        let core = simulation.core();
+        let slowed_by = |index: &_| match &core.entries[*index as usize] {
+            Entry::Fault(fault) if matches!(fault.kind, FaultKind::Slow(_)) => core.selected(&fault.from),
+            _ => Vec::new(),
+        };
+        let slow = core.active.iter().flat_map(slowed_by).collect();
+        Self { simulation, settings, scene: SceneContext::new(core), slow }
     }
 
     /// Returns the simulation.
@@ -88,12 +95,7 @@ impl<'a> NarrationContext<'a> {
 
     /// Returns whether a fault slows down a node's work.
     pub fn is_slow(&self, node: u32) -> bool {
-        self.core.active.iter().any(|index| match &self.core.entries[*index as usize] {
-            Entry::Fault(fault) if matches!(fault.kind, FaultKind::Slow(_)) => {
-                self.core.selected(&fault.from).contains(&NodeId(node))
-            }
-            _ => false,
-        })
+        self.slow.contains(&NodeId(node))
     }
 
     /// Returns how long ago a node's [monotonic clock](netsplit_sim::Context::elapsed) showed this time.

@@ -3,7 +3,6 @@
 use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Settings, Value};
-use netsplit_sim::fault::{Entry, FaultKind};
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
@@ -45,20 +44,6 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     }
 }
 
-/// Marks the slow nodes in one pass, because asking for each of thousands of leaves takes quadratic time.
-fn slow_nodes(context: &NarrationContext<'_>) -> Vec<bool> {
-    let core = context.core;
-    let mut is_slow = vec![false; core.nodes.len()];
-    for index in &core.active {
-        if let Entry::Fault(fault) = &core.entries[*index as usize]
-            && matches!(fault.kind, FaultKind::Slow(_))
-        {
-            core.selected(&fault.from).iter().for_each(|node| is_slow[node.index()] = true);
-        }
-    }
-    is_slow
-}
-
 /// The faulty leaves as node indices, by what they mean for their shards.
 struct Faults<'a> {
     root: &'a Root,
@@ -94,7 +79,6 @@ impl<'a> Faults<'a> {
             slow: Vec::new(),
             slow_alone: Vec::new(),
         };
-        let is_slow = slow_nodes(context);
         let answers = |node: &u32| context.are_connected(ROOT, *node);
         let refuses = |node: &u32| {
             context.refuses_connections(*node) && !context.core.is_cut(Plan::ROOT, NodeId(*node))
@@ -111,9 +95,9 @@ impl<'a> Faults<'a> {
             faults.silent.extend(silent());
             faults.can_hedge_fail |= silent().count() > 1;
             faults.refusing.extend(leaves().filter(refuses));
-            let has_healthy = leaves().any(|node| answers(&node) && !is_slow[node as usize]);
+            let has_healthy = leaves().any(|node| answers(&node) && !context.is_slow(node));
             let slow = if has_healthy { &mut faults.slow } else { &mut faults.slow_alone };
-            slow.extend(leaves().filter(|node| answers(node) && is_slow[*node as usize]));
+            slow.extend(leaves().filter(|node| answers(node) && context.is_slow(*node)));
         }
         faults
     }

@@ -8,7 +8,7 @@ use netsplit_parts::host::Hosted;
 use netsplit_parts::narration::{NarrationContext, Reason, WhatIf};
 use netsplit_parts::workload::Workload;
 use netsplit_sim::declare::{Aspect, Value};
-use netsplit_sim::fault::{Entry, FaultKind};
+use netsplit_sim::fault::Entry;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
@@ -35,8 +35,6 @@ struct Tiers<'a> {
     /// The backends in the balancers' order, including absent spares.
     backends: Vec<(u32, &'a Backend)>,
     database: Option<u32>,
-    /// For each node, whether a fault slows it down.
-    is_slow: Vec<bool>,
 }
 
 pub(crate) fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
@@ -73,20 +71,6 @@ fn retry_elsewhere(trade_off: &'static str) -> WhatIf {
         .turn_on("retry_elsewhere")
 }
 
-/// Marks the slow nodes in one pass, because asking for each of thousands of backends takes quadratic time.
-fn slow_nodes(context: &NarrationContext<'_>) -> Vec<bool> {
-    let core = context.core;
-    let mut is_slow = vec![false; core.nodes.len()];
-    for index in &core.active {
-        if let Entry::Fault(fault) = &core.entries[*index as usize]
-            && matches!(fault.kind, FaultKind::Slow(_))
-        {
-            core.selected(&fault.from).iter().for_each(|node| is_slow[node.index()] = true);
-        }
-    }
-    is_slow
-}
-
 impl<'a> Tiers<'a> {
     fn new(context: &'a NarrationContext<'a>) -> Option<Self> {
         let nodes = context.nodes::<Hosted<Tier>>();
@@ -99,7 +83,6 @@ impl<'a> Tiers<'a> {
             balancers: Vec::new(),
             backends: Vec::new(),
             database: None,
-            is_slow: slow_nodes(context),
         };
         for (node, hosted) in (0..).zip(nodes) {
             match hosted.server() {
@@ -184,7 +167,7 @@ impl<'a> Tiers<'a> {
         let running = || self.backends.iter().map(|(node, _)| *node).filter(|node| context.is_running(*node));
         let cut_off = Vec::from_iter(running().filter(|node| !context.are_connected(*node, database)));
         let wait = if cut_off.is_empty() {
-            self.is_slow[database as usize].then(|| Reason::degrading(Text::new("why-lb-database-slow")))?
+            self.context.is_slow(database).then(|| Reason::degrading(Text::new("why-lb-database-slow")))?
         } else if context.refuses_connections(database) {
             Reason::blocking(Text::new("why-lb-database-refuses"))
         } else if cut_off.len() == running().count() {

@@ -105,7 +105,7 @@ impl<'a> Rotation<'a> {
         } else if server.failing {
             Some(Symptom::Errors)
         } else {
-            self.tiers.is_slow[node as usize].then_some(Symptom::Slow)
+            self.tiers.context.is_slow(node).then_some(Symptom::Slow)
         }
     }
 
