@@ -3,28 +3,33 @@ report-lost-writes = { $count ->
     [one] Ein bestätigter Schreibvorgang ging verloren
    *[other] { $count } bestätigte Schreibvorgänge gingen verloren
  }
+report-after = { $count ->
+    [one] nach der Störung
+   *[other] nach der ersten Störung
+ }
 report-requests-no-requests = Seit der Störung hat keine Anfrage geendet
 report-requests-unharmed = Keine Anfrage scheiterte oder war ungewöhnlich langsam
 report-requests-no-worse = Etwa so viele Anfragen wie ohne die Störung scheiterten oder waren langsam
 report-requests-worse = Mehr Anfragen als ohne die Störung scheiterten oder waren langsam
-report-requests-resumed = { $time } nach der Störung gelangen wieder Anfragen
-report-requests-normal = { $time } nach der Störung liefen die Anfragen wieder normal
-report-requests-partly-resumed = { $time } nach der Störung gelangen wieder Anfragen, aber manche { $trouble ->
+report-requests-resumed = { $time } { $after } gelangen wieder Anfragen
+report-requests-normal = { $time } { $after } liefen die Anfragen wieder normal
+report-requests-partly-resumed = { $time } { $after } gelangen wieder Anfragen, aber manche { $trouble ->
     [failed] scheitern noch
     [slow] sind noch langsam
    *[both] scheitern noch oder sind langsam
  }
-report-requests-degraded = { $time } nach der Störung { $trouble ->
+report-requests-degraded = { $time } { $after } { $trouble ->
     [failed] scheitern noch manche Anfragen
     [slow] sind manche Anfragen noch langsam
    *[both] scheitern noch manche Anfragen oder sind langsam
  }
 report-requests-down = Seit { $time } ist keine Anfrage gelungen
 report-work-unharmed = Die Störung hat das System nicht aufgehalten
-report-work-normal = Etwa { $time } nach der Störung lief das System wieder normal
-report-work-degraded = { $time } nach der Störung ist das System noch eingeschränkt
+report-work-normal = Etwa { $time } { $after } lief das System wieder normal
+report-work-degraded = { $time } { $after } ist das System noch eingeschränkt
 report-work-down = Das System stockt seit etwa { $time }
-report-work-failed = Das System gab etwa { $time } nach der Störung auf
+report-work-failed-at-once = Das System gab sofort auf
+report-work-failed = Das System gab etwa { $time } { $after } auf
 report-kind-fault = Störung.
 report-kind-healed = Behoben.
 report-kind-waiting = Warten.
@@ -45,10 +50,12 @@ report-resumes = { $nodes } { $count ->
  }
 report-partition-heals = Die Partition endet.
 report-step-resumed = Eine Anfrage gelingt wieder.
+report-step-partly-resumed = Manche Anfragen gelingen wieder.
 report-step-last-trouble = Die letzte gescheiterte oder langsame Anfrage endet.
 report-step-work-resumes = Das System wird nicht mehr aufgehalten.
 report-no-target = Die Störung ändert nichts, weil ihr Ziel fehlt oder schon in diesem Zustand ist.
 report-no-writes = Der Knoten schreibt in diesem Lauf nichts auf seine Platte und bemerkt die Störung daher nicht.
+report-no-work = Die Anfragen dauern genauso lange wie ohne die Störung, weil keine auf den Prozessor dieses Knotens wartet.
 report-no-reaction = Das System reagiert nicht, weil es auf nichts wartet, was die Störung aufhält.
 report-no-reaction-drift = Die Timer des Knotens laufen in einem anderen Tempo, aber nicht so sehr, dass das System reagiert.
 report-no-reaction-clock = Die Uhr des Knotens geht falsch, aber Timeouts nutzen eine monotone Uhr, und das System reagiert nicht.

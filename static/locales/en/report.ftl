@@ -1,19 +1,23 @@
 # "What happened": the report on a fault.
 
-## The outcome, as a headline. $trouble is "failed", "slow" or "both".
+## The outcome, as a headline. $trouble is "failed", "slow" or "both", and $after is report-after.
 
 report-no-faults = No fault has been injected
 report-lost-writes = { $count ->
     [one] An acknowledged write was lost
    *[other] { $count } acknowledged writes were lost
  }
+report-after = { $count ->
+    [one] after the fault
+   *[other] after the first fault
+ }
 report-requests-no-requests = No request has ended since the fault
 report-requests-unharmed = No request failed or was unusually slow
 report-requests-no-worse = About as many requests failed or were slow as without the fault
 report-requests-worse = More requests failed or were slow than without the fault
-report-requests-resumed = Requests resumed { $time } after the fault
-report-requests-normal = Requests were back to normal { $time } after the fault
-report-requests-partly-resumed = Requests resumed { $time } after the fault, but some { $trouble ->
+report-requests-resumed = Requests resumed { $time } { $after }
+report-requests-normal = Requests were back to normal { $time } { $after }
+report-requests-partly-resumed = Requests resumed { $time } { $after }, but some { $trouble ->
     [failed] still fail
     [slow] are still slow
    *[both] still fail or are slow
@@ -22,13 +26,14 @@ report-requests-degraded = Some requests { $trouble ->
     [failed] still fail
     [slow] are still slow
    *[both] still fail or are slow
- } { $time } after the fault
+ } { $time } { $after }
 report-requests-down = No request has succeeded for { $time }
 report-work-unharmed = The fault did not hold up the system
-report-work-normal = The system was back to normal about { $time } after the fault
-report-work-degraded = The system is still degraded { $time } after the fault
+report-work-normal = The system was back to normal about { $time } { $after }
+report-work-degraded = The system is still degraded { $time } { $after }
 report-work-down = The system has been stalled for about { $time }
-report-work-failed = The system gave up about { $time } after the fault
+report-work-failed-at-once = The system gave up at once
+report-work-failed = The system gave up about { $time } { $after }
 
 ## Steps
 
@@ -52,10 +57,12 @@ report-resumes = { $nodes } { $count ->
  }
 report-partition-heals = The partition heals.
 report-step-resumed = A request succeeds again.
+report-step-partly-resumed = Some requests succeed again.
 report-step-last-trouble = The last failed or slow request ends.
 report-step-work-resumes = The system is no longer held up.
 report-no-target = The fault changes nothing, because its target is missing or already in that state.
 report-no-writes = The node writes nothing to its disk in this run, so it does not notice.
+report-no-work = Requests take exactly as long as without the fault, because none of them waits for that node's processor.
 report-no-reaction = The system does not react, because it waits for nothing that the fault holds up.
 report-no-reaction-drift = The node's timers run at another rate, but not enough to make the system react.
 report-no-reaction-clock = The node's clock is wrong, but timeouts use a monotonic clock, and the system does not react.

@@ -3,28 +3,33 @@ report-lost-writes = { $count ->
     [one] Se perdió una escritura confirmada
    *[other] Se perdieron { $count } escrituras confirmadas
  }
+report-after = { $count ->
+    [one] después del fallo
+   *[other] después del primer fallo
+ }
 report-requests-no-requests = Ninguna petición ha terminado desde el fallo
 report-requests-unharmed = Ninguna petición falló ni fue más lenta de lo normal
 report-requests-no-worse = Fallaron o fueron lentas más o menos tantas peticiones como sin el fallo
 report-requests-worse = Fallaron o fueron lentas más peticiones que sin el fallo
-report-requests-resumed = Las peticiones se reanudaron { $time } después del fallo
-report-requests-normal = Las peticiones volvieron a la normalidad { $time } después del fallo
-report-requests-partly-resumed = Las peticiones se reanudaron { $time } después del fallo, pero algunas { $trouble ->
+report-requests-resumed = Las peticiones se reanudaron { $time } { $after }
+report-requests-normal = Las peticiones volvieron a la normalidad { $time } { $after }
+report-requests-partly-resumed = Las peticiones se reanudaron { $time } { $after }, pero algunas { $trouble ->
     [failed] siguen fallando
     [slow] siguen siendo lentas
    *[both] siguen fallando o son lentas
  }
-report-requests-degraded = { $time } después del fallo, algunas peticiones { $trouble ->
+report-requests-degraded = { $time } { $after }, algunas peticiones { $trouble ->
     [failed] siguen fallando
     [slow] siguen siendo lentas
    *[both] siguen fallando o son lentas
  }
 report-requests-down = Ninguna petición ha tenido éxito desde hace { $time }
 report-work-unharmed = El fallo no detuvo al sistema
-report-work-normal = El sistema volvió a la normalidad unos { $time } después del fallo
-report-work-degraded = El sistema sigue degradado { $time } después del fallo
+report-work-normal = El sistema volvió a la normalidad unos { $time } { $after }
+report-work-degraded = El sistema sigue degradado { $time } { $after }
 report-work-down = El sistema lleva unos { $time } atascado
-report-work-failed = El sistema se rindió unos { $time } después del fallo
+report-work-failed-at-once = El sistema se rindió de inmediato
+report-work-failed = El sistema se rindió unos { $time } { $after }
 report-kind-fault = Fallo.
 report-kind-healed = Reparado.
 report-kind-waiting = Espera.
@@ -45,10 +50,12 @@ report-resumes = { $nodes } { $count ->
  }
 report-partition-heals = La partición termina.
 report-step-resumed = Una petición vuelve a tener éxito.
+report-step-partly-resumed = Algunas peticiones vuelven a tener éxito.
 report-step-last-trouble = Termina la última petición fallida o lenta.
 report-step-work-resumes = Ya nada detiene al sistema.
 report-no-target = El fallo no cambia nada, porque su objetivo no existe o ya está en ese estado.
 report-no-writes = El nodo no escribe nada en su disco en esta ejecución, así que no lo nota.
+report-no-work = Las peticiones tardan lo mismo que sin el fallo, porque ninguna espera al procesador de ese nodo.
 report-no-reaction = El sistema no reacciona, porque no espera nada que el fallo retenga.
 report-no-reaction-drift = Los temporizadores del nodo van a otro ritmo, pero no tanto como para que el sistema reaccione.
 report-no-reaction-clock = El reloj del nodo va mal, pero los timeouts usan un reloj monótono y el sistema no reacciona.

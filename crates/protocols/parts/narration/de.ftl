@@ -1,14 +1,14 @@
 ## The waits and decisions of a Raft group
 
 why-raft-no-majority = { $have ->
-    [0] Keiner der { $voters } stimmberechtigten Server läuft, und eine Mehrheit braucht { $need }.
+    [0] Kein stimmberechtigter Server läuft, und eine Mehrheit braucht { $need } von { $voters }.
     [one] Kein stimmberechtigter Server erreicht einen anderen, und eine Mehrheit braucht { $need } von { $voters }.
    *[other] Nur { $have } der { $voters } stimmberechtigten Server laufen und sind verbunden. Eine Mehrheit braucht { $need }.
  }
     .rule = Raft braucht für jede Wahl und jeden Commit eine Mehrheit. Es wartet also, statt zwei Verläufe zu riskieren.
-why-raft-no-disks = { $leader } ist noch Leader, aber Schreiben auf die Platte gelingt nur auf { $have } von { $voters } Servern. Ein Commit braucht { $need }.
+why-raft-no-disks = { $leader } ist noch Leader, aber Schreiben auf die Platte gelingt auf { $have } von { $voters } Servern. Ein Commit braucht { $need }.
     .rule = Ein Server bestätigt einen Eintrag erst, wenn er auf der Platte steht. Heartbeats brauchen keine Platte und laufen weiter.
-why-raft-no-disks-to-vote = Schreiben auf die Platte gelingt nur auf { $have } von { $voters } Servern, und eine Wahl braucht { $need } Stimmen.
+why-raft-no-disks-to-vote = Schreiben auf die Platte gelingt auf { $have } von { $voters } Servern, und eine Wahl braucht { $need } Stimmen.
     .rule = Ein Server speichert seine Stimme, bevor er antwortet, damit er nach einem Absturz nicht zweimal abstimmt.
 why-raft-silent-leader = Die Follower warten auf eine Nachricht von { $awaited }: { $elapsed } von { $limit }.
     .past = Die Follower warteten ihre Election-Timeouts ab, weil { $awaited } verstummt war.

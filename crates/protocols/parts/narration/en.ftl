@@ -1,14 +1,20 @@
 ## The waits and decisions of a Raft group
 
 why-raft-no-majority = { $have ->
-    [0] None of the { $voters } voters is running, and a majority is { $need }.
+    [0] No voter is running, and a majority is { $need } of { $voters }.
     [one] No voter can reach another, and a majority is { $need } of { $voters }.
    *[other] Only { $have } of the { $voters } voters are running and connected, and a majority is { $need }.
  }
     .rule = Raft needs a majority both to elect a leader and to commit an entry, so it waits instead of risking two histories.
-why-raft-no-disks = { $leader } is still the leader, but only { $have } of the { $voters } voters can sync to disk, and a commit needs { $need }.
+why-raft-no-disks = { $leader } is still the leader, but { $have ->
+    [0] none
+   *[other] only { $have }
+ } of the { $voters } voters can sync to disk, and a commit needs { $need }.
     .rule = A server acknowledges an entry only once it is on disk. Heartbeats need no disk, so they continue.
-why-raft-no-disks-to-vote = Only { $have } of the { $voters } voters can sync to disk, and an election needs { $need } votes.
+why-raft-no-disks-to-vote = { $have ->
+    [0] None
+   *[other] Only { $have }
+ } of the { $voters } voters can sync to disk, and an election needs { $need } votes.
     .rule = A server must store its vote on disk before it replies, so that it cannot vote twice after a crash.
 why-raft-silent-leader = The followers wait to hear from { $awaited }: { $elapsed } of { $limit }.
     .past = The followers waited for their election timeouts, because { $awaited } had gone silent.

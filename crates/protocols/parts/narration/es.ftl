@@ -1,14 +1,14 @@
 ## The waits and decisions of a Raft group
 
 why-raft-no-majority = { $have ->
-    [0] Ninguno de los { $voters } votantes está en marcha, y la mayoría es { $need }.
+    [0] Ningún votante está en marcha, y la mayoría es { $need } de { $voters }.
     [one] Ningún votante alcanza a otro, y la mayoría es { $need } de { $voters }.
    *[other] Solo { $have } de los { $voters } votantes están en marcha y conectados, y la mayoría es { $need }.
  }
     .rule = Raft necesita una mayoría para elegir un líder y para confirmar una entrada, así que espera en vez de arriesgarse a tener dos historiales.
-why-raft-no-disks = { $leader } sigue siendo el líder, pero el disco solo funciona en { $have } de los { $voters } votantes, y un commit necesita { $need }.
+why-raft-no-disks = { $leader } sigue siendo el líder, pero el disco funciona en { $have } de los { $voters } votantes, y un commit necesita { $need }.
     .rule = Un servidor solo confirma una entrada cuando está en disco. Los heartbeats no usan el disco, así que continúan.
-why-raft-no-disks-to-vote = El disco solo funciona en { $have } de los { $voters } votantes, y una elección necesita { $need } votos.
+why-raft-no-disks-to-vote = El disco funciona en { $have } de los { $voters } votantes, y una elección necesita { $need } votos.
     .rule = Un servidor guarda su voto en disco antes de responder, para no votar dos veces tras una caída.
 why-raft-silent-leader = Los seguidores esperan noticias de { $awaited }: { $elapsed } de { $limit }.
     .past = Los seguidores esperaron a sus timeouts de elección, porque { $awaited } había dejado de responder.

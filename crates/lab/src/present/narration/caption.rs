@@ -5,6 +5,7 @@
 
 use netsplit_protocols::parts::narration::ReasonKind;
 use netsplit_sim::declare::Aspect;
+use netsplit_sim::fault::Entry;
 use netsplit_sim::time::SECOND;
 
 use super::reasons::RunReason;
@@ -63,6 +64,8 @@ impl Experiment {
             statement: self.statement(reason),
         };
         let state = |kind, reason_kind| first(reason_kind).map(|reason| caption(kind, None, reason));
+        // The first election is routine, so it is news only briefly.
+        let max_age = if self.fault_changes().next().is_some() { MAX_DECISION_AGE } else { NEWS_TIME };
         let decision = self.latest_decision();
         let decided_within = |age: u64| {
             let (at, reason) = decision.as_ref().filter(|(at, _)| at + age > self.now())?;
@@ -72,7 +75,7 @@ impl Experiment {
             .or_else(|| state(CaptionKind::Wait, ReasonKind::Blocking))
             .or_else(|| decided_within(NEWS_TIME))
             .or_else(|| state(CaptionKind::Wait, ReasonKind::Degrading))
-            .or_else(|| decided_within(MAX_DECISION_AGE))
+            .or_else(|| decided_within(max_age))
             .or_else(|| state(CaptionKind::Coping, ReasonKind::Tolerated))
             .or_else(|| state(CaptionKind::Rule, ReasonKind::StandingRule))
             .unwrap_or_else(|| {
@@ -113,12 +116,11 @@ impl Experiment {
         Some((record.time, self.decision(record)?))
     }
 
-    /// Describes a violation that is news, with the rule that allows it. Of a series of violations, it names the first, so
-    /// that the caption stays still.
+    /// Describes a violation that is news, with the rule that allows it.
     fn violation_caption(&self, reasons: &[RunReason]) -> Option<Caption> {
         let invariants = &self.recorder.invariant_violations;
         let marks = self.instance().checker().violations();
-        let invariant = self.start_of_news(invariants.iter().map(|record| (record.event, record.time)));
+        let invariant = self.news_among(invariants.iter().map(|record| (record.event, record.time)));
         let (at, id, aspect, text) = match invariant.map(|index| &invariants[index]) {
             Some(record) => {
                 let id = record.violation.invariant;
@@ -128,7 +130,7 @@ impl Experiment {
             }
             None => {
                 let finding =
-                    self.checks().finding(self.start_of_news(marks.iter().map(|it| (it.event, it.time)))?)?;
+                    self.checks().finding(self.news_among(marks.iter().map(|it| (it.event, it.time)))?)?;
                 (finding.time, finding.kind, Aspect::Consistency, finding.sentence)
             }
         };
@@ -144,19 +146,23 @@ impl Experiment {
         Some(Caption { kind: CaptionKind::Violation, id, at: Some(at), statement })
     }
 
-    /// Given the event and the time of each violation, returns the index of the first in the series that is still news.
-    fn start_of_news(
-        &self,
-        marks: impl DoubleEndedIterator<Item = (u64, u64)> + ExactSizeIterator,
-    ) -> Option<usize> {
-        let past = marks
-            .enumerate()
-            .rev()
-            .skip_while(|(_, (event, time))| *event > self.events() || *time > self.now());
-        let mut later = self.now();
-        let series =
-            past.take_while(|(_, (_, time))| time + NEWS_TIME > std::mem::replace(&mut later, *time));
-        // A series that never ends would hide everything else.
-        series.last().filter(|(_, (_, time))| time + MAX_DECISION_AGE > self.now()).map(|(index, _)| index)
+    /// The times up to the cursor at which a fault has begun or ended.
+    fn fault_changes(&self) -> impl Iterator<Item = u64> {
+        let times = |entry: &Entry| match entry {
+            Entry::Fault(fault) => [Some(fault.at), fault.duration.map(|time| fault.at.saturating_add(time))],
+            Entry::Action(..) => [None; 2],
+        };
+        self.whole_core().entries.iter().flat_map(times).flatten().filter(|time| *time <= self.now())
+    }
+
+    /// Given the event and the time of each violation, returns the index of the one that is news: the first since a fault
+    /// last began or ended. If there were some before the first fault, none is news after it.
+    fn news_among(&self, marks: impl Iterator<Item = (u64, u64)> + Clone) -> Option<usize> {
+        let (_, first) = marks.clone().next()?;
+        let since = self.fault_changes().max().unwrap_or(0);
+        let (index, (event, time)) = marks.enumerate().find(|(_, (_, time))| *time >= since)?;
+        let is_routine = self.fault_changes().min().is_some_and(|first_fault| first < first_fault);
+        (!is_routine && event <= self.events() && (time..time + NEWS_TIME).contains(&self.now()))
+            .then_some(index)
     }
 }

@@ -45,6 +45,10 @@ impl RunReason {
 
 const MAX_SUBJECTS: usize = 12;
 
+pub(crate) fn is_wait(kind: ReasonKind) -> bool {
+    matches!(kind, ReasonKind::Blocking | ReasonKind::Degrading | ReasonKind::Tolerated)
+}
+
 fn narrator(instance: &Instance) -> Option<&'static Narrator> {
     let algorithm = instance.algorithm();
     registry::capabilities(algorithm.pattern.id, algorithm.id).narrator.map(|narrator| narrator())
@@ -81,6 +85,8 @@ impl Experiment {
                     reasons.extend(clients_wait(self));
                 }
             }
+            // No node is up before its first event, but nothing is wrong yet.
+            reasons.retain(|it| self.now() > 0 || !is_wait(it.kind));
             let locate =
                 |reason| RunReason { instance: index, reason: qualify(instance, reason), note: None };
             all.extend(reasons.into_iter().map(locate));

@@ -5,12 +5,13 @@ use netsplit_protocols::parts::names;
 use netsplit_protocols::parts::narration::Countdown;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_sim::declare::{Kind, Param, Value};
+use netsplit_sim::time::SECOND;
 use netsplit_sim::view::{Arg, Text};
 use netsplit_sim::watch::Violation;
 use serde::{Deserialize, Serialize};
 
 use super::reasons::RunReason;
-use crate::i18n::numbers::{decimal_separator, format_count, format_duration};
+use crate::i18n::numbers::{HOUR, decimal_separator, format_count, format_duration};
 use crate::i18n::text::{has_message, render_text, translate};
 use crate::i18n::{labels, nodes};
 use crate::present::event_log::SentenceParts;
@@ -21,6 +22,9 @@ use crate::run::instance::Instance;
 pub(crate) const PLANTED_BUG: &str = "broken";
 /// A longer list of nodes is only counted.
 const MAX_NAMES: usize = 5;
+const MINUTE: u64 = HOUR / 60;
+/// From this duration on, minutes are exact enough (ns).
+const MIN_MINUTES: u64 = 10 * MINUTE;
 
 /// The descriptions of invariant violations that leave out their subject, which is the first node involved.
 const TEXTS_WITHOUT_SUBJECT: [&str; 4] =
@@ -75,23 +79,30 @@ fn render(id: &str, args: &Args) -> String {
 
 /// Formats a duration with at most this many significant digits. It never rounds up, so a timer never seems to have expired.
 pub(crate) fn format_digits(nanos: u64, digits: u32) -> String {
-    format_duration(nanos - nanos % 10_u64.pow((nanos.max(1).ilog10() + 1).saturating_sub(digits)))
+    match nanos {
+        // "1010 s" is hard to picture.
+        MIN_MINUTES..=HOUR => format!("{} min", nanos / MINUTE),
+        _ => format_duration(nanos - nanos % 10_u64.pow((nanos.max(1).ilog10() + 1).saturating_sub(digits))),
+    }
 }
 
 /// Formats the times of a countdown with a precision that suits its length, so that the digits do not flicker.
 fn countdown_args(countdown: &Countdown) -> Args {
     let Countdown { elapsed, limit, .. } = *countdown;
-    let precision = 10_u64.pow(limit.max(10).ilog10() - 1).min(if limit < 100_000_000_000 {
-        100_000_000
-    } else {
-        u64::MAX
-    });
+    let precision = match limit / SECOND {
+        1..100 => SECOND / 10,
+        100..1_000 => SECOND,
+        _ => 10_u64.pow(limit.max(10).ilog10() - 1),
+    };
     let round = |nanos: u64| match nanos - nanos % precision {
-        0 => format!("0 {}", if limit < 1_000_000_000 { "ms" } else { "s" }),
+        0 => format!("0 {}", if limit < SECOND { "ms" } else { "s" }),
         nanos => format_duration(nanos),
     };
-    let args =
-        [("elapsed", round(elapsed)), ("left", round(limit - elapsed)), ("limit", format_digits(limit, 3))];
+    let args = [
+        ("elapsed", round(elapsed)),
+        ("left", round(limit - elapsed)),
+        ("limit", format_digits(round_to_digits(limit), 3)),
+    ];
     args.map(|(name, value)| (name.to_owned(), value)).into()
 }
 
@@ -105,10 +116,16 @@ pub(crate) fn product_name(algorithm: &Algorithm, param: &str) -> Option<&'stati
 }
 
 fn describe_value(instance: &Instance, param: &Param) -> Option<String> {
-    Some(match (instance.settings().get(param.id)?, param.kind) {
+    let value = instance.settings().get(param.id)?;
+    let is_zero = matches!(value, Value::Int(0) | Value::Duration(0));
+    if let Some(word) = labels::param_zero(instance.algorithm(), param.id).filter(|_| is_zero) {
+        return Some(word);
+    }
+    Some(match (value, param.kind) {
         (Value::Bool(is_on), _) => translate("why-switch", &[("state", is_on.to_string())]),
         (Value::Int(number), _) => format_count(number.unsigned_abs()),
         (Value::Real(number), _) => number.to_string().replace('.', &decimal_separator().to_string()),
+        (Value::Duration(0), _) => format_count(0),
         (Value::Duration(time), _) => format_duration(*time),
         (Value::Choice(id), Kind::Choice(options)) => {
             labels::param_option(instance.algorithm(), param, *options.iter().find(|it| it.0 == *id)?)
@@ -174,7 +191,7 @@ impl Experiment {
     }
 
     /// Finds a parameter of one of the run's systems by its id in `system.params`.
-    fn find_param(&self, id: &str) -> Option<(&Instance, &'static Param)> {
+    pub(crate) fn find_param(&self, id: &str) -> Option<(&Instance, &'static Param)> {
         self.instances().iter().find_map(|instance| {
             let own_id = id.strip_prefix(&instance.qualify(""))?;
             Some((instance, instance.algorithm().params.iter().find(|param| param.id == own_id)?))
@@ -245,7 +262,7 @@ impl Experiment {
                 let value = match arg {
                     Arg::Node(node) => self.node_name(node),
                     Arg::Number(number) => number.to_string(),
-                    Arg::Time(time) => format_duration(time),
+                    Arg::Time(time) => format_digits(time, 3),
                     Arg::Word(word) => word,
                 };
                 (name.to_owned(), value)

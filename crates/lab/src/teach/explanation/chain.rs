@@ -13,6 +13,7 @@ use super::design;
 use super::harm::{Case, Harm};
 use super::incident::Incident;
 use super::journey::{Fate, Hop, Journey};
+use super::observed::Episode;
 use super::request::{FailedRequest, hop_steps, list, span_step, unreachable_servers};
 use crate::check::period::Period;
 use crate::i18n::text::translate;
@@ -71,7 +72,10 @@ pub(super) fn account(case: &mut Case, causes: &Causes) -> Account {
         last.at = last.at.max(statement.at);
         drafts.extend(statements);
     } else if let Some(incident) = &incident {
-        drafts.extend(reason_steps(incident, &drafts, &last, deciding.as_ref()));
+        // At one instant, the state of the system comes before what it does to a request.
+        let reasons = reason_steps(incident, &drafts, &last, deciding.as_ref());
+        let faults = drafts.iter().take_while(|draft| draft.topic == Topic::Disturbance).count();
+        drafts.splice(faults..faults, reasons);
     }
     small::sort_by_key(&mut drafts, |draft| draft.at);
     drafts.push(last);
@@ -129,7 +133,7 @@ fn observe(
     let from = causes.first().map(|(at, _)| *at).or(first_step)?;
     let origins: Vec<Origin> = causes.into_iter().map(|(_, origin)| origin).collect();
     let later = effective_origins(run).into_iter().map(|(at, _)| at).filter(|at| *at > harm.at).collect();
-    Incident::observe(run, &origins, Period { from, to: until }, later)
+    Incident::observe(run, &origins, Period { from, to: until }, later, Some(harm.period.from))
 }
 
 /// Drafts the waits and decisions that best explain the harm. `drafts` are the other steps before it.
@@ -148,7 +152,13 @@ fn reason_steps(
         episodes
             .extend(incident.observed.episodes.iter().rfind(|it| it.from <= harm.at && it.is_like(deciding)));
     }
-    episodes.into_iter().map(|episode| incident.draft(episode.from, &episode.first)).collect()
+    let draft = |episode: &Episode| {
+        let first = incident.draft(episode.from, &episode.first);
+        // The numbers at the time of the harm say more than those with which the wait began.
+        let marked = episode.marked.as_ref().map(|wait| incident.draft(harm.period.from, wait));
+        marked.filter(|it| it.sentence != first.sentence).unwrap_or(first)
+    };
+    episodes.into_iter().map(draft).collect()
 }
 
 /// The names of the nodes that the harm and its evidence are about.

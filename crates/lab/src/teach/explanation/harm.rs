@@ -30,6 +30,8 @@ const MIN_EXTRA_TIME: u64 = 20 * SECOND;
 pub(super) const SAME_TIME: u64 = MILLISECOND;
 /// The number of other seeds that tell an effect from luck.
 const OTHER_SEEDS: u64 = 3;
+/// Failures go on to the end if there is one in the last of this many parts of the time since the first fault.
+const FINAL_SHARE: u64 = 20;
 const DURABLE: &str = "durable";
 
 pub(super) enum Harm {
@@ -263,7 +265,13 @@ fn find_harm(run: &Experiment, question: &Question) -> Result<Harm, SearchError>
             if earlier == all || run.capabilities.script.is_some() {
                 return find_faults(run, None);
             }
-            request(Some((earlier + all).div_ceil(2)), None, "explain-no-request")
+            // If the failures never end, the last one also shows why they do not.
+            let never_end = failures_before(run.now() - (run.now() - since) / FINAL_SHARE) < all;
+            request(
+                Some(if never_end { all } else { (earlier + all).div_ceil(2) }),
+                None,
+                "explain-no-request",
+            )
         }
         Question::Fault(number) => find_faults(run, Some(*number)),
         Question::LastFault => find_faults(run, None),

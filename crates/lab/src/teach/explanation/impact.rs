@@ -5,7 +5,7 @@ use netsplit_protocols::parts::narration::Progress;
 use netsplit_sim::time::SECOND;
 
 use crate::check::period::Period;
-use crate::i18n::text::translate;
+use crate::i18n::text::{translate, translate_count};
 use crate::present::narration::statement::format_digits;
 use crate::run::experiment::Experiment;
 use crate::run::recording::latency::{BUCKET_DIGITS, LatencyHistogram};
@@ -29,6 +29,7 @@ pub(crate) struct Impact {
     /// Those that did not fail, but took longer than `slow_after`.
     pub slow: u64,
     pub slowest: u64,
+    pub total_latency: u64,
     pub latencies: LatencyHistogram,
     /// Whether a slow request is waiting at `now`.
     is_overdue: bool,
@@ -37,6 +38,8 @@ pub(crate) struct Impact {
     /// The longest time between two successes, and the longest that a troubled request has a part in.
     longest_gap: u64,
     longest_outage: Option<Period>,
+    /// The end of the troubled requests that follow that outage without a break.
+    aftermath_end: u64,
     /// The latest progress of a system that reports it, and since when.
     pub progress: Option<(Progress, u64)>,
     /// The time for which its work was stalled or impaired, and when it last was.
@@ -74,12 +77,14 @@ impl Impact {
             failed: 0,
             slow: 0,
             slowest: 0,
+            total_latency: 0,
             latencies: LatencyHistogram::new(BUCKET_DIGITS),
             is_overdue: false,
             last_trouble: None,
             last_success: from,
             longest_gap: 0,
             longest_outage: None,
+            aftermath_end: from,
             progress: None,
             time_stuck: 0,
             last_stuck: None,
@@ -107,6 +112,9 @@ impl Impact {
         self.count(request.latency, request.failure.is_some());
         if request.failure.is_some() || request.latency > self.slow_after {
             self.last_trouble = Some(request.time);
+            if request.time.saturating_sub(request.latency) <= self.aftermath_end + self.slow_after {
+                self.aftermath_end = request.time;
+            }
         }
         if request.failure.is_none() {
             self.latencies.add(request.latency);
@@ -115,7 +123,7 @@ impl Impact {
             if self.is_troubled_since(gap.from)
                 && self.longest_outage.is_none_or(|it| it.length() < gap.length())
             {
-                self.longest_outage = Some(gap);
+                (self.longest_outage, self.aftermath_end) = (Some(gap), gap.to);
             }
             self.last_success = gap.to;
         }
@@ -126,6 +134,7 @@ impl Impact {
         self.failed += u64::from(has_failed);
         self.slow += u64::from(!has_failed && latency > self.slow_after);
         self.slowest = self.slowest.max(latency);
+        self.total_latency = self.total_latency.saturating_add(latency);
     }
 
     /// Adds the slow requests that are still waiting at the end of the period.
@@ -164,7 +173,12 @@ impl Impact {
         }
         let (usual, usual_gap) = baseline.map_or((0, 0), |it| (it.troubled(), it.longest_gap));
         let min_outage = (usual_gap * OUTAGE_FACTOR).max(self.slow_after);
-        let resumed = self.longest_outage.filter(|it| it.length() > min_outage).map(|it| it.to);
+        let outage = self.longest_outage.filter(|it| it.length() > min_outage);
+        let resumed = outage.map(|it| it.to);
+        // One success does not end an outage if other requests stay in trouble for long.
+        let lingers = outage.is_some_and(|it| {
+            self.aftermath_end.saturating_sub(it.to) > (it.length() / 2).max(self.slow_after)
+        });
         let is_worse = self.troubled() > usual + usual / 4 + 2 * usual.isqrt();
         let last = self.last_trouble.unwrap_or(self.now);
         let mean_interval = (last - resumed.unwrap_or(self.from).min(last)) / self.troubled().max(1);
@@ -175,6 +189,7 @@ impl Impact {
                 Outcome::Down(self.last_success)
             }
             _ if is_worse && persists && usual * 2 < self.troubled() => Outcome::Degraded(resumed),
+            Some(_) if lingers && usual == 0 => Outcome::Normal(last),
             Some(time) => Outcome::Resumed(time),
             None if !is_worse => Outcome::Unharmed,
             None if usual > 0 => Outcome::Worse,
@@ -194,8 +209,8 @@ impl Impact {
         }
     }
 
-    /// Puts an outcome into a sentence without a period.
-    pub(super) fn describe(&self, outcome: Outcome) -> String {
+    /// Puts an outcome into a sentence without a period. `faults` have begun at different times in the period.
+    pub(super) fn describe(&self, outcome: Outcome, faults: u64) -> String {
         let (id, time) = match outcome {
             Outcome::Unharmed if self.progress.is_some() => ("unharmed", 0),
             Outcome::Unharmed if self.requests == 0 => ("no-requests", 0),
@@ -206,6 +221,7 @@ impl Impact {
             Outcome::Degraded(Some(time)) => ("partly-resumed", time - self.from),
             Outcome::Degraded(None) => ("degraded", self.now - self.from),
             Outcome::Down(since) => ("down", self.now - since),
+            Outcome::Failed(time) if time == self.from => ("failed-at-once", 0),
             Outcome::Failed(time) => ("failed", time - self.from),
         };
         let subject = if self.progress.is_some() { "work" } else { "requests" };
@@ -218,7 +234,12 @@ impl Impact {
         } else {
             "both"
         };
-        translate(&format!("report-{subject}-{id}"), &[("time", time), ("trouble", trouble.to_owned())])
+        let args = [
+            ("time", time),
+            ("trouble", trouble.to_owned()),
+            ("after", translate_count("report-after", faults)),
+        ];
+        translate(&format!("report-{subject}-{id}"), &args)
     }
 }
 

@@ -7,6 +7,7 @@ use netsplit_protocols::parts::narration::{Decision, ReasonKind};
 use netsplit_scenario::Scenario;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
+use netsplit_sim::time::SECOND;
 
 use super::impact::Outcome;
 use super::observed::{Episode, Observed, Window};
@@ -24,6 +25,8 @@ const MAX_EVENT_RATIO: u64 = 10;
 const EXTRA_EVENTS: u64 = 2_000_000;
 /// A decision is routine if the run without the fault makes it this often, and at least half as often.
 const MIN_ROUTINE_COUNT: usize = 2;
+/// A decision is not part of the chain if nothing has happened for this long (ns), and for an eighth of the period.
+const MIN_FINAL_PAUSE: u64 = 30 * SECOND;
 /// A wait gets no step if another is this many times as long.
 const BRIEF_WAIT_RATIO: u64 = 10;
 
@@ -53,12 +56,13 @@ pub(crate) struct Incident {
 
 impl Incident {
     /// Observes `run` during `period`, with and without `causes`. `run` must have reached the end of the period. The
-    /// incident may end just before one of the times in `early_ends`.
+    /// incident may end just before one of the times in `early_ends`, and keeps the waits as they are at `mark`.
     pub(crate) fn observe(
         run: &Experiment,
         causes: &[Origin],
         period: Period,
         early_ends: Vec<u64>,
+        mark: Option<u64>,
     ) -> Option<Self> {
         let window = Window {
             from: period.from,
@@ -70,6 +74,7 @@ impl Incident {
                 .filter(|at| *at >= period.from)
                 .collect(),
             early_ends,
+            mark,
             slow_after: None,
             event_limit: event_limit(run),
         };
@@ -91,13 +96,28 @@ impl Incident {
         let usual = self.baseline.as_ref().map_or(0, Observed::lost_writes);
         match self.observed.lost_writes() {
             lost if lost > usual => translate_count("report-lost-writes", lost),
-            _ => self.observed.impact.describe(self.outcome()),
+            _ => self.observed.describe(self.outcome()),
         }
     }
 
     /// The waits and decisions that the faults have caused, in the order in which they began.
     pub(super) fn chain(&self) -> Vec<&Episode> {
-        self.observed.episodes.iter().filter(|episode| !self.is_routine(episode)).collect()
+        let window = &self.observed.window;
+        let max_pause = MIN_FINAL_PAUSE.max((window.until - window.from) / 8);
+        let mut chain: Vec<&Episode> =
+            self.observed.episodes.iter().filter(|it| !self.is_routine(it)).collect();
+        // Any fault changes the random draws after it, so a decision after a long calm may be chance.
+        let mut active_until = window.from;
+        chain.retain(|it| {
+            let last_change =
+                window.changes.iter().copied().filter(|time| *time <= it.from).max().unwrap_or(0);
+            let is_connected = !it.is_decision()
+                || self.baseline.is_none()
+                || it.from <= active_until.max(last_change) + max_pause;
+            active_until = active_until.max(if is_connected { it.to } else { 0 });
+            is_connected
+        });
+        chain
     }
 
     fn is_routine(&self, episode: &Episode) -> bool {
@@ -139,10 +159,8 @@ impl Incident {
     /// Returns the reason that decides a harm. `aspect` is `None` if requests fail.
     pub(crate) fn deciding_reason(&self, harm: &Draft, aspect: Option<Aspect>) -> Option<RunReason> {
         let period = Period { from: harm.period.from.min(harm.at), to: harm.at };
-        let wait = |kind| {
-            self.longest_wait(kind, period)
-                .map(|it| if it.to <= harm.at { &it.last } else { &it.first }.clone())
-        };
+        let wait =
+            |kind| self.longest_wait(kind, period).map(|it| it.marked.as_ref().unwrap_or(&it.first).clone());
         let decision = |wanted: &[Decision]| {
             let is_wanted = |it: &&Episode| {
                 it.from <= harm.at && wanted.iter().any(|kind| it.kind() == ReasonKind::Decision(*kind))

@@ -149,7 +149,7 @@ impl Explainer {
             .filter(|at| *at >= period.from + SAME_TIME)
             .collect();
         let Some(incident) =
-            (!faults.is_empty()).then(|| Incident::observe(run, &origins, period, later)).flatten()
+            (!faults.is_empty()).then(|| Incident::observe(run, &origins, period, later, None)).flatten()
         else {
             self.explanation.headline =
                 translate(if faults.is_empty() { "report-no-faults" } else { "explain-cause-unknown" }, &[]);

@@ -6,8 +6,9 @@ use netsplit_protocols::parts::narration::ReasonKind;
 use netsplit_scenario::Scenario;
 use netsplit_sim::time::MILLISECOND;
 
-use super::impact::Impact;
-use crate::present::narration::reasons::RunReason;
+use super::harm::{SAME_TIME, numbered_faults};
+use super::impact::{Impact, Outcome};
+use crate::present::narration::reasons::{RunReason, is_wait};
 use crate::present::narration::service::progress;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::options::Options;
@@ -26,6 +27,8 @@ pub(crate) struct Window {
     pub changes: Vec<u64>,
     /// The period ends just before the first of these times at which the system is not in trouble.
     pub early_ends: Vec<u64>,
+    /// A time at which each open wait is kept as it is then.
+    pub mark: Option<u64>,
     /// The latency above which a request counts as slow. Without one, it follows from the requests before the period.
     pub slow_after: Option<u64>,
     /// The run is abandoned after this many events.
@@ -37,7 +40,7 @@ impl Window {
         let interval = ((self.until - self.from) / SAMPLES).max(1);
         let last_change = self.changes.iter().filter(|time| **time <= now).max().unwrap_or(&self.from);
         let step = ((now - last_change) / 2).max(MILLISECOND).min(interval);
-        let edges = self.changes.iter().flat_map(|time| [time.saturating_sub(1), *time]);
+        let edges = self.changes.iter().flat_map(|time| [time.saturating_sub(1), *time]).chain(self.mark);
         edges.filter(|time| *time > now).fold(now.saturating_add(step).min(self.until), u64::min)
     }
 }
@@ -49,11 +52,13 @@ pub(crate) struct Episode {
     pub first: RunReason,
     /// A wait as it was at `to`.
     pub last: RunReason,
+    /// A wait as it was at the window's mark, if it had begun before.
+    pub marked: Option<RunReason>,
 }
 
 impl Episode {
     fn new(time: u64, reason: RunReason) -> Self {
-        Self { from: time, to: time, last: reason.clone(), first: reason }
+        Self { from: time, to: time, last: reason.clone(), first: reason, marked: None }
     }
 
     pub(crate) fn kind(&self) -> ReasonKind {
@@ -111,6 +116,14 @@ impl Observed {
         Some(this)
     }
 
+    /// Puts an outcome of this run into a sentence without a period.
+    pub(super) fn describe(&self, outcome: Outcome) -> String {
+        let (from, until) = (self.window.from, outcome.recovery().unwrap_or(self.window.until));
+        let later =
+            numbered_faults(&self.run).into_iter().filter(|it| (from + SAME_TIME..until).contains(&it.from));
+        self.impact.describe(outcome, 1 + later.count() as u64)
+    }
+
     /// The number of acknowledged writes that were lost in the period.
     pub(super) fn lost_writes(&self) -> u64 {
         let before = self.run.recorder.lost_writes_at(self.window.from.saturating_sub(1));
@@ -132,14 +145,17 @@ impl Observed {
     fn add_sample(&mut self, time: u64, previous: Option<u64>) -> bool {
         let mut reasons = self.run.reasons();
         self.impact.sample(&self.run, time, progress(&reasons).map(|(progress, _)| progress));
-        reasons.retain(|it| {
-            matches!(it.kind(), ReasonKind::Blocking | ReasonKind::Degrading | ReasonKind::Tolerated)
-        });
+        reasons.retain(|it| is_wait(it.kind()));
         let is_blocked = reasons.iter().any(|it| it.kind() == ReasonKind::Blocking);
         for wait in reasons {
             let count = self.episodes.len();
             match self.episodes.iter_mut().rfind(|it| Some(it.to) == previous && it.is_like(&wait)) {
-                Some(episode) => (episode.to, episode.last) = (time, wait),
+                Some(episode) => {
+                    if self.window.mark == Some(time) {
+                        episode.marked = Some(wait.clone());
+                    }
+                    (episode.to, episode.last) = (time, wait);
+                }
                 None if count < MAX_EPISODES || time == self.window.until => {
                     self.episodes.push(Episode::new(time, wait))
                 }

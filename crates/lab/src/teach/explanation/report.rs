@@ -47,11 +47,16 @@ pub(super) fn report(run: &mut Experiment, incident: &Incident, faults: &[FaultB
         .find_map(|kind| open(kind).or_else(|| incident.open_wait(kind, &all)));
     let tolerated = open(ReasonKind::Tolerated)
         .or_else(|| chain.iter().copied().find(|it| it.kind() == ReasonKind::Tolerated));
+    let deciding = deciding_episode(incident, &chain, open_wait, tolerated);
 
     let mut reactions = most_telling(chain.clone(), &turns, MAX_REACTIONS);
-    // The ending has the open wait, so only a blocking one needs another step, and only if something happens in between.
+    let is_missing = |it: &&Episode| reactions.iter().all(|other| other.first.id() != it.first.id());
+    reactions.extend(deciding.filter(|it| it.kind() != ReasonKind::Tolerated).filter(is_missing));
+    small::sort_by_key(&mut reactions, |it| it.from);
+    // The ending has the open wait. Its start needs another step only if it read differently, and something followed it.
     let is_open = |it: &Episode| open_wait.is_some_and(|wait| wait.first.id() == it.first.id());
-    reactions.retain(|it| !is_open(it) || it.kind() == ReasonKind::Blocking);
+    let has_changed = |it: &Episode| run.statement(&it.first).text != run.statement(&it.last).text;
+    reactions.retain(|it| !is_open(it) || (it.kind() == ReasonKind::Blocking && has_changed(it)));
     reactions.pop_if(|last| is_open(last));
     steps.extend(reactions.iter().map(|it| incident.draft(it.from, &it.first)));
     steps.extend(outcome.recovery().map(|time| recovery_step(incident, outcome, time)));
@@ -62,7 +67,7 @@ pub(super) fn report(run: &mut Experiment, incident: &Incident, faults: &[FaultB
         }
         _ if outcome.is_unresolved() => {
             let at = if let Outcome::Failed(time) = outcome { time } else { window.until };
-            let sentence = incident.observed.impact.describe(outcome) + ".";
+            let sentence = incident.observed.describe(outcome) + ".";
             steps.push(Draft::new(at, Topic::Violation, sentence, String::new(), Vec::new()));
             if matches!(outcome, Outcome::Failed(_)) { Ending::Failed } else { Ending::Unexplained }
         }
@@ -79,7 +84,8 @@ pub(super) fn report(run: &mut Experiment, incident: &Incident, faults: &[FaultB
         }
     };
     small::sort_by_key(&mut steps, |step| step.at);
-    Report { steps, ending, deciding: deciding_reason(incident, &chain, open_wait, tolerated) }
+    let deciding = deciding.map(|it| it.last.clone()).or_else(|| incident.rule(ReasonKind::StandingRule));
+    Report { steps, ending, deciding }
 }
 
 /// The step of a wait that is still open. It follows the other steps at once, unless its numbers have changed since it began.
@@ -90,12 +96,12 @@ fn last_step(incident: &Incident, wait: &Episode, steps: &[Draft]) -> Draft {
 }
 
 /// The wait that took the most time, or else the first decision, or else the reason that none was needed.
-fn deciding_reason(
+fn deciding_episode<'a>(
     incident: &Incident,
-    chain: &[&Episode],
-    open: Option<&Episode>,
-    tolerated: Option<&Episode>,
-) -> Option<RunReason> {
+    chain: &[&'a Episode],
+    open: Option<&'a Episode>,
+    tolerated: Option<&'a Episode>,
+) -> Option<&'a Episode> {
     let longest = |kind| {
         chain
             .iter()
@@ -116,8 +122,7 @@ fn deciding_reason(
     };
     let episode =
         episode.or_else(|| longest(ReasonKind::Blocking)).or(open).or_else(|| longest(ReasonKind::Degrading));
-    let episode = episode.or_else(|| decision(Decision::Detect)).or_else(|| chain.first().copied());
-    episode.map(|it| it.last.clone()).or_else(|| incident.rule(ReasonKind::StandingRule))
+    episode.or_else(|| decision(Decision::Detect)).or_else(|| chain.first().copied())
 }
 
 /// The steps of `faults`, of their ends, and of the other faults and actions in the period.
@@ -167,9 +172,11 @@ fn recovery_step(incident: &Incident, outcome: Outcome, time: u64) -> Draft {
     let id = match outcome {
         _ if incident.observed.impact.progress.is_some() => "report-step-work-resumes",
         Outcome::Normal(_) => "report-step-last-trouble",
+        Outcome::Degraded(_) => "report-step-partly-resumed",
         _ => "report-step-resumed",
     };
-    Draft::new(time, Topic::Recovery, translate(id, &[]), String::new(), Vec::new())
+    let topic = if outcome.is_unresolved() { Topic::Reason(ReasonKind::Degrading) } else { Topic::Recovery };
+    Draft::new(time, topic, translate(id, &[]), String::new(), Vec::new())
 }
 
 /// Says why a fault has had no effect, if the system itself does not.
@@ -184,11 +191,15 @@ fn no_reaction_step(run: &Experiment, incident: &Incident, faults: &[FaultBlock]
     let targets = run.engine_faults().filter(|it| it.at == incident.observed.window.from);
     let targets: Vec<NodeId> = targets.flat_map(|fault| core.selected(&fault.from)).collect();
     let is_diskless = !targets.is_empty() && targets.iter().all(|node| core.write_counts(*node).0 == 0);
+    let impact = &incident.observed.impact;
+    let is_as_fast = impact.requests > 0
+        && incident.baseline.as_ref().is_some_and(|it| it.impact.total_latency == impact.total_latency);
     let id = match () {
         () if faults.iter().all(|fault| fault.no_effect) => "report-no-target",
         () if is_about(&[FaultType::DiskStalled, FaultType::DiskFull]) && is_diskless => "report-no-writes",
         () if is_about(&[FaultType::ClockDrift]) => "report-no-reaction-drift",
         () if is_about(&[FaultType::ClockOffset, FaultType::ClockJump]) => "report-no-reaction-clock",
+        () if is_about(&[FaultType::Slow]) && is_as_fast => "report-no-work",
         () if is_about(&[FaultType::Slow, FaultType::Latency]) => "report-no-reaction-slow",
         () => "report-no-reaction",
     };
@@ -259,7 +270,8 @@ pub fn key_moments(scenario: &Scenario, until: u64) -> Vec<Step> {
     let faults = numbered_faults(&run);
     let Some(first) = faults.first() else { return Vec::new() };
     let origins: Vec<Origin> = faults.iter().map(|fault| Origin::Fault(fault.index)).collect();
-    let incident = Incident::observe(&run, &origins, Period { from: first.from, to: until }, Vec::new());
+    let incident =
+        Incident::observe(&run, &origins, Period { from: first.from, to: until }, Vec::new(), None);
     incident
         .into_iter()
         .flat_map(|incident| report(&mut run, &incident, &faults).steps)

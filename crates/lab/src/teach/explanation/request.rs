@@ -129,6 +129,13 @@ impl FailedRequest {
         if journey.hops.iter().any(|hop| hop.from == self.client && !is_background(hop)) {
             journey.hops.retain(|hop| !is_background(hop));
         }
+        // A client also sends messages that are no attempts, such as a cancellation or a query for the cluster's layout.
+        if journey.hops.iter().any(|hop| hop.from == self.client && is_request(run, hop)) {
+            let is_before_end = |hop: &Hop| hop.sent < self.ended || hop.sent == self.sent;
+            journey
+                .hops
+                .retain(|hop| hop.from != self.client || (is_request(run, hop) && is_before_end(hop)));
+        }
         let is_attempt = |hop: &Hop| hop.from == self.client;
         let is_forwarded = |hop: &Hop| !is_attempt(hop) && is_request(run, hop);
         let is_stopped = |hop: &Hop| {
@@ -140,9 +147,6 @@ impl FailedRequest {
         for is_wanted in [&is_attempt as &dyn Fn(&Hop) -> bool, &is_forwarded, &is_stopped] {
             steps.extend(hop_steps(run, &journey.hops, self.client, is_wanted));
         }
-        if steps.is_empty() {
-            steps.extend(self.backlog_step(run, &journey));
-        }
         steps.extend(self.silence_step(run, &journey));
         let begins = translate("explain-request-begins", &self.args(run));
         match steps.first_mut().filter(|first| first.at == self.sent) {
@@ -152,17 +156,6 @@ impl FailedRequest {
         }
         steps.push(self.failure_step(run, journey.end));
         steps
-    }
-
-    /// For a request that caused no message of its own, such as one in a batch, describes the client's connections.
-    fn backlog_step(&self, run: &Experiment, journey: &Journey) -> Option<Draft> {
-        let core = journey.replay.simulation.core();
-        let sent = || journey.client_traffic.iter().filter(|hop| hop.from == self.client);
-        let stopped = sent().rfind(|hop| !matches!(hop.fate, Fate::Delivered | Fate::Late));
-        let peers = stopped.map_or_else(|| unreachable_servers(run, core, self.client), |hop| vec![hop.to]);
-        let args = [("node", run.node_name(self.client)), ("peers", list(run, &peers))];
-        let nodes = [&[self.client], &peers[..]].concat();
-        (!peers.is_empty()).then(|| step(run, self.ended, translate("explain-unreachable", &args), &nodes))
     }
 
     /// Describes the last server that received the request, unless it passed it on or replied.

@@ -42,8 +42,9 @@ struct Fix {
     changes: Params,
     /// The result of its replay, in a sentence that names it.
     result: String,
-    /// What the replay shows that it costs. May be empty.
-    price: String,
+    /// The additional failures in its replay, and the guarantee that it gives up. Each may be empty.
+    failures: String,
+    lost_guarantee: String,
 }
 
 pub(super) struct FixSearch {
@@ -99,9 +100,9 @@ impl FixSearch {
             _ if fix.is_none() => return None,
             _ => None,
         };
-        let (params, price) = fix
-            .as_ref()
-            .map_or((candidate.changes, String::new()), |it| (it.changes.clone(), it.price.clone()));
+        let params = fix.as_ref().map_or(candidate.changes, |it| it.changes.clone());
+        let (failures, lost_guarantee) =
+            fix.as_ref().map(|it| (it.failures.clone(), it.lost_guarantee.clone())).unwrap_or_default();
         let is_fix = fix.is_some();
         self.fix = self.fix.take().or(fix);
         let (helps, effect) = match &case.harm {
@@ -115,7 +116,7 @@ impl FixSearch {
         let declared = trade_off.map(|id| {
             translate(id, &[("value", changes.first().map(|it| it.to.clone()).unwrap_or_default())])
         });
-        let trade_off = join_sentences(&[&declared.unwrap_or_default(), &price]);
+        let trade_off = join_sentences(&[&declared.unwrap_or(lost_guarantee), &failures]);
         Some(WhatIf { label: label(&self.settings, &params), params, changes, helps, effect, trade_off })
     }
 
@@ -152,7 +153,7 @@ impl FixSearch {
                 && (is_sooner
                     || (gain.is_some()
                         && (loss.is_none() || changed.impact.troubled() < original.impact.troubled()))));
-        let outcome = changed.impact.describe(after) + ".";
+        let outcome = changed.describe(after) + ".";
         let effect = match helps {
             true => join_sentences(&[
                 &outcome,
@@ -169,7 +170,8 @@ impl FixSearch {
         let Harm::Violation { id, .. } = &case.harm else { return None };
         let (id, mut changes) = (id.clone(), candidate.changes.clone());
         let mut run = replay_unharmed(case, &changes, candidate.source)?;
-        for key in candidate.changes.keys() {
+        // A system suggests several changes only if they belong together.
+        for key in candidate.changes.keys().filter(|_| !matches!(candidate.source, Source::Suggested(_))) {
             let mut fewer = changes.clone();
             fewer.remove(key);
             // A change is needed if the guarantee depends on it, even if this run happens to do without it.
@@ -203,10 +205,9 @@ impl FixSearch {
         } else {
             String::new()
         };
-        let price =
-            join_sentences(&[&failures, &describe_lost_guarantee(&case.run, &run).unwrap_or_default()]);
+        let lost_guarantee = describe_lost_guarantee(&case.run, &run).unwrap_or_default();
         case.run.seek(case.until);
-        Some(Fix { changes, result: translate(message_id, &args), price })
+        Some(Fix { changes, result: translate(message_id, &args), failures, lost_guarantee })
     }
 
     /// No setting saves every request from a fault, so one counts as a fix if it saves this one and at least halves the
@@ -220,11 +221,16 @@ impl FixSearch {
             ("before", format_count(before.failed)),
             ("after", format_count(after.failed)),
         ];
-        let price = describe_lost_guarantee(&case.run, &run).unwrap_or_default();
+        let lost_guarantee = describe_lost_guarantee(&case.run, &run).unwrap_or_default();
         (after.failed * 2 <= before.failed
             && after.ok > before.ok
             && matches!(case.replay(&scenario), Trial::Unharmed(_)))
-        .then(|| Fix { changes: changes.clone(), result: translate("explain-fix-fewer", &args), price })
+        .then(|| Fix {
+            changes: changes.clone(),
+            result: translate("explain-fix-fewer", &args),
+            failures: String::new(),
+            lost_guarantee,
+        })
     }
 
     fn conclude(&mut self, case: &mut Case, explanation: &mut Explanation) {
@@ -242,7 +248,7 @@ impl FixSearch {
             if let Harm::Violation { violation, .. } = &case.harm { Some(violation) } else { None };
         let terms = violation.map_or("", |violation| &violation.terms);
         explanation.prevention = match (&self.fix, violation) {
-            (Some(fix), _) => join_sentences(&[terms, &fix.result, &fix.price]),
+            (Some(fix), _) => join_sentences(&[terms, &fix.result, &fix.failures, &fix.lost_guarantee]),
             (None, Some(violation)) if !violation.is_stall || remedy.is_empty() => {
                 let named = &self.tried[..self.tried.len().min(MAX_NAMED)];
                 let result = (!named.is_empty())
@@ -261,9 +267,10 @@ impl FixSearch {
 fn replay_unharmed(case: &mut Case, changes: &Params, source: Source) -> Option<Box<Experiment>> {
     let scenario = apply(&case.scenario(), changes)?;
     let Trial::Unharmed(run) = case.replay(&scenario) else { return None };
-    // A system that serves nobody, or accepts no write, has nothing to get wrong.
-    let is_idle =
-        (run.tally().ok == 0 && case.run.tally().ok > 0) || (has_writes(&case.run) && !has_writes(&run));
+    // A system that serves hardly anybody, or accepts no write, has nothing to get wrong.
+    let (served, needed) = (run.tally().ok, case.run.tally().ok);
+    let is_idle = served < if source == Source::Guessed { needed / 2 } else { needed.min(1) }
+        || (has_writes(&case.run) && !has_writes(&run));
     (!is_idle && (source != Source::Guessed || case.harmful_seed(&scenario).is_none())).then_some(run)
 }
 

@@ -24,6 +24,7 @@ fn with_settings<'a>(
 fn describe_value(setting: &ParamDecl, value: &Value) -> String {
     match (setting.read(value), &setting.kind) {
         (Some(ParamValue::Bool(is_on)), _) => translate("why-switch", &[("state", is_on.to_string())]),
+        (Some(ParamValue::Duration(time)), _) if time.0 == 0 => 0.to_string(),
         (Some(ParamValue::Duration(time)), _) => format_duration(time.0),
         (Some(ParamValue::Text(id)), ParamKind::Choice { options }) => {
             options.iter().find(|(option, _)| *option == id).map_or(id, |(_, label)| label.clone())
@@ -37,10 +38,14 @@ pub(super) fn describe_changes(
     settings: &[ParamDecl],
     changes: &Params,
 ) -> Vec<SettingChange> {
-    let describe = |(setting, value): (&ParamDecl, &Value)| SettingChange {
-        setting: run.setting_name(&setting.id),
-        from: describe_value(setting, &setting.default),
-        to: describe_value(setting, value),
+    let describe = |(setting, value): (&ParamDecl, &Value)| {
+        let zero =
+            run.find_param(&setting.id).and_then(|(it, param)| labels::param_zero(it.algorithm(), param.id));
+        let [from, to] = [&setting.default, value].map(|value| {
+            let text = describe_value(setting, value);
+            zero.clone().filter(|_| text == "0").unwrap_or(text)
+        });
+        SettingChange { setting: run.setting_name(&setting.id), from, to }
     };
     with_settings(settings, changes).map(describe).collect()
 }
