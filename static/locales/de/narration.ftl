@@ -8,6 +8,7 @@ service-stalled = Stockt
 service-finished = Fertig
 service-failed = Gescheitert
 service-detail-latency = Anfragen dauern etwa { $median }
+service-detail-instant = Anfragen dauern weniger als 1 ms
 service-detail-quiet = In der letzten Sekunde endete keine Anfrage
 service-detail-starting = Der erste Leader ist noch nicht bereit
 service-detail-silent = Seit { $time } gelingt keine Anfrage

@@ -4,6 +4,7 @@ report-lost-writes = { $count ->
    *[other] { $count } bestätigte Schreibvorgänge gingen verloren
  }
 report-after = { $count ->
+    [0] nach dem ersten Schritt
     [one] nach der Störung
    *[other] nach der ersten Störung
  }
@@ -72,7 +73,7 @@ report-cost-failed = Gescheiterte Anfragen
 report-cost-slow = Anfragen über { $time }
 report-cost-slowest = Langsamste Anfrage
 report-cost-median = Median der Latenz
-report-cost-succeeded = Nicht gescheiterte Anfragen
+report-cost-succeeded = Erfolgreiche Anfragen
 report-cost-lost-writes = Verlorene bestätigte Schreibvorgänge
 report-cost-anomalies = Veraltete oder widersprüchliche Ergebnisse
 report-cost-time-stuck = Zeit im Stocken oder eingeschränkt

@@ -12,6 +12,7 @@ service-stalled = Stalled
 service-finished = Finished
 service-failed = Failed
 service-detail-latency = Requests take about { $median }
+service-detail-instant = Requests take less than 1 ms
 service-detail-quiet = No request has ended in the last second
 service-detail-starting = The first leader is not ready yet
 service-detail-silent = No request has succeeded for { $time }

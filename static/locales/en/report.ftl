@@ -8,6 +8,7 @@ report-lost-writes = { $count ->
    *[other] { $count } acknowledged writes were lost
  }
 report-after = { $count ->
+    [0] after the first step
     [one] after the fault
    *[other] after the first fault
  }
@@ -85,7 +86,7 @@ report-cost-failed = Failed requests
 report-cost-slow = Requests slower than { $time }
 report-cost-slowest = Slowest request
 report-cost-median = Median latency
-report-cost-succeeded = Requests that did not fail
+report-cost-succeeded = Successful requests
 report-cost-lost-writes = Acknowledged writes lost
 report-cost-anomalies = Stale or inconsistent results
 report-cost-time-stuck = Time stalled or degraded

@@ -8,6 +8,7 @@ service-stalled = Atascado
 service-finished = Terminado
 service-failed = Fallido
 service-detail-latency = Las peticiones tardan unos { $median }
+service-detail-instant = Las peticiones tardan menos de 1 ms
 service-detail-quiet = Ninguna petición terminó en el último segundo
 service-detail-starting = El primer líder aún no está listo
 service-detail-silent = Ninguna petición con éxito desde hace { $time }

@@ -4,6 +4,7 @@ report-lost-writes = { $count ->
    *[other] Se perdieron { $count } escrituras confirmadas
  }
 report-after = { $count ->
+    [0] después del primer paso
     [one] después del fallo
    *[other] después del primer fallo
  }
@@ -72,7 +73,7 @@ report-cost-failed = Peticiones fallidas
 report-cost-slow = Peticiones de más de { $time }
 report-cost-slowest = Petición más lenta
 report-cost-median = Latencia mediana
-report-cost-succeeded = Peticiones que no fallaron
+report-cost-succeeded = Peticiones con éxito
 report-cost-lost-writes = Escrituras confirmadas perdidas
 report-cost-anomalies = Resultados obsoletos o incoherentes
 report-cost-time-stuck = Tiempo atascado o degradado

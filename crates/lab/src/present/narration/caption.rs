@@ -12,6 +12,7 @@ use super::reasons::RunReason;
 use super::statement::Statement;
 use crate::i18n::labels;
 use crate::run::experiment::Experiment;
+use crate::run::instance::Instance;
 use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
 use crate::run::recording::records::{LogEvent, LogRecord};
 
@@ -71,7 +72,7 @@ impl Experiment {
             let (at, reason) = decision.as_ref().filter(|(at, _)| at + age > self.now())?;
             Some(caption(CaptionKind::Decision, Some(*at), reason))
         };
-        self.violation_caption(&reasons)
+        self.violation_caption()
             .or_else(|| state(CaptionKind::Wait, ReasonKind::Blocking))
             .or_else(|| decided_within(NEWS_TIME))
             .or_else(|| state(CaptionKind::Wait, ReasonKind::Degrading))
@@ -117,29 +118,36 @@ impl Experiment {
     }
 
     /// Describes a violation that is news, with the rule that allows it.
-    fn violation_caption(&self, reasons: &[RunReason]) -> Option<Caption> {
+    fn violation_caption(&self) -> Option<Caption> {
         let invariants = &self.recorder.invariant_violations;
         let marks = self.instance().checker().violations();
         let invariant = self.news_among(invariants.iter().map(|record| (record.event, record.time)));
-        let (at, id, aspect, text) = match invariant.map(|index| &invariants[index]) {
+        let (at, id, aspect, node, text) = match invariant.map(|index| &invariants[index]) {
             Some(record) => {
                 let id = record.violation.invariant;
                 let aspect =
                     if id == ACKED_WRITES_SURVIVE { Aspect::Durability } else { Aspect::Consistency };
-                (record.time, id, aspect, self.violation_sentence(&record.violation))
+                (
+                    record.time,
+                    id,
+                    aspect,
+                    record.violation.nodes.first(),
+                    self.violation_sentence(&record.violation),
+                )
             }
             None => {
                 let finding =
                     self.checks().finding(self.news_among(marks.iter().map(|it| (it.event, it.time)))?)?;
-                (finding.time, finding.kind, Aspect::Consistency, finding.sentence)
+                (finding.time, finding.kind, Aspect::Consistency, None, finding.sentence)
             }
         };
-        let rule =
-            reasons.iter().find(|it| it.kind() == ReasonKind::Risk(aspect)).map(|risk| self.statement(risk));
+        let has_node = |instance: &Instance| node.is_some_and(|node| instance.nodes().contains(&node.0));
+        let instance = self.narrated_instances().iter().position(has_node).unwrap_or(0);
+        let rule = self.risks(instance, aspect).first().map(|risk| self.statement(risk));
         let (rule, setting) = rule.map(|it| (it.text, it.setting)).unwrap_or_default();
         let statement = Statement {
             text,
-            rule: self.planted_bug_sentence(0).unwrap_or(rule),
+            rule: self.planted_bug_sentence(instance).unwrap_or(rule),
             setting,
             ..Statement::default()
         };

@@ -2,6 +2,7 @@
 
 use netsplit_protocols::parts::narration::{NarrationContext, Narrator, Reason, ReasonKind};
 use netsplit_protocols::registry;
+use netsplit_sim::declare::Aspect;
 use netsplit_sim::view::{Arg, Text};
 
 use super::common::{clients_wait, common_waits};
@@ -92,6 +93,15 @@ impl Experiment {
             all.extend(reasons.into_iter().map(locate));
         }
         all
+    }
+
+    /// The rules that let the instance with this index violate an aspect. A design's data is as durable as its parts.
+    pub(crate) fn risks(&self, instance: usize, aspect: Aspect) -> Vec<RunReason> {
+        let all = self.reasons().into_iter().filter(|it| it.kind() == ReasonKind::Risk(aspect));
+        let (mut risks, others): (Vec<RunReason>, Vec<RunReason>) =
+            all.partition(|it| it.instance == instance);
+        risks.extend(others.into_iter().filter(|_| instance == 0 && aspect == Aspect::Durability));
+        risks
     }
 
     /// The decision that a record of the event log reports, if any.

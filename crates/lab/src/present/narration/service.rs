@@ -91,6 +91,7 @@ impl Experiment {
             }
             (_, 1..) => (ServiceState::Degraded, "degraded", "failures"),
             _ if is_late => (ServiceState::Degraded, "degraded", "overdue"),
+            (1.., _) if second.p50.is_none_or(|ms| ms < 1.0) => (ServiceState::Serving, "serving", "instant"),
             (1.., _) => (ServiceState::Serving, "serving", "latency"),
             _ if last_success.is_some() && silence < MAX_IDLE_TIME && !has_failed_since && !is_blocked => {
                 (ServiceState::Serving, "serving", "quiet")

@@ -87,7 +87,9 @@ pub(crate) fn grade(experiment: &Experiment, id: &str) -> Option<CheckResult> {
 pub(crate) fn marks(experiment: &Experiment, result: &CheckResult) -> Vec<(u64, u64)> {
     let records = || experiment.recorder.invariant_violations.iter();
     let mut marks = match records().find(|record| Some((record.event, record.time)) == result.first) {
-        _ if experiment.is_judged_by_workload() || result.aspect() == Some(Aspect::Durability) => Vec::new(),
+        // Each report of lost writes includes the earlier ones.
+        Some(first) if first.violation.invariant == ACKED_WRITES_SURVIVE => Vec::new(),
+        _ if experiment.is_judged_by_workload() => Vec::new(),
         _ if result.id == LINEARIZABLE && !result.operations.is_empty() => experiment.checks().violations(),
         Some(first) if result.operations.is_empty() && violated_invariant(experiment, result).is_some() => {
             let alike = records().filter(|record| record.violation.invariant == first.violation.invariant);

@@ -282,7 +282,7 @@ impl fmt::Display for Explanation {
         for (number, step) in (1..).zip(&self.steps) {
             let text = with_setting(&step.text, step.setting.as_ref());
             write!(f, "\n{number:>3}. {:>9}  {text}", format_time(step.at_ns))?;
-            if self.deciding_step == Some(number - 1) {
+            if self.deciding_step == Some(number - 1) && !step.rule.is_empty() {
                 write!(f, "\n{:16}{}: {}", "", heading("rule"), step.rule)?;
             }
         }

@@ -105,8 +105,7 @@ fn figures(observed: &Observed) -> Vec<Figure> {
         figures.push(Figure { label, ..share("slow", impact.slow) });
         figures.push(Figure::time(SLOWEST, impact.slowest).always_shown());
         figures.extend(impact.latencies.quantile(0.5).map(|ms| Figure::time("median", (ms * 1e6) as u64)));
-        let successes = impact.requests - impact.failed;
-        figures.push(Figure { is_higher_better: true, ..count("succeeded", successes) });
+        figures.push(Figure { is_higher_better: true, ..count("succeeded", impact.succeeded) });
     }
     let anomalies = run.checks().violations().iter().filter(|(_, time)| *time >= window.from).count();
     figures.push(count("anomalies", anomalies as u64));

@@ -16,6 +16,8 @@ use crate::run::recording::stalls::long_wait_threshold;
 const OUTAGE_FACTOR: u64 = 2;
 /// Troubled requests have stopped if there has been none for this many of their mean intervals.
 const QUIET_INTERVALS: u64 = 4;
+/// Fewer troubled requests than this have no telling interval.
+const MIN_SERIES: u64 = 5;
 
 /// The requests that ended in the period, or are still waiting at its end. A *troubled* one has failed or is slow.
 pub(crate) struct Impact {
@@ -25,6 +27,7 @@ pub(crate) struct Impact {
     /// The number of the run's requests that have been looked at, including those before the period.
     seen: u64,
     pub requests: u64,
+    pub succeeded: u64,
     pub failed: u64,
     /// Those that did not fail, but took longer than `slow_after`.
     pub slow: u64,
@@ -74,6 +77,7 @@ impl Impact {
             slow_after: slow_after.unwrap_or_else(|| usual_latency_limit(run)),
             seen: run.tally().ok + run.tally().failed,
             requests: 0,
+            succeeded: 0,
             failed: 0,
             slow: 0,
             slowest: 0,
@@ -117,6 +121,7 @@ impl Impact {
             }
         }
         if request.failure.is_none() {
+            self.succeeded += 1;
             self.latencies.add(request.latency);
             let gap = Period { from: self.last_success, to: request.time.max(self.last_success) };
             self.longest_gap = self.longest_gap.max(gap.length());
@@ -181,7 +186,8 @@ impl Impact {
         });
         let is_worse = self.troubled() > usual + usual / 4 + 2 * usual.isqrt();
         let last = self.last_trouble.unwrap_or(self.now);
-        let mean_interval = (last - resumed.unwrap_or(self.from).min(last)) / self.troubled().max(1);
+        let span = last - resumed.unwrap_or(self.from).min(last);
+        let mean_interval = if self.troubled() < MIN_SERIES { 0 } else { span / self.troubled() };
         let persists = self.is_overdue
             || self.now - last.min(self.now) < (mean_interval * QUIET_INTERVALS).max(self.slow_after);
         match resumed {

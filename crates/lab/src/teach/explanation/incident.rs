@@ -135,9 +135,8 @@ impl Incident {
             || (alike(baseline) >= MIN_ROUTINE_COUNT && 2 * alike(baseline) >= alike(&self.observed))
     }
 
-    /// The first of the system's rules that has this kind.
-    pub(super) fn rule(&self, kind: ReasonKind) -> Option<RunReason> {
-        self.observed.run.reasons().into_iter().find(|reason| reason.kind() == kind)
+    pub(super) fn standing_rule(&self) -> Option<RunReason> {
+        self.observed.run.reasons().into_iter().find(|reason| reason.kind() == ReasonKind::StandingRule)
     }
 
     /// Returns the one of `episodes` that is still open and that its system considers the most important of this kind.
@@ -170,14 +169,17 @@ impl Incident {
         let reason = match aspect {
             // The system's rules do not bind a Byzantine server.
             Some(_) if self.observed.run.has_twins() => wait(ReasonKind::Degrading),
-            Some(aspect) => self.rule(ReasonKind::Risk(aspect)).or_else(|| decision(&[Decision::Discard])),
+            Some(aspect) => self
+                .observed
+                .run
+                .risks(0, aspect)
+                .into_iter()
+                .next()
+                .or_else(|| decision(&[Decision::Discard])),
             None => wait(ReasonKind::Blocking),
         };
         let refusal = || decision(&[Decision::Refuse, Decision::Discard]).filter(|_| aspect.is_none());
-        reason
-            .or_else(|| wait(ReasonKind::Degrading))
-            .or_else(refusal)
-            .or_else(|| self.rule(ReasonKind::StandingRule))
+        reason.or_else(|| wait(ReasonKind::Degrading)).or_else(refusal).or_else(|| self.standing_rule())
     }
 
     /// Returns the `count` waits and decisions that best explain a harm. `involved` names the nodes of its evidence.

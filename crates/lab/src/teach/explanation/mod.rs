@@ -39,7 +39,7 @@ use crate::run::timeline::entry::Origin;
 pub use answer::{Cost, Ending, Explanation, FaultSummary, Phase, SettingChange, Step, StepKind, WhatIf};
 use causes::CauseSearch;
 use chain::{Account, rule_in_words};
-use fixes::FixSearch;
+use fixes::{FixSearch, owner};
 use harm::{Case, Harm, SAME_TIME};
 use impact::Outcome;
 use incident::Incident;
@@ -187,13 +187,14 @@ impl Explainer {
             }
         }
         // A violation of safety has other remedies than the outage that comes with it.
-        let risks = case.run.reasons();
-        let is_relevant = |kind| match (&case.harm, kind) {
-            (Harm::Violation { violation, .. }, ReasonKind::Risk(aspect)) => aspect == violation.aspect,
-            _ => false,
+        let risks = match &case.harm {
+            Harm::Violation { id, violation, .. } => {
+                case.run.risks(owner(&case.run, id).numbering.index, violation.aspect)
+            }
+            _ => Vec::new(),
         };
         reasons.truncate(if is_about_service { usize::MAX } else { 1 });
-        reasons.extend(risks.iter().filter(|it| is_relevant(it.kind())));
+        reasons.extend(&risks);
         let suggestions: Vec<_> =
             reasons.iter().filter(|_| is_costly).flat_map(|it| it.reason.what_ifs.clone()).collect();
         explanation.deciding_step =

@@ -6,12 +6,13 @@ use netsplit_protocols::parts::narration::ReasonKind;
 use netsplit_scenario::Scenario;
 use netsplit_sim::time::MILLISECOND;
 
-use super::harm::{SAME_TIME, numbered_faults};
+use super::harm::SAME_TIME;
 use super::impact::{Impact, Outcome};
 use crate::present::narration::reasons::{RunReason, is_wait};
 use crate::present::narration::service::progress;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::options::Options;
+use crate::teach::counterexample::faults::effective_origins;
 
 const SAMPLES: u64 = 500;
 /// No more waits than this are recorded, and no more repetitions of one decision.
@@ -119,9 +120,12 @@ impl Observed {
     /// Puts an outcome of this run into a sentence without a period.
     pub(super) fn describe(&self, outcome: Outcome) -> String {
         let (from, until) = (self.window.from, outcome.recovery().unwrap_or(self.window.until));
-        let later =
-            numbered_faults(&self.run).into_iter().filter(|it| (from + SAME_TIME..until).contains(&it.from));
-        self.impact.describe(outcome, 1 + later.count() as u64)
+        let starts: Vec<u64> = effective_origins(&self.run).into_iter().map(|(at, _)| at).collect();
+        let later = starts.iter().filter(|at| (from + SAME_TIME..until).contains(at));
+        self.impact.describe(
+            outcome,
+            if starts.iter().any(|at| *at <= until) { 1 + later.count() as u64 } else { 0 },
+        )
     }
 
     /// The number of acknowledged writes that were lost in the period.

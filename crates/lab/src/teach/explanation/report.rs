@@ -84,7 +84,7 @@ pub(super) fn report(run: &mut Experiment, incident: &Incident, faults: &[FaultB
         }
     };
     small::sort_by_key(&mut steps, |step| step.at);
-    let deciding = deciding.map(|it| it.last.clone()).or_else(|| incident.rule(ReasonKind::StandingRule));
+    let deciding = deciding.map(|it| it.last.clone()).or_else(|| incident.standing_rule());
     Report { steps, ending, deciding }
 }
 
@@ -230,6 +230,9 @@ pub(super) fn phases(incident: &Incident, faults: Vec<FaultBlock>) -> Vec<Phase>
             _ => continue,
         });
     }
+    // What a node does before the failure is detected is part of the wait for that.
+    let detection = events.iter().find(|(_, id)| *id == "detection").map_or(0, |(time, _)| *time);
+    events.retain(|(time, id)| *id != "reaction" || *time >= detection);
     let is_work = incident.observed.impact.progress.is_some();
     let (end, last_phase) = match outcome.recovery() {
         Some(time) => (time, Some(if is_work { "recovery" } else { "clients" })),

@@ -113,7 +113,7 @@ fn own_id(id: &str) -> &str {
 }
 
 /// The instance that a setting or a guarantee belongs to.
-fn owner<'a>(run: &'a Experiment, id: &str) -> &'a Instance {
+pub(crate) fn owner<'a>(run: &'a Experiment, id: &str) -> &'a Instance {
     let mut nested = run.instances().iter().skip(1);
     nested.find(|instance| instance.qualify(own_id(id)) == id).unwrap_or(run.instance())
 }

@@ -22,6 +22,8 @@ use crate::i18n::numbers::format_count;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 use crate::teach::counterexample::draft::{join_list, join_sentences};
+use crate::teach::counterexample::violation::Violation;
+pub(super) use candidates::owner;
 use candidates::{Candidate, Guarantee, Source, current_settings, removes_bug};
 use wording::{current_option, describe_changes, describe_lost_guarantee, label};
 
@@ -245,8 +247,10 @@ impl FixSearch {
         case.run.seek(case.time());
         let remedy = case.run.remedy().map(|remedy| remedy.sentence).unwrap_or_default();
         let violation =
-            if let Harm::Violation { violation, .. } = &case.harm { Some(violation) } else { None };
-        let terms = violation.map_or("", |violation| &violation.terms);
+            if let Harm::Violation { violation, .. } = &case.harm { Some(&**violation) } else { None };
+        // The wait that holds up the requests says more than the general conditions for progress.
+        let needs_terms = |it: &&Violation| !it.is_stall || explanation.deciding_step.is_none();
+        let terms = violation.filter(needs_terms).map_or("", |violation| &violation.terms);
         explanation.prevention = match (&self.fix, violation) {
             (Some(fix), _) => join_sentences(&[terms, &fix.result, &fix.failures, &fix.lost_guarantee]),
             (None, Some(violation)) if !violation.is_stall || remedy.is_empty() => {

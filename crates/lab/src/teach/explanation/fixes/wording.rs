@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::check::promises::promise_implying;
 use crate::i18n::labels;
-use crate::i18n::numbers::format_duration;
+use crate::i18n::numbers::{decimal_separator, format_duration};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 use crate::teach::counterexample::draft::join_list;
@@ -29,7 +29,10 @@ fn describe_value(setting: &ParamDecl, value: &Value) -> String {
         (Some(ParamValue::Text(id)), ParamKind::Choice { options }) => {
             options.iter().find(|(option, _)| *option == id).map_or(id, |(_, label)| label.clone())
         }
-        _ => value.to_string(),
+        _ => value.as_f64().map_or_else(
+            || value.to_string(),
+            |it| it.to_string().replace('.', &decimal_separator().to_string()),
+        ),
     }
 }
 
