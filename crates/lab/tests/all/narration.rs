@@ -228,3 +228,14 @@ fn a_users_program_gets_a_service_state_and_a_cost() {
     let report = report(&scenario, &Question::Fault(1), 8 * SECOND);
     assert!(report.costs.iter().any(|cost| cost.value > cost.value_without_fault), "{report}");
 }
+
+#[test]
+fn a_write_that_is_still_on_its_way_is_not_lost() {
+    let document = json!({"duration": "3s", "system": {"algorithm": "kafka", "params": {"acks": "0"}}});
+    let mut run = open_scenario(&read(&document.to_string(), catalog()).expect("valid"));
+    for time in (1..300).map(|step| step * 10 * MS) {
+        advance(&mut run, time);
+        assert_eq!(run.service().lost_writes, 0, "at {time} ns");
+        assert_ne!(run.caption().kind, CaptionKind::Violation, "at {time} ns");
+    }
+}

@@ -11,7 +11,7 @@ use netsplit_sim::Simulation;
 use netsplit_sim::small;
 
 use crate::run::experiment::Experiment;
-use crate::run::monitors::survivors::{Survivors, VersionLists};
+use crate::run::monitors::survivors::{Survivors, VersionLists, acknowledged_write};
 use crate::run::time_travel::Position;
 use crate::run::timeline::leader::current_leader;
 
@@ -83,10 +83,36 @@ pub(crate) fn filter_by_access(
 fn has_unreadable_disk(simulation: &dyn Simulation, algorithm: &Algorithm) -> bool {
     let core = simulation.core();
     !simulation.data_covers_disks()
-        && core.nodes.iter().zip(core.meta.iter()).any(|(node, meta)| {
-            let is_client = algorithm.roles.get(usize::from(meta.role)).is_some_and(|role| role.client);
-            !node.up && !node.absent && !is_client
+        && core.nodes.iter().enumerate().any(|(index, node)| {
+            !node.up && !node.absent && !is_client(simulation, algorithm, index)
         })
+}
+
+fn is_client(simulation: &dyn Simulation, algorithm: &Algorithm, node: usize) -> bool {
+    algorithm.roles.get(usize::from(simulation.core().meta[node].role)).is_some_and(|role| role.client)
+}
+
+/// Like [`Survivors::missing_operations`], but without the writes that are still on their way to a server. A client that
+/// expects no reply counts a write as acknowledged when it sends it.
+fn missing_operations(
+    survivors: &Survivors,
+    simulation: &dyn Simulation,
+    algorithm: &Algorithm,
+    records: &[Record],
+) -> Vec<usize> {
+    let mut missing = survivors.missing_operations();
+    if missing.is_empty() {
+        return missing;
+    }
+    let requests = simulation.core().in_flight().filter(|it| !it.held && is_client(simulation, algorithm, it.from.index()));
+    let send_times: Vec<u64> = requests.map(|request| request.sent).collect();
+    let oldest = send_times.iter().copied().fold(u64::MAX, u64::min);
+    for record in records.iter().rev().take_while(|record| record.time >= oldest) {
+        if let Some(write) = acknowledged_write(records, record).filter(|_| send_times.contains(&record.time)) {
+            missing.retain(|invoke| *invoke != write.invoke);
+        }
+    }
+    missing
 }
 
 impl LossLog {
@@ -113,7 +139,7 @@ impl LossLog {
     ) {
         let now = Position::of(simulation);
         self.survivors.update(versions, records);
-        let found = self.survivors.missing_operations();
+        let found = missing_operations(&self.survivors, simulation, algorithm, records);
         let is_settled = !found.is_empty()
             && replicas.iter().flatten().all(|(key, value)| self.survivors.contains(*key, *value));
         if !found.is_empty() && self.first_leader.is_none() {
@@ -201,7 +227,7 @@ pub(crate) fn losses_at_cursor(
     let Some(versions) = versions else {
         return Some(filter_by_access(known, access, records)).filter(|values| !values.is_empty());
     };
-    let found = Survivors::new(versions, records).missing_operations();
+    let found = missing_operations(&Survivors::new(versions, records), simulation, instance.algorithm(), records);
     let missing = instance.losses.combine(&found, &known, simulation, instance.algorithm());
     Some(filter_by_access(missing, access, records))
 }
