@@ -200,7 +200,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Site>> {
         let config = Config::of(setup.settings_of(&name));
         let mut meta = setup.meta(name, 0);
         (meta.workers, meta.sync) = (1, config.sync.clone());
-        (meta, Site::new(config, *me, setup.nodes))
+        (meta, Site::new(config, *me, setup.nodes, setup.workload.timeout))
     });
     let sites = sites.collect();
     let mut clients = ClientConfig::new(setup.workload.clone(), nodes, Route::Session);

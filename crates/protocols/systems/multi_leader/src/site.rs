@@ -6,6 +6,7 @@ use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Ctx, Message, Node, NodeId, NodeStatus};
 use netsplit_sim::scene::DisplayOnly;
+use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Detail, NodeView, Text};
 
@@ -61,6 +62,20 @@ enum AfterSync {
     Answer(Request, Answer),
     /// Streams the log up to this position.
     Send(u64),
+    /// Records the acknowledgment of the local write with this sequence number, which arrived at this time (ns of
+    /// elapsed time).
+    Acknowledge(u32, Nanos),
+}
+
+/// Tracks which local writes were acknowledged, because only those count as lost when they are dropped.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Acknowledgments {
+    /// How long a client waits for a reply (ns), or 0 for no limit.
+    client_timeout: Nanos,
+    /// The sequence number of each write that was not acknowledged in time, and whether it has been dropped.
+    pending: Map<u32, bool>,
+    /// The number of acknowledged writes that were dropped.
+    pub(super) dropped: u64,
 }
 
 /// One leader in a multi-leader cluster.
@@ -84,10 +99,11 @@ pub struct Site {
     pub(super) lossy_merges: u64,
     /// The loser and the winner of the latest conflict that dropped a write.
     pub(super) last_conflict: DisplayOnly<Option<(Change, Change)>>,
+    pub(super) acknowledgments: DisplayOnly<Acknowledgments>,
 }
 
 impl Site {
-    pub(super) fn new(config: Config, me: NodeId, sites: u32) -> Self {
+    pub(super) fn new(config: Config, me: NodeId, sites: u32, client_timeout: Nanos) -> Self {
         let channels = Channels::new(config.topology, me.0, sites);
         Self {
             config: Arc::new(config),
@@ -102,7 +118,18 @@ impl Site {
             twice: 0,
             lossy_merges: 0,
             last_conflict: DisplayOnly::default(),
+            acknowledgments: DisplayOnly(Acknowledgments { client_timeout, ..Acknowledgments::default() }),
         }
+    }
+
+    /// Whether this site accepted the write, and has not acknowledged it within the client's timeout.
+    pub(super) fn is_unacknowledged(&self, change: &Change) -> bool {
+        change.site == self.me.0 && self.acknowledgments.0.pending.contains_key(&change.number)
+    }
+
+    fn count_lost_write(&mut self, ctx: &mut Ctx<'_, Self>) {
+        self.acknowledgments.0.dropped += 1;
+        ctx.count_for_scene(crate::scene::DROPPED_WRITES);
     }
 
     /// Whether this site forwards the changes that it receives.
@@ -136,7 +163,10 @@ impl Site {
             // Report a lost write only once, at the site that accepted it.
             Some(lost) if lost.site == self.me.0 => {
                 self.dropped += 1;
-                ctx.count_for_scene(crate::scene::DROPPED_WRITES);
+                match self.acknowledgments.0.pending.get_mut(&lost.number) {
+                    Some(is_dropped) => *is_dropped = true,
+                    None => self.count_lost_write(ctx),
+                }
                 let clock = ctx.clock();
                 ctx.notable(|| {
                     let winner_time = self.state.visible_version(lost.key).map_or(0, |winner| winner.time);
@@ -180,6 +210,8 @@ impl Site {
         let (rule, broken) = (self.config.conflicts, self.config.broken);
         let write = Write { change: Some(change), own: true, logged: true, from: None, rule, broken };
         self.store(write, ctx);
+        self.acknowledgments.0.pending.insert(number, false);
+        self.after_sync(AfterSync::Acknowledge(number, ctx.elapsed()), ctx);
     }
 
     fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
@@ -245,6 +277,13 @@ impl Site {
                 self.durable_end = self.durable_end.max(until);
                 self.channels.send(&self.state.log, self.durable_end, ctx);
             }
+            AfterSync::Acknowledge(number, arrived_at) => {
+                let Acknowledgments { client_timeout, pending, .. } = &mut self.acknowledgments.0;
+                let is_in_time = *client_timeout == 0 || ctx.elapsed() - arrived_at < *client_timeout;
+                if is_in_time && pending.remove(&number) == Some(true) {
+                    self.count_lost_write(ctx);
+                }
+            }
         }
     }
 }
@@ -263,6 +302,10 @@ impl Node for Site {
             self.connect(site, ctx);
             ctx.set_timer(self.config.silence, Timer::Listen(site));
         }
+    }
+
+    fn keep_display_state(&mut self, crashed: Self) {
+        self.acknowledgments.0.pending = crashed.acknowledgments.0.pending;
     }
 
     fn recall(&mut self, disk: &SiteState) -> bool {

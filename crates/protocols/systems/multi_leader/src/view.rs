@@ -99,7 +99,7 @@ impl Overview for Site {
         let divergent =
             keys.values().filter(|key| !key.sites_agree || key.site_count < servers.len()).count();
         let conflicted = keys.values().filter(|key| key.has_conflict).count();
-        let dropped: u64 = servers.iter().map(|(_, site)| site.dropped).sum();
+        let dropped: u64 = servers.iter().map(|(_, site)| site.acknowledgments.0.dropped).sum();
         let label = if divergent == 0 { "phrase-all-agree" } else { "phrase-sites-differ" };
         let (divergent_keys, conflicts) = (divergent as f64, conflicted as f64);
         ClusterView {

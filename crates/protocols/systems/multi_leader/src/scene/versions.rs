@@ -48,9 +48,9 @@ fn visible_keys(sites: &[&Site]) -> Vec<u64> {
     named.into_iter().chain(numbered).take(MAX_KEYS).collect()
 }
 
-/// Returns the write that a site dropped last, while it still serves the version that won.
+/// Returns the write that a site dropped last, if it was acknowledged, while it still serves the version that won.
 pub(super) fn dropped(site: &Site) -> Option<Change> {
-    let (loser, winner) = site.last_conflict.0?;
+    let (loser, winner) = site.last_conflict.0.filter(|(loser, _)| !site.is_unacknowledged(loser))?;
     (site.state.visible_version(loser.key) == Some(&winner)).then_some(loser)
 }
 

@@ -138,3 +138,26 @@ fn a_fast_clock_prevents_convergence_only_with_last_write_wins() {
         assert_eq!(divergent_keys == Some(0.0), agree, "{conflicts}: {divergent_keys:?}");
     }
 }
+
+#[test]
+fn a_dropped_write_counts_as_lost_only_if_its_client_got_the_acknowledgment() {
+    // n2 has precedence, so only n1 drops writes. Its disk is full for less or more than the clients' timeout.
+    for (full_for, is_lost) in [(2 * SECOND, true), (8 * SECOND, false), (60 * SECOND, false)] {
+        let workload = Workload {
+            clients: 2,
+            rate: 40.0,
+            keys: 1,
+            read_share: 0.0,
+            timeout: 5 * SECOND,
+            stop: SECOND,
+            ..Workload::default()
+        };
+        let setup = baseline().nodes(2).choices(&[("conflicts", "precedence")]).workload(workload).build();
+        let mut sim =
+            engine::run_with_faults(cluster(&setup), &[faults::full_disks(0, full_for, [0])], 15 * SECOND);
+        assert!(sim.nodes().iter().filter_map(Hosted::server).any(|site| site.dropped > 0));
+        assert_eq!(engine::metric(&sim, "dropped") > 0.0, is_lost, "full for {full_for} ns");
+        let is_breach = |observation: &Observation| matches!(observation.what, ObservationKind::Breach(_));
+        assert_eq!(engine::observations(&mut sim).iter().any(is_breach), is_lost, "full for {full_for} ns");
+    }
+}
