@@ -123,7 +123,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
 /// Kafka's parameters, roles, messages and promises.
 pub static KAFKA: Algorithm = Algorithm {
     id: "kafka",
-    semantics: 7,
+    semantics: 8,
     also: &[SHARDING, LEADER_ELECTION],
     nodes: netsplit_parts::ranges::KAFKA_NODES,
     params: params::PARAMS,

@@ -133,6 +133,18 @@ impl MetadataCache {
         self.request_in_flight_to = self.request_in_flight_to.filter(|broker| *broker != peer.0);
     }
 
+    /// Forgets which partitions a broker leads after a request to it has timed out, so that nothing is sent there until
+    /// new metadata names it again. The Java client closes the connection and requests metadata from another broker,
+    /// and it sends no records before a new connection is ready (`NetworkClient.handleTimedOutRequests`).
+    pub(super) fn forget_broker(&mut self, broker: u32) {
+        for (leader, _) in &mut self.leaders {
+            leader.take_if(|leader| *leader == broker);
+        }
+        self.handle_disconnect(NodeId(broker));
+        // The next refresh starts with the broker after this one.
+        self.last_asked_broker = broker;
+    }
+
     pub(super) fn digest(&self) -> u64 {
         let leaders = self.leaders.iter().map(|(leader, epoch)| {
             u64::from(*epoch) << 32 | leader.map_or(0, |leader| u64::from(leader) + 1)

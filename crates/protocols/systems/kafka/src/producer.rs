@@ -449,6 +449,7 @@ impl Role<Member> for Producer {
                 while let Some(broker) =
                     { self.in_flight_requests.values().find(has_timed_out).map(|request| request.broker) }
                 {
+                    self.metadata.forget_broker(broker);
                     self.fail_requests_to(broker, ctx);
                 }
                 let next = self.in_flight_requests.values().next().map(|oldest| oldest.deadline - now);

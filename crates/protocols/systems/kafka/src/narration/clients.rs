@@ -60,6 +60,9 @@ impl Cluster<'_> {
                 let id = if acks == Acks::None { "why-kafka-blind-producer" } else { "why-kafka-old-leader" };
                 Reason::degrading(Text::new(id)).awaiting([old]).setting("acks").what_if(all_acks())
             }
+            None if producer.has_backlog(number) && !self.context.are_connected(node, leader) => {
+                Reason::blocking(Text::new("why-kafka-unreachable-leader"))
+            }
             _ if producer.has_backlog(number) => Reason::blocking(Text::new("why-kafka-stale-metadata")),
             _ => return None,
         };

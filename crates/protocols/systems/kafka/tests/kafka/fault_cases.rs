@@ -160,6 +160,13 @@ fn consumers_and_readers_leave_a_frozen_leader_after_the_request_timeout() {
 }
 
 #[test]
+fn a_producer_leaves_a_frozen_leader_after_one_request_timeout() {
+    // The first request that b1 leaves unanswered times out at 34 s.
+    let experiment = run_with_faults(json!([{"at": "4s", "kind": "pause", "node": "b1"}]));
+    assert!(results::successes(&experiment, 36..45) > 400);
+}
+
+#[test]
 fn a_restarted_producer_ignores_responses_to_its_previous_process() {
     // b2 is so slow that the first process's records commit after 4.5 s, and the second one's after 7.5 s.
     let faults = json!([
