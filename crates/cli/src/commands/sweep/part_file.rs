@@ -22,9 +22,9 @@ use crate::{Failure, input};
 const FORMAT_VERSION: u32 = 1;
 /// The version of the rules that turn a run into metrics and verdicts. Raise it when they give another result for the
 /// same trace, and list the affected metrics in [`REDEFINED_METRICS`].
-pub(crate) const ANALYSIS_VERSION: u32 = 7;
+pub(crate) const ANALYSIS_VERSION: u32 = 8;
 /// The metrics and groups of metrics that each analysis version has redefined, separated by spaces.
-const REDEFINED_METRICS: [(u32, &str); 2] = [
+const REDEFINED_METRICS: [(u32, &str); 3] = [
     (
         1,
         "latency_ms latency_from_intended_ms longest_write_outage_ms operations.unanswered lost_writes dropped",
@@ -34,6 +34,7 @@ const REDEFINED_METRICS: [(u32, &str); 2] = [
         "acknowledged asked committed container_restarts discarded dropped fenced impossible late_records \
          preempted redirects results results_again revision shadowed stale throttled watch_events",
     ),
+    (8, "dropped lost_writes"),
 ];
 const PROGRAM_VERSION: &str = env!("CARGO_PKG_VERSION");
 

@@ -83,9 +83,11 @@ pub(crate) fn filter_by_access(
 fn has_unreadable_disk(simulation: &dyn Simulation, algorithm: &Algorithm) -> bool {
     let core = simulation.core();
     !simulation.data_covers_disks()
-        && core.nodes.iter().enumerate().any(|(index, node)| {
-            !node.up && !node.absent && !is_client(simulation, algorithm, index)
-        })
+        && core
+            .nodes
+            .iter()
+            .enumerate()
+            .any(|(index, node)| !node.up && !node.absent && !is_client(simulation, algorithm, index))
 }
 
 fn is_client(simulation: &dyn Simulation, algorithm: &Algorithm, node: usize) -> bool {
@@ -104,11 +106,15 @@ fn missing_operations(
     if missing.is_empty() {
         return missing;
     }
-    let requests = simulation.core().in_flight().filter(|it| !it.held && is_client(simulation, algorithm, it.from.index()));
+    let requests = simulation
+        .core()
+        .in_flight()
+        .filter(|it| !it.held && is_client(simulation, algorithm, it.from.index()));
     let send_times: Vec<u64> = requests.map(|request| request.sent).collect();
     let oldest = send_times.iter().copied().fold(u64::MAX, u64::min);
     for record in records.iter().rev().take_while(|record| record.time >= oldest) {
-        if let Some(write) = acknowledged_write(records, record).filter(|_| send_times.contains(&record.time)) {
+        if let Some(write) = acknowledged_write(records, record).filter(|_| send_times.contains(&record.time))
+        {
             missing.retain(|invoke| *invoke != write.invoke);
         }
     }
@@ -227,7 +233,8 @@ pub(crate) fn losses_at_cursor(
     let Some(versions) = versions else {
         return Some(filter_by_access(known, access, records)).filter(|values| !values.is_empty());
     };
-    let found = missing_operations(&Survivors::new(versions, records), simulation, instance.algorithm(), records);
+    let found =
+        missing_operations(&Survivors::new(versions, records), simulation, instance.algorithm(), records);
     let missing = instance.losses.combine(&found, &known, simulation, instance.algorithm());
     Some(filter_by_access(missing, access, records))
 }
