@@ -330,7 +330,7 @@ impl<N: Node> AnyNodes for Nodes<N> {
     }
 
     fn lose_disk(&mut self, node: u32) {
-        self.disks[node as usize].durable = N::Disk::default();
+        self.disks[node as usize].durable = N::Disk::replacement();
     }
 
     fn make_durable(&mut self, node: u32, before: u64) {

@@ -64,6 +64,11 @@ pub trait Storage: Clone + Default + 'static {
     fn recovery_syncs(&self) -> bool {
         true
     }
+    /// Returns the contents of the disk that replaces a lost one. Override this if the default stands for data that the
+    /// node has from the start.
+    fn replacement() -> Self {
+        Self::default()
+    }
 }
 
 impl Storage for () {

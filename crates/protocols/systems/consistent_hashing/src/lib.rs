@@ -61,7 +61,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 /// The declaration of consistent hashing: its parameters, messages and promises.
 pub static CONSISTENT_HASHING: Algorithm = Algorithm {
     id: "consistent_hashing",
-    semantics: 2,
+    semantics: 3,
     pattern: SHARDING,
     nodes: (1, 50, 5),
     spares: 1,

@@ -81,6 +81,8 @@ pub struct Disk {
     pub(super) records: Map<u32, OwnershipRecord>,
     pub(super) leaves: bool,
     pub(super) has_writes: bool,
+    /// Whether this disk replaces a lost one, and so lacks the preloaded keys.
+    pub(super) is_replacement: bool,
 }
 
 /// A disk write.
@@ -100,6 +102,11 @@ pub enum Write {
 
 impl Storage for Disk {
     type Write = Write;
+
+    fn replacement() -> Self {
+        Self { is_replacement: true, ..Self::default() }
+    }
+
     fn apply(&mut self, write: Write) {
         self.has_writes = true;
         match write {

@@ -237,7 +237,8 @@ impl Node for Shard {
         }
         let is_initial_owner =
             |key: &u64| ownership.rings.initial_owner(ownership.rings.arc(*key)) == ownership.me;
-        let preloaded = (FIRST_PRELOADED_KEY..FIRST_PRELOADED_KEY + self.config.stock)
+        let stock = if disk.is_replacement { 0 } else { self.config.stock };
+        let preloaded = (FIRST_PRELOADED_KEY..FIRST_PRELOADED_KEY + stock)
             .filter(|key| ownership.me != ownership.joiner() && is_initial_owner(key));
         self.items = preloaded.map(|key| (key, 0)).collect();
         self.items.extend(disk.items.iter().map(|(k, v)| (*k, *v)));

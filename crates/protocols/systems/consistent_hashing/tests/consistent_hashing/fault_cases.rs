@@ -31,3 +31,16 @@ fn a_full_disk_fails_a_write_at_once_even_if_it_was_forwarded() {
     let writes = results::outcomes_of(&documents::run(&document), "c1");
     assert!(matches!(writes[..], [Outcome::Fail(_), Outcome::Fail(_)]), "{writes:?}");
 }
+
+#[test]
+fn a_lost_disk_takes_the_preloaded_keys_with_it_but_a_power_cut_does_not() {
+    let keys_after = |fault| {
+        let document = documents::scripted_sharding("consistent_hashing", 1, &json!([fault]), &json!([]));
+        documents::run(&document).inspect(0).caption
+    };
+    assert_eq!(keys_after(json!({"at": "1s", "kind": "disk_lost", "node": "n1"})), "0 keys");
+    assert_ne!(
+        keys_after(json!({"at": "0s", "for": "1s", "kind": "crash", "node": "n1", "host": true})),
+        "0 keys"
+    );
+}
