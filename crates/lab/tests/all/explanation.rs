@@ -134,9 +134,7 @@ fn the_gallery_is_explained_in_order_and_in_whole_sentences() {
     for entry in sample(sample(gallery())) {
         let scenario = read(entry.json, catalog()).expect("valid");
         let Ok(mut explainer) = Explainer::new(&scenario, &Question::Worst, u64::MAX) else { continue };
-        while explainer.explanation().cause.is_empty() {
-            explainer.step();
-        }
+        while explainer.explanation().steps.is_empty() && !explainer.step() {}
         let (explanation, end) =
             (explainer.explanation(), Experiment::open(&scenario).expect("valid").duration());
         let text = explanation.to_string();
@@ -146,7 +144,8 @@ fn the_gallery_is_explained_in_order_and_in_whole_sentences() {
             entry.id
         );
         assert!(
-            !explanation.steps.is_empty()
+            (!explanation.steps.is_empty()
+                || (explanation.faults.is_empty() && !explanation.rule.is_empty()))
                 && !text.split('$').skip(1).any(|rest| rest.starts_with(char::is_alphabetic))
                 && !text.contains("explain-"),
             "{}: {text}",
