@@ -4,8 +4,7 @@ use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{Scenario, read};
 use netsplit_lab::teach::explanation::{Question, explain};
 use netsplit_testkit::documents::{advance, open_scenario};
-use netsplit_testkit::parallel::for_each_in_parallel;
-use netsplit_testkit::sample;
+use netsplit_testkit::{for_each_in_parallel, sample};
 use serde_json::json;
 
 const SECOND: u64 = 1_000_000_000;

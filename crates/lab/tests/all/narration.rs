@@ -9,8 +9,7 @@ use netsplit_lab::teach::explanation::{
 };
 use netsplit_lab::{Experiment, no_op_reason, workbench_scenario};
 use netsplit_testkit::documents::{advance, open_scenario};
-use netsplit_testkit::parallel::for_each_in_parallel;
-use netsplit_testkit::sample;
+use netsplit_testkit::{for_each_in_parallel, sample};
 use serde_json::{Value, json};
 
 const MS: u64 = 1_000_000;
