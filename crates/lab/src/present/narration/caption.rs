@@ -23,7 +23,7 @@ const MAX_DECISION_AGE: u64 = 5 * SECOND;
 /// The search for decisions goes back no further than this many records of the event log, which bounds its time.
 const MAX_RECORDS: usize = 2_000;
 
-/// What a [`Caption`] is about.
+/// The subject of a [`Caption`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum CaptionKind {
@@ -43,7 +43,7 @@ pub enum CaptionKind {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Caption {
-    /// What it is about.
+    /// Its subject.
     pub kind: CaptionKind,
     /// The id of its message. It stays the same while only the numbers change.
     pub id: &'static str,

@@ -36,11 +36,11 @@ pub struct Explanation {
     pub setting: Option<SettingName>,
     /// The index of the step that has that rule, if one has.
     pub deciding_step: Option<usize>,
-    /// What the faults meant for clients, such as "Requests resumed 7.19 s after the fault". Empty without faults.
+    /// The effect of the faults on clients, such as "Requests resumed 7.19 s after the fault". Empty without faults.
     pub outcome: String,
     /// The time from the fault to the recovery, divided by the decisions in between.
     pub phases: Vec<Phase>,
-    /// What the faults cost, against a replay without them.
+    /// The costs of the faults, against a replay without them.
     pub costs: Vec<Cost>,
     /// The result of the replays without the faults. Empty if this is about a fault.
     pub cause: String,
@@ -182,9 +182,9 @@ pub struct WhatIf {
     pub changes: Vec<SettingChange>,
     /// Whether the replay was clearly better than the run.
     pub helps: bool,
-    /// What the replay has shown.
+    /// The result of the replay.
     pub effect: String,
-    /// What the change gives up. Empty if neither the system nor the replay tells.
+    /// The price of the change. Empty if neither the system nor the replay tells.
     pub trade_off: String,
 }
 

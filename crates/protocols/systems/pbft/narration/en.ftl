@@ -40,7 +40,7 @@ why-pbft-view-change = View { $view } needs the support of { $need } replicas, a
 why-pbft-new-view = The replicas wait for { $awaited } to start view { $view } as its primary: { $elapsed } of { $limit }.
     .past = The replicas waited for { $awaited } to start view { $view } as its primary.
     .rule = Replicas take turns as the primary, even if they have failed. If this one is silent too, the next gets twice as long.
-why-pbft-lone-backup = { $node } asked for a view change in vain, and view { $view } continues with { $have } of the { $replicas } replicas.
+why-pbft-lone-backup = { $node } asked for a view change without success, and view { $view } continues with { $have } of the { $replicas } replicas.
     .rule = A replica that has asked for a new view never votes in the old one again. It rejoins at the next view change.
 
 ## Byzantine replicas

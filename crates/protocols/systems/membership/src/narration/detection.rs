@@ -58,7 +58,7 @@ pub(super) fn wait(
     Some(wait.awaiting([node]))
 }
 
-/// Names the setting that makes detection take so long, and suggests halving it.
+/// Names the setting that determines the detection time, and suggests halving it.
 fn about_speed(reason: Reason, setting: &'static str) -> Reason {
     reason.setting(setting).what_if(WhatIf::new("why-membership-if-sooner").scale(setting, 0.5))
 }

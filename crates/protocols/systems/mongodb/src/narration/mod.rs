@@ -13,7 +13,7 @@ use crate::{Config, Preference, ReadConcern, ReplicaSet, Server, State, WriteCon
 pub(crate) static NARRATOR: Narrator =
     Narrator::new(narrate, decide).with_costs(&[Cost::Peak("behind"), Cost::Increase("rolled_back")]);
 
-/// What a replica set is used for.
+/// The purpose of a replica set.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Purpose {
     /// It is the whole cluster, and has all the parameters.

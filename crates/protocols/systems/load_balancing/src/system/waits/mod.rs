@@ -105,7 +105,7 @@ impl<'a> Tiers<'a> {
         }
     }
 
-    /// What the algorithm looks at when it picks a backend, which decides how it treats a failing one.
+    /// The criterion by which the algorithm picks a backend, which decides how it treats a failing one.
     fn policy(&self) -> &'static str {
         let settings = self.context.settings();
         match self.algorithm() {
