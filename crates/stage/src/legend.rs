@@ -92,12 +92,14 @@ pub fn legend(snapshot: &Snapshot) -> Vec<LegendItem> {
             painter.line(across.clone(), Color::STRONG_LINE.stroke(1.4).dotted());
         },
     );
-    let has_timer = snapshot.actors.iter().any(|actor| actor.timer.is_some() && actor.status == Status::Up);
+    let timed = snapshot.actors.iter().find(|actor| actor.timer.is_some() && actor.status == Status::Up);
     add(
-        has_map && has_timer && snapshot.scene.machines.is_empty(),
+        has_map && timed.is_some() && snapshot.scene.machines.is_empty(),
         &text!("scene-legend-timer"),
         &|painter| {
-            painter.line(center.arc(7.0, 0.0, 0.7), Color::STRONG_LINE.stroke(2.0));
+            if let Some(actor) = timed {
+                painter.line(center.arc(7.0, 0.0, 0.7), actor.timer_stroke());
+            }
         },
     );
     items.truncate(MAX_LEGEND_ITEMS);

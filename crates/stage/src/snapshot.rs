@@ -2,8 +2,10 @@
 
 use netsplit_sim::declare::MessageKind;
 use netsplit_sim::scene::overlay::RingOverlay;
-use netsplit_sim::scene::{Chip, Machine, Note, Scene};
+use netsplit_sim::scene::{Chip, Machine, Note, Scene, Tone};
 use netsplit_sim::view::Mark;
+
+use crate::shape::{Color, Stroke};
 
 /// The state of a run at one instant, ready to be laid out.
 #[derive(Clone, Debug)]
@@ -168,6 +170,15 @@ pub struct Actor {
 }
 
 impl Actor {
+    /// Whether its timer is a deadline that something is waiting for, as opposed to a routine timeout.
+    pub(crate) fn is_counting_down(&self) -> bool {
+        self.timer.is_some() && self.state.tone == Tone::Warning
+    }
+
+    pub(crate) fn timer_stroke(&self) -> Stroke {
+        if self.is_counting_down() { Color::WARNING.stroke(3.0) } else { Color::STRONG_LINE.stroke(2.0) }
+    }
+
     /// Creates a running server without a kind or a state.
     pub fn new(id: u32, name: String) -> Self {
         Self {

@@ -419,6 +419,8 @@ export interface SettingName {
   /** The real product's name for the setting if `is_product_name`, and otherwise its label. */
   name: string;
   is_product_name: boolean;
+  /** Its name in plain words. */
+  label: string;
 }
 
 export interface ExplanationStep {

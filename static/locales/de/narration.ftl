@@ -45,4 +45,4 @@ why-time-left = noch { $left }
 why-tally = { $have } von { $need }
 caption-at = Bei { $time }:
 caption-what-happened = Was ist passiert?
-caption-setting = Diese Einstellung ändern
+caption-setting = „{ $name }“ ändern

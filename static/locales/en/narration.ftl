@@ -58,4 +58,4 @@ why-tally = { $have } of { $need }
 
 caption-at = At { $time }:
 caption-what-happened = What happened
-caption-setting = Change this setting
+caption-setting = Change “{ $name }”

@@ -45,4 +45,4 @@ why-time-left = quedan { $left }
 why-tally = { $have } de { $need }
 caption-at = En { $time }:
 caption-what-happened = Qué pasó
-caption-setting = Cambiar este ajuste
+caption-setting = Cambiar «{ $name }»

@@ -309,6 +309,16 @@ fn declare_preset(algorithm: &Algorithm, preset: &Preset) -> PresetDecl {
     }
 }
 
+/// Returns the product's name for a parameter, such as `min.insync.replicas`, if that name sets nothing else and takes
+/// the same values.
+pub fn real_name<'a>(names: &'a ProductNames, param: &str) -> Option<&'a str> {
+    let is_exact = |alias: &&AliasDecl| {
+        let sets_others = names.aliases.iter().any(|other| other.name == alias.name && other.param != param);
+        alias.param == param && !sets_others && (alias.values.is_empty() || alias.name == param)
+    };
+    names.aliases.iter().find(is_exact).map(|alias| alias.name.as_str())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

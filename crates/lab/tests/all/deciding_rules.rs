@@ -35,7 +35,7 @@ fn an_explanation_names_the_deciding_rule() {
         case("kafka-controllers", &["the controllers have no majority: 1 of 3"], &[]),
         case(
             "mongodb-arbiter",
-            &["needs both members that hold data", "w Majority → 1"],
+            &["needs both members that hold data", "Write concern Majority → 1"],
             &["on the conditions"],
         ),
         case("zookeeper-partition", &["syncLimit × tickTime = 5 × 2 s", "syncLimit 5 → 2"], &[]),

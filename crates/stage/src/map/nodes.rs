@@ -112,11 +112,12 @@ fn draw_circle(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, dens
         painter.circle(center, radius - 3.5, None, Some(color.stroke(1.2).dashed()));
     }
     let arc = match actor.mark {
-        Mark::Joining(permille) => Some((f64::from(permille) / 1000.0, color)),
-        _ => actor.timer.map(|remaining| (f64::from(remaining), Color::STRONG_LINE)),
+        Mark::Joining(permille) => Some((f64::from(permille) / 1000.0, color.stroke(2.0))),
+        _ => actor.timer.map(|remaining| (f64::from(remaining), actor.timer_stroke())),
     };
-    if let Some((fraction, color)) = arc.filter(|_| is_up && density.state_height > 0.0) {
-        painter.line(center.arc(radius + 3.5, 0.0, fraction.clamp(0.0, 1.0)), color.stroke(2.0));
+    let has_room = density.state_height > 0.0 || actor.is_counting_down();
+    if let Some((fraction, stroke)) = arc.filter(|_| is_up && has_room) {
+        painter.line(center.arc(radius + 3.5, 0.0, fraction.clamp(0.0, 1.0)), stroke);
     }
     if actor.has_crown() {
         let scale = (density.crown_height / 18.0).max(0.35);

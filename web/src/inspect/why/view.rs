@@ -159,7 +159,9 @@ fn sections(why: &Why, inquiry: &Inquiry, explanation: &Explanation, cx: &Contex
 }
 
 fn setting_name(setting: &SettingName) -> El {
-    el(if setting.is_product_name { "code" } else { "span" }).child(&setting.name)
+    el(if setting.is_product_name { "code" } else { "span" })
+        .attr("title", &setting.label)
+        .child(&setting.name)
 }
 
 fn rule_text(rule: &str, setting: Option<&SettingName>) -> El {

@@ -26,15 +26,17 @@ pub fn caption(shown: &ShownCaption, cx: &Context) -> El {
     let (text, time) = shown.first_line(cx.run.panels.now);
     let time =
         time.map(|time| el("time").child(translate("caption-at", &[("time", format_time(time))])).child(" "));
-    let setting = statement.setting.as_ref().map(|setting| setting_link(setting, cx));
+    // The home page has no settings.
+    let setting =
+        statement.setting.as_ref().filter(|_| cx.ui.mode != Mode::Welcome).map(|it| setting_link(it, cx));
     // The first line of a standing rule or a violation is not about the setting.
     let is_about_rule =
         matches!(kind, CaptionKind::Rule | CaptionKind::Violation) && !statement.rule.is_empty();
     let (first_setting, second_setting) = if is_about_rule { (None, setting) } else { (setting, None) };
     let line = |before: Option<El>, text: &str, setting: Option<El>| {
         let Some(setting) = setting else { return el("p").child(before).child(text.to_owned()) };
-        let name = el("span").child(" (").child(setting).child(")");
-        el("p").child(before).child(text.trim_end_matches('.').to_owned()).child(name)
+        let name = el("span").child("(").child(setting).child(")");
+        el("p").child(before).child(text.trim_end_matches('.').to_owned()).child(" ").child(name)
     };
     let lines = el("div")
         // A new sentence gets a new element, which fades in.
@@ -76,8 +78,12 @@ fn setting_link(setting: &SettingName, cx: &Context) -> El {
         }
         _ => None,
     };
-    let link = link.map(|link| link.attr("title", raw_message("caption-setting")));
-    link.unwrap_or_else(|| el("span")).class(class).child(&setting.name)
+    let title = if link.is_some() {
+        translate("caption-setting", &[("name", setting.label.clone())])
+    } else {
+        setting.label.clone()
+    };
+    link.unwrap_or_else(|| el("span")).class(class).attr("title", title).child(&setting.name)
 }
 
 fn report_button(cx: &Context) -> Option<El> {

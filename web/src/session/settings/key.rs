@@ -1,9 +1,10 @@
 //! A system's key settings, and the names that the real product has for its settings.
 
 use netsplit_lab::capabilities_of;
+pub use netsplit_lab::catalog::declarations::real_name;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::catalogue::Catalogue;
-use netsplit_lab::scenario::product::{AliasDecl, ProductNames};
+use netsplit_lab::scenario::product::ProductNames;
 
 use super::difference::Difference;
 use super::params;
@@ -27,16 +28,6 @@ pub fn product_names(catalog: &Catalogue, scenario: &Scenario) -> ProductNames {
     let mut algorithms = pattern.into_iter().flat_map(|pattern| &pattern.algorithms);
     let algorithm = algorithms.find(|algorithm| algorithm.id == scenario.system.algorithm);
     algorithm.map(|algorithm| algorithm.names().clone()).unwrap_or_default()
-}
-
-/// Returns the product's name for a parameter, such as `min.insync.replicas`, if that name sets nothing else and takes
-/// the same values.
-pub fn real_name<'a>(names: &'a ProductNames, param: &str) -> Option<&'a str> {
-    let is_exact = |alias: &&AliasDecl| {
-        let sets_others = names.aliases.iter().any(|other| other.name == alias.name && other.param != param);
-        alias.param == param && !sets_others && (alias.values.is_empty() || alias.name == param)
-    };
-    names.aliases.iter().find(is_exact).map(|alias| alias.name.as_str())
 }
 
 #[cfg(test)]

@@ -1,6 +1,5 @@
 //! Renders one reason in the active language.
 
-use netsplit_protocols::parts::aliases::Alias;
 use netsplit_protocols::parts::names;
 use netsplit_protocols::parts::narration::Countdown;
 use netsplit_protocols::registry::Algorithm;
@@ -11,6 +10,7 @@ use netsplit_sim::watch::Violation;
 use serde::{Deserialize, Serialize};
 
 use super::reasons::RunReason;
+use crate::catalog::declarations::{catalog, real_name};
 use crate::i18n::numbers::{HOUR, decimal_separator, format_count, format_duration};
 use crate::i18n::text::{has_message, render_text, translate};
 use crate::i18n::{labels, nodes};
@@ -56,6 +56,8 @@ pub struct SettingName {
     pub name: String,
     /// Whether `name` is the product's, which is shown as code.
     pub is_product_name: bool,
+    /// Its name in plain words.
+    pub label: String,
 }
 
 /// One node's part in a wait.
@@ -94,25 +96,25 @@ fn countdown_args(countdown: &Countdown) -> Args {
         100..1_000 => SECOND,
         _ => 10_u64.pow(limit.max(10).ilog10() - 1),
     };
+    // Both times are rounded from the same instant, so that they add up to the limit.
+    let (limit, elapsed) = (round_to_digits(limit), elapsed - elapsed % precision);
     let round = |nanos: u64| match nanos - nanos % precision {
         0 => format!("0 {}", if limit < SECOND { "ms" } else { "s" }),
         nanos => format_duration(nanos),
     };
     let args = [
         ("elapsed", round(elapsed)),
-        ("left", round(limit - elapsed)),
-        ("limit", format_digits(round_to_digits(limit), 3)),
+        ("left", round(limit.saturating_sub(elapsed))),
+        ("limit", format_digits(limit, 3)),
     ];
     args.map(|(name, value)| (name.to_owned(), value)).into()
 }
 
-/// Returns the product's name for a parameter, if that name sets nothing else and takes the same values.
-pub(crate) fn product_name(algorithm: &Algorithm, param: &str) -> Option<&'static str> {
-    let is_exact = |alias: &&Alias| {
-        let sets_others = algorithm.aliases.iter().any(|it| it.name == alias.name && it.param != param);
-        alias.param == param && !sets_others && (alias.values.is_empty() || alias.name == param)
-    };
-    algorithm.aliases.iter().find(is_exact).map(|alias| alias.name)
+/// Returns the product's name for a parameter. A single letter says too little without its label.
+fn product_name(algorithm: &Algorithm, param: &str) -> Option<&'static str> {
+    let declared =
+        catalog().pattern(algorithm.pattern.id)?.algorithms.iter().find(|it| it.id == algorithm.id)?;
+    real_name(declared.names(), param).filter(|name| name.len() > 1)
 }
 
 fn describe_value(instance: &Instance, param: &Param) -> Option<String> {
@@ -200,14 +202,12 @@ impl Experiment {
 
     /// Names the setting with this id. That of a design's service or step has no other name than its id.
     pub(crate) fn setting_name(&self, id: &str) -> SettingName {
-        let (name, is_product_name) = match self.find_param(id) {
-            None => (id.to_owned(), true),
-            Some((instance, param)) => match product_name(instance.algorithm(), param.id) {
-                Some(name) => (name.to_owned(), true),
-                None => (labels::param(instance.algorithm(), param), false),
-            },
-        };
-        SettingName { id: id.to_owned(), name, is_product_name }
+        let (label, real_name) =
+            self.find_param(id).map_or((id.to_owned(), Some(id)), |(instance, param)| {
+                (labels::param(instance.algorithm(), param), product_name(instance.algorithm(), param.id))
+            });
+        let name = real_name.unwrap_or(&label).to_owned();
+        SettingName { id: id.to_owned(), name, is_product_name: real_name.is_some(), label }
     }
 
     /// Says that one of the run's systems has a planted bug, if it has.

@@ -56,8 +56,10 @@ pub(super) fn report(run: &mut Experiment, incident: &Incident, faults: &[FaultB
     // The ending has the open wait. Its start needs another step only if it read differently, and something followed it.
     let is_open = |it: &Episode| open_wait.is_some_and(|wait| wait.first.id() == it.first.id());
     let has_changed = |it: &Episode| run.statement(&it.first).text != run.statement(&it.last).text;
-    reactions.retain(|it| !is_open(it) || (it.kind() == ReasonKind::Blocking && has_changed(it)));
-    reactions.pop_if(|last| is_open(last));
+    let latest = reactions.last().map_or(0, |it| it.from);
+    reactions.retain(|it| {
+        !is_open(it) || (it.kind() == ReasonKind::Blocking && it.from < latest && has_changed(it))
+    });
     steps.extend(reactions.iter().map(|it| incident.draft(it.from, &it.first)));
     steps.extend(outcome.recovery().map(|time| recovery_step(incident, outcome, time)));
     let ending = match (open_wait, tolerated) {
