@@ -109,6 +109,7 @@ fn a_counterexample_is_explained_in_german() {
         [
             "Nachrichten von n5 (der Leader) an n1 werden blockiert.",
             "c2 schreibt x = 2, und n2 bestätigt den Write.",
+            "n1 hört n5 nicht, nimmt aber noch Clients an: 2.7 s von 10 s.",
             "c1 liest x, und n1 liefert 1, obwohl der Write x = 2 schon vor Beginn des Lesens bestätigt war."
         ]
     );

@@ -57,6 +57,7 @@ fn a_counterexample_is_explained_in_spanish() {
         [
             "Se bloquean los mensajes de n5 (el líder) a n1.",
             "c2 escribe x = 2 y n2 confirma la escritura.",
+            "n1 no oye a n5, pero aún acepta clientes: 2.7 s de 10 s.",
             "c1 lee x y n1 devuelve 1, aunque la escritura x = 2 se confirmó antes de que empezara esta lectura."
         ]
     );

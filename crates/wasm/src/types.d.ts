@@ -459,6 +459,8 @@ export interface Explanation {
   ending: "recovered" | "waiting" | "unaffected" | "failed" | "unexplained" | null;
   /** The rule that decided the outcome, and the setting behind it. */
   rule: string;
+  /** Whether that is only the rule by which the system always works, because none was more specific. */
+  is_rule_general: boolean;
   setting: SettingName | null;
   /** The index of the step that has that rule, if one has. */
   deciding_step: number | null;

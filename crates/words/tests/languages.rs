@@ -148,6 +148,9 @@ const ALWAYS_PLURAL: &[&str] = &[
     "traces-long-list",
     "unreached",
     "unreached.detail",
+    "why-design-repeats",
+    "why-lb-backlog",
+    "why-mongodb-slow-needed.rule",
 ];
 
 /// Removes the select expressions (U+0003 to U+0006) from a compiled text. Those already distinguish singular

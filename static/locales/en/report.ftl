@@ -14,6 +14,7 @@ report-after = { $count ->
  }
 report-requests-no-requests = No request has ended since the fault
 report-requests-unharmed = No request failed or was unusually slow
+report-requests-other-costs = No request failed or was slow, but the fault had other costs
 report-requests-no-worse = About as many requests failed or were slow as without the fault
 report-requests-worse = More requests failed or were slow than without the fault
 report-requests-resumed = Requests resumed { $time } { $after }
@@ -29,7 +30,9 @@ report-requests-degraded = Some requests { $trouble ->
    *[both] still fail or are slow
  } { $time } { $after }
 report-requests-down = No request has succeeded for { $time }
-report-work-unharmed = The fault did not hold up the system
+report-work-unharmed = The system kept working as usual
+report-work-other-costs = The system kept working, but the fault had a cost
+report-work-finished = The work was finished about { $time } { $after }
 report-work-normal = The system was back to normal about { $time } { $after }
 report-work-degraded = The system is still degraded { $time } { $after }
 report-work-down = The system has been stalled for about { $time }
@@ -59,8 +62,9 @@ report-resumes = { $nodes } { $count ->
 report-partition-heals = The partition heals.
 report-step-resumed = A request succeeds again.
 report-step-partly-resumed = Some requests succeed again.
-report-step-last-trouble = The last failed or slow request ends.
-report-step-work-resumes = The system is no longer held up.
+report-step-normal = Requests are back to normal.
+report-step-work-resumes = The system is no longer stalled or degraded.
+report-step-work-finished = The work is finished.
 report-no-target = The fault changes nothing, because its target is missing or already in that state.
 report-no-writes = The node writes nothing to its disk in this run, so it does not notice.
 report-no-work = Requests take exactly as long as without the fault, because none of them waits for that node's processor.
@@ -102,11 +106,14 @@ report-cost-increase = { $name }
 report-if-prevents = The violation does not occur.
 report-if-still-violated = It does not help. The violation still occurs.
 report-if-no-help = It does not help.
+report-if-little-help = It helps only a little.
+report-if-worse = It makes things worse.
 report-if-figure = { $name }: { $new } instead of { $old }.
 
 ## Headings
 
 report-heading-rule = The deciding rule
+report-heading-general-rule = The system's general rule
 report-heading-cost = Cost
 report-heading-this-run = This run
 report-heading-no-fault = No fault

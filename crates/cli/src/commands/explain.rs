@@ -41,6 +41,12 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<(), Failure> {
         return output::print_json(&explanation);
     }
     output::print_line(&explanation.to_string())?;
+    if let Some(last) = explanation.faults.last().filter(|_| explanation.ending.is_none()) {
+        output::print_line(&format!(
+            "For all that followed a fault, add its number, as in --fault {}",
+            last.number
+        ))?;
+    }
     let Some(what_if) =
         explanation.what_if.first().filter(|it| it.helps).map(|it| &it.params).or(explanation.fix.as_ref())
     else {
@@ -50,5 +56,10 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<(), Failure> {
         .iter()
         .map(|(id, value)| format!("--set {id}={}", value.to_string().trim_matches('"')))
         .collect();
-    output::print_line(&format!("To replay it with the fix, add this to `netsplit run`: {}", flags.join(" ")))
+    let is_fix = explanation.promise.is_some() && explanation.fix.is_some();
+    let change = if is_fix { "the fix" } else { "other settings" };
+    output::print_line(&format!(
+        "To replay it with {change}, add this to `netsplit run`: {}",
+        flags.join(" ")
+    ))
 }

@@ -84,8 +84,11 @@ fn a_stale_read_is_explained_by_the_fault_the_new_leader_and_the_write() {
             "n1 (the leader) and c1 are cut off from the other nodes.",
             "c1 writes x = 9, and n1 acknowledges the write.",
             "n2 takes over as the leader of epoch 2.",
+            "n1 still acts as the leader, although n2 has taken over in epoch 2.",
             "c2 reads x, and n2 finds no value, although the write x = 9 was acknowledged before this read began. \
-             This is allowed, because the system does not guarantee “Linearizability” with these settings.",
+             This is allowed, because the system does not guarantee “Linearizability” with these settings. \
+             A leader answers requests without checking that it is still the leader. After a pause or a partition \
+             it may have been replaced, so it can return an old value.",
         ]
     );
     let bars = counterexample.lanes.iter().flat_map(|lane| {
@@ -98,7 +101,7 @@ fn a_stale_read_is_explained_by_the_fault_the_new_leader_and_the_write() {
             ("Leaders", "n1, epoch 1", BarStyle::Leader, None),
             ("Leaders", "n2, epoch 2", BarStyle::Leader, Some(2)),
             ("Clients", "write x = 9", BarStyle::Operation, Some(1)),
-            ("Clients", "stale read of x", BarStyle::Violation, Some(3)),
+            ("Clients", "stale read of x", BarStyle::Violation, Some(4)),
         ]
     );
 }
@@ -114,7 +117,7 @@ fn an_assumption_that_is_not_met_is_named() {
     );
     let assumption =
         "“every clock's error is within its reported uncertainty”, which does not hold in this run.";
-    assert!(sentences.last().is_some_and(|last| last.ends_with(assumption)), "{sentences:#?}");
+    assert!(sentences.last().is_some_and(|last| last.contains(assumption)), "{sentences:#?}");
 }
 
 #[test]

@@ -92,7 +92,7 @@ fn a_longer_log_loses_a_vote_by_its_last_term() {
 fn a_leader_does_not_say_that_it_hears_from_itself() {
     let system = json!({"algorithm": "raft", "nodes": 3, "params": {"pre_vote": true}});
     let faults = ["n1", "n2", "n3"].into_iter().zip([3, 6, 9]).map(|(node, at)| {
-        json!({"at": format!("{at}s"), "for": "2s", "kind": "cut", "from": "leader", "to": node})
+        json!({"at": format!("{at}s"), "for": "2s", "kind": "cut", "link": format!("leader>{node}")})
     });
     let document = json!({"duration": "12s", "system": system, "faults": Vec::from_iter(faults)});
     let refusals = refusals(&read(&document.to_string(), catalog()).expect("valid"), 12 * SECOND);

@@ -14,9 +14,10 @@ fn collect_files(folder: &Path, extension: &str, files: &mut Vec<(String, String
             collect_files(&path, extension, files);
         } else if path.extension().is_some_and(|e| e == extension) {
             let text = std::fs::read_to_string(&path).expect("text");
-            // Leave out the test code at the end of the file.
-            let shipped = text.split("#[cfg(test)]").next().unwrap_or_default().to_owned();
-            files.push((path.display().to_string(), shipped));
+            // Leave out the module's documentation, and the test code at the end of the file.
+            let shipped = text.split("#[cfg(test)]").next().unwrap_or_default();
+            let code = shipped.lines().filter(|line| !line.starts_with("//!"));
+            files.push((path.display().to_string(), Vec::from_iter(code).join("\n")));
         }
     }
 }
@@ -54,7 +55,11 @@ fn no_message_is_missing() {
             // A vocabulary lists several ids, and some plain words, in one literal.
             ids.extend(texts.flat_map(str::split_whitespace).filter(|word| word.contains('-')));
         }
-        missing.extend(ids.iter().filter(|id| !text::has_message(id)).map(|id| format!("{path}: {id}")));
+        missing.extend(
+            ids.iter()
+                .filter(|id| !id.is_empty() && !text::has_message(id))
+                .map(|id| format!("{path}: {id}")),
+        );
     }
     assert!(missing.is_empty(), "in no locale:\n{}", missing.join("\n"));
 }

@@ -116,8 +116,13 @@ fn update_button(inquiry: &Inquiry, cx: &Context) -> Option<El> {
 fn sections(why: &Why, inquiry: &Inquiry, explanation: &Explanation, cx: &Context) -> El {
     let paragraph = |text: &String| (!text.is_empty()).then(|| el("p").child(text));
     let is_harm = !is_about_fault(inquiry);
-    let rule = (explanation.deciding_step.is_none() && !explanation.rule.is_empty())
-        .then(|| el("p").class("deciding").child(rule_text(&explanation.rule, explanation.setting.as_ref())));
+    let rule = (explanation.deciding_step.is_none() && !explanation.rule.is_empty()).then(|| {
+        el("p").class("deciding").child(rule_text(
+            explanation,
+            &explanation.rule,
+            explanation.setting.as_ref(),
+        ))
+    });
     let steps = explanation
         .steps
         .iter()
@@ -164,9 +169,9 @@ fn setting_name(setting: &SettingName) -> El {
         .child(&setting.name)
 }
 
-fn rule_text(rule: &str, setting: Option<&SettingName>) -> El {
+fn rule_text(explanation: &Explanation, rule: &str, setting: Option<&SettingName>) -> El {
     let setting = setting.map(|setting| fragment().child(" (").child(setting_name(setting)).child(")"));
-    let heading = el("b").child(raw_message("report-heading-rule")).child(": ");
+    let heading = el("b").child(explanation.rule_heading()).child(": ");
     fragment().child(heading).child(rule.to_owned()).child(setting)
 }
 
@@ -175,9 +180,9 @@ fn step_item(why: &Why, explanation: &Explanation, index: usize, step: &Step, cx
     let label = Some(step.kind.label()).filter(|label| !label.is_empty());
     let rule = match () {
         () if step.rule.is_empty() => None,
-        () if explanation.deciding_step == Some(index) => {
-            Some(el("span").class("deciding").child(rule_text(&step.rule, step.setting.as_ref())))
-        }
+        () if explanation.deciding_step == Some(index) => Some(
+            el("span").class("deciding").child(rule_text(explanation, &step.rule, step.setting.as_ref())),
+        ),
         () => (why.step == Some(index)).then(|| el("small").child(&step.rule)),
     };
     let text = el("span")

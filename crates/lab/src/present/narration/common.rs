@@ -1,16 +1,38 @@
-//! The waits that any system can have, because they concern only its clients or the engine's worker queues.
+//! The waits that any system can have, because they concern only its clients, its links or the engine's worker queues.
 
 use netsplit_protocols::parts::narration::{NarrationContext, Reason};
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::Mode;
+use netsplit_sim::fault::{Entry, FaultKind};
 use netsplit_sim::view::{Arg, Text};
 
 use crate::run::experiment::Experiment;
 
-/// The id of the wait in which only the clients' timeout holds things up. Any reason of the system itself says more.
-pub(crate) const CLIENTS_WAIT: &str = "why-clients-wait";
+const CLIENTS_WAIT: &str = "why-clients-wait";
+const LOSS: &str = "why-loss";
+const LATENCY: &str = "why-latency";
 /// A shorter queue is not worth a caption.
 const MIN_BACKLOG: u32 = 8;
+
+/// Whether the wait with this id is a last resort. Any reason of the system itself says more.
+pub(crate) fn is_fallback(id: &str) -> bool {
+    [CLIENTS_WAIT, LOSS, LATENCY].contains(&id)
+}
+
+/// Describes the newest fault that makes links lossy or slow.
+pub(super) fn network_wait(context: &NarrationContext<'_>) -> Option<Reason> {
+    let describe = |index: &_| {
+        let Entry::Fault(fault) = &context.core.entries[*index as usize] else { return None };
+        match fault.kind {
+            FaultKind::Loss(share) => {
+                Some(Text::new(LOSS).with("percent", ((share * 100.0).round() as u64).max(1)))
+            }
+            FaultKind::Latency(delay) => Some(Text::new(LATENCY).with("delay", Arg::Time(delay))),
+            _ => None,
+        }
+    };
+    context.core.active.iter().rev().find_map(describe).map(Reason::degrading)
+}
 
 pub(super) fn common_waits(context: &NarrationContext<'_>, algorithm: &Algorithm) -> Vec<Reason> {
     let core = context.core;

@@ -5,7 +5,7 @@ use netsplit_protocols::registry;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::view::{Arg, Text};
 
-use super::common::{clients_wait, common_waits};
+use super::common::{clients_wait, common_waits, network_wait};
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
 use crate::run::recording::records::{LogEvent, LogRecord};
@@ -83,7 +83,8 @@ impl Experiment {
             } else if !self.capabilities.traces_requests {
                 reasons.extend(common_waits(&context, instance.algorithm()));
                 if reasons.iter().all(|it| !matches!(it.kind, ReasonKind::Blocking | ReasonKind::Degrading)) {
-                    reasons.extend(clients_wait(self));
+                    let copes = reasons.iter().any(|it| it.kind == ReasonKind::Tolerated);
+                    reasons.extend(network_wait(&context).filter(|_| !copes).or_else(|| clients_wait(self)));
                 }
             }
             // No node is up before its first event, but nothing is wrong yet.

@@ -32,11 +32,13 @@ pub struct Explanation {
     pub ending: Option<Ending>,
     /// The rule that decided the outcome. May be empty.
     pub rule: String,
+    /// Whether that is only the rule by which the system always works, because none was more specific.
+    pub is_rule_general: bool,
     /// The setting behind that rule.
     pub setting: Option<SettingName>,
     /// The index of the step that has that rule, if one has.
     pub deciding_step: Option<usize>,
-    /// The effect of the faults on clients, such as "Requests resumed 7.19 s after the fault". Empty without faults.
+    /// The effect of the faults on clients, such as "Requests resumed 7.19 s after the fault". May be empty.
     pub outcome: String,
     /// The time from the fault to the recovery, divided by the decisions in between.
     pub phases: Vec<Phase>,
@@ -206,6 +208,14 @@ impl Explanation {
         fixes::apply(scenario, self.fix.as_ref()?)
     }
 
+    /// The words that introduce [`Self::rule`].
+    pub fn rule_heading(&self) -> String {
+        translate(
+            if self.is_rule_general { "report-heading-general-rule" } else { "report-heading-rule" },
+            &[],
+        )
+    }
+
     /// Says how the claims were checked. Empty if there was nothing to check.
     pub fn method(&self) -> String {
         let args = [("count", self.replays.to_string()), ("time", format_time(self.replayed_until_ns))];
@@ -283,11 +293,11 @@ impl fmt::Display for Explanation {
             let text = with_setting(&step.text, step.setting.as_ref());
             write!(f, "\n{number:>3}. {:>9}  {text}", format_time(step.at_ns))?;
             if self.deciding_step == Some(number - 1) && !step.rule.is_empty() {
-                write!(f, "\n{:16}{}: {}", "", heading("rule"), step.rule)?;
+                write!(f, "\n{:16}{}: {}", "", self.rule_heading(), step.rule)?;
             }
         }
         if !self.rule.is_empty() && self.deciding_step.is_none() {
-            write!(f, "\n\n{}: {}", heading("rule"), with_setting(&self.rule, self.setting.as_ref()))?;
+            write!(f, "\n\n{}: {}", self.rule_heading(), with_setting(&self.rule, self.setting.as_ref()))?;
         }
         if !self.cause.is_empty() {
             write!(f, "\n\n{}", self.cause)?;

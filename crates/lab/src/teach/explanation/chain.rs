@@ -73,7 +73,7 @@ pub(super) fn account(case: &mut Case, causes: &Causes) -> Account {
         drafts.extend(statements);
     } else if let Some(incident) = &incident {
         // At one instant, the state of the system comes before what it does to a request.
-        let reasons = reason_steps(incident, &drafts, &last, deciding.as_ref());
+        let reasons = reason_steps(incident, &drafts, &last, aspect, deciding.as_ref());
         let faults = drafts.iter().take_while(|draft| draft.topic == Topic::Disturbance).count();
         drafts.splice(faults..faults, reasons);
     }
@@ -98,7 +98,7 @@ pub(crate) fn add_reasons(run: &Experiment, violation: &Violation, drafts: &mut 
     let harm = &violation.step;
     let Some(incident) = observe(run, drafts, harm, &[], harm.at) else { return String::new() };
     let deciding = incident.deciding_reason(harm, safety_aspect(violation));
-    drafts.extend(reason_steps(&incident, drafts, harm, deciding.as_ref()));
+    drafts.extend(reason_steps(&incident, drafts, harm, safety_aspect(violation), deciding.as_ref()));
     let Some(reason) = deciding else { return String::new() };
     match drafts.iter_mut().rfind(|step| step.reason_id == Some(reason.id())) {
         Some(step) => step.detail = step.rule.clone(),
@@ -141,12 +141,12 @@ fn reason_steps(
     incident: &Incident,
     drafts: &[Draft],
     harm: &Draft,
+    aspect: Option<Aspect>,
     deciding: Option<&RunReason>,
 ) -> Vec<Draft> {
     let evidence = drafts.iter().chain([harm]).filter(|draft| draft.topic != Topic::Disturbance);
-    let involved: Vec<String> = evidence.flat_map(|draft| draft.subjects.clone()).collect();
     let room = PREFERRED_STEPS.saturating_sub(drafts.len() + 1).clamp(*REASONS.start(), *REASONS.end());
-    let mut episodes = incident.episodes_before(harm, &involved, room);
+    let mut episodes = incident.episodes_before(harm, aspect, &Vec::from_iter(evidence), room);
     if let Some(deciding) = deciding.filter(|it| episodes.iter().all(|episode| episode.first.id() != it.id()))
     {
         episodes

@@ -32,6 +32,7 @@ pub(super) const SAME_TIME: u64 = MILLISECOND;
 const OTHER_SEEDS: u64 = 3;
 /// Failures go on to the end if there is one in the last of this many parts of the time since the first fault.
 const FINAL_SHARE: u64 = 20;
+const MIN_TYPICAL_FAILURES: u64 = 5;
 const DURABLE: &str = "durable";
 
 pub(super) enum Harm {
@@ -251,6 +252,13 @@ fn find_harm(run: &Experiment, question: &Question) -> Result<Harm, SearchError>
                 let sorts_later = [result.grade != Grade::Broken, result.aspect != "durability", is_minor];
                 small::sort_key(sorts_later.map(u32::from))
             });
+            // An allowed violation that only precedes the faults says nothing about them.
+            results.retain(|result| {
+                result.grade == Grade::Broken
+                    || numbered_faults(run).is_empty()
+                    || result.first.is_none_or(|(_, time)| time >= since)
+                    || after_latest_fault(run, &result.id).is_some()
+            });
             if let Some(worst) = results.first() {
                 return find_violation(run, &worst.id);
             }
@@ -261,8 +269,9 @@ fn find_harm(run: &Experiment, question: &Question) -> Result<Harm, SearchError>
             let failures_before =
                 |time: u64| FailedRequest::last(run, &|it| it.ended < time).map_or(0, |it| it.number);
             let (earlier, all) = (failures_before(since), failures_before(u64::MAX));
-            // The requests that failed before the first fault say nothing about it.
-            if earlier == all || run.capabilities.script.is_some() {
+            // The same holds for failed requests. A few of them are not typical of anything.
+            let min_failures = if numbered_faults(run).is_empty() { 1 } else { MIN_TYPICAL_FAILURES };
+            if all - earlier < min_failures || run.capabilities.script.is_some() {
                 return find_faults(run, None);
             }
             // If the failures never end, the last one also shows why they do not.

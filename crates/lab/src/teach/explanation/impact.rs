@@ -36,13 +36,16 @@ pub(crate) struct Impact {
     pub latencies: LatencyHistogram,
     /// Whether a slow request is waiting at `now`.
     is_overdue: bool,
+    has_active_fault: bool,
     last_trouble: Option<u64>,
     last_success: u64,
     /// The longest time between two successes, and the longest that a troubled request has a part in.
     longest_gap: u64,
     longest_outage: Option<Period>,
-    /// The end of the troubled requests that follow that outage without a break.
+    /// The end of the troubled requests that follow that outage without a break, or began while a wait was blocking.
     aftermath_end: u64,
+    /// The last time at which a wait was blocking requests.
+    pub last_blocked: u64,
     /// The latest progress of a system that reports it, and since when.
     pub progress: Option<(Progress, u64)>,
     /// The time for which its work was stalled or impaired, and when it last was.
@@ -84,11 +87,13 @@ impl Impact {
             total_latency: 0,
             latencies: LatencyHistogram::new(BUCKET_DIGITS),
             is_overdue: false,
+            has_active_fault: false,
             last_trouble: None,
             last_success: from,
             longest_gap: 0,
             longest_outage: None,
             aftermath_end: from,
+            last_blocked: from,
             progress: None,
             time_stuck: 0,
             last_stuck: None,
@@ -102,7 +107,8 @@ impl Impact {
         log.after(self.seen).filter(|it| it.failure != Some(Cause::ClientCrash)).for_each(|it| self.add(it));
         self.seen = log.total();
         self.is_overdue = run.tally().open_start_times().any(|start| start + self.slow_after < now);
-        if matches!(self.progress, Some((Progress::Stalled | Progress::Impaired, _))) {
+        self.has_active_fault = !run.simulation.core().active.is_empty();
+        if matches!(self.progress, Some((Progress::Stalled | Progress::Impaired | Progress::Failed, _))) {
             self.time_stuck += now - self.now;
             self.last_stuck = Some(now);
         }
@@ -116,7 +122,8 @@ impl Impact {
         self.count(request.latency, request.failure.is_some());
         if request.failure.is_some() || request.latency > self.slow_after {
             self.last_trouble = Some(request.time);
-            if request.time.saturating_sub(request.latency) <= self.aftermath_end + self.slow_after {
+            let start = request.time.saturating_sub(request.latency);
+            if start <= (self.aftermath_end + self.slow_after).max(self.last_blocked) {
                 self.aftermath_end = request.time;
             }
         }
@@ -167,6 +174,11 @@ impl Impact {
         }
     }
 
+    /// Whether the work was completed at this time.
+    pub(super) fn has_finished_at(&self, time: u64) -> bool {
+        self.progress == Some((Progress::Finished, time))
+    }
+
     pub(super) fn troubled(&self) -> u64 {
         self.failed + self.slow
     }
@@ -180,22 +192,30 @@ impl Impact {
         let min_outage = (usual_gap * OUTAGE_FACTOR).max(self.slow_after);
         let outage = self.longest_outage.filter(|it| it.length() > min_outage);
         let resumed = outage.map(|it| it.to);
-        // One success does not end an outage if other requests stay in trouble for long.
+        // One success does not end an outage if other requests stay in trouble for long, or are still blocked.
         let lingers = outage.is_some_and(|it| {
-            self.aftermath_end.saturating_sub(it.to) > (it.length() / 2).max(self.slow_after)
+            let allowance = if self.last_blocked > it.to + self.slow_after { 0 } else { it.length() / 2 };
+            self.aftermath_end.saturating_sub(it.to) > allowance.max(self.slow_after)
         });
+        // "Resumed" would suggest that nothing has succeeded since the fault.
+        let is_late = outage.is_some_and(|it| it.from - self.from > it.length());
         let is_worse = self.troubled() > usual + usual / 4 + 2 * usual.isqrt();
         let last = self.last_trouble.unwrap_or(self.now);
         let span = last - resumed.unwrap_or(self.from).min(last);
-        let mean_interval = if self.troubled() < MIN_SERIES { 0 } else { span / self.troubled() };
+        let is_series = self.has_active_fault && self.troubled() >= MIN_SERIES;
+        let mean_interval = if is_series { span / self.troubled() } else { 0 };
         let persists = self.is_overdue
             || self.now - last.min(self.now) < (mean_interval * QUIET_INTERVALS).max(self.slow_after);
         match resumed {
             _ if self.is_down() && self.now - self.last_success > usual_gap => {
                 Outcome::Down(self.last_success)
             }
-            _ if is_worse && persists && usual * 2 < self.troubled() => Outcome::Degraded(resumed),
-            Some(_) if lingers && usual == 0 => Outcome::Normal(last),
+            _ if is_worse && persists && usual * 2 < self.troubled() => {
+                Outcome::Degraded(resumed.filter(|_| !is_late))
+            }
+            Some(_) if lingers || is_late => {
+                Outcome::Normal(if usual == 0 { last } else { self.aftermath_end })
+            }
             Some(time) => Outcome::Resumed(time),
             None if !is_worse => Outcome::Unharmed,
             None if usual > 0 => Outcome::Worse,
@@ -223,6 +243,7 @@ impl Impact {
             Outcome::Unharmed => (if self.troubled() == 0 { "unharmed" } else { "no-worse" }, 0),
             Outcome::Worse => ("worse", 0),
             Outcome::Resumed(time) => ("resumed", time - self.from),
+            Outcome::Normal(time) if self.has_finished_at(time) => ("finished", time - self.from),
             Outcome::Normal(time) => ("normal", time - self.from),
             Outcome::Degraded(Some(time)) => ("partly-resumed", time - self.from),
             Outcome::Degraded(None) => ("degraded", self.now - self.from),

@@ -8,12 +8,14 @@ use netsplit_scenario::Scenario;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
 use netsplit_sim::time::SECOND;
+use netsplit_sim::view::{Arg, Text};
 
+use super::costs;
 use super::impact::Outcome;
 use super::observed::{Episode, Observed, Window};
 use crate::check::period::Period;
-use crate::i18n::text::translate_count;
-use crate::present::narration::common::CLIENTS_WAIT;
+use crate::i18n::text::{translate, translate_count};
+use crate::present::narration::common::is_fallback;
 use crate::present::narration::reasons::RunReason;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::entry::Origin;
@@ -91,11 +93,26 @@ impl Incident {
         self.observed.impact.outcome(self.baseline.as_ref().map(|baseline| &baseline.impact))
     }
 
+    /// Whether any figure is clearly worse than without the faults.
+    pub(super) fn is_costly(&self) -> bool {
+        self.baseline.as_ref().is_some_and(|baseline| costs::is_costly(&self.observed, baseline))
+    }
+
     /// The outcome in words. Lost writes matter more than anything else that clients experience.
     pub(super) fn headline(&self) -> String {
         let usual = self.baseline.as_ref().map_or(0, Observed::lost_writes);
         match self.observed.lost_writes() {
             lost if lost > usual => translate_count("report-lost-writes", lost),
+            _ if self.outcome() == Outcome::Unharmed
+                && self.observed.impact.troubled() == 0
+                && self.is_costly() =>
+            {
+                let has_requests = self.observed.impact.progress.is_none();
+                translate(
+                    if has_requests { "report-requests-other-costs" } else { "report-work-other-costs" },
+                    &[],
+                )
+            }
             _ => self.observed.describe(self.outcome()),
         }
     }
@@ -151,8 +168,7 @@ impl Incident {
         // An earlier fault may have left the system in the state that matters, so routine waits count too.
         let all =
             self.observed.episodes.iter().filter(|it| it.kind() == kind && it.from <= to && it.to >= from);
-        all.rev()
-            .max_by_key(|it| (it.first.id() != CLIENTS_WAIT, !self.is_routine(it), overlap(it, from, to)))
+        all.rev().max_by_key(|it| (!is_fallback(it.first.id()), !self.is_routine(it), overlap(it, from, to)))
     }
 
     /// Returns the reason that decides a harm. `aspect` is `None` if requests fail.
@@ -176,15 +192,26 @@ impl Incident {
                 .into_iter()
                 .next()
                 .or_else(|| decision(&[Decision::Discard])),
-            None => wait(ReasonKind::Blocking),
+            None => wait(ReasonKind::Blocking).filter(|it| !is_fallback(it.id())),
         };
         let refusal = || decision(&[Decision::Refuse, Decision::Discard]).filter(|_| aspect.is_none());
-        reason.or_else(|| wait(ReasonKind::Degrading)).or_else(refusal).or_else(|| self.standing_rule())
+        let last_resort =
+            || wait(ReasonKind::Blocking).filter(|_| aspect.is_none()).or_else(|| self.standing_rule());
+        reason.or_else(|| wait(ReasonKind::Degrading)).or_else(refusal).or_else(last_resort)
     }
 
-    /// Returns the `count` waits and decisions that best explain a harm. `involved` names the nodes of its evidence.
-    pub(crate) fn episodes_before(&self, harm: &Draft, involved: &[String], count: usize) -> Vec<&Episode> {
+    /// Returns the `count` waits and decisions that best explain a harm. `evidence` has its steps, without the faults.
+    pub(crate) fn episodes_before(
+        &self,
+        harm: &Draft,
+        aspect: Option<Aspect>,
+        evidence: &[&Draft],
+        count: usize,
+    ) -> Vec<&Episode> {
         let run = &self.observed.run;
+        let involved: Vec<String> = evidence.iter().flat_map(|draft| draft.subjects.clone()).collect();
+        let requests: Vec<(u64, u32)> =
+            evidence.iter().filter_map(|draft| key_and_client(run, draft)).collect();
         let is_involved =
             |it: &Episode| it.first.subjects().iter().any(|node| involved.contains(&run.node_name(*node)));
         let mut chain = self.chain();
@@ -192,9 +219,23 @@ impl Incident {
             let shard = shard_of(it.first.note.as_ref().unwrap_or(&it.first.reason.text));
             it.from <= harm.at
                 && (shard.is_none() || harm.shard.is_none() || shard == harm.shard.as_deref())
+                && it.first.note.as_ref().is_none_or(|note| !is_about_another_request(note, &requests))
                 && (self.baseline.is_some() || is_involved(it))
         });
-        // Of a repeated decision, the latest one that concerns the harm's nodes matters most.
+        // Waiting and refusing cost time, but they do not lead to wrong data.
+        let is_cautious =
+            |it: &Episode| matches!(it.kind(), ReasonKind::Blocking | ReasonKind::Decision(Decision::Refuse));
+        chain.retain(|it| aspect.is_none() || !is_cautious(it));
+        // A failure is detected once. Of another repeated decision, the latest that concerns the harm's nodes matters most.
+        let mut detections = Vec::new();
+        chain.retain(|it| {
+            let key =
+                (it.first.id(), self.observed.window.changes.iter().filter(|time| **time <= it.from).count());
+            let is_repeated = detections.contains(&key);
+            detections
+                .extend((it.kind() == ReasonKind::Decision(Decision::Detect) && !is_repeated).then_some(key));
+            !is_repeated
+        });
         chain.reverse();
         small::sort_by_key(&mut chain, |it| u64::from(!is_involved(it)));
         most_telling(chain, &[], count)
@@ -221,6 +262,23 @@ impl Incident {
             ..Draft::new(at, topic, sentence, label, subjects)
         }
     }
+}
+
+/// The key and the client of a step's operation.
+fn key_and_client(run: &Experiment, draft: &Draft) -> Option<(u64, u32)> {
+    let history = run.instance().history();
+    let record = history.records().get(draft.invoke?)?;
+    Some((history.call(record)?.key()?, *run.recorder.process_owners.get(record.process as usize)?))
+}
+
+/// Whether a note names a key or a client other than those of `requests`, which a reader would confuse with them.
+fn is_about_another_request(note: &Text, requests: &[(u64, u32)]) -> bool {
+    let arg = |wanted: &str| note.args.iter().find(|(name, _)| *name == wanted).map(|(_, arg)| arg);
+    let Some(Arg::Number(key)) = arg("key") else { return false };
+    let is_named = |request: &(u64, u32)| {
+        request.0 == *key as u64 && !matches!(arg("client"), Some(Arg::Node(client)) if *client != request.1)
+    };
+    !requests.is_empty() && !requests.iter().any(is_named)
 }
 
 fn overlap(episode: &Episode, from: u64, to: u64) -> u64 {

@@ -49,7 +49,8 @@ pub use report::key_moments;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Question {
-    /// The run's worst violation or, if it has none, a typical failed request, or else its last fault.
+    /// The run's worst violation or, if it has none, a typical failed request, or else its last fault. If the run has
+    /// faults, an allowed violation counts only if it occurs after one, and failed requests only if there are several.
     Worst,
     /// A violation of the guarantee or invariant with this id: the first after the latest fault that is followed by one.
     Promise(String),
@@ -169,6 +170,7 @@ impl Explainer {
         if let Some(reason) = &deciding {
             explanation.rule = rule_in_words(&case.run, reason);
             explanation.setting = case.run.statement(reason).setting;
+            explanation.is_rule_general = reason.kind() == ReasonKind::StandingRule;
         }
         let is_about_service =
             !matches!(&case.harm, Harm::Violation { violation, .. } if violation.aspect != Aspect::Liveness);
@@ -177,10 +179,12 @@ impl Explainer {
             case.replays += u64::from(incident.baseline.is_some());
             reasons.extend(incident.chain().into_iter().map(|episode| &episode.first));
             if let Some(baseline) = &incident.baseline {
-                explanation.outcome = incident.headline();
+                // Beside wrong data, it is no news that the requests went well.
+                if is_about_service || incident.outcome() != Outcome::Unharmed {
+                    explanation.outcome = incident.headline();
+                }
                 explanation.costs = costs::costs(&incident.observed, baseline);
-                is_costly |=
-                    incident.outcome() != Outcome::Unharmed || costs::is_costly(&incident.observed, baseline);
+                is_costly |= incident.outcome() != Outcome::Unharmed || incident.is_costly();
                 if is_about_service {
                     explanation.phases = report::phases(incident, case.run.faults());
                 }

@@ -151,6 +151,9 @@ impl Observed {
         self.impact.sample(&self.run, time, progress(&reasons).map(|(progress, _)| progress));
         reasons.retain(|it| is_wait(it.kind()));
         let is_blocked = reasons.iter().any(|it| it.kind() == ReasonKind::Blocking);
+        if is_blocked {
+            self.impact.last_blocked = time;
+        }
         for wait in reasons {
             let count = self.episodes.len();
             match self.episodes.iter_mut().rfind(|it| Some(it.to) == previous && it.is_like(&wait)) {

@@ -15,7 +15,7 @@ use crate::catalog::no_op_faults::no_op_reason;
 use crate::check::period::Period;
 use crate::i18n::nodes;
 use crate::i18n::text::translate;
-use crate::present::narration::common::CLIENTS_WAIT;
+use crate::present::narration::common::is_fallback;
 use crate::present::narration::reasons::RunReason;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::entry::Origin;
@@ -94,7 +94,11 @@ pub(super) fn report(run: &mut Experiment, incident: &Incident, faults: &[FaultB
 fn last_step(incident: &Incident, wait: &Episode, steps: &[Draft]) -> Draft {
     let (first, last) = (incident.draft(wait.from, &wait.first), incident.draft(wait.to, &wait.last));
     let at = steps.iter().map(|step| step.at).fold(wait.from, u64::max);
-    if first.sentence == last.sentence { Draft { at, ..first } } else { last }
+    match incident.outcome() {
+        Outcome::Failed(at) => Draft { at, ..first },
+        _ if first.sentence == last.sentence => Draft { at, ..first },
+        _ => last,
+    }
 }
 
 /// The wait that took the most time, or else the first decision, or else the reason that none was needed.
@@ -110,7 +114,7 @@ fn deciding_episode<'a>(
             .copied()
             .rev()
             .filter(|it| it.kind() == kind)
-            .max_by_key(|it| (it.first.id() != CLIENTS_WAIT, it.to - it.from))
+            .max_by_key(|it| (!is_fallback(it.first.id()), it.to - it.from))
     };
     let decision = |wanted| chain.iter().copied().find(|it| it.kind() == ReasonKind::Decision(wanted));
     let open_blocking = open.filter(|it| it.kind() == ReasonKind::Blocking);
@@ -172,8 +176,9 @@ fn healing_step(fault: &FaultBlock, subjects: Vec<String>) -> Draft {
 
 fn recovery_step(incident: &Incident, outcome: Outcome, time: u64) -> Draft {
     let id = match outcome {
+        _ if incident.observed.impact.has_finished_at(time) => "report-step-work-finished",
         _ if incident.observed.impact.progress.is_some() => "report-step-work-resumes",
-        Outcome::Normal(_) => "report-step-last-trouble",
+        Outcome::Normal(_) => "report-step-normal",
         Outcome::Degraded(_) => "report-step-partly-resumed",
         _ => "report-step-resumed",
     };
@@ -235,13 +240,15 @@ pub(super) fn phases(incident: &Incident, faults: Vec<FaultBlock>) -> Vec<Phase>
     // What a node does before the failure is detected is part of the wait for that.
     let detection = events.iter().find(|(_, id)| *id == "detection").map_or(0, |(time, _)| *time);
     events.retain(|(time, id)| *id != "reaction" || *time >= detection);
-    let is_work = incident.observed.impact.progress.is_some();
     let (end, last_phase) = match outcome.recovery() {
-        Some(time) => (time, Some(if is_work { "recovery" } else { "clients" })),
+        Some(time) => {
+            (time, Some(if matches!(outcome, Outcome::Resumed(_)) { "clients" } else { "recovery" }))
+        }
         None if matches!(outcome, Outcome::Down(_) | Outcome::Degraded(_)) => (window.until, Some("waiting")),
         None => (healings.iter().min().map_or(window.until, |time| time - 1), None),
     };
-    events.extend(healings.into_iter().map(|time| (time, "fault")));
+    // A decision at the instant at which a fault ends has waited for that end.
+    events.splice(..0, healings.into_iter().map(|time| (time, "fault")));
     events.retain(|(time, _)| *time <= end);
     small::sort_by_key(&mut events, |(time, _)| *time);
     // Without a decision or the end of the fault, there is nothing to divide.

@@ -5,14 +5,15 @@
 mod candidates;
 mod wording;
 
-use netsplit_checker::{Call, Event, Outcome};
+use netsplit_checker::{self as checker, Call, Event};
 use netsplit_protocols::parts::narration::WhatIf as Suggestion;
 use netsplit_scenario::catalogue::ParamDecl;
 use netsplit_scenario::design::Objective;
 use netsplit_scenario::{Params, Scenario, to_value, validate};
 
-use super::costs::paired_figures;
+use super::costs::{Figure, paired_figures};
 use super::harm::{Case, Harm, Trial};
+use super::impact::Outcome;
 use super::incident::Incident;
 use super::observed::Observed;
 use super::{Explanation, WhatIf};
@@ -134,8 +135,7 @@ impl FixSearch {
         }
         let (before, after) =
             (incident.outcome(), changed.impact.outcome(incident.baseline.as_ref().map(|it| &it.impact)));
-        let duration =
-            |outcome: super::impact::Outcome| outcome.recovery().map(|time| time - original.window.from);
+        let duration = |outcome: Outcome| outcome.recovery().map(|time| time - original.window.from);
         let is_sooner = match (duration(after), duration(before)) {
             (Some(new), Some(old)) => 5 * new < 4 * old,
             _ => before.is_unresolved() && !after.is_unresolved(),
@@ -143,7 +143,7 @@ impl FixSearch {
         let figures = paired_figures(&changed, original);
         let gain = figures.iter().find(|(new, old)| new.is_better_than(old));
         let loss = figures.iter().find(|(new, old)| old.is_better_than(new));
-        let compare = |(new, old): &(super::costs::Figure, super::costs::Figure)| {
+        let compare = |(new, old): &(Figure, Figure)| {
             translate(
                 "report-if-figure",
                 &[("name", new.label.clone()), ("new", new.text.clone()), ("old", old.text.clone())],
@@ -162,7 +162,15 @@ impl FixSearch {
                 &gain.filter(|_| !is_sooner).map(compare).unwrap_or_default(),
                 &loss.map(compare).unwrap_or_default(),
             ]),
-            false => join_sentences(&[&translate("report-if-no-help", &[]), &outcome]),
+            false => {
+                let id = match (duration(after), duration(before)) {
+                    (Some(new), Some(old)) if 4 * new > 5 * old => "report-if-worse",
+                    (Some(new), Some(old)) if 20 * new < 19 * old => "report-if-little-help",
+                    _ if is_worse => "report-if-worse",
+                    _ => "report-if-no-help",
+                };
+                join_sentences(&[&translate(id, &[]), &outcome])
+            }
         };
         Some((helps, effect))
     }
@@ -217,15 +225,22 @@ impl FixSearch {
     fn reduce_failures(&self, case: &mut Case, changes: &Params) -> Option<Fix> {
         let scenario = apply(&case.scenario(), changes)?;
         let run = case.rerun(&scenario)?;
-        let (before, after) = (case.run.tally(), run.tally());
+        // After a fault, the same requests count as in its costs.
+        let [(failed_before, ok_before), (failed, ok)] =
+            match self.incident.as_ref().filter(|it| it.baseline.is_some()) {
+                Some(Incident { observed, .. }) => [observed, &Observed::run(&scenario, &observed.window)?]
+                    .map(|it| (it.impact.failed, it.impact.succeeded)),
+                None => [&case.run, &run].map(|it| (it.tally().failed, it.tally().ok)),
+            };
         let args = [
             ("settings", label(&self.settings, changes)),
-            ("before", format_count(before.failed)),
-            ("after", format_count(after.failed)),
+            ("before", format_count(failed_before)),
+            ("after", format_count(failed)),
         ];
         let lost_guarantee = describe_lost_guarantee(&case.run, &run).unwrap_or_default();
-        (after.failed * 2 <= before.failed
-            && after.ok > before.ok
+        (failed * 2 <= failed_before
+            && failed < failed_before
+            && ok > ok_before
             && matches!(case.replay(&scenario), Trial::Unharmed(_)))
         .then(|| Fix {
             changes: changes.clone(),
@@ -243,6 +258,10 @@ impl FixSearch {
         {
             offers[..=index].rotate_right(1);
         }
+        // One change that fails is a lesson, but only if there is something to fix.
+        let has_harm = !matches!(case.harm, Harm::Faults(_))
+            || self.incident.as_ref().is_some_and(|it| it.outcome() != Outcome::Unharmed);
+        let useless = useless.into_iter().take(usize::from(has_harm));
         explanation.what_if = offers.into_iter().chain(useless).take(MAX_OFFERS).collect();
         case.run.seek(case.time());
         let remedy = case.run.remedy().map(|remedy| remedy.sentence).unwrap_or_default();
@@ -281,7 +300,7 @@ fn replay_unharmed(case: &mut Case, changes: &Params, source: Source) -> Option<
 fn has_writes(run: &Experiment) -> bool {
     let history = run.instance().history();
     history.records().iter().any(|record| {
-        matches!(record.what, Event::Complete { outcome: Outcome::Ok(_), .. })
+        matches!(record.what, Event::Complete { outcome: checker::Outcome::Ok(_), .. })
             && matches!(history.call(record), Some(Call::Write { .. }))
     })
 }

@@ -47,7 +47,7 @@ fn a_majority_of_seven_replicas_is_not_a_quorum() {
     assert!(map.contains("No quorum, 4 of 7"));
     assert!(legend(&snapshot).iter().any(|item| item.label == "Primary"));
     let steps = format!("{:?}", explanation::explain(run.document(), &Question::Worst).unwrap().steps);
-    assert!(steps.contains("n1 (the primary)") && steps.contains("A quorum is 5 of the 7"), "{steps}");
+    assert!(steps.contains("n1 (the primary)") && steps.contains("a quorum is 5"), "{steps}");
 }
 
 #[test]
