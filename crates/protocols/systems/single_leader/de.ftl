@@ -156,6 +156,7 @@ sl-falls-back = fällt auf asynchrone Replikation zurück, weil ein Schreibvorga
 sl-waits-again = repliziert wieder semisynchron, weil die Follower aufgeholt haben
 sl-too-few = übernimmt nicht, weil nur { $here } von { $all } Servern erreichbar sind
 sl-stands-back = übernimmt nicht, weil { $node } ein aktuelleres Log oder bei Gleichstand Vorrang hat
+sl-times-out = hat { $timeout } lang von keinem Leader gehört und startet ein Failover
 sl-read-waits = verzögert den Lesezugriff von { $client }, bis Schreibvorgang { $number } angewendet ist
 sl-resends = sendet einen Teil seines Logs erneut, weil { $follower } Einträge fehlen
 sl-panics = beendet sich, weil die Platte mit dem Write-Ahead-Log voll ist

@@ -156,6 +156,7 @@ sl-falls-back = falls back to asynchronous replication because a write has waite
 sl-waits-again = resumes semi-synchronous replication because the followers have caught up
 sl-too-few = does not take over because only { $here } of { $all } servers are reachable
 sl-stands-back = does not take over because { $node } has a more up-to-date log or wins the tiebreak
+sl-times-out = has heard from no leader for { $timeout } and starts a failover
 sl-read-waits = delays { $client }'s read until write { $number } is applied
 sl-resends = resends part of its log because { $follower } is missing entries
 sl-panics = shuts down because the disk with its write-ahead log is full

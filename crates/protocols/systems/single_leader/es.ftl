@@ -156,6 +156,7 @@ sl-falls-back = pasa a replicación asíncrona porque una escritura ha esperado 
 sl-waits-again = reanuda la replicación semisíncrona porque los seguidores se han puesto al día
 sl-too-few = no toma el relevo porque solo responden { $here } de { $all } servidores
 sl-stands-back = no toma el relevo porque { $node } tiene un log más avanzado o gana el desempate
+sl-times-out = lleva { $timeout } sin oír a ningún líder e inicia un failover
 sl-read-waits = retrasa la lectura de { $client } hasta aplicar la escritura { $number }
 sl-resends = reenvía parte de su log porque a { $follower } le faltan entradas
 sl-panics = se detiene porque el disco de su write-ahead log está lleno

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::{self, Map};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::Text;
+use netsplit_sim::view::{Arg, Text};
 
 use super::Successor;
 use super::message::{LogStatus, ReplicationMessage};
@@ -263,17 +263,20 @@ impl Server {
         self.waiting_reads.retain(|(_, deadline)| *deadline > now);
         let silence = now.saturating_sub(self.last_leader_contact);
         let skips_poll = self.skips_poll();
+        let timed_out = |timeout| Text::new("sl-times-out").with("timeout", Arg::Time(timeout));
         match &self.poll {
             _ if self.leads() => {}
             Some(poll) if now - poll.started_at >= self.poll_timeout(poll) => self.finish_poll(ctx),
             Some(_) => {}
             None if skips_poll && self.rules.auto_failover && silence >= self.takeover_delay() => {
-                self.promote(ctx)
+                ctx.note(|| timed_out(self.takeover_delay()));
+                self.promote(ctx);
             }
             None if !skips_poll
                 && (self.rules.auto_failover || self.was_leader)
                 && silence >= self.rules.failover_timeout =>
             {
+                ctx.note(|| timed_out(self.rules.failover_timeout));
                 self.poll_peers(false, ctx);
             }
             None => {}

@@ -138,6 +138,9 @@ fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
             };
             decision(Decision::Elect, "successor").with("successor", if polls { "poll" } else { "any" })
         }
+        "sl-times-out" => {
+            Reason::decision(Decision::Detect).setting(if is_classic { "failover" } else { "patience" })
+        }
         "sl-too-few" | "sl-stands-back" => Reason::decision(Decision::Refuse),
         "sl-steps-down" | "sl-gives-way" => decision(Decision::Detect, "fencing"),
         "sl-lost-write" | "sl-lost-read" if is_classic => Reason::decision(Decision::Discard),
