@@ -18,6 +18,10 @@ multi-paxos-series-order-lost = Verletzungen der Primary Order
 multi-paxos-promise-primary-order = Ein Befehl eines Leaders wird nur entschieden, wenn auch alle seine früheren Befehle entschieden werden.
 members-multi-paxos = Multi-Paxos kann seine Mitglieder über das Log ändern, aber in diesem Modell stehen sie fest.
 multi-paxos-starts-empty = startet ohne Zusagen und akzeptierte Werte auf seiner Platte neu
+multi-paxos-drops-requests = { $count ->
+    [one] ist nicht mehr Leader und lässt eine offene Anfrage unbeantwortet
+   *[other] ist nicht mehr Leader und lässt { $count } offene Anfragen unbeantwortet
+ }
 
 phrase-node-round = { $node }, Runde { $round }
 

@@ -18,6 +18,10 @@ multi-paxos-series-order-lost = Primary order violations
 multi-paxos-promise-primary-order = A leader's command is decided only if all of that leader's earlier commands are decided too.
 members-multi-paxos = Multi-Paxos can change its membership through the log, but this model keeps it fixed.
 multi-paxos-starts-empty = restarts with no promises or accepted values on its disk
+multi-paxos-drops-requests = { $count ->
+    [one] is no longer the leader, and leaves one pending request unanswered
+   *[other] is no longer the leader, and leaves { $count } pending requests unanswered
+ }
 
 phrase-node-round = { $node }, round { $round }
 

@@ -18,6 +18,10 @@ multi-paxos-series-order-lost = Violaciones del orden primario
 multi-paxos-promise-primary-order = Un comando de un líder solo se decide si también se deciden todos sus comandos anteriores.
 members-multi-paxos = Multi-Paxos puede cambiar sus miembros mediante el log, pero en este modelo son fijos.
 multi-paxos-starts-empty = se reinicia sin promesas ni valores aceptados en su disco
+multi-paxos-drops-requests = { $count ->
+    [one] ya no es el líder y deja sin respuesta una petición pendiente
+   *[other] ya no es el líder y deja sin respuesta { $count } peticiones pendientes
+ }
 
 phrase-node-round = { $node }, ronda { $round }
 

@@ -6,4 +6,6 @@ why-multi-paxos-window = Ein Leader darf { $value } offene Vorschläge haben, un
     .rule = Nach einem Failover kann ein späterer Befehl gewählt werden, obwohl ein früherer desselben Leaders verloren ist.
 why-multi-paxos-starts-empty =
     .rule = Er lernt die gewählten Werte vom Leader neu. Er stimmt aber sofort ab, und Paxos ist nur sicher, wenn Replikate nichts vergessen.
+why-multi-paxos-drops-requests =
+    .rule = Ein Leader tritt zurück, wenn er eine höhere Runde sieht. Er weiß nicht, ob seine offenen Vorschläge gewählt werden, und antwortet daher nicht.
 why-multi-paxos-if-window = Der Leader committet nur noch einen Befehl pro Roundtrip.

@@ -6,4 +6,6 @@ why-multi-paxos-window = A leader may have { $value } proposals in flight, and e
     .rule = After a failover, a later command can be chosen although an earlier one from the same leader is lost.
 why-multi-paxos-starts-empty =
     .rule = It learns the chosen values from the leader again. But it votes at once, and Paxos is safe only if replicas never forget.
+why-multi-paxos-drops-requests =
+    .rule = A leader steps down when it sees a higher ballot. It cannot tell whether its open proposals will be chosen, so it does not reply.
 why-multi-paxos-if-window = The leader commits only one command per round trip.

@@ -6,4 +6,6 @@ why-multi-paxos-window = Un líder puede tener { $value } propuestas pendientes,
     .rule = Tras un failover puede elegirse un comando posterior aunque se pierda uno anterior del mismo líder.
 why-multi-paxos-starts-empty =
     .rule = Vuelve a recibir del líder los valores elegidos. Pero vota de inmediato, y Paxos solo es seguro si las réplicas nunca olvidan.
+why-multi-paxos-drops-requests =
+    .rule = Un líder se retira al ver una ronda superior. No sabe si sus propuestas abiertas serán elegidas, así que no responde.
 why-multi-paxos-if-window = El líder solo confirma un comando por cada ida y vuelta.

@@ -16,6 +16,7 @@ pub(crate) static NARRATOR: Narrator =
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     match note.id {
         "multi-paxos-starts-empty" => Some(Reason::decision(Decision::Repair)),
+        "multi-paxos-drops-requests" => Some(Reason::decision(Decision::Discard)),
         _ => log::decide(note, ELECTION_TIMEOUT),
     }
 }

@@ -60,6 +60,10 @@ impl Server {
             }
         }
         if self.core.role != Role::Leading {
+            if !self.pending_requests.is_empty() {
+                let count = self.pending_requests.len() as u64;
+                ctx.note(|| Text::new("multi-paxos-drops-requests").with("count", count));
+            }
             self.pending_requests.clear();
         }
     }
