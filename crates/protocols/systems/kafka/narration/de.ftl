@@ -19,6 +19,11 @@ why-kafka-session = Der Controller wartet, bis die Session von { $awaited } abl�
         [restarted] { $awaited } ist neu gestartet, aber der neue Prozess kann sich erst registrieren, wenn der alte { $limit } lang keinen Heartbeat gesendet hat.
        *[other] Er kann einen abgestürzten Broker nicht von einem langsamen unterscheiden und sperrt ihn erst nach { $limit } ohne Heartbeat aus.
     }
+why-kafka-silent-follower = { $node-count ->
+    [one] Der Leader { $node } wartet auf seinen Follower { $awaited }, der noch als synchron gilt.
+   *[other] Die Leader { $node } warten auf ihren Follower { $awaited }, der noch als synchron gilt.
+ }
+    .rule = Mit acks=all bestätigt ein Leader einen Schreibvorgang erst, wenn jedes In-Sync-Replikat (ISR) ihn hat.
 why-kafka-lag = { $node } wartet, bis der Follower { $awaited } in { $partition } aufholt: { $elapsed } von { $limit }.
     .past = { $node } hat darauf gewartet, dass der Follower { $awaited } in { $partition } aufholt.
     .rule = Ein Commit braucht jedes In-Sync-Replikat. Der Controller hört { $awaited } noch, also entfernt ihn nur die Prüfung des Leaders alle { $check }.

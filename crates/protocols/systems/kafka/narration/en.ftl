@@ -19,6 +19,11 @@ why-kafka-session = The controller waits for { $awaited }'s session to expire: {
         [restarted] { $awaited } has restarted, but its new process can register only once the old one has sent no heartbeat for { $limit }.
        *[other] It cannot tell a crashed broker from a slow one, so it fences a broker only after { $limit } without a heartbeat.
     }
+why-kafka-silent-follower = { $node-count ->
+    [one] The leader { $node } waits for its follower { $awaited }, which still counts as in sync.
+   *[other] The leaders { $node } wait for their follower { $awaited }, which still counts as in sync.
+ }
+    .rule = With acks=all, a leader acknowledges a write only once every in-sync replica (ISR) has it.
 why-kafka-lag = { $node } waits for its follower { $awaited } to catch up on { $partition }: { $elapsed } of { $limit }.
     .past = { $node } waited for its follower { $awaited } to catch up on { $partition }.
     .rule = A commit needs every in-sync replica. The controller still hears { $awaited }, so only the leader's lag check, every { $check }, can remove it.

@@ -19,6 +19,11 @@ why-kafka-session = El controlador espera a que caduque la sesión de { $awaited
         [restarted] { $awaited } se ha reiniciado, pero su nuevo proceso solo puede registrarse cuando el anterior lleve { $limit } sin enviar heartbeats.
        *[other] No distingue un broker caído de uno lento, así que solo lo excluye tras { $limit } sin heartbeats.
     }
+why-kafka-silent-follower = { $node-count ->
+    [one] El líder { $node } espera a su seguidor { $awaited }, que aún cuenta como sincronizado.
+   *[other] Los líderes { $node } esperan a su seguidor { $awaited }, que aún cuenta como sincronizado.
+ }
+    .rule = Con acks=all, un líder solo confirma una escritura cuando la tienen todas las réplicas sincronizadas (ISR).
 why-kafka-lag = { $node } espera a que su seguidor { $awaited } se ponga al día en { $partition }: { $elapsed } de { $limit }.
     .past = { $node } esperó a que su seguidor { $awaited } se pusiera al día en { $partition }.
     .rule = Un commit necesita todas las réplicas sincronizadas. El controlador aún oye a { $awaited }, así que solo lo saca la revisión del líder, cada { $check }.

@@ -27,7 +27,10 @@ why-zookeeper-no-disks = { $have ->
     .rule = Ein Server bestätigt eine Transaktion oder neue Epoche erst, wenn sie auf der Platte steht. Es kann also nichts committet werden.
 why-zookeeper-silent-leader = Die Follower warten auf eine Nachricht von { $awaited }: { $elapsed } von { $limit }.
     .past = Die Follower warteten bis zu { $limit } auf eine Nachricht von { $awaited }.
-    .rule = { $awaited } ist vielleicht nur langsam. Sie starten deshalb erst nach syncLimit × tickTime = { $sync } × { $tick } eine Wahl.
+    .rule = { $reads ->
+        [local] { $awaited } ist vielleicht nur langsam. Sie starten deshalb erst nach syncLimit × tickTime = { $sync } × { $tick } eine Wahl. Bis dahin warten Schreibzugriffe, aber Lesezugriffe beantworten sie weiter.
+       *[leader] { $awaited } ist vielleicht nur langsam. Sie starten deshalb erst nach syncLimit × tickTime = { $sync } × { $tick } eine Wahl.
+    }
 why-zookeeper-silent-new-leader = Die Follower wollen sich mit { $awaited } synchronisieren, erhalten aber keine Antwort: { $elapsed } von { $limit }.
     .past = Die Follower wollten sich mit { $awaited } synchronisieren, erhielten aber keine Antwort.
     .rule = Sie geben einem neu gewählten Leader initLimit × tickTime = { $init } × { $tick }, bevor sie erneut wählen.
@@ -50,6 +53,8 @@ why-zookeeper-cut-off-leader = { $node } hält sich noch für den Leader, hat ab
 why-zookeeper-cut-off-follower = { $node } hört { $awaited } nicht, nimmt aber noch Clients an: { $elapsed } von { $limit }.
     .past = { $node } hörte { $awaited } nicht, nahm aber noch Clients an.
     .rule = Sein Zustand veraltet, und die Schreibzugriffe seiner Clients warten. Nach syncLimit × tickTime = { $sync } × { $tick } stellt er den Dienst ein.
+why-zookeeper-empty-server = { $node } bedient keine Clients, bis er die Daten vom Leader { $awaited } kopiert hat.
+    .rule = Ein Server ohne Daten tritt als Follower wieder bei. Der Leader sendet ihm die fehlenden Transaktionen oder, wenn es zu viele sind, einen Snapshot.
 why-zookeeper-minority-missing = { $node } committet ohne { $awaited }, weil { $have } der { $servers } Server ein Quorum sind.
     .rule = Eine Transaktion ist committet, sobald { $need } Server sie auf der Platte haben. Die anderen synchronisieren sich bei ihrer Rückkehr.
 why-zookeeper-follower-without-disk = Die Platte von { $awaited } nimmt nichts an, aber { $node } committet mit { $have } der { $servers } Server.

@@ -27,7 +27,10 @@ why-zookeeper-no-disks = { $have ->
     .rule = A server acknowledges a transaction or a new epoch only once it is on disk, so nothing can be committed.
 why-zookeeper-silent-leader = The followers wait to hear from { $awaited }: { $elapsed } of { $limit }.
     .past = The followers waited up to { $limit } to hear from { $awaited }.
-    .rule = { $awaited } might only be slow, so they start an election only after syncLimit × tickTime = { $sync } × { $tick }.
+    .rule = { $reads ->
+        [local] { $awaited } might only be slow, so they start an election only after syncLimit × tickTime = { $sync } × { $tick }. Until then, writes wait, but the followers still answer reads.
+       *[leader] { $awaited } might only be slow, so they start an election only after syncLimit × tickTime = { $sync } × { $tick }.
+    }
 why-zookeeper-silent-new-leader = The followers wait to synchronize with { $awaited }, which does not answer: { $elapsed } of { $limit }.
     .past = The followers waited to synchronize with { $awaited }, which did not answer.
     .rule = They give a newly elected leader initLimit × tickTime = { $init } × { $tick } before they start another election.
@@ -50,6 +53,8 @@ why-zookeeper-cut-off-leader = { $node } still acts as the leader, but has only 
 why-zookeeper-cut-off-follower = { $node } cannot hear { $awaited }, but still accepts clients: { $elapsed } of { $limit }.
     .past = { $node } could not hear { $awaited }, but still accepted clients.
     .rule = Its state grows stale, and its clients' writes wait. It stops serving after syncLimit × tickTime = { $sync } × { $tick }.
+why-zookeeper-empty-server = { $node } serves no clients until it has copied the data from the leader, { $awaited }.
+    .rule = A server with no data rejoins as a follower. The leader sends it the missing transactions, or a snapshot if there are too many.
 why-zookeeper-minority-missing = { $node } commits without { $awaited }, because { $have } of the { $servers } servers are a quorum.
     .rule = A transaction is committed once { $need } servers have it on disk. The others synchronize with the leader when they return.
 why-zookeeper-follower-without-disk = { $awaited } cannot sync to disk, but { $node } commits because { $have } of the { $servers } servers can.

@@ -27,7 +27,10 @@ why-zookeeper-no-disks = { $have ->
     .rule = Un servidor solo acepta una transacción o una época nueva cuando está en disco, así que no se puede confirmar nada.
 why-zookeeper-silent-leader = Los seguidores esperan noticias de { $awaited }: { $elapsed } de { $limit }.
     .past = Los seguidores esperaron noticias de { $awaited } durante un máximo de { $limit }.
-    .rule = { $awaited } quizá solo vaya lento, así que solo inician una elección tras syncLimit × tickTime = { $sync } × { $tick }.
+    .rule = { $reads ->
+        [local] { $awaited } quizá solo vaya lento, así que solo inician una elección tras syncLimit × tickTime = { $sync } × { $tick }. Hasta entonces, las escrituras esperan, pero ellos siguen respondiendo a las lecturas.
+       *[leader] { $awaited } quizá solo vaya lento, así que solo inician una elección tras syncLimit × tickTime = { $sync } × { $tick }.
+    }
 why-zookeeper-silent-new-leader = Los seguidores esperan para sincronizarse con { $awaited }, que no responde: { $elapsed } de { $limit }.
     .past = Los seguidores esperaron para sincronizarse con { $awaited }, que no respondió.
     .rule = Conceden a un líder recién elegido initLimit × tickTime = { $init } × { $tick } antes de iniciar otra elección.
@@ -50,6 +53,8 @@ why-zookeeper-cut-off-leader = { $node } aún actúa como líder, pero solo tien
 why-zookeeper-cut-off-follower = { $node } no oye a { $awaited }, pero aún acepta clientes: { $elapsed } de { $limit }.
     .past = { $node } no oía a { $awaited }, pero aún aceptaba clientes.
     .rule = Su estado se queda obsoleto y las escrituras de sus clientes esperan. Deja de atender tras syncLimit × tickTime = { $sync } × { $tick }.
+why-zookeeper-empty-server = { $node } no atiende a los clientes hasta que haya copiado los datos del líder, { $awaited }.
+    .rule = Un servidor sin datos se reincorpora como seguidor. El líder le envía las transacciones que faltan, o un snapshot si son demasiadas.
 why-zookeeper-minority-missing = { $node } confirma transacciones sin { $awaited }, porque { $have } de los { $servers } servidores son quórum.
     .rule = Una transacción se confirma cuando { $need } servidores la tienen en disco. Los demás se sincronizan con el líder al volver.
 why-zookeeper-follower-without-disk = El disco de { $awaited } no funciona, pero { $node } confirma transacciones con { $have } de los { $servers } servidores.

@@ -27,7 +27,22 @@ impl Cluster<'_> {
             let limit = |wait: Reason| if is_topic { wait } else { wait.at_most_degrading() };
             waits.extend(of_leader.into_iter().chain(of_followers).map(limit));
         }
+        waits.extend(self.silent_follower());
         waits
+    }
+
+    /// Names the leaders whose producers wait for a follower that the controller has yet to fence.
+    fn silent_follower(&self) -> Option<Reason> {
+        self.active.filter(|_| self.plan.config.acks == Acks::All)?;
+        let stuck = (0..self.plan.config.partitions).filter_map(|number| {
+            let leader = self.partition(number).leader.filter(|leader| !self.is_silent(*leader))?;
+            let (follower, _) = self.stuck_follower(number, leader)?;
+            self.is_silent(follower).then_some((leader, follower))
+        });
+        let stuck: Vec<(u32, u32)> = stuck.collect();
+        let (_, follower) = *stuck.first()?;
+        let leaders = (0..self.plan.brokers).filter(|broker| stuck.contains(&(*broker, follower)));
+        Some(Reason::degrading(Text::new("why-kafka-silent-follower")).by(leaders).awaiting([follower]))
     }
 
     fn leader_wait(&self, number: u32) -> Option<Reason> {

@@ -6,7 +6,7 @@ use netsplit_sim::view::{Arg, Text};
 use super::{about_init_limit, about_sync_limit, with_limits};
 use crate::election::{FINALIZE_WAIT, MAX_NOTIFICATION_INTERVAL};
 use crate::scene::ensemble::Ensemble;
-use crate::{Role, Server};
+use crate::{Reads, Role, Server};
 
 pub(super) fn waits(ensemble: &Ensemble<'_>, context: &NarrationContext<'_>) -> Vec<Reason> {
     let all: Vec<&Server> = ensemble.servers.iter().map(|(_, server)| *server).collect();
@@ -56,7 +56,9 @@ impl Servers<'_> {
         let waiting = || self.running.iter().copied().filter(is_waiting);
         let first = waiting().max_by_key(|it| it.serving)?;
         let mut wait = if first.serving {
-            about_sync_limit(Reason::blocking(Text::new("why-zookeeper-silent-leader")), &first.config)
+            let reads = if first.config.reads == Reads::Local { "local" } else { "leader" };
+            let wait = Reason::blocking(Text::new("why-zookeeper-silent-leader")).with("reads", reads);
+            about_sync_limit(wait, &first.config)
         } else {
             about_init_limit(Reason::blocking(Text::new("why-zookeeper-silent-new-leader")), &first.config)
         };
@@ -124,6 +126,7 @@ impl Servers<'_> {
             let wait = self.add_follower_timer(wait.awaiting([follower.following.leader.0]), follower);
             waits.push(about_sync_limit(wait, &follower.config));
         }
+        waits.extend(self.empty_server(leader));
         let working = self.that_can_sync(&self.in_sync_with(leader));
         let fast = Vec::from_iter(working.iter().copied().filter(|it| !self.context.is_slow(*it)));
         let tolerated = |id, set| self.counted(Reason::tolerated(Text::new(id)), set).by([node]);
@@ -152,6 +155,14 @@ impl Servers<'_> {
             );
         }
         waits
+    }
+
+    /// Describes a server that has restarted with no data, and is about to get the leader's.
+    fn empty_server(&self, leader: &Server) -> Option<Reason> {
+        let is_empty = |it: &&&Server| it.current == 0 && self.context.core.nodes[it.id.index()].life > 0;
+        let mut empty = self.running.iter().filter(is_empty).map(|it| it.id.0);
+        let node = empty.find(|node| self.context.are_connected(*node, leader.id.0))?;
+        Some(Reason::degrading(Text::new("why-zookeeper-empty-server")).by([node]).awaiting([leader.id.0]))
     }
 
     /// Adds the number of servers in `set`, and names the others.
