@@ -138,10 +138,10 @@ cassandra-read-timeout = meldet für { $key } nach 5 s ReadTimeout mit { $answer
  }
 cassandra-hint = speichert einen Hint, weil { $node } den Write auf { $key } verpasst hat
 cassandra-no-hint = speichert keinen Hint, obwohl { $node } den Write auf { $key } verpasst hat
-cassandra-replays = schickt { $count ->
+cassandra-replays = versucht, { $count ->
     [one] { $count } Hint
    *[other] { $count } Hints
- } für { $node }
+ } an { $node } zuzustellen
 cassandra-older = behält { $key } = { $kept }, weil es Vorrang vor dem eintreffenden { $value } hat
 cassandra-future = ignoriert { $key } = { $value }, weil der Zeitstempel von { $kept } der eigenen Uhr um { $ahead } voraus ist
 cassandra-speculates = hat nach { $time } keine Antwort von { $silent } und schickt deshalb einen Speculative Retry für { $key } an { $node }

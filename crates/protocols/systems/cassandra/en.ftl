@@ -138,10 +138,10 @@ cassandra-read-timeout = returns ReadTimeout for { $key } after 5 s with { $answ
  } not responded
 cassandra-hint = stores a hint because { $node } missed the write to { $key }
 cassandra-no-hint = stores no hint, although { $node } missed the write to { $key }
-cassandra-replays = replays { $count ->
+cassandra-replays = tries to deliver { $count ->
         [one] { $count } hint
        *[other] { $count } hints
-    } for { $node }
+    } to { $node }
 cassandra-older = keeps { $key } = { $kept }, which supersedes the incoming { $value }
 cassandra-future = ignores { $key } = { $value } because the stored value, { $kept }, has a timestamp that is { $ahead } ahead of this node's clock
 cassandra-speculates = has no response from { $silent } after { $time }, so it sends a speculative retry for { $key } to { $node }

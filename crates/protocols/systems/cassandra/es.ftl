@@ -138,10 +138,10 @@ cassandra-read-timeout = devuelve ReadTimeout para { $key } tras 5 s con { $answ
  }
 cassandra-hint = guarda un hint porque { $node } no recibió la escritura en { $key }
 cassandra-no-hint = no guarda un hint, aunque { $node } no recibió la escritura en { $key }
-cassandra-replays = envía { $count ->
+cassandra-replays = intenta entregar { $count ->
     [one] { $count } hint
    *[other] { $count } hints
- } para { $node }
+ } a { $node }
 cassandra-older = se queda con { $key } = { $kept }, que tiene una marca de tiempo posterior a { $value }
 cassandra-future = descarta { $key } = { $value }: tiene { $kept } con una marca de tiempo { $ahead } por delante de su propio reloj
 cassandra-speculates = no tiene respuesta de { $silent } tras { $time }, así que envía un reintento especulativo de { $key } a { $node }

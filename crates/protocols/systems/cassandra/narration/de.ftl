@@ -38,7 +38,7 @@ why-cassandra-slow-needed = Manche Anfragen warten auf { $node }, weil { $level 
 why-cassandra-silent = { $node } wartet auf einen Heartbeat, bevor er { $awaited } als ausgefallen markiert: { $elapsed } von { $limit }.
     .past = { $node } führte { $awaited } weiter als erreichbar, während der Failure Detector auf einen Heartbeat wartete.
     .rule = { $reads ->
-        [retry] Anfragen müssen darauf nicht warten. Andere Replikate erfüllen die Stufe, und fällt ein Koordinator aus, wechselt der Client.
+        [retry] Andere Replikate erfüllen die Stufe. Eine Anfrage, die { $awaited } koordiniert, kann scheitern. Ihr Client wechselt dann den Knoten.
         [wait] Bis dahin endet ein Read, der { $awaited } fragt, im Timeout, weil er ohne Speculative Retry kein anderes Replikat fragt.
        *[short] Bis dahin enden Anfragen, die { $awaited } brauchen, im Timeout. Danach lehnt der Koordinator sie sofort ab.
     }

@@ -32,7 +32,7 @@ why-cassandra-too-few-nodes = { $level } needs { $need } of { $copies } replicas
     .rule = The level is computed from the replication factor, even if too few nodes exist to hold that many replicas.
 why-cassandra-no-coordinator = No node is accepting clients.
     .rule = A node coordinates requests only while it is running, has its data, and has let gossip settle after a restart.
-why-cassandra-enough = Coordinators do without { $awaited }, because { $level } needs only { $required } of the { $copies } replicas.
+why-cassandra-enough = Coordinators continue without { $awaited }, because { $level } needs only { $required } of the { $copies } replicas.
     .rule = A client whose coordinator stops answering loses its pending requests, and then moves on to another node.
 why-cassandra-slow-replica = Other coordinators need not wait for { $node }, because { $level } needs only { $required } of the { $copies } replicas.
     .rule = The fastest replicas satisfy the level. A slow node still delays the requests that it coordinates, and reads that ask it first.
@@ -44,7 +44,7 @@ why-cassandra-slow-needed = Some requests wait for { $node }, because { $level }
 why-cassandra-silent = { $node } waits for a heartbeat from { $awaited } before marking it as down: { $elapsed } of { $limit }.
     .past = { $node } kept { $awaited } marked as up while the failure detector waited for its heartbeat.
     .rule = { $reads ->
-        [retry] Requests need not wait for that. Other replicas meet the consistency level, and a client whose coordinator fails tries another.
+        [retry] Other replicas meet the consistency level. A request that { $awaited } coordinates can fail, and its client then moves to another node.
         [wait] Until then, a read that asks { $awaited } times out, because without speculative retry it asks no other replica.
        *[short] Until then, requests that need { $awaited } time out. Afterward, the coordinator rejects them at once.
     }

@@ -38,7 +38,7 @@ why-cassandra-slow-needed = Algunas peticiones esperan a { $node }, porque { $le
 why-cassandra-silent = { $node } espera un heartbeat de { $awaited } antes de marcarlo como caído: { $elapsed } de { $limit }.
     .past = { $node } mantuvo a { $awaited } como activo mientras el detector de fallos esperaba su heartbeat.
     .rule = { $reads ->
-        [retry] Las peticiones no tienen que esperar. Otras réplicas cumplen el nivel, y un cliente cuyo coordinador falla prueba con otro.
+        [retry] Otras réplicas cumplen el nivel. Una petición que coordina { $awaited } puede fallar, y su cliente pasa entonces a otro nodo.
         [wait] Hasta entonces, una lectura que pregunta a { $awaited } acaba en timeout, porque sin reintento especulativo no pregunta a otra réplica.
        *[short] Hasta entonces, las peticiones que necesitan a { $awaited } acaban en timeout. Después, el coordinador las rechaza de inmediato.
     }

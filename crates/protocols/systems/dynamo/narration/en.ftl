@@ -20,16 +20,16 @@ why-dynamo-too-few = { $have ->
         [sloppy] It gets no answer from { $awaited }. Any healthy node could stand in, but too few are left.
        *[strict] It gets no answer from { $awaited }, and without hinted handoff no other node may stand in.
     }
-why-dynamo-stand-ins = Requests do without { $awaited }, because the next nodes in the preference list stand in.
+why-dynamo-stand-ins = Requests continue without { $awaited }, because the next nodes in the preference list stand in.
     .rule = A stand-in counts toward the quorum of { $need }. It keeps each write with a hint, and hands it off once the replica is back.
-why-dynamo-enough = Requests do without { $awaited }, because a quorum needs only { $need } of a cart's replicas.
+why-dynamo-enough = Requests continue without { $awaited }, because a quorum needs only { $need } of a cart's replicas.
     .rule = The missing replicas do not all have a stand-in, so some new writes get fewer than N copies.
 why-dynamo-split = { $node } gets no answer from { $awaited }, but still finds its quorum of { $need } and accepts writes.
     .rule = Clients can reach both sides. If each side forms a quorum without the other, a cart can get conflicting versions.
 why-dynamo-unnoticed = { $node } has not yet noticed that it gets no answer from { $awaited }.
     .rule = A request to a silent node waits for { $timeout }. The client then marks that node as failed, and retries at another.
 why-dynamo-no-disk = { $node } cannot write to its disk, so requests that wait for it time out and go to other nodes.
-    .rule = It still answers probes, which need no disk, so the others keep marking it as healthy and trying it again.
+    .rule = Each timeout marks it as failed, but only briefly. It still answers probes, which need no disk, so the others try it again.
 why-dynamo-stalled-buffer = { $node } cannot sync to disk, but it still acknowledges writes from its buffer.
     .rule = Buffered writes do not wait for the disk, so a power cut would lose them on this node.
 why-dynamo-empty-disk = { $node } has restarted with an empty disk, and counts toward quorums at once.

@@ -4,7 +4,10 @@ why-hdfs-rule = Der aktive NameNode wählt für jeden Block DataNodes aus, und d
 ## NameNodes and JournalNodes
 
 why-hdfs-standby = Kein aktiver NameNode antwortet, und { $node } bleibt im Standby, bis ein Operator ein Failover auslöst.
-    .rule = Jeder Zugriff beginnt beim aktiven NameNode. Automatisches Failover ist standardmäßig aus, und ein NameNode startet im Standby neu.
+    .rule = { $case ->
+        [restarted] Jeder Zugriff beginnt beim aktiven NameNode. Automatisches Failover ist standardmäßig aus, und ein NameNode startet im Standby neu.
+       *[other] Jeder Zugriff beginnt beim aktiven NameNode. Automatisches Failover ist standardmäßig aus, also übernimmt kein Standby von selbst.
+    }
 why-hdfs-no-namenode = Kein NameNode antwortet, also können Clients Dateien weder öffnen noch anlegen.
     .rule = Nur ein NameNode weiß, wo die Blöcke liegen. Hat er abgebrochen, bleibt er aus, bis ein Operator ihn neu startet.
 why-hdfs-takeover = { $node } übernimmt das Edit-Log. Er kann { $have } von { $total } JournalNodes nutzen und braucht { $need }.

@@ -4,7 +4,10 @@ why-hdfs-rule = The active NameNode picks DataNodes for each block, and the clie
 ## NameNodes and JournalNodes
 
 why-hdfs-standby = No active NameNode answers, and { $node } stays a standby until an operator fails over.
-    .rule = Every read and write starts at the active NameNode. Automatic failover is off by default, and a restarted NameNode is a standby.
+    .rule = { $case ->
+        [restarted] Every read and write starts at the active NameNode. Automatic failover is off by default, and a restarted NameNode is a standby.
+       *[other] Every read and write starts at the active NameNode. Automatic failover is off by default, so no standby takes over by itself.
+    }
 why-hdfs-no-namenode = No NameNode answers, so clients can neither open nor create files.
     .rule = Only a NameNode knows where the blocks are. One that has aborted stays down until an operator restarts it.
 why-hdfs-takeover = { $node } is taking over the edit log. It can use { $have } of { $total } JournalNodes, and needs { $need }.

@@ -4,7 +4,10 @@ why-hdfs-rule = El NameNode activo elige DataNodes para cada bloque, y el client
 ## NameNodes and JournalNodes
 
 why-hdfs-standby = Ningún NameNode activo responde, y { $node } sigue en standby hasta que un operador haga failover.
-    .rule = Toda lectura y escritura empieza en el NameNode activo. El failover automático viene desactivado, y un NameNode reiniciado queda en standby.
+    .rule = { $case ->
+        [restarted] Toda lectura y escritura empieza en el NameNode activo. El failover automático viene desactivado, y un NameNode reiniciado queda en standby.
+       *[other] Toda lectura y escritura empieza en el NameNode activo. El failover automático viene desactivado, así que ningún standby toma el relevo solo.
+    }
 why-hdfs-no-namenode = Ningún NameNode responde, así que los clientes no pueden abrir ni crear archivos.
     .rule = Solo un NameNode sabe dónde están los bloques. Si ha abortado, sigue detenido hasta que un operador lo reinicia.
 why-hdfs-takeover = { $node } está asumiendo el log de ediciones. Puede usar { $have } de { $total } JournalNodes y necesita { $need }.

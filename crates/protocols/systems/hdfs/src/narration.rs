@@ -81,7 +81,10 @@ fn without_active(context: &NarrationContext<'_>, running: &[(u32, &NameNode)]) 
     if let Some((node, namenode)) = taking_over {
         count_journals(blocking("why-hdfs-takeover").by([*node]), context, *node, namenode)
     } else if let Some((node, _)) = standby {
-        blocking("why-hdfs-standby").by([*node])
+        let has_restarted = running.iter().any(|(node, _)| context.core.nodes[*node as usize].life > 0);
+        blocking("why-hdfs-standby")
+            .by([*node])
+            .with("case", if has_restarted { "restarted" } else { "other" })
     } else {
         blocking("why-hdfs-no-namenode")
     }

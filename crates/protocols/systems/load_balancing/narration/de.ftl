@@ -56,6 +56,7 @@ why-lb-in-rotation = { $case ->
  }
     .rule = { $detection ->
         [off] Health Checks sind aus, daher wird es nicht aus der Rotation genommen.
+        [avoided] Health Checks sind aus, daher bleibt es in der Rotation. Der Balancer meidet aber ausgelastete Backends, also erhält es weniger Anfragen.
         [active] Der Balancer zählt seine fehlgeschlagenen Health Checks in Folge und entfernt es bei { $need }. Der Zähler steht bei { $have }.
         [outlier] Die Outlier Detection zählt seine Fehler in Folge und schließt es bei { $need } aus. Der Zähler steht bei { $have }.
         [passive] Passive Health Checks zählen seine fehlgeschlagenen Anfragen und entfernen es für eine Weile, wenn der Zähler { $fails } erreicht.

@@ -59,6 +59,7 @@ why-lb-in-rotation = { $case ->
  }
     .rule = { $detection ->
         [off] Health checks are off, so nothing will remove it.
+        [avoided] Health checks are off, so it stays in rotation. But the balancer avoids a backend that looks busy, so it gets fewer requests.
         [active] The balancer counts its failed health checks in a row, and removes it at { $need }. The count is now { $have }.
         [outlier] Outlier detection counts its failed requests in a row, and ejects it at { $need }. The count is now { $have }.
         [passive] Passive health checks count its failed requests, and remove it for a while when the count reaches { $fails }.

@@ -56,6 +56,7 @@ why-lb-in-rotation = { $case ->
  }
     .rule = { $detection ->
         [off] Los health checks están desactivados, así que nada lo sacará de la rotación.
+        [avoided] Sin health checks, sigue en la rotación. Pero el balanceador evita un backend que parece ocupado, así que recibe menos peticiones.
         [active] El balanceador cuenta sus health checks fallidos seguidos y lo retira al llegar a { $need }. La cuenta va por { $have }.
         [outlier] La detección de outliers cuenta sus fallos seguidos y lo expulsa al llegar a { $need }. La cuenta va por { $have }.
         [passive] Los health checks pasivos cuentan sus peticiones fallidas y lo retiran un tiempo cuando la cuenta llega a { $fails }.

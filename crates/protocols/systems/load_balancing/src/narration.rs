@@ -6,11 +6,8 @@ use netsplit_sim::view::Text;
 
 use crate::system::waits::narrate;
 
-pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
-    Cost::Peak("open_requests"),
-    Cost::Peak("imbalance"),
-    Cost::Peak("ejected"),
-]);
+pub(crate) static NARRATOR: Narrator =
+    Narrator::new(narrate, decide).with_costs(&[Cost::Peak("imbalance"), Cost::Peak("ejected")]);
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     let (detect, recover) = (Reason::decision(Decision::Detect), Reason::decision(Decision::Recover));

@@ -35,8 +35,8 @@ why-multi-leader-lost-log = { $awaited } hat sein Log verloren: Es endet nun bei
 why-multi-leader-reconnect = { $awaited } ist wieder erreichbar, und { $node } verbindet sich in { $left } neu.
     .past = { $node } hat auf den nächsten Verbindungsversuch zu { $awaited } gewartet.
     .rule = Nach einem Fehlversuch wartet ein Standort { $limit } bis zum nächsten. Dann setzt er an seiner letzten Log-Position fort.
-why-multi-leader-skew = Die Uhr von { $node } geht gegenüber { $behind } um { $skew } vor, also gewinnt { $node } Konflikte.
-    .rule = Last write wins vertraut Zeitstempeln. Ein Schreibzugriff auf { $node } schlägt einen, den { $behind } bis zu { $skew } später annimmt.
+why-multi-leader-skew = Die Uhren weichen um bis zu { $skew } ab, also können Schreibzugriffe auf { $node } spätere auf { $behind } schlagen.
+    .rule = Last write wins vertraut Zeitstempeln. Ein Standort, dessen Uhr nachgeht, kann einen Konflikt verlieren, auch wenn er zuletzt geschrieben hat.
 
 ## Risks
 

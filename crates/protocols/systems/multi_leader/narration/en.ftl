@@ -35,8 +35,8 @@ why-multi-leader-lost-log = { $awaited } has lost its log: it now ends at positi
 why-multi-leader-reconnect = { $awaited } is reachable again, and { $node } reconnects to it in { $left }.
     .past = { $node } waited for its next attempt to reconnect to { $awaited }.
     .rule = After a failed attempt, a site waits { $limit } before it tries again. It then resumes from its last log position.
-why-multi-leader-skew = The clock of { $node } is { $skew } ahead of the clock of { $behind }, so its writes win conflicts.
-    .rule = Last write wins trusts timestamps. A write at { $node } beats one that { $behind } accepts up to { $skew } later.
+why-multi-leader-skew = Clocks differ by up to { $skew }, so writes at { $node } can beat later writes at { $behind }.
+    .rule = Last write wins trusts timestamps, so a site whose clock is behind can lose a conflict even if its write came last.
 
 ## Risks
 

@@ -35,8 +35,8 @@ why-multi-leader-lost-log = { $awaited } ha perdido su log: ahora acaba en la po
 why-multi-leader-reconnect = { $awaited } vuelve a estar accesible, y { $node } se reconecta dentro de { $left }.
     .past = { $node } esperó a su siguiente intento de reconexión con { $awaited }.
     .rule = Tras un intento fallido, un sitio espera { $limit } antes del siguiente. Después continúa desde su última posición del log.
-why-multi-leader-skew = El reloj de { $node } va { $skew } por delante del de { $behind }, así que sus escrituras ganan los conflictos.
-    .rule = Last write wins confía en las marcas de tiempo. Una escritura en { $node } gana a otra que { $behind } acepte hasta { $skew } después.
+why-multi-leader-skew = Los relojes difieren hasta { $skew }, así que las escrituras en { $node } pueden ganar a otras posteriores en { $behind }.
+    .rule = Last write wins confía en las marcas de tiempo, así que un sitio con el reloj atrasado puede perder un conflicto aunque haya escrito el último.
 
 ## Risks
 

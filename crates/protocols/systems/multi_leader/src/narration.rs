@@ -140,9 +140,12 @@ impl<'a> Sites<'a, '_> {
 
     fn clock_skew(&self) -> Option<Reason> {
         let clocks = || self.running().map(|(node, _)| (self.context.status(node).clock, node));
-        let ((latest, ahead), (earliest, behind)) = (clocks().max()?, clocks().min()?);
+        let ((latest, _), (earliest, _)) = (clocks().max()?, clocks().min()?);
+        let middle = earliest.midpoint(latest);
+        let ahead = clocks().filter(|(clock, _)| *clock > middle).map(|(_, node)| node);
+        let behind = clocks().filter(|(clock, _)| *clock <= middle).map(|(_, node)| node);
         let wait =
-            Reason::degrading(Text::new("why-multi-leader-skew")).by([ahead]).with_nodes("behind", [behind]);
+            Reason::degrading(Text::new("why-multi-leader-skew")).by(ahead).with_nodes("behind", behind);
         let wait = wait.with("skew", Arg::Time(latest - earliest)).setting("conflicts").what_if(keep_both());
         (latest - earliest > NOTABLE_SKEW).then_some(wait)
     }

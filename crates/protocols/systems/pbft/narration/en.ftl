@@ -27,10 +27,10 @@ why-pbft-slow-primary = { $node } is slow, but it stays the primary as long as r
 
 ## View changes
 
-why-pbft-unnoticed = The primary, { $awaited }, gets no request ordered, but the backups have not noticed yet.
+why-pbft-unnoticed = The primary, { $awaited }, makes no progress on requests, but the backups have not noticed yet.
     .rule = A backup starts its timer only when it knows of a request. A client sends its request to all replicas after { $value }.
-why-pbft-silent-primary = The backups wait for the primary, { $awaited }, to get a request executed: { $elapsed } of { $limit }.
-    .past = The backups waited for the primary, { $awaited }, to get a request executed.
+why-pbft-silent-primary = The backups wait for the primary, { $awaited }, to make progress on a request: { $elapsed } of { $limit }.
+    .past = The backups waited for the primary, { $awaited }, to make progress on a request.
     .rule = { $cause ->
         [disk] { $awaited } cannot sync its log, so it sends no pre-prepare. A backup whose timer expires asks for the next view.
        *[silence] They cannot tell a failed primary from a slow or lying one. A backup whose timer expires asks for the next view.

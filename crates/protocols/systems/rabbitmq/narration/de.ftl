@@ -36,12 +36,12 @@ why-rabbitmq-forwarder-cut = { $node } erreicht { $host }, den Broker mit der Qu
     .rule = Allein kann er nichts bestätigen. Nach { $timeout } Stille (net_ticktime) gilt { $host } als ausgefallen, und er lehnt Nachrichten ab.
 why-rabbitmq-mnesia = { $node } erreicht { $host } wieder, hält ihn aber weiter für ausgefallen und lehnt Nachrichten ab.
     .rule = Mit Mnesia bleiben zwei Broker, die den Kontakt verloren haben, getrennt, bis einer von ihnen neu startet.
-why-rabbitmq-consumer-silent = Die Queue hat { $awaited } { $count ->
+why-rabbitmq-consumer-silent = Die Queue hat dem Consumer { $awaited } { $count ->
     [one] eine Nachricht
    *[other] { $count } Nachrichten
  } zugeteilt, und keine Bestätigung kommt durch.
     .rule = Sie teilt bis zum Prefetch-Limit weiter Nachrichten zu, bis sie erfährt, dass der Consumer oder sein Broker weg ist.
-why-rabbitmq-consumer-away = { $node } wartet, bevor er die Nachrichten von { $awaited } neu einreiht: { $elapsed } von { $limit }.
+why-rabbitmq-consumer-away = { $node } wartet, bevor er die Nachrichten des Consumers { $awaited } neu einreiht: { $elapsed } von { $limit }.
     .past = { $node } hat die Nachrichten zurückgehalten, die er { $awaited } über { $broker } zugestellt hatte.
     .badge = reiht in { $left } neu ein
     .rule = Er hat den Kontakt zu { $broker } verloren, der sie zugestellt hat, und weiß deshalb nicht, ob { $awaited } sie noch verarbeitet.

@@ -39,9 +39,9 @@ why-rabbitmq-mnesia = { $node } can reach { $host } again, but still treats it a
 why-rabbitmq-consumer-silent = The queue has assigned { $count ->
     [one] one message
    *[other] { $count } messages
- } to { $awaited }, and no acknowledgment gets through.
+ } to the consumer { $awaited }, and no acknowledgment gets through.
     .rule = It keeps assigning messages, up to the prefetch limit, until it learns that the consumer or its broker is gone.
-why-rabbitmq-consumer-away = { $node } waits before it requeues { $awaited }'s messages: { $elapsed } of { $limit }.
+why-rabbitmq-consumer-away = { $node } waits before it requeues the messages of the consumer { $awaited }: { $elapsed } of { $limit }.
     .past = { $node } held back the messages that it had delivered to { $awaited } through { $broker }.
     .badge = requeues in { $left }
     .rule = It has lost contact with { $broker }, the broker that delivered them, so it cannot tell whether { $awaited } is still processing them.

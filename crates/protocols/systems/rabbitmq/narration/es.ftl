@@ -39,9 +39,9 @@ why-rabbitmq-mnesia = { $node } vuelve a alcanzar a { $host }, pero aún lo da p
 why-rabbitmq-consumer-silent = La cola ha asignado { $count ->
     [one] un mensaje
    *[other] { $count } mensajes
- } a { $awaited }, y no le llega ninguna confirmación.
+ } al consumidor { $awaited }, y no le llega ninguna confirmación.
     .rule = Sigue asignándole mensajes, hasta el límite de prefetch, mientras no sepa que el consumidor o su broker ha desaparecido.
-why-rabbitmq-consumer-away = { $node } espera antes de devolver a la cola los mensajes de { $awaited }: { $elapsed } de { $limit }.
+why-rabbitmq-consumer-away = { $node } espera antes de devolver a la cola los mensajes del consumidor { $awaited }: { $elapsed } de { $limit }.
     .past = { $node } retuvo los mensajes que había entregado a { $awaited } a través de { $broker }.
     .badge = reencola en { $left }
     .rule = Ha perdido el contacto con { $broker }, el broker que los entregó, así que no sabe si { $awaited } aún los está procesando.

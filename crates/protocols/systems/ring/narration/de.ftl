@@ -7,7 +7,10 @@ why-ring-risk = Der Ring hält einen Nachbarn für abgestürzt, der nicht rechtz
 
 why-ring-silent = { $node } wartet, dass sein Nachbar { $awaited } eine Prüfung beantwortet: { $elapsed } von { $limit }.
     .past = { $node } wartete, dass sein Nachbar { $awaited } eine Prüfung beantwortet.
-    .rule = Ein Knoten überspringt einen Nachbarn, der die nächste Prüfung verpasst. Ist das sein Koordinator, startet er eine Wahl.
+    .rule = { $check ->
+        [first] Ein Knoten überspringt einen Nachbarn, der die nächste Prüfung verpasst. Ist das sein Koordinator, startet er eine Wahl.
+       *[periodic] Die Wartezeit umfasst { $timeout } für die letzte beantwortete Prüfung, { $interval } Intervall und { $timeout } für die nächste. Dann überspringt ein Knoten den Nachbarn. War das sein Koordinator, startet er eine Wahl.
+    }
 why-ring-election = { $node } { $node-count ->
     [one] wartet auf das Ergebnis der Wahl: { $elapsed } von { $limit }.
    *[other] warten auf das Ergebnis der Wahl: { $elapsed } von { $limit }.

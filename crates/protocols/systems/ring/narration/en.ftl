@@ -7,7 +7,10 @@ why-ring-risk = The ring assumes that a neighbor that does not answer in time ha
 
 why-ring-silent = { $node } waits for its neighbor { $awaited } to answer a check: { $elapsed } of { $limit }.
     .past = { $node } waited for its neighbor { $awaited } to answer a check.
-    .rule = A node skips a neighbor that misses its next check, and starts an election if that neighbor is its coordinator.
+    .rule = { $check ->
+        [first] A node skips a neighbor that misses its next check, and starts an election if that neighbor is its coordinator.
+       *[periodic] The wait is { $timeout } for the last answered check, a { $interval } interval, and { $timeout } for the next check. A node then skips its neighbor, and starts an election if that was its coordinator.
+    }
 why-ring-election = { $node } { $node-count ->
     [one] waits for the result of the election: { $elapsed } of { $limit }.
    *[other] wait for the result of the election: { $elapsed } of { $limit }.

@@ -7,7 +7,10 @@ why-ring-risk = El anillo supone que un vecino que no responde a tiempo se ha ca
 
 why-ring-silent = { $node } espera a que su vecino { $awaited } responda a un chequeo: { $elapsed } de { $limit }.
     .past = { $node } esperó a que su vecino { $awaited } respondiera a un chequeo.
-    .rule = Un nodo se salta al vecino que no responde al siguiente chequeo, e inicia una elección si ese vecino es su coordinador.
+    .rule = { $check ->
+        [first] Un nodo se salta al vecino que no responde al siguiente chequeo, e inicia una elección si ese vecino es su coordinador.
+       *[periodic] La espera suma { $timeout } del último chequeo respondido, { $interval } de intervalo y { $timeout } del siguiente. Después, el nodo se salta al vecino, e inicia una elección si era su coordinador.
+    }
 why-ring-election = { $node } { $node-count ->
     [one] espera el resultado de la elección: { $elapsed } de { $limit }.
    *[other] esperan el resultado de la elección: { $elapsed } de { $limit }.

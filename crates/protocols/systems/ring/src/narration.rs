@@ -3,7 +3,7 @@
 use netsplit_parts::narration::{Decision, NarrationContext, Narrator, Reason, WhatIf};
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Settings};
-use netsplit_sim::view::Text;
+use netsplit_sim::view::{Arg, Text};
 
 use crate::Server;
 
@@ -68,7 +68,11 @@ fn silent_neighbor(
         .filter(|(node, _, neighbor)| neighbor.0 != *node && !context.are_connected(*node, neighbor.0))
         .max_by_key(|(_, server, neighbor)| server.coordinator == Some(*neighbor))?;
     let (elapsed, limit) = server.successor_silence(context.status(node).elapsed);
-    Some(about_checks(wait(Text::new("why-ring-silent")).awaiting([neighbor.0]).timer(node, elapsed, limit)))
+    let text = Text::new("why-ring-silent")
+        .with("check", if limit > server.config.timeout { "periodic" } else { "first" })
+        .with("interval", Arg::Time(server.config.check))
+        .with("timeout", Arg::Time(server.config.timeout));
+    Some(about_checks(wait(text).awaiting([neighbor.0]).timer(node, elapsed, limit)))
 }
 
 /// Describes the nodes that have sent an ID and do not know the result yet.

@@ -74,5 +74,5 @@ why-spanner-starts-empty =
 why-spanner-if-lease = Ein Leader verliert seine Lease jetzt schon nach { $value } ohne Mehrheit, und untätige Leader verlängern sie öfter.
 why-spanner-if-timeout = Ein Client, der nur langsam ist, verliert seine Sperren jetzt nach { $value } und muss es erneut versuchen.
 why-spanner-if-patience = Clients wiederholen auch Anfragen, die nur langsam sind.
-why-spanner-if-uncertainty = Jeder Commit wartet jetzt etwa das Doppelte der Unsicherheit von { $value }.
+why-spanner-if-uncertainty = TrueTime räumt jetzt einen Uhrfehler von { $value } ein, also wartet jeder Commit etwa doppelt so lange.
 why-spanner-if-strong = Ein Lesezugriff muss jetzt mitunter auf einen Leader warten und scheitert, wenn er keinen erreicht.

@@ -73,5 +73,5 @@ why-spanner-starts-empty =
 why-spanner-if-lease = A leader that reaches no majority for { $value } now loses its lease, and idle leaders renew more often.
 why-spanner-if-timeout = A client that is merely slow now loses its locks after { $value }, and has to retry.
 why-spanner-if-patience = Clients also repeat requests that are merely slow.
-why-spanner-if-uncertainty = Every commit now waits for about twice the uncertainty of { $value }.
+why-spanner-if-uncertainty = TrueTime now admits a clock error of { $value }, so every commit waits for about twice that long.
 why-spanner-if-strong = A read can now have to wait for a leader, and fails if it reaches none.

@@ -74,5 +74,5 @@ why-spanner-starts-empty =
 why-spanner-if-lease = Un líder sin mayoría durante { $value } pierde ahora su lease, y los líderes inactivos lo renuevan más a menudo.
 why-spanner-if-timeout = Un cliente que solo va lento pierde ahora sus locks tras { $value }, y tiene que reintentar.
 why-spanner-if-patience = Los clientes repiten también peticiones que solo son lentas.
-why-spanner-if-uncertainty = Cada commit espera ahora cerca del doble de la incertidumbre de { $value }.
+why-spanner-if-uncertainty = TrueTime admite ahora un error de reloj de { $value }, así que cada commit espera cerca del doble de ese tiempo.
 why-spanner-if-strong = Ahora una lectura puede tener que esperar a un líder, y falla si no alcanza a ninguno.

@@ -7,7 +7,10 @@ why-two-phase-lost-disk = Two-Phase Commit macht eine Überweisung atomar, hält
 
 why-two-phase-no-coordinator = Kein Teilnehmer hat Kontakt zum Koordinator { $node }, also kann keine Transaktion committen.
     .rule = Jede Transaktion braucht den Koordinator, und Two-Phase Commit kann keinen anderen wählen.
-why-two-phase-in-doubt = Nach dem Ja zu { $txn } bleiben die Sperren auf { $node } bestehen, bis { $awaited } das Ergebnis meldet.
+why-two-phase-in-doubt = { $cooperative ->
+    [on] Nach dem Ja zu { $txn } bleiben die Sperren auf { $node } bestehen, bis { $awaited } das Ergebnis meldet.
+   *[off] Nach dem Ja zu { $txn } bleiben die Sperren auf { $node } bestehen, bis { $awaited } das Ergebnis meldet. Nachfragen bei anderen Teilnehmern sind aus.
+ }
     .rule = { $cooperative ->
         [on] Nach einem Ja darf ein Teilnehmer nicht allein entscheiden. Ein anderer hilft nur, wenn er das Ergebnis kennt oder nicht abgestimmt hat.
        *[off] Nach einem Ja darf ein Teilnehmer allein weder committen noch abbrechen, denn der Koordinator kann beides entschieden haben.

@@ -7,7 +7,10 @@ why-two-phase-lost-disk = Two-phase commit makes a transfer atomic, but it keeps
 
 why-two-phase-no-coordinator = No participant is in contact with the coordinator, { $node }, so no transaction can commit.
     .rule = Every transaction needs the coordinator, and two-phase commit has no way to elect another.
-why-two-phase-in-doubt = { $node } voted yes on { $txn }, and must hold the locks until { $awaited } reports the outcome.
+why-two-phase-in-doubt = { $cooperative ->
+    [on] { $node } voted yes on { $txn }, and must hold the locks until { $awaited } reports the outcome.
+   *[off] { $node } voted yes on { $txn }, and must hold the locks until { $awaited } reports the outcome. Asking other participants is turned off.
+ }
     .rule = { $cooperative ->
         [on] After voting yes, a participant may not decide alone. Another participant can help only if it knows the outcome or has not voted.
        *[off] After voting yes, a participant may neither commit nor abort alone, because the coordinator may have decided either way.

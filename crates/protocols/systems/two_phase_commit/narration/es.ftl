@@ -7,7 +7,10 @@ why-two-phase-lost-disk = El commit en dos fases hace atómica una transferencia
 
 why-two-phase-no-coordinator = Ningún participante tiene contacto con el coordinador, { $node }, así que ninguna transacción hace commit.
     .rule = Toda transacción necesita al coordinador, y el commit en dos fases no puede elegir otro.
-why-two-phase-in-doubt = Tras el sí a { $txn }, los bloqueos en { $node } se mantienen hasta que { $awaited } comunique el resultado.
+why-two-phase-in-doubt = { $cooperative ->
+    [on] Tras el sí a { $txn }, los bloqueos en { $node } se mantienen hasta que { $awaited } comunique el resultado.
+   *[off] Tras el sí a { $txn }, los bloqueos en { $node } se mantienen hasta que { $awaited } comunique el resultado. La consulta a otros participantes está desactivada.
+ }
     .rule = { $cooperative ->
         [on] Tras votar sí, un participante no puede decidir solo. Otro solo puede ayudar si conoce el resultado o aún no ha votado.
        *[off] Tras votar sí, un participante no puede hacer commit ni abortar solo, porque el coordinador puede haber decidido cualquiera de las dos.

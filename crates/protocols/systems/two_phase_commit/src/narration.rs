@@ -48,7 +48,8 @@ fn in_doubt(context: &NarrationContext<'_>, participants: &[(u32, &Participant)]
     let voters = stranded().filter(|(_, it)| it.books.prepared.contains_key(oldest)).map(|(node, _)| *node);
     let wait = Reason::blocking(Text::new("why-two-phase-in-doubt")).by(voters).awaiting([COORDINATOR.0]);
     let cooperative = if Config::of(context.settings()).cooperative { "on" } else { "off" };
-    Some(about_cooperation(wait.with("txn", oldest.name()).with("cooperative", cooperative)))
+    let wait = wait.with("txn", oldest.name()).with("cooperative", cooperative);
+    Some(wait.setting("cooperative").what_if(cooperate()))
 }
 
 /// Describes the participants that cannot vote, with the timeout of the oldest transaction that needs one of them.
@@ -87,7 +88,7 @@ fn missing_votes(
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     Some(match note.id {
         "two-phase-aborts" => Reason::decision(Decision::Discard),
-        "two-phase-doubts" => about_cooperation(Reason::decision(Decision::Detect)),
+        "two-phase-doubts" => Reason::decision(Decision::Detect).what_if(cooperate()),
         "two-phase-reads-commits" | "two-phase-reads-prepared" => Reason::decision(Decision::Repair),
         "two-phase-learns" => Reason::decision(Decision::Recover),
         _ => return None,
@@ -98,6 +99,6 @@ fn about_timeout(reason: Reason, config: &Config) -> Reason {
     reason.with("timeout", Arg::Time(config.timeout)).setting("timeout")
 }
 
-fn about_cooperation(reason: Reason) -> Reason {
-    reason.setting("cooperative").what_if(WhatIf::new("why-two-phase-if-cooperative").turn_on("cooperative"))
+fn cooperate() -> WhatIf {
+    WhatIf::new("why-two-phase-if-cooperative").turn_on("cooperative")
 }

@@ -81,7 +81,7 @@ fn hints(
     let hint_count = |server: &Server| server.store.hints.get(&target).map_or(0, |hints| hints.len() as u64);
     let count: u64 = holders.clone().map(|(_, server)| hint_count(server)).sum();
     (count > 0).then(|| {
-        let wait = Reason::degrading(Text::new("why-cassandra-hints")).by([target]).with("count", count);
+        let wait = Reason::tolerated(Text::new("why-cassandra-hints")).by([target]).with("count", count);
         let wait = wait.with("period", Arg::Time(config.hint_dispatch_interval()));
         wait.awaiting(holders.map(|(node, _)| *node)).setting("hinted_handoff")
     })

@@ -58,8 +58,7 @@ pub(super) fn waits(cluster: &Cluster<'_>) -> Vec<Reason> {
             (false, false) => "why-spanner-client-clock-behind",
         };
         let text = Text::new(id).with("error", Arg::Time(error(interval, now)));
-        let wait = Reason::degrading(text.with("uncertainty", Arg::Time(uncertainty(interval))));
-        about_uncertainty(wait.by([node]), error(interval, now))
+        Reason::degrading(text.with("uncertainty", Arg::Time(uncertainty(interval)))).by([node])
     };
     faulty_clocks(cluster).into_iter().map(describe).collect()
 }

@@ -39,7 +39,10 @@ impl Rotation<'_> {
             let detection = if symptom == Symptom::Frozen { "tcp" } else { "shallow" };
             wait.with("detection", detection).setting("check_kind").what_if(suggest_checks(symptom))
         } else {
-            wait.with("detection", "off").setting("check_interval").what_if(suggest_checks(symptom))
+            let looks_busy = matches!(symptom, Symptom::Silent | Symptom::Frozen)
+                && matches!(self.tiers.policy(), "load" | "time");
+            let detection = if looks_busy { "avoided" } else { "off" };
+            wait.with("detection", detection).setting("check_interval").what_if(suggest_checks(symptom))
         }
     }
 
