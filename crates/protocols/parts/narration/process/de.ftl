@@ -19,8 +19,15 @@ why-process-gone = { $node-count ->
    *[other] { $node } haben ihre Logs verloren und bleiben deshalb für immer außer Betrieb.
  }
     .rule = Finge ein Knoten von vorn an, würde er Sequenznummern erneut vergeben, und die anderen hielten neue Nachrichten für Duplikate.
-why-process-cut = { $node } kann mit { $awaited } keine Nachrichten austauschen, deshalb wiederholen die Sender sie.
+why-process-cut = { $direction ->
+    [one] Nachrichten von { $node } erreichen { $awaited } nicht und werden deshalb wiederholt.
+   *[both] { $node } kann mit { $awaited } keine Nachrichten austauschen, deshalb wiederholen die Sender sie.
+ }
     .rule = Jede Nachricht wird wiederholt, bis sie bestätigt ist. Ein Netzwerkfehler verzögert Nachrichten also, verliert sie aber nicht.
+why-process-loss = Der Sender wiederholt jede Nachricht, die das Netzwerk verliert.
+    .rule = Jede Nachricht wird wiederholt, bis sie bestätigt ist. Der Algorithmus sieht also nur eine Verzögerung, nie einen Verlust.
+why-process-duplicates = Der Empfänger verwirft jede zusätzliche Kopie einer Nachricht.
+    .rule = Jede Nachricht hat eine Sequenznummer. Der Algorithmus verarbeitet sie also nur einmal, egal wie oft sie ankommt.
 
 why-process-disk-full =
     .rule = Ein Knoten verarbeitet nur gespeicherte Eingaben. Eine verworfene Nachricht wird wiederholt, eine verworfene Anfrage ist verloren.

@@ -19,8 +19,15 @@ why-process-gone = { $node-count ->
    *[other] { $node } have lost their logs, so they stay down for good.
  }
     .rule = A node that started over would reuse its sequence numbers, and the others would discard its new messages as duplicates.
-why-process-cut = { $node } cannot exchange messages with { $awaited }, so the senders keep retransmitting.
+why-process-cut = { $direction ->
+    [one] Messages from { $node } do not reach { $awaited }, so they are retransmitted.
+   *[both] { $node } cannot exchange messages with { $awaited }, so the senders keep retransmitting.
+ }
     .rule = A link retransmits each message until it is acknowledged, so a network fault delays messages but does not lose them.
+why-process-loss = The sender retransmits each message that the network drops.
+    .rule = A link retransmits each message until it is acknowledged, so the algorithm sees only a delay, and never a loss.
+why-process-duplicates = The receiver discards each extra copy of a message.
+    .rule = Each message has a sequence number, so the algorithm handles it only once, however often it arrives.
 
 why-process-disk-full =
     .rule = A node acts only on inputs that it has logged. The sender retransmits a dropped message, but a dropped request is lost.

@@ -19,8 +19,15 @@ why-process-gone = { $node-count ->
    *[other] { $node } han perdido sus logs, así que quedan caídos para siempre.
  }
     .rule = Un nodo que empezara de cero repetiría sus números de secuencia, y los demás descartarían sus mensajes como duplicados.
-why-process-cut = { $node } no puede intercambiar mensajes con { $awaited }, así que los emisores los retransmiten.
+why-process-cut = { $direction ->
+    [one] Los mensajes de { $node } no llegan a { $awaited }, así que se retransmiten.
+   *[both] { $node } no puede intercambiar mensajes con { $awaited }, así que los emisores los retransmiten.
+ }
     .rule = Cada mensaje se retransmite hasta que se confirma, así que un fallo de red retrasa los mensajes pero no los pierde.
+why-process-loss = El emisor retransmite cada mensaje que la red pierde.
+    .rule = Cada mensaje se retransmite hasta que se confirma, así que el algoritmo solo ve un retraso, y nunca una pérdida.
+why-process-duplicates = El receptor descarta cada copia adicional de un mensaje.
+    .rule = Cada mensaje tiene un número de secuencia, así que el algoritmo lo procesa una sola vez, aunque llegue varias.
 
 why-process-disk-full =
     .rule = Un nodo solo procesa entradas que ha registrado. Un mensaje descartado se retransmite, pero una petición se pierde.

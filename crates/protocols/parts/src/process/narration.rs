@@ -73,10 +73,37 @@ impl<'a> Group<'a> {
         waits
     }
 
-    /// Explains what becomes of the messages on cut links, if there are any.
+    /// Explains what becomes of the messages on cut links, or else of those that a fault drops or duplicates.
     pub fn link_wait(self) -> Option<Reason> {
+        self.about_cut(Reason::degrading(Text::new("why-process-cut"))).or_else(|| self.unreliable_link())
+    }
+
+    /// Names the ends of the [worst cut](Self::worst_cut), if there is one. Messages from `$node` do not reach
+    /// `$awaited`, and `$direction` is `both` if the reverse holds too, or else `one`.
+    pub fn about_cut(self, reason: Reason) -> Option<Reason> {
         let (node, peers) = self.worst_cut()?;
-        Some(Reason::degrading(Text::new("why-process-cut")).by([node]).awaiting(peers))
+        let deaf = Vec::from_iter(peers.iter().copied().filter(|peer| !self.can_send(node, *peer)));
+        let unheard = Vec::from_iter(peers.iter().copied().filter(|peer| !self.can_send(*peer, node)));
+        let reason = reason.with("direction", if deaf == unheard { "both" } else { "one" });
+        Some(if deaf.len() >= unheard.len() {
+            reason.by([node]).awaiting(deaf)
+        } else {
+            reason.by(unheard).awaiting([node])
+        })
+    }
+
+    /// Explains how the links hide lost or duplicated messages from the processes.
+    fn unreliable_link(self) -> Option<Reason> {
+        let core = self.0.core;
+        let id = core.active.iter().find_map(|index| {
+            let Entry::Fault(fault) = &core.entries[*index as usize] else { return None };
+            match fault.kind {
+                FaultKind::Loss(_) => Some("why-process-loss"),
+                FaultKind::Duplicate(_) => Some("why-process-duplicates"),
+                _ => None,
+            }
+        })?;
+        Some(Reason::tolerated(Text::new(id)))
     }
 
     /// Returns the progress of an algorithm in which no process depends on another. `running` describes it

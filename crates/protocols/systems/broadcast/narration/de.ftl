@@ -17,7 +17,10 @@ why-broadcast-leader-cut-off = Neue Nachrichten von { $node } erhalten keine Num
     .rule = Ein Sender schickt seine Nachricht direkt an den Leader. Erst mit dessen Nummer wird sie zugestellt und weitergeleitet.
 why-broadcast-timestamps = Auf { $node } wird ohne einen Zeitstempel von { $awaited } nichts Neues zugestellt.
     .rule = Bis jeder Knoten einen mindestens so hohen Zeitstempel wie die Nachricht gesendet hat, könnte noch eine frühere ankommen.
-why-broadcast-relayed = { $node } kann mit { $awaited } nicht direkt Nachrichten austauschen, aber andere leiten sie weiter.
+why-broadcast-relayed = { $direction ->
+    [one] Nachrichten von { $node } erreichen { $awaited } nicht direkt, aber andere leiten sie weiter.
+   *[both] { $node } kann mit { $awaited } nicht direkt Nachrichten austauschen, aber andere leiten sie weiter.
+ }
     .rule = Jeder Knoten leitet jede neue Nachricht an alle anderen weiter, sodass ein beliebiger Weg durch die Gruppe genügt.
 
 why-broadcast-risk-best-effort = Best-Effort-Broadcast leitet Nachrichten nicht weiter und hält sie auch nicht zum Ordnen zurück.

@@ -17,7 +17,10 @@ why-broadcast-leader-cut-off = New messages from { $node } get no number, becaus
     .rule = A sender submits its message directly to the leader. No node delivers or relays it until the leader has numbered it.
 why-broadcast-timestamps = { $node } cannot deliver new messages without a timestamp from { $awaited }.
     .rule = Until every node has sent a timestamp at least as high as a message's, an earlier message could still arrive.
-why-broadcast-relayed = { $node } cannot exchange messages with { $awaited } directly, but relays get around the cut.
+why-broadcast-relayed = { $direction ->
+    [one] Messages from { $node } do not reach { $awaited } directly, but relays get around the cut.
+   *[both] { $node } cannot exchange messages with { $awaited } directly, but relays get around the cut.
+ }
     .rule = Each node relays every new message to all other nodes, so any path through the group is enough.
 
 why-broadcast-risk-best-effort = Best-effort broadcast neither relays messages nor holds them back to put them in order.

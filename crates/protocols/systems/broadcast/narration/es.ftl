@@ -17,7 +17,10 @@ why-broadcast-leader-cut-off = Los mensajes nuevos de { $node } no reciben núme
     .rule = El emisor envía su mensaje directamente al líder. Ningún nodo lo entrega ni lo reenvía hasta que el líder lo numera.
 why-broadcast-timestamps = En { $node } no se entregan mensajes nuevos sin una marca de tiempo de { $awaited }.
     .rule = Hasta que cada nodo haya enviado una marca al menos tan alta como la del mensaje, aún podría llegar uno anterior.
-why-broadcast-relayed = { $node } no puede intercambiar mensajes directamente con { $awaited }, pero otros los reenvían.
+why-broadcast-relayed = { $direction ->
+    [one] Los mensajes de { $node } no llegan directamente a { $awaited }, pero otros los reenvían.
+   *[both] { $node } no puede intercambiar mensajes directamente con { $awaited }, pero otros los reenvían.
+ }
     .rule = Cada nodo reenvía todo mensaje nuevo a los demás, así que basta cualquier camino a través del grupo.
 
 why-broadcast-risk-best-effort = La difusión de mejor esfuerzo no reenvía los mensajes ni los retiene para ordenarlos.

@@ -61,7 +61,7 @@ fn timestamp_wait(group: Group<'_>) -> Option<(Reason, bool)> {
 
 /// Describes the cut links if relays still carry every working node's messages to all the others.
 fn relayed_cut(group: Group<'_>) -> Option<Reason> {
-    let (node, peers) = group.worst_cut()?;
+    let tolerated = group.about_cut(Reason::tolerated(Text::new("why-broadcast-relayed")))?;
     let working = group.working();
     let reaches_all = |sender: &u32| {
         let mut reached = vec![*sender];
@@ -73,7 +73,6 @@ fn relayed_cut(group: Group<'_>) -> Option<Reason> {
         }
         reached.len() == working.len()
     };
-    let tolerated = Reason::tolerated(Text::new("why-broadcast-relayed")).by([node]).awaiting(peers);
     working.iter().all(reaches_all).then_some(tolerated)
 }
 
