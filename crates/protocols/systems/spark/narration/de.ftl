@@ -48,11 +48,14 @@ why-spark-executors-lost = { $count ->
     [0] Der Driver hat keinen Executor, deshalb kann kein Task laufen.
    *[other] Der Driver macht ohne { $awaited } weiter und gibt alle Tasks an { $count } seiner { $hosts } Executors.
  }
-    .rule = Jeder Executor kann jeden Task ausführen. Ein laufender Host braucht { $value } für einen neuen Executor, der sich dann registrieren muss.
+    .rule = { $host ->
+        [reachable] Der Job hat weniger Kerne und muss verlorene Shuffle-Ausgaben neu berechnen. Ein neuer Executor braucht { $startup } zum Starten.
+       *[silent] Der Job hat weniger Kerne und muss verlorene Shuffle-Ausgaben neu berechnen. Ein Host erhält erst nach seiner Rückkehr neue Tasks.
+    }
 why-spark-slow-host = Tasks laufen auf { $node } langsam, und eine Stage endet erst mit ihrem letzten Task.
     .rule = { $speculation ->
-        [on] Sobald genug andere Tasks der Stage fertig sind, startet der Driver auf einem anderen Host eine Kopie des langsamen Tasks.
-       *[off] Ein langsamer Executor sendet weiter Heartbeats. Ohne Spekulation verlegt der Driver seine Tasks nie auf einen anderen Host.
+        [on] Spekulation kopiert einen Task erst, wenn etwa { $percent } % seiner Stage fertig sind, und nur, wenn er im Vergleich zum Median langsam ist.
+       *[off] Tasks bleiben auf einem langsamen Host. Auch mit Spekulation wird ein langsamer Task erst kopiert, wenn etwa { $percent } % seiner Stage fertig sind.
     }
 why-spark-no-job = Es läuft kein Job, deshalb hält der Fehler zurzeit keinen Task auf.
     .rule = Der letzte Job hat sein Ergebnis im Ausgabespeicher veröffentlicht und braucht Driver und Executors nicht mehr.

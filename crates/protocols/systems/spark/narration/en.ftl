@@ -48,11 +48,14 @@ why-spark-executors-lost = { $count ->
     [0] The driver has no executor, so no task can run.
    *[other] The driver goes on without { $awaited }, and gives all tasks to { $count } of its { $hosts } executors.
  }
-    .rule = Any executor can run any task. A host that is running needs { $value } to start a new executor, which then has to register.
+    .rule = { $host ->
+        [reachable] The job has fewer cores and must recompute any lost shuffle output. A new executor needs { $startup } to start.
+       *[silent] The job has fewer cores and must recompute any lost shuffle output. A host gets no new tasks until it is back.
+    }
 why-spark-slow-host = Tasks run slowly on { $node }, and a stage ends only when its last task does.
     .rule = { $speculation ->
-        [on] Once enough other tasks of the stage have finished, the driver starts a copy of a slow task on another host.
-       *[off] A slow executor still sends heartbeats. Without speculation, the driver never moves its tasks to another host.
+        [on] Speculation copies a task only once about { $percent }% of its stage has finished, and only if it is slow compared with the median.
+       *[off] Tasks stay on a slow host. Even with speculation, a slow task is copied only once about { $percent }% of its stage has finished.
     }
 why-spark-no-job = No job is running, so the fault holds up no task at the moment.
     .rule = The last job has published its result in the output store, and no longer needs the driver or the executors.

@@ -48,11 +48,14 @@ why-spark-executors-lost = { $count ->
     [0] El driver no tiene ningún ejecutor, así que no puede ejecutarse ninguna tarea.
    *[other] El driver sigue sin { $awaited }, y da todas las tareas a { $count } de sus { $hosts } ejecutores.
  }
-    .rule = Cualquier ejecutor sirve para cualquier tarea. Un host en marcha tarda { $value } en iniciar un ejecutor nuevo, que luego debe registrarse.
+    .rule = { $host ->
+        [reachable] El trabajo tiene menos núcleos y debe recalcular la salida de shuffle que se haya perdido. Un ejecutor nuevo tarda { $startup } en iniciarse.
+       *[silent] El trabajo tiene menos núcleos y debe recalcular la salida de shuffle que se haya perdido. Un host no recibe tareas nuevas hasta que vuelve.
+    }
 why-spark-slow-host = Las tareas van lentas en { $node }, y una etapa solo termina con su última tarea.
     .rule = { $speculation ->
-        [on] Cuando han terminado suficientes tareas de la etapa, el driver lanza una copia de la tarea lenta en otro host.
-       *[off] Un ejecutor lento sigue enviando heartbeats. Sin especulación, el driver nunca mueve sus tareas a otro host.
+        [on] La especulación copia una tarea solo cuando ha terminado cerca del { $percent } % de su etapa, y solo si es lenta respecto a la mediana.
+       *[off] Las tareas se quedan en un host lento. Incluso con especulación, una tarea lenta solo se copia cuando ha terminado cerca del { $percent } % de su etapa.
     }
 why-spark-no-job = No hay ningún trabajo en curso, así que el fallo no retrasa ninguna tarea por ahora.
     .rule = El último trabajo ha publicado su resultado en el almacén de salida, y ya no necesita al driver ni a los ejecutores.

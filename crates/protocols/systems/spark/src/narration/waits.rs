@@ -185,8 +185,14 @@ impl<'a> RunningJob<'a> {
         let left = hosts - lost.len() as u32;
         let wait =
             Reason::blocking(Text::new("why-spark-executors-lost").with("count", left).with("hosts", hosts));
-        let wait = wait.awaiting(lost).setting("executor_startup");
-        let wait = wait.what_if(WhatIf::new("why-spark-if-startup").scale("executor_startup", 0.25));
+        // The startup time matters only once a host is back.
+        let wait = if lost.iter().any(|host| self.answers(*host)) {
+            let sooner = WhatIf::new("why-spark-if-startup").scale("executor_startup", 0.25);
+            wait.with("host", "reachable").setting("executor_startup").what_if(sooner)
+        } else {
+            wait.with("host", "silent")
+        };
+        let wait = wait.with("startup", Arg::Time(self.config.executor_startup)).awaiting(lost);
         (left < hosts && self.context.now() > 0)
             .then(|| if left > 0 { wait.at_most_degrading() } else { wait })
     }
@@ -199,12 +205,16 @@ impl<'a> RunningJob<'a> {
     fn about_speculation(&self, wait: Reason) -> Reason {
         let wait = wait
             .with("speculation", if self.config.speculation { "on" } else { "off" })
+            .with("percent", (self.config.speculation_quantile * 100.0).round() as u64)
             .setting("speculation");
-        let earlier = WhatIf::new("why-spark-if-earlier-copies").scale("speculation_quantile", 0.8);
+        let earlier = WhatIf::new("why-spark-if-earlier-copies")
+            .scale("speculation_quantile", 0.5)
+            .scale("speculation_multiplier", 0.5);
         if self.config.speculation {
-            wait.what_if(earlier.scale("speculation_multiplier", 0.5))
+            wait.what_if(earlier)
         } else {
             wait.what_if(WhatIf::new("why-spark-if-speculation").turn_on("speculation"))
+                .what_if(earlier.turn_on("speculation"))
         }
     }
 
