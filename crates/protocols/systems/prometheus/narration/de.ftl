@@ -40,6 +40,8 @@ why-prometheus-no-work = { $node } zu verlangsamen hat keine Wirkung, weil das M
 
 why-prometheus-scrape-failed =
     .rule = Ein Scrape scheitert bei Ablehnung oder Timeout. Die übrigen Zeitreihen des Ziels gelten dann als veraltet und fehlen in Abfragen.
+why-prometheus-scraped = { $node } fragt { $target } wieder erfolgreich ab und speichert deshalb up = 1.
+    .rule = Ein erfolgreicher Scrape genügt. Ein Alert sieht das neue Sample bei der nächsten Auswertung seiner Regel.
 why-prometheus-not-stored =
     .rule = Prometheus behält ein Sample nur, wenn es auf die Platte passt und neuer ist als das letzte seiner Zeitreihe.
 why-prometheus-restarts =

@@ -30,7 +30,7 @@ why-prometheus-full = { $node } still scrapes, but drops the samples because its
 why-prometheus-clock = { $node }'s clock is off by { $error }, so its samples get the wrong timestamps.
     .rule = Prometheus stamps samples by its own clock, and rejects any that is older than the last one in its series.
 why-prometheus-no-alertmanager = { $node } cannot reach { $awaited }, so a new alert cannot become a page.
-    .rule = Only Alertmanager sends pages. Prometheus sends it each firing alert again every { $resend }.
+    .rule = Only Alertmanager sends pages. Prometheus resends each firing alert to it every { $resend }.
 why-prometheus-no-disk = The disk fault on { $node } has no effect, because only Prometheus stores anything.
     .rule = Instances keep their counters in memory, and Alertmanager keeps its alerts there.
 why-prometheus-other-clock = The wrong clock on { $node } does not change the timestamps of the samples.
@@ -40,6 +40,8 @@ why-prometheus-no-work = Slowing down { $node } has no effect, because monitorin
 
 why-prometheus-scrape-failed =
     .rule = A scrape fails if it is refused or times out. The target's other series are then marked stale, so queries omit them.
+why-prometheus-scraped = { $node } scrapes { $target } successfully again, so it records up = 1.
+    .rule = One successful scrape is enough. An alert sees the new sample when its rule is next evaluated.
 why-prometheus-not-stored =
     .rule = Prometheus keeps a sample only if it can write it to disk, and if it is newer than the last one in its series.
 why-prometheus-restarts =

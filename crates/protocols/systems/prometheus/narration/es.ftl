@@ -40,6 +40,8 @@ why-prometheus-no-work = Ralentizar { $node } no tiene efecto, porque la monitor
 
 why-prometheus-scrape-failed =
     .rule = Un scrape falla si se rechaza o agota su timeout. Las demás series del objetivo quedan obsoletas, y las consultas las omiten.
+why-prometheus-scraped = { $node } vuelve a leer { $target } con éxito, así que registra up = 1.
+    .rule = Basta un scrape con éxito. Una alerta ve la nueva muestra en la siguiente evaluación de su regla.
 why-prometheus-not-stored =
     .rule = Prometheus solo conserva una muestra si puede escribirla en disco y es más reciente que la última de su serie.
 why-prometheus-restarts =

@@ -20,10 +20,12 @@ pub(crate) static NARRATOR: Narrator =
     Narrator::new(narrate, decide).with_costs(&[Cost::Lowest("targets_up"), Cost::Increase("pages")]);
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
+    // A scrape is news only if it changes the target's health.
+    let was_down = note.args.iter().any(|arg| matches!(arg, ("was_down", Arg::Number(1))));
     Some(Reason::decision(match note.id {
-        "prometheus-scrape-failed" | "prometheus-alert-pending" | "prometheus-alert-firing" => {
-            Decision::Detect
-        }
+        "prometheus-scrape-failed" if !was_down => Decision::Detect,
+        "prometheus-scraped" if was_down => Decision::Repair,
+        "prometheus-alert-pending" | "prometheus-alert-firing" => Decision::Detect,
         "prometheus-not-stored" => Decision::Discard,
         "prometheus-paged" | "prometheus-restarts" => Decision::Repair,
         "prometheus-alert-resolved" => Decision::Recover,
@@ -132,11 +134,17 @@ impl Deployment<'_> {
         let outage = Reason::blocking(Text::new("why-prometheus-silent"));
         let outage =
             if silent.len() < self.prometheus as usize { outage.at_most_degrading() } else { outage };
-        unnoticed.map(|it| self.scrape_wait(it)).into_iter().chain([outage.awaiting(silent)]).collect()
+        unnoticed.and_then(|it| self.scrape_wait(it)).into_iter().chain([outage.awaiting(silent)]).collect()
     }
 
-    fn scrape_wait(&self, instance: u32) -> Reason {
+    /// Counts down to the next scrape or to its timeout. A scrape that is being refused involves no wait.
+    fn scrape_wait(&self, instance: u32) -> Option<Reason> {
         let (id, elapsed, limit) = if self.server.is_scraping(NodeId(instance)) {
+            let is_cut = |from, to| self.context.core.is_cut(NodeId(from), NodeId(to));
+            let is_reachable = !is_cut(self.prometheus, instance) && !is_cut(instance, self.prometheus);
+            if is_reachable && self.context.refuses_connections(instance) {
+                return None;
+            }
             let elapsed = self.context.since(self.prometheus, self.server.scrape_start.1);
             ("why-prometheus-scrape-timeout", elapsed, self.config.scrape_timeout)
         } else {
@@ -147,7 +155,7 @@ impl Deployment<'_> {
                 self.config.scrape_interval,
             )
         };
-        Reason::degrading(Text::new(id)).timer(self.prometheus, elapsed, limit).awaiting([instance])
+        Some(Reason::degrading(Text::new(id)).timer(self.prometheus, elapsed, limit).awaiting([instance]))
     }
 
     fn alertmanager_wait(&self) -> Option<Reason> {

@@ -189,19 +189,17 @@ impl Server {
         let samples = scrape_samples(&labels, page, ctx.elapsed() - started);
         let is_stored = self.commit(Source::Target(labels.clone()), time, samples, ctx);
         // Prometheus also reports a target as down if it cannot store the samples.
-        let was_up = self.health.insert(labels.clone(), is_up && is_stored) == Some(true);
+        let previous = self.health.insert(labels.clone(), is_up && is_stored);
+        let outcome =
+            |id| Text::new(id).with("target", node).with("was_down", u32::from(previous == Some(false)));
         match page {
             _ if !is_stored => ctx.note(|| Text::new("prometheus-not-stored").with("target", node)),
-            Some(page) => {
-                ctx.note(|| {
-                    Text::new("prometheus-scraped").with("target", node).with("value", page.requests())
-                });
-            }
-            None if was_up => {
-                ctx.notable(|| Text::new("prometheus-scrape-failed").with("target", node));
+            Some(page) => ctx.note(|| outcome("prometheus-scraped").with("value", page.requests())),
+            None if previous == Some(true) => {
+                ctx.notable(|| outcome("prometheus-scrape-failed"));
                 self.reports.push(Report::TargetLost(labels, time));
             }
-            None => ctx.note(|| Text::new("prometheus-scrape-failed").with("target", node)),
+            None => ctx.note(|| outcome("prometheus-scrape-failed")),
         }
         if self.in_flight.is_empty() {
             self.reports.push(Report::ScrapesFinished(time));
