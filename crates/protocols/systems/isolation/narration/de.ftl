@@ -27,22 +27,22 @@ why-isolation-risk-own-level = Serializable schließt Anomalien nur aus, wenn al
 ## Sperren
 
 why-isolation-lock = { $target ->
-    [row] Sitzung { $session } wartet auf Zeile { $row }, die { $blocker } sperrt.
-   *[gap] Sitzung { $session } wartet auf die Lückensperre von { $blocker }.
+    [row] Sitzung { $session } ({ $node }) wartet auf Zeile { $row }, die { $blocker } sperrt.
+   *[gap] Sitzung { $session } ({ $node }) wartet auf die Lückensperre von { $blocker }.
  }
     .rule = Eine Sperre gilt bis zum Commit oder Rollback ihrer Transaktion. PostgreSQL wartet ohne Zeitlimit.
 why-isolation-timed-lock = { $target ->
-    [row] Sitzung { $session } wartet auf Zeile { $row }, die { $blocker } sperrt: { $elapsed } von { $limit }.
-   *[gap] Sitzung { $session } wartet auf die Lückensperre von { $blocker }: { $elapsed } von { $limit }.
+    [row] Sitzung { $session } ({ $node }) wartet auf Zeile { $row }, die { $blocker } sperrt: { $elapsed } von { $limit }.
+   *[gap] Sitzung { $session } ({ $node }) wartet auf die Lückensperre von { $blocker }: { $elapsed } von { $limit }.
  }
-    .past = Sitzung { $session } wartete auf eine Sperre von Sitzung { $blocker }.
+    .past = Sitzung { $session } ({ $node }) wartete auf eine Sperre von Sitzung { $blocker } ({ $awaited }).
     .rule = Eine Sperre gilt bis zum Commit oder Rollback ihrer Transaktion. In MySQL scheitert eine Anweisung nach { $limit } Wartezeit.
-why-isolation-silent-holder = Sitzung { $session } wartet auf eine Sperre von Sitzung { $blocker }, die nicht antwortet.
+why-isolation-silent-holder = Sitzung { $session } ({ $node }) wartet auf eine Sperre von Sitzung { $blocker } ({ $awaited }), die nicht antwortet.
     .rule = Die Sperre gilt, bis die Verbindung endet: nach { $value } ohne Strom oder mit einer hängenden Nachricht. Eine Pause allein beendet sie nie.
-why-isolation-deadlock = Sitzung { $session } wartet in einem Deadlock auf { $blocker } und sucht in { $left } danach.
-    .past = Sitzung { $session } wartete in einem Deadlock auf { $blocker }.
+why-isolation-deadlock = Sitzung { $session } ({ $node }) wartet in einem Deadlock auf { $blocker } und sucht in { $left } danach.
+    .past = Sitzung { $session } ({ $node }) wartete in einem Deadlock auf { $blocker }.
     .rule = PostgreSQL sucht nach einem Zyklus, sobald eine Anweisung { $limit } gewartet hat. Die Anweisung, die ihn findet, scheitert.
-why-isolation-checked-deadlock = Sitzung { $session } steckt in einem Deadlock, der erst nach ihrer Prüfung entstanden ist.
+why-isolation-checked-deadlock = Sitzung { $session } ({ $node }) steckt in einem Deadlock, der erst nach ihrer Prüfung entstanden ist.
     .rule = PostgreSQL prüft jedes Warten nur einmal, also muss eine später wartende Anweisung den Zyklus finden.
 
 ## Fehler
@@ -57,11 +57,11 @@ why-isolation-no-sync = { $node } bekommt einen Commit nicht auf die Platte und 
     .rule = Eine Antwort wartet, bis alle früheren Commits dauerhaft sind, damit keine Sitzung Daten sieht, die ein Absturz löschen könnte.
 why-isolation-no-commit-yet = { $node } kann nichts auf der Platte sichern, aber noch braucht kein Commit die Platte.
     .rule = Abfragen und Änderungen vor dem Commit nutzen nur den Arbeitsspeicher. Der nächste Commit, der eine Zeile ändert, wird warten.
-why-isolation-open-transaction = Sitzung { $session } antwortet nicht, aber ihre Transaktion bleibt offen und behält ihre Sperren.
+why-isolation-open-transaction = Sitzung { $session } ({ $node }) antwortet nicht, aber ihre Transaktion bleibt offen und behält ihre Sperren.
     .rule = Sie wird zurückgerollt, wenn die Verbindung endet: nach einem Absturz sofort, ohne Strom oder mit hängender Nachricht nach { $value }.
-why-isolation-cut-off = Sitzung { $session } hat keinen Kontakt zur Datenbank, deshalb bleiben ihre Anweisungen unbeantwortet.
+why-isolation-cut-off = Sitzung { $session } ({ $node }) hat keinen Kontakt zur Datenbank, deshalb bleiben ihre Anweisungen unbeantwortet.
     .rule = Sie gibt ihre Verbindung auf, wenn eine Anweisung { $value } lang hängt. Sie hält keine Sperren, also wartet keine Sitzung auf sie.
-why-isolation-stopped = Sitzung { $session } läuft nicht und sendet deshalb keine Anweisungen.
+why-isolation-stopped = Sitzung { $session } ({ $node }) läuft nicht und sendet deshalb keine Anweisungen.
     .rule = Sie hat keine offene Transaktion und hält keine Sperren, also wartet keine andere Sitzung auf sie.
 
 ## Entscheidungen

@@ -27,22 +27,22 @@ why-isolation-risk-own-level = Serializable rules out anomalies only if all tran
 ## Locks
 
 why-isolation-lock = { $target ->
-    [row] Session { $session } waits for { $blocker }'s lock on row { $row }.
-   *[gap] Session { $session } waits for { $blocker }'s gap lock.
+    [row] Session { $session } ({ $node }) waits for { $blocker }'s lock on row { $row }.
+   *[gap] Session { $session } ({ $node }) waits for { $blocker }'s gap lock.
  }
     .rule = A lock is held until its transaction commits or rolls back. PostgreSQL waits without a time limit.
 why-isolation-timed-lock = { $target ->
-    [row] Session { $session } waits for { $blocker }'s lock on row { $row }: { $elapsed } of { $limit }.
-   *[gap] Session { $session } waits for { $blocker }'s gap lock: { $elapsed } of { $limit }.
+    [row] Session { $session } ({ $node }) waits for { $blocker }'s lock on row { $row }: { $elapsed } of { $limit }.
+   *[gap] Session { $session } ({ $node }) waits for { $blocker }'s gap lock: { $elapsed } of { $limit }.
  }
-    .past = Session { $session } waited for a lock of session { $blocker }.
+    .past = Session { $session } ({ $node }) waited for a lock of session { $blocker } ({ $awaited }).
     .rule = A lock is held until its transaction commits or rolls back. MySQL fails a statement that has waited for { $limit }.
-why-isolation-silent-holder = Session { $session } waits for a lock of session { $blocker }, which does not answer.
+why-isolation-silent-holder = Session { $session } ({ $node }) waits for a lock of session { $blocker } ({ $awaited }), which does not answer.
     .rule = The lock lasts until the connection closes, after { $value } without power or with a stuck message. A pause alone never closes it.
-why-isolation-deadlock = Session { $session } waits for { $blocker } in a deadlock, and will check for it in { $left }.
-    .past = Session { $session } waited for { $blocker } in a deadlock.
+why-isolation-deadlock = Session { $session } ({ $node }) waits for { $blocker } in a deadlock, and will check for it in { $left }.
+    .past = Session { $session } ({ $node }) waited for { $blocker } in a deadlock.
     .rule = PostgreSQL looks for a cycle once a statement has waited for { $limit }, and fails the statement that finds it.
-why-isolation-checked-deadlock = Session { $session } is in a deadlock that began after it had checked for one.
+why-isolation-checked-deadlock = Session { $session } ({ $node }) is in a deadlock that began after it had checked for one.
     .rule = PostgreSQL checks each wait only once, so a later waiter has to find the cycle.
 
 ## Faults
@@ -57,11 +57,11 @@ why-isolation-no-sync = { $node } cannot get a commit onto its disk, so it holds
     .rule = A reply waits until all earlier commits are durable, so that no session sees data that a crash could undo.
 why-isolation-no-commit-yet = { $node } cannot sync to disk, but no commit needs the disk yet.
     .rule = Reads and uncommitted writes use only memory. The next commit that changes a row will wait.
-why-isolation-open-transaction = Session { $session } does not answer, but its transaction stays open and keeps its locks.
+why-isolation-open-transaction = Session { $session } ({ $node }) does not answer, but its transaction stays open and keeps its locks.
     .rule = It is rolled back when the connection closes: at once after a crash, or after { $value } without power or with a stuck message.
-why-isolation-cut-off = Session { $session } has no contact with the database, so its statements get no answer.
+why-isolation-cut-off = Session { $session } ({ $node }) has no contact with the database, so its statements get no answer.
     .rule = It gives up its connection once a statement has been stuck for { $value }. It holds no locks, so no other session waits for it.
-why-isolation-stopped = Session { $session } is not running, so it sends no statements.
+why-isolation-stopped = Session { $session } ({ $node }) is not running, so it sends no statements.
     .rule = It has no open transaction and holds no locks, so no other session waits for it.
 
 ## Decisions

@@ -27,22 +27,22 @@ why-isolation-risk-own-level = Serializable solo excluye las anomalías si todas
 ## Locks
 
 why-isolation-lock = { $target ->
-    [row] La sesión { $session } espera el lock de { $blocker } en la fila { $row }.
-   *[gap] La sesión { $session } espera el lock de hueco de { $blocker }.
+    [row] La sesión { $session } ({ $node }) espera el lock de { $blocker } en la fila { $row }.
+   *[gap] La sesión { $session } ({ $node }) espera el lock de hueco de { $blocker }.
  }
     .rule = Un lock dura hasta que su transacción se confirma o se revierte. PostgreSQL espera sin límite de tiempo.
 why-isolation-timed-lock = { $target ->
-    [row] La sesión { $session } espera el lock de { $blocker } en la fila { $row }: { $elapsed } de { $limit }.
-   *[gap] La sesión { $session } espera el lock de hueco de { $blocker }: { $elapsed } de { $limit }.
+    [row] La sesión { $session } ({ $node }) espera el lock de { $blocker } en la fila { $row }: { $elapsed } de { $limit }.
+   *[gap] La sesión { $session } ({ $node }) espera el lock de hueco de { $blocker }: { $elapsed } de { $limit }.
  }
-    .past = La sesión { $session } esperó un lock de la sesión { $blocker }.
+    .past = La sesión { $session } ({ $node }) esperó un lock de la sesión { $blocker } ({ $awaited }).
     .rule = Un lock dura hasta que su transacción se confirma o se revierte. MySQL hace fallar una sentencia que ha esperado { $limit }.
-why-isolation-silent-holder = La sesión { $session } espera un lock de la sesión { $blocker }, que no responde.
+why-isolation-silent-holder = La sesión { $session } ({ $node }) espera un lock de la sesión { $blocker } ({ $awaited }), que no responde.
     .rule = El lock dura hasta que se cierra la conexión, tras { $value } sin corriente o con un mensaje atascado. Una pausa sola nunca la cierra.
-why-isolation-deadlock = La sesión { $session } espera a { $blocker } en un deadlock, y lo buscará dentro de { $left }.
-    .past = La sesión { $session } esperó a { $blocker } en un deadlock.
+why-isolation-deadlock = La sesión { $session } ({ $node }) espera a { $blocker } en un deadlock, y lo buscará dentro de { $left }.
+    .past = La sesión { $session } ({ $node }) esperó a { $blocker } en un deadlock.
     .rule = PostgreSQL busca un ciclo cuando una sentencia ha esperado { $limit }, y hace fallar a la sentencia que lo encuentra.
-why-isolation-checked-deadlock = La sesión { $session } está en un deadlock que empezó después de su comprobación.
+why-isolation-checked-deadlock = La sesión { $session } ({ $node }) está en un deadlock que empezó después de su comprobación.
     .rule = PostgreSQL comprueba cada espera una sola vez, así que el ciclo tiene que encontrarlo una espera posterior.
 
 ## Fallos
@@ -57,11 +57,11 @@ why-isolation-no-sync = { $node } no consigue llevar un commit al disco, así qu
     .rule = Una respuesta espera a que los commits anteriores sean duraderos, para que ninguna sesión vea datos que una caída podría deshacer.
 why-isolation-no-commit-yet = { $node } no puede sincronizar su disco, pero ningún commit lo necesita todavía.
     .rule = Las lecturas y las escrituras sin confirmar solo usan memoria. El próximo commit que cambie una fila esperará.
-why-isolation-open-transaction = La sesión { $session } no responde, pero su transacción sigue abierta y conserva sus locks.
+why-isolation-open-transaction = La sesión { $session } ({ $node }) no responde, pero su transacción sigue abierta y conserva sus locks.
     .rule = Se revierte al cerrarse la conexión: de inmediato tras una caída, o tras { $value } sin corriente o con un mensaje atascado.
-why-isolation-cut-off = La sesión { $session } no tiene contacto con la base de datos, así que sus sentencias no reciben respuesta.
+why-isolation-cut-off = La sesión { $session } ({ $node }) no tiene contacto con la base de datos, así que sus sentencias no reciben respuesta.
     .rule = Abandona su conexión cuando una sentencia lleva { $value } atascada. No tiene locks, así que ninguna otra sesión la espera.
-why-isolation-stopped = La sesión { $session } no está en marcha, así que no envía sentencias.
+why-isolation-stopped = La sesión { $session } ({ $node }) no está en marcha, así que no envía sentencias.
     .rule = No tiene ninguna transacción abierta ni locks, así que ninguna otra sesión la espera.
 
 ## Decisiones

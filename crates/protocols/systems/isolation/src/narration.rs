@@ -1,6 +1,8 @@
 //! Says which lock, disk or machine a statement waits for, why a statement fails, and what the isolation level allows.
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Progress, Reason, WhatIf};
+use netsplit_parts::narration::{
+    Cost, Decision, NarrationContext, Narrator, Progress, Reason, ReasonKind, WhatIf,
+};
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
 use netsplit_sql::{Database, Level, MAX_SESSIONS, Product, SessionId, Wait};
@@ -57,7 +59,9 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let (progress, text) = match (&outage, lock_waits.len() as u64) {
         (Some(_), _) => (Progress::Stalled, Text::new("why-isolation-stalled")),
         (None, count @ 1..) => (Progress::Impaired, Text::new("why-isolation-blocked").with("count", count)),
-        _ if !absences.is_empty() => (Progress::Impaired, Text::new("why-isolation-absent")),
+        _ if absences.iter().any(|it| it.kind == ReasonKind::Degrading) => {
+            (Progress::Impaired, Text::new("why-isolation-absent"))
+        }
         _ => (Progress::Running, Text::new("why-isolation-running")),
     };
     reasons.push(Reason::progress(progress, text));
@@ -131,7 +135,7 @@ fn absent_session(context: &NarrationContext<'_>, server: &Server, session: Sess
         None if context.is_running(node) => {
             Reason::degrading(Text::new("why-isolation-cut-off")).setting("keepalive")
         }
-        None => Reason::degrading(Text::new("why-isolation-stopped")),
+        None => Reason::tolerated(Text::new("why-isolation-stopped")),
     };
     reason.by([node]).with("session", NAMES[session])
 }
