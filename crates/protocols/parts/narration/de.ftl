@@ -2,7 +2,7 @@
 
 why-raft-no-majority = { $have ->
     [0] Kein stimmberechtigter Server läuft, und eine Mehrheit braucht { $need } von { $voters }.
-    [one] Kein stimmberechtigter Server erreicht einen anderen, und eine Mehrheit braucht { $need } von { $voters }.
+    [one] Nur einer der { $voters } stimmberechtigten Server läuft und ist verbunden. Eine Mehrheit braucht { $need }.
    *[other] Nur { $have } der { $voters } stimmberechtigten Server laufen und sind verbunden. Eine Mehrheit braucht { $need }.
  }
     .rule = Raft braucht für jede Wahl und jeden Commit eine Mehrheit. Es wartet also, statt zwei Verläufe zu riskieren.

@@ -2,7 +2,7 @@
 
 why-raft-no-majority = { $have ->
     [0] No voter is running, and a majority is { $need } of { $voters }.
-    [one] No voter can reach another, and a majority is { $need } of { $voters }.
+    [one] Only 1 of the { $voters } voters is running and connected, and a majority is { $need }.
    *[other] Only { $have } of the { $voters } voters are running and connected, and a majority is { $need }.
  }
     .rule = Raft needs a majority both to elect a leader and to commit an entry, so it waits instead of risking two histories.

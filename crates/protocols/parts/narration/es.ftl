@@ -2,7 +2,7 @@
 
 why-raft-no-majority = { $have ->
     [0] Ningún votante está en marcha, y la mayoría es { $need } de { $voters }.
-    [one] Ningún votante alcanza a otro, y la mayoría es { $need } de { $voters }.
+    [one] Solo 1 de los { $voters } votantes está en marcha y conectado, y la mayoría es { $need }.
    *[other] Solo { $have } de los { $voters } votantes están en marcha y conectados, y la mayoría es { $need }.
  }
     .rule = Raft necesita una mayoría para elegir un líder y para confirmar una entrada, así que espera en vez de arriesgarse a tener dos historiales.

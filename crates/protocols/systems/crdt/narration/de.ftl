@@ -53,7 +53,7 @@ why-crdt-naive = Dieser Typ ist kein CRDT, deshalb hängt sein Wert davon ab, wi
 why-crdt-reused-ids = Ein Replikat, das seine Platte verliert, vergisst, welche Updates es erzeugt und gesehen hat.
     .rule = Updates, die nur dieses Replikat hatte, sind verloren. Es vergibt ihre IDs erneut, sodass Peers neue Updates für bekannte halten können.
 why-crdt-stale = Ein Replikat antwortet aus seinem eigenen Zustand, dem Updates anderer Replikate fehlen können.
-    .rule = Ein CRDT lässt Replikate konvergieren. Aktuelle Reads oder eine Grenze wie „nie unter null“ bräuchten Koordination.
+    .rule = Schnellere Replikation macht veraltete Reads seltener. Nur Koordination schließt sie aus oder sichert eine Grenze wie „nie unter null“.
 why-crdt-below-zero =
     .rule = Jeder Standort prüft nur seine eigene Kopie, deshalb können zwei Standorte beide das letzte Stück nehmen.
 

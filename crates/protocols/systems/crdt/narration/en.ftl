@@ -57,7 +57,7 @@ why-crdt-naive = This type is not a CRDT, so its value depends on how and when t
 why-crdt-reused-ids = A replica that loses its disk forgets which updates it has made and seen.
     .rule = Updates that only it had are lost. It also reuses their IDs, so peers can mistake new updates for ones that they have.
 why-crdt-stale = A replica answers from its own state, which may lack the updates made at other replicas.
-    .rule = A CRDT makes replicas converge. Fresh reads, or a limit such as "never below zero", would need coordination.
+    .rule = Faster replication makes stale reads rarer. Only coordination can rule them out, or enforce a limit such as "never below zero".
 why-crdt-below-zero =
     .rule = Each site checks only its own copy, so two sites can both take the last item.
 

@@ -53,7 +53,7 @@ why-crdt-naive = Este tipo no es un CRDT, así que su valor depende de cómo y c
 why-crdt-reused-ids = Una réplica que pierde su disco olvida qué actualizaciones ha hecho y ha visto.
     .rule = Las que solo tenía ella se pierden. Además reutiliza sus ID, así que los pares pueden tomar actualizaciones nuevas por conocidas.
 why-crdt-stale = Una réplica responde con su propio estado, al que pueden faltarle las actualizaciones hechas en otras.
-    .rule = Un CRDT hace que las réplicas converjan. Las lecturas al día, o un límite como «nunca bajo cero», necesitarían coordinación.
+    .rule = Con una replicación más rápida hay menos lecturas obsoletas. Solo la coordinación las descarta, o impone un límite como «nunca bajo cero».
 why-crdt-below-zero =
     .rule = Cada sitio solo comprueba su propia copia, así que dos sitios pueden llevarse ambos la última unidad.
 

@@ -43,10 +43,10 @@ why-epidemics-clock = Die Uhr von { $node } weicht um { $error } ab und stempelt
 why-epidemics-slow = { $node } ist langsam, aber das verzögert nur seine eigenen Clients und die Updates, die er weitergibt.
     .rule = Kein Standort wartet auf einen anderen, bevor er antwortet.
 
-why-epidemics-stale = Ein Standort antwortet aus seiner eigenen Kopie, der Writes anderer Standorte fehlen können.
+why-epidemics-stale = Ein Standort antwortet aus seiner eigenen Kopie, auch wenn ein Write ihn nicht erreicht hat oder mit seiner Platte verloren ging.
     .rule = { $repair ->
-        [on] Updates verbreiten sich im Hintergrund, und ein verfehlter Standort muss auf Anti-Entropy warten, die alle { $every } läuft.
-       *[off] Die Verbreitung eines Updates kann enden, bevor es alle erreicht. Ohne Anti-Entropy bleiben die verfehlten Standorte veraltet.
+        [on] Anti-Entropy repariert Kopien alle { $every } im Hintergrund, aber ein Read wartet nicht darauf.
+       *[off] Anti-Entropy würde Kopien später reparieren, aber Reads würden nicht darauf warten. Ohne sie kann eine Kopie für immer veraltet bleiben.
     }
 why-epidemics-expiry = Die meisten Standorte löschen ein Death Certificate nach { $value }.
     .rule = Ein Standort, der die Löschung länger verpasst hat, kann den gelöschten Eintrag wieder verbreiten.
@@ -57,7 +57,7 @@ why-epidemics-one-copy = Ein Write wird bestätigt, sobald ein einziger Standort
 why-epidemics-awakens =
     .rule = Einige Standorte behalten jedes abgelaufene Zertifikat und verbreiten es erneut, wenn der gelöschte Eintrag wieder auftaucht.
 
-why-epidemics-if-anti-entropy = Standorte vergleichen regelmäßig alle ihre Daten, was weit mehr kostet, als ein Gerücht zu verbreiten.
+why-epidemics-if-anti-entropy = Standorte vergleichen regelmäßig alle ihre Daten, was weit mehr kostet als ein Gerücht, und Reads können trotzdem veraltet sein.
 why-epidemics-if-interval = Standorte vergleichen öfter alle ihre Daten, und Reads können trotzdem veraltet sein.
 why-epidemics-if-retention = Jeder Standort speichert jedes Death Certificate länger.
 why-epidemics-if-certificates = Jeder Standort muss für jeden gelöschten Eintrag ein Zertifikat speichern.

@@ -47,10 +47,10 @@ why-epidemics-slow = { $node } is slow, but that delays only its own clients and
 
 ## Risks and decisions
 
-why-epidemics-stale = A site answers from its own copy, which may lack the writes made at other sites.
+why-epidemics-stale = A site answers from its own copy, even if a write has not reached it or was lost with its disk.
     .rule = { $repair ->
-        [on] Updates spread in the background, and a site that they miss has to wait for anti-entropy, which runs every { $every }.
-       *[off] An update can stop spreading before it reaches every site. Without anti-entropy, the missed sites stay out of date.
+        [on] Anti-entropy repairs copies in the background every { $every }, but a read does not wait for it.
+       *[off] Anti-entropy would repair copies later, but reads would not wait for it. Without it, a copy can stay out of date for good.
     }
 why-epidemics-expiry = Most sites drop a death certificate after { $value }.
     .rule = A site that has missed the deletion for longer than that can spread the deleted item again.
@@ -63,7 +63,7 @@ why-epidemics-awakens =
 
 ## Trade-offs
 
-why-epidemics-if-anti-entropy = Sites regularly compare all their data, which costs far more than spreading a rumor.
+why-epidemics-if-anti-entropy = Sites regularly compare all their data, which costs far more than a rumor, and reads can still be stale.
 why-epidemics-if-interval = Sites compare all their data more often, and reads can still be stale.
 why-epidemics-if-retention = Every site stores each death certificate for longer.
 why-epidemics-if-certificates = Every site has to store a certificate for each deleted item.

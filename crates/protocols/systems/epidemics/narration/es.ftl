@@ -43,10 +43,10 @@ why-epidemics-clock = El reloj de { $node } se desvía { $error }, y pone la mar
 why-epidemics-slow = { $node } va lento, pero eso solo retrasa a sus propios clientes y los cambios que transmite.
     .rule = Ningún sitio espera a otro antes de responder.
 
-why-epidemics-stale = Un sitio responde con su propia copia, a la que pueden faltarle las escrituras hechas en otros.
+why-epidemics-stale = Un sitio responde con su propia copia, aunque una escritura no le haya llegado o se haya perdido con su disco.
     .rule = { $repair ->
-        [on] Los cambios se difunden en segundo plano, y un sitio al que no llegan debe esperar a la antientropía, que se ejecuta cada { $every }.
-       *[off] Un cambio puede dejar de difundirse antes de llegar a todos. Sin antientropía, los sitios omitidos siguen desactualizados.
+        [on] La antientropía repara las copias en segundo plano cada { $every }, pero una lectura no la espera.
+       *[off] La antientropía repararía las copias más tarde, pero las lecturas no la esperarían. Sin ella, una copia puede quedar desactualizada para siempre.
     }
 why-epidemics-expiry = La mayoría de los sitios eliminan un certificado de defunción tras { $value }.
     .rule = Un sitio que lleva más tiempo sin conocer el borrado puede volver a difundir el elemento borrado.
@@ -57,7 +57,7 @@ why-epidemics-one-copy = Una escritura se confirma en cuanto un solo sitio la ha
 why-epidemics-awakens =
     .rule = Unos pocos sitios conservan cada certificado vencido y lo vuelven a difundir si reaparece el elemento borrado.
 
-why-epidemics-if-anti-entropy = Los sitios comparan todos sus datos con regularidad, lo que cuesta mucho más que difundir un rumor.
+why-epidemics-if-anti-entropy = Los sitios comparan todos sus datos con regularidad, lo que cuesta mucho más que un rumor, y aún puede haber lecturas obsoletas.
 why-epidemics-if-interval = Los sitios comparan todos sus datos más a menudo, y las lecturas aún pueden ser obsoletas.
 why-epidemics-if-retention = Cada sitio guarda cada certificado de defunción durante más tiempo.
 why-epidemics-if-certificates = Cada sitio tiene que guardar un certificado por cada elemento borrado.

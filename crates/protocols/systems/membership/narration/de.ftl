@@ -22,9 +22,9 @@ why-membership-unnoticed = { $awaited } schweigt, aber die Mitglieder, die es ni
 why-membership-probing = { $node } wartet darauf, dass { $awaited } seinen Ping beantwortet: { $elapsed } von { $limit }.
     .past = { $node } wartete darauf, dass { $awaited } seinen Ping beantwortet.
     .rule = Die Probe scheitert, wenn bis zum Ende der Periode kein Ack eintrifft, weder direkt noch über ein anderes Mitglied.
-why-membership-suspicion = { $awaited } steht unter Verdacht und hat Zeit, ihn zu widerlegen: { $elapsed } von { $limit }.
+why-membership-suspicion = { $awaited } steht unter Verdacht und wird in { $left } für tot erklärt, falls es ihn nicht widerlegt.
     .past = { $awaited } stand unter Verdacht, und die anderen warteten auf eine Widerlegung.
-    .rule = Ein langsames Mitglied sieht aus wie ein abgestürztes, deshalb erklärt SWIM es erst für tot, wenn der Verdacht abläuft.
+    .rule = Ein langsames Mitglied sieht aus wie ein abgestürztes, deshalb erklärt SWIM es erst für tot, wenn der Verdacht nach { $limit } abläuft.
 why-membership-spreading = Die Nachricht, dass { $awaited } tot ist, kennen { $have } der { $need } Mitglieder, die es nicht erreichen.
     .rule = Mitglieder hängen Updates an ihre Pings und Acks an, deshalb braucht die Nachricht einige Perioden, um sich zu verbreiten.
 why-membership-heartbeat = Die Mitglieder warten auf einen Heartbeat von { $awaited }: { $elapsed } von { $limit }.
@@ -82,7 +82,7 @@ why-membership-alive =
         [phi] Ein einziger Heartbeat genügt, um ein Mitglied wieder als lebendig zu führen.
        *[other] Eine höhere Inkarnation hebt alle früheren Meldungen über ein Mitglied auf.
     }
-why-membership-objects =
+why-membership-objects = { $node } erfährt, dass es als verdächtig oder tot gilt, und widerlegt das mit Inkarnation { $incarnation }.
     .rule = Nur ein Mitglied selbst kann seine Inkarnation erhöhen, deshalb beweist eine höhere, dass es lebt.
 
 why-membership-if-sooner = Schon eine kürzere Pause oder Verzögerung genügt, damit ein lebendes Mitglied für tot erklärt wird.

@@ -24,9 +24,9 @@ why-membership-unnoticed = { $awaited } has gone silent, but the members that ca
 why-membership-probing = { $node } waits for { $awaited } to answer its ping: { $elapsed } of { $limit }.
     .past = { $node } waited for { $awaited } to answer its ping.
     .rule = The probe fails if no ack arrives by the end of the period, either directly or through another member.
-why-membership-suspicion = { $awaited } is suspected, and has time to refute that: { $elapsed } of { $limit }.
+why-membership-suspicion = { $awaited } is suspected, and will be declared dead in { $left } unless it refutes the suspicion.
     .past = { $awaited } was suspected, and the others waited for it to refute that.
-    .rule = A slow member looks just like a crashed one, so SWIM declares it dead only when the suspicion times out.
+    .rule = A slow member looks just like a crashed one, so SWIM declares it dead only when the suspicion times out after { $limit }.
 why-membership-spreading = The news that { $awaited } is dead has reached { $have } of the { $need } members that cannot reach it.
     .rule = Members attach updates to their pings and acks, so the news takes a few periods to spread.
 why-membership-heartbeat = Members wait for a heartbeat from { $awaited }: { $elapsed } of { $limit }.
@@ -86,7 +86,7 @@ why-membership-alive =
         [phi] A single heartbeat is enough to list a member as alive again.
        *[other] A higher incarnation number overrides all earlier reports about a member.
     }
-why-membership-objects =
+why-membership-objects = { $node } learns that it is suspected or listed as dead, and refutes this with incarnation { $incarnation }.
     .rule = Only a member itself can raise its incarnation number, so a higher one proves that it is alive.
 
 ## Trade-offs

@@ -22,9 +22,9 @@ why-membership-unnoticed = { $awaited } ha dejado de responder, pero los miembro
 why-membership-probing = { $node } espera a que { $awaited } responda a su ping: { $elapsed } de { $limit }.
     .past = { $node } esperó a que { $awaited } respondiera a su ping.
     .rule = El sondeo falla si al final del periodo no ha llegado un ack, ni directamente ni a través de otro miembro.
-why-membership-suspicion = { $awaited } está bajo sospecha y tiene tiempo para refutarla: { $elapsed } de { $limit }.
+why-membership-suspicion = { $awaited } está bajo sospecha, y se le declarará muerto dentro de { $left } si no la refuta.
     .past = { $awaited } estaba bajo sospecha, y los demás esperaron a que la refutara.
-    .rule = Un miembro lento parece igual que uno caído, así que SWIM solo lo declara muerto cuando vence la sospecha.
+    .rule = Un miembro lento parece igual que uno caído, así que SWIM solo lo declara muerto cuando la sospecha vence tras { $limit }.
 why-membership-spreading = La noticia de que { $awaited } está muerto ha llegado a { $have } de los { $need } miembros que no llegan a él.
     .rule = Los miembros adjuntan los cambios a sus pings y acks, así que la noticia tarda unos periodos en difundirse.
 why-membership-heartbeat = Los miembros esperan un heartbeat de { $awaited }: { $elapsed } de { $limit }.
@@ -82,7 +82,7 @@ why-membership-alive =
         [phi] Basta un solo heartbeat para volver a dar por vivo a un miembro.
        *[other] Un número de encarnación más alto anula todos los informes anteriores sobre un miembro.
     }
-why-membership-objects =
+why-membership-objects = { $node } se entera de que figura como sospechoso o muerto, y lo refuta con la encarnación { $incarnation }.
     .rule = Solo el propio miembro puede subir su número de encarnación, así que uno más alto demuestra que está vivo.
 
 why-membership-if-sooner = Ahora basta una pausa o un retraso más corto para declarar muerto a un miembro vivo.
