@@ -48,6 +48,8 @@ async function switchTo(page, id) {
 }
 
 const took = (pieces) => once(pieces.splice(0));
+/** The live caption's parts are requested once the picture moves, so their place in the order varies. */
+const tookBesidesNarration = (pieces) => took(pieces).filter((name) => !name.endsWith('narration'));
 const moves = (page, events = 100) => page.waitForFunction(
   (least) => Number(document.querySelector('[data-events]')?.dataset.events) > least, events);
 
@@ -61,7 +63,7 @@ test('the home page plays with its own system alone, and then prefetches the nex
   await assertStyled(page);
   await page.getByRole('button', { name: 'Slow b4 down' }).click();
   await page.getByText('Loading…').waitFor();
-  assert.deepEqual(took(pieces), ['bg', 'board_queue', 'board_table', 'board_tracks', 'compare', 'load_balancing', 'viewer', 'workbench']);
+  assert.deepEqual(tookBesidesNarration(pieces), ['bg', 'board_queue', 'board_table', 'board_tracks', 'compare', 'load_balancing', 'viewer', 'workbench']);
   await Promise.all(held.map((route) => route.continue()));
   await page.getByRole('button', { name: 'Undo', exact: true }).waitFor();
   await page.waitForFunction(() => ['library', 'pages', 'raft'].every(globalThis.netsplitParts.ready));
@@ -71,15 +73,15 @@ test('the home page plays with its own system alone, and then prefetches the nex
 test('another system and a sheet fetch their parts, each once', async () => {
   const { page, pieces, errors } = await open('');
   await moves(page);
-  assert.deepEqual(took(pieces), ['bg', 'board_tracks', 'compare', 'raft', 'viewer', 'workbench']);
+  assert.deepEqual(tookBesidesNarration(pieces), ['bg', 'board_tracks', 'compare', 'raft', 'viewer', 'workbench']);
   for (const [system, ...parts] of [['ring', 'board_table', 'declarations', 'panels', 'ring', 'twins'], ['single_leader', 'single_leader'], ['ring'], ['raft']]) {
     await switchTo(page, system);
     await moves(page);
-    assert.deepEqual(took(pieces), parts, system);
+    assert.deepEqual(tookBesidesNarration(pieces), parts, system);
   }
   await page.locator('body').press('g');
   await page.getByRole('region', { name: 'Consistency vs. availability' }).waitFor();
-  assert.deepEqual(took(pieces), ['multi_leader', 'sheets']);
+  assert.deepEqual(tookBesidesNarration(pieces), ['multi_leader', 'sheets']);
   errors.none();
 });
 
@@ -123,7 +125,7 @@ test('an embedded story fetches only its own code and texts, until the reader do
   assert.deepEqual(took(texts), ['words/de/main', 'words/de/search', 'words/de/speech', 'words/de/viewer']);
   await page.locator('.top [aria-expanded]').last().click();
   await page.locator('.tool-row').waitFor();
-  assert.deepEqual(took(pieces), ['compare', 'declarations', 'panels', 'twins', 'workbench']);
+  assert.deepEqual(tookBesidesNarration(pieces), ['compare', 'declarations', 'panels', 'twins', 'workbench']);
   errors.none();
 });
 

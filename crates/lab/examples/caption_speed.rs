@@ -37,7 +37,8 @@ fn frame_costs(scenario: &Scenario) -> Result<Vec<Duration>, Box<dyn Error>> {
         run.seek(scenario.duration.0 / u64::from(FRAMES) * u64::from(frame));
         let call = |_| {
             let start = Instant::now();
-            black_box((run.caption(), run.service()));
+            // The page needs the caption once for its text, and once for the countdowns on the map.
+            black_box((run.caption(), run.caption(), run.service()));
             start.elapsed()
         };
         (0..CALLS).map(call).min().unwrap_or_default()

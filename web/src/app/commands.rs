@@ -47,7 +47,7 @@ impl App {
                 if has_new_cluster {
                     self.stage.renderer.reset_view();
                 }
-                self.screens.iter_mut().for_each(|screen| screen.invalidate(true));
+                self.invalidate_screens(true);
             }
             Command::RunChanged => {
                 if_loaded!(part::WORKBENCH, autosave::follow_run(&mut self.cx));
@@ -55,7 +55,7 @@ impl App {
                 self.sheets.invalidate();
                 self.diagram.invalidate();
                 self.event_log.invalidate();
-                self.screens.iter_mut().for_each(|screen| screen.invalidate(false));
+                self.invalidate_screens(false);
             }
             Command::BranchSwitched => {
                 self.cx.run.guarantees = Default::default();
@@ -79,5 +79,11 @@ impl App {
                 self.diagram.needs_redraw = true;
             }
         }
+    }
+
+    fn invalidate_screens(&mut self, is_new_run: bool) {
+        // The next picture comes before the screens refresh, and its systems' narration may not have loaded.
+        self.cx.run.screen_layout.shows_waits = false;
+        self.screens.iter_mut().for_each(|screen| screen.invalidate(is_new_run));
     }
 }

@@ -25,6 +25,8 @@ struct CaptionScreen {
     requested: Vec<&'static str>,
     /// Those of them that the open run still lacks.
     awaited: Vec<&'static str>,
+    /// Whether the run has been shown with its narration since it last changed.
+    is_up_to_date: bool,
     /// The id of the setting that gets the focus once its drawer has rendered.
     pending_setting: Option<String>,
 }
@@ -66,7 +68,7 @@ impl Screen for CaptionScreen {
     fn refresh(&mut self, _stages: &Stages<'_>, cx: &mut Context) {
         let (previous, previous_state) = (self.shown.take(), self.service.take());
         let has_status = cx.ui.mode != Mode::Welcome && cx.ui.has_status_line();
-        if !cx.ui.explains_live(&cx.run) || !self.has_narration(cx) {
+        if !cx.ui.explains_live(&cx.run) || !(self.is_up_to_date || self.has_narration(cx)) {
             return;
         }
         let Some(session) = cx.run.session.as_ref() else { return };
@@ -89,7 +91,8 @@ impl Screen for CaptionScreen {
             announce(cx, &news.join(" "), wall_ms);
         }
         // The picture is taken before the screens refresh, so the first one has no countdowns.
-        cx.ui.needs_redraw |= previous_id.is_none();
+        cx.ui.needs_redraw |= previous_id.is_none() || !self.is_up_to_date;
+        self.is_up_to_date = true;
         cx.run.screen_layout.shows_waits = cx.ui.has_live_caption(&cx.run);
         (self.shown, self.service) = (Some(shown), service.as_ref().map(|it| it.state));
         cx.run.screen_layout.service = service;
@@ -116,6 +119,7 @@ impl Screen for CaptionScreen {
     }
 
     fn invalidate(&mut self, _is_new_run: bool) {
+        self.is_up_to_date = false;
         // The user wants to see the effect of an edit at once.
         self.shown.iter_mut().for_each(ShownCaption::expire);
     }

@@ -27,6 +27,8 @@ use crate::teach::explanation::harm::{Case, Harm};
 
 const MAX_CANDIDATES: usize = 20;
 const MAX_SUGGESTIONS: usize = 5;
+/// A scaled real number is rounded to this many steps per unit.
+const REAL_STEPS: f64 = 10_000.0;
 /// With fewer failed requests than this, a setting could halve their number by luck.
 const MIN_FAILURES: u64 = 10;
 
@@ -94,7 +96,9 @@ fn resolve(what_if: &WhatIf, settings: &[ParamDecl]) -> Params {
                 ((value as f64 * factor).round() as i64).clamp(min, max).into()
             }
             (Change::Times(factor), &ParamKind::Real { min, max }, _) => {
-                (setting.default.as_f64()? * factor).clamp(min, max).into()
+                ((setting.default.as_f64()? * factor * REAL_STEPS).round() / REAL_STEPS)
+                    .clamp(min, max)
+                    .into()
             }
             (Change::Times(factor), ParamKind::Duration { min, max }, Some(ParamValue::Duration(time))) => {
                 let scaled = (time.0 as f64 * factor).round() as u64;
