@@ -45,7 +45,7 @@ slowTest('an outage is Down, and a phone has room for the whole caption', async 
   await reaches(page, 8);
   await page.locator('.service').getByText('Down').waitFor();
   await page.getByRole('button', { name: 'Heal all' }).waitFor();
-  assert.ok(await page.locator('.live-text').evaluate((text) => text.scrollHeight <= text.clientHeight + 1));
+  assert.ok(await page.locator('.live-lines').evaluate((text) => text.scrollHeight <= text.clientHeight + 1));
   errors.none();
 });
 

@@ -46,8 +46,9 @@ pub fn caption(shown: &ShownCaption, cx: &Context) -> El {
         .attr("title", format!("{text}\n{}", statement.rule))
         .child(line(time, text, first_setting))
         .child(line(None, &statement.rule, second_setting));
-    // Yew does not allow a keyed element beside one without a key.
-    fragment().child(symbol(shown)).child(el("div").class("live-text").child(lines)).child(report_button(cx))
+    // Yew does not allow a keyed element beside one without a key. A tap focuses this one, which unfolds a long caption.
+    let text = el("div").class("live-text").attr("tabindex", "-1").child(lines);
+    fragment().child(symbol(shown)).child(text).child(report_button(cx))
 }
 
 /// Renders an icon for the caption's kind, or the arc of its countdown.
