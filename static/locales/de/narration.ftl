@@ -37,7 +37,7 @@ why-backlog = { $node } kommt nicht nach: In seiner Warteschlange { $count ->
  }
     .rule = Kommt Arbeit schneller an, als ein Server sie erledigt, wächst seine Warteschlange, und jede Anfrage wartet länger.
 why-loss = { $percent } % der Nachrichten auf den betroffenen Verbindungen gehen verloren.
-    .rule = Eine verlorene Nachricht muss nach einem Timeout erneut gesendet werden. Verlust zeigt sich also als Verzögerung oder als Fehler.
+    .rule = Der Absender erfährt nichts vom Verlust. Er merkt nur, dass keine Antwort kommt, und sendet dann erneut oder gibt auf.
 why-latency = Jede Nachricht auf den betroffenen Verbindungen braucht { $delay } länger.
     .rule = Die Verzögerungen aufeinanderfolgender Nachrichten addieren sich. Ein Timeout unterscheidet eine späte Antwort nicht von keiner.
 why-planted-bug = Dieser Lauf hat den eingebauten Fehler „{ $bug }“, daher bricht das System eine seiner eigenen Regeln.

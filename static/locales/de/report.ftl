@@ -1,4 +1,5 @@
 report-no-faults = Es wurde keine Störung ausgelöst
+report-violation = Das System arbeitete weiter, aber die Störung führte zu einer Verletzung
 report-lost-writes = { $count ->
     [one] Ein bestätigter Schreibvorgang ging verloren
    *[other] { $count } bestätigte Schreibvorgänge gingen verloren
@@ -26,7 +27,7 @@ report-requests-degraded = { $time } { $after } { $trouble ->
    *[both] scheitern noch manche Anfragen oder sind langsam
  }
 report-requests-down = Seit { $time } ist keine Anfrage gelungen
-report-work-unharmed = Das System arbeitete weiter wie sonst
+report-work-unharmed = Die Störung hat das System weder angehalten noch eingeschränkt
 report-work-other-costs = Das System arbeitete weiter, aber die Störung hatte Kosten
 report-work-finished = Etwa { $time } { $after } war die Arbeit erledigt
 report-work-normal = Etwa { $time } { $after } lief das System wieder normal
@@ -55,6 +56,7 @@ report-resumes = { $nodes } { $count ->
 report-partition-heals = Die Partition endet.
 report-step-resumed = Eine Anfrage gelingt wieder.
 report-step-partly-resumed = Manche Anfragen gelingen wieder.
+report-step-last-trouble = Die letzte gescheiterte oder langsame Anfrage endet.
 report-step-normal = Die Anfragen laufen wieder normal.
 report-step-work-resumes = Das System stockt nicht mehr und ist nicht mehr eingeschränkt.
 report-step-work-finished = Die Arbeit ist erledigt.
@@ -71,7 +73,7 @@ report-phase-reaction = Reaktion
 report-phase-repair = Reparatur
 report-phase-fault = Bis zum Ende der Störung
 report-phase-clients = Neuer Versuch der Clients
-report-phase-recovery = Erholung
+report-phase-recovery = Bis zum Normalbetrieb
 report-phase-waiting = Wartet noch
 report-cost-failed = Gescheiterte Anfragen
 report-cost-slow = Anfragen über { $time }
@@ -95,7 +97,7 @@ report-if-worse = Das macht es schlimmer.
 report-if-figure = { $name }: { $new } statt { $old }.
 report-heading-rule = Die entscheidende Regel
 report-heading-general-rule = Die allgemeine Regel des Systems
-report-heading-cost = Kosten
+report-heading-cost = Kosten seit der Störung
 report-heading-this-run = Dieser Lauf
 report-heading-no-fault = Ohne Störung
 report-heading-what-if = Was wäre, wenn

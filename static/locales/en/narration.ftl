@@ -44,7 +44,7 @@ why-backlog = { $node } has fallen behind: { $count } { $count ->
  } in its queue.
     .rule = If work arrives faster than a server completes it, its queue grows, and every request waits longer.
 why-loss = { $percent }% of the messages on the affected links are lost.
-    .rule = A lost message has to be sent again after a timeout. So loss shows as delay, or as a failure if somebody gives up first.
+    .rule = The sender of a lost message is not told. It can only notice that no reply comes, and then send again or give up.
 why-latency = Each message on the affected links takes { $delay } longer.
     .rule = The delay adds up over all messages that have to follow each other. A timeout cannot tell a late reply from none.
 why-planted-bug = This run has the planted bug “{ $bug }”, so the system breaks one of its own rules.

@@ -3,6 +3,7 @@
 ## The outcome, as a headline. $trouble is "failed", "slow" or "both", and $after is report-after.
 
 report-no-faults = No fault has been injected
+report-violation = The system kept working, but the fault led to a violation
 report-lost-writes = { $count ->
     [one] An acknowledged write was lost
    *[other] { $count } acknowledged writes were lost
@@ -30,7 +31,7 @@ report-requests-degraded = Some requests { $trouble ->
    *[both] still fail or are slow
  } { $time } { $after }
 report-requests-down = No request has succeeded for { $time }
-report-work-unharmed = The system kept working as usual
+report-work-unharmed = The fault did not stall or degrade the system
 report-work-other-costs = The system kept working, but the fault had a cost
 report-work-finished = The work was finished about { $time } { $after }
 report-work-normal = The system was back to normal about { $time } { $after }
@@ -62,6 +63,7 @@ report-resumes = { $nodes } { $count ->
 report-partition-heals = The partition heals.
 report-step-resumed = A request succeeds again.
 report-step-partly-resumed = Some requests succeed again.
+report-step-last-trouble = The last failed or slow request ends.
 report-step-normal = Requests are back to normal.
 report-step-work-resumes = The system is no longer stalled or degraded.
 report-step-work-finished = The work is finished.
@@ -81,7 +83,7 @@ report-phase-reaction = Reaction
 report-phase-repair = Repair
 report-phase-fault = Until the fault ends
 report-phase-clients = Client retry
-report-phase-recovery = Recovery
+report-phase-recovery = Until back to normal
 report-phase-waiting = Still waiting
 
 ## Costs. $name is the name of a chart.
@@ -114,7 +116,7 @@ report-if-figure = { $name }: { $new } instead of { $old }.
 
 report-heading-rule = The deciding rule
 report-heading-general-rule = The system's general rule
-report-heading-cost = Cost
+report-heading-cost = Cost since the fault
 report-heading-this-run = This run
 report-heading-no-fault = No fault
 report-heading-what-if = What if

@@ -37,7 +37,7 @@ why-backlog = { $node } no da abasto: en su cola { $count ->
  }
     .rule = Si el trabajo llega más rápido de lo que un servidor lo completa, su cola crece y cada petición espera más.
 why-loss = Se pierde el { $percent } % de los mensajes en los enlaces afectados.
-    .rule = Un mensaje perdido hay que reenviarlo tras un timeout. La pérdida se nota como retraso, o como fallo si alguien se rinde antes.
+    .rule = Nadie avisa al emisor de un mensaje perdido. Solo nota que no llega respuesta, y entonces lo reenvía o se rinde.
 why-latency = Cada mensaje en los enlaces afectados tarda { $delay } más.
     .rule = Los retrasos de los mensajes sucesivos se suman. Un timeout no distingue una respuesta tardía de ninguna.
 why-planted-bug = Esta ejecución tiene el error intencionado «{ $bug }», así que el sistema incumple una de sus propias reglas.

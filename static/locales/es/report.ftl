@@ -1,4 +1,5 @@
 report-no-faults = No se ha inyectado ningún fallo
+report-violation = El sistema siguió funcionando, pero el fallo provocó una violación
 report-lost-writes = { $count ->
     [one] Se perdió una escritura confirmada
    *[other] Se perdieron { $count } escrituras confirmadas
@@ -26,7 +27,7 @@ report-requests-degraded = { $time } { $after }, algunas peticiones { $trouble -
    *[both] siguen fallando o son lentas
  }
 report-requests-down = Ninguna petición ha tenido éxito desde hace { $time }
-report-work-unharmed = El sistema siguió funcionando como siempre
+report-work-unharmed = El fallo no atascó ni degradó el sistema
 report-work-other-costs = El sistema siguió funcionando, pero el fallo tuvo un coste
 report-work-finished = El trabajo terminó unos { $time } { $after }
 report-work-normal = El sistema volvió a la normalidad unos { $time } { $after }
@@ -55,6 +56,7 @@ report-resumes = { $nodes } { $count ->
 report-partition-heals = La partición termina.
 report-step-resumed = Una petición vuelve a tener éxito.
 report-step-partly-resumed = Algunas peticiones vuelven a tener éxito.
+report-step-last-trouble = Termina la última petición fallida o lenta.
 report-step-normal = Las peticiones vuelven a la normalidad.
 report-step-work-resumes = El sistema ya no está atascado ni degradado.
 report-step-work-finished = El trabajo ha terminado.
@@ -71,7 +73,7 @@ report-phase-reaction = Reacción
 report-phase-repair = Reparación
 report-phase-fault = Hasta el fin del fallo
 report-phase-clients = Reintento de los clientes
-report-phase-recovery = Recuperación
+report-phase-recovery = Hasta la normalidad
 report-phase-waiting = Sigue esperando
 report-cost-failed = Peticiones fallidas
 report-cost-slow = Peticiones de más de { $time }
@@ -95,7 +97,7 @@ report-if-worse = Empeora las cosas.
 report-if-figure = { $name }: { $new } en lugar de { $old }.
 report-heading-rule = La regla decisiva
 report-heading-general-rule = La regla general del sistema
-report-heading-cost = Coste
+report-heading-cost = Coste desde el fallo
 report-heading-this-run = Esta ejecución
 report-heading-no-fault = Sin fallo
 report-heading-what-if = Y si…

@@ -56,10 +56,8 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<(), Failure> {
         .iter()
         .map(|(id, value)| format!("--set {id}={}", value.to_string().trim_matches('"')))
         .collect();
-    let is_fix = explanation.promise.is_some() && explanation.fix.is_some();
-    let change = if is_fix { "the fix" } else { "other settings" };
     output::print_line(&format!(
-        "To replay it with {change}, add this to `netsplit run`: {}",
+        "To replay it with the suggested change, add this to `netsplit run`: {}",
         flags.join(" ")
     ))
 }

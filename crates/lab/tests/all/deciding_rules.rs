@@ -98,3 +98,22 @@ fn a_leader_does_not_say_that_it_hears_from_itself() {
     let refusals = refusals(&read(&document.to_string(), catalog()).expect("valid"), 12 * SECOND);
     assert!(refusals.iter().any(|it| it.contains("because it is the leader")), "{refusals:?}");
 }
+
+fn leader_outage(algorithm: &str, length: &str) -> String {
+    let faults = json!([{"at": "3s", "for": length, "kind": "crash", "node": "leader"}]);
+    let document = json!({"duration": "18s", "system": {"algorithm": algorithm}, "faults": faults});
+    let scenario = read(&document.to_string(), catalog()).expect("valid");
+    explain(&scenario, &Question::Worst).expect("an explanation").to_string()
+}
+
+#[test]
+fn lost_writes_come_first_although_they_were_written_before_the_fault() {
+    let text = leader_outage("redis_cluster", "4s");
+    assert!(text.lines().next().is_some_and(|headline| headline.contains("lost")), "{text}");
+}
+
+#[test]
+fn an_outage_is_not_cut_short_by_the_last_replies_before_it() {
+    let text = leader_outage("spanner", "12s");
+    assert!(text.contains("No request has succeeded for 8."), "{text}");
+}

@@ -32,7 +32,7 @@ two-phase-commits = committet { $txn }, weil alle Teilnehmer mit Ja gestimmt hab
 two-phase-aborts = bricht { $txn } ab
 two-phase-dies = stimmt bei { $txn } mit Nein, weil die ältere Transaktion { $older } dasselbe Konto braucht
 two-phase-waits = lässt { $txn } auf { $others } warten
-two-phase-doubts = ist im Ungewissen: Er hat bei { $txn } mit Ja gestimmt, kennt aber das Ergebnis nicht
+two-phase-doubts = ist im Ungewissen: Er hat { $txn } vorbereitet, kennt aber das Ergebnis nicht
 two-phase-learns = erfährt das Ergebnis von { $txn } und gibt die Sperren frei
 two-phase-reads-commits = startet neu und findet { $count ->
     [0] keinen unbestätigten Commit

@@ -32,7 +32,7 @@ two-phase-commits = commits { $txn } because every participant voted yes and the
 two-phase-aborts = aborts { $txn }
 two-phase-dies = votes no on { $txn } because the older transaction { $older } needs the same account
 two-phase-waits = makes { $txn } wait for { $others }
-two-phase-doubts = is in doubt: it voted yes on { $txn } but has not learned the outcome
+two-phase-doubts = is in doubt: it has prepared { $txn } but has not learned the outcome
 two-phase-learns = learns the outcome of { $txn } and releases its locks
 two-phase-reads-commits = restarts and finds { $count ->
     [0] no unacknowledged commit

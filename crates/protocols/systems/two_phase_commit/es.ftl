@@ -32,7 +32,7 @@ two-phase-commits = confirma { $txn } porque todos los participantes votaron sí
 two-phase-aborts = aborta { $txn }
 two-phase-dies = vota no a { $txn } porque la transacción { $older }, más antigua, necesita la misma cuenta
 two-phase-waits = hace que { $txn } espere a { $others }
-two-phase-doubts = está en duda: votó sí a { $txn } pero no conoce el resultado
+two-phase-doubts = está en duda: ha preparado { $txn } pero no conoce el resultado
 two-phase-learns = conoce el resultado de { $txn } y libera sus bloqueos
 two-phase-reads-commits = se reinicia y encuentra { $count ->
     [0] 0 commits sin confirmar

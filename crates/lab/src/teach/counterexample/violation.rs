@@ -308,7 +308,10 @@ fn violated_invariant(experiment: &Experiment, result: &CheckResult) -> Option<A
 /// Describes the stall in which `first` is the first request.
 fn stall(experiment: &Experiment, first: &Operation) -> Option<Account> {
     let (stalls, _) = find_stalls(experiment);
-    let period = stalls.iter().map(|stall| stall.period).rfind(|period| period.from <= first.from)?;
+    // Other clients may get a few more replies after that request.
+    let periods = || stalls.iter().map(|stall| stall.period);
+    let near = periods().filter(|it| it.to > first.from && it.from < first.from + MIN_RECOVERY_TIME / 2);
+    let period = near.max_by_key(|it| it.length()).or_else(|| periods().rfind(|it| it.from <= first.from))?;
     let args = [("time", rough_duration(period.length()))];
     // A stall ends with a success, which the stage should not show yet.
     let at = period.to.saturating_sub(1);

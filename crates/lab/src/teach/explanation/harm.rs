@@ -2,6 +2,7 @@
 
 use netsplit_scenario::design::Objective;
 use netsplit_scenario::{Scenario, Seed};
+use netsplit_sim::declare::Aspect;
 use netsplit_sim::history::{Cause, Outcome};
 use netsplit_sim::small;
 use netsplit_sim::time::{MILLISECOND, SECOND};
@@ -252,9 +253,10 @@ fn find_harm(run: &Experiment, question: &Question) -> Result<Harm, SearchError>
                 let sorts_later = [result.grade != Grade::Broken, result.aspect != "durability", is_minor];
                 small::sort_key(sorts_later.map(u32::from))
             });
-            // An allowed violation that only precedes the faults says nothing about them.
+            // An allowed violation that only precedes the faults says nothing about them. A loss is dated by its write.
             results.retain(|result| {
                 result.grade == Grade::Broken
+                    || result.aspect() == Some(Aspect::Durability)
                     || numbered_faults(run).is_empty()
                     || result.first.is_none_or(|(_, time)| time >= since)
                     || after_latest_fault(run, &result.id).is_some()

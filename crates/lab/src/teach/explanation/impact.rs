@@ -37,7 +37,7 @@ pub(crate) struct Impact {
     /// Whether a slow request is waiting at `now`.
     is_overdue: bool,
     has_active_fault: bool,
-    last_trouble: Option<u64>,
+    pub last_trouble: Option<u64>,
     last_success: u64,
     /// The longest time between two successes, and the longest that a troubled request has a part in.
     longest_gap: u64,

@@ -100,21 +100,21 @@ impl Incident {
 
     /// The outcome in words. Lost writes matter more than anything else that clients experience.
     pub(super) fn headline(&self) -> String {
-        let usual = self.baseline.as_ref().map_or(0, Observed::lost_writes);
-        match self.observed.lost_writes() {
-            lost if lost > usual => translate_count("report-lost-writes", lost),
-            _ if self.outcome() == Outcome::Unharmed
-                && self.observed.impact.troubled() == 0
-                && self.is_costly() =>
-            {
-                let has_requests = self.observed.impact.progress.is_none();
-                translate(
-                    if has_requests { "report-requests-other-costs" } else { "report-work-other-costs" },
-                    &[],
-                )
-            }
-            _ => self.observed.describe(self.outcome()),
+        let (Self { observed, baseline }, outcome) = (self, self.outcome());
+        let lost = observed.lost_writes();
+        if lost > baseline.as_ref().map_or(0, Observed::lost_writes) {
+            return translate_count("report-lost-writes", lost);
         }
+        let id = match () {
+            () if outcome != Outcome::Unharmed => None,
+            () if observed.has_violation() && baseline.as_ref().is_some_and(|it| !it.has_violation()) => {
+                Some("report-violation")
+            }
+            () if observed.impact.troubled() > 0 || !self.is_costly() => None,
+            () if observed.impact.progress.is_some() => Some("report-work-other-costs"),
+            () => Some("report-requests-other-costs"),
+        };
+        id.map_or_else(|| observed.describe(outcome), |id| translate(id, &[]))
     }
 
     /// The waits and decisions that the faults have caused, in the order in which they began.

@@ -134,6 +134,13 @@ impl Observed {
         self.run.recorder.lost_writes_at(self.window.until).saturating_sub(before)
     }
 
+    /// Whether an invariant was violated in the period, or a client saw an inconsistent result.
+    pub(super) fn has_violation(&self) -> bool {
+        let invariants = self.run.recorder.invariant_violations.iter().map(|record| record.time);
+        let anomalies = self.run.checks().violations().into_iter().map(|(_, time)| time);
+        invariants.chain(anomalies).any(|time| time >= self.window.from)
+    }
+
     /// Adds the decisions that follow the first `logged` records of the event log.
     fn add_decisions(&mut self, logged: u64) {
         let (log, new) = (&self.run.recorder.log, self.run.recorder.log_records_written() - logged);

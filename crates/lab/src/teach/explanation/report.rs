@@ -178,6 +178,9 @@ fn recovery_step(incident: &Incident, outcome: Outcome, time: u64) -> Draft {
     let id = match outcome {
         _ if incident.observed.impact.has_finished_at(time) => "report-step-work-finished",
         _ if incident.observed.impact.progress.is_some() => "report-step-work-resumes",
+        Outcome::Normal(_) if incident.observed.impact.last_trouble == Some(time) => {
+            "report-step-last-trouble"
+        }
         Outcome::Normal(_) => "report-step-normal",
         Outcome::Degraded(_) => "report-step-partly-resumed",
         _ => "report-step-resumed",
@@ -257,10 +260,10 @@ pub(super) fn phases(incident: &Incident, faults: Vec<FaultBlock>) -> Vec<Phase>
     let mut phases: Vec<Phase> = Vec::new();
     for (to_ns, id) in events {
         let from_ns = phases.last().map_or(window.from, |last| last.to_ns);
-        // A second round of detection or election belongs to the phase that it prolongs.
+        // A second round of detection or election belongs to the phase that it prolongs, unless that is the fault itself.
         let is_repeated = phases.iter().any(|phase| phase.id == id);
         match phases.last_mut() {
-            Some(last) if is_repeated => last.to_ns = to_ns,
+            Some(last) if is_repeated && (last.id != "fault" || id == "fault") => last.to_ns = to_ns,
             _ if from_ns == to_ns => {}
             _ => phases.push(Phase {
                 id: id.to_owned(),

@@ -55,7 +55,7 @@ why-flink-watermark = Kein Fenster kann schließen, weil auf { $node } keine neu
 why-flink-silent-partition = Kein Fenster kann schließen, weil Partition { $partition } seit { $time } keinen Datensatz geliefert hat.
     .rule = Ein Zähler folgt der niedrigsten Watermark seiner Eingänge. Eine stille Partition hält sie auf, bis sie als inaktiv markiert ist.
 why-flink-output = Kein Schreibzugriff von { $node } wird von { $awaited } bestätigt.
-    .rule = Eine Senke wiederholt ihren Aufruf, ohne dass der Job ausfällt. Checkpoints warten auf sie, und Backpressure lässt neue Eingaben im Log.
+    .rule = Eine Senke wiederholt ihren Aufruf, ohne dass der Job ausfällt. Jeder Checkpoint muss auf sie warten, und bei vollen Puffern bleiben neue Eingaben im Log.
 why-flink-storage-stalled = Kein Checkpoint wird fertig, weil { $node } ihn nicht auf der Platte sichern kann.
     .rule = { $sink ->
         [transactional] Erst ein gespeicherter Checkpoint ist abgeschlossen, und erst dann committen die Senken. Also wird kein neues Ergebnis sichtbar.

@@ -55,7 +55,7 @@ why-flink-watermark = No window can close, because { $node } cannot fetch new re
 why-flink-silent-partition = No window can close, because partition { $partition } has delivered no record for { $time }.
     .rule = A counter follows the lowest watermark of its inputs. A silent partition holds it back until it is marked as idle.
 why-flink-output = { $node } cannot get any write confirmed by { $awaited }.
-    .rule = A sink repeats its call without failing the job. Checkpoints wait for it, and backpressure leaves new input in the log.
+    .rule = A sink repeats its call without failing the job. Any checkpoint has to wait for it, and new input stays in the log once the buffers are full.
 why-flink-storage-stalled = No checkpoint can complete, because { $node } cannot sync it to disk.
     .rule = { $sink ->
         [transactional] A checkpoint completes only once it is stored, and the sinks commit only then, so no new result becomes visible.

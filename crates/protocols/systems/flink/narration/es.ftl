@@ -55,7 +55,7 @@ why-flink-watermark = No puede cerrarse ninguna ventana, porque a { $node } no l
 why-flink-silent-partition = No puede cerrarse ninguna ventana, porque la partición { $partition } lleva { $time } sin entregar registros.
     .rule = Un contador sigue el watermark más bajo de sus entradas. Una partición callada lo retiene hasta que se marca como inactiva.
 why-flink-output = { $awaited } no confirma ninguna escritura de { $node }.
-    .rule = Un sumidero repite su llamada sin que falle el job. Los checkpoints lo esperan, y la contrapresión deja la entrada nueva en el log.
+    .rule = Un sumidero repite su llamada sin que falle el job. Todo checkpoint debe esperarlo, y con los búferes llenos la entrada nueva se queda en el log.
 why-flink-storage-stalled = No puede completarse ningún checkpoint, porque { $node } no puede sincronizarlo en disco.
     .rule = { $sink ->
         [transactional] Un checkpoint solo se completa una vez guardado, y solo entonces confirman los sumideros, así que no aparecen resultados nuevos.

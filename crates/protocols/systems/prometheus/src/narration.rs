@@ -27,7 +27,8 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
         "prometheus-scraped" if was_down => Decision::Repair,
         "prometheus-alert-pending" | "prometheus-alert-firing" => Decision::Detect,
         "prometheus-not-stored" => Decision::Discard,
-        "prometheus-paged" | "prometheus-restarts" => Decision::Repair,
+        "prometheus-paged" => Decision::Reroute,
+        "prometheus-restarts" => Decision::Repair,
         "prometheus-alert-resolved" => Decision::Recover,
         _ => return None,
     }))

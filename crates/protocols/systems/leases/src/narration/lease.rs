@@ -86,6 +86,9 @@ impl Service<'_> {
 
     fn expiry(&self, leader: u32, lock: &Lock, holder: u32) -> Reason {
         let elapsed = self.context.since(leader, lock.expiry_started.0);
+        if elapsed >= self.config.ttl {
+            return Reason::blocking(Text::new("why-leases-expired")).by([leader]).awaiting([holder]);
+        }
         let id = if self.context.are_connected(leader, holder) {
             "why-leases-abandoned"
         } else {

@@ -39,7 +39,7 @@ impl Rotation<'_> {
             let detection = if symptom == Symptom::Frozen { "tcp" } else { "shallow" };
             wait.with("detection", detection).setting("check_kind").what_if(suggest_checks(symptom))
         } else {
-            let looks_busy = matches!(symptom, Symptom::Silent | Symptom::Frozen)
+            let looks_busy = matches!(symptom, Symptom::Silent | Symptom::Frozen | Symptom::Slow)
                 && matches!(self.tiers.policy(), "load" | "time");
             let detection = if looks_busy { "avoided" } else { "off" };
             wait.with("detection", detection).setting("check_interval").what_if(suggest_checks(symptom))
