@@ -67,10 +67,11 @@ report-step-last-trouble = The last failed or slow request ends.
 report-step-normal = Requests are back to normal.
 report-step-work-resumes = The system is no longer stalled or degraded.
 report-step-work-finished = The work is finished.
+report-since = This began at { $time }.
 report-no-target = The fault changes nothing, because its target is missing or already in that state.
 report-no-writes = The node writes nothing to its disk in this run, so it does not notice.
 report-no-work = Requests take exactly as long as without the fault, because none of them waits for that node's processor.
-report-no-reaction = The system does not react, because it waits for nothing that the fault holds up.
+report-no-reaction = The system does not react, because the fault delays nothing that it is waiting for.
 report-no-reaction-drift = The node's timers run at another rate, but not enough to make the system react.
 report-no-reaction-clock = The node's clock is wrong, but timeouts use a monotonic clock, and the system does not react.
 report-no-reaction-slow = The delay is too short to make the system react.
@@ -89,7 +90,7 @@ report-phase-waiting = Still waiting
 ## Costs. $name is the name of a chart.
 
 report-cost-failed = Failed requests
-report-cost-slow = Requests slower than { $time }
+report-cost-slow = Other requests slower than { $time }
 report-cost-slowest = Slowest request
 report-cost-median = Median latency
 report-cost-succeeded = Successful requests
@@ -99,8 +100,7 @@ report-cost-time-stuck = Time stalled or degraded
 report-cost-finished-at = Finished at
 report-cost-unfinished = not finished
 report-cost-share = { $count } of { $all }
-report-cost-peak = { $name } (peak)
-report-cost-lowest = { $name } (lowest)
+report-cost-worst = { $name }, at worst
 report-cost-increase = { $name }
 
 ## What if

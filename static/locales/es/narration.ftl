@@ -13,7 +13,7 @@ service-detail-quiet = Ninguna petición terminó en el último segundo
 service-detail-starting = El primer líder aún no está listo
 service-detail-silent = Ninguna petición con éxito desde hace { $time }
 service-detail-never = Aún no ha tenido éxito ninguna petición
-service-detail-failures = Fallos en el último segundo: { $lost } de { $all }
+service-detail-failures = Último segundo: fallan { $lost } de { $all }
 service-detail-overdue = { $count ->
     [one] 1 petición va con retraso
    *[other] { $count } peticiones van con retraso

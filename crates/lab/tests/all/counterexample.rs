@@ -83,12 +83,14 @@ fn a_stale_read_is_explained_by_the_fault_the_new_leader_and_the_write() {
         [
             "n1 (the leader) and c1 are cut off from the other nodes.",
             "c1 writes x = 9, and n1 acknowledges the write.",
+            "n2 has heard from no leader for 3 s and starts a failover.",
+            "n2 waits for the other servers' log positions: 0 ms of 500 ms.",
             "n2 takes over as the leader of epoch 2.",
             "n1 still acts as the leader, although n2 has taken over in epoch 2.",
             "c2 reads x, and n2 finds no value, although the write x = 9 was acknowledged before this read began. \
              This is allowed, because the system does not guarantee “Linearizability” with these settings. \
              A leader answers requests without checking that it is still the leader. After a pause or a partition \
-             it may have been replaced, so it can return an old value.",
+             there can be two leaders, and each of them can return an old value.",
         ]
     );
     let bars = counterexample.lanes.iter().flat_map(|lane| {
@@ -99,9 +101,9 @@ fn a_stale_read_is_explained_by_the_fault_the_new_leader_and_the_write() {
         [
             ("Faults", "n1 and c1 are cut off", BarStyle::Fault, Some(0)),
             ("Leaders", "n1, epoch 1", BarStyle::Leader, None),
-            ("Leaders", "n2, epoch 2", BarStyle::Leader, Some(2)),
+            ("Leaders", "n2, epoch 2", BarStyle::Leader, Some(4)),
             ("Clients", "write x = 9", BarStyle::Operation, Some(1)),
-            ("Clients", "stale read of x", BarStyle::Violation, Some(4)),
+            ("Clients", "stale read of x", BarStyle::Violation, Some(6)),
         ]
     );
 }

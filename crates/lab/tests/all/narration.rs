@@ -238,3 +238,28 @@ fn a_write_that_is_still_on_its_way_is_not_lost() {
         assert_ne!(run.caption().kind, CaptionKind::Violation, "at {time} ns");
     }
 }
+
+fn split_brain() -> Scenario {
+    let partition = json!([{"at": "4s", "for": "6s", "kind": "partition", "groups": [["n1", "c1"]]}]);
+    with_faults(&workbench("single_leader"), partition)
+}
+
+#[test]
+fn the_latest_violation_is_the_one_that_the_status_line_names() {
+    let mut run = run_to(&split_brain(), 10 * SECOND);
+    while !run.run_checker(u64::MAX) {}
+    let violations = run.checks().violations();
+    let explanation = report(&split_brain(), &Question::LatestViolation(None), 10 * SECOND);
+    assert!(violations.len() > 1, "{violations:?}");
+    assert_eq!(explanation.steps.last().map(|harm| harm.at_ns), violations.last().map(|(_, time)| *time));
+}
+
+#[test]
+fn a_report_of_lost_writes_first_offers_what_saves_them() {
+    let report = report(&split_brain(), &Question::LastFault, 20 * SECOND);
+    let what_if = &report.what_if[0];
+    assert!(
+        what_if.helps && what_if.effect.starts_with("Acknowledged writes lost: 0 instead of"),
+        "{report}"
+    );
+}

@@ -26,12 +26,11 @@ pub fn caption(shown: &ShownCaption, cx: &Context) -> El {
     let (text, time) = shown.first_line(cx.run.panels.now);
     let time =
         time.map(|time| el("time").child(translate("caption-at", &[("time", format_time(time))])).child(" "));
-    // The home page has no settings.
-    let setting =
-        statement.setting.as_ref().filter(|_| cx.ui.mode != Mode::Welcome).map(|it| setting_link(it, cx));
-    // The first line of a standing rule or a violation is not about the setting.
-    let is_about_rule =
-        matches!(kind, CaptionKind::Rule | CaptionKind::Violation) && !statement.rule.is_empty();
+    // The home page has no settings, and a standing rule depends on several.
+    let has_setting = cx.ui.mode != Mode::Welcome && *kind != CaptionKind::Rule;
+    let setting = statement.setting.as_ref().filter(|_| has_setting).map(|it| setting_link(it, cx));
+    // The first line of a violation is not about the setting.
+    let is_about_rule = *kind == CaptionKind::Violation && !statement.rule.is_empty();
     let (first_setting, second_setting) = if is_about_rule { (None, setting) } else { (setting, None) };
     let line = |before: Option<El>, text: &str, setting: Option<El>| {
         let Some(setting) = setting else { return el("p").child(before).child(text.to_owned()) };

@@ -279,7 +279,7 @@ impl<'a> Marks<'a> {
                 grade: anomaly.grade,
                 violation: anomaly.title.clone(),
                 finding: anomaly.sentence.clone(),
-                why: Some(self.explain(Question::Anomaly, true)),
+                why: Some(self.explain(Question::LatestViolation(None), true)),
                 rank: if anomaly.grade == Grade::Broken { 16 } else { 0 },
                 ..Guarantee::default()
             });
@@ -316,7 +316,8 @@ impl<'a> Marks<'a> {
             // Some systems, such as Kafka, mark only the consequences of lost writes.
             .or_else(|| latest(&|_| is_loss));
         let anomaly = self.anomaly().filter(|_| self.is_anomaly(result));
-        guarantee.why = Some(self.explain(Question::Promise(result.id.clone()), anomaly.is_some()));
+        guarantee.why =
+            Some(self.explain(Question::LatestViolation(Some(result.id.clone())), anomaly.is_some()));
         let has_mark = mark.is_some()
             || anomaly.is_some()
             || (result.aspect == "consistency" && !self.anomalies.is_empty());

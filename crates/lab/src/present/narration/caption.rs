@@ -3,7 +3,7 @@
 //! In order, that is a recent violation, a wait that blocks clients, a recent decision, a state that degrades the service,
 //! an older decision, a fault that the system tolerates, and the system's standing rule.
 
-use netsplit_protocols::parts::narration::ReasonKind;
+use netsplit_protocols::parts::narration::{Progress, ReasonKind};
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::fault::Entry;
 use netsplit_sim::time::SECOND;
@@ -27,7 +27,7 @@ const MAX_RECORDS: usize = 2_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum CaptionKind {
-    /// A guarantee or an invariant has just been violated.
+    /// A guarantee or an invariant has just been violated, or the system has given up its work.
     Violation,
     /// The system is waiting, or is working worse than usual.
     Wait,
@@ -67,13 +67,19 @@ impl Experiment {
         let state = |kind, reason_kind| first(reason_kind).map(|reason| caption(kind, None, reason));
         // The first election is routine, so it is news only briefly.
         let max_age = if self.fault_changes().next().is_some() { MAX_DECISION_AGE } else { NEWS_TIME };
+        let has_failed = first(ReasonKind::Progress(Progress::Failed)).is_some();
         let decision = self.latest_decision();
         let decided_within = |age: u64| {
             let (at, reason) = decision.as_ref().filter(|(at, _)| at + age > self.now())?;
             Some(caption(CaptionKind::Decision, Some(*at), reason))
         };
         self.violation_caption()
-            .or_else(|| state(CaptionKind::Wait, ReasonKind::Blocking))
+            .or_else(|| {
+                state(
+                    if has_failed { CaptionKind::Violation } else { CaptionKind::Wait },
+                    ReasonKind::Blocking,
+                )
+            })
             .or_else(|| decided_within(NEWS_TIME))
             .or_else(|| state(CaptionKind::Wait, ReasonKind::Degrading))
             .or_else(|| decided_within(max_age))

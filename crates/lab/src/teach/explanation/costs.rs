@@ -12,10 +12,11 @@ use crate::present::narration::statement::format_digits;
 /// A figure is worth a row if it differs by this factor.
 const NOTABLE_RATIO: f64 = 1.25;
 const SLOWEST: &str = "slowest";
+pub(super) const LOST_WRITES: &str = "lost_writes";
 
 /// One figure of one run.
 pub(super) struct Figure {
-    id: String,
+    pub id: String,
     pub label: String,
     pub value: f64,
     pub text: String,
@@ -87,7 +88,7 @@ fn figures(observed: &Observed) -> Vec<Figure> {
     let Observed { run, window, impact, .. } = observed;
     let mut figures = Vec::new();
     let count = |id, count: u64| Figure::new(id, count, format_count(count));
-    figures.push(count("lost_writes", observed.lost_writes()));
+    figures.push(count(LOST_WRITES, observed.lost_writes()));
     if let Some((progress, since)) = impact.progress {
         figures.push(Figure::time("time_stuck", impact.time_stuck).always_shown());
         figures.push(match progress {
@@ -116,8 +117,7 @@ fn figures(observed: &Observed) -> Vec<Figure> {
 
 fn series_figure(Observed { run, window, .. }: &Observed, cost: SeriesCost) -> Option<Figure> {
     let (id, form) = match cost {
-        SeriesCost::Peak(id) => (id, "peak"),
-        SeriesCost::Lowest(id) => (id, "lowest"),
+        SeriesCost::Peak(id) | SeriesCost::Lowest(id) => (id, "worst"),
         SeriesCost::Increase(id) => (id, "increase"),
         _ => return None,
     };

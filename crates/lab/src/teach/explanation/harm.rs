@@ -287,6 +287,10 @@ fn find_harm(run: &Experiment, question: &Question) -> Result<Harm, SearchError>
         Question::Fault(number) => find_faults(run, Some(*number)),
         Question::LastFault => find_faults(run, None),
         Question::Promise(id) => find_violation(run, id),
+        Question::LatestViolation(id) => {
+            let harm = find_harm(run, &id.clone().map_or(Question::Anomaly, Question::Promise))?;
+            Ok(latest_occurrence(run, harm))
+        }
         Question::Anomaly => {
             let mut ids = run.instance().algorithm().operations.iter().map(|object| object.promise);
             ids.find_map(|id| find_violation(run, id).ok())
@@ -336,6 +340,17 @@ fn find_violation(run: &Experiment, id: &str) -> Result<Harm, SearchError> {
     let (since, violation) =
         part.is_none().then(|| after_latest_fault(run, id)).flatten().unwrap_or((0, violation));
     Ok(Harm::Violation { id: id.to_owned(), violation: Box::new(violation), part: part.map(Box::new), since })
+}
+
+/// Replaces a violation with its last occurrence, if it has several.
+fn latest_occurrence(run: &Experiment, mut harm: Harm) -> Harm {
+    if let Harm::Violation { id, violation, part: None, .. } = &mut harm
+        && let Some(mark) = grade(run, id).and_then(|result| marks(run, &result).pop())
+        && let Some(latest) = Violation::find_at(run, id, mark)
+    {
+        **violation = latest;
+    }
+    harm
 }
 
 /// A user asks about the latest thing that went wrong. So if a violation recurs after a further fault, this returns the

@@ -65,6 +65,9 @@ pub enum Question {
     Fault(u64),
     /// The last of those faults. If there is none, the answer is the system's standing rule.
     LastFault,
+    /// The latest violation of the guarantee or invariant with this id, or else the latest anomaly. A status line names that
+    /// one.
+    LatestViolation(Option<String>),
 }
 
 /// Answers a question about a whole run.
@@ -199,6 +202,11 @@ impl Explainer {
         };
         reasons.truncate(if is_about_service { usize::MAX } else { 1 });
         reasons.extend(&risks);
+        let has_lost_writes =
+            is_about_service && explanation.costs.iter().any(|cost| cost.id == costs::LOST_WRITES);
+        let durability_risks =
+            if has_lost_writes { case.run.risks(0, Aspect::Durability) } else { Vec::new() };
+        reasons.splice(..0, durability_risks.first());
         let suggestions: Vec<_> =
             reasons.iter().filter(|_| is_costly).flat_map(|it| it.reason.what_ifs.clone()).collect();
         explanation.deciding_step =

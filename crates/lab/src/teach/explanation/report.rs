@@ -8,12 +8,13 @@ use netsplit_sim::{NodeId, small};
 use super::harm::{Case, numbered_faults};
 use super::impact::Outcome;
 use super::incident::{Incident, most_telling};
-use super::observed::Episode;
+use super::observed::{Episode, Observed};
 use super::{Ending, Phase, Question, Step};
 use crate::catalog::ids::FaultType;
 use crate::catalog::no_op_faults::no_op_reason;
 use crate::check::period::Period;
 use crate::i18n::nodes;
+use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
 use crate::present::narration::common::is_fallback;
 use crate::present::narration::reasons::RunReason;
@@ -60,12 +61,12 @@ pub(super) fn report(run: &mut Experiment, incident: &Incident, faults: &[FaultB
     reactions.retain(|it| {
         !is_open(it) || (it.kind() == ReasonKind::Blocking && it.from < latest && has_changed(it))
     });
-    steps.extend(reactions.iter().map(|it| incident.draft(it.from, &it.first)));
+    steps.extend(reactions.iter().map(|it| reaction_step(incident, it)));
     steps.extend(outcome.recovery().map(|time| recovery_step(incident, outcome, time)));
     let ending = match (open_wait, tolerated) {
         (Some(wait), _) => {
             steps.push(last_step(incident, wait, &steps));
-            Ending::Waiting
+            if matches!(outcome, Outcome::Failed(_)) { Ending::Failed } else { Ending::Waiting }
         }
         _ if outcome.is_unresolved() => {
             let at = if let Outcome::Failed(time) = outcome { time } else { window.until };
@@ -90,14 +91,21 @@ pub(super) fn report(run: &mut Experiment, incident: &Incident, faults: &[FaultB
     Report { steps, ending, deciding }
 }
 
+/// The step of a decision or a wait. A countdown that has ended is told in the past tense.
+fn reaction_step(incident: &Incident, episode: &Episode) -> Draft {
+    let Observed { run, window, .. } = &incident.observed;
+    let (step, past) = (incident.draft(episode.from, &episode.first), run.statement(&episode.last).past);
+    if episode.to < window.until && !past.is_empty() { Draft { sentence: past, ..step } } else { step }
+}
+
 /// The step of a wait that is still open. It follows the other steps at once, unless its numbers have changed since it began.
 fn last_step(incident: &Incident, wait: &Episode, steps: &[Draft]) -> Draft {
     let (first, last) = (incident.draft(wait.from, &wait.first), incident.draft(wait.to, &wait.last));
     let at = steps.iter().map(|step| step.at).fold(wait.from, u64::max);
     match incident.outcome() {
-        Outcome::Failed(at) => Draft { at, ..first },
+        Outcome::Failed(at) => Draft { at, topic: Topic::Violation, ..first },
         _ if first.sentence == last.sentence => Draft { at, ..first },
-        _ => last,
+        _ => Draft { detail: translate("report-since", &[("time", format_time(wait.from))]), ..last },
     }
 }
 
@@ -138,7 +146,7 @@ fn fault_steps(run: &mut Experiment, faults: &[FaultBlock], period: Period) -> V
     let mut steps = Disturbances::until(run, period.to, &earlier).steps;
     for fault in faults {
         if fault.no_effect && steps.iter().all(|step| step.at != fault.from) {
-            let sentence = translate("report-fault-begins", &[("name", fault.name())]);
+            let sentence = translate("report-fault-begins", &[("name", fault.label.clone())]);
             steps.push(Draft::new(fault.from, Topic::Disturbance, sentence, fault.name(), Vec::new()));
         }
         if fault.from < fault.to && fault.to < period.to && !fault.no_effect {
@@ -235,7 +243,9 @@ pub(super) fn phases(incident: &Incident, faults: Vec<FaultBlock>) -> Vec<Phase>
         events.push(match episode.kind() {
             ReasonKind::Decision(Decision::Detect) => (episode.from, "detection"),
             ReasonKind::Decision(Decision::Elect) => (episode.from, "election"),
-            ReasonKind::Decision(Decision::Repair | Decision::Recover) => (episode.from, "repair"),
+            ReasonKind::Decision(Decision::Repair | Decision::Recover) if !outcome.is_unresolved() => {
+                (episode.from, "repair")
+            }
             ReasonKind::Decision(Decision::Reroute | Decision::Discard) => (episode.from, "reaction"),
             _ => continue,
         });
@@ -248,6 +258,7 @@ pub(super) fn phases(incident: &Incident, faults: Vec<FaultBlock>) -> Vec<Phase>
             (time, Some(if matches!(outcome, Outcome::Resumed(_)) { "clients" } else { "recovery" }))
         }
         None if matches!(outcome, Outcome::Down(_) | Outcome::Degraded(_)) => (window.until, Some("waiting")),
+        None if matches!(outcome, Outcome::Failed(_)) => return Vec::new(),
         None => (healings.iter().min().map_or(window.until, |time| time - 1), None),
     };
     // A decision at the instant at which a fault ends has waited for that end.

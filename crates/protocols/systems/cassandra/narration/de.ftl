@@ -12,9 +12,9 @@ why-cassandra-too-few-up = { $have ->
    *[other] { $level } braucht { $need } von { $copies } Replikaten, aber für manche Zeilen sind nur { $have } erreichbar.
  }
     .rule = { $operation ->
-        [read] { $node } erreicht { $awaited } nicht. Seine Reads für { $percent } % des Rings enden im Timeout oder, sobald Gossip es bemerkt, mit Unavailable.
-        [write] { $node } erreicht { $awaited } nicht. Seine Writes für { $percent } % des Rings enden im Timeout oder, sobald Gossip es bemerkt, mit Unavailable.
-       *[lwt] { $node } erreicht { $awaited } nicht. Paxos braucht ein Quorum, deshalb scheitern seine Transaktionen für { $percent } % des Rings.
+        [read] Ein Koordinator braucht so viele Antworten. Ohne { $awaited } enden Reads für { $percent } % des Rings im Timeout oder, sobald Gossip es bemerkt, mit Unavailable.
+        [write] Ein Koordinator braucht so viele Antworten. Ohne { $awaited } enden Writes für { $percent } % des Rings im Timeout oder, sobald Gossip es bemerkt, mit Unavailable.
+       *[lwt] Paxos braucht ein Quorum. Ohne { $awaited } scheitern Transaktionen für { $percent } % des Rings.
     }
 why-cassandra-too-few-ready = { $have ->
     [0] { $level } braucht { $need } von { $copies } Replikaten, aber für { $percent } % des Rings kann { $node } keines nutzen.

@@ -16,9 +16,9 @@ why-cassandra-too-few-up = { $have ->
    *[other] { $level } needs { $need } of { $copies } replicas, but for some rows only { $have } are up and reachable.
  }
     .rule = { $operation ->
-        [read] { $node } cannot reach { $awaited }. Its reads for { $percent }% of the ring time out, or fail as Unavailable once gossip notices.
-        [write] { $node } cannot reach { $awaited }. Its writes for { $percent }% of the ring time out, or fail as Unavailable once gossip notices.
-       *[lwt] { $node } cannot reach { $awaited }. Paxos needs a quorum, so its transactions for { $percent }% of the ring fail.
+        [read] A coordinator needs that many replies. Without { $awaited }, reads for { $percent }% of the ring time out, or fail as Unavailable once gossip notices.
+        [write] A coordinator needs that many replies. Without { $awaited }, writes for { $percent }% of the ring time out, or fail as Unavailable once gossip notices.
+       *[lwt] Paxos needs a quorum. Without { $awaited }, transactions for { $percent }% of the ring fail.
     }
 why-cassandra-too-few-ready = { $have ->
     [0] { $level } needs { $need } of { $copies } replicas, but for { $percent }% of the ring { $node } can use none.

@@ -12,9 +12,9 @@ why-cassandra-too-few-up = { $have ->
    *[other] { $level } necesita { $need } de { $copies } réplicas, pero algunas filas solo tienen { $have } activas y accesibles.
  }
     .rule = { $operation ->
-        [read] { $node } no llega a { $awaited }. Sus lecturas del { $percent } % del anillo acaban en timeout, o en Unavailable cuando el gossip lo detecta.
-        [write] { $node } no llega a { $awaited }. Sus escrituras del { $percent } % del anillo acaban en timeout, o en Unavailable cuando el gossip lo detecta.
-       *[lwt] { $node } no llega a { $awaited }. Paxos necesita un quórum, así que fallan sus transacciones del { $percent } % del anillo.
+        [read] Un coordinador necesita ese número de respuestas. Sin { $awaited }, las lecturas del { $percent } % del anillo acaban en timeout, o en Unavailable cuando el gossip lo detecta.
+        [write] Un coordinador necesita ese número de respuestas. Sin { $awaited }, las escrituras del { $percent } % del anillo acaban en timeout, o en Unavailable cuando el gossip lo detecta.
+       *[lwt] Paxos necesita un quórum. Sin { $awaited }, fallan las transacciones del { $percent } % del anillo.
     }
 why-cassandra-too-few-ready = { $have ->
     [0] { $level } necesita { $need } de { $copies } réplicas, pero en el { $percent } % del anillo { $node } no puede usar ninguna.

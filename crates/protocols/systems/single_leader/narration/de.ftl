@@ -128,7 +128,7 @@ why-single-leader-risk-follower-reads = Follower beantworten Lesezugriffe aus ih
 why-single-leader-risk-early-reads = Der Leader zeigt Lesern einen Schreibvorgang, bevor ein Follower ihn bestätigt hat.
     .rule = Ein Failover kann dann einen Wert verwerfen, den ein Client schon gelesen hat.
 why-single-leader-risk-old-leader = Ein Leader beantwortet Anfragen, ohne zu prüfen, ob er noch Leader ist.
-    .rule = Nach einer Pause oder Partition ist er womöglich abgelöst und kann einen alten Wert liefern.
+    .rule = Nach einer Pause oder Partition kann es zwei Leader geben, und jeder kann einen alten Wert liefern.
 
 ## Decisions
 

@@ -128,7 +128,7 @@ why-single-leader-risk-follower-reads = Followers answer reads from their own da
 why-single-leader-risk-early-reads = The leader shows a write to readers before a follower has confirmed it.
     .rule = A failover can then discard a write that a client has already read.
 why-single-leader-risk-old-leader = A leader answers requests without checking that it is still the leader.
-    .rule = After a pause or a partition it may have been replaced, so it can return an old value.
+    .rule = After a pause or a partition there can be two leaders, and each of them can return an old value.
 
 ## Decisions
 

@@ -128,7 +128,7 @@ why-single-leader-risk-follower-reads = Los seguidores responden a las lecturas 
 why-single-leader-risk-early-reads = El líder muestra una escritura a los lectores antes de que la confirme un seguidor.
     .rule = Un failover puede descartar entonces una escritura que un cliente ya ha leído.
 why-single-leader-risk-old-leader = Un líder responde a las peticiones sin comprobar que sigue siendo el líder.
-    .rule = Tras una pausa o una partición puede haber sido sustituido, y devolver un valor antiguo.
+    .rule = Tras una pausa o una partición puede haber dos líderes, y cada uno puede devolver un valor antiguo.
 
 ## Decisions
 

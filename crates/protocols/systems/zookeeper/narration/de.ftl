@@ -28,7 +28,7 @@ why-zookeeper-no-disks = { $have ->
 why-zookeeper-silent-leader = Die Follower warten auf eine Nachricht von { $awaited }: { $elapsed } von { $limit }.
     .past = Die Follower warteten bis zu { $limit } auf eine Nachricht von { $awaited }.
     .rule = { $reads ->
-        [local] { $awaited } ist vielleicht nur langsam. Sie starten deshalb erst nach syncLimit × tickTime = { $sync } × { $tick } eine Wahl. Bis dahin warten Schreibzugriffe, aber Lesezugriffe beantworten sie weiter.
+        [local] { $awaited } ist vielleicht nur langsam. Sie starten deshalb erst nach syncLimit × tickTime = { $sync } × { $tick } eine Wahl. Bis dahin wartet jeder Schreibzugriff.
        *[leader] { $awaited } ist vielleicht nur langsam. Sie starten deshalb erst nach syncLimit × tickTime = { $sync } × { $tick } eine Wahl.
     }
 why-zookeeper-silent-new-leader = Die Follower wollen sich mit { $awaited } synchronisieren, erhalten aber keine Antwort: { $elapsed } von { $limit }.

@@ -28,7 +28,7 @@ why-zookeeper-no-disks = { $have ->
 why-zookeeper-silent-leader = The followers wait to hear from { $awaited }: { $elapsed } of { $limit }.
     .past = The followers waited up to { $limit } to hear from { $awaited }.
     .rule = { $reads ->
-        [local] { $awaited } might only be slow, so they start an election only after syncLimit × tickTime = { $sync } × { $tick }. Until then, writes wait, but the followers still answer reads.
+        [local] { $awaited } might only be slow, so they start an election only after syncLimit × tickTime = { $sync } × { $tick }. Until then, every write waits.
        *[leader] { $awaited } might only be slow, so they start an election only after syncLimit × tickTime = { $sync } × { $tick }.
     }
 why-zookeeper-silent-new-leader = The followers wait to synchronize with { $awaited }, which does not answer: { $elapsed } of { $limit }.

@@ -28,7 +28,7 @@ why-zookeeper-no-disks = { $have ->
 why-zookeeper-silent-leader = Los seguidores esperan noticias de { $awaited }: { $elapsed } de { $limit }.
     .past = Los seguidores esperaron noticias de { $awaited } durante un máximo de { $limit }.
     .rule = { $reads ->
-        [local] { $awaited } quizá solo vaya lento, así que solo inician una elección tras syncLimit × tickTime = { $sync } × { $tick }. Hasta entonces, las escrituras esperan, pero ellos siguen respondiendo a las lecturas.
+        [local] { $awaited } quizá solo vaya lento, así que solo inician una elección tras syncLimit × tickTime = { $sync } × { $tick }. Hasta entonces, toda escritura espera.
        *[leader] { $awaited } quizá solo vaya lento, así que solo inician una elección tras syncLimit × tickTime = { $sync } × { $tick }.
     }
 why-zookeeper-silent-new-leader = Los seguidores esperan para sincronizarse con { $awaited }, que no responde: { $elapsed } de { $limit }.

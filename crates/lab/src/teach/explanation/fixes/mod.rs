@@ -11,7 +11,7 @@ use netsplit_scenario::catalogue::ParamDecl;
 use netsplit_scenario::design::Objective;
 use netsplit_scenario::{Params, Scenario, to_value, validate};
 
-use super::costs::{Figure, paired_figures};
+use super::costs::{Figure, LOST_WRITES, paired_figures};
 use super::harm::{Case, Harm, Trial};
 use super::impact::Outcome;
 use super::incident::Incident;
@@ -150,18 +150,20 @@ impl FixSearch {
             )
         };
         let is_worse = after.is_unresolved() && !before.is_unresolved();
-        let helps = is_fix
-            || (!is_worse
-                && (is_sooner
-                    || (gain.is_some()
-                        && (loss.is_none() || changed.impact.troubled() < original.impact.troubled()))));
+        // No outage is as bad as lost data. Its figure comes first, so it is also the gain or the loss.
+        let is_about_data =
+            |pair: Option<&(Figure, Figure)>| pair.is_some_and(|(new, _)| new.id == LOST_WRITES);
+        let is_better =
+            gain.is_some() && (loss.is_none() || changed.impact.troubled() < original.impact.troubled());
+        let helps = is_fix || is_about_data(gain) || (!is_worse && (is_sooner || is_better));
         let outcome = changed.describe(after) + ".";
+        let [gain_text, loss_text] = [gain, loss].map(|pair| pair.map(compare).unwrap_or_default());
         let effect = match helps {
-            true => join_sentences(&[
-                &outcome,
-                &gain.filter(|_| !is_sooner).map(compare).unwrap_or_default(),
-                &loss.map(compare).unwrap_or_default(),
-            ]),
+            true if is_sooner && !is_about_data(gain) => join_sentences(&[&outcome, &loss_text]),
+            true if after.is_unresolved() || is_about_data(gain) => {
+                join_sentences(&[&gain_text, &outcome, &loss_text])
+            }
+            true => join_sentences(&[&outcome, &gain_text, &loss_text]),
             false => {
                 let id = match (duration(after), duration(before)) {
                     (Some(new), Some(old)) if 4 * new > 5 * old => "report-if-worse",

@@ -7,8 +7,8 @@ use netsplit_sim::view::{Arg, Text};
 use crate::quorum::FETCH_TIMEOUT;
 use crate::{Acks, Config, Isolation};
 
-/// The factor by which a suggestion shortens a timeout.
-const SHORTER: f64 = 1.0 / 3.0;
+/// The factor by which a suggestion shortens a timeout. The default session then still covers two heartbeats.
+const SHORTER: f64 = 0.5;
 
 pub(super) fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
     let decision = Reason::decision;
