@@ -69,7 +69,10 @@ fn plan(mentioned_ids: &MentionedIds) -> Result<BTreeMap<String, Excerpt>> {
     };
     let mut all_ids = BTreeSet::from([netsplit_words::messages::LANGUAGE_ID.to_owned()]);
     add(MAIN, &all_ids);
-    for (file, ids) in netsplit_words::messages::ids_by_file(&root())? {
+    let mut files = netsplit_words::messages::ids_by_file(&root())?;
+    // A former wording is an attribute, which goes wherever its message goes.
+    files.retain(|(file, _)| stem(file) != "former");
+    for (file, ids) in files {
         let is_narration =
             file.strip_prefix(root()).is_ok_and(|path| path.iter().any(|folder| folder == NARRATION));
         match system_of(&file) {
