@@ -93,11 +93,6 @@ anew-of-many = Lauf mit Seed { $seed } aus dem Sweep geöffnet.
 
 ## A node's console
 
-console-usage = { $others } oder { $last }
-console-try = Unbekannter Befehl. Versuch es mit { $usage }. Um einen Befehl später zu senden, hänge eine Zeit wie „at 12s“ an.
-console-no-instant = „{ $when }“ ist keine gültige Zeit. Gib Zahl und Einheit an, etwa 12.5s.
-console-no-node = Es gibt keinen Knoten namens { $node }.
-console-no-client = In diesem Lauf gibt es keinen Client, der die Anfrage senden könnte. Füge unter „Alle Einstellungen“ im Tab „Last“ einen hinzu.
 console-run-ended = Der Lauf ist zu Ende. Spule zurück oder verlängere ihn, um weiterzumachen.
 
 ## Breakpoints and automatic pauses
@@ -177,16 +172,6 @@ holds-event = { $time }, Ereignis { $event }
 holds-hash = Trace-Hash
 holds-code = Code
 holds-code-version = Enthalten, wie zuletzt ausgeführt
-embed-in-html = Füge das in das HTML deiner Seite ein.
-embed-in-markdown = Füge das in eine Markdown-Datei für mdBook, MkDocs oder Jekyll ein, mit einer Leerzeile davor und danach.
-embed-in-docusaurus = Füge das in eine .mdx- oder .md-Datei ein.
-embed-in-quarto = Füge das in eine .qmd-Datei ein. In der PDF-Ausgabe erscheint es nicht.
-embed-in-jupyter = Füge das in eine Codezelle ein und führe sie aus.
-embed-in-moodle = Bearbeite eine Textseite oder ein Textfeld, wähle Werkzeuge > Quellcode und füge das ein. In Beiträgen von Studierenden erlaubt Moodle keine iframes.
-embed-in-canvas = Bearbeite eine Seite, wähle </> unter dem Editor und füge das ein.
-embed-small = Klein
-embed-column = Spalte
-embed-wide = Breit
 
 ## Loading a scenario from another site
 

@@ -116,32 +116,8 @@ language-missing = Diese Sprache konnte nicht geladen werden. Prüfe deine Verbi
 
 ## Gallery
 
-gallery-find = Suche: Split Brain, Retries, CAP
-search-empty = aber als am an auf aus bedeutet bei beim beispiel erklare funktioniert unterschied vs zwischen bin da damit dann das dass dem den denn der des die dies diese doch ein eine einem einen einer eines er es etwas fur geht gibt hat ich ihr im in ist kann kommt man mir mit nach noch nur ob oder passiert sein sich sie sind so soll und uber um von vom vor war warum was wenn wer werden weshalb wie wieso wird wo wozu zu zum zur
 gallery-pattern = Muster
-gallery-all = Alle Szenarien
-gallery-topic = Thema
-gallery-any-topic = Alle Themen
-gallery-system = System
-gallery-any-system = Alle Systeme
-gallery-more = Alle { $count } zeigen
-gallery-more-of = Alle { $count } Szenarien unter { $what } zeigen
-gallery-results = Suchergebnisse
-gallery-found = { $count ->
-    [0] Keine Szenarien
-    [one] { $count } Szenario
-   *[other] { $count } Szenarien
- } gefunden
-gallery-none = Kein Szenario passt. Versuche andere Wörter oder setze die Filter zurück.
-gallery-near = Kein Szenario passt zu allen Suchwörtern. Diese passen zu einigen davon.
-gallery-stories = Geschichten
-gallery-stories-about = Kommentierte Läufe, die Schritt für Schritt erklären, was passiert.
-gallery-set-ups = Sandboxes
-gallery-set-ups-about = Fertig eingerichtete Systeme für deine eigenen Experimente.
-gallery-mistakes = Eingebaute Bugs
-gallery-mistakes-about = Jedes dieser Systeme verstößt absichtlich gegen eine Regel.
 gallery-seeds = Mit vielen Seeds ausführen
-gallery-seeds-of = Mit vielen Seeds ausführen: { $title }
 gallery-asks-load-balancing = Wohin soll die nächste Anfrage gehen?
 gallery-asks-sharding = Welcher Server speichert diesen Schlüssel?
 gallery-asks-replication = Ab wie vielen Kopien ist ein Write sicher?
@@ -151,25 +127,7 @@ gallery-asks-time = Was geschah zuerst?
 
 ## Glossary
 
-glossary-title = Glossar
-glossary-about = Kurze Definitionen von Begriffen aus verteilten Systemen, mit Szenarien, die sie veranschaulichen.
-glossary-find = Begriffe suchen
-glossary-none = Kein Begriff passt zu deiner Suche.
-glossary-missing = Das Glossar konnte nicht geladen werden. Prüfe deine Verbindung und lade die Seite neu.
-glossary-also = Auch genannt: { $names }
-glossary-source = Quelle: { $source }
-glossary-more = Weitere Szenarien
 glossary-open = Im Glossar öffnen
-
-## Warnings about settings
-
-advice-timeout = Dieser Timeout ist kürzer als der mittlere Roundtrip ({ $trip }). Die meisten Anfragen laufen daher in den Timeout.
-advice-heartbeat = Der Election-Timeout sollte länger sein als das Heartbeat-Intervall ({ $heartbeat }). Sonst starten Follower Wahlen, obwohl der Leader funktioniert.
-advice-election = Der Election-Timeout ist kürzer als der mittlere Roundtrip ({ $trip }). Er kann daher ablaufen, bevor ein Kandidat seine Stimmen erhält.
-advice-range = Der maximale Election-Timeout ist kleiner als der minimale.
-advice-check = Dieser Timeout ist länger als das Health-Check-Intervall ({ $interval }). Die Checks können sich daher überlappen.
-advice-check-trip = Dieser Timeout ist kürzer als der mittlere Roundtrip ({ $trip }). Daher bestehen auch gesunde Backends ihre Health Checks nicht.
-advice-load = Die Last beträgt das { $load }-Fache der Kapazität, sodass die Server nicht nachkommen.
 
 ## Why a fault would have no effect. Each reason is shown alone or after idle-here.
 
@@ -574,13 +532,6 @@ lasting-not-past = vielleicht noch nicht vergangen
 
 ## Descriptions of exported pictures
 
-svg-space-time = Raum-Zeit-Diagramm von { $from } bis { $to }, mit { $nodes } Knoten, { $events ->
-    [one] { $events } Ereignis
-   *[other] { $events } Ereignissen
- } und { $messages ->
-    [one] { $messages } Nachricht
-   *[other] { $messages } Nachrichten
- } ({ $lost } verloren). Die Zeit läuft von links nach rechts. Jeder Knoten ist eine Linie, jede Nachricht ein Pfeil, und ein Kreuz markiert eine verlorene Nachricht.
 svg-stage = Bei { $at } { $messages ->
     [one] ist { $messages } Nachricht
    *[other] sind { $messages } Nachrichten

@@ -10,8 +10,6 @@ run-switch = System wechseln
 run-watch = Als Geschichte ansehen
 run-reset = Einstellungen und Störungen zurücksetzen
 
-settings-were-reset = Ein neuer Lauf mit den Standardeinstellungen wurde gestartet.
-
 done-fault-in = Störung ausgelöst: { $fault }
 
 tools-name = Einstellungen und Werkzeuge
@@ -24,12 +22,6 @@ tools-hint = Wähle einen Knoten, eine Verbindung oder einen Kasten, um eine St�
 
 chip-median = Median { $time }
 chip-compare = Mit einem anderen Wert vergleichen
-
-settings-system = System
-settings-bugs = Eingebaute Bugs
-settings-find = Einstellung suchen
-settings-no-match = Keine Einstellung hat diesen Namen.
-settings-seed-about = Der Seed bestimmt jede zufällige Entscheidung. Mit demselben Seed, denselben Einstellungen und denselben Störungen verläuft ein Lauf immer gleich.
 
 details-diagram = Diagramm
 details-dashboard = Dashboard

@@ -17,3 +17,39 @@ lookup-found = { $count ->
 lookup-not-covered = netsplit does not cover “{ $query }”.
 lookup-none = Nothing matches “{ $query }”. Check the spelling or try fewer words. netsplit may not cover this topic.
 lookup-near = Nothing matches all of your words. These match all but one.
+
+## The gallery, the glossary and the search
+
+gallery-all = All scenarios
+gallery-any-system = All systems
+gallery-any-topic = All topics
+gallery-find = Search: split brain, retries, CAP
+gallery-found = { $count ->
+    [0] No scenarios
+    [one] { $count } scenario
+   *[other] { $count } scenarios
+ } found
+gallery-mistakes = Planted bugs
+gallery-mistakes-about = Each of these systems breaks one rule on purpose.
+gallery-more = Show all { $count }
+gallery-more-of = Show all { $count } scenarios in { $what }
+gallery-near = No scenario matches all of your words. These match some of them.
+gallery-none = No scenarios match. Try different words or clear the filters.
+gallery-results = Search results
+gallery-seeds-of = Run with many seeds: { $title }
+gallery-set-ups = Sandboxes
+gallery-set-ups-about = Systems that are ready for your own experiments.
+gallery-stories = Stories
+gallery-stories-about = Narrated runs that explain what happens, step by step.
+gallery-system = System
+gallery-topic = Topic
+glossary-about = Short definitions of distributed systems terms, with scenarios that show them in action.
+glossary-also = Also called: { $names }
+glossary-find = Search terms
+glossary-missing = Could not load the glossary. Check your connection and reload the page.
+glossary-more = More scenarios
+glossary-none = No terms match your search.
+glossary-source = Source: { $source }
+glossary-title = Glossary
+# Words that a search ignores, in lowercase and separated by spaces.
+search-empty = a about an and are as at be between by can could did difference do does example explain explained for from get gets happen happens how i if in is it its me mean means my of on or please s should show that the there this to versus vs what when where which while why will with

@@ -88,11 +88,6 @@ anew-of-many = Opened the run with seed { $seed } from the sweep.
 
 ## A node's console
 
-console-usage = { $others } or { $last }
-console-try = Unknown command. Try { $usage }. To schedule a command, end it with a time such as “at 12s”.
-console-no-instant = "{ $when }" is not a valid time. Use a number and a unit, such as 12.5s.
-console-no-node = There is no node named { $node }.
-console-no-client = This run has no client to send the request. Add one under “All settings”, in the Workload tab.
 console-run-ended = The run has ended. Rewind or extend it to continue.
 
 ## Breakpoints and automatic pauses
@@ -172,16 +167,6 @@ holds-event = { $time }, event { $event }
 holds-hash = Trace hash
 holds-code = Code
 holds-code-version = Included, as it was last run
-embed-in-html = Paste this into your page's HTML.
-embed-in-markdown = Paste this into a Markdown file for mdBook, MkDocs or Jekyll, with a blank line before and after it.
-embed-in-docusaurus = Paste this into an .mdx or .md file.
-embed-in-quarto = Paste this into a .qmd file. It won't appear in PDF output.
-embed-in-jupyter = Paste this into a code cell and run the cell.
-embed-in-moodle = Edit a page or label, choose Tools > Source code, and paste this. Moodle doesn't allow iframes in student posts.
-embed-in-canvas = Edit a page, select the </> button below the editor, and paste this.
-embed-small = Small
-embed-column = Column
-embed-wide = Wide
 
 ## Loading a scenario from another site
 

@@ -487,3 +487,47 @@ why-here = Go to this moment
 why-all = Clear selection
 why-clocks = The logical clocks below are the diagram's, not the protocol's. They count every event from its left edge, including timers, disk syncs and acknowledgments.
 why-unknown = unknown
+
+## Advice on settings, the places for an embed, and exported diagrams
+
+advice-check = This timeout is longer than the health check interval ({ $interval }), so checks can overlap.
+advice-check-trip = This timeout is shorter than the average round trip ({ $trip }), so healthy backends will fail their health checks.
+advice-election = The election timeout is shorter than the average round trip ({ $trip }), so candidates may time out before their votes arrive.
+advice-heartbeat = The election timeout should be longer than the heartbeat interval ({ $heartbeat }). Otherwise, followers start elections while the leader is healthy.
+advice-load = The load is { $load } times the servers' capacity, so they cannot keep up.
+advice-range = The maximum election timeout is less than the minimum.
+advice-timeout = This timeout is shorter than the average round trip ({ $trip }), so most requests will time out.
+embed-column = Column
+embed-in-canvas = Edit a page, select the </> button below the editor, and paste this.
+embed-in-docusaurus = Paste this into an .mdx or .md file.
+embed-in-html = Paste this into your page's HTML.
+embed-in-jupyter = Paste this into a code cell and run the cell.
+embed-in-markdown = Paste this into a Markdown file for mdBook, MkDocs or Jekyll, with a blank line before and after it.
+embed-in-moodle = Edit a page or label, choose Tools > Source code, and paste this. Moodle doesn't allow iframes in student posts.
+embed-in-quarto = Paste this into a .qmd file. It won't appear in PDF output.
+embed-small = Small
+embed-wide = Wide
+svg-space-time = Space-time diagram from { $from } to { $to }, with { $nodes ->
+    [one] { $nodes } node
+   *[other] { $nodes } nodes
+ }, { $events ->
+    [one] { $events } event
+   *[other] { $events } events
+ } and { $messages ->
+    [one] { $messages } message
+   *[other] { $messages } messages
+ } ({ $lost } lost). Time runs from left to right. Each node is a line, each message is an arrow, and a cross marks a lost message.
+
+## The console and the settings drawer
+
+console-no-client = This run has no client to send the request. Add one under “All settings”, in the Workload tab.
+console-no-instant = "{ $when }" is not a valid time. Use a number and a unit, such as 12.5s.
+console-no-node = There is no node named { $node }.
+console-try = Unknown command. Try { $usage }. To schedule a command, end it with a time such as “at 12s”.
+console-usage = { $others } or { $last }
+settings-bugs = Planted bugs
+settings-find = Find a setting
+settings-no-match = No setting has that name.
+settings-seed-about = The seed determines every random choice. With the same seed, settings and faults, a run is always the same.
+settings-system = System
+settings-were-reset = Started a new run with the default settings.

@@ -122,33 +122,8 @@ language-missing = Could not load that language. Check your connection and try a
 
 ## Gallery
 
-gallery-find = Search: split brain, retries, CAP
-# Words that a search ignores, in lowercase and separated by spaces.
-search-empty = a about an and are as at be between by can could did difference do does example explain explained for from get gets happen happens how i if in is it its me mean means my of on or please s should show that the there this to versus vs what when where which while why will with
 gallery-pattern = Pattern
-gallery-all = All scenarios
-gallery-topic = Topic
-gallery-any-topic = All topics
-gallery-system = System
-gallery-any-system = All systems
-gallery-more = Show all { $count }
-gallery-more-of = Show all { $count } scenarios in { $what }
-gallery-results = Search results
-gallery-found = { $count ->
-    [0] No scenarios
-    [one] { $count } scenario
-   *[other] { $count } scenarios
- } found
-gallery-none = No scenarios match. Try different words or clear the filters.
-gallery-near = No scenario matches all of your words. These match some of them.
-gallery-stories = Stories
-gallery-stories-about = Narrated runs that explain what happens, step by step.
-gallery-set-ups = Sandboxes
-gallery-set-ups-about = Systems that are ready for your own experiments.
-gallery-mistakes = Planted bugs
-gallery-mistakes-about = Each of these systems breaks one rule on purpose.
 gallery-seeds = Run with many seeds
-gallery-seeds-of = Run with many seeds: { $title }
 gallery-asks-load-balancing = Where should the next request go?
 gallery-asks-sharding = Which server stores this key?
 gallery-asks-replication = How many copies make a write safe?
@@ -158,25 +133,7 @@ gallery-asks-time = What happened first?
 
 ## Glossary
 
-glossary-title = Glossary
-glossary-about = Short definitions of distributed systems terms, with scenarios that show them in action.
-glossary-find = Search terms
-glossary-none = No terms match your search.
-glossary-missing = Could not load the glossary. Check your connection and reload the page.
-glossary-also = Also called: { $names }
-glossary-source = Source: { $source }
-glossary-more = More scenarios
 glossary-open = Open in the glossary
-
-## Warnings about settings
-
-advice-timeout = This timeout is shorter than the average round trip ({ $trip }), so most requests will time out.
-advice-heartbeat = The election timeout should be longer than the heartbeat interval ({ $heartbeat }). Otherwise, followers start elections while the leader is healthy.
-advice-election = The election timeout is shorter than the average round trip ({ $trip }), so candidates may time out before their votes arrive.
-advice-range = The maximum election timeout is less than the minimum.
-advice-check = This timeout is longer than the health check interval ({ $interval }), so checks can overlap.
-advice-check-trip = This timeout is shorter than the average round trip ({ $trip }), so healthy backends will fail their health checks.
-advice-load = The load is { $load } times the servers' capacity, so they cannot keep up.
 
 ## Why a fault would have no effect. Each reason is shown alone or after idle-here.
 
@@ -594,16 +551,6 @@ lasting-not-past = maybe not in the past yet
 
 ## Descriptions of exported pictures
 
-svg-space-time = Space-time diagram from { $from } to { $to }, with { $nodes ->
-    [one] { $nodes } node
-   *[other] { $nodes } nodes
- }, { $events ->
-    [one] { $events } event
-   *[other] { $events } events
- } and { $messages ->
-    [one] { $messages } message
-   *[other] { $messages } messages
- } ({ $lost } lost). Time runs from left to right. Each node is a line, each message is an arrow, and a cross marks a lost message.
 svg-stage = At { $at }, { $messages ->
     [one] { $messages } message is
    *[other] { $messages } messages are

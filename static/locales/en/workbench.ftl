@@ -12,8 +12,6 @@ run-switch = Switch system
 run-watch = Watch as a story
 run-reset = Reset settings and faults
 
-settings-were-reset = Started a new run with the default settings.
-
 done-fault-in = Fault injected: { $fault }
 
 tools-name = Settings and tools
@@ -26,12 +24,6 @@ tools-hint = Select a node, a link or a box to inject a fault.
 
 chip-median = median { $time }
 chip-compare = Compare with another value
-
-settings-system = System
-settings-bugs = Planted bugs
-settings-find = Find a setting
-settings-no-match = No setting has that name.
-settings-seed-about = The seed determines every random choice. With the same seed, settings and faults, a run is always the same.
 
 details-diagram = Diagram
 details-dashboard = Dashboard

@@ -96,11 +96,6 @@ anew-of-many = Se ha abierto la ejecución del barrido con la semilla { $seed }.
 
 ## A node's console
 
-console-usage = { $others } o { $last }
-console-try = Comando desconocido. Prueba { $usage }. Para programar un comando, añade al final un instante como “at 12s”.
-console-no-instant = “{ $when }” no es un tiempo válido. Usa un número y una unidad, como 12.5s.
-console-no-node = No hay ningún nodo llamado { $node }.
-console-no-client = Esta ejecución no tiene ningún cliente que envíe la petición. Añade uno en la pestaña «Carga» de «Todos los ajustes».
 console-run-ended = La ejecución ha terminado. Rebobínala o alárgala para continuar.
 
 ## Breakpoints and automatic pauses
@@ -180,16 +175,6 @@ holds-event = { $time }, evento { $event }
 holds-hash = Hash de la traza
 holds-code = Código
 holds-code-version = Incluido, tal como se ejecutó por última vez
-embed-in-html = Pega esto en el HTML de tu página.
-embed-in-markdown = Pega esto en un archivo Markdown de mdBook, MkDocs o Jekyll, con una línea en blanco antes y después.
-embed-in-docusaurus = Pega esto en un archivo .mdx o .md.
-embed-in-quarto = Pega esto en un archivo .qmd. No aparecerá en la salida PDF.
-embed-in-jupyter = Pega esto en una celda de código y ejecútala.
-embed-in-moodle = Edita una página o etiqueta, elige Herramientas > Código fuente y pega esto. Moodle no permite iframes en los mensajes de estudiantes.
-embed-in-canvas = Edita una página, pulsa el botón </> debajo del editor y pega esto.
-embed-small = Pequeño
-embed-column = Columna
-embed-wide = Ancho
 
 ## Loading a scenario from another site
 

@@ -116,32 +116,8 @@ language-missing = No se pudo cargar ese idioma. Comprueba tu conexión e intén
 
 ## Gallery
 
-gallery-find = Busca: split brain, reintentos, CAP
-search-empty = a al algo ante como diferencia ejemplo entre explica funciona significa vs con cual cuando de del desde donde e el ella en es esa ese eso esta este esto hace hay la las le lo los mas me mi muestra no o para pasa pero por porque puede que quien se ser si sin sobre son su sucede sus te tiene tu u un una uno unos y
 gallery-pattern = Patrón
-gallery-all = Todos los escenarios
-gallery-topic = Tema
-gallery-any-topic = Todos los temas
-gallery-system = Sistema
-gallery-any-system = Todos los sistemas
-gallery-more = Ver los { $count }
-gallery-more-of = Ver los { $count } escenarios de { $what }
-gallery-results = Resultados de la búsqueda
-gallery-found = { $count ->
-    [0] No se encontró ningún escenario
-    [one] { $count } escenario encontrado
-   *[other] { $count } escenarios encontrados
- }
-gallery-none = Ningún escenario coincide. Prueba con otras palabras o quita los filtros.
-gallery-near = Ningún escenario coincide con todas tus palabras. Estos coinciden con algunas.
-gallery-stories = Historias
-gallery-stories-about = Ejecuciones narradas que explican paso a paso lo que ocurre.
-gallery-set-ups = Sandboxes
-gallery-set-ups-about = Sistemas listos para tus propios experimentos.
-gallery-mistakes = Bugs intencionados
-gallery-mistakes-about = Cada uno de estos sistemas incumple una regla a propósito.
 gallery-seeds = Ejecutar con muchas semillas
-gallery-seeds-of = Ejecutar con muchas semillas: { $title }
 gallery-asks-load-balancing = ¿Adónde debe ir la siguiente petición?
 gallery-asks-sharding = ¿Qué servidor guarda esta clave?
 gallery-asks-replication = ¿Cuántas copias hacen segura una escritura?
@@ -151,25 +127,7 @@ gallery-asks-time = ¿Qué ocurrió primero?
 
 ## Glossary
 
-glossary-title = Glosario
-glossary-about = Definiciones breves de términos de sistemas distribuidos, con escenarios que los muestran en acción.
-glossary-find = Buscar términos
-glossary-none = Ningún término coincide con tu búsqueda.
-glossary-missing = No se pudo cargar el glosario. Comprueba tu conexión y recarga la página.
-glossary-also = Otros nombres: { $names }
-glossary-source = Fuente: { $source }
-glossary-more = Más escenarios
 glossary-open = Abrir en el glosario
-
-## Warnings about settings
-
-advice-timeout = Este timeout es menor que el tiempo medio de ida y vuelta ({ $trip }), así que vencerá en la mayoría de las peticiones.
-advice-heartbeat = El timeout de elección debería ser mayor que el intervalo de heartbeat ({ $heartbeat }). Si no, los seguidores inician elecciones aunque el líder funcione.
-advice-election = El timeout de elección es menor que el tiempo medio de ida y vuelta ({ $trip }), así que puede vencer antes de que un candidato reciba sus votos.
-advice-range = El timeout de elección máximo es menor que el mínimo.
-advice-check = Este timeout es mayor que el intervalo entre health checks ({ $interval }), así que pueden solaparse.
-advice-check-trip = Este timeout es menor que el tiempo medio de ida y vuelta ({ $trip }), así que los backends sanos no superarán sus health checks.
-advice-load = La carga es { $load } veces la capacidad de los servidores, así que no dan abasto.
 
 ## Why a fault would have no effect. Each reason is shown alone or after idle-here.
 
@@ -573,19 +531,6 @@ lasting-not-past = quizá aún no pasó
 
 ## Descriptions of exported pictures
 
-svg-space-time = Diagrama espacio-tiempo de { $from } a { $to }, con { $nodes ->
-    [one] { $nodes } nodo
-   *[other] { $nodes } nodos
- }, { $events ->
-    [one] { $events } evento
-   *[other] { $events } eventos
- } y { $messages ->
-    [one] { $messages } mensaje
-   *[other] { $messages } mensajes
- } ({ $lost ->
-    [one] { $lost } perdido
-   *[other] { $lost } perdidos
- }). El tiempo avanza de izquierda a derecha. Cada nodo es una línea, cada mensaje es una flecha y una cruz marca un mensaje perdido.
 svg-stage = A los { $at } hay { $messages ->
     [one] { $messages } mensaje
    *[other] { $messages } mensajes

@@ -10,8 +10,6 @@ run-switch = Cambiar de sistema
 run-watch = Ver como historia
 run-reset = Restablecer ajustes y fallos
 
-settings-were-reset = Se inició una nueva ejecución con los ajustes predeterminados.
-
 done-fault-in = Fallo inyectado: { $fault }
 
 tools-name = Ajustes y herramientas
@@ -24,12 +22,6 @@ tools-hint = Selecciona un nodo, un enlace o una caja para inyectar un fallo.
 
 chip-median = mediana { $time }
 chip-compare = Comparar con otro valor
-
-settings-system = Sistema
-settings-bugs = Errores intencionados
-settings-find = Buscar un ajuste
-settings-no-match = Ningún ajuste tiene ese nombre.
-settings-seed-about = La semilla determina todas las decisiones aleatorias. Con la misma semilla, los mismos ajustes y los mismos fallos, una ejecución siempre es igual.
 
 details-diagram = Diagrama
 details-dashboard = Panel
