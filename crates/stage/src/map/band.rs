@@ -131,7 +131,7 @@ impl<'a> Band<'a> {
             }
             if let Some(remaining) = actor.timer.filter(|_| actor.is_counting_down()) {
                 let arc =
-                    body.center().arc(body.width / 2.0 + 2.5, 0.0, f64::from(remaining).clamp(0.0, 1.0));
+                    body.center().arc(body.width / 2.0 + 1.0, 0.0, f64::from(remaining).clamp(0.0, 1.0));
                 painter.line(arc, actor.timer_stroke());
             }
             painter.taken.push(body);

@@ -212,6 +212,7 @@ impl Incident {
         let involved: Vec<String> = evidence.iter().flat_map(|draft| draft.subjects.clone()).collect();
         let requests: Vec<(u64, u32)> =
             evidence.iter().filter_map(|draft| key_and_client(run, draft)).collect();
+        let evidence_start = evidence.iter().map(|draft| draft.period.from).min().unwrap_or(0);
         let is_involved =
             |it: &Episode| it.first.subjects().iter().any(|node| involved.contains(&run.node_name(*node)));
         let mut chain = self.chain();
@@ -220,6 +221,8 @@ impl Incident {
             it.from <= harm.at
                 && (shard.is_none() || harm.shard.is_none() || shard == harm.shard.as_deref())
                 && it.first.note.as_ref().is_none_or(|note| !is_about_another_request(note, &requests))
+                && (it.from >= evidence_start
+                    || it.first.note.as_ref().is_none_or(|note| argument(note, "key").is_none()))
                 && (self.baseline.is_some() || is_involved(it))
         });
         // Waiting and refusing cost time, but they do not lead to wrong data.
@@ -271,12 +274,16 @@ fn key_and_client(run: &Experiment, draft: &Draft) -> Option<(u64, u32)> {
     Some((history.call(record)?.key()?, *run.recorder.process_owners.get(record.process as usize)?))
 }
 
+fn argument<'a>(note: &'a Text, wanted: &str) -> Option<&'a Arg> {
+    note.args.iter().find(|(name, _)| *name == wanted).map(|(_, arg)| arg)
+}
+
 /// Whether a note names a key or a client other than those of `requests`, which a reader would confuse with them.
 fn is_about_another_request(note: &Text, requests: &[(u64, u32)]) -> bool {
-    let arg = |wanted: &str| note.args.iter().find(|(name, _)| *name == wanted).map(|(_, arg)| arg);
-    let Some(Arg::Number(key)) = arg("key") else { return false };
+    let Some(Arg::Number(key)) = argument(note, "key") else { return false };
     let is_named = |request: &(u64, u32)| {
-        request.0 == *key as u64 && !matches!(arg("client"), Some(Arg::Node(client)) if *client != request.1)
+        request.0 == *key as u64
+            && !matches!(argument(note, "client"), Some(Arg::Node(client)) if *client != request.1)
     };
     !requests.is_empty() && !requests.iter().any(is_named)
 }

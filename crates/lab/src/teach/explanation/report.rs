@@ -105,6 +105,8 @@ fn last_step(incident: &Incident, wait: &Episode, steps: &[Draft]) -> Draft {
     match incident.outcome() {
         Outcome::Failed(at) => Draft { at, topic: Topic::Violation, ..first },
         _ if first.sentence == last.sentence => Draft { at, ..first },
+        // A countdown says itself how long it has been running.
+        _ if !wait.last.reason.countdowns.is_empty() => last,
         _ => Draft { detail: translate("report-since", &[("time", format_time(wait.from))]), ..last },
     }
 }
@@ -252,7 +254,7 @@ pub(super) fn phases(incident: &Incident, faults: Vec<FaultBlock>) -> Vec<Phase>
     }
     // What a node does before the failure is detected is part of the wait for that.
     let detection = events.iter().find(|(_, id)| *id == "detection").map_or(0, |(time, _)| *time);
-    events.retain(|(time, id)| *id != "reaction" || *time >= detection);
+    events.retain(|(time, id)| !matches!(*id, "reaction" | "repair") || *time >= detection);
     let (end, last_phase) = match outcome.recovery() {
         Some(time) => {
             (time, Some(if matches!(outcome, Outcome::Resumed(_)) { "clients" } else { "recovery" }))
