@@ -29,6 +29,11 @@ why-client-stopped = { $node } { $node-count ->
    *[other] sind Clients und senden keine Anfragen, solange sie stehen.
  }
     .rule = Eine Anfrage, die schon unterwegs war, kann noch wirksam werden.
+why-client-paused = { $node } { $node-count ->
+    [one] ist ein pausierter Client, sendet also keine Anfragen und liest keine Antworten.
+   *[other] sind pausierte Clients, senden also keine Anfragen und lesen keine Antworten.
+ }
+    .rule = Eine offene Anfrage kann wirksam werden, endet aber erst, wenn ihr Client weiterläuft.
 why-clients-wait = Jeder Client wartet auf eine Antwort, höchstens bis zu seinem Timeout von { $limit }.
     .rule = Ein Client kann eine verlorene Anfrage nicht von einer langsamen unterscheiden. Die nächste sendet er erst nach der Antwort oder dem Timeout.
 why-backlog = { $node } kommt nicht nach: In seiner Warteschlange { $count ->

@@ -36,6 +36,11 @@ why-client-stopped = { $node } { $node-count ->
    *[other] are clients, and send no requests while they are stopped.
  }
     .rule = A request that was already on its way can still take effect.
+why-client-paused = { $node } { $node-count ->
+    [one] is a paused client, so it sends no requests and reads no replies.
+   *[other] are paused clients, so they send no requests and read no replies.
+ }
+    .rule = An open request can take effect, but it ends only once its client resumes.
 why-clients-wait = Every client is waiting for a reply, for up to its timeout of { $limit }.
     .rule = A client cannot tell a lost request from a slow one. It sends its next request only after a reply or the timeout.
 why-backlog = { $node } has fallen behind: { $count } { $count ->

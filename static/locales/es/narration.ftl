@@ -29,6 +29,11 @@ why-client-stopped = { $node } { $node-count ->
    *[other] son clientes y no envían peticiones mientras están detenidos.
  }
     .rule = Una petición que ya estaba en camino aún puede surtir efecto.
+why-client-paused = { $node } { $node-count ->
+    [one] es un cliente en pausa, así que no envía peticiones ni lee respuestas.
+   *[other] son clientes en pausa, así que no envían peticiones ni leen respuestas.
+ }
+    .rule = Una petición abierta puede surtir efecto, pero solo termina cuando su cliente se reanuda.
 why-clients-wait = Todos los clientes esperan una respuesta, como mucho hasta su timeout de { $limit }.
     .rule = Un cliente no distingue una petición perdida de una lenta. Solo envía la siguiente tras la respuesta o el timeout.
 why-backlog = { $node } no da abasto: en su cola { $count ->

@@ -51,7 +51,7 @@ fn an_explanation_names_the_deciding_rule() {
         case("spark-aborted", &["failed 4 times", "whose disk was full"], &[]),
         case("k8s-etcd-worker", &["stay in the Service because etcd cannot commit"], &["not needed"]),
         case("raft-disk-stall", &["n1 is still the leader, but only 2 of the 5 voters"], &["no leader"]),
-        case("search-pause", &["which is paused"], &["Cancel"]),
+        case("search-pause", &["the root waits until the client gives up"], &["Cancel"]),
         case("dynamo-disks", &["Replicas (N) 3 → 4"], &["Buffer in memory"]),
         case("rabbit-disk-full", &["This gives up durability"], &[]),
         case("cassandra-restart", &["write ONE → QUORUM, read ONE → QUORUM"], &["ightweight"]),

@@ -63,8 +63,12 @@ pub(super) fn common_waits(context: &NarrationContext<'_>, algorithm: &Algorithm
     {
         waits.push(Reason::degrading(Text::new("why-backlog")).by([server]).with("count", queued(&server)));
     }
-    if !stopped.is_empty() {
-        waits.push(Reason::tolerated(Text::new("why-client-stopped")).by(stopped));
+    let (paused, crashed): (Vec<u32>, Vec<u32>) = stopped.iter().partition(|it| core.nodes[**it as usize].up);
+    if !paused.is_empty() {
+        waits.push(Reason::degrading(Text::new("why-client-paused")).by(paused));
+    }
+    if !crashed.is_empty() {
+        waits.push(Reason::tolerated(Text::new("why-client-stopped")).by(crashed));
     }
     waits
 }
