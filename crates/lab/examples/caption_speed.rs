@@ -12,7 +12,7 @@ use std::error::Error;
 use std::hint::black_box;
 use std::time::{Duration, Instant};
 
-use netsplit_lab::catalog::declarations::{algorithm_index, catalog};
+use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{self, Fault, Scenario, Target};
 use netsplit_lab::{Experiment, workbench_scenario};
 
@@ -53,8 +53,13 @@ fn main() -> Result<(), Box<dyn Error>> {
         runs.push((path, scenario));
     }
     if runs.is_empty() {
-        for entry in algorithm_index() {
-            runs.push((entry.id.to_owned(), with_crash(workbench_scenario(entry.pattern, entry.id))?));
+        for pattern in &catalog().patterns {
+            for algorithm in pattern.offered() {
+                runs.push((
+                    algorithm.id.clone(),
+                    with_crash(workbench_scenario(&pattern.id, &algorithm.id))?,
+                ));
+            }
         }
     }
     println!("{:>9} {:>9}", "mean (µs)", "max (µs)");
