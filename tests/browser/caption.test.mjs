@@ -26,7 +26,7 @@ test('the caption names the wait and its setting, and "What happened" leads to a
   await verdict.getByText('Serving').waitFor();
   await caption.getByRole('button', { name: 'What happened' }).click();
   const report = page.getByRole('region', { name: 'What happened' });
-  await report.getByRole('heading', { name: /^Requests resumed [\d.]+ s after the fault/ }).waitFor();
+  await report.getByRole('heading', { name: /^Requests were back to normal [\d.]+ s after the fault/ }).waitFor();
   await report.getByRole('row', { name: /Slowest request/ }).waitFor();
   const replay = report.getByRole('button', { name: /^Replay with/ }).first();
   await replay.waitFor();
@@ -68,6 +68,6 @@ slowTest('a story about a fault starts with the steps of its report', async () =
   const { page, errors } = await site.open(failover('16s'));
   await reaches(page, 16);
   await page.getByRole('button', { name: 'Make a story' }).click();
-  await page.locator('#app').getByText(/A request succeeds again/).first().waitFor({ state: 'attached' });
+  await page.locator('#app').getByText(/The controller fences b/).first().waitFor({ state: 'attached' });
   errors.none();
 });
