@@ -57,3 +57,11 @@ file-recording-no-link = Eine Aufzeichnung passt weder in einen Link noch in ein
 file-recording-reopen = Aufzeichnung erneut öffnen
 file-recording-reopen-why = Dieser Lauf ist eine Aufzeichnung, die weder ein Link noch das Neuladen wiederherstellen kann. Ziehe die Datei recording.jsonl auf diese Seite.
 share-local-lead = Dieser Link funktioniert nur auf diesem Computer. Um den Lauf zu teilen, verschicke die HTML-Datei.
+
+svg-space-time = Raum-Zeit-Diagramm von { $from } bis { $to }, mit { $nodes } Knoten, { $events ->
+    [one] { $events } Ereignis
+   *[other] { $events } Ereignissen
+ } und { $messages ->
+    [one] { $messages } Nachricht
+   *[other] { $messages } Nachrichten
+ } ({ $lost } verloren). Die Zeit läuft von links nach rechts. Jeder Knoten ist eine Linie, jede Nachricht ein Pfeil, und ein Kreuz markiert eine verlorene Nachricht.

@@ -488,13 +488,6 @@ why-all = Auswahl aufheben
 why-clocks = Die folgenden logischen Uhren gehören zum Diagramm, nicht zum Protokoll. Sie zählen ab dem linken Rand jedes Ereignis, auch Timer, Syncs und Bestätigungen.
 why-unknown = unbekannt
 
-advice-check = Dieser Timeout ist länger als das Health-Check-Intervall ({ $interval }). Die Checks können sich daher überlappen.
-advice-check-trip = Dieser Timeout ist kürzer als der mittlere Roundtrip ({ $trip }). Daher bestehen auch gesunde Backends ihre Health Checks nicht.
-advice-election = Der Election-Timeout ist kürzer als der mittlere Roundtrip ({ $trip }). Er kann daher ablaufen, bevor ein Kandidat seine Stimmen erhält.
-advice-heartbeat = Der Election-Timeout sollte länger sein als das Heartbeat-Intervall ({ $heartbeat }). Sonst starten Follower Wahlen, obwohl der Leader funktioniert.
-advice-load = Die Last beträgt das { $load }-Fache der Kapazität, sodass die Server nicht nachkommen.
-advice-range = Der maximale Election-Timeout ist kleiner als der minimale.
-advice-timeout = Dieser Timeout ist kürzer als der mittlere Roundtrip ({ $trip }). Die meisten Anfragen laufen daher in den Timeout.
 embed-column = Spalte
 embed-in-canvas = Bearbeite eine Seite, wähle </> unter dem Editor und füge das ein.
 embed-in-docusaurus = Füge das in eine .mdx- oder .md-Datei ein.
@@ -505,13 +498,6 @@ embed-in-moodle = Bearbeite eine Textseite oder ein Textfeld, wähle Werkzeuge >
 embed-in-quarto = Füge das in eine .qmd-Datei ein. In der PDF-Ausgabe erscheint es nicht.
 embed-small = Klein
 embed-wide = Breit
-svg-space-time = Raum-Zeit-Diagramm von { $from } bis { $to }, mit { $nodes } Knoten, { $events ->
-    [one] { $events } Ereignis
-   *[other] { $events } Ereignissen
- } und { $messages ->
-    [one] { $messages } Nachricht
-   *[other] { $messages } Nachrichten
- } ({ $lost } verloren). Die Zeit läuft von links nach rechts. Jeder Knoten ist eine Linie, jede Nachricht ein Pfeil, und ein Kreuz markiert eine verlorene Nachricht.
 
 console-no-client = In diesem Lauf gibt es keinen Client, der die Anfrage senden könnte. Füge unter „Alle Einstellungen“ im Tab „Last“ einen hinzu.
 console-no-instant = „{ $when }“ ist keine gültige Zeit. Gib Zahl und Einheit an, etwa 12.5s.

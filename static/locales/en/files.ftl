@@ -60,3 +60,16 @@ file-recording-no-link = A recording does not fit in a link or a saved page. Sha
 file-recording-reopen = Open the recording again
 file-recording-reopen-why = This run is a recording, which neither a link nor a reload can restore. Drop its recording.jsonl file on this page.
 share-local-lead = This link works only on this computer. To share the run, send the HTML file.
+
+## The description of an exported diagram
+
+svg-space-time = Space-time diagram from { $from } to { $to }, with { $nodes ->
+    [one] { $nodes } node
+   *[other] { $nodes } nodes
+ }, { $events ->
+    [one] { $events } event
+   *[other] { $events } events
+ } and { $messages ->
+    [one] { $messages } message
+   *[other] { $messages } messages
+ } ({ $lost } lost). Time runs from left to right. Each node is a line, each message is an arrow, and a cross marks a lost message.

@@ -488,15 +488,8 @@ why-all = Clear selection
 why-clocks = The logical clocks below are the diagram's, not the protocol's. They count every event from its left edge, including timers, disk syncs and acknowledgments.
 why-unknown = unknown
 
-## Advice on settings, the places for an embed, and exported diagrams
+## The places and sizes for an embed
 
-advice-check = This timeout is longer than the health check interval ({ $interval }), so checks can overlap.
-advice-check-trip = This timeout is shorter than the average round trip ({ $trip }), so healthy backends will fail their health checks.
-advice-election = The election timeout is shorter than the average round trip ({ $trip }), so candidates may time out before their votes arrive.
-advice-heartbeat = The election timeout should be longer than the heartbeat interval ({ $heartbeat }). Otherwise, followers start elections while the leader is healthy.
-advice-load = The load is { $load } times the servers' capacity, so they cannot keep up.
-advice-range = The maximum election timeout is less than the minimum.
-advice-timeout = This timeout is shorter than the average round trip ({ $trip }), so most requests will time out.
 embed-column = Column
 embed-in-canvas = Edit a page, select the </> button below the editor, and paste this.
 embed-in-docusaurus = Paste this into an .mdx or .md file.
@@ -507,16 +500,6 @@ embed-in-moodle = Edit a page or label, choose Tools > Source code, and paste th
 embed-in-quarto = Paste this into a .qmd file. It won't appear in PDF output.
 embed-small = Small
 embed-wide = Wide
-svg-space-time = Space-time diagram from { $from } to { $to }, with { $nodes ->
-    [one] { $nodes } node
-   *[other] { $nodes } nodes
- }, { $events ->
-    [one] { $events } event
-   *[other] { $events } events
- } and { $messages ->
-    [one] { $messages } message
-   *[other] { $messages } messages
- } ({ $lost } lost). Time runs from left to right. Each node is a line, each message is an arrow, and a cross marks a lost message.
 
 ## The console and the settings drawer
 

@@ -57,3 +57,17 @@ file-recording-no-link = Una grabación no cabe en un enlace ni en una página g
 file-recording-reopen = Vuelve a abrir la grabación
 file-recording-reopen-why = Esta ejecución es una grabación, que no se puede restaurar con un enlace ni al recargar. Suelta su archivo recording.jsonl en esta página.
 share-local-lead = Este enlace solo funciona en este equipo. Para compartir la ejecución, envía el archivo HTML.
+
+svg-space-time = Diagrama espacio-tiempo de { $from } a { $to }, con { $nodes ->
+    [one] { $nodes } nodo
+   *[other] { $nodes } nodos
+ }, { $events ->
+    [one] { $events } evento
+   *[other] { $events } eventos
+ } y { $messages ->
+    [one] { $messages } mensaje
+   *[other] { $messages } mensajes
+ } ({ $lost ->
+    [one] { $lost } perdido
+   *[other] { $lost } perdidos
+ }). El tiempo avanza de izquierda a derecha. Cada nodo es una línea, cada mensaje es una flecha y una cruz marca un mensaje perdido.

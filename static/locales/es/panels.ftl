@@ -488,13 +488,6 @@ why-all = Quitar la selección
 why-clocks = Los relojes lógicos de abajo son del diagrama, no del protocolo. Cuentan cada evento desde el borde izquierdo, incluidos temporizadores, escrituras a disco y confirmaciones.
 why-unknown = desconocida
 
-advice-check = Este timeout es mayor que el intervalo entre health checks ({ $interval }), así que pueden solaparse.
-advice-check-trip = Este timeout es menor que el tiempo medio de ida y vuelta ({ $trip }), así que los backends sanos no superarán sus health checks.
-advice-election = El timeout de elección es menor que el tiempo medio de ida y vuelta ({ $trip }), así que puede vencer antes de que un candidato reciba sus votos.
-advice-heartbeat = El timeout de elección debería ser mayor que el intervalo de heartbeat ({ $heartbeat }). Si no, los seguidores inician elecciones aunque el líder funcione.
-advice-load = La carga es { $load } veces la capacidad de los servidores, así que no dan abasto.
-advice-range = El timeout de elección máximo es menor que el mínimo.
-advice-timeout = Este timeout es menor que el tiempo medio de ida y vuelta ({ $trip }), así que vencerá en la mayoría de las peticiones.
 embed-column = Columna
 embed-in-canvas = Edita una página, pulsa el botón </> debajo del editor y pega esto.
 embed-in-docusaurus = Pega esto en un archivo .mdx o .md.
@@ -505,19 +498,6 @@ embed-in-moodle = Edita una página o etiqueta, elige Herramientas > Código fue
 embed-in-quarto = Pega esto en un archivo .qmd. No aparecerá en la salida PDF.
 embed-small = Pequeño
 embed-wide = Ancho
-svg-space-time = Diagrama espacio-tiempo de { $from } a { $to }, con { $nodes ->
-    [one] { $nodes } nodo
-   *[other] { $nodes } nodos
- }, { $events ->
-    [one] { $events } evento
-   *[other] { $events } eventos
- } y { $messages ->
-    [one] { $messages } mensaje
-   *[other] { $messages } mensajes
- } ({ $lost ->
-    [one] { $lost } perdido
-   *[other] { $lost } perdidos
- }). El tiempo avanza de izquierda a derecha. Cada nodo es una línea, cada mensaje es una flecha y una cruz marca un mensaje perdido.
 
 console-no-client = Esta ejecución no tiene ningún cliente que envíe la petición. Añade uno en la pestaña «Carga» de «Todos los ajustes».
 console-no-instant = “{ $when }” no es un tiempo válido. Usa un número y una unidad, como 12.5s.

@@ -23,7 +23,7 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     (TWINS, &[VIEWER], &["twins"]),
     (SPEECH, &[], &["speech"]),
     (NARRATION, &[VIEWER], &["narration"]),
-    (WORKBENCH, &[COMPARE, STYLES], &["files", "lesson", "panels", "results", "work"]),
+    (WORKBENCH, &[COMPARE, STYLES], &["advice", "files", "lesson", "panels", "results", "work"]),
     (PANELS, &[WORKBENCH, NARRATION], &[]),
     (DECLARATIONS, &[], &[]),
     (CATALOG, &[DECLARATIONS], &[]),
