@@ -178,10 +178,19 @@ impl Session {
         if is_new {
             self.playback.set_playing(false);
             // The story's own pace would now hurry to the end of the run.
-            let latency = distributions::typical_value(&self.scenario.network.latency);
-            self.playback.set_speed(default_for_latency(latency));
+            self.playback.set_speed(self.slow_motion_speed());
         }
         is_new
+    }
+
+    /// Returns the speed at which single messages can be followed.
+    fn slow_motion_speed(&self) -> f64 {
+        default_for_latency(distributions::typical_value(&self.scenario.network.latency))
+    }
+
+    /// Returns to automatic speed if playback is in slow motion, in which a restarted run would take minutes to get anywhere.
+    pub fn leave_slow_motion(&mut self) {
+        self.playback.auto_speed |= self.playback.speed < 1.0 && self.playback.speed <= self.slow_motion_speed();
     }
 }
 

@@ -9,6 +9,7 @@ use serde_json::Value;
 
 use crate::session::context::Context;
 use crate::session::intent::overlay::Toast;
+use crate::session::intent::selection::Selection;
 use crate::session::intent::setup::SetupMsg;
 use crate::session::navigation::history::{SEEK_BUDGET_MS, clear_run_url};
 use crate::session::navigation::open::{
@@ -58,8 +59,9 @@ fn extend_run(cx: &mut Context) {
 fn apply_setup_change(cx: &mut Context, msg: &SetupMsg) {
     let Some(session) = cx.run.session.as_ref() else { return };
     let now = session.now();
-    // A run that has reached its end counts as playing, so that its replacement starts right away.
-    let was_playing = session.playback.playing || session.finished();
+    // A paused lesson may be waiting for a prediction.
+    let plays = cx.ui.lesson.is_none() || session.playback.playing || session.finished();
+    let selection = cx.ui.selection.to_link_name(&cx.run.frame);
     let old_seed = cx.run.scenario.seed.clone();
     let mut removed_statements = false;
     let reopened = session.reopen_with(&mut |scenario| {
@@ -73,7 +75,13 @@ fn apply_setup_change(cx: &mut Context, msg: &SetupMsg) {
     match reopened {
         Ok(mut next) => {
             next.previous_setting = previous_setting(&cx.run, msg).filter(|_| !cx.run.is_comparing());
-            install_session(cx, next, PlayState::playing_if(was_playing));
+            if cx.ui.options.speed.is_none() {
+                next.leave_slow_motion();
+            }
+            // The inspector keeps showing its node, and with it the console.
+            let selection = selection.map(|name| Selection::from_link_name(&name, &next.frame()));
+            install_session(cx, next, PlayState::playing_if(plays));
+            cx.ui.selection = selection.unwrap_or_default();
             if cx.run.screen_layout.reopens_at_end {
                 show_outcome(cx);
             } else if now > 0 {
