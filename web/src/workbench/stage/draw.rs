@@ -85,7 +85,7 @@ fn update_overlay(stage: &mut StageState, surfaces: &Surfaces, cx: &Context, wal
     let is_welcome = cx.ui.mode == Mode::Welcome;
     let narrates = cx.ui.narrates(&cx.run);
     overlay.shows_handles = cx.ui.options.editable && !narrates && !cx.ui.presenting;
-    overlay.framing.stacks = board.is_adjustable || is_welcome;
+    overlay.framing.stacks = is_welcome;
     let has_tools =
         cx.ui.lesson.as_ref().is_none_or(|lesson| lesson.step().goal.is_some() && !lesson.blocks_playback());
     overlay.framing.is_editable =

@@ -76,22 +76,21 @@ pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch:
             on_demand!(part::BOARD_TARGETS, super::targets::target_buttons(run, ui, stage, dispatch))
         }))
         .child(divider(&stage.board, renderer.picture(), dispatch))
-        .child(board_controls(&stage.board, renderer, dispatch).filter(|_| !browser::is_phone()))
-        .child(stage.board.is_adjustable.then(|| view_buttons(ui, renderer, dispatch)))
         .child(board_text(renderer.snapshot()))
         .child(lag_notice)
         .child(seek_notice)
         .child(open_error)
 }
 
-/// Renders the row below the stage. On a phone it has the board's controls, which would otherwise cover the map.
+/// Renders the row below the stage. It has the controls of the view and the board, so that they cover no label.
 pub fn legend_bar(run: &Run, ui: &Ui, stage: &StageState, dispatch: &Callback<Intent>) -> El {
     let controls = if takes_turns(run, ui) {
         board_switch(&stage.board, stage.renderer.snapshot(), dispatch)
     } else {
-        browser::is_phone().then(|| board_controls(&stage.board, &stage.renderer, dispatch)).flatten()
+        board_controls(&stage.board, &stage.renderer, dispatch)
     };
-    el("div").class("bar").child(legend(run, ui, stage)).child(controls)
+    let view_buttons = stage.board.is_adjustable.then(|| view_buttons(ui, &stage.renderer, dispatch));
+    el("div").class("bar").child(legend(run, ui, stage)).child(controls).child(view_buttons)
 }
 
 /// Adds attributes that tell scripts, such as the browser tests, whether everything has found a place.

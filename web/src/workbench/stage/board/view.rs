@@ -17,8 +17,6 @@ use crate::workbench::stage::render::Renderer;
 
 /// How far an arrow key moves the divider, as a fraction of the stage's height.
 const KEY_STEP: f64 = 0.05;
-/// The height of the board's controls with their margin (CSS pixels).
-const CONTROLS_HEIGHT: f64 = 36.0;
 
 /// Returns the id of the board in a snapshot.
 pub fn board_id(snapshot: &Snapshot) -> Option<&'static str> {
@@ -61,16 +59,12 @@ pub fn counter_bar(snapshot: &Snapshot) -> Option<El> {
 /// Renders the controls that choose the board, fold it away and bring it back.
 pub fn board_controls(board: &BoardState, renderer: &Renderer, dispatch: &Callback<Intent>) -> Option<El> {
     let snapshot = renderer.snapshot();
-    let picture = renderer.picture();
-    // A board beside the map, or in its place, has no divider, so the controls go to its bottom edge.
     let has_choice = board.available.as_ref().is_some_and(|available| available.len() > 1);
-    let side_board = picture.board_area.filter(|_| has_choice);
-    let below = side_board.map(|area| area.bottom().min(picture.bounds.height - CONTROLS_HEIGHT));
-    let top = board.divider_y(picture).or(below);
+    let is_folded_or_shown = board.is_folded || renderer.picture().board_area.is_some();
     if !board.is_adjustable
         || (board.fills_stage && !has_choice)
         || snapshot.scene.board.is_none()
-        || (top.is_none() && !board.is_folded)
+        || !is_folded_or_shown
     {
         return None;
     }
@@ -80,11 +74,8 @@ pub fn board_controls(board: &BoardState, renderer: &Renderer, dispatch: &Callba
         .emit_on_click(dispatch, StageMsg::ToggleBoard)
         .child(icon(if board.is_folded { "i-up" } else { "i-down" }, "i16"))
         .child(el("span").child(raw_message("stage-board")));
-    let controls = el("div")
-        .class(if board.is_folded { "board-controls folded" } else { "board-controls" })
-        .attr("data-css", format!("--top:{:.0}px", top.unwrap_or_default()));
     let fold_button = (!board.fills_stage).then_some(fold_button);
-    Some(controls.child(board_chooser(snapshot, board, dispatch)).child(fold_button))
+    Some(el("div").class("board-controls").child(board_chooser(snapshot, board, dispatch)).child(fold_button))
 }
 
 /// Renders the buttons that choose between the map and the board, for a stage on which they take turns.

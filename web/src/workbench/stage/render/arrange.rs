@@ -110,8 +110,7 @@ impl Renderer {
         options.spotlight = spotlight;
         options.hides_callout = overlay.framing.hides_callout;
         options.hides_board = hides_board;
-        // A topology needs the height, and its board is narrow.
-        options.stacks = stacks && self.snapshot.scene.topology.is_none();
+        options.stacks = stacks;
         options.panel = overlay.framing.panel;
         options.is_editable = overlay.framing.is_editable;
         options.map_share = map_share;
