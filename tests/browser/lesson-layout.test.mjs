@@ -118,6 +118,16 @@ slowTest('the goal and the tools appear only after the answer', async () => {
   errors.none();
 });
 
+slowTest('on a phone, a question about the data shows the board, and a fault is injected on the map', async () => {
+  const { page, errors } = await site.open('?scenario=lesson-load-balancing', phone(390, 750));
+  await page.getByRole('button', { name: 'Board', exact: true, pressed: true }).waitFor();
+  await page.locator('.stage[data-board=queue]').waitFor();
+  await page.locator('.rail').getByRole('radio').first().check();
+  await page.locator('.rail .btn.solid').first().tap();
+  await page.getByRole('button', { name: 'Map', exact: true, pressed: true }).waitFor();
+  errors.none();
+});
+
 slowTest('a phone shows the map or the board, with the counters and the limit on faults', async () => {
   const { page, errors } = await site.open('?scenario=challenge-one-wire', phone(390, 750));
   const node = page.locator('.nodes [data-name=n1]');

@@ -73,7 +73,7 @@ pub struct Step {
     pub at: Option<Duration>,
     /// Switches to a different run from this step on, by overriding some of the [`RUN_FIELDS`].
     pub run: Params,
-    /// The names of nodes to highlight. One entry may be an [`Self::evidence_time`].
+    /// The names of nodes to highlight. One entry may be an [`Self::evidence_time`], and one may be `board`.
     pub look_at: Vec<String>,
     /// The fault kinds, action kinds, [`BUILTIN_TOOLS`] and [`SEARCH_TOOLS`] that this step unlocks. They stay
     /// unlocked until a later step lists them with [`LOCK_PREFIX`].
@@ -88,7 +88,15 @@ pub struct Step {
     pub takeaway: String,
 }
 
+/// The entry of [`Step::look_at`] for a step whose subject is on the board.
+pub(crate) const BOARD: &str = "board";
+
 impl Step {
+    /// Whether the step's subject is on the board, which a phone then shows instead of the map.
+    pub fn looks_at_board(&self) -> bool {
+        self.look_at.iter().any(|entry| entry == BOARD)
+    }
+
     /// The time among [`Self::look_at`], if there is one. The run goes back to it once the goal is reached.
     pub fn evidence_time(&self) -> Option<Duration> {
         self.look_at.iter().find_map(|entry| entry.parse().ok())

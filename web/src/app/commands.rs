@@ -39,9 +39,7 @@ impl App {
             }
             Command::CancelPartition => self.stage.partition = None,
             Command::BringMapToFront => self.stage.board.is_in_front = false,
-            Command::ResetBoard => {
-                (self.stage.board.is_folded, self.stage.board.is_in_front) = (false, false)
-            }
+            Command::ResetBoard => self.stage.board.reset(),
             Command::RunOpened { has_new_cluster } => {
                 self.cx.run.guarantees = Default::default();
                 if has_new_cluster {

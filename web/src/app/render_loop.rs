@@ -261,6 +261,7 @@ impl App {
         if self.cx.ui.lesson.is_some() {
             on_demand!(part::WORKBENCH, check_lesson_goal(&mut self.cx));
             self.run_commands();
+            on_demand!(part::WORKBENCH, self.stage.board.follow_lesson(&self.cx.ui));
         }
         let Some(session) = self.cx.run.session.as_mut() else { return };
         let mut panels = session.panels(PanelOptions {

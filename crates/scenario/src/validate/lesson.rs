@@ -11,8 +11,8 @@ use super::design::NodeUsage;
 use super::format::field_path;
 use super::validator::Validator;
 use crate::lesson::{
-    Answer, BUILTIN_TOOLS, Goal, LOCK_PREFIX, Lesson, Question, SEARCH_TOOLS, Solution, Step, is_interactive,
-    step_document, step_run_fields,
+    Answer, BOARD, BUILTIN_TOOLS, Goal, LOCK_PREFIX, Lesson, Question, SEARCH_TOOLS, Solution, Step,
+    is_interactive, step_document, step_run_fields,
 };
 use crate::migrate::v1::DURATION as DEFAULT_DURATION;
 use crate::record::field_names;
@@ -116,7 +116,8 @@ impl Validator<'_> {
         }
         if let Some((value, path)) = lookup("look_at") {
             for (index, node) in self.check_list(&path, value, 0, MAX_HIGHLIGHTED_NODES).iter().enumerate() {
-                if node.as_str().is_none_or(|entry| entry.parse::<crate::Duration>().is_err()) {
+                let is_node = |entry: &str| entry != BOARD && entry.parse::<crate::Duration>().is_err();
+                if node.as_str().is_none_or(is_node) {
                     self.check_node_as(&format!("{path}[{index}]"), node, NodeUsage::Group);
                 }
             }

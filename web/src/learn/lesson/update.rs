@@ -36,9 +36,6 @@ pub fn update_lesson(cx: &mut Context, msg: &LessonMsg) {
             let Some((answer_index, is_correct)) = active.submit_answer() else { return };
             let should_play = active.plays_on_submit();
             let step_number = active.step_index + 1;
-            if active.awaits_fault() {
-                cx.request(Command::BringMapToFront);
-            }
             send_lesson_event(
                 cx,
                 "answer",
@@ -109,9 +106,8 @@ fn go_to_lesson_step(cx: &mut Context, step: usize) {
             save_run_to_history(cx);
         }
     }
-    // A step starts with its question, its map and its tools uncovered.
+    // A step starts with its question, its picture and its tools uncovered.
     cx.ui.drawer = Drawer::Closed;
-    cx.request(Command::BringMapToFront);
     if cx.ui.shows_diagram() && !is_restart {
         cx.ui.tab = Tab::Events;
     }

@@ -28,7 +28,6 @@ use crate::session::intent::selection::{Hit, Selection};
 use crate::session::intent::ui::WindowMsg;
 use crate::session::run::model::{Run, error_toast};
 use crate::session::run::title::{client_count, server_count, with_partitions};
-use crate::ui::browser;
 use crate::ui::util::format;
 use crate::ui::widgets::controls::roving_tabindex;
 use crate::ui::widgets::dom::{El, el};

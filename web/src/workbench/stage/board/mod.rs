@@ -22,6 +22,8 @@ pub struct BoardState {
     pub is_folded: bool,
     /// Whether the board is the one on display, while it [takes turns](takes_turns) with the map.
     pub is_in_front: bool,
+    /// The lesson's step, and whether it awaited a fault, when the page last chose between the map and the board.
+    lesson_progress: Option<(usize, bool)>,
     /// Whether the page offers the divider and the other controls.
     pub is_adjustable: bool,
     /// The map's fraction of the height, once the user has moved the divider.
@@ -53,6 +55,20 @@ impl BoardState {
             None => self.is_in_front && takes_turns(run, ui),
         };
         is_in_front && !self.fills_stage && !run.screen_layout.replaces_board
+    }
+
+    /// Brings forward whichever of the map and the board holds the subject of a lesson's step. Faults are injected on the map.
+    pub fn follow_lesson(&mut self, ui: &Ui) {
+        let Some(lesson) = &ui.lesson else { return };
+        let progress = (lesson.step_index, lesson.awaits_fault());
+        if self.lesson_progress.replace(progress) != Some(progress) {
+            self.is_in_front = lesson.step().looks_at_board() && !lesson.awaits_fault();
+        }
+    }
+
+    /// Unfolds the board, and puts the map in front of it.
+    pub fn reset(&mut self) {
+        (self.is_folded, self.is_in_front, self.lesson_progress) = (false, false, None);
     }
 
     pub fn choose(&mut self, id: String) {
