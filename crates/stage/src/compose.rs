@@ -134,6 +134,9 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
         let area = Rect { width: options.panel.map_or(area.width, |panel| panel.x - GAP - area.x), ..area };
         return Split { map: area, board: Some(area) };
     }
+    if let Some((map, board)) = options.shared_areas {
+        return Split { map, board };
+    }
     if options.hides_map && snapshot.scene.board.is_some() {
         return Split { map: rect(area.x, area.y, area.width, 0.0), board: Some(area) };
     }

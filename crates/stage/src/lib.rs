@@ -20,6 +20,7 @@
 pub mod bidi;
 mod boards;
 mod callout;
+mod comparison;
 mod compose;
 mod describe;
 mod geometry;

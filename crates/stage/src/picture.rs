@@ -44,6 +44,8 @@ pub struct Options {
     /// The areas of the map and the board in the previous picture of the same size. They are kept unless others
     /// are clearly better, so that the two do not jump around during playback.
     pub previous_areas: Option<(Rect, Rect)>,
+    /// The areas of the map and the board in the picture that this one is compared with, which it copies.
+    pub shared_areas: Option<(Rect, Option<Rect>)>,
     /// Whether the map is left blank, because the frontend draws a large cluster itself.
     pub blank_map: bool,
     /// Nodes that the user has moved, with their centers as fractions of the map's width and height.

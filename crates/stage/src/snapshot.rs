@@ -27,6 +27,8 @@ pub struct Snapshot {
     pub(crate) shared_cards: Vec<Actor>,
     /// The nodes that share a card, each with the id of that card.
     pub(crate) stand_ins: Vec<(u32, u32)>,
+    /// For each phase of a queue board, the length of the longest queue in the run that this one is compared with.
+    pub(crate) compared_queues: Vec<u64>,
 }
 
 /// Returns the id of the card or circle that stands for a node.
@@ -45,6 +47,7 @@ impl Default for Snapshot {
             translate: str::to_owned,
             shared_cards: Vec::new(),
             stand_ins: Vec::new(),
+            compared_queues: Vec::new(),
         }
     }
 }
@@ -54,6 +57,7 @@ impl PartialEq for Snapshot {
     fn eq(&self, other: &Self) -> bool {
         (&self.actors, &self.scene, &self.links, &self.partitions, self.hues_are_shards)
             == (&other.actors, &other.scene, &other.links, &other.partitions, other.hues_are_shards)
+            && self.compared_queues == other.compared_queues
     }
 }
 

@@ -246,7 +246,7 @@ impl App {
     /// Takes a snapshot of each run on display. The frames must be up to date.
     fn take_stage_snapshots(&mut self, wall_ms: f64) {
         let board = take_snapshot(&mut self.stage, &self.cx, wall_ms, &self.charts.lookup_key);
-        take_second_snapshot(&mut self.comparison, &self.stage, &self.cx, board.as_deref());
+        take_second_snapshot(&mut self.comparison, &mut self.stage, &self.cx, board.as_deref());
     }
 
     /// Takes a new snapshot of the run, and updates every model that depends on it.

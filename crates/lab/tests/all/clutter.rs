@@ -2,7 +2,7 @@
 
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{Scenario, read};
-use netsplit_lab::stage::{LinkState, Point};
+use netsplit_lab::stage::{Figure, LinkState, Point, Shape};
 use netsplit_lab::teach::story::{STAGE_SIZES, Still, representative_still};
 use netsplit_lab::{Experiment, gallery};
 use serde_json::{Value, json};
@@ -76,4 +76,29 @@ fn a_replay_does_not_keep_the_title_of_the_failure() {
         story("kafka-three-copies").with_fix().expect("a replay").title,
         "No acknowledged record was lost"
     );
+}
+
+#[test]
+fn compared_runs_draw_their_queues_at_one_scale() {
+    let queues = |slowdown: u32| {
+        let fault = json!({"at": "100ms", "kind": "slow", "node": "b2", "factor": slowdown});
+        let document = json!({"system": {"algorithm": "round_robin"}, "faults": [fault],
+            "workload": {"mode": "open", "rate": 2000, "timeout": "20s"}});
+        let mut run =
+            Experiment::open(&read(&document.to_string(), catalog()).expect("valid")).expect("valid");
+        run.seek(4_000_000_000);
+        Still::new(&run, None)
+    };
+    // A tray's squares are the only shape with many rectangles.
+    let square_size = |still: &Still| {
+        let size = |shape: &Shape| match &shape.figure {
+            Figure::Rects(squares, _) => Some((squares.len(), squares.first()?.width.round() as u32)),
+            _ => None,
+        };
+        still.picture(680.0, 400.0).board.iter().filter_map(size).max().expect("a queue").1
+    };
+    let (mut short, long) = (queues(2), queues(100));
+    assert!(square_size(&short) > square_size(&long));
+    short.snapshot.share_scale(&long.snapshot);
+    assert_eq!(square_size(&short), square_size(&long));
 }

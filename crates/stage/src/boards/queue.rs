@@ -3,6 +3,7 @@
 use netsplit_sim::scene::{Board, Fill, Phase, Queue, Tone, Tray};
 
 use super::{Needs, Remarks, headers, round_step, select};
+use crate::comparison::item_count;
 use crate::geometry::{Rect, point, rect};
 use crate::metrics::{Font, regular};
 use crate::painter::{Align, Painter, tone_color};
@@ -39,6 +40,8 @@ pub(super) fn phase_areas<T>(phases: &[Phase<T>], area: Rect, gap: f64) -> Vec<R
 
 struct PlacedTray<'a> {
     tray: &'a Tray,
+    /// The index of its phase.
+    phase: usize,
     is_bright: bool,
     name: Rect,
     frame: Rect,
@@ -54,7 +57,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
     for (index, (phase, column)) in queue.phases.iter().zip(phase_areas(&queue.phases, area, gap)).enumerate()
     {
         let body = column.trim(0.0, HEADING_HEIGHT, 0.0, 0.0);
-        let placed = place_trays(painter, phase, body);
+        let placed = place_trays(painter, phase, index, body);
         hidden += phase.items.len() - placed.len();
         painter.dimmed = false;
         headers::draw_phase(
@@ -83,8 +86,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
     let fullness = |pitch: f64| {
         let ratio = |placed: &PlacedTray<'_>| {
             let capacity = (placed.squares.width / pitch).floor() * (placed.squares.height / pitch).floor();
-            let count: u64 = placed.tray.contents.iter().map(|(count, ..)| count).sum();
-            count as f64 / capacity.clamp(1.0, MAX_SQUARES_PER_TRAY)
+            let compared = painter.snapshot.compared_queues.get(placed.phase).copied().unwrap_or(0);
+            item_count(placed.tray).max(compared) as f64 / capacity.clamp(1.0, MAX_SQUARES_PER_TRAY)
         };
         trays.iter().map(ratio).fold(0.0, f64::max)
     };
@@ -100,7 +103,12 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
     Remarks { scale: Some((queue.scale, per_square)).filter(|(id, _)| !id.is_empty()), hidden }
 }
 
-fn place_trays<'a>(painter: &Painter<'_>, phase: &'a Phase<Tray>, area: Rect) -> Vec<PlacedTray<'a>> {
+fn place_trays<'a>(
+    painter: &Painter<'_>,
+    phase: &'a Phase<Tray>,
+    phase_index: usize,
+    area: Rect,
+) -> Vec<PlacedTray<'a>> {
     let is_subject = |index: usize| headers::is_subject(painter, &phase.items[index].header);
     let is_important = |index: usize| is_subject(index) || phase.items[index].note.tone == Tone::Bad;
     let visible = select(phase.items.len(), (area.height / MIN_TRAY_HEIGHT + 0.01) as usize, &is_important);
@@ -125,6 +133,7 @@ fn place_trays<'a>(painter: &Painter<'_>, phase: &'a Phase<Tray>, area: Rect) ->
         let is_bright = is_important(index) || painter.is_subject(&phase.header.id);
         PlacedTray {
             tray: &phase.items[index],
+            phase: phase_index,
             is_bright,
             name: Rect { width: name_width, ..row },
             frame,

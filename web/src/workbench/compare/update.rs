@@ -67,6 +67,12 @@ pub fn draw_second_stage(
     // A story's callout describes run A, and may be false for run B.
     let mut framing = first_overlay.framing.clone();
     framing.spotlight.callout.clear();
+    let first = stage.renderer.picture();
+    // The two stages can differ by a fraction of a pixel, which their margins absorb.
+    let has_same_size =
+        (first.bounds.width - size.0).abs() < 2.0 && (first.bounds.height - size.1).abs() < 2.0;
+    framing.shared_areas =
+        (has_same_size && !first.is_board_only).then_some((first.map_area, first.board_area));
     let overlay = Overlay {
         picked_nodes: first_overlay.picked_nodes.clone(),
         tool_targets_nodes: first_overlay.tool_targets_nodes,
@@ -89,21 +95,27 @@ pub fn draw_second_stage(
     }
 }
 
-/// Takes a snapshot of run B, with the board and the spotlight of run A.
+/// Takes a snapshot of run B, with the board and the spotlight of run A, and gives both boards one scale.
 pub fn take_second_snapshot(
     comparison: &mut Comparison,
-    stage: &StageState,
+    stage: &mut StageState,
     cx: &Context,
     board: Option<&str>,
 ) {
     let Some(second_run) = cx.run.session.as_ref().and_then(Session::second_run) else { return };
     let subjects = &stage.overlay.framing.spotlight.subjects;
-    let snapshot = second_run.experiment().stage_snapshot_with_selection(
+    let mut snapshot = second_run.experiment().stage_snapshot_with_selection(
         &comparison.frame,
         board,
         subjects,
         stage.board.selected.as_deref(),
     );
+    let mut first = stage.renderer.snapshot().clone();
+    on_demand!(part::COMPARE, {
+        first.share_scale(&snapshot);
+        snapshot.share_scale(&first);
+    });
+    stage.renderer.set_snapshot(first);
     comparison.renderer.set_snapshot(snapshot);
 }
 

@@ -30,6 +30,8 @@ pub struct Framing {
     pub map_share: Option<f64>,
     /// Whether the map and the board keep their areas while their contents change.
     pub keeps_split: bool,
+    /// The areas of the map and the board in the first run's picture, if this is the second run.
+    pub shared_areas: Option<(Rect, Option<Rect>)>,
 }
 
 impl Renderer {
@@ -111,6 +113,7 @@ impl Renderer {
         options.hides_callout = overlay.framing.hides_callout;
         options.hides_board = hides_board;
         options.stacks = stacks;
+        options.shared_areas = overlay.framing.shared_areas;
         options.panel = overlay.framing.panel;
         options.is_editable = overlay.framing.is_editable;
         options.map_share = map_share;
