@@ -123,7 +123,7 @@ slowTest('on a phone, a question about the data shows the board, and a fault is 
   await page.getByRole('button', { name: 'Board', exact: true, pressed: true }).waitFor();
   await page.locator('.stage[data-board=queue]').waitFor();
   await page.locator('.rail').getByRole('radio').first().check();
-  await page.locator('.rail .btn.solid').first().tap();
+  await page.locator('.rail > footer .btn.solid').tap();
   await page.getByRole('button', { name: 'Map', exact: true, pressed: true }).waitFor();
   errors.none();
 });

@@ -11,7 +11,8 @@ pub struct Point {
     pub y: f64,
 }
 
-pub(crate) const fn point(x: f64, y: f64) -> Point {
+/// Creates a point.
+pub const fn point(x: f64, y: f64) -> Point {
     Point { x, y }
 }
 
@@ -27,18 +28,18 @@ impl Point {
     }
 
     /// Returns the point at `fraction` of the way to `other`.
-    pub(crate) fn mix(self, other: Self, fraction: f64) -> Self {
+    pub fn mix(self, other: Self, fraction: f64) -> Self {
         self.offset((other.x - self.x) * fraction, (other.y - self.y) * fraction)
     }
 
     /// Returns the unit vector toward `other`.
-    pub(crate) fn direction(self, other: Self) -> Self {
+    pub fn direction(self, other: Self) -> Self {
         let length = self.distance(other).max(1e-9);
         point((other.x - self.x) / length, (other.y - self.y) / length)
     }
 
     /// Moves `along` a unit vector, and `across` it to the right.
-    pub(crate) fn step(self, direction: Self, along: f64, across: f64) -> Self {
+    pub fn step(self, direction: Self, along: f64, across: f64) -> Self {
         self.offset(direction.x * along - direction.y * across, direction.y * along + direction.x * across)
     }
 
@@ -69,12 +70,14 @@ pub struct Rect {
     pub height: f64,
 }
 
-pub(crate) fn rect(x: f64, y: f64, width: f64, height: f64) -> Rect {
+/// Creates a rectangle. A negative width or height becomes 0.
+pub fn rect(x: f64, y: f64, width: f64, height: f64) -> Rect {
     Rect { x, y, width: width.max(0.0), height: height.max(0.0) }
 }
 
 impl Rect {
-    pub(crate) fn around(center: Point, width: f64, height: f64) -> Self {
+    /// Creates a rectangle with this center.
+    pub fn around(center: Point, width: f64, height: f64) -> Self {
         rect(center.x - width / 2.0, center.y - height / 2.0, width, height)
     }
 

@@ -10,6 +10,7 @@
 //! | `map` | Places and draws the nodes, their boxes and the lines between them |
 //! | `boards` | Draws each kind of board |
 //! | `callout` | Finds a free place for the spotlight's callout |
+//! | [`drawing`] | Builds shapes for diagrams and charts that are laid out elsewhere |
 //! | [`miniature`] | Simplifies shapes for a thumbnail |
 //! | `painter` | Collects shapes, and remembers which areas are taken |
 //!
@@ -23,6 +24,7 @@ mod callout;
 mod comparison;
 mod compose;
 mod describe;
+pub mod drawing;
 mod geometry;
 mod glyphs;
 mod legend;
@@ -38,7 +40,7 @@ mod snapshot;
 pub mod svg;
 
 pub use describe::describe_board;
-pub use geometry::{Point, Rect};
+pub use geometry::{Point, Rect, point, rect};
 pub use legend::{LegendItem, MAX_LEGEND_ITEMS, SWATCH_SIZE, legend};
 pub use metrics::Font;
 pub use picture::{BoxPlace, NodePlace, Options, Picture, Spotlight, Target};

@@ -14,16 +14,24 @@ impl Color {
     pub const STAGE: Self = Self("stage");
     pub(crate) const SURFACE: Self = Self("surface");
     pub(crate) const RAISED: Self = Self("raised");
-    pub(crate) const HAIRLINE: Self = Self("line");
+    /// Grid lines.
+    pub const HAIRLINE: Self = Self("line");
     pub(crate) const LINE: Self = Self("line-2");
-    pub(crate) const STRONG_LINE: Self = Self("line-3");
-    pub(crate) const INK: Self = Self("ink");
-    pub(crate) const MUTED: Self = Self("ink-2");
-    pub(crate) const FAINT: Self = Self("ink-3");
+    /// Outlines and links.
+    pub const STRONG_LINE: Self = Self("line-3");
+    /// Text.
+    pub const INK: Self = Self("ink");
+    /// Secondary text.
+    pub const MUTED: Self = Self("ink-2");
+    /// The least important text.
+    pub const FAINT: Self = Self("ink-3");
     pub(crate) const INVERSE: Self = Self("ink-inv");
     pub(crate) const GOOD: Self = Self("ok");
     pub(crate) const WARNING: Self = Self("warn");
-    pub(crate) const BAD: Self = Self("fault");
+    /// Faults and violations.
+    pub const BAD: Self = Self("fault");
+    /// The selection.
+    pub const FOCUS: Self = Self("focus");
     const YELLOW_SHARD: Self = Self("shard-6");
 
     /// Returns the name of the CSS custom property in `tokens.css`, without its leading dashes.
@@ -32,7 +40,7 @@ impl Color {
     }
 
     /// Returns a hue's color from the palette for shards or for terms.
-    pub(crate) fn of_hue(hue: u32, hues_are_shards: bool) -> Self {
+    pub fn of_hue(hue: u32, hues_are_shards: bool) -> Self {
         let palette: &[&str] = if hues_are_shards {
             &["shard-1", "shard-2", "shard-3", "shard-4", "shard-5", Self::YELLOW_SHARD.0]
         } else {
@@ -41,7 +49,8 @@ impl Color {
         hue.checked_sub(1).map_or(Self::MUTED, |index| Self(palette[index as usize % palette.len()]))
     }
 
-    pub(crate) fn of_message(role: Role) -> Self {
+    /// Returns the color of the messages with this role.
+    pub fn of_message(role: Role) -> Self {
         Self(match role {
             Role::Append => "msg-append",
             Role::VoteRequest => "msg-voteq",
@@ -57,11 +66,13 @@ impl Color {
         Self(if self == Self::YELLOW_SHARD { "on-yellow" } else { "on-cat" })
     }
 
-    pub(crate) fn at(self, opacity: f64) -> Paint {
+    /// Returns the color with an opacity from 0 to 1.
+    pub fn at(self, opacity: f64) -> Paint {
         Paint { color: self, opacity }
     }
 
-    pub(crate) fn stroke(self, width: f64) -> Stroke {
+    /// Returns a solid line in this color.
+    pub fn stroke(self, width: f64) -> Stroke {
         Stroke { paint: self.into(), width, dash: None }
     }
 }
@@ -95,15 +106,18 @@ pub struct Stroke {
 }
 
 impl Stroke {
-    pub(crate) fn dashed(self) -> Self {
+    /// Returns the same line with dashes.
+    pub fn dashed(self) -> Self {
         Self { dash: Some([4.0, 3.0]), ..self }
     }
 
-    pub(crate) fn dotted(self) -> Self {
+    /// Returns the same line with dots.
+    pub fn dotted(self) -> Self {
         Self { dash: Some([2.0, 4.0]), ..self }
     }
 
-    pub(crate) fn faded(self, opacity: f64) -> Self {
+    /// Returns the same line with an opacity from 0 to 1.
+    pub fn faded(self, opacity: f64) -> Self {
         Self { paint: self.paint.color.at(opacity), ..self }
     }
 }

@@ -213,13 +213,9 @@ fn images_are_well_formed_svg_with_a_title() {
             );
             assert!(!svg.split(|c: char| !c.is_alphabetic()).any(|word| word == "NaN" || word == "inf"));
         }
-        assert_eq!(plain.matches("opacity=\"0.2\"").count(), 0);
-        assert!(
-            highlighted.matches("opacity=\"0.2\"").count() > 3,
-            "{}",
-            experiment.document().system.algorithm
-        );
+        let is_faded = |svg: &str| svg.contains("opacity=\"22%\"");
+        assert!(!is_faded(&plain) && is_faded(&highlighted), "{}", experiment.document().system.algorithm);
         let dots = diagram.events.iter().filter(|dot| dot.node != u32::MAX).count();
-        assert_eq!(plain.matches("r=\"2\"").count(), dots);
+        assert_eq!(plain.matches("h4.4v4.4h-4.4z").count(), dots);
     }
 }

@@ -6,14 +6,13 @@
 //! With a selected event, the diagram is drawn in two *passes*: first the unrelated events, faded, and then
 //! the event's causal past. Each pass has its own image.
 
-use netsplit_lab::present::spacetime::MessageArrow;
+use netsplit_lab::present::spacetime::drawing::Emphasis;
 use netsplit_raster::{Color, Raster};
 use wasm_bindgen::{Clamped, JsCast};
 use web_sys::{HtmlCanvasElement, ImageData};
 
 use super::model::{Diagram, DiagramVersion, NO_NODE, TimeWindow};
-use super::projection::Projection;
-use super::render::{LOST_ARROW_FRACTION, Painter, Pass, arrow_path};
+use super::render::Painter;
 use crate::ui::browser;
 
 /// With more messages or events than this, the diagram is rasterized.
@@ -55,7 +54,7 @@ struct Layer {
 /// Draws a dense diagram from cached images.
 #[derive(Default)]
 pub struct DenseRenderer {
-    /// The image for [`Pass::All`] or [`Pass::Unrelated`].
+    /// The image for [`Emphasis::Normal`] or [`Emphasis::Faded`].
     base: Layer,
     causal_past: Layer,
 }
@@ -68,9 +67,9 @@ impl DenseRenderer {
 
     /// Draws the messages and events of one pass. Returns `false` if the image is not up to date yet, in which
     /// case the caller should draw again.
-    pub fn draw(&mut self, painter: &Painter<'_>, pass: Pass) -> bool {
+    pub fn draw(&mut self, painter: &Painter<'_>, pass: Emphasis) -> bool {
         let Painter { diagram, width, height, pixel_ratio, .. } = *painter;
-        let layer = if pass == Pass::CausalPast { &mut self.causal_past } else { &mut self.base };
+        let layer = if pass == Emphasis::Strong { &mut self.causal_past } else { &mut self.base };
         let wanted = ImageKey {
             version: diagram.version,
             window: diagram.window(),
@@ -84,7 +83,7 @@ impl DenseRenderer {
         // An image of another window is still correct if it is shifted and stretched, though incomplete.
         let is_usable = |key: &ImageKey| {
             // Only the image of the causal past is useless after the selection has changed.
-            let fits_selection = pass != Pass::CausalPast || key.selection == wanted.selection;
+            let fits_selection = pass != Emphasis::Strong || key.selection == wanted.selection;
             key.version.layout == wanted.version.layout
                 && key.size == wanted.size
                 && key.theme_color == wanted.theme_color
@@ -92,7 +91,7 @@ impl DenseRenderer {
         };
         if let (Some(key), Some(image)) = (layer.finished.filter(is_usable), &layer.canvas) {
             let stretch = key.window.length as f64 / wanted.window.length as f64;
-            let x = painter.projection.x(key.window.start) - painter.projection.margin_left * stretch;
+            let x = painter.plot.x(key.window.start) - painter.plot.area().x * stretch;
             let canvas = painter.canvas;
             let _ = canvas.draw_image_with_html_canvas_element_and_dw_and_dh(
                 image,
@@ -108,7 +107,7 @@ impl DenseRenderer {
 
 impl Layer {
     /// Works on the image for one slice, and publishes it if that completes it.
-    fn rasterize_slice(&mut self, wanted: ImageKey, painter: &Painter<'_>, pass: Pass) {
+    fn rasterize_slice(&mut self, wanted: ImageKey, painter: &Painter<'_>, pass: Emphasis) {
         let (key, mut drawn) = match self.in_progress.take() {
             // If only the window has changed, finish the old image. Otherwise none would finish during a drag.
             Some((key, drawn)) if (ImageKey { window: wanted.window, ..key }) == wanted => (key, drawn),
@@ -148,7 +147,8 @@ impl Layer {
                 if !painter.includes_arrow(pass, arrow) {
                     continue;
                 }
-                let points = device_path(arrow, &projection, pixel_ratio);
+                let (points, _) = projection.arrow_path(arrow);
+                let points: Vec<_> = points.iter().map(|at| to_device((at.x, at.y), pixel_ratio)).collect();
                 let kind_color = kind_colors.get(usize::from(arrow.kind)).copied();
                 let color = kind_color.filter(|_| !arrow.lost).unwrap_or(theme.text_faint_rgb);
                 points.windows(2).for_each(|ends| self.raster.draw_line(ends[0], ends[1], color, LINE_ALPHA));
@@ -181,17 +181,4 @@ impl Layer {
 
 fn to_device((x, y): (f64, f64), pixel_ratio: f64) -> (f32, f32) {
     ((x * pixel_ratio) as f32, (y * pixel_ratio) as f32)
-}
-
-/// Returns a message's points in device pixels. A lost message ends short of its receiver's line. If its
-/// connection held it at a cut link, its path is left as it is.
-fn device_path(arrow: &MessageArrow, projection: &Projection<'_>, pixel_ratio: f64) -> Vec<(f32, f32)> {
-    let (points, _) = arrow_path(arrow, projection);
-    let mut points: Vec<_> = points.iter().map(|point| to_device(*point, pixel_ratio)).collect();
-    if arrow.lost && arrow.held.is_none() {
-        let shorten = |start: f32, end: f32| start + (end - start) * LOST_ARROW_FRACTION as f32;
-        let (start, end) = (points[0], points[1]);
-        points[1] = (shorten(start.0, end.0), shorten(start.1, end.1));
-    }
-    points
 }

@@ -1,6 +1,7 @@
 //! Where times and nodes are on the diagram's canvas.
 
-use netsplit_lab::present::spacetime::{Lane, lane_index};
+use netsplit_lab::present::spacetime::drawing::Plot;
+use netsplit_lab::stage::rect;
 
 use super::model::{Diagram, TimeWindow};
 
@@ -8,35 +9,13 @@ use super::model::{Diagram, TimeWindow};
 const MIN_MARGIN_LEFT: f64 = 58.0;
 const MAX_MARGIN_LEFT: f64 = 160.0;
 /// The space for the buttons and the time axis, in CSS pixels.
-pub const MARGIN_TOP: f64 = 70.0;
+const MARGIN_TOP: f64 = 70.0;
 pub const MARGIN_RIGHT: f64 = 20.0;
-pub const MARGIN_BOTTOM: f64 = 14.0;
+const MARGIN_BOTTOM: f64 = 14.0;
 
 /// Returns the width between the left and right margins.
 pub fn plot_width(canvas_width: f64, margin_left: f64) -> f64 {
     (canvas_width - margin_left - MARGIN_RIGHT).max(1.0)
-}
-
-/// Maps times and nodes to canvas coordinates, in CSS pixels.
-#[derive(Clone, Copy, Debug)]
-pub struct Projection<'a> {
-    start_time: f64,
-    pixels_per_ns: f64,
-    lanes: &'a [Lane],
-    pub lane_height: f64,
-    pub margin_left: f64,
-}
-
-impl Projection<'_> {
-    /// Returns the x coordinate of a time.
-    pub fn x(&self, time: u64) -> f64 {
-        self.margin_left + (time as f64 - self.start_time) * self.pixels_per_ns
-    }
-
-    /// Returns the y coordinate of a node's line, in the middle of its lane.
-    pub fn y(&self, node: u32) -> f64 {
-        MARGIN_TOP + self.lane_height * (lane_index(self.lanes, node) as f64 + 0.5)
-    }
 }
 
 impl Diagram {
@@ -51,19 +30,15 @@ impl Diagram {
     }
 
     /// Returns the projection of the current window onto a canvas of the given size.
-    pub fn projection(&self, size: (f64, f64)) -> Projection<'_> {
+    pub fn projection(&self, size: (f64, f64)) -> Plot<'_> {
         self.projection_for(self.window(), size)
     }
 
     /// Returns the projection of any window onto a canvas of the given size.
-    pub fn projection_for(&self, window: TimeWindow, (width, height): (f64, f64)) -> Projection<'_> {
-        let (lanes, margin_left) = (&self.data.lanes[..], self.margin_left());
-        Projection {
-            margin_left,
-            start_time: window.start as f64,
-            pixels_per_ns: plot_width(width, margin_left) / window.length.max(1) as f64,
-            lane_height: (height - MARGIN_TOP - MARGIN_BOTTOM).max(1.0) / lanes.len().max(1) as f64,
-            lanes,
-        }
+    pub fn projection_for(&self, window: TimeWindow, (width, height): (f64, f64)) -> Plot<'_> {
+        let left = self.margin_left();
+        let area =
+            rect(left, MARGIN_TOP, plot_width(width, left), (height - MARGIN_TOP - MARGIN_BOTTOM).max(1.0));
+        Plot::new(&self.data, area, window.start, window.length)
     }
 }

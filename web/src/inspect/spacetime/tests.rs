@@ -75,7 +75,7 @@ fn keys_walk_along_lanes_and_messages() {
     assert_eq!(
         diagram.event_at(
             projection.x(dot.time),
-            projection.y(dot.node) + 0.5 * projection.lane_height,
+            projection.y(dot.node) + 0.5 * projection.lane_height(),
             (900.0, 500.0)
         ),
         None

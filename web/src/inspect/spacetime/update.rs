@@ -209,7 +209,7 @@ fn draw_diagram(
         let painter = Painter {
             canvas: &context,
             diagram,
-            projection: diagram.projection(size),
+            plot: diagram.projection(size),
             legend: &session.legend,
             faults: &cx.run.panels.faults,
             theme: stage.renderer.theme(),
@@ -218,7 +218,7 @@ fn draw_diagram(
             height,
             pixel_ratio: browser::pixel_ratio(),
         };
-        let is_complete = painter.draw(&mut diagram_canvas.dense);
+        let is_complete = painter.draw(&mut diagram_canvas.dense, &mut stage.renderer.palette.borrow_mut());
         diagram.needs_redraw = !is_complete;
     }
     if let Some(cursor) = surfaces.refs.diagram_cursor.cast::<Element>() {

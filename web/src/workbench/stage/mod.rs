@@ -21,7 +21,7 @@
 
 pub mod board;
 mod boxes;
-mod camera;
+pub mod camera;
 pub mod content;
 pub mod controls;
 pub mod counters;

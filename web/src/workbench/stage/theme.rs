@@ -82,8 +82,6 @@ pub struct Theme {
     pub text_muted: String,
     /// The color for the least important text.
     pub text_faint: String,
-    /// The color for grid lines and empty slots.
-    pub line_faint: String,
     /// The color for outlines.
     pub line_strong: String,
     /// The color for faults and lost messages.
@@ -134,7 +132,6 @@ impl Theme {
             text_inverse: css("--ink-inv"),
             text_muted: css("--ink-2"),
             text_faint: css("--ink-3"),
-            line_faint: css("--line"),
             line_strong: css("--line-3"),
             fault: css("--fault"),
             focus: css("--focus"),

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use netsplit_stage::poster::Poster;
 use netsplit_stage::svg::{escape, group};
-use netsplit_stage::{Color, InFlight, Options, Snapshot, describe_board};
+use netsplit_stage::{Color, InFlight, Options, Point, Shape, Snapshot, describe_board};
 
 const TOKENS: &str = include_str!("../../../../../static/css/tokens.css");
 
@@ -29,20 +29,30 @@ pub fn svg(
     caption: &str,
 ) -> String {
     let poster = Poster::new(snapshot, options, messages, caption);
-    let css_color = |color: Color| light_theme_value(color.token()).to_owned();
     let nodes = snapshot.actors.iter().map(|actor| format!("{}: {}", actor.title(), actor.state.text));
     let description: Vec<String> = nodes.chain(describe_board(snapshot)).collect();
-    let (width, height) = (options.width.ceil(), poster.height.ceil());
+    document((options.width, poster.height), title, &description.join(". "), &poster.layers)
+}
+
+/// Writes an SVG file with groups of shapes, each at its offset.
+pub(super) fn document(
+    size: (f64, f64),
+    title: &str,
+    description: &str,
+    layers: &[(Point, Vec<Shape>)],
+) -> String {
+    let css_color = |color: Color| light_theme_value(color.token()).to_owned();
+    let (width, height) = (size.0.ceil(), size.1.ceil());
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
          role=\"img\" aria-labelledby=\"title desc\" font-family=\"{}\">\n<title id=\"title\">{}</title>\n<desc id=\"desc\">{}</desc>\n\
          <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n",
         escape(light_theme_value("font-ui")),
         escape(title),
-        escape(&description.join(". ")),
+        escape(description),
         css_color(Color::STAGE),
     );
-    for (offset, shapes) in &poster.layers {
+    for (offset, shapes) in layers {
         let _ = writeln!(
             out,
             "<g transform=\"translate({:.1} {:.1})\">{}</g>",

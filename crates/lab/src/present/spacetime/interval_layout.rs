@@ -1,8 +1,8 @@
 //! Positions the bars for leases, locks, waits and clock uncertainty, and places their labels without
 //! overlap.
 //!
-//! Labels are placed greedily in order of importance, and a label that does not fit is dropped. The canvas
-//! and the SVG export share this layout. Positions and lengths are in pixels.
+//! Labels are placed greedily in order of importance, and a label that does not fit is dropped.
+//! Positions and lengths are in pixels.
 //!
 //! Compatibility fixes the names of the public fields: `wide` is a width, `tall` a height, `form` a style,
 //! `over` an expiry and `date` a timestamp. `doubts` are uncertainty bars, `words` are labels, and a *span*
@@ -20,7 +20,7 @@ use crate::present::spacetime::intervals::{ClockReading, Interval};
 /// The height of a line of text.
 const LINE_HEIGHT: f64 = 13.0;
 /// The distance from the middle of a line of text down to its baseline.
-const BASELINE_OFFSET: f64 = 4.0;
+pub(super) const BASELINE_OFFSET: f64 = 4.0;
 /// Lanes thinner than this show no intervals.
 const MIN_LANE_HEIGHT: f64 = 9.0;
 /// Narrower bars get no label, because it would hide their surroundings.

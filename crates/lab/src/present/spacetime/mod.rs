@@ -4,6 +4,7 @@
 
 mod builder;
 pub(crate) mod clocks;
+pub mod drawing;
 pub mod interval_layout;
 pub mod intervals;
 

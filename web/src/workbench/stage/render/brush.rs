@@ -14,7 +14,7 @@ use crate::workbench::stage::camera::Camera;
 
 /// The CSS values of the current theme's colors. Each is read from the style sheet when it is first used.
 #[derive(Default)]
-pub(super) struct Palette(Vec<(Color, String)>);
+pub struct Palette(Vec<(Color, String)>);
 
 impl Palette {
     fn css(&mut self, color: Color) -> &str {
@@ -27,7 +27,7 @@ impl Palette {
 }
 
 /// A canvas, with the drawing state that has been set on it so far.
-pub(super) struct Brush<'a> {
+pub struct Brush<'a> {
     canvas: &'a Canvas,
     palette: &'a mut Palette,
     font_family: &'a str,

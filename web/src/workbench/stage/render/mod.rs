@@ -13,13 +13,15 @@
 //! | `crowd` | Draws a cluster that is too large for the picture's map |
 
 mod arrange;
-mod brush;
+pub mod brush;
 mod crowd;
 mod highlights;
 mod legibility;
 mod messages;
 mod path;
 pub mod shapes;
+
+use std::cell::RefCell;
 
 use netsplit_lab::small::Map;
 use netsplit_lab::stage::{Options, Picture, Rect, Snapshot};
@@ -115,7 +117,8 @@ pub struct Renderer {
     lanes: Map<(u32, u32), Option<Path>>,
     foreground: Foreground,
     theme: Theme,
-    palette: Palette,
+    /// The diagram, which only borrows the renderer, paints with it too.
+    pub palette: RefCell<Palette>,
     icons: BadgeIcons,
     /// When each lost message began to fade, in wall-clock milliseconds.
     lost_since: Map<MessageKey, f64>,
@@ -167,7 +170,7 @@ impl Renderer {
     /// Sets the colors and forces a redraw.
     pub fn set_theme(&mut self, theme: Theme) {
         self.theme = theme;
-        self.palette = Palette::default();
+        self.palette.take();
         self.invalidate();
     }
 
@@ -303,14 +306,14 @@ impl Renderer {
         } else {
             // A board that replaces the map is zoomed and highlighted like one.
             let map = if self.picture.is_board_only { &self.picture.board } else { &self.picture.map };
-            Brush::new(canvas, &mut self.palette, &self.theme.font).paint(map, self.camera);
+            Brush::new(canvas, self.palette.get_mut(), &self.theme.font).paint(map, self.camera);
         }
         if_loaded!(part::VIEWER, self.draw_highlights(canvas, frame, overlay));
         canvas.restore();
         let callout = if self.shows_callout() { self.picture.callout.as_slice() } else { &[] };
         let board = if self.picture.is_board_only { &[] } else { self.picture.board.as_slice() };
         for shapes in [board, callout] {
-            Brush::new(canvas, &mut self.palette, &self.theme.font).paint(shapes, Camera::default());
+            Brush::new(canvas, self.palette.get_mut(), &self.theme.font).paint(shapes, Camera::default());
         }
     }
 }
