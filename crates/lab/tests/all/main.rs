@@ -23,6 +23,7 @@ mod export;
 mod false_alarms;
 mod faults;
 mod figures;
+mod followed_key;
 mod frames;
 mod gallery;
 mod group_commit;

@@ -245,6 +245,7 @@ pub mod durable;
 pub mod elections;
 pub mod etcd;
 pub mod fault_model;
+pub mod followed_key;
 pub mod hashing;
 pub mod host;
 pub mod keyhash;

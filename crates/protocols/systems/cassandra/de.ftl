@@ -227,13 +227,6 @@ scene-cassandra-rebuilding = baut Daten neu auf
 scene-cassandra-leaving = verlässt den Ring
 scene-cassandra-left = ausgemustert
 scene-cassandra-repairing = führt Repair aus
-scene-cassandra-coordinating = Koordinator
-scene-cassandra-coordinating-write = Koordinator, { $acks } von { $needed } Acks
-scene-cassandra-hints-for =
-    { $count ->
-        [one] 1 Hint für { $node }
-       *[other] { $count } Hints für { $node }
-    }
 scene-cassandra-no-row = keine Zeile { $key }
 scene-cassandra-tombstone = Tombstone
 scene-cassandra-unavailable = { $key } nicht verfügbar
@@ -241,8 +234,23 @@ scene-cassandra-no-response = { $node } antwortet { $coordinator } nicht
 scene-cassandra-not-applied = abgelehnt: { $key } = { $value }
 scene-cassandra-read-deleted = las gelöschtes { $key } = { $value }
 scene-cassandra-read-old = liest noch { $key } = { $value }
-scene-cassandra-versions = Zeile „{ $key }“ auf jedem Replikat
-scene-cassandra-no-rows = Noch keine Zeilen
+scene-cassandra-versions = Schlüssel { $key }
+    .version = { $who } speichert { $what }.
+scene-cassandra-uses-paxos = Die letzte Anfrage ist eine Lightweight Transaction und nutzt Paxos.
+scene-cassandra-no-spare = Fällt ein weiteres Replikat aus, scheitert der nächste Zugriff.
+scene-cassandra-too-few-up = Für den nächsten Zugriff laufen zu wenige Replikate.
+scene-cassandra-hints = Hints
+scene-cassandra-hints-target = für { $node }
+scene-cassandra-hint-on = auf { $node }
+scene-cassandra-no-hints = Für diese Replikate warten keine Hints.
+scene-cassandra-missed-writes = { $count ->
+    [one] { $node } hat 1 Write verpasst.
+   *[other] { $node } hat { $number } Writes verpasst.
+}
+scene-cassandra-legend-value = Neuester Wert
+    .spoken = { "" }
+scene-cassandra-legend-stale = Veralteter Wert
+scene-cassandra-legend-hint = Hint, noch nicht zugestellt
 scene-cassandra-highest-wins = der höchste Zeitstempel gewinnt
 scene-cassandra-stored = Gespeichert
     .version = { $who } speichert { $what }.
@@ -255,9 +263,6 @@ scene-cassandra-stale = veraltet
     .status = { $who } ist nicht auf dem neuesten Stand.
 scene-cassandra-nothing = keine Zeile
 scene-cassandra-was-deleted = gelöscht, aber hier noch gespeichert
-scene-cassandra-hint-on = Hint auf { $node }
-scene-cassandra-waiting-for = wartet auf { $node }
-    .remark = Der Hint wartet auf die Zustellung an { $node }.
 scene-cassandra-timestamp = Zeitstempel { $time }
 scene-cassandra-placement = Replikate von sechs Zeilen
 scene-cassandra-layout =
@@ -276,10 +281,7 @@ scene-cassandra-owner = Besitzer
     }
 scene-cassandra-token-of = Token von { $key }
     .marker = Das Token von { $key } liegt bei { $place } des Rings.
-scene-cassandra-legend-value = Wert
-    .spoken = { "" }
 scene-cassandra-legend-tombstone = Tombstone (Löschung)
-scene-cassandra-legend-hint = Hint
 scene-cassandra-legend-down = Replikat ausgefallen
 scene-cassandra-legend-owned = Eigener Bereich
 scene-cassandra-legend-replicated = Replizierter Bereich

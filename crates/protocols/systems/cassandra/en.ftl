@@ -211,13 +211,6 @@ scene-cassandra-rebuilding = rebuilding
 scene-cassandra-leaving = leaving the ring
 scene-cassandra-left = decommissioned
 scene-cassandra-repairing = running a repair
-scene-cassandra-coordinating = coordinator
-scene-cassandra-coordinating-write = coordinator, { $acks } of { $needed } acks
-scene-cassandra-hints-for =
-    { $count ->
-        [one] 1 hint for { $node }
-       *[other] { $count } hints for { $node }
-    }
 scene-cassandra-no-row = no row { $key }
 scene-cassandra-tombstone = tombstone
 scene-cassandra-unavailable = { $key } unavailable
@@ -225,8 +218,23 @@ scene-cassandra-no-response = { $node } did not answer { $coordinator }
 scene-cassandra-not-applied = refused: { $key } = { $value }
 scene-cassandra-read-deleted = read deleted { $key } = { $value }
 scene-cassandra-read-old = still reads { $key } = { $value }
-scene-cassandra-versions = Row “{ $key }” on each replica
-scene-cassandra-no-rows = No rows yet
+scene-cassandra-versions = Key { $key }
+    .version = { $who } stores { $what }.
+scene-cassandra-uses-paxos = The latest request is a lightweight transaction, which uses Paxos.
+scene-cassandra-no-spare = If another replica goes down, the next one fails.
+scene-cassandra-too-few-up = Too few replicas are up for the next one.
+scene-cassandra-hints = Hints
+scene-cassandra-hints-target = for { $node }
+scene-cassandra-hint-on = on { $node }
+scene-cassandra-no-hints = No hints are waiting for these replicas.
+scene-cassandra-missed-writes = { $count ->
+    [one] { $node } has missed 1 write.
+   *[other] { $node } has missed { $number } writes.
+}
+scene-cassandra-legend-value = Newest value
+    .spoken = { "" }
+scene-cassandra-legend-stale = Stale value
+scene-cassandra-legend-hint = Hint, not delivered yet
 scene-cassandra-highest-wins = the highest timestamp wins
 scene-cassandra-stored = Stored
     .version = { $who } stores { $what }.
@@ -239,9 +247,6 @@ scene-cassandra-stale = stale
     .status = { $who } is out of date.
 scene-cassandra-nothing = no row
 scene-cassandra-was-deleted = deleted, but still stored here
-scene-cassandra-hint-on = Hint on { $node }
-scene-cassandra-waiting-for = waiting for { $node }
-    .remark = The hint is waiting to be delivered to { $node }.
 scene-cassandra-timestamp = timestamp { $time }
 scene-cassandra-placement = Replicas of six rows
 scene-cassandra-layout =
@@ -260,10 +265,7 @@ scene-cassandra-owner = Owner
     }
 scene-cassandra-token-of = token of { $key }
     .marker = The token of { $key } lies at { $place } of the ring.
-scene-cassandra-legend-value = Value
-    .spoken = { "" }
 scene-cassandra-legend-tombstone = Tombstone (a delete)
-scene-cassandra-legend-hint = Hint
 scene-cassandra-legend-down = Replica down
 scene-cassandra-legend-owned = Owned range
 scene-cassandra-legend-replicated = Replicated range

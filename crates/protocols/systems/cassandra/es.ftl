@@ -227,13 +227,6 @@ scene-cassandra-rebuilding = reconstruyendo
 scene-cassandra-leaving = dejando el anillo
 scene-cassandra-left = retirado
 scene-cassandra-repairing = reparando
-scene-cassandra-coordinating = coordinador
-scene-cassandra-coordinating-write = coordinador, { $acks } de { $needed } acks
-scene-cassandra-hints-for =
-    { $count ->
-        [one] 1 hint para { $node }
-       *[other] { $count } hints para { $node }
-    }
 scene-cassandra-no-row = sin fila { $key }
 scene-cassandra-tombstone = tombstone
 scene-cassandra-unavailable = { $key } no disponible
@@ -241,8 +234,23 @@ scene-cassandra-no-response = { $node } no responde a { $coordinator }
 scene-cassandra-not-applied = rechazo: { $key } = { $value }
 scene-cassandra-read-deleted = leyó { $key } = { $value } (borrado)
 scene-cassandra-read-old = aún lee { $key } = { $value }
-scene-cassandra-versions = La fila «{ $key }» en cada réplica
-scene-cassandra-no-rows = Aún no hay filas
+scene-cassandra-versions = Clave { $key }
+    .version = { $who } guarda { $what }.
+scene-cassandra-uses-paxos = La última petición es una transacción ligera, que usa Paxos.
+scene-cassandra-no-spare = Si cae otra réplica, la siguiente fallará.
+scene-cassandra-too-few-up = Quedan muy pocas réplicas para la siguiente.
+scene-cassandra-hints = Hints
+scene-cassandra-hints-target = para { $node }
+scene-cassandra-hint-on = en { $node }
+scene-cassandra-no-hints = No hay hints pendientes para estas réplicas.
+scene-cassandra-missed-writes = { $count ->
+    [one] A { $node } le falta 1 escritura.
+   *[other] A { $node } le faltan { $number } escrituras.
+}
+scene-cassandra-legend-value = Valor más reciente
+    .spoken = { "" }
+scene-cassandra-legend-stale = Valor obsoleto
+scene-cassandra-legend-hint = Hint, aún sin entregar
 scene-cassandra-highest-wins = gana el timestamp más alto
 scene-cassandra-stored = Guardado
     .version = { $who } guarda { $what }.
@@ -255,9 +263,6 @@ scene-cassandra-stale = obsoleta
     .status = { $who } no está al día.
 scene-cassandra-nothing = sin fila
 scene-cassandra-was-deleted = borrada, pero sigue aquí
-scene-cassandra-hint-on = Hint en { $node }
-scene-cassandra-waiting-for = espera a { $node }
-    .remark = El hint espera a ser entregado a { $node }.
 scene-cassandra-timestamp = timestamp { $time }
 scene-cassandra-placement = Réplicas de seis filas
 scene-cassandra-layout =
@@ -276,10 +281,7 @@ scene-cassandra-owner = Dueño
     }
 scene-cassandra-token-of = token de { $key }
     .marker = El token de { $key } está en el { $place } del anillo.
-scene-cassandra-legend-value = Valor
-    .spoken = { "" }
 scene-cassandra-legend-tombstone = Tombstone (borrado)
-scene-cassandra-legend-hint = Hint
 scene-cassandra-legend-down = Réplica caída
 scene-cassandra-legend-owned = Rango propio
 scene-cassandra-legend-replicated = Rango replicado

@@ -53,6 +53,7 @@ phrase-shards = { $number } Shards
 
 # Karte und Tafel.
 scene-hash-ring-keys = { $keys } Schlüssel
+scene-hash-ring-owner-of = besitzt { $key }, { $keys } Schlüssel
 scene-hash-ring-left = ausgetreten
 scene-hash-ring-leaving = tritt aus
 scene-hash-ring-copying = kopiert Schlüssel

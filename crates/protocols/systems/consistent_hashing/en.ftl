@@ -46,6 +46,7 @@ phrase-shards = { $number } shards
 
 # The map and the board.
 scene-hash-ring-keys = { $keys } keys
+scene-hash-ring-owner-of = owns { $key }, { $keys } keys
 scene-hash-ring-left = has left
 scene-hash-ring-leaving = leaving
 scene-hash-ring-copying = copying keys

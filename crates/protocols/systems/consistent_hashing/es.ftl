@@ -53,6 +53,7 @@ phrase-shards = { $number } shards
 
 # El mapa y el tablero.
 scene-hash-ring-keys = { $keys } claves
+scene-hash-ring-owner-of = tiene { $key }, { $keys } claves
 scene-hash-ring-left = ha salido
 scene-hash-ring-leaving = saliendo
 scene-hash-ring-copying = copia claves

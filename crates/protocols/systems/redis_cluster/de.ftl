@@ -131,6 +131,8 @@ scene-redis-slots = Hash-Slots pro Knoten
        *[other] { $count } Hash-Slots
     }
 scene-redis-slot = Slot
+scene-redis-key-slot = { $key }, Slot { $slot }
+    .marker = Der Schlüssel { $key } liegt in Slot { $slot }.
 scene-redis-slot-count = { $slots } Slots
 scene-redis-refuses = lehnt Befehle ab
 scene-redis-only-here =

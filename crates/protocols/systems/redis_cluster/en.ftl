@@ -124,6 +124,8 @@ scene-redis-slots = Hash slots on each node
        *[other] { $count } hash slots
     }
 scene-redis-slot = Slot
+scene-redis-key-slot = { $key }, slot { $slot }
+    .marker = The key { $key } is in slot { $slot }.
 scene-redis-slot-count = { $slots } slots
 scene-redis-refuses = refuses commands
 scene-redis-only-here =

@@ -131,6 +131,8 @@ scene-redis-slots = Hash slots de cada nodo
        *[other] { $count } slots
     }
 scene-redis-slot = Slot
+scene-redis-key-slot = { $key }, slot { $slot }
+    .marker = La clave { $key } está en el slot { $slot }.
 scene-redis-slot-count = { $slots } slots
 scene-redis-refuses = rechaza comandos
 scene-redis-only-here =

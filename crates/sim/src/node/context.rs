@@ -324,6 +324,11 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
         }
     }
 
+    /// Returns the true time, by which a scene can order what different nodes remember. The protocol must never use it.
+    pub fn time_for_scene(&self) -> crate::scene::DisplayOnly<Nanos> {
+        crate::scene::DisplayOnly(self.core.now)
+    }
+
     /// Adds one to a [total](crate::scene::SceneContext::total) that the system's scene shows. Unlike a count in the
     /// node's own state, it survives a crash. If `name` is the id of a series, the total replaces that series' value.
     pub fn count_for_scene(&mut self, name: &'static str) {

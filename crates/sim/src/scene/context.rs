@@ -17,6 +17,8 @@ pub struct SceneContext<'a> {
     pub core: &'a Core,
     /// The board that the story asks for. A system that lacks it shows its usual one.
     pub board: Option<BoardKind>,
+    /// Whether the run is a story, whose picture must keep showing what its captions say.
+    pub is_story: bool,
     /// The ids in the spotlight. A board that shows only some keys or partitions should include these.
     pub subjects: &'a [String],
     /// The id of the element that the user has selected on the board. It may no longer exist.
@@ -25,7 +27,7 @@ pub struct SceneContext<'a> {
     pub lost_writes: u64,
     /// The key and the value of each of those writes.
     pub lost_values: &'a [(u64, u64)],
-    /// If a script drives the system, the actions that are still to come, in order.
+    /// In a story, or if a script drives the system, the actions that are still to come, in order.
     pub upcoming_actions: &'a [&'a Action],
 }
 
@@ -35,6 +37,7 @@ impl<'a> SceneContext<'a> {
         Self {
             core,
             board: None,
+            is_story: false,
             subjects: &[],
             selected: None,
             lost_writes: 0,

@@ -81,7 +81,7 @@ pub use shared::Shared;
 pub use space_time::SpaceTime;
 pub use stream::{Channel, ChannelItem, Operator, StreamGraph, StreamTask};
 pub use style::{Chip, Fill, Note, Tone};
-pub use table::{Arrow, Column, Row, Table};
+pub use table::{Arrow, Column, Row, Section, SectionForm, Table};
 pub use topology::{Annotation, Topology, TopologyShape};
 pub use tracks::{Bracket, Marker, Span, SpanForm, Track, Tracks, Transfer};
 
@@ -108,6 +108,10 @@ pub struct Scene {
     pub outlines: Vec<Outline>,
     /// Lines to label or emphasize. Links that have recently carried a message get a plain line anyway.
     pub flows: Vec<Flow>,
+    /// The nodes whose recent messages get no line, because they have nothing to do with the key that the scene follows.
+    pub quiet_nodes: Vec<u32>,
+    /// The keys that the user can choose to follow, in a row above the board. The one that is followed is solid.
+    pub key_choices: Vec<Chip>,
     /// The picture of the system's data.
     pub board: Option<Board>,
     /// How the map and the board share the stage.

@@ -21,6 +21,9 @@ pub struct Table {
     pub over_time: bool,
     /// Copies and merges between cells.
     pub arrows: Vec<Arrow>,
+    /// If the rows are the replicas of one key, what else there is to know about it. If space is short, the first
+    /// sections give way.
+    pub sections: Vec<Section>,
 }
 
 impl Table {
@@ -96,4 +99,42 @@ impl Arrow {
     }
 
     setters!([label: String], [hue: u32]);
+}
+
+/// A strip above or below the rows of a [`Table`].
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Section {
+    /// The name, with its remark below it.
+    pub header: Header,
+    /// How the chips are drawn.
+    pub form: SectionForm,
+    /// The chips, from left to right.
+    pub chips: Vec<Chip>,
+    /// What the chips amount to, such as "2 replicas confirmed, so the write succeeds".
+    pub headline: Note,
+    /// A further sentence. It is dropped if space is short.
+    pub remark: String,
+}
+
+impl Section {
+    /// Creates a section without a headline.
+    pub fn new(header: Header, form: SectionForm, chips: Vec<Chip>) -> Self {
+        Self { header, form, chips, headline: Note::default(), remark: String::new() }
+    }
+
+    setters!([headline: Note, remark: String], []);
+}
+
+/// How a [`Section`] is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum SectionForm {
+    /// Tokens on a stretch of a ring, above the rows. The chip at this index is the key, and the walk from it ends at the
+    /// last token that is not [missing](super::Fill::Missing).
+    RingWalk(usize),
+    /// One circle per replica, with a line after the number of responses that are needed.
+    Quorum(usize),
+    /// Writes that are waiting. Those without a label are narrow, and are left out if they do not fit.
+    Backlog,
 }

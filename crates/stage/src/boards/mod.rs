@@ -9,6 +9,7 @@ mod dataflow;
 mod graph;
 pub(crate) mod headers;
 mod inventory;
+mod key;
 pub(crate) mod panels;
 mod queue;
 mod ring;
@@ -111,7 +112,11 @@ pub(crate) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) {
     painter.panel(area, 10.0, Color::SURFACE, Color::HAIRLINE.stroke(1.0));
     let margin = if area.width < 600.0 { 8.0 } else { 14.0 };
     let title_height = if area.height < 130.0 { TITLE_HEIGHT - 7.0 } else { TITLE_HEIGHT };
-    let content = area.trim(margin, title_height, margin, BOTTOM_MARGIN);
+    let mut content = area.trim(margin, title_height, margin, BOTTOM_MARGIN);
+    let choices = &painter.snapshot.scene.key_choices;
+    if painter.is_editable && !choices.is_empty() {
+        content = on_demand!(part::BOARD_KEY, key::draw_choices(painter, choices, content));
+    }
 
     // The board is dimmed only if the spotlight is on one of its own elements, which a trial run reveals.
     let mut trial = Painter::new(painter.snapshot, painter.spotlight);

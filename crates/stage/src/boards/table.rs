@@ -1,10 +1,11 @@
 //! Lays out boards that are tables: placement, versions and views. `table_cells` draws their contents.
 
-use netsplit_sim::scene::{Arrow, Board, Column, Row, Table, Tone};
+use netsplit_on_demand::{on_demand, part};
+use netsplit_sim::scene::{Arrow, Board, Column, Note, Row, Table, Tone};
 use netsplit_sim::text;
 
 use super::table_cells::{self, CellStyle};
-use super::{Needs, Remarks, headers, select};
+use super::{Needs, Remarks, headers, key, select};
 use crate::geometry::{Point, Rect, point, rect};
 use crate::metrics::{bold, regular};
 use crate::painter::{Align, Painter, tone_color};
@@ -14,6 +15,8 @@ const HEADING_HEIGHT: f64 = 18.0;
 const MIN_ROW_HEIGHT: f64 = 17.0;
 /// The space between columns that are points in time, for the arrows between them.
 const TIME_GAP: f64 = 30.0;
+/// The width of a column in a table with sections, unless its chips need more. It keeps the remarks in place.
+const KEY_COLUMN_WIDTH: f64 = 160.0;
 
 fn heading_height(table: &Table) -> f64 {
     let has_names =
@@ -32,6 +35,15 @@ pub(super) fn needs(board: &Board, table: &Table) -> Needs {
         CellStyle::Square => (31.0, 190.0 + table.columns.len() as f64 * 28.0),
         CellStyle::Filled => (30.0, 260.0 + table.columns.len() as f64 * 48.0),
     };
+    if !table.sections.is_empty() {
+        // The rows and one section tell the most, so the other sections give way before the map does.
+        let sections: f64 = table.sections.iter().map(|section| key::heights(section).1).sum();
+        return Needs {
+            roomy_height: height(roomy_row) + sections,
+            min_height: height(22.0) + 38.0,
+            width: 480.0,
+        };
+    }
     Needs { roomy_height: height(roomy_row), min_height: height(MIN_ROW_HEIGHT + 1.0), width }
 }
 
@@ -56,10 +68,19 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
         return Remarks::default();
     };
     let style = CellStyle::of(board);
+    let (area, section_name_width) = if table.sections.is_empty() {
+        (area, 0.0)
+    } else {
+        on_demand!(part::BOARD_KEY, key::draw_sections(painter, table, heading_height(table), area))
+    };
     let body = area.trim(0.0, heading_height(table), 0.0, 0.0);
     let rows = place_rows(painter, table, style, body);
     let names: Vec<_> = rows.iter().map(|(index, _)| &table.rows[*index].header).collect();
-    let name_width = headers::column_width(painter, &names, area.width);
+    let name_width = if section_name_width > 0.0 {
+        section_name_width
+    } else {
+        headers::column_width(painter, &names, area.width)
+    };
     let bottom = rows.last().map_or(body.y, |(_, row)| row.bottom());
     let room = rect(
         area.x + name_width,
@@ -95,7 +116,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
             contents.iter().filter(|((row, _), _)| row == index).map(|(_, area)| *area).reduce(Rect::union);
         painter.anchor(&row.header.id, drawn.unwrap_or(*row_area));
         painter.dimmed = false;
-        draw_row_end(painter, row, row_area.trim(notes_x - area.x, 0.0, 0.0, 0.0));
+        draw_row_end(painter, table, row, row_area.trim(notes_x - area.x, 0.0, 0.0, 0.0));
     }
     draw_arrows(painter, table, &grid, &contents, area);
     let hidden_columns = if table.over_time { 0 } else { table.columns.len() - grid.columns.len() };
@@ -110,6 +131,8 @@ fn note_width(painter: &Painter<'_>, table: &Table, area: Rect) -> f64 {
         .fold(0.0, f64::max);
     if table.rows.iter().any(|row| row.replicas.is_some()) {
         if area.width >= 460.0 { 112.0 } else { 58.0 }
+    } else if !table.sections.is_empty() && table.columns.len() == 1 {
+        area.width * 0.42
     } else if widest > 0.0 {
         // Coarse steps keep the columns still while the notes change.
         (((widest + 14.0) / 45.0).ceil() * 45.0).min(area.width * 0.3)
@@ -141,6 +164,7 @@ fn place_columns(painter: &Painter<'_>, table: &Table, style: CellStyle, area: R
             regular(11.0).width(&headers::name(painter.snapshot, &table.columns[column].header, false)) + 4.0;
         let ranges = cells(column).map(|chips| style.width_range(painter, chips));
         let (min, max) = ranges.fold(style.width_range(painter, &[]), |a, b| (a.0.max(b.0), a.1.max(b.1)));
+        let max = if table.sections.is_empty() { max } else { max.max(KEY_COLUMN_WIDTH) };
         (min.max(heading.min(70.0)), max.max(heading + 8.0))
     };
     let mut ranges: Vec<(f64, f64)> = (0..count).map(range).collect();
@@ -236,12 +260,16 @@ fn draw_headings(painter: &mut Painter<'_>, table: &Table, grid: &Grid, corner: 
 }
 
 /// Draws a row's count of replicas, or its note.
-fn draw_row_end(painter: &mut Painter<'_>, row: &Row, area: Rect) {
+fn draw_row_end(painter: &mut Painter<'_>, table: &Table, row: &Row, area: Rect) {
     const DOT_SPACING: f64 = 12.0;
     let mut at = point(area.x, area.center().y);
     let Some((live, wanted)) = row.replicas else {
         let (color, text) = (tone_color(row.note.tone, Color::MUTED), painter.translate(&row.note.text));
-        painter.fitted(at, Align::Left, area.width, regular(11.5), color, &text);
+        if table.sections.is_empty() {
+            painter.fitted(at, Align::Left, area.width, regular(11.5), color, &text);
+        } else {
+            painter.note(at, area.width, regular(11.5), &Note::new(text, row.note.tone));
+        }
         return;
     };
     let (font, color) = match live {

@@ -5,7 +5,7 @@ use netsplit_sim::text;
 
 use super::words::{MAX_ROWS, Words, add_to_group};
 
-/// Adds a line for each row. The columns of nodes share a sentence if their cells say the same.
+/// Adds a line for each row and section. The columns of nodes share a sentence if their cells say the same.
 pub(super) fn describe(words: &Words<'_>, kind: BoardKind, table: &Table, lines: &mut Vec<String>) {
     let id = match kind {
         BoardKind::Placement => "speech-placement",
@@ -43,4 +43,14 @@ pub(super) fn describe(words: &Words<'_>, kind: BoardKind, table: &Table, lines:
         lines.push(words.row(&who, sentences, &row.note));
     }
     lines.extend(words.omitted_rows(table.rows.len()));
+    for section in &table.sections {
+        let (words, who) = (words.about(&[&section.header.label]), words.name(&section.header));
+        let labeled = section.chips.iter().filter(|chip| !chip.label.is_empty());
+        let items = Vec::from_iter(labeled.map(|chip| words.item(&[&chip.label, &chip.detail])));
+        let contents = words.fact("speech-items", &who, &words.list(&items));
+        if !contents.is_empty() || !section.headline.text.is_empty() {
+            lines.push(words.row(&who, vec![contents], &section.headline));
+        }
+        lines.push(words.sentence(&section.remark, &[]));
+    }
 }

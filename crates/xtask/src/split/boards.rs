@@ -15,7 +15,8 @@ use crate::Result;
 const BOARD_PARTS: &[(&str, &[&str])] = &[
     (BOARD_CHAIN, &["Board::Chain"]),
     (BOARD_SPACE_TIME, &["SpaceTime::new"]),
-    (BOARD_TARGETS, &["SpaceTime::new", "context.selected"]),
+    (BOARD_TARGETS, &["SpaceTime::new", "context.selected", "FollowedKey::choose"]),
+    (BOARD_KEY, &["FollowedKey::choose"]),
     (BOARD_LANES, &["board.lanes ="]),
     (BOARD_TRACKS, &["Board::Logs", "Board::KeySpace", "Board::Ring", "Board::Clocks"]),
     (BOARD_TABLE, &["Board::Placement", "Board::Versions", "Board::Views"]),

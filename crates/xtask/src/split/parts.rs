@@ -42,6 +42,7 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     (CHECKERS, &[], &[]),
     // These boards have messages of their own.
     (BOARD_SPACE_TIME, &[], &["space-time-board"]),
+    (BOARD_KEY, &[], &["key-board"]),
     (BOARD_TRANSACTIONS, &[], &["transactions-board"]),
     (DESIGN, &[VIEWER, DECLARATIONS], &["design"]),
     (BUILD, &[DESIGN, STYLES], &["build", "trace"]),

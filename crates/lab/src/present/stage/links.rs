@@ -62,8 +62,10 @@ pub(super) fn links(
             in_flight.chain(records.map(|record| (record.peer, record.node, record.kind == Kind::Lost)))
         {
             // The control plane talks to everyone, so it gets only the lines that the system declares.
-            let is_drawn =
-                |node: u32| snapshot.actor(node).is_some() && !snapshot.scene.control.contains(&node);
+            let is_quiet = |node: &u32| {
+                snapshot.scene.control.contains(node) || snapshot.scene.quiet_nodes.contains(node)
+            };
+            let is_drawn = |node: u32| snapshot.actor(node).is_some() && !is_quiet(&node);
             let is_crashed =
                 |node: u32| snapshot.actor(node).is_some_and(|actor| actor.status == Status::Crashed);
             if links.len() < limit && from != to && is_drawn(from) && is_drawn(to) && !is_crashed(from) {

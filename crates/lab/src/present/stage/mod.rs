@@ -50,6 +50,7 @@ impl Experiment {
         context.selected = selected;
         context.board = board.and_then(BoardKind::from_id);
         context.subjects = subjects;
+        context.is_story = !self.scenario.moments.is_empty();
         let upcoming_actions = self.upcoming_actions();
         context.upcoming_actions = &upcoming_actions;
         let lost_values = lost_writes::values_for_picture(self);
@@ -78,10 +79,10 @@ impl Experiment {
         snapshot
     }
 
-    /// Returns the rest of the script, if one drives the system.
+    /// Returns the actions that are still to come in a story, or in a script that drives the system.
     fn upcoming_actions(&self) -> Vec<&Action> {
         let mut actions = Vec::new();
-        if capabilities_of(&self.scenario).script.is_some() {
+        if !self.scenario.moments.is_empty() || capabilities_of(&self.scenario).script.is_some() {
             for entry in self.timeline.entries.iter().skip(self.timeline.scheduled) {
                 if let EntryKind::Action(action) = &entry.kind {
                     actions.push(action);

@@ -16,6 +16,7 @@ use super::ring::ring_position;
 use super::scene::HeldUp;
 use super::server::{CompletedOperation, PendingRequest, RequestState, Server, Timer};
 use netsplit_parts::client::{Answer, Request, is_manual};
+use netsplit_parts::followed_key::RequestStatus;
 use netsplit_parts::names;
 
 /// `read_request_timeout`.
@@ -167,6 +168,7 @@ impl Server {
             Text::new("cassandra-speculates").with("node", to[0]).with("time", Arg::Time(waited))
         });
         for node in to {
+            self.requests.0.contact((key, id), *node);
             self.send(*node, Cassandra::Row(tag, row.clone()), ctx);
         }
     }
@@ -186,6 +188,7 @@ impl Server {
         let key = in_flight.request.operation.key;
         let RequestState::Read(read) = &mut in_flight.work else { return };
         read.awaiting.retain(|node| *node != from);
+        self.requests.0.respond((key, id), from, true);
         match row {
             Ok(cell) => read.rows.push((from, cell)),
             Err(digest) => read.digests.push(digest),
@@ -283,6 +286,7 @@ impl Server {
         let now = ctx.elapsed();
         self.read_latencies.add(now.saturating_sub(began), now);
         self.close(id);
+        self.requests.0.finish((request.operation.key, id), RequestStatus::Succeeded);
         self.completed = Some(CompletedOperation { id, key: request.operation.key, cell, is_write: false });
         request.reply(Answer::Ok(cell.and_then(|cell| cell.live_value())), ctx);
     }
@@ -300,6 +304,7 @@ impl Server {
             Phase::Digests | Phase::Data => read.rows.len() + read.digests.len(),
         };
         self.close(id);
+        self.requests.0.finish((request.operation.key, id), RequestStatus::Failed);
         self.read_latencies.add(TIMEOUT, ctx.elapsed());
         self.explain_wait(&request, silent_replica, ctx, || {
             let text = Text::new("cassandra-read-timeout")

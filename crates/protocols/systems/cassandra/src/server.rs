@@ -30,6 +30,7 @@ use super::{draw_phase, view};
 use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::deadlines::Deadlines;
 use netsplit_parts::durable::Durable;
+use netsplit_parts::followed_key::RequestLog;
 use netsplit_parts::host::Envelope;
 
 /// A node's timers.
@@ -179,6 +180,7 @@ pub struct Server {
     /// The key and the tombstone of a delete that a transaction committed in the latest event.
     pub(super) committed_delete: Option<(u64, Cell)>,
     pub(super) recent: DisplayOnly<Recent>,
+    pub(super) requests: DisplayOnly<RequestLog>,
 }
 
 impl Server {
@@ -220,6 +222,7 @@ impl Server {
             completed: None,
             committed_delete: None,
             recent: DisplayOnly::default(),
+            requests: DisplayOnly::default(),
         }
     }
 
@@ -228,6 +231,7 @@ impl Server {
         self.last_operation_number += 1;
         let id = (u64::from(ctx.incarnation()) << 32 | self.last_operation_number) << 8;
         self.started = Some((id, request.operation.key));
+        self.track_request(id, &request, &state, ctx);
         self.open
             .insert(id, PendingRequest { request, began: ctx.elapsed(), turn: 0, work: state, round: None });
         id
@@ -331,6 +335,7 @@ impl Node for Server {
 
     fn keep_display_state(&mut self, crashed: Self) {
         self.recent = crashed.recent;
+        self.requests.0 = crashed.requests.0.after_crash();
     }
 
     fn recall(&mut self, disk: &Store) -> bool {

@@ -15,6 +15,7 @@ use super::ring::ring_position;
 use super::scene::HeldUp;
 use super::server::{CompletedOperation, PendingRequest, RequestState, Server, Timer};
 use netsplit_parts::client::{Answer, Request};
+use netsplit_parts::followed_key::RequestStatus;
 use netsplit_parts::names;
 
 /// `write_request_timeout`.
@@ -134,14 +135,17 @@ impl Server {
         };
         let request = in_flight.request;
         let RequestState::Write(write) = &mut in_flight.work else { return };
+        let (tracked, counts) = ((request.operation.key, id), is_from_local_datacenter || !write.is_local);
         if let Some(from) = from {
             let Some(index) = write.silent.iter().position(|node| *node == from) else { return };
             write.silent.remove(index);
+            self.requests.0.respond(tracked, from, counts);
         }
-        write.acks += usize::from(is_from_local_datacenter || !write.is_local);
+        write.acks += usize::from(counts);
         let (cell, is_complete) = (write.cell, write.silent.is_empty());
         if write.acks == write.needs {
             write.answered = true;
+            self.requests.0.finish(tracked, RequestStatus::Succeeded);
             let AfterWrite::Answer(answer) = write.after_write else { return self.prepare(id, ctx) };
             self.completed =
                 Some(CompletedOperation { id, key: request.operation.key, cell: Some(cell), is_write: true });
@@ -173,8 +177,10 @@ impl Server {
             return;
         }
         if self.config.write == Level::Any && hints_stored > 0 {
+            self.requests.0.finish((key, id), RequestStatus::Succeeded);
             return request.reply(Answer::Ok(None), ctx);
         }
+        self.requests.0.finish((key, id), RequestStatus::Failed);
         let silent = write.silent.first().copied().unwrap_or(self.me);
         self.recent.0.held_up =
             Some(HeldUp { client: request.client, number: request.operation.number, replica: silent });
@@ -195,7 +201,7 @@ impl Server {
         ctx: &mut Ctx<'_, Self>,
     ) {
         let key = request.operation.key;
-        self.recent.0.refused = Some((key, ctx.clock()));
+        self.track_rejection(request, block_for, ctx);
         ctx.note(|| {
             let text = Text::new("cassandra-unavailable").with("key", names::format_key(key));
             text.with("up", live_count as u64).with("needs", block_for as u64)

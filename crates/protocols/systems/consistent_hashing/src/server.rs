@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use netsplit_parts::followed_key::{RequestKind, RequestLog};
 use netsplit_parts::rate::Rate;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function};
@@ -61,6 +62,8 @@ pub struct Shard {
     pub(super) received: u64,
     /// The rate of requests for its own keys.
     pub(super) request_rate: DisplayOnly<Rate>,
+    /// The latest request for each key that a client has sent to this server.
+    pub(super) entered_requests: DisplayOnly<RequestLog>,
 }
 
 impl Shard {
@@ -82,6 +85,7 @@ impl Shard {
             forwarded: 0,
             received: 0,
             request_rate: DisplayOnly::default(),
+            entered_requests: DisplayOnly::default(),
         }
     }
 
@@ -112,6 +116,16 @@ impl Shard {
     pub(super) fn request(&mut self, request: Request, hops: u8, ctx: &mut Ctx<'_, Self>) {
         let op = request.operation;
         let arc = self.ownership.rings.arc(op.key);
+        if hops == 0 && RequestLog::covers(op.key) {
+            let (log, tracked) = (&mut self.entered_requests.0, (op.key, op.number));
+            log.begin(
+                tracked,
+                (request.client, NodeId(self.ownership.me)),
+                RequestKind::Other,
+                ctx.time_for_scene(),
+            );
+            log.contact(tracked, NodeId(self.ownership.owner(arc)));
+        }
         if !self.ownership.owns(arc) {
             let (me, owner) = (self.ownership.me, self.ownership.owner(arc));
             let is_incoming =

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use netsplit_parts::followed_key::{RequestKind, RequestStatus};
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::Nanos;
 
@@ -98,6 +99,7 @@ impl Server {
         ctx: &mut Ctx<'_, Self>,
     ) -> u64 {
         let id = self.next_operation_id(ctx);
+        self.track_request((key, id), requester.0, &state, ctx);
         self.open.insert(id, PendingRequest { asker: requester, key, timeouts: 0, work: state });
         id
     }
@@ -195,6 +197,7 @@ impl Server {
     fn get(&mut self, requester: (NodeId, u64), key: u64, holders: &[Holder], ctx: &mut Ctx<'_, Self>) {
         let quorum = self.config.quorum(self.config.read, self.ring.members.len());
         if holders.len() < quorum {
+            self.track_rejection(key, requester.0, RequestKind::Read(quorum), ctx);
             return self.refuse(requester, &ObjectRequest::Get, ctx);
         }
         let waiting: Vec<NodeId> = holders.iter().map(|holder| holder.node).collect();
@@ -229,8 +232,10 @@ impl Server {
         waiting.remove(index);
         responses.push((from, versions));
         let (requester, key, is_complete) = (*requester, *key, waiting.is_empty());
+        self.requests.0.respond((key, id), from, true);
         if !*answered && responses.len() >= *quorum {
             *answered = true;
+            self.requests.0.finish((key, id), RequestStatus::Succeeded);
             let responses = responses.clone();
             let versions = self.reconciled(&responses);
             let partition = self.partition(key);
@@ -338,6 +343,7 @@ impl Server {
         }
         let quorum = self.config.quorum(self.config.write, self.ring.members.len());
         if holders.len() < quorum {
+            self.track_rejection(key, requester.0, RequestKind::Write(quorum), ctx);
             return self.refuse(requester, &put, ctx);
         }
         let local_versions =
@@ -397,6 +403,7 @@ impl Server {
         let (key, versions) = (*key, Arc::clone(versions));
         for (index, holder) in to.iter().enumerate() {
             let durable = is_first_round && index == 0 && self.config.storage == Storage::OneDurable;
+            self.requests.0.contact((key, id), holder.node);
             let (versions, hint) = (Arc::clone(&versions), holder.home);
             self.send(holder.node, Dynamo::Write { id, key, versions, hint, durable }, ctx);
         }
@@ -423,8 +430,10 @@ impl Server {
             return;
         };
         let (requester, is_complete) = (*requester, waiting.is_empty());
+        acked.iter().for_each(|holder| self.requests.0.respond((*key, id), holder.node, true));
         if !*answered && acked.len() >= *quorum {
             *answered = true;
+            self.requests.0.finish((*key, id), RequestStatus::Succeeded);
             let is_strict = acked.iter().all(|holder| holder.home.is_none()) && self.store.history.is_empty();
             self.effects.acked_put = Some(AckedPut { key: *key, version: version.clone(), is_strict });
             self.send(requester.0, Dynamo::Stored(requester.1, PutOutcome::Done), ctx);
@@ -511,6 +520,7 @@ impl Server {
                 waiting.extend(&others);
                 let (is_complete, answered) = (waiting.is_empty(), *answered);
                 for node in others {
+                    self.requests.0.contact((key, id), node);
                     self.send(node, Dynamo::Read(id, key), ctx);
                 }
                 if !is_complete {
@@ -518,6 +528,7 @@ impl Server {
                 }
                 self.end_get(id, ctx);
                 if !answered {
+                    self.requests.0.finish((key, id), RequestStatus::Failed);
                     self.refuse(requester, &ObjectRequest::Get, ctx);
                 }
             }
@@ -540,6 +551,7 @@ impl Server {
                 }
                 self.close(id);
                 if !answered {
+                    self.requests.0.finish((key, id), RequestStatus::Failed);
                     self.send(requester.0, Dynamo::Stored(requester.1, PutOutcome::Unsure), ctx);
                 }
             }

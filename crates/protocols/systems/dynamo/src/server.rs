@@ -26,6 +26,7 @@ use super::watch::Watch;
 use netsplit_parts::client::ClientMessage;
 use netsplit_parts::deadlines::Deadlines;
 use netsplit_parts::durable::Durable;
+use netsplit_parts::followed_key::RequestLog;
 use netsplit_parts::host::Envelope;
 
 /// The delivery timeout for background messages (ns).
@@ -143,6 +144,7 @@ pub struct Server {
     pub(super) coordinated_requests: u64,
     pub(super) effects: Effects,
     pub(super) recent: DisplayOnly<Recent>,
+    pub(super) requests: DisplayOnly<RequestLog>,
 }
 
 impl Server {
@@ -177,6 +179,7 @@ impl Server {
             coordinated_requests: 0,
             effects: Effects::default(),
             recent: DisplayOnly::default(),
+            requests: DisplayOnly::default(),
         }
     }
 
@@ -385,6 +388,10 @@ impl Node for Server {
             self.guest = Some(self.me.0 - self.plan.zones.len() as u32);
         }
         self.start_background_tasks(ctx);
+    }
+
+    fn keep_display_state(&mut self, crashed: Self) {
+        self.requests.0 = crashed.requests.0.after_crash();
     }
 
     fn recall(&mut self, disk: &Store) -> bool {

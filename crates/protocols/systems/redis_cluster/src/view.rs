@@ -146,8 +146,8 @@ impl Overview for Server {
         Some(ranges.collect())
     }
 
-    fn scene(nodes: &[(usize, &Self)], _: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
-        crate::scene::build(nodes, context).unwrap_or_default()
+    fn scene(nodes: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
+        crate::scene::build(nodes, clients, context).unwrap_or_default()
     }
 
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {

@@ -8,7 +8,8 @@ use crate::gossip::Status;
 use crate::ring::{Plan, Ring, ring_position};
 use crate::server::Server;
 use crate::view;
-use netsplit_parts::names::is_name;
+use netsplit_parts::client::Client;
+use netsplit_parts::followed_key::{FollowedKey, RequestLog, TrackedRequest};
 
 /// The nodes, and the ring as a live member sees it.
 pub(super) struct Cluster<'a> {
@@ -59,34 +60,26 @@ impl<'a> Cluster<'a> {
 }
 
 /// The row that the scene follows.
-pub(super) struct FocusRow {
-    pub key: u64,
-    pub replicas: Vec<u32>,
+pub(super) struct FocusRow<'a> {
+    /// Its key and its replicas.
+    pub followed: FollowedKey<'a>,
+    /// Its latest request.
+    pub request: Option<TrackedRequest>,
     /// The cell with the highest timestamp on any replica.
     pub newest: Option<Cell>,
     /// The row's tombstone, if a replica has purged it.
     purged: Option<Cell>,
 }
 
-impl FocusRow {
-    /// Chooses the named row with the newest write, or else the first generated row.
-    pub fn choose(cluster: &Cluster<'_>) -> Option<Self> {
-        let purges = || cluster.members().filter_map(|(_, server)| server.recent.0.purged);
-        let stored = cluster.members().flat_map(|(_, server)| {
-            let named = server.store.cells.iter().rev().take_while(|(key, _)| is_name(**key));
-            named.map(|(key, cell)| (*key, cell.time))
-        });
-        let requested = cluster.members().flat_map(|(_, server)| server.open.values());
-        let named = stored
-            .chain(requested.map(|in_flight| (in_flight.request.operation.key, u64::MAX)))
-            .chain(purges().map(|(key, cell)| (key, cell.time)))
-            .filter(|(key, _)| is_name(*key));
-        let first = || cluster.members().filter_map(|(_, server)| server.store.cells.keys().next()).min();
-        let key = named.max_by_key(|(_, time)| *time).map(|(key, _)| key).or_else(|| first().copied())?;
-        let replicas = cluster.replicas(key);
-        let newest = replicas.iter().filter_map(|node| cluster.cell(*node, key)).max();
-        let purged = purges().filter(|(purged, _)| *purged == key).map(|(_, cell)| cell).max();
-        Some(Self { key, replicas, newest, purged })
+impl<'a> FocusRow<'a> {
+    pub fn choose(cluster: &Cluster<'a>, clients: &[(usize, &Client)]) -> Self {
+        let followed = FollowedKey::choose(cluster.context, clients, &|key| cluster.replicas(key));
+        let key = followed.key;
+        let request = RequestLog::latest(&mut cluster.members().map(|(_, server)| &server.requests.0), key);
+        let newest = followed.holders.iter().filter_map(|node| cluster.cell(*node, key)).max();
+        let purges = cluster.members().filter_map(|(_, server)| server.recent.0.purged);
+        let purged = purges.filter(|(purged, _)| *purged == key).map(|(_, cell)| cell).max();
+        Self { followed, request, newest, purged }
     }
 
     /// Returns whether a cell was deleted, and no tombstone is left to say so.
@@ -97,12 +90,12 @@ impl FocusRow {
     /// Returns the write that a replica discarded in favor of its current cell.
     pub fn discarded_by(&self, server: &Server) -> Option<Cell> {
         let ShadowedWrite { key, discarded, kept } = server.recent.0.discarded?;
-        (key == self.key && server.store.cells.get(&key) == Some(&kept)).then_some(discarded)
+        (key == self.followed.key && server.store.cells.get(&key) == Some(&kept)).then_some(discarded)
     }
 
     /// Returns the row's tombstone, if this replica purged it and has seen no later write.
     pub fn purged_by(&self, server: &Server) -> Option<Cell> {
         let (key, tombstone) = server.recent.0.purged?;
-        (key == self.key && server.store.cells.get(&key) < Some(&tombstone)).then_some(tombstone)
+        (key == self.followed.key && server.store.cells.get(&key) < Some(&tombstone)).then_some(tombstone)
     }
 }

@@ -6,23 +6,18 @@ use netsplit_sim::{NodeId, text};
 
 use super::cluster::{Cluster, FocusRow};
 use crate::gossip::Status;
-use crate::server::{PendingRequest, RequestState, Server};
+use crate::server::{PendingRequest, Server};
 use netsplit_parts::client::{Client, is_manual};
-use netsplit_parts::names::{format_key, format_value, is_name};
+use netsplit_parts::names::{format_key, format_value};
 
 pub(super) fn node_labels(
     cluster: &Cluster<'_>,
-    row: Option<&FocusRow>,
+    row: &FocusRow<'_>,
     clients: &[(usize, &Client)],
 ) -> Vec<NodeLabel> {
-    let row = row.filter(|row| is_name(row.key));
     let servers = cluster.servers.iter().map(|(index, server)| {
         let node = *index as u32;
-        let state = membership(server)
-            .or_else(|| coordination(server))
-            .or_else(|| hints(cluster, server))
-            .or_else(|| row.map(|row| stored_value(node, server, row)))
-            .unwrap_or_else(|| text!("scene-cassandra-rows", count = server.store.cells.len()).into());
+        let state = membership(server).unwrap_or_else(|| activity(cluster, node, server, row));
         NodeLabel::new(node, text!("scene-kind-node")).state(state)
     });
     let clients = clients.iter().filter_map(|(index, client)| {
@@ -42,34 +37,24 @@ fn membership(server: &Server) -> Option<Note> {
     })
 }
 
-/// Describes the repair or the scripted request that a node is coordinating.
-fn coordination(server: &Server) -> Option<Note> {
+/// Describes a node's repair, its part in the followed row, or the hints that it stores.
+fn activity(cluster: &Cluster<'_>, node: u32, server: &Server, row: &FocusRow<'_>) -> Note {
+    let most_hints = server.store.hints.iter().map(|(target, hints)| (hints.len(), *target)).max();
+    let hints = most_hints.filter(|(count, _)| *count > 0);
     if server.job.is_running() {
-        return Some(Note::new(text!("scene-cassandra-repairing"), Tone::Waiting));
+        Note::new(text!("scene-cassandra-repairing"), Tone::Waiting)
+    } else if hints.is_none() && !row.followed.is_featured {
+        text!("scene-cassandra-rows", count = server.store.cells.len()).into()
+    } else if hints.is_none() && cluster.context.is_story && row.followed.holders.contains(&node) {
+        stored_value(server, row)
+    } else {
+        row.followed.role(node, row.request.as_ref(), hints)
     }
-    let in_flight = server.open.values().find(|in_flight| {
-        is_manual(in_flight.request.operation.number)
-            && !matches!(&in_flight.work, RequestState::Write(write) if write.answered)
-    })?;
-    let text = match &in_flight.work {
-        RequestState::Write(write) => {
-            text!("scene-cassandra-coordinating-write", acks = write.acks, needed = write.needs)
-        }
-        RequestState::Read(_) | RequestState::Paxos => text!("scene-cassandra-coordinating"),
-    };
-    Some(Note::new(text, Tone::Waiting))
 }
 
-fn hints(cluster: &Cluster<'_>, server: &Server) -> Option<Note> {
-    let (target, hints) = server.store.hints.iter().max_by_key(|(_, hints)| hints.len())?;
-    let target = cluster.context.name(*target);
-    (!hints.is_empty()).then(|| text!("scene-cassandra-hints-for", count = hints.len(), node = target).into())
-}
-
-fn stored_value(node: u32, server: &Server, row: &FocusRow) -> Note {
-    let key = format_key(row.key);
-    match server.store.cells.get(&row.key) {
-        _ if !row.replicas.contains(&node) => Note::default(),
+fn stored_value(server: &Server, row: &FocusRow<'_>) -> Note {
+    let key = format_key(row.followed.key);
+    match server.store.cells.get(&row.followed.key) {
         None => text!("scene-cassandra-no-row", key = key).into(),
         Some(cell) if cell.deleted => text!("scene-cassandra-tombstone").into(),
         Some(cell) => {
@@ -96,7 +81,7 @@ fn silent_replica(cluster: &Cluster<'_>, client: NodeId, number: u64) -> Option<
 }
 
 /// Describes a client's latest outcome, if it is worse than the generic label would suggest.
-fn bad_outcome(cluster: &Cluster<'_>, row: Option<&FocusRow>, index: usize, client: &Client) -> Option<Note> {
+fn bad_outcome(cluster: &Cluster<'_>, row: &FocusRow<'_>, index: usize, client: &Client) -> Option<Note> {
     if client.oldest_open().is_some_and(|(operation, _)| is_manual(operation.number)) {
         return None;
     }
@@ -113,7 +98,9 @@ fn bad_outcome(cluster: &Cluster<'_>, row: Option<&FocusRow>, index: usize, clie
             Tone::Bad,
         ));
     }
-    let row = row.filter(|row| row.key == operation.key)?;
+    if row.followed.key != operation.key || !is_manual(operation.number) {
+        return None;
+    }
     let (newest, Outcome::Ok(Some(result))) = (row.newest?, outcome) else { return None };
     let value = format_value(newest.live_value()?);
     let has_discarded = || cluster.members().any(|(_, server)| row.discarded_by(server).is_some());

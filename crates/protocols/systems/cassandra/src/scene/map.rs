@@ -1,4 +1,4 @@
-//! The boxes, the outline around a row's replicas, and the lines of scripted requests.
+//! The boxes, the outline around a row's replicas, and the replays of hints.
 
 use netsplit_sim::scene::{Flow, FlowKind, Group, Outline};
 use netsplit_sim::small::sort;
@@ -6,9 +6,7 @@ use netsplit_sim::text;
 
 use super::cluster::{Cluster, FocusRow};
 use crate::params::Zones;
-use crate::server::{PendingRequest, RequestState};
-use netsplit_parts::client::{Client, is_manual};
-use netsplit_parts::names::{format_key, is_name};
+use netsplit_parts::names::format_key;
 
 /// With more nodes than this, a circle leaves no room for their labels.
 const MAX_CIRCLE: usize = 8;
@@ -45,35 +43,22 @@ pub(super) fn zone_title(cluster: &Cluster<'_>, zone: u16) -> String {
     }
 }
 
-pub(super) fn replica_outline(cluster: &Cluster<'_>, row: &FocusRow) -> Option<Outline> {
-    (is_name(row.key) && row.replicas.len() < cluster.members().count()).then(|| {
-        let label = text!("scene-cassandra-replicas-of", key = format_key(row.key));
-        Outline::new("replicas", label, row.replicas.clone())
+/// Outlines the row's replicas in a story, whose nodes show their values instead of saying that they are replicas.
+pub(super) fn replica_outline(cluster: &Cluster<'_>, row: &FocusRow<'_>) -> Option<Outline> {
+    let is_subset = row.followed.holders.len() < cluster.members().count();
+    (cluster.context.is_story && row.followed.is_featured && is_subset).then(|| {
+        let label = text!("scene-cassandra-replicas-of", key = format_key(row.followed.key));
+        Outline::new("replicas", label, row.followed.holders.clone())
     })
 }
 
-pub(super) fn flows(cluster: &Cluster<'_>, clients: &[(usize, &Client)]) -> Vec<Flow> {
+pub(super) fn hint_replays(cluster: &Cluster<'_>) -> Vec<Flow> {
     let mut flows = Vec::new();
-    for (index, client) in clients {
-        let scripted = client.oldest_open().filter(|(operation, _)| is_manual(operation.number));
-        flows.extend(scripted.map(|(_, coordinator)| Flow::new(*index as u32, coordinator)));
-    }
     for (node, server) in cluster.members().filter(|(node, _)| cluster.is_live(*node)) {
-        let scripted = server.open.values().filter(|in_flight| is_manual(in_flight.request.operation.number));
-        let replicas = scripted.flat_map(contacted_replicas).filter(|replica| *replica != node);
-        flows.extend(replicas.map(|replica| Flow::new(node, replica).hue(node + 1)));
         flows.extend(server.hint_pages.keys().map(|target| {
             let replay = Flow::new(node, *target).id("hint-replay").kind(FlowKind::Pipe);
             replay.label(text!("scene-cassandra-hint-replay")).hue(node + 1)
         }));
     }
     flows
-}
-
-fn contacted_replicas(in_flight: &PendingRequest) -> Vec<u32> {
-    match &in_flight.work {
-        RequestState::Write(write) => write.silent.iter().map(|node| node.0).collect(),
-        RequestState::Read(read) => read.from.iter().take(read.asked).map(|node| node.0).collect(),
-        RequestState::Paxos => Vec::new(),
-    }
 }

@@ -1,10 +1,10 @@
-//! The scene: the nodes in their racks, with the token ring, one row's replicas, or the placement of a few rows.
+//! The scene: the nodes in their racks, with one row's replicas, the token ring, or the placement of a few rows.
 //!
 //! Stories can spotlight these ids:
 //!
 //! - Map: `cluster`, `rack-1` or `datacenter-1` and so on, `replicas` and `hint-replay`.
 //! - Key space board: `key`, `no-quorum`, and `ranges-n1` and so on for the rows.
-//! - Versions board: `current`, `stale`, `tombstone`, `purged`, `resurrected`, `discarded` and `hint`.
+//! - Versions board: `current`, `stale`, `tombstone`, `purged`, `resurrected`, `discarded`, `quorum` and `hint`.
 //! - Placement board: `refused-row`.
 
 mod cluster;
@@ -28,6 +28,7 @@ pub(super) use recent::{HeldUp, Recent, ShadowedWrite};
 /// The name of the total of writes that lost to a higher timestamp.
 pub(crate) const DISCARDED_WRITES: &str = "shadowed";
 
+const BOARDS: [BoardKind; 3] = [BoardKind::Versions, BoardKind::KeySpace, BoardKind::Placement];
 const SECONDS_PER_DAY: u64 = 86_400;
 
 pub(super) fn build(
@@ -37,23 +38,30 @@ pub(super) fn build(
 ) -> Scene {
     let mut scene = Scene::default();
     let Some(cluster) = Cluster::new(servers, context) else { return scene };
-    let row = FocusRow::choose(&cluster);
+    let row = FocusRow::choose(&cluster, clients);
+    let nodes = || cluster.members().map(|(node, _)| node);
     scene.columns = vec![map::boxes(&cluster)];
-    scene.labels = labels::node_labels(&cluster, row.as_ref(), clients);
-    scene.outlines.extend(row.as_ref().and_then(|row| map::replica_outline(&cluster, row)));
-    scene.flows = map::flows(&cluster, clients);
-    match &row {
-        Some(row) if context.wants(BoardKind::Versions) => {
-            versions::add_board(&mut scene, &cluster, row);
-            scene.counters = row_counters(&cluster, row);
+    scene.labels = labels::node_labels(&cluster, &row, clients);
+    scene.outlines.extend(map::replica_outline(&cluster, &row));
+    scene.flows = map::hint_replays(&cluster);
+    // A story that names no board is about the ring.
+    let usual_board = if context.is_story { BoardKind::KeySpace } else { BoardKind::Versions };
+    let board = context.board.filter(|board| BOARDS.contains(board)).unwrap_or(usual_board);
+    match board {
+        BoardKind::Versions => {
+            versions::add_board(&mut scene, &cluster, &row);
+            row.followed.mute_others(&mut scene, &mut nodes());
         }
-        None if context.wants(BoardKind::Versions) => versions::add_empty_board(&mut scene, &cluster),
-        _ if context.wants(BoardKind::Placement) => placement::add_board(&mut scene, &cluster),
-        _ => token_ring::add_board(&mut scene, &cluster, row.as_ref()),
+        BoardKind::Placement => placement::add_board(&mut scene, &cluster),
+        _ => token_ring::add_board(&mut scene, &cluster, &row),
     }
-    if scene.counters.is_empty() {
-        scene.counters = availability_counters(&cluster, clients);
-    }
+    row.followed.show_request(&mut scene, &mut nodes(), row.request.as_ref());
+    row.followed.offer_choices(&mut scene);
+    scene.counters = if context.wants(BoardKind::Versions) {
+        row_counters(&cluster, &row)
+    } else {
+        availability_counters(&cluster, clients)
+    };
     scene
 }
 
@@ -69,8 +77,8 @@ fn availability_counters(cluster: &Cluster<'_>, clients: &[(usize, &Client)]) ->
     ]
 }
 
-fn row_counters(cluster: &Cluster<'_>, row: &FocusRow) -> Vec<Counter> {
-    let cells = || row.replicas.iter().map(|node| cluster.cell(*node, row.key));
+fn row_counters(cluster: &Cluster<'_>, row: &FocusRow<'_>) -> Vec<Counter> {
+    let cells = || row.followed.holders.iter().map(|node| cluster.cell(*node, row.followed.key));
     let days = cluster.plan.config.days;
     if days > 1 {
         // Runs speed up the days in order to show tombstones expiring.
@@ -83,7 +91,8 @@ fn row_counters(cluster: &Cluster<'_>, row: &FocusRow) -> Vec<Counter> {
             Counter::problem(text!("scene-cassandra-resurrected-copies"), resurrected, Tone::Bad),
         ];
     }
-    let replicas = row.replicas.iter().map(|node| (*node, cluster.cell(*node, row.key) == row.newest));
+    let replicas =
+        row.followed.holders.iter().map(|node| (*node, cluster.cell(*node, row.followed.key) == row.newest));
     let hints = cluster.members().map(|(_, server)| server.store.hint_count() as u64).sum();
     let discarded = cluster.context.total(DISCARDED_WRITES);
     vec![

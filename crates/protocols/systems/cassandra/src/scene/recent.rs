@@ -1,9 +1,17 @@
 //! The past events that a node remembers for the scene.
 
-use netsplit_sim::NodeId;
+use netsplit_parts::client::{Request, is_manual};
+use netsplit_parts::followed_key::{RequestKind, RequestLog, RequestStatus};
+use netsplit_sim::history::Function;
+use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::Nanos;
 
 use crate::cells::Cell;
+use crate::ring::ring_position;
+use crate::server::{RequestState, Server};
+
+/// The id of a request that is rejected before it gets one.
+const REJECTED_ID: u64 = 0;
 
 /// A client's operation that had to wait for a silent replica.
 #[derive(Clone, Copy, Debug)]
@@ -30,4 +38,51 @@ pub(crate) struct Recent {
     /// A request that was refused for lack of replicas, and the clock's reading at the time.
     pub refused: Option<(u64, Nanos)>,
     pub held_up: Option<HeldUp>,
+}
+
+impl Server {
+    /// Remembers the start of a request, if the scene may follow its row.
+    pub(crate) fn track_request(
+        &mut self,
+        id: u64,
+        request: &Request,
+        state: &RequestState,
+        ctx: &Ctx<'_, Self>,
+    ) {
+        let kind = match state {
+            RequestState::Write(write) => RequestKind::Write(write.needs),
+            RequestState::Read(read) => RequestKind::Read(read.needs),
+            RequestState::Paxos => RequestKind::Other,
+        };
+        if !self.begin_tracking(id, request, kind, ctx) {
+            return;
+        }
+        let key = request.operation.key;
+        let contacted: Vec<NodeId> = match state {
+            RequestState::Write(write) => write.silent.clone(),
+            RequestState::Read(read) => read.from[..read.needs].to_vec(),
+            RequestState::Paxos => {
+                self.ring.now.replicas(ring_position(key)).filter(|node| self.is_up(*node)).collect()
+            }
+        };
+        contacted.into_iter().for_each(|node| self.requests.0.contact((key, id), node));
+    }
+
+    /// Remembers a request that is rejected because fewer than `needed` replicas are up.
+    pub(crate) fn track_rejection(&mut self, request: &Request, needed: usize, ctx: &Ctx<'_, Self>) {
+        let (key, is_read) = (request.operation.key, request.operation.function == Function::Read);
+        self.recent.0.refused = Some((key, ctx.clock()));
+        let kind = if is_read { RequestKind::Read(needed) } else { RequestKind::Write(needed) };
+        self.begin_tracking(REJECTED_ID, request, kind, ctx);
+        self.requests.0.finish((key, REJECTED_ID), RequestStatus::Rejected);
+    }
+
+    fn begin_tracking(&mut self, id: u64, request: &Request, kind: RequestKind, ctx: &Ctx<'_, Self>) -> bool {
+        let operation = request.operation;
+        let is_tracked = RequestLog::covers(operation.key) || is_manual(operation.number);
+        if is_tracked {
+            self.requests.0.begin((operation.key, id), (request.client, self.me), kind, ctx.time_for_scene());
+        }
+        is_tracked
+    }
 }

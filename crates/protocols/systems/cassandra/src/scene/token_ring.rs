@@ -7,7 +7,7 @@ use netsplit_sim::text;
 use super::cluster::{Cluster, FocusRow};
 use super::placement::layout;
 use crate::ring::{Tokens, ring_position};
-use netsplit_parts::names::{format_key, is_name};
+use netsplit_parts::names::format_key;
 
 /// The axis uses the upper half of a token's bits.
 const SHIFT: u32 = 32;
@@ -27,16 +27,16 @@ struct Slice {
     replicas: Vec<u32>,
 }
 
-pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, row: Option<&FocusRow>) {
+pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, row: &FocusRow<'_>) {
     let slices = slices(&cluster.ring.now);
     let mut tracks = Tracks::new(text!("scene-cassandra-ring"), 0, AXIS_END).subtitle(layout(cluster));
     tracks.rows.push(owner_row(cluster, &slices));
     let shows_all = cluster.members().count() <= MAX_NODE_ROWS;
     let nodes = cluster.members().map(|(node, _)| node).filter(|node| shows_all || !cluster.is_live(*node));
     tracks.rows.extend(nodes.take(MAX_NODE_ROWS).map(|node| node_row(cluster, &slices, node)));
-    if let Some(row) = row.filter(|row| is_name(row.key)) {
-        let label = text!("scene-cassandra-token-of", key = format_key(row.key));
-        tracks.markers.push(Marker::line(ring_position(row.key) >> SHIFT, label).id("key"));
+    if row.followed.is_featured {
+        let label = text!("scene-cassandra-token-of", key = format_key(row.followed.key));
+        tracks.markers.push(Marker::line(ring_position(row.followed.key) >> SHIFT, label).id("key"));
     }
     scene.board = Some(Board::Ring(tracks));
     scene.legend = vec![

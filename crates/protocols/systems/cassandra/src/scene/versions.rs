@@ -1,81 +1,179 @@
-//! The versions board: what each replica stores for one row, and what it has thrown away.
+//! The versions board: where one row lives on the ring, what each replica stores and did, the quorum of the latest
+//! request, and the hints.
 
-use netsplit_sim::scene::{Board, Chip, Column, Fill, Header, Note, Row, Scene, Table, Tone, duration};
+use netsplit_sim::scene::{
+    Board, Chip, Column, Fill, Header, Note, Row, Scene, Section, SectionForm, Table, Tone, count, duration,
+};
 use netsplit_sim::text;
 use netsplit_sim::time::SECOND;
 
 use super::SECONDS_PER_DAY;
 use super::cluster::{Cluster, FocusRow};
 use crate::cells::Cell;
+use crate::params::Level;
+use crate::ring::ring_position;
 use crate::server::Server;
+use netsplit_parts::followed_key::{RequestKind, TrackedRequest};
 use netsplit_parts::names::{format_key, format_value};
 
 const VALUE_HUE: u32 = 1;
+const HINT_HUE: u32 = 2;
 const TOMBSTONE_HUE: u32 = 4;
 /// The number of a node's newest hints per target that are searched for the row.
 const HINTS_SEARCHED: usize = 64;
+/// The most hints that are drawn one by one.
+const MAX_HINT_CHIPS: usize = 24;
 
-pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, row: &FocusRow) {
-    let mut table = table(text!("scene-cassandra-versions", key = format_key(row.key)));
+pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, row: &FocusRow<'_>) {
     let config = &cluster.plan.config;
-    if config.days > 1 {
-        table.subtitle = text!("scene-cassandra-grace", count = config.gc_grace / SECOND / SECONDS_PER_DAY);
-    }
-    let (replicas, others): (Vec<_>, Vec<_>) =
-        cluster.members().partition(|(node, _)| row.replicas.contains(node));
-    table.rows.extend(replicas.iter().map(|(node, server)| replica_row(*node, server, row)));
-    for (node, server) in replicas.iter().chain(&others) {
-        table.rows.extend(hint_rows(cluster, *node, server, row));
-    }
+    let subtitle = if config.days > 1 {
+        text!("scene-cassandra-grace", count = config.gc_grace / SECOND / SECONDS_PER_DAY)
+    } else {
+        text!("scene-cassandra-highest-wins")
+    };
+    let title = text!("scene-cassandra-versions", key = format_key(row.followed.key));
+    let mut table = Table::new(title, vec![Column::default()]).subtitle(subtitle);
+    let replicas = cluster.members().filter(|(node, _)| row.followed.holders.contains(node));
+    table.rows.extend(replicas.map(|(node, server)| replica_row(cluster, node, server, row)));
     if table.rows.iter().any(|row| row.cells.get(1).is_some_and(|chips| !chips.is_empty())) {
-        table.columns.push(Column::new(Header::new(text!("scene-cassandra-thrown-away"))));
+        let names = [text!("scene-cassandra-stored"), text!("scene-cassandra-thrown-away")];
+        table.columns = names.map(|name| Column::new(Header::new(name))).into();
     } else {
         table.rows.iter_mut().for_each(|row| row.cells.truncate(1));
     }
-    show(scene, table);
-}
+    // A story shows the ring on a board of its own.
+    table.sections.extend((!cluster.context.is_story).then(|| ring_section(cluster, row)));
+    table.sections.extend([quorum_section(cluster, row), hint_section(cluster, row)]);
 
-/// Shows the board before the first write.
-pub(super) fn add_empty_board(scene: &mut Scene, cluster: &Cluster<'_>) {
-    let mut table = table(text!("scene-cassandra-no-rows"));
-    let nodes = cluster.members().take(cluster.plan.copies() as usize);
-    table.rows.extend(nodes.map(|(node, _)| Row::new(Header::node(node), vec![Vec::new()])));
-    show(scene, table);
-}
-
-fn table(title: String) -> Table {
-    let stored = Column::new(Header::new(text!("scene-cassandra-stored")));
-    Table::new(title, vec![stored]).subtitle(text!("scene-cassandra-highest-wins"))
-}
-
-fn show(scene: &mut Scene, table: Table) {
-    scene.board = Some(Board::Versions(table));
-    scene.legend = vec![
-        Chip::new(text!("scene-cassandra-legend-value")).hue(VALUE_HUE).fill(Fill::Tinted),
-        Chip::new(text!("scene-cassandra-legend-tombstone")).hue(TOMBSTONE_HUE).fill(Fill::Tinted),
-        Chip::new(text!("scene-cassandra-legend-hint")).hue(VALUE_HUE).fill(Fill::Pending),
-        Chip::new(text!("scene-cassandra-thrown-away")).fill(Fill::Lost),
+    let mut legend = vec![
+        Chip::new(text!("scene-cassandra-legend-value")).hue(VALUE_HUE),
+        Chip::new(text!("scene-cassandra-legend-stale")).fill(Fill::Tinted).tone(Tone::Warning),
+        hint_chip(text!("scene-cassandra-legend-hint")),
     ];
+    if row.newest.is_some_and(|cell| cell.deleted) {
+        legend.push(Chip::new(text!("scene-cassandra-legend-tombstone")).hue(TOMBSTONE_HUE));
+    }
+    if table.columns.len() > 1 {
+        legend.push(Chip::new(text!("scene-cassandra-thrown-away")).fill(Fill::Lost));
+    }
+    (scene.board, scene.legend) = (Some(Board::Versions(table)), legend);
+    for label in scene.labels.iter_mut().filter(|label| row.followed.holders.contains(&label.node)) {
+        label.hue = Some(VALUE_HUE);
+    }
 }
 
-fn replica_row(node: u32, server: &Server, row: &FocusRow) -> Row {
-    let (stored, mut note) = stored_chip(server.store.cells.get(&row.key), row);
+fn ring_section(cluster: &Cluster<'_>, row: &FocusRow<'_>) -> Section {
+    let (tokens, position) = (&cluster.ring.now, ring_position(row.followed.key));
+    let owners: Vec<u32> = tokens.spans().map(|(_, owner)| owner).collect();
+    let first = tokens.spans().take_while(|((_, token), _)| *token < position).count();
+    row.followed.ring_walk(&owners, first, |_| VALUE_HUE)
+}
+
+fn quorum_section(cluster: &Cluster<'_>, row: &FocusRow<'_>) -> Section {
+    let (config, request) = (&cluster.plan.config, row.request.as_ref());
+    let kind = request.map(|request| request.kind);
+    // A node can have consistency levels of its own.
+    let config = request
+        .and_then(|request| cluster.server(request.coordinator))
+        .map_or(config, |server| &server.config);
+    let level = if matches!(kind, Some(RequestKind::Read(_))) { config.read } else { config.write };
+    let name = match level {
+        _ if kind == Some(RequestKind::Other) => "SERIAL",
+        Level::One => "ONE",
+        Level::Quorum => "QUORUM",
+        Level::LocalQuorum => "LOCAL_QUORUM",
+        Level::All => "ALL",
+        Level::Any => "ANY",
+    };
+    let total =
+        if level == Level::LocalQuorum { config.replication as usize } else { row.followed.holders.len() };
+    let section = TrackedRequest::quorum_section(request, name.to_owned(), total, cluster.context);
+    let live = row.followed.holders.iter().filter(|node| cluster.is_live(**node)).count();
+    match kind {
+        Some(RequestKind::Other) => section.remark(text!("scene-cassandra-uses-paxos")),
+        // With these levels, it matters which replicas are down, or not at all.
+        _ if matches!(level, Level::LocalQuorum | Level::Any) || live == row.followed.holders.len() => {
+            section
+        }
+        Some(RequestKind::Read(needed) | RequestKind::Write(needed)) if live <= needed => {
+            section.remark(if live == needed {
+                text!("scene-cassandra-no-spare")
+            } else {
+                text!("scene-cassandra-too-few-up")
+            })
+        }
+        _ => section,
+    }
+}
+
+/// Shows the hints of all nodes for one of the row's replicas: the one that has missed the most writes.
+fn hint_section(cluster: &Cluster<'_>, row: &FocusRow<'_>) -> Section {
+    let header = Header::new(text!("scene-cassandra-hints"));
+    let stores = |target: u32| {
+        cluster.members().filter_map(move |(node, server)| Some((node, server.store.hints.get(&target)?)))
+    };
+    let totals = row
+        .followed
+        .holders
+        .iter()
+        .map(|target| (stores(*target).map(|(_, hints)| hints.len()).sum(), *target));
+    let Some((total @ 1.., target)): Option<(usize, u32)> = totals.max() else {
+        return Section::new(header, SectionForm::Backlog, Vec::new())
+            .remark(text!("scene-cassandra-no-hints"));
+    };
+    let for_row = stores(target).filter_map(|(node, hints)| {
+        Some((
+            hints.values().rev().take(HINTS_SEARCHED).find(|hint| hint.key == row.followed.key)?.cell,
+            node,
+        ))
+    });
+    let newest = for_row.max().map(|(cell, node)| {
+        let label = cell.live_value().map_or_else(
+            || text!("scene-cassandra-tombstone"),
+            |value| format!("{} = {}", format_key(row.followed.key), format_value(value)),
+        );
+        hint_chip(label)
+            .id("hint")
+            .detail(text!("scene-cassandra-hint-on", node = cluster.context.name(node)))
+    });
+    let mut chips =
+        vec![hint_chip(String::new()); (total - usize::from(newest.is_some())).min(MAX_HINT_CHIPS)];
+    chips.extend(newest);
+    let node = cluster.context.name(target);
+    Section::new(header.note(text!("scene-cassandra-hints-target", node = node)), SectionForm::Backlog, chips)
+        .remark(text!(
+            "scene-cassandra-missed-writes",
+            count = total,
+            number = count(total as u64),
+            node = node
+        ))
+}
+
+fn hint_chip(label: String) -> Chip {
+    Chip::new(label).hue(HINT_HUE).fill(Fill::Pending)
+}
+
+fn replica_row(cluster: &Cluster<'_>, node: u32, server: &Server, row: &FocusRow<'_>) -> Row {
+    let cell = server.store.cells.get(&row.followed.key);
+    let (stored, mut note) = stored_chip(cell, row);
     let mut thrown_away = Vec::new();
     if let Some(cell) = row.discarded_by(server) {
         thrown_away.push(chip(&cell).id("discarded").fill(Fill::Lost));
         note = Note::new(text!("scene-cassandra-lower-timestamp"), Tone::Bad);
     } else if let Some(tombstone) = row.purged_by(server) {
         thrown_away.push(chip(&tombstone).id("purged").fill(Fill::Lost));
-        if server.store.cells.get(&row.key).is_some_and(|cell| row.is_resurrected(cell)) {
+        if cell.is_some_and(|cell| row.is_resurrected(cell)) {
             note = Note::new(text!("scene-cassandra-back-after-purge"), Tone::Bad);
         } else if note.text.is_empty() {
             note = text!("scene-cassandra-purged").into();
         }
+    } else if let Some(request) = row.request.as_ref().filter(|_| note.tone != Tone::Bad) {
+        note = request.replica_note(node, cell.copied() == row.newest, cluster.context).unwrap_or(note);
     }
     Row::new(Header::node(node), vec![vec![stored], thrown_away]).note(note)
 }
 
-fn stored_chip(cell: Option<&Cell>, row: &FocusRow) -> (Chip, Note) {
+fn stored_chip(cell: Option<&Cell>, row: &FocusRow<'_>) -> (Chip, Note) {
     let stale = || Note::new(text!("scene-cassandra-stale"), Tone::Warning);
     match cell {
         None => {
@@ -88,21 +186,11 @@ fn stored_chip(cell: Option<&Cell>, row: &FocusRow) -> (Chip, Note) {
             chip(cell).id("resurrected").tone(Tone::Warning),
             Note::new(text!("scene-cassandra-was-deleted"), Tone::Bad),
         ),
-        Some(cell) => (chip(cell).id(if cell.deleted { "tombstone" } else { "current" }), Note::default()),
+        Some(cell) => (
+            chip(cell).id(if cell.deleted { "tombstone" } else { "current" }).fill(Fill::Solid),
+            Note::default(),
+        ),
     }
-}
-
-/// Returns a row for each replica for which this node holds a hint.
-fn hint_rows(cluster: &Cluster<'_>, node: u32, server: &Server, row: &FocusRow) -> Vec<Row> {
-    let rows = server.store.hints.iter().filter_map(|(target, hints)| {
-        let hint = hints.values().rev().take(HINTS_SEARCHED).find(|hint| hint.key == row.key)?;
-        let header =
-            Header::node(node).label(text!("scene-cassandra-hint-on", node = cluster.context.name(node)));
-        let note = text!("scene-cassandra-waiting-for", node = cluster.context.name(*target));
-        let cells = vec![vec![chip(&hint.cell).id("hint").fill(Fill::Pending)], Vec::new()];
-        Some(Row::new(header, cells).note(Note::new(note, Tone::Waiting)))
-    });
-    rows.collect()
 }
 
 fn chip(cell: &Cell) -> Chip {

@@ -7,17 +7,20 @@
 //! - `transfer`: the pipes from old owners to new ones
 //! - `unavailable`: the ranges whose owner is down
 //! - `hot-key`: the key that a hot key fault favors
-//! - `key-x`: the key x, if there are few clients and one of them used it last
+//! - `key`: the key that the scene follows
+//! - `key-x`: in a story, the key x, if there are few clients and one of them used it last
 
 mod ring;
 
 use netsplit_parts::client::Client;
+use netsplit_parts::followed_key::{FollowedKey, RequestLog};
 use netsplit_parts::host::{ClientTotals, Overview};
+use netsplit_parts::names::format_key;
 use netsplit_sim::scene::{
     Counter, Flow, FlowKind, Group, NodeLabel, Note, Scene, SceneContext, Tone, count, decimal,
 };
 use netsplit_sim::text;
-use netsplit_sim::view::KeyMovement;
+use netsplit_sim::view::{KeyMovement, RingArc};
 
 use crate::Shard;
 use crate::ownership::Rings;
@@ -40,19 +43,36 @@ pub(crate) fn build(
         .collect();
     let total_requests: u64 = servers.iter().map(|server| requests(server, context)).sum();
 
+    let followed = FollowedKey::choose(context, clients, &|key| Vec::from_iter(owner(&overview.ring, key)));
+
     let mut scene = Scene::default();
     let order = ring_order(rings, nodes.len());
     scene.columns.push(Group::boxed("cluster", text!("scene-cluster")).nodes(order).circle());
     for server in &servers {
         let node = server.ownership.me;
         let label = NodeLabel::new(node, text!("scene-kind-node"));
-        scene.labels.push(label.state(server_state(server, &servers, total_requests, context)));
+        scene.labels.push(label.state(server_state(server, &servers, total_requests, &followed, context)));
         let pipe = |source: &u32| Flow::new(*source, node).id("transfer").kind(FlowKind::Pipe).hue(node + 1);
         scene.flows.extend(server.transfers.keys().map(pipe));
     }
-    ring::add_board(&mut scene, &overview.ring, &servers, clients, context);
+    ring::add_board(&mut scene, &overview.ring, &servers, clients, &followed, context);
+    let request =
+        RequestLog::latest(&mut servers.iter().map(|server| &server.entered_requests.0), followed.key);
+    followed.show_request(
+        &mut scene,
+        &mut servers.iter().map(|server| server.ownership.me),
+        request.as_ref(),
+    );
+    followed.offer_choices(&mut scene);
     scene.counters = counters(&servers, overview.split.moved, total_requests, context);
     Some(scene)
+}
+
+/// Returns the node that serves a key, or would if it were up. The first arc wraps around.
+fn owner(arcs: &[RingArc], key: u64) -> Option<u32> {
+    let position = Rings::position(key) >> 32;
+    let arc = arcs.get(arcs.partition_point(|arc| u64::from(arc.to) < position)).or(arcs.first())?;
+    Some(arc.moving_from.unwrap_or(arc.owner))
 }
 
 /// Orders the nodes by their first point on the ring.
@@ -72,13 +92,16 @@ fn requests(server: &Shard, context: &SceneContext<'_>) -> u64 {
 }
 
 fn key_count(server: &Shard) -> String {
-    text!(
-        "scene-hash-ring-keys",
-        keys = count(server.items.len().saturating_sub(server.orphaned_keys) as u64)
-    )
+    count(server.items.len().saturating_sub(server.orphaned_keys) as u64)
 }
 
-fn server_state(server: &Shard, servers: &[&Shard], total_requests: u64, context: &SceneContext<'_>) -> Note {
+fn server_state(
+    server: &Shard,
+    servers: &[&Shard],
+    total_requests: u64,
+    followed: &FollowedKey<'_>,
+    context: &SceneContext<'_>,
+) -> Note {
     let rate = requests(server, context);
     if server.has_left() {
         text!("scene-hash-ring-left").into()
@@ -94,8 +117,11 @@ fn server_state(server: &Shard, servers: &[&Shard], total_requests: u64, context
             text!("scene-hash-ring-requests", rate = count(rate)),
             if is_hot { Tone::Warning } else { Tone::Normal },
         )
+    } else if followed.is_featured_on(server.ownership.me) {
+        let (key, keys) = (format_key(followed.key), key_count(server));
+        followed.state(server.ownership.me, text!("scene-hash-ring-owner-of", key = key, keys = keys))
     } else {
-        key_count(server).into()
+        text!("scene-hash-ring-keys", keys = key_count(server)).into()
     }
 }
 

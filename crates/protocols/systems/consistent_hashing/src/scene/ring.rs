@@ -1,6 +1,7 @@
 //! The board that shows the hash ring, and below it each node's ranges.
 
 use netsplit_parts::client::Client;
+use netsplit_parts::followed_key::FollowedKey;
 use netsplit_parts::names::format_key;
 use netsplit_sim::scene::{
     Board, Chip, Fill, Header, Marker, Scene, SceneContext, Span, Tone, Track, Tracks,
@@ -37,6 +38,7 @@ pub(super) fn add_board(
     arcs: &[RingArc],
     servers: &[&Shard],
     clients: &[(usize, &Client)],
+    followed: &FollowedKey<'_>,
     context: &SceneContext<'_>,
 ) {
     let Some(first) = servers.first() else { return };
@@ -69,7 +71,7 @@ pub(super) fn add_board(
             add(original, Span::bar(from, to).fill(Fill::Missing));
         }
     }
-    tracks.markers = key_markers(clients, context);
+    tracks.markers = key_markers(clients, followed, context);
     scene.board = Some(Board::Ring(tracks));
     scene.legend = vec![
         Chip::new(text!("scene-hash-ring-legend-owned")).hue(1),
@@ -79,18 +81,27 @@ pub(super) fn add_board(
     ];
 }
 
-fn key_markers(clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Vec<Marker> {
+fn key_markers(
+    clients: &[(usize, &Client)],
+    followed: &FollowedKey<'_>,
+    context: &SceneContext<'_>,
+) -> Vec<Marker> {
     let (traffic, position) = (&context.core.traffic, |key: u64| Rings::position(key) >> 32);
+    let followed_marker = followed.marker(position(followed.key));
     if traffic.hot_permille > 0 {
         let label = text!(
             "scene-hash-ring-hot-key",
             key = format_key(traffic.hot_key),
             percent = traffic.hot_permille / 10
         );
-        return vec![Marker::line(position(traffic.hot_key), label).id("hot-key").tone(Tone::Warning)];
+        let hot_marker = Marker::line(position(traffic.hot_key), label).id("hot-key").tone(Tone::Warning);
+        return [hot_marker]
+            .into_iter()
+            .chain(followed_marker.filter(|_| followed.key != traffic.hot_key))
+            .collect();
     }
-    if clients.len() > MAX_MARKED_CLIENTS {
-        return Vec::new();
+    if !context.is_story || clients.len() > MAX_MARKED_CLIENTS {
+        return Vec::from_iter(followed_marker);
     }
     let latest_key = |(_, client): &(usize, &Client)| {
         let open = client.oldest_open().map(|(operation, _)| operation);

@@ -12,7 +12,8 @@ use crate::server::Server;
 use crate::version::{Versions, digest_of, merged, tombstones, union, visible_items};
 use crate::view;
 use netsplit_parts::client::Client;
-use netsplit_parts::names::{format_value, is_name};
+use netsplit_parts::followed_key::{FollowedKey, RequestLog, TrackedRequest};
+use netsplit_parts::names::format_value;
 
 /// A cart with more items than this is described by their number.
 const MAX_LISTED_ITEMS: usize = 3;
@@ -24,7 +25,10 @@ pub(super) struct Cart<'a> {
     pub context: &'a SceneContext<'a>,
     pub config: &'a Config,
     pub ring: &'a Ring,
+    pub followed: FollowedKey<'a>,
     pub key: u64,
+    /// Its latest request.
+    pub request: Option<TrackedRequest>,
     pub partition: u32,
     /// The first N nodes of its preference list.
     pub homes: &'a [u32],
@@ -46,7 +50,9 @@ impl<'a> Cart<'a> {
     ) -> Option<Self> {
         let up: Vec<bool> = (0..=servers.last()?.0).map(|node| context.is_up(node as u32)).collect();
         let (ring, config) = (view::newest_ring(servers, &up)?, &servers.first()?.1.plan.config);
-        let key = focus_key(servers, clients);
+        let homes_of = |key: u64| ring.homes(ring.partition(ring_position(key))).to_vec();
+        let followed = FollowedKey::choose(context, clients, &homes_of);
+        let key = followed.key;
         let partition = ring.partition(ring_position(key));
         let merge = |all, (_, server): &(usize, &Server)| {
             merged(&all, &server.local_versions(key), config.versioning)
@@ -56,7 +62,9 @@ impl<'a> Cart<'a> {
             context,
             config,
             ring,
+            followed,
             key,
+            request: RequestLog::latest(&mut servers.iter().map(|(_, server)| &server.requests.0), key),
             partition,
             homes: ring.homes(partition),
             latest: servers.iter().fold(Versions::default(), merge),
@@ -121,13 +129,6 @@ impl<'a> Cart<'a> {
     pub fn has_removals(&self) -> bool {
         self.edits.values().any(|edit| edit.is_removal)
     }
-}
-
-/// Chooses the named cart that was used last, or else the first generated one.
-fn focus_key(servers: &[(usize, &Server)], clients: &[(usize, &Client)]) -> u64 {
-    let mut open = clients.iter().filter_map(|(_, client)| Some(client.oldest_open()?.0.key));
-    let edits = servers.iter().filter_map(|(_, server)| server.recent.0.edits.last());
-    open.find(|key| is_name(*key)).or(edits.max_by_key(|edit| edit.time).map(|edit| edit.key)).unwrap_or(0)
 }
 
 fn last_edits(servers: &[(usize, &Server)], key: u64) -> Map<u64, Edit> {

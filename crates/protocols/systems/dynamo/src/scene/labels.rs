@@ -7,7 +7,7 @@ use netsplit_sim::text;
 use super::cart::{Cart, describe, list};
 use crate::server::Server;
 use netsplit_parts::client::{Client, is_manual};
-use netsplit_parts::names::{format_value, is_name};
+use netsplit_parts::names::format_value;
 
 pub(super) fn node_labels(cart: &Cart<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabel> {
     let nodes = cart.nodes().map(|(node, server)| {
@@ -24,10 +24,15 @@ fn node_state(cart: &Cart<'_>, node: u32, server: &Server) -> Note {
     if !cart.ring.members.contains(&node) {
         return text!("scene-dynamo-not-member").into();
     }
+    if !cart.context.is_story {
+        let home = server.store.hints.keys().next().map(|(home, _)| *home);
+        let count = server.store.hints.keys().filter(|(other, _)| Some(*other) == home).count();
+        return cart.followed.role(node, cart.request.as_ref(), home.map(|home| (count, home)));
+    }
     if let Some((home, _)) = server.store.hints.keys().next() {
         return Note::new(text!("scene-dynamo-hint-for", node = cart.context.name(*home)), Tone::Waiting);
     }
-    if !is_name(cart.key) {
+    if !cart.followed.is_featured {
         return text!("scene-dynamo-carts", count = server.store.objects.len()).into();
     }
     let versions = cart.stored_on(node);

@@ -19,7 +19,6 @@ use netsplit_sim::scene::{BoardKind, Counter, Flow, Group, Outline, Scene, Scene
 use netsplit_sim::text;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
-use super::coordinate::RequestState;
 use super::server::Server;
 use cart::Cart;
 use netsplit_parts::client::Client;
@@ -41,13 +40,15 @@ pub(super) fn build(
     let cluster = Group::boxed("cluster", text!("scene-cluster")).note(quorums);
     scene.columns = vec![cluster.nodes(cart.nodes().map(|(node, _)| node)).circle()];
     scene.labels = labels::node_labels(&cart, clients);
-    if is_name(cart.key) {
+    scene.flows = repair_flows(&cart);
+    // Outside a story, the nodes say that they are replicas.
+    if context.is_story && cart.followed.is_featured {
         let names: Vec<&str> = cart.homes.iter().map(|node| context.name(*node)).collect();
         let label = text!("scene-dynamo-preference-list", nodes = names.join(" "));
         scene.outlines.push(Outline::new("preference-list", label, cart.homes.to_vec()));
-        scene.flows = flows(&cart);
     }
     scene.counters = counters(&cart);
+    let nodes = || cart.nodes().map(|(node, _)| node);
     if context.wants(BoardKind::KeySpace) {
         partitions::add_board(&mut scene, &cart);
     } else if let Some(merge) = merge::latest(&cart) {
@@ -55,30 +56,18 @@ pub(super) fn build(
     } else {
         versions::add_board(&mut scene, &cart);
     }
+    if !context.wants(BoardKind::KeySpace) {
+        cart.followed.mute_others(&mut scene, &mut nodes());
+    }
+    cart.followed.show_request(&mut scene, &mut nodes(), cart.request.as_ref());
+    cart.followed.offer_choices(&mut scene);
     scene
 }
 
-/// Returns arrows for the requests and repairs that concern the cart.
-fn flows(cart: &Cart<'_>) -> Vec<Flow> {
+/// Returns arrows for the repairs that concern the cart.
+fn repair_flows(cart: &Cart<'_>) -> Vec<Flow> {
     let mut flows = Vec::new();
     for (node, server) in cart.nodes().filter(|(node, _)| cart.context.is_up(*node)) {
-        for pending in server.open.values().filter(|pending| pending.key == cart.key) {
-            let (targets, label): (Vec<u32>, _) = match &pending.work {
-                RequestState::Get { answered: true, .. } | RequestState::Put { answered: true, .. } => {
-                    continue;
-                }
-                RequestState::Get { waiting, .. } => {
-                    (waiting.iter().map(|node| node.0).collect(), "get".to_owned())
-                }
-                RequestState::Put { waiting, .. } => {
-                    (waiting.iter().map(|it| it.node.0).collect(), "put".to_owned())
-                }
-                RequestState::Elsewhere { to, .. } => (vec![to.0], text!("scene-dynamo-forwarded")),
-            };
-            flows.push(Flow::new(pending.asker.0.0, node));
-            let others = targets.into_iter().filter(|target| *target != node);
-            flows.extend(others.map(|target| Flow::new(node, target).label(label.clone()).hue(node + 1)));
-        }
         let now = cart.context.status(node).elapsed;
         let repair = cart.repair_of(server).filter(|repair| now < repair.elapsed + REPAIR_VISIBLE);
         flows.extend(repair.map(|repair| {

@@ -7,12 +7,16 @@ use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::text;
 use netsplit_sim::time::Nanos;
 
+use crate::coordinate::RequestState;
 use crate::server::Server;
 use crate::version::{Version, Versions, digest_of};
 use netsplit_parts::client::{Answer, is_manual};
+use netsplit_parts::followed_key::{RequestKind, RequestLog, RequestStatus};
 use netsplit_parts::names::is_name;
 
 const MAX_EDITS: usize = 32;
+/// The id of a request that is rejected before it gets one.
+const REJECTED_ID: u64 = 0;
 
 /// The latest events that concern carts with a name, which are the ones that stories and users work on.
 #[derive(Clone, Debug, Default)]
@@ -128,6 +132,42 @@ impl Recent {
 }
 
 impl Server {
+    /// Remembers the start of a request, given by its key and id, if the scene may follow its cart.
+    pub(crate) fn track_request(
+        &mut self,
+        request: (u64, u64),
+        sender: NodeId,
+        state: &RequestState,
+        ctx: &Ctx<'_, Self>,
+    ) {
+        if !RequestLog::covers(request.0) {
+            return;
+        }
+        let (kind, contacted) = match state {
+            RequestState::Get { waiting, needs, .. } => (RequestKind::Read(*needs), waiting.clone()),
+            RequestState::Put { waiting, needs, .. } => {
+                (RequestKind::Write(*needs), waiting.iter().map(|holder| holder.node).collect())
+            }
+            RequestState::Elsewhere { to, .. } => (RequestKind::Other, vec![*to]),
+        };
+        self.requests.0.begin(request, (sender, self.me), kind, ctx.time_for_scene());
+        contacted.into_iter().for_each(|node| self.requests.0.contact(request, node));
+    }
+
+    /// Remembers a request that is rejected because too few nodes are healthy.
+    pub(crate) fn track_rejection(
+        &mut self,
+        key: u64,
+        sender: NodeId,
+        kind: RequestKind,
+        ctx: &Ctx<'_, Self>,
+    ) {
+        if RequestLog::covers(key) {
+            self.requests.0.begin((key, REJECTED_ID), (sender, self.me), kind, ctx.time_for_scene());
+            self.requests.0.finish((key, REJECTED_ID), RequestStatus::Rejected);
+        }
+    }
+
     /// Merges versions from a repair into the store, like [`Server::store_versions`], and remembers their source.
     pub(crate) fn store_repair(
         &mut self,

@@ -7,6 +7,7 @@ use super::cart::{Cart, describe_stored, list};
 use crate::params::Versioning;
 use crate::server::Server;
 use crate::version::{Version, format_clock};
+use netsplit_parts::followed_key::{RequestKind, TrackedRequest};
 use netsplit_parts::names::format_key;
 
 /// The number of nodes after the first N that get a row even while they hold nothing.
@@ -35,6 +36,19 @@ pub(super) fn add_board(scene: &mut Scene, cart: &Cart<'_>) {
     if cart.config.anti_entropy && !cart.config.hinted_handoff {
         let header = Header::new(text!("scene-dynamo-merkle-root")).id("merkle-root");
         add_column(header, &|server| merkle_root(cart, server));
+    }
+    // The stories are about the versions, which need all of the space.
+    if !cart.context.is_story {
+        let request = cart.request.as_ref();
+        let name = match request.map(|request| request.kind) {
+            Some(RequestKind::Read(_)) => text!("scene-dynamo-read-quorum"),
+            Some(RequestKind::Write(_)) => text!("scene-dynamo-write-quorum"),
+            _ => text!("scene-dynamo-quorum"),
+        };
+        table.sections = vec![
+            cart.followed.ring_walk(&cart.ring.owners, cart.partition as usize, |node| node + 1),
+            TrackedRequest::quorum_section(request, name, cart.homes.len(), cart.context),
+        ];
     }
     scene.board = Some(Board::Versions(table.subtitle(subtitle)));
     let hue = cart.latest.first().map_or(1, |version| version.own.name.node + 1);
@@ -69,6 +83,8 @@ fn row(cart: &Cart<'_>, node: u32, server: &Server) -> Row {
 
 fn note(cart: &Cart<'_>, node: u32, server: &Server) -> Note {
     let stored = cart.stored_on(node);
+    let request = cart.request.as_ref().filter(|_| !cart.context.is_story);
+    let request_note = |is_current: bool| request?.replica_note(node, is_current, cart.context);
     if let Some((home, _)) = cart.hints_on(server).next() {
         Note::new(text!("scene-dynamo-hint-for", node = cart.context.name(home)), Tone::Waiting)
     } else if !cart.homes.contains(&node) {
@@ -80,11 +96,12 @@ fn note(cart: &Cart<'_>, node: u32, server: &Server) -> Note {
     } else if !cart.lost_items.is_empty() {
         Note::new(text!("scene-dynamo-item-lost", items = list(&cart.lost_items)), Tone::Bad)
     } else if stored == cart.latest {
-        cart.repair_of(server).map(|repair| Note::new(repair.kind.name(), Tone::Good)).unwrap_or_default()
+        let repair = cart.repair_of(server).map(|repair| Note::new(repair.kind.name(), Tone::Good));
+        repair.or_else(|| request_note(true)).unwrap_or_default()
     } else if stored.first().is_some_and(|version| !is_stale(cart, version)) {
         Note::new(text!("scene-dynamo-diverged"), Tone::Warning)
     } else {
-        Note::new(text!("scene-dynamo-stale"), Tone::Warning)
+        request_note(false).unwrap_or_else(|| Note::new(text!("scene-dynamo-stale"), Tone::Warning))
     }
 }
 

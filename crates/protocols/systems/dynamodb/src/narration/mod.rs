@@ -49,7 +49,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let members: Vec<_> =
         context.servers::<Member>().into_iter().map(|(node, it)| (node as usize, it)).collect();
     let Some(server) = members.iter().find_map(|(_, member)| member.storage()) else { return };
-    let cluster = Cluster { members: &members, plan: &server.plan, context };
+    let cluster = Cluster { members: &members, plan: &server.plan, context, key: None };
     let layout = cluster.plan;
     // The index into this list is a partition's global number.
     let partitions: Vec<Partition<'_>> = (0..layout.regions.len() as u32 * layout.groups())

@@ -52,8 +52,10 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
         vec![range_row(cluster, &loads), usage_row(cluster, &loads), throttled_row(cluster, &loads), table];
     board.markers.extend(loads.iter().filter_map(|load| load.hot_key).map(|key| {
         let label = text!("scene-dynamodb-hot-key", key = format_key(key));
-        Marker::pointer(Layout::hash(key) >> (u64::BITS - HASH_BITS), label).id("hot-key").tone(Tone::Warning)
+        Marker::pointer(position(key), label).id("hot-key").tone(Tone::Warning)
     }));
+    let followed = cluster.key.filter(|key| loads.iter().all(|load| load.hot_key != Some(*key)));
+    board.markers.extend(followed.map(|key| Marker::line(position(key), format_key(key)).id("key")));
     scene.board = Some(Board::KeySpace(board));
 
     let busiest = loads.iter().map(|load| load.units).max().unwrap_or(0);
@@ -68,6 +70,10 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
         Chip::new(text!("scene-dynamodb-unused")).fill(Fill::Missing),
         Chip::new(text!("scene-dynamodb-throttled")).fill(Fill::Lost),
     ];
+}
+
+fn position(key: u64) -> u64 {
+    Layout::hash(key) >> (u64::BITS - HASH_BITS)
 }
 
 fn percentage(label: String, used: u64, limit: u64) -> Counter {

@@ -85,7 +85,7 @@ fn stripes(cluster: &Cluster<'_>, region: u32) -> Vec<Stripe> {
         };
         let cells = cluster.replicas(region, partition).filter(takes_part).map(|replica| {
             let role = role(cluster, replica, voters.contains(&replica.me));
-            StripeCell::new(replica.me.0, replica.reign.is_some(), role).chip(only_item(cluster, replica))
+            StripeCell::new(replica.me.0, replica.reign.is_some(), role).chip(followed_item(cluster, replica))
         });
         let label = if Some(partition) == cluster.plan.index() {
             text!("scene-dynamodb-index")
@@ -121,10 +121,11 @@ pub(super) fn role(cluster: &Cluster<'_>, replica: &Replica, is_voter: bool) -> 
     Note::new(text, tone)
 }
 
-/// The replica's item, if it has exactly one.
-fn only_item(cluster: &Cluster<'_>, replica: &Replica) -> Option<Chip> {
-    let (key, item) = replica.table.items.iter().next().filter(|_| replica.table.items.len() == 1)?;
-    let label = format!("{} = {}", format_key(*key), format_value(item.value?));
+/// The replica's version of the followed item.
+fn followed_item(cluster: &Cluster<'_>, replica: &Replica) -> Option<Chip> {
+    let key = cluster.key?;
+    let item = replica.table.items.get(&key)?;
+    let label = format!("{} = {}", format_key(key), format_value(item.value?));
     Some(Chip::new(label).hue(cluster.version_hue(replica.group, table::region(item.stamp))))
 }
 

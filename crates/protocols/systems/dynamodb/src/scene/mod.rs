@@ -3,7 +3,7 @@
 //! The ids that a story can spotlight are:
 //!
 //! - On the map: `routers`, `zone-1`, `region-1`, `log-nodes`, `partition-A`, `partition-index` and `stream`.
-//! - On the key space ([`load`]): `load`, `throttled`, `hot-key` and `table-capacity`.
+//! - On the key space ([`load`]): `load`, `throttled`, `hot-key`, `key` and `table-capacity`.
 //! - On the logs ([`logs`]): `log-replica` and `commit-index`.
 //! - On the clocks ([`leases`]): `lease`, `old-lease` and `lease-wait`.
 //! - On the versions ([`versions`]): `current`, `stale` and `overwritten`.
@@ -15,6 +15,7 @@ mod map;
 mod versions;
 
 use netsplit_parts::client::Client;
+use netsplit_parts::followed_key::FollowedKey;
 use netsplit_parts::paxos::nodes_in;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::scene::{BoardKind, Counter, Scene, SceneContext, Tone};
@@ -34,6 +35,8 @@ pub(crate) struct Cluster<'a> {
     pub(crate) members: &'a [(usize, &'a Member)],
     pub(crate) plan: &'a Layout,
     pub(crate) context: &'a SceneContext<'a>,
+    /// The key that the scene follows, if it singles one out.
+    pub(crate) key: Option<u64>,
 }
 
 pub(crate) fn scene(
@@ -43,8 +46,14 @@ pub(crate) fn scene(
 ) -> Scene {
     let mut scene = Scene::default();
     let Some(server) = members.iter().find_map(|(_, member)| member.storage()) else { return scene };
-    let cluster = Cluster { members, plan: &server.plan, context };
+    let mut cluster = Cluster { members, plan: &server.plan, context, key: None };
+    let followed = FollowedKey::choose(context, clients, &|key| cluster.holders(key));
+    cluster.key = followed.is_featured.then_some(followed.key);
     map::add_to(&mut scene, &cluster, clients);
+    let storage_nodes =
+        members.iter().filter(|(_, member)| member.storage().is_some_and(|server| !server.log_only));
+    followed.mute_others(&mut scene, &mut storage_nodes.map(|(node, _)| *node as u32));
+    followed.offer_choices(&mut scene);
     match context.board {
         Some(BoardKind::Logs) => logs::add_to(&mut scene, &cluster),
         Some(BoardKind::Clocks) => leases::add_to(&mut scene, &cluster),
@@ -94,10 +103,20 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// The partition for the boards that show only one: the one in the spotlight, or else the first.
+    /// The nodes that a key's partition has as its home, in all regions.
+    fn holders(&self, key: u64) -> Vec<u32> {
+        let regions = 0..self.plan.regions.len() as u32;
+        regions
+            .flat_map(|region| self.plan.home(region, self.plan.partition(key)))
+            .map(|node| node.0)
+            .collect()
+    }
+
+    /// The partition for the boards that show only one: the one in the spotlight, or else that of the followed key.
     fn focused_partition(&self) -> u32 {
         (0..self.plan.groups())
             .find(|partition| self.context.is_subject(&self.partition_id(*partition)))
+            .or(self.key.map(|key| self.plan.partition(key)))
             .unwrap_or(0)
     }
 

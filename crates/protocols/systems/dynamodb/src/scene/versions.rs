@@ -62,8 +62,11 @@ fn table_replicas<'a>(cluster: &'a Cluster<'a>) -> impl Iterator<Item = &'a Repl
     })
 }
 
-/// The keys to show. Named keys sort last, so taking the highest ones prefers those that a user has typed.
+/// The keys to show: the followed one, or else the highest few.
 fn keys(cluster: &Cluster<'_>) -> Vec<u64> {
+    if let Some(key) = cluster.key {
+        return vec![key];
+    }
     let highest = table_replicas(cluster).flat_map(|it| it.table.items.keys().rev().take(MAX_KEYS).copied());
     let mut keys: Vec<u64> = highest.collect();
     small::sort(&mut keys);

@@ -8,6 +8,7 @@ mod board;
 mod operations;
 
 use netsplit_parts::client::Client;
+use netsplit_parts::followed_key::FollowedKey;
 use netsplit_parts::names::{format_key, format_value};
 use netsplit_sim::scene::{
     Board, Counter, Group, NodeLabel, Note, Outline, Scene, SceneContext, Tone, decimal,
@@ -43,7 +44,10 @@ pub(crate) fn scene(
     let Some((_, first)) = nodes.first() else { return scene };
     // The coordinators that are embedded in clients come after the servers.
     let servers = nodes.iter().take(first.servers.len()).map(|(_, server)| *server).collect();
-    let register = Register { servers, recent: Recent::collect(nodes, context), context };
+    let followed =
+        FollowedKey::choose(context, clients, &|_| first.homes().iter().map(|node| node.0).collect());
+    followed.offer_choices(&mut scene);
+    let register = Register { servers, recent: Recent::collect(nodes, followed.key, context), context };
     scene.columns.push(register.boxes());
     scene.labels.extend((0..register.servers.len() as u32).map(|node| register.label(node)));
     scene

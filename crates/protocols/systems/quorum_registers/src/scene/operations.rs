@@ -2,7 +2,6 @@
 
 use std::collections::VecDeque;
 
-use netsplit_parts::names::is_name;
 use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::scene::SceneContext;
 use netsplit_sim::small;
@@ -76,11 +75,8 @@ pub(super) struct Recent {
 }
 
 impl Recent {
-    /// Follows the last key that the user has named, or else the first key.
-    pub fn collect(nodes: &[(usize, &Server)], context: &SceneContext<'_>) -> Self {
-        let last_keys = nodes.iter().filter_map(|(_, node)| node.copies.held.keys().next_back());
-        let first_key = || nodes.iter().filter_map(|(_, node)| node.copies.held.keys().next()).min();
-        let key = last_keys.max().filter(|key| is_name(**key)).or_else(first_key).copied().unwrap_or(0);
+    /// Collects the key's operations from all coordinators.
+    pub fn collect(nodes: &[(usize, &Server)], key: u64, context: &SceneContext<'_>) -> Self {
         let mut records = Vec::new();
         for (index, node) in nodes {
             let elapsed = context.status(*index as u32).elapsed;

@@ -5,12 +5,15 @@
 //! - `shard-1` and so on: a shard's box
 //! - `two-masters`, `unserved` and `migrating`: ranges of slots
 //! - `migration`: the pipe between the masters that slots move between
+//! - `key`: the slot of the key that the scene follows
 //! - `slots-n1` and so on: the slots in a server's row
 //! - `suspected`: the PFAIL and FAIL flags on the views board
 
 mod failure_reports;
 mod slot_map;
 
+use netsplit_parts::client::Client;
+use netsplit_parts::followed_key::FollowedKey;
 use netsplit_sim::scene::{
     BoardKind, Counter, Flow, FlowKind, Group, NodeLabel, Note, Scene, SceneContext, Tone, count,
 };
@@ -42,6 +45,15 @@ impl Cluster<'_> {
     fn shard_number(&self, server: &Server) -> u32 {
         let shards = self.servers.chunk_by(|a, b| a.myself.shard == b.myself.shard);
         shards.take_while(|shard| shard[0].myself.shard <= server.myself.shard).count() as u32
+    }
+
+    /// Returns the servers of the shard that owns a key's slot.
+    fn holders(&self, key: u64) -> Vec<u32> {
+        let owner =
+            self.servers.first().and_then(|any| self.server(self.owners.owner(any.plan.slot_of(key))?));
+        let is_holder =
+            |server: &&&Server| owner.is_some_and(|owner| owner.myself.shard == server.myself.shard);
+        self.servers.iter().filter(is_holder).map(|server| server.id).collect()
     }
 
     /// Returns whether this owner of a slot accepts commands.
@@ -90,14 +102,19 @@ fn writes_missing_on(peer: &Server, master: &Server) -> u64 {
     master.data.items.iter().map(missing).sum()
 }
 
-pub(crate) fn build(nodes: &[(usize, &Server)], context: &SceneContext<'_>) -> Option<Scene> {
+pub(crate) fn build(
+    nodes: &[(usize, &Server)],
+    clients: &[(usize, &Client)],
+    context: &SceneContext<'_>,
+) -> Option<Scene> {
     let mut present = view::servers(nodes);
     present.retain(|(node, _)| context.is_present(*node));
     small::sort_by_key(&mut present, |(node, server)| small::sort_key([server.myself.shard, *node]));
     let servers = present.iter().map(|(_, server)| *server).collect();
     let cluster = Cluster { servers, owners: view::owners(&present), context };
+    let followed = FollowedKey::choose(context, clients, &|key| cluster.holders(key));
     let mut scene = Scene::default();
-    scene.columns.push(shard_boxes(&cluster));
+    scene.columns.push(shard_boxes(&cluster, &followed));
     for server in &cluster.servers {
         let hue = cluster.shard_number(server);
         let label = NodeLabel::new(server.id, "Redis".into()).hue(hue).mark(crown(&cluster, server));
@@ -111,19 +128,22 @@ pub(crate) fn build(nodes: &[(usize, &Server)], context: &SceneContext<'_>) -> O
     if context.wants(BoardKind::Views) {
         failure_reports::add_board(&mut scene, &cluster);
     } else {
-        slot_map::add_board(&mut scene, &cluster);
+        slot_map::add_board(&mut scene, &cluster, &followed);
+        followed.offer_choices(&mut scene);
     }
+    followed.mute_others(&mut scene, &mut cluster.servers.iter().map(|server| server.id));
     scene.counters = counters(&cluster, nodes.first()?.1);
     Some(scene)
 }
 
-fn shard_boxes(cluster: &Cluster<'_>) -> Group {
+fn shard_boxes(cluster: &Cluster<'_>, followed: &FollowedKey<'_>) -> Group {
     let mut shards: Map<u32, Vec<u32>> = Map::new();
     for server in &cluster.servers {
         shards.get_or_insert_with(cluster.shard_number(server), Vec::new).push(server.id);
     }
     Group::default().groups(shards.iter().map(|(number, nodes)| {
         Group::boxed(format!("shard-{number}"), text!("scene-redis-shard", number = number))
+            .note(followed.box_note(nodes))
             .hue(*number)
             .nodes(nodes.clone())
     }))

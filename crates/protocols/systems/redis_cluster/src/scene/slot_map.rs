@@ -1,5 +1,7 @@
 //! The board that shows which hash slots each server holds.
 
+use netsplit_parts::followed_key::FollowedKey;
+use netsplit_parts::names::format_key;
 use netsplit_sim::scene::{
     Board, Bracket, Chip, Fill, Header, Note, Scene, Span as Bar, Tone, Track, Tracks, Transfer, count,
 };
@@ -14,7 +16,7 @@ fn extent(span: Span) -> (u64, u64) {
     (span.from.into(), u64::from(span.to) + 1)
 }
 
-pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>) {
+pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, followed: &FollowedKey<'_>) {
     let mut tracks = Tracks::new(text!("scene-redis-slots"), 0, SLOTS.into()).axis(text!("scene-redis-slot"));
     if cluster.servers.first().is_some_and(|server| server.plan.config.replicas > 0) {
         tracks.subtitle = text!("scene-redis-asynchronous");
@@ -23,6 +25,11 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>) {
         (0..=4).map(|quarter| quarter * u64::from(SLOTS) / 4).map(|slot| (slot, count(slot))).collect();
     tracks.rows = cluster.servers.iter().map(|server| row(cluster, server)).collect();
     tracks.brackets = brackets(cluster);
+    let slot = cluster.servers.first().map_or(0, |server| u64::from(server.plan.slot_of(followed.key)));
+    if let Some(mut marker) = followed.marker(slot) {
+        marker.label = text!("scene-redis-key-slot", key = format_key(followed.key), slot = count(slot));
+        tracks.markers.push(marker);
+    }
     for (target, server) in cluster.servers.iter().enumerate() {
         for (span, source) in server.importing.runs_in(Span::ALL) {
             let Some(source) = cluster.servers.iter().position(|other| Some(other.id) == source) else {

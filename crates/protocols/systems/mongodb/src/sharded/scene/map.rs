@@ -7,9 +7,15 @@ use super::snapshot::{ShardSet, Snapshot, Status};
 use super::{shard_hue, shard_id};
 use crate::sharded::{Router, RoutingTable};
 use netsplit_parts::client::Client;
+use netsplit_parts::followed_key::FollowedKey;
 
 /// Adds the config servers, the routers, the shards and the migrations between them.
-pub(super) fn draw(snapshot: &Snapshot<'_>, clients: &[(usize, &Client)], scene: &mut Scene) {
+pub(super) fn draw(
+    snapshot: &Snapshot<'_>,
+    clients: &[(usize, &Client)],
+    followed: &FollowedKey<'_>,
+    scene: &mut Scene,
+) {
     draw_config_servers(snapshot, scene);
     scene.columns.push(Group::default().nodes(snapshot.routers.iter().map(|(node, _)| *node)).column());
     for (node, router) in &snapshot.routers {
@@ -17,7 +23,8 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, clients: &[(usize, &Client)], scene:
             .labels
             .push(NodeLabel::new(*node, text!("scene-mongodb-router")).state(router_state(snapshot, router)));
     }
-    let boxes: Vec<Group> = snapshot.shards.iter().map(|shard| draw_shard(snapshot, shard, scene)).collect();
+    let boxes: Vec<Group> =
+        snapshot.shards.iter().map(|shard| draw_shard(snapshot, shard, followed, scene)).collect();
     if boxes.len() == 2 && snapshot.plan.config.members > 1 {
         scene.columns.extend(boxes);
     } else {
@@ -69,7 +76,12 @@ fn router_state(snapshot: &Snapshot<'_>, router: &Router) -> Note {
 }
 
 /// Adds a shard's labels and lines, and returns its box.
-fn draw_shard(snapshot: &Snapshot<'_>, shard: &ShardSet<'_>, scene: &mut Scene) -> Group {
+fn draw_shard(
+    snapshot: &Snapshot<'_>,
+    shard: &ShardSet<'_>,
+    followed: &FollowedKey<'_>,
+    scene: &mut Scene,
+) -> Group {
     let (members, index) = (&shard.members, shard.newest.set);
     for server in &members.servers {
         let mut label = members.label(server);
@@ -87,27 +99,28 @@ fn draw_shard(snapshot: &Snapshot<'_>, shard: &ShardSet<'_>, scene: &mut Scene) 
         let routers = snapshot.routers.iter().filter(|(_, router)| uses_shard(router));
         scene.flows.extend(routers.map(|(router, _)| Flow::new(*router, primary.id.0)));
     }
+    let key_note = || followed.box_note(&Vec::from_iter(members.nodes()));
     Group::boxed(shard_id(index), text!("scene-mongodb-shard", shard = index + 1))
-        .note(shard_note(snapshot, index))
+        .note(shard_note(snapshot, index).unwrap_or_else(key_note))
         .hue(shard_hue(index))
         .nodes(members.nodes())
         .circle()
 }
 
-fn shard_note(snapshot: &Snapshot<'_>, shard: u8) -> Note {
+fn shard_note(snapshot: &Snapshot<'_>, shard: u8) -> Option<Note> {
     if let Some(percent) = snapshot.insert_shares.get(usize::from(shard)) {
         let tone = if snapshot.is_hot(*percent) { Tone::Warning } else { Tone::Normal };
-        return Note::new(text!("scene-mongodb-insert-share", percent = percent), tone);
+        return Some(Note::new(text!("scene-mongodb-insert-share", percent = percent), tone));
     }
     let ranges = || {
         snapshot.migrations.iter().filter(|migration| migration.is_open()).map(|migration| migration.range)
     };
     if ranges().any(|range| range.donor == shard) {
-        text!("scene-mongodb-donor").into()
+        Some(text!("scene-mongodb-donor").into())
     } else if ranges().any(|range| range.recipient == shard) {
-        text!("scene-mongodb-recipient").into()
+        Some(text!("scene-mongodb-recipient").into())
     } else {
-        Note::default()
+        None
     }
 }
 

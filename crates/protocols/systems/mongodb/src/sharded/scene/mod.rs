@@ -10,6 +10,7 @@
 //! - `copies` and `not-copied`: the documents of that range that the recipient has, and those that it still needs.
 //! - `orphans`: documents on a shard that no longer owns them.
 //! - `stale-range`: a range that a router's cached table assigns to the wrong shard.
+//! - `key`: the key that the scene follows.
 //! - `newest`: the latest documents, if keys increase monotonically.
 
 mod key_space;
@@ -21,6 +22,7 @@ use netsplit_sim::text;
 
 use super::Member;
 use netsplit_parts::client::Client;
+use netsplit_parts::followed_key::FollowedKey;
 use snapshot::Snapshot;
 
 /// Builds the scene.
@@ -31,8 +33,13 @@ pub(super) fn build(
 ) -> Scene {
     let mut scene = Scene::default();
     let Some(snapshot) = Snapshot::new(nodes, context) else { return scene };
-    map::draw(&snapshot, clients, &mut scene);
-    scene.board = Some(Board::KeySpace(key_space::board(&snapshot)));
+    let followed = FollowedKey::choose(context, clients, &|key| snapshot.holders(key));
+    map::draw(&snapshot, clients, &followed, &mut scene);
+    followed.mute_others(&mut scene, &mut snapshot.shards.iter().flat_map(|shard| shard.members.nodes()));
+    followed.offer_choices(&mut scene);
+    let mut board = key_space::board(&snapshot);
+    board.markers.extend(followed.marker(snapshot.position(snapshot.plan.position_of(followed.key))));
+    scene.board = Some(Board::KeySpace(board));
     scene.legend = key_space::legend();
     scene.counters = vec![progress(&snapshot), pressure(&snapshot, clients), lost_writes(&snapshot, context)];
     scene

@@ -104,6 +104,15 @@ impl<'a> Snapshot<'a> {
         })
     }
 
+    /// The members of the shard that owns a key.
+    pub(super) fn holders(&self, key: u64) -> Vec<u32> {
+        let owner = self
+            .table
+            .owner(self.plan.position_of(key))
+            .and_then(|shard| self.shards.get(usize::from(shard)));
+        owner.into_iter().flat_map(|shard| shard.members.nodes()).collect()
+    }
+
     /// The board position of the first document at or after `position`.
     pub(super) fn position(&self, position: KeyPosition) -> u64 {
         self.documents.partition_point(|(other, _)| *other < position) as u64

@@ -1,0 +1,80 @@
+scene-key-follow = Schlüssel verfolgen
+scene-key-choose = Den Schlüssel { $key } verfolgen
+scene-key-following = Der Schlüssel { $key } wird verfolgt
+
+scene-key-role = { $role ->
+    [replica] Replikat von { $key }
+    [coordinator] Koordinator
+   *[both] Replikat von { $key }, Koordinator
+}
+scene-key-hints-for = { $count ->
+    [one] 1 Hint für { $node }
+   *[other] { $count } Hints für { $node }
+}
+scene-key-role-with-hints = { $role ->
+    [replica] Replikat von { $key }
+    [coordinator] Koordinator
+   *[both] Replikat von { $key }, Koordinator
+}, { $count ->
+    [one] 1 Hint für { $node }
+   *[other] { $count } Hints für { $node }
+}
+scene-key-holds = enthält { $key }
+scene-key-responded = { $action ->
+    [read] geantwortet
+   *[write] bestätigt
+}
+
+scene-key-ring = Token-Ring
+scene-key-tokens = { $count ->
+    [one] 1 Token
+   *[other] { $number } Tokens
+}
+scene-key-token-rank = { $rank ->
+    [1] erstes
+    [2] zweites
+    [3] drittes
+   *[other] Nr. { $rank }
+}
+scene-key-token-skipped = entfällt
+
+scene-key-replica-responded = { $action ->
+    [read] hat geantwortet
+   *[write] hat bestätigt
+}
+scene-key-replica-skipped = galt als ausgefallen, daher hat { $coordinator } nichts gesendet
+scene-key-replica-current = aktuell
+scene-key-replica-not-asked = wurde nicht gefragt
+scene-key-replica-silent = hat nicht geantwortet
+
+scene-key-needs = { $needed } von { $total } nötig
+scene-key-waiting = { $action ->
+    [read] Der Lesezugriff
+   *[write] Der Schreibzugriff
+} wartet noch auf { $count ->
+    [one] 1 Replikat.
+   *[other] { $count } Replikate.
+}
+scene-key-replicas-disagree = Die Replikate weichen voneinander ab, daher folgt eine weitere Runde.
+scene-key-hint-suffices = Der Schreibzugriff gelingt allein mit einem Hint.
+scene-key-read = { $count ->
+    [one] 1 Replikat hat geantwortet, also gelingt das Lesen.
+   *[other] { $count } Replikate haben geantwortet, also gelingt das Lesen.
+}
+scene-key-written = { $count ->
+    [one] 1 Replikat hat bestätigt, also gelingt das Schreiben.
+   *[other] { $count } Replikate haben bestätigt, also gelingt das Schreiben.
+}
+scene-key-failed = { $action ->
+    [read] Zu wenige Replikate haben geantwortet, also scheitert das Lesen.
+   *[write] Zu wenige Replikate haben bestätigt, also erhält der Client einen Fehler.
+}
+scene-key-rejected = { $action ->
+    [read] { $node } lehnt das Lesen ab, weil zu wenige Replikate verfügbar sind.
+   *[write] { $node } lehnt das Schreiben ab, weil zu wenige Replikate verfügbar sind.
+}
+scene-key-abandoned = { $action ->
+    [read] { $node } ist beim Lesen abgestürzt.
+   *[write] { $node } ist beim Schreiben abgestürzt.
+}
+scene-key-no-request = Noch kein Client hat diesen Schlüssel benutzt.
