@@ -156,7 +156,8 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
             below(area, area.height * MAIN_BOARD_SHARE)
         };
     }
-    let needs = boards::needs(board);
+    let needs =
+        boards::needs(board).with_key_choices(options.is_editable && !snapshot.scene.key_choices.is_empty());
     if snapshot.scene.topology.is_some() {
         // A topology tells its story without the board, which therefore gets only the space that is left over.
         let share = (MIN_SIDE_BOARD_WIDTH / area.width).max(0.3);

@@ -19,6 +19,8 @@ scene-key-role-with-hints = { $role ->
     [one] 1 Hint für { $node }
    *[other] { $count } Hints für { $node }
 }
+scene-key-marker = { $key }
+    .marker = Der Schlüssel { $key } liegt bei { $place } des Schlüsselraums.
 scene-key-holds = enthält { $key }
 scene-key-responded = { $action ->
     [read] geantwortet

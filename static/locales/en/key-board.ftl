@@ -6,7 +6,7 @@ scene-key-follow = Follow key
 scene-key-choose = Follow the key { $key }
 scene-key-following = Following the key { $key }
 
-## The map
+## The map, and boards of the key space
 
 scene-key-role = { $role ->
     [replica] replica of { $key }
@@ -25,6 +25,8 @@ scene-key-role-with-hints = { $role ->
     [one] 1 hint for { $node }
    *[other] { $count } hints for { $node }
 }
+scene-key-marker = { $key }
+    .marker = The key { $key } is at { $place } of the key space.
 scene-key-holds = holds { $key }
 scene-key-responded = { $action ->
     [read] answered

@@ -19,6 +19,8 @@ scene-key-role-with-hints = { $role ->
     [one] 1 hint para { $node }
    *[other] { $count } hints para { $node }
 }
+scene-key-marker = { $key }
+    .marker = La clave { $key } está en el { $place } del espacio de claves.
 scene-key-holds = contiene { $key }
 scene-key-responded = { $action ->
     [read] respondió

@@ -70,12 +70,13 @@ fn the_user_selects_a_key_until_the_next_manual_operation_and_a_subject_override
         ("dynamo", 5),
         ("dynamodb", 3),
         ("consistent_hashing", 4),
-        ("redis_cluster", 3),
-        ("mongodb_sharded", 2),
+        ("redis_cluster", 6),
+        ("mongodb_sharded", 6),
         ("quorum_registers", 3),
     ];
     for (algorithm, nodes) in systems {
-        let operations = json!([{"at": "1s", "client": "c1", "f": "read", "key": "x"}]);
+        let read = if algorithm == "dynamo" { "poll" } else { "read" };
+        let operations = json!([{"at": "1s", "client": "c1", "f": read, "key": "x"}]);
         let mut run = documents::run_until(&document(algorithm, nodes, json!([]), operations), SECOND / 2);
         let mut options = Options::new(1366.0, 600.0);
         assert!(Picture::new(&snapshot(&run, &[], None), &options).targets.is_empty(), "{algorithm}");
@@ -123,7 +124,7 @@ fn cassandra_shows_the_quorum_and_the_hint_of_a_write_that_a_replica_missed() {
         "2 replicas confirmed, so the write succeeds",
         "If another replica goes down",
         "x = Lima (on n4)",
-        "n2 has missed 1 write.",
+        "1 write is waiting for n2.",
     ] {
         assert!(text.contains(phrase), "{phrase}: {text}");
     }

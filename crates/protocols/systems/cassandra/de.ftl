@@ -243,9 +243,9 @@ scene-cassandra-hints = Hints
 scene-cassandra-hints-target = für { $node }
 scene-cassandra-hint-on = auf { $node }
 scene-cassandra-no-hints = Für diese Replikate warten keine Hints.
-scene-cassandra-missed-writes = { $count ->
-    [one] { $node } hat 1 Write verpasst.
-   *[other] { $node } hat { $number } Writes verpasst.
+scene-cassandra-waiting-writes = { $count ->
+    [one] 1 Write wartet auf { $node }.
+   *[other] { $number } Writes warten auf { $node }.
 }
 scene-cassandra-legend-value = Neuester Wert
     .spoken = { "" }

@@ -227,9 +227,9 @@ scene-cassandra-hints = Hints
 scene-cassandra-hints-target = for { $node }
 scene-cassandra-hint-on = on { $node }
 scene-cassandra-no-hints = No hints are waiting for these replicas.
-scene-cassandra-missed-writes = { $count ->
-    [one] { $node } has missed 1 write.
-   *[other] { $node } has missed { $number } writes.
+scene-cassandra-waiting-writes = { $count ->
+    [one] 1 write is waiting for { $node }.
+   *[other] { $number } writes are waiting for { $node }.
 }
 scene-cassandra-legend-value = Newest value
     .spoken = { "" }

@@ -243,9 +243,9 @@ scene-cassandra-hints = Hints
 scene-cassandra-hints-target = para { $node }
 scene-cassandra-hint-on = en { $node }
 scene-cassandra-no-hints = No hay hints pendientes para estas réplicas.
-scene-cassandra-missed-writes = { $count ->
-    [one] A { $node } le falta 1 escritura.
-   *[other] A { $node } le faltan { $number } escrituras.
+scene-cassandra-waiting-writes = { $count ->
+    [one] 1 escritura espera a { $node }.
+   *[other] { $number } escrituras esperan a { $node }.
 }
 scene-cassandra-legend-value = Valor más reciente
     .spoken = { "" }

@@ -148,7 +148,6 @@ phrase-empty-cart-version = leer [{ $clock }] bei { $time } s
 
 scene-dynamo-cluster = N = { $n } Replikate, R = { $r } zum Lesen, W = { $w } zum Schreiben
 scene-dynamo-preference-list = Präferenzliste: { $nodes }
-scene-dynamo-forwarded = weitergeleitet
 scene-dynamo-handoff = Hinted Handoff
     .remark = { $who } wurde durch Hinted Handoff aktualisiert.
 scene-dynamo-read-repair = Read Repair

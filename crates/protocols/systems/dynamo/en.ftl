@@ -132,7 +132,6 @@ phrase-empty-cart-version = nothing [{ $clock }] at { $time } s
 # The scene.
 scene-dynamo-cluster = N = { $n } replicas, R = { $r } to read, W = { $w } to write
 scene-dynamo-preference-list = Preference list: { $nodes }
-scene-dynamo-forwarded = forwarded
 scene-dynamo-handoff = hinted handoff
     .remark = { $who } was updated by hinted handoff.
 scene-dynamo-read-repair = read repair

@@ -148,7 +148,6 @@ phrase-empty-cart-version = vacío [{ $clock }] a los { $time } s
 
 scene-dynamo-cluster = N = { $n } réplicas, R = { $r } para leer, W = { $w } para escribir
 scene-dynamo-preference-list = Lista de preferencia: { $nodes }
-scene-dynamo-forwarded = reenvío
 scene-dynamo-handoff = hinted handoff
     .remark = { $who } se actualizó mediante hinted handoff.
 scene-dynamo-read-repair = read repair

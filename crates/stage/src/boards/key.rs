@@ -15,12 +15,17 @@ const SMALL_FONT: Font = regular(11.0);
 const LINE_HEIGHT: f64 = 14.0;
 const CHOICE_HEIGHT: f64 = 24.0;
 const CHOICE_GAP: f64 = 5.0;
+/// The height that the row of keys takes from the board.
+pub(super) const CHOICES_HEIGHT: f64 = CHOICE_HEIGHT + CHOICE_GAP;
 /// A shorter board keeps all of its height for the data.
 const MIN_HEIGHT_FOR_CHOICES: f64 = 96.0;
 /// The smallest and the best height of a table's row.
 const ROW_HEIGHTS: (f64, f64) = (22.0, 44.0);
+/// How far a tall board stretches its rows and sections, where 0 is their smallest height and 1 their best.
+const MAX_GROWTH: f64 = 1.4;
 /// The width of a write in a backlog that has no label, with the gap after it.
-const TICK_WIDTH: f64 = 12.0;
+const TICK_WIDTH: f64 = 14.0;
+const TICK_GAP: f64 = 5.0;
 
 /// Draws the keys that the user can follow at the top of `area`, and returns the rest of it.
 pub(super) fn draw_choices(painter: &mut Painter<'_>, choices: &[Chip], area: Rect) -> Rect {
@@ -52,7 +57,7 @@ pub(super) fn draw_choices(painter: &mut Painter<'_>, choices: &[Chip], area: Re
             x += width(chip);
         }
     }
-    area.trim(0.0, CHOICE_HEIGHT + CHOICE_GAP, 0.0, 0.0)
+    area.trim(0.0, CHOICES_HEIGHT, 0.0, 0.0)
 }
 
 /// Returns the smallest and the best height of a section.
@@ -83,7 +88,7 @@ pub(super) fn draw_sections(
         sections.remove(empty.or_else(|| sections.iter().position(is_optional)).unwrap_or(0));
     }
     let (min, max) = total(&sections);
-    let growth = ((area.height - min) / (max - min)).clamp(0.0, 1.15);
+    let growth = ((area.height - min) / (max - min)).clamp(0.0, MAX_GROWTH);
     let height = |(min, max): (f64, f64)| min + (max - min) * growth;
     let name_width = (area.width * 0.2).clamp(78.0, 104.0).min(area.width / 3.0);
 
@@ -226,14 +231,14 @@ fn draw_backlog(painter: &mut Painter<'_>, chips: &[Chip], area: Rect, is_bright
         chips.iter().filter(|chip| !chip.label.is_empty()).map(|chip| width(painter, chip)).sum();
     let (mut x, mut room) = (area.x, area.width * 0.6 - labeled);
     for chip in chips {
-        let width = if chip.label.is_empty() { TICK_WIDTH - 3.0 } else { width(painter, chip) };
+        let width = if chip.label.is_empty() { TICK_WIDTH - TICK_GAP } else { width(painter, chip) };
         room -= if chip.label.is_empty() { TICK_WIDTH } else { 0.0 };
         if room >= 0.0 || !chip.label.is_empty() {
             let body = rect(x, area.center().y - height / 2.0, width, height);
             painter.focus(is_bright || painter.is_subject(&chip.id));
             painter.fill(body, 3.0, painter.color(chip.hue, chip.tone).at(0.12));
             painter.chip(body, NAME_FONT, chip);
-            x += width + 3.0;
+            x += width + TICK_GAP;
         }
     }
     x

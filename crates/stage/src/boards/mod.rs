@@ -44,6 +44,14 @@ pub(crate) struct Needs {
     pub width: f64,
 }
 
+impl Needs {
+    /// Adds the row in which the user chooses a key, if the board has one.
+    pub fn with_key_choices(self, has_choices: bool) -> Self {
+        let row = if has_choices { key::CHOICES_HEIGHT } else { 0.0 };
+        Self { roomy_height: self.roomy_height + row, min_height: self.min_height + row, ..self }
+    }
+}
+
 /// The remarks that a board adds to its heading.
 #[derive(Default)]
 struct Remarks {

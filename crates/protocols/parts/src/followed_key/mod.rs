@@ -14,7 +14,7 @@ mod choice;
 mod requests;
 mod ring_walk;
 
-use netsplit_sim::scene::{Chip, Fill, Marker, Note, Scene, SceneContext, Tone};
+use netsplit_sim::scene::{Chip, Fill, Flow, FlowKind, Marker, Note, Scene, SceneContext, Tone};
 use netsplit_sim::text;
 
 use crate::client::Client;
@@ -66,7 +66,7 @@ impl<'a> FollowedKey<'a> {
     }
 
     /// Takes the color from those of the `servers` that do not hold the key. Outside a story, they also lose their
-    /// lines, except for flows with an id.
+    /// lines, except for bulk copies and flows with a tone.
     pub fn mute_others(&self, scene: &mut Scene, servers: &mut dyn Iterator<Item = u32>) {
         let others: Vec<u32> =
             servers.filter(|node| self.is_featured && !self.holders.contains(node)).collect();
@@ -74,8 +74,9 @@ impl<'a> FollowedKey<'a> {
             label.hue = Some(0);
         }
         if !self.context.is_story {
+            let is_notable = |flow: &Flow| flow.kind == FlowKind::Pipe || flow.tone != Tone::Normal;
             let is_muted = |node: u32| others.contains(&node);
-            scene.flows.retain(|flow| !flow.id.is_empty() || !(is_muted(flow.from) || is_muted(flow.to)));
+            scene.flows.retain(|flow| is_notable(flow) || !(is_muted(flow.from) || is_muted(flow.to)));
             scene.quiet_nodes.extend(others);
         }
     }
@@ -132,6 +133,8 @@ impl<'a> FollowedKey<'a> {
 
     /// Marks the key at this position of a key space, if it is featured.
     pub fn marker(&self, position: u64) -> Option<Marker> {
-        self.is_featured.then(|| Marker::line(position, format_key(self.key)).id("key"))
+        self.is_featured.then(|| {
+            Marker::pointer(position, text!("scene-key-marker", key = format_key(self.key))).id("key")
+        })
     }
 }

@@ -106,7 +106,10 @@ pub fn board_switch(board: &BoardState, snapshot: &Snapshot, dispatch: &Callback
 fn board_chooser(snapshot: &Snapshot, board: &BoardState, dispatch: &Callback<Intent>) -> Option<El> {
     let available = board.available.as_ref().filter(|available| available.len() > 1)?;
     let option = |(id, title): &(&'static str, String)| {
-        el("option").attr("value", *id).selected(board_id(snapshot) == Some(id)).child(title)
+        // The title of the visible board may have changed, for example because it names the key that it follows.
+        let visible = snapshot.scene.board.as_ref().filter(|_| board_id(snapshot) == Some(id));
+        let title = visible.map_or_else(|| title.clone(), |board| snapshot.text(board.heading().0));
+        el("option").attr("value", *id).selected(visible.is_some()).child(title)
     };
     let list = el("select")
         .class("select sm")

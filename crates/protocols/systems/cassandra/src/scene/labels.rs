@@ -17,7 +17,9 @@ pub(super) fn node_labels(
 ) -> Vec<NodeLabel> {
     let servers = cluster.servers.iter().map(|(index, server)| {
         let node = *index as u32;
-        let state = membership(server).unwrap_or_else(|| activity(cluster, node, server, row));
+        // A node that is down has forgotten its status.
+        let membership = membership(server).filter(|_| cluster.context.is_up(node));
+        let state = membership.unwrap_or_else(|| activity(cluster, node, server, row));
         NodeLabel::new(node, text!("scene-kind-node")).state(state)
     });
     let clients = clients.iter().filter_map(|(index, client)| {

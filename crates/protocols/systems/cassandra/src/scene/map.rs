@@ -1,6 +1,6 @@
 //! The boxes, the outline around a row's replicas, and the replays of hints.
 
-use netsplit_sim::scene::{Flow, FlowKind, Group, Outline};
+use netsplit_sim::scene::{BoardKind, Flow, FlowKind, Group, Outline};
 use netsplit_sim::small::sort;
 use netsplit_sim::text;
 
@@ -43,10 +43,12 @@ pub(super) fn zone_title(cluster: &Cluster<'_>, zone: u16) -> String {
     }
 }
 
-/// Outlines the row's replicas in a story, whose nodes show their values instead of saying that they are replicas.
+/// Outlines the row's replicas in a story, if it points at them or if their color does not tell them apart.
 pub(super) fn replica_outline(cluster: &Cluster<'_>, row: &FocusRow<'_>) -> Option<Outline> {
     let is_subset = row.followed.holders.len() < cluster.members().count();
-    (cluster.context.is_story && row.followed.is_featured && is_subset).then(|| {
+    let context = cluster.context;
+    let is_needed = context.is_subject("replicas") || !context.wants(BoardKind::Versions);
+    (context.is_story && is_needed && row.followed.is_featured && is_subset).then(|| {
         let label = text!("scene-cassandra-replicas-of", key = format_key(row.followed.key));
         Outline::new("replicas", label, row.followed.holders.clone())
     })
@@ -55,7 +57,7 @@ pub(super) fn replica_outline(cluster: &Cluster<'_>, row: &FocusRow<'_>) -> Opti
 pub(super) fn hint_replays(cluster: &Cluster<'_>) -> Vec<Flow> {
     let mut flows = Vec::new();
     for (node, server) in cluster.members().filter(|(node, _)| cluster.is_live(*node)) {
-        flows.extend(server.hint_pages.keys().map(|target| {
+        flows.extend(server.hint_pages.keys().filter(|target| cluster.is_live(**target)).map(|target| {
             let replay = Flow::new(node, *target).id("hint-replay").kind(FlowKind::Pipe);
             replay.label(text!("scene-cassandra-hint-replay")).hue(node + 1)
         }));

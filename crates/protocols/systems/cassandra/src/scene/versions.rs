@@ -91,6 +91,7 @@ fn quorum_section(cluster: &Cluster<'_>, row: &FocusRow<'_>) -> Section {
     let live = row.followed.holders.iter().filter(|node| cluster.is_live(**node)).count();
     match kind {
         Some(RequestKind::Other) => section.remark(text!("scene-cassandra-uses-paxos")),
+        _ if section.headline.tone == Tone::Bad => section,
         // With these levels, it matters which replicas are down, or not at all.
         _ if matches!(level, Level::LocalQuorum | Level::Any) || live == row.followed.holders.len() => {
             section
@@ -142,7 +143,7 @@ fn hint_section(cluster: &Cluster<'_>, row: &FocusRow<'_>) -> Section {
     let node = cluster.context.name(target);
     Section::new(header.note(text!("scene-cassandra-hints-target", node = node)), SectionForm::Backlog, chips)
         .remark(text!(
-            "scene-cassandra-missed-writes",
+            "scene-cassandra-waiting-writes",
             count = total,
             number = count(total as u64),
             node = node

@@ -55,7 +55,9 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
         Marker::pointer(position(key), label).id("hot-key").tone(Tone::Warning)
     }));
     let followed = cluster.key.filter(|key| loads.iter().all(|load| load.hot_key != Some(*key)));
-    board.markers.extend(followed.map(|key| Marker::line(position(key), format_key(key)).id("key")));
+    board.markers.extend(followed.map(|key| {
+        Marker::pointer(position(key), text!("scene-key-marker", key = format_key(key))).id("key")
+    }));
     scene.board = Some(Board::KeySpace(board));
 
     let busiest = loads.iter().map(|load| load.units).max().unwrap_or(0);

@@ -125,8 +125,27 @@ pub(super) fn role(cluster: &Cluster<'_>, replica: &Replica, is_voter: bool) -> 
 fn followed_item(cluster: &Cluster<'_>, replica: &Replica) -> Option<Chip> {
     let key = cluster.key?;
     let item = replica.table.items.get(&key)?;
-    let label = format!("{} = {}", format_key(key), format_value(item.value?));
-    Some(Chip::new(label).hue(cluster.version_hue(replica.group, table::region(item.stamp))))
+    let (key, value) = (format_key(key), format_value(item.value?));
+    // A workload's values are longer than a story's, so they are a detail that can give way.
+    let chip = if cluster.context.is_story {
+        Chip::new(format!("{key} = {value}"))
+    } else {
+        Chip::new(key).detail(value)
+    };
+    Some(chip.hue(cluster.version_hue(replica.group, table::region(item.stamp))))
+}
+
+/// The lines that a write of this key takes in each region: from the routers to its leader, and on to the other voters.
+pub(super) fn write_path(cluster: &Cluster<'_>, key: u64) -> Vec<Flow> {
+    let (partition, mut flows) = (cluster.plan.partition(key), Vec::new());
+    for (index, region) in (0..).zip(&cluster.plan.regions) {
+        let Some(leader) = cluster.leader(index, partition).map(|leader| leader.me.0) else { continue };
+        flows.extend(node_numbers(&region.routers).map(|router| Flow::new(router, leader)));
+        let voters = cluster.voters(index, partition);
+        let followers = node_numbers(&voters).filter(|voter| *voter != leader);
+        flows.extend(followers.map(|follower| Flow::new(leader, follower).hue(partition + 1)));
+    }
+    flows
 }
 
 fn misses_leader(cluster: &Cluster<'_>, replica: &Replica) -> bool {

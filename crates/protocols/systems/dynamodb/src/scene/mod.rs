@@ -53,6 +53,12 @@ pub(crate) fn scene(
     let storage_nodes =
         members.iter().filter(|(_, member)| member.storage().is_some_and(|server| !server.log_only));
     followed.mute_others(&mut scene, &mut storage_nodes.map(|(node, _)| *node as u32));
+    if !context.is_story {
+        scene.flows.extend(map::write_path(&cluster, followed.key));
+        scene
+            .quiet_nodes
+            .extend(members.iter().filter(|(_, it)| it.storage().is_some()).map(|(node, _)| *node as u32));
+    }
     followed.offer_choices(&mut scene);
     match context.board {
         Some(BoardKind::Logs) => logs::add_to(&mut scene, &cluster),
@@ -103,13 +109,15 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// The nodes that a key's partition has as its home, in all regions.
+    /// The home nodes of a key's partition and of the index, in all regions.
     fn holders(&self, key: u64) -> Vec<u32> {
-        let regions = 0..self.plan.regions.len() as u32;
-        regions
-            .flat_map(|region| self.plan.home(region, self.plan.partition(key)))
-            .map(|node| node.0)
-            .collect()
+        let mut holders = Vec::new();
+        for partition in [self.plan.partition(key)].into_iter().chain(self.plan.index()) {
+            let homes =
+                (0..self.plan.regions.len() as u32).flat_map(|region| self.plan.home(region, partition));
+            holders.extend(homes.map(|node| node.0));
+        }
+        holders
     }
 
     /// The partition for the boards that show only one: the one in the spotlight, or else that of the followed key.
