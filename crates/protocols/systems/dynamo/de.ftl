@@ -148,7 +148,6 @@ phrase-empty-cart-version = leer [{ $clock }] bei { $time } s
 
 scene-dynamo-cluster = N = { $n } Replikate, R = { $r } zum Lesen, W = { $w } zum Schreiben
 scene-dynamo-preference-list = Präferenzliste: { $nodes }
-scene-dynamo-forwarded = weitergeleitet
 scene-dynamo-handoff = Hinted Handoff
     .remark = { $who } wurde durch Hinted Handoff aktualisiert.
 scene-dynamo-read-repair = Read Repair
@@ -192,6 +191,9 @@ scene-dynamo-with-dots = in Klammern: ein Dotted Version Vector, der die Schreib
 scene-dynamo-with-clocks = in Klammern: eine Vektoruhr, die die Schreibvorgänge je Koordinator zählt
     .spoken = jede hat eine Vektoruhr, die die von jedem Knoten koordinierten Writes zählt
 scene-dynamo-with-timestamps = der höchste Zeitstempel gewinnt
+scene-dynamo-quorum = Quorum
+scene-dynamo-read-quorum = Lesequorum
+scene-dynamo-write-quorum = Schreibquorum
 scene-dynamo-stored = Gespeichert
     .version = { $who } speichert { $what }.
 scene-dynamo-overwritten = Überschrieben

@@ -132,7 +132,6 @@ phrase-empty-cart-version = nothing [{ $clock }] at { $time } s
 # The scene.
 scene-dynamo-cluster = N = { $n } replicas, R = { $r } to read, W = { $w } to write
 scene-dynamo-preference-list = Preference list: { $nodes }
-scene-dynamo-forwarded = forwarded
 scene-dynamo-handoff = hinted handoff
     .remark = { $who } was updated by hinted handoff.
 scene-dynamo-read-repair = read repair
@@ -180,6 +179,9 @@ scene-dynamo-with-dots = in brackets: a dotted version vector, which counts the 
 scene-dynamo-with-clocks = in brackets: a vector clock, which counts the writes that each node coordinated
     .spoken = each has a vector clock, which counts the writes that each node coordinated
 scene-dynamo-with-timestamps = the highest timestamp wins
+scene-dynamo-quorum = Quorum
+scene-dynamo-read-quorum = Read quorum
+scene-dynamo-write-quorum = Write quorum
 scene-dynamo-stored = Stored
     .version = { $who } stores { $what }.
 scene-dynamo-overwritten = Overwritten

@@ -148,7 +148,6 @@ phrase-empty-cart-version = vacío [{ $clock }] a los { $time } s
 
 scene-dynamo-cluster = N = { $n } réplicas, R = { $r } para leer, W = { $w } para escribir
 scene-dynamo-preference-list = Lista de preferencia: { $nodes }
-scene-dynamo-forwarded = reenvío
 scene-dynamo-handoff = hinted handoff
     .remark = { $who } se actualizó mediante hinted handoff.
 scene-dynamo-read-repair = read repair
@@ -196,6 +195,9 @@ scene-dynamo-with-dots = entre corchetes: un dotted version vector, que cuenta l
 scene-dynamo-with-clocks = entre corchetes: un reloj vectorial, que cuenta las escrituras de cada coordinador
     .spoken = cada una tiene un reloj vectorial, que cuenta las escrituras que coordinó cada nodo
 scene-dynamo-with-timestamps = gana el timestamp más alto
+scene-dynamo-quorum = Quórum
+scene-dynamo-read-quorum = Quórum R
+scene-dynamo-write-quorum = Quórum W
 scene-dynamo-stored = Guardado
     .version = { $who } guarda { $what }.
 scene-dynamo-overwritten = Sobrescrito

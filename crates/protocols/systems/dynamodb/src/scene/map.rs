@@ -85,7 +85,7 @@ fn stripes(cluster: &Cluster<'_>, region: u32) -> Vec<Stripe> {
         };
         let cells = cluster.replicas(region, partition).filter(takes_part).map(|replica| {
             let role = role(cluster, replica, voters.contains(&replica.me));
-            StripeCell::new(replica.me.0, replica.reign.is_some(), role).chip(only_item(cluster, replica))
+            StripeCell::new(replica.me.0, replica.reign.is_some(), role).chip(followed_item(cluster, replica))
         });
         let label = if Some(partition) == cluster.plan.index() {
             text!("scene-dynamodb-index")
@@ -121,11 +121,31 @@ pub(super) fn role(cluster: &Cluster<'_>, replica: &Replica, is_voter: bool) -> 
     Note::new(text, tone)
 }
 
-/// The replica's item, if it has exactly one.
-fn only_item(cluster: &Cluster<'_>, replica: &Replica) -> Option<Chip> {
-    let (key, item) = replica.table.items.iter().next().filter(|_| replica.table.items.len() == 1)?;
-    let label = format!("{} = {}", format_key(*key), format_value(item.value?));
-    Some(Chip::new(label).hue(cluster.version_hue(replica.group, table::region(item.stamp))))
+/// The replica's version of the followed item.
+fn followed_item(cluster: &Cluster<'_>, replica: &Replica) -> Option<Chip> {
+    let key = cluster.key?;
+    let item = replica.table.items.get(&key)?;
+    let (key, value) = (format_key(key), format_value(item.value?));
+    // A workload's values are longer than a story's, so they are a detail that can give way.
+    let chip = if cluster.context.is_story {
+        Chip::new(format!("{key} = {value}"))
+    } else {
+        Chip::new(key).detail(value)
+    };
+    Some(chip.hue(cluster.version_hue(replica.group, table::region(item.stamp))))
+}
+
+/// The lines that a write of this key takes in each region: from the routers to its leader, and on to the other voters.
+pub(super) fn write_path(cluster: &Cluster<'_>, key: u64) -> Vec<Flow> {
+    let (partition, mut flows) = (cluster.plan.partition(key), Vec::new());
+    for (index, region) in (0..).zip(&cluster.plan.regions) {
+        let Some(leader) = cluster.leader(index, partition).map(|leader| leader.me.0) else { continue };
+        flows.extend(node_numbers(&region.routers).map(|router| Flow::new(router, leader)));
+        let voters = cluster.voters(index, partition);
+        let followers = node_numbers(&voters).filter(|voter| *voter != leader);
+        flows.extend(followers.map(|follower| Flow::new(leader, follower).hue(partition + 1)));
+    }
+    flows
 }
 
 fn misses_leader(cluster: &Cluster<'_>, replica: &Replica) -> bool {
