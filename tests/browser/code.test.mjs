@@ -137,7 +137,7 @@ slowTest('a small laptop shows the hint button, a long fault label, and each kin
   }));
   await page.locator('.run-bar [title*="25 nodes"]').waitFor();
   await expandTimeline(page);
-  await page.locator('.flab').filter({ hasText: /^Partition n0.*…$/ }).waitFor();
+  await page.locator('.flab').filter({ hasText: /^Partition \(n0.*…$/ }).waitFor();
   await button(page, 'Try to break it').click();
   assert.ok(await page.getByRole('checkbox', { name: /duplicat/i }).isChecked());
   errors.none();

@@ -83,6 +83,7 @@ impl Record for Scenario {
             visitor.with_default("duration", &mut self.duration, &mut { v1::DURATION });
         }
         let mut monitoring = self.system.overrides.remove(reserved::MONITORING);
+        let readable_names = self.system.take_reserved(reserved::READABLE_NAMES).is_some();
         crate::design::visit_system(self, visitor);
         visitor.optional(crate::monitoring::FIELD, &mut monitoring);
         self.system.overrides.extend(monitoring.map(|fields| (reserved::MONITORING.to_owned(), fields)));
@@ -99,7 +100,10 @@ impl Record for Scenario {
         visitor.optional("branches", &mut self.branches);
         visitor.optional("compare", &mut self.compare);
         crate::story::visit_fields(self, visitor);
-        visitor.optional("view", &mut self.view);
+        let mut view = DocumentView { view: std::mem::take(&mut self.view), readable_names };
+        visitor.optional("view", &mut view);
+        self.view = view.view;
+        self.set_readable_names(view.readable_names);
     }
 }
 
@@ -142,6 +146,17 @@ impl Scenario {
             lesson: None,
             view: View::default(),
         }
+    }
+
+    /// Returns `view.readable_names`: whether the workload's keys and values are displayed as words, such as `city = Lima`
+    /// instead of `k0 = c1:1`. This does not affect the run.
+    pub fn has_readable_names(&self) -> bool {
+        self.system.reserved(reserved::READABLE_NAMES).is_some()
+    }
+
+    /// Sets [`Self::has_readable_names`].
+    pub fn set_readable_names(&mut self, is_readable: bool) {
+        self.system.set_reserved(reserved::READABLE_NAMES, is_readable.then_some(Value::Bool(true)));
     }
 
     /// Serializes the scenario as single-line JSON, omitting defaults.
@@ -369,6 +384,20 @@ impl Record for View {
         visitor.optional("breakpoints", &mut self.breakpoints);
         visitor.optional("step", &mut self.step);
         visitor.optional("story", &mut self.story);
+    }
+}
+
+/// The view as it appears in JSON, with the field that [`View`] lacks.
+#[derive(Default)]
+pub(crate) struct DocumentView {
+    view: View,
+    readable_names: bool,
+}
+
+impl Record for DocumentView {
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        self.view.fields(visitor);
+        visitor.optional("readable_names", &mut self.readable_names);
     }
 }
 

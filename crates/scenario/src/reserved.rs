@@ -12,6 +12,7 @@ pub(crate) const MANIFEST: &str = "$manifest";
 pub(crate) const MONITORING: &str = "$monitoring";
 pub(crate) const OBJECTIVES: &str = "$objectives";
 pub(crate) const ORIGIN: &str = "$imported";
+pub(crate) const READABLE_NAMES: &str = "$readable_names";
 const PREFIX: char = '$';
 
 /// Returns the name that a reserved key's field has in JSON.
@@ -20,6 +21,11 @@ pub(crate) fn field_name(key: &str) -> &str {
 }
 
 impl System {
+    /// Returns the [overrides](Self::overrides) of single nodes, without the reserved keys.
+    pub fn node_overrides(&self) -> impl Iterator<Item = (&String, &Params)> {
+        self.overrides.iter().filter(|(node, _)| !node.starts_with(PREFIX))
+    }
+
     /// Keeps only the parameters that `is_kept` accepts, including those of single nodes.
     pub fn retain_params(&mut self, is_kept: &dyn Fn(&str) -> bool) {
         let overrides = self.overrides.iter_mut().filter(|(node, _)| !node.starts_with(PREFIX));

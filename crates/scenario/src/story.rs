@@ -134,6 +134,7 @@ impl Scenario {
             (replay.title, replay.notes) = (ending.headline, ending.cause);
         }
         replay.view.story.clone_from(&self.view.story);
+        replay.set_readable_names(self.has_readable_names());
         Some(replay)
     }
 

@@ -110,12 +110,130 @@ course-challenges-about = Jede Herausforderung gibt dir ein Ziel vor. Den Weg fi
 
 ## The conditions of a goal. $what is the name of a metric.
 
-goal-more = { $what }: über { $limit }
-goal-fewer = { $what }: unter { $limit }
-goal-shows = { $node }: { $value }
+goal-more = Die Metrik „{ $what }“ liegt über { $limit }
+goal-fewer = Die Metrik „{ $what }“ liegt unter { $limit }
+goal-shows = { $state ->
+    [crashed] { $node } ist abgestürzt
+    [Leader] { $node } ist Leader
+    [Follower] { $node } ist Follower
+   *[other] { $node } zeigt „{ $value }“
+}
 
-## The same conditions for single metrics. $count is the nearest whole number that satisfies the condition.
+## The same conditions for single metrics. An algorithm's id in front of the metric's limits a message to that algorithm.
+## $count is the nearest whole number that satisfies the condition.
 
+goal-more-up = { $count ->
+    [one] Ein Server läuft
+   *[other] Mindestens { $count } Server laufen
+}
+goal-fewer-up = { $count ->
+    [0] Kein Server läuft
+   *[other] Weniger als { $limit } Server laufen
+}
+goal-more-together = { $count ->
+    [one] Ein Server läuft
+   *[other] Mindestens { $count } Server erreichen einander
+}
+goal-fewer-together = { $count ->
+    [0] Kein Server läuft
+   *[other] Weniger als { $limit } Server erreichen einander
+}
+goal-more-leaders = { $count ->
+    [one] Es gibt einen Leader
+   *[other] { $count } Knoten handeln als Leader
+}
+goal-fewer-leaders = { $count ->
+    [0] Es gibt keinen Leader
+   *[other] Weniger als { $limit } Knoten handeln als Leader
+}
+goal-more-single-leader-primaries = { $count ->
+    [one] Es gibt einen Leader
+   *[other] { $count } Knoten handeln als Leader
+}
+goal-fewer-single-leader-primaries = { $count ->
+    [0] Es gibt keinen Leader
+   *[other] Weniger als { $limit } Knoten handeln als Leader
+}
+goal-more-term = Der Cluster erreicht Term { $count }
+goal-more-failed = { $count ->
+    [one] Eine Anfrage schlägt fehl
+   *[other] Mindestens { $count } Anfragen schlagen fehl
+}
+goal-more-waiting = { $count ->
+    [one] Eine Anfrage wartet
+   *[other] Mehr als { $limit } Anfragen warten
+}
+goal-fewer-waiting = { $count ->
+    [0] Keine Anfrage wartet
+   *[other] Weniger als { $limit } Anfragen warten
+}
+goal-more-design-queued = { $count ->
+    [one] Eine Anfrage wartet
+   *[other] Mehr als { $limit } Anfragen warten
+}
+goal-more-lost-writes = { $count ->
+    [one] Ein bestätigter Write geht verloren
+   *[other] { $count } bestätigte Writes gehen verloren
+}
+goal-more-multi-leader-dropped = { $count ->
+    [one] Ein bestätigter Write wird verworfen
+   *[other] { $count } bestätigte Writes werden verworfen
+}
+goal-more-single-leader-lag = { $count ->
+    [one] Ein Follower liegt zurück
+   *[other] Ein Follower liegt mehr als { $limit } Writes zurück
+}
+goal-fewer-single-leader-lag = { $count ->
+    [0] Kein Follower liegt zurück
+   *[other] Kein Follower liegt { $limit } oder mehr Writes zurück
+}
+goal-more-divergent-keys = { $count ->
+    [one] Die Replikate weichen bei einem Schlüssel ab
+   *[other] Die Replikate weichen bei { $count } Schlüsseln ab
+}
+goal-fewer-divergent-keys = { $count ->
+    [0] Die Replikate stimmen bei allen Schlüsseln überein
+   *[other] Die Replikate weichen bei weniger als { $limit } Schlüsseln ab
+}
+goal-more-conflicts = { $count ->
+    [one] Ein Schlüssel hat widersprüchliche Werte
+   *[other] { $count } Schlüssel haben widersprüchliche Werte
+}
+goal-more-anti-entropy-lww-discarded = { $count ->
+    [one] Ein Write wird bei der Ankunft verworfen
+   *[other] { $count } Writes werden bei der Ankunft verworfen
+}
+goal-more-keys-moved = { $count ->
+    [one] Ein Schlüssel wird kopiert
+   *[other] Mindestens { $count } Schlüssel werden kopiert
+}
+goal-more-leases-stale = { $count ->
+    [one] Ein Write mit altem Token wird angenommen
+   *[other] { $count } Writes mit altem Token werden angenommen
+}
+goal-more-anomalies = { $count ->
+    [one] Eine Anomalie tritt auf
+   *[other] { $count } Anomalien treten auf
+}
+goal-more-blocked-sessions = { $count ->
+    [one] Eine Session ist blockiert
+   *[other] { $count } Sessions sind blockiert
+}
+goal-more-rollbacks = { $count ->
+    [one] Eine Transaktion wird zurückgerollt
+   *[other] { $count } Transaktionen werden zurückgerollt
+}
+goal-more-serialization-failures = { $count ->
+    [one] Eine Transaktion erhält einen Serialisierungsfehler
+   *[other] { $count } Transaktionen erhalten einen Serialisierungsfehler
+}
+goal-more-ping-apart = Der größte Uhren-Offset liegt über { $limit } ms
+goal-fewer-ping-apart = Der größte Uhren-Offset liegt unter { $limit } ms
+goal-more-ping-error = Die Fehlerschranke liegt über { $limit } ms
+goal-more-ping-impossible = { $count ->
+    [one] Eine Nachricht kommt laut Log vor dem Senden an
+   *[other] { $count } Nachrichten kommen laut Log vor dem Senden an
+}
 goal-more-endpoints = { $count ->
     [one] Ein Pod erhält Anfragen
    *[other] { $count } Pods erhalten Anfragen

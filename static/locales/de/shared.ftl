@@ -43,7 +43,9 @@ metric-together = Server, die einander erreichen
 entry-fault-begins = { $what }
 entry-fault-ends = { $what } beendet
 entry-action = { $what }
-entry-operation = Anfrage: { $what }
+entry-operation = { $client } will { $what }
+entry-operation-at = { $client } will über { $node } { $what }
+entry-operation-unsent = { $client } wollte { $what }, konnte die Anfrage aber nicht senden
 entry-no-effect = { $what } hatte keine Wirkung
 entry-lost = { $message } von { $from } an { $to } ging verloren
 entry-answered-read = { $client } las { $key } = { $value }
@@ -55,6 +57,7 @@ entry-operation-failed = { $client } wollte { $what }, aber das schlug fehl: { $
 entry-operation-unknown = { $client } wollte { $what }, aber der Ausgang ist unbekannt: { $cause }
 named-lock = die Sperre
 named-lock-of = die Sperre { $name }
+key-stored-as = Gespeichert als
 
 ## Client operations. Each is a verb phrase that follows "could not" or "tried to", and also serves as a label.
 
@@ -80,6 +83,16 @@ operation-publish = einen Record mit Schlüssel { $key } veröffentlichen
 operation-deliver = Records aus { $key } konsumieren
 operation-commit = einen Offset für { $key } committen
 operation-search = nach { $key } suchen
+request-write = { $key } = { $value } schreiben
+request-cas = { $key } von { $other } auf { $value } ändern
+request-enqueue = { $value } in { $key } einreihen
+request-append = { $value } an { $key } anhängen
+request-add = { $value } zu { $key } hinzufügen
+request-remove = { $value } aus { $key } entfernen
+request-transfer = { $value } von { $key } an { $other } überweisen
+request-txn = eine Transaktion ausführen ({ $value })
+request-insert = „{ $value }“ in { $key } einfügen
+request-publish = { $key } = { $value } veröffentlichen
 
 ## Why an operation failed
 
@@ -438,6 +451,7 @@ model-converged = Sobald nicht mehr geschrieben wird, haben am Ende alle Replika
 
 branch-with = mit { $what }
 branch-action = „{ $action }“ auf { $node }
+branch-request = Anfrage von { $client }
 branch-changed = { $what } geändert
 branch-without = ohne { $what }
 branch-same = noch keine Änderungen

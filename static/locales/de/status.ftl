@@ -111,6 +111,7 @@ summary-groups = Diese Gruppen erreichen einander nicht: { $groups }
 summary-group = eine mit { $names }
 summary-between = zwischen { $from } und { $to }
 summary-from-to = von { $from } zu { $to }
+summary-everywhere = { $what } (ganzer Cluster)
 summary-partitioned = Das Netz ist partitioniert
 summary-fault = Aktive Störung: { $what }
 summary-fault-cut = Eine Verbindung ist getrennt

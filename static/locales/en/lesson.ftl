@@ -110,12 +110,131 @@ course-challenges-about = Each challenge gives you a goal and lets you work out 
 
 ## The conditions of a goal. $what is the name of a metric.
 
-goal-more = { $what }: above { $limit }
-goal-fewer = { $what }: below { $limit }
-goal-shows = { $node }: { $value }
+goal-more = The metric “{ $what }” is above { $limit }
+goal-fewer = The metric “{ $what }” is below { $limit }
+# $state is $value in English.
+goal-shows = { $state ->
+    [crashed] { $node } has crashed
+    [Leader] { $node } is the leader
+    [Follower] { $node } is a follower
+   *[other] { $node } shows “{ $value }”
+}
 
-## The same conditions for single metrics. $count is the nearest whole number that satisfies the condition.
+## The same conditions for single metrics. An algorithm's id in front of the metric's limits a message to that algorithm.
+## $count is the nearest whole number that satisfies the condition.
 
+goal-more-up = { $count ->
+    [one] A server is running
+   *[other] At least { $count } servers are running
+}
+goal-fewer-up = { $count ->
+    [0] No server is running
+   *[other] Fewer than { $limit } servers are running
+}
+goal-more-together = { $count ->
+    [one] A server is running
+   *[other] At least { $count } servers can reach each other
+}
+goal-fewer-together = { $count ->
+    [0] No server is running
+   *[other] Fewer than { $limit } servers can reach each other
+}
+goal-more-leaders = { $count ->
+    [one] There is a leader
+   *[other] { $count } nodes act as leader
+}
+goal-fewer-leaders = { $count ->
+    [0] There is no leader
+   *[other] Fewer than { $limit } nodes act as leader
+}
+goal-more-single-leader-primaries = { $count ->
+    [one] There is a leader
+   *[other] { $count } nodes act as leader
+}
+goal-fewer-single-leader-primaries = { $count ->
+    [0] There is no leader
+   *[other] Fewer than { $limit } nodes act as leader
+}
+goal-more-term = The cluster reaches term { $count }
+goal-more-failed = { $count ->
+    [one] A request fails
+   *[other] At least { $count } requests fail
+}
+goal-more-waiting = { $count ->
+    [one] A request is queued
+   *[other] More than { $limit } requests are queued
+}
+goal-fewer-waiting = { $count ->
+    [0] No request is queued
+   *[other] Fewer than { $limit } requests are queued
+}
+goal-more-design-queued = { $count ->
+    [one] A request is queued
+   *[other] More than { $limit } requests are queued
+}
+goal-more-lost-writes = { $count ->
+    [one] An acknowledged write is lost
+   *[other] { $count } acknowledged writes are lost
+}
+goal-more-multi-leader-dropped = { $count ->
+    [one] An acknowledged write is dropped
+   *[other] { $count } acknowledged writes are dropped
+}
+goal-more-single-leader-lag = { $count ->
+    [one] A follower is behind
+   *[other] A follower is more than { $limit } writes behind
+}
+goal-fewer-single-leader-lag = { $count ->
+    [0] No follower is behind
+   *[other] No follower is { $limit } or more writes behind
+}
+goal-more-divergent-keys = { $count ->
+    [one] The replicas disagree on a key
+   *[other] The replicas disagree on { $count } keys
+}
+goal-fewer-divergent-keys = { $count ->
+    [0] The replicas agree on every key
+   *[other] The replicas disagree on fewer than { $limit } keys
+}
+goal-more-conflicts = { $count ->
+    [one] A key has conflicting values
+   *[other] { $count } keys have conflicting values
+}
+goal-more-anti-entropy-lww-discarded = { $count ->
+    [one] A write is discarded on arrival
+   *[other] { $count } writes are discarded on arrival
+}
+goal-more-keys-moved = { $count ->
+    [one] A key is copied
+   *[other] At least { $count } keys are copied
+}
+goal-more-leases-stale = { $count ->
+    [one] A write with an old token is accepted
+   *[other] { $count } writes with an old token are accepted
+}
+goal-more-anomalies = { $count ->
+    [one] An anomaly occurs
+   *[other] { $count } anomalies occur
+}
+goal-more-blocked-sessions = { $count ->
+    [one] A session is blocked
+   *[other] { $count } sessions are blocked
+}
+goal-more-rollbacks = { $count ->
+    [one] A transaction is rolled back
+   *[other] { $count } transactions are rolled back
+}
+goal-more-serialization-failures = { $count ->
+    [one] A transaction gets a serialization failure
+   *[other] { $count } transactions get a serialization failure
+}
+goal-more-ping-apart = The largest clock offset is over { $limit } ms
+goal-fewer-ping-apart = The largest clock offset is under { $limit } ms
+goal-more-ping-error = The error bound is over { $limit } ms
+goal-more-ping-impossible = { $count ->
+    [one] A message is logged as received before it was sent
+   *[other] { $count } messages are logged as received before they were sent
+}
 goal-more-endpoints = { $count ->
     [one] A pod gets requests
    *[other] { $count } pods get requests

@@ -45,7 +45,10 @@ metric-together = Servers that can reach each other
 entry-fault-begins = { $what }
 entry-fault-ends = { $what } ended
 entry-action = { $what }
-entry-operation = Request: { $what }
+# $what is a request-… or operation-… message.
+entry-operation = { $client } sends a request to { $what }
+entry-operation-at = { $client } asks { $node } to { $what }
+entry-operation-unsent = { $client } could not send its request to { $what }
 entry-no-effect = { $what } had no effect
 entry-lost = { $message } from { $from } to { $to } was lost
 entry-answered-read = { $client } read { $key } = { $value }
@@ -60,6 +63,8 @@ entry-operation-unknown = { $client } tried to { $what }, but the outcome is unk
 # The $key of the messages about acquiring and releasing.
 named-lock = the lock
 named-lock-of = lock { $name }
+# The raw name of a key that has a readable one.
+key-stored-as = Stored as
 
 ## Client operations. Each is a verb phrase that follows "could not" or "tried to", and also serves as a label.
 
@@ -85,6 +90,17 @@ operation-publish = publish a record with key { $key }
 operation-deliver = consume records from { $key }
 operation-commit = commit an offset for { $key }
 operation-search = search for { $key }
+# The same with the arguments of a scripted request. The $value of a transaction lists its steps.
+request-write = write { $key } = { $value }
+request-cas = change { $key } from { $other } to { $value }
+request-enqueue = enqueue { $value } in { $key }
+request-append = append { $value } to { $key }
+request-add = add { $value } to { $key }
+request-remove = remove { $value } from { $key }
+request-transfer = transfer { $value } from { $key } to { $other }
+request-txn = run a transaction ({ $value })
+request-insert = insert “{ $value }” into { $key }
+request-publish = publish { $key } = { $value }
 
 ## Why an operation failed
 
@@ -454,6 +470,7 @@ model-converged = Once writes stop, all replicas end up with the same data, whic
 
 branch-with = with { $what }
 branch-action = “{ $action }” on { $node }
+branch-request = request from { $client }
 branch-changed = { $what } changed
 branch-without = without { $what }
 branch-same = no changes yet

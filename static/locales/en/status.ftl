@@ -115,6 +115,7 @@ summary-groups = These groups are cut off from each other: { $groups }
 summary-group = one with { $names }
 summary-between = between { $from } and { $to }
 summary-from-to = from { $from } to { $to }
+summary-everywhere = { $what } (whole cluster)
 summary-partitioned = The network is partitioned
 summary-fault = Active fault: { $what }
 summary-fault-cut = A link is cut

@@ -110,12 +110,130 @@ course-challenges-about = Cada reto te da un objetivo y tú averiguas cómo alca
 
 ## The conditions of a goal. $what is the name of a metric.
 
-goal-more = { $what }: por encima de { $limit }
-goal-fewer = { $what }: por debajo de { $limit }
-goal-shows = { $node }: { $value }
+goal-more = La métrica «{ $what }» es mayor que { $limit }
+goal-fewer = La métrica «{ $what }» es menor que { $limit }
+goal-shows = { $state ->
+    [crashed] { $node } se ha caído
+    [Leader] { $node } es el líder
+    [Follower] { $node } es un seguidor
+   *[other] { $node } muestra «{ $value }»
+}
 
-## The same conditions for single metrics. $count is the nearest whole number that satisfies the condition.
+## The same conditions for single metrics. An algorithm's id in front of the metric's limits a message to that algorithm.
+## $count is the nearest whole number that satisfies the condition.
 
+goal-more-up = { $count ->
+    [one] Hay un servidor en marcha
+   *[other] Hay al menos { $count } servidores en marcha
+}
+goal-fewer-up = { $count ->
+    [0] No hay ningún servidor en marcha
+   *[other] Hay menos de { $limit } servidores en marcha
+}
+goal-more-together = { $count ->
+    [one] Hay un servidor en marcha
+   *[other] Al menos { $count } servidores se comunican entre sí
+}
+goal-fewer-together = { $count ->
+    [0] No hay ningún servidor en marcha
+   *[other] Menos de { $limit } servidores se comunican entre sí
+}
+goal-more-leaders = { $count ->
+    [one] Hay un líder
+   *[other] { $count } nodos actúan como líder
+}
+goal-fewer-leaders = { $count ->
+    [0] No hay líder
+   *[other] Menos de { $limit } nodos actúan como líder
+}
+goal-more-single-leader-primaries = { $count ->
+    [one] Hay un líder
+   *[other] { $count } nodos actúan como líder
+}
+goal-fewer-single-leader-primaries = { $count ->
+    [0] No hay líder
+   *[other] Menos de { $limit } nodos actúan como líder
+}
+goal-more-term = El clúster llega al mandato { $count }
+goal-more-failed = { $count ->
+    [one] Falla una petición
+   *[other] Fallan al menos { $count } peticiones
+}
+goal-more-waiting = { $count ->
+    [one] Hay una petición en cola
+   *[other] Hay más de { $limit } peticiones en cola
+}
+goal-fewer-waiting = { $count ->
+    [0] No hay ninguna petición en cola
+   *[other] Hay menos de { $limit } peticiones en cola
+}
+goal-more-design-queued = { $count ->
+    [one] Hay una petición en cola
+   *[other] Hay más de { $limit } peticiones en cola
+}
+goal-more-lost-writes = { $count ->
+    [one] Se pierde una escritura confirmada
+   *[other] Se pierden { $count } escrituras confirmadas
+}
+goal-more-multi-leader-dropped = { $count ->
+    [one] Se descarta una escritura confirmada
+   *[other] Se descartan { $count } escrituras confirmadas
+}
+goal-more-single-leader-lag = { $count ->
+    [one] Un seguidor va con retraso
+   *[other] Un seguidor lleva más de { $limit } escrituras de retraso
+}
+goal-fewer-single-leader-lag = { $count ->
+    [0] Ningún seguidor va con retraso
+   *[other] Ningún seguidor lleva { $limit } o más escrituras de retraso
+}
+goal-more-divergent-keys = { $count ->
+    [one] Las réplicas difieren en una clave
+   *[other] Las réplicas difieren en { $count } claves
+}
+goal-fewer-divergent-keys = { $count ->
+    [0] Las réplicas coinciden en todas las claves
+   *[other] Las réplicas difieren en menos de { $limit } claves
+}
+goal-more-conflicts = { $count ->
+    [one] Una clave tiene valores en conflicto
+   *[other] { $count } claves tienen valores en conflicto
+}
+goal-more-anti-entropy-lww-discarded = { $count ->
+    [one] Se descarta una escritura al llegar
+   *[other] Se descartan { $count } escrituras al llegar
+}
+goal-more-keys-moved = { $count ->
+    [one] Se copia una clave
+   *[other] Se copian al menos { $count } claves
+}
+goal-more-leases-stale = { $count ->
+    [one] Se acepta una escritura con un token antiguo
+   *[other] Se aceptan { $count } escrituras con un token antiguo
+}
+goal-more-anomalies = { $count ->
+    [one] Se produce una anomalía
+   *[other] Se producen { $count } anomalías
+}
+goal-more-blocked-sessions = { $count ->
+    [one] Hay una sesión bloqueada
+   *[other] Hay { $count } sesiones bloqueadas
+}
+goal-more-rollbacks = { $count ->
+    [one] Se revierte una transacción
+   *[other] Se revierten { $count } transacciones
+}
+goal-more-serialization-failures = { $count ->
+    [one] Una transacción sufre un fallo de serialización
+   *[other] { $count } transacciones sufren un fallo de serialización
+}
+goal-more-ping-apart = El mayor desfase de reloj supera los { $limit } ms
+goal-fewer-ping-apart = El mayor desfase de reloj es menor que { $limit } ms
+goal-more-ping-error = La cota de error supera los { $limit } ms
+goal-more-ping-impossible = { $count ->
+    [one] Un mensaje figura como recibido antes de enviarse
+   *[other] { $count } mensajes figuran como recibidos antes de enviarse
+}
 goal-more-endpoints = { $count ->
     [one] Un pod recibe peticiones
    *[other] { $count } pods reciben peticiones

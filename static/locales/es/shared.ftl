@@ -43,7 +43,9 @@ metric-together = Servidores conectados entre sí
 entry-fault-begins = { $what }
 entry-fault-ends = Terminó: { $what }
 entry-action = { $what }
-entry-operation = Petición: { $what }
+entry-operation = { $client } solicita { $what }
+entry-operation-at = { $client } solicita a { $node } { $what }
+entry-operation-unsent = { $client } no pudo enviar su petición para { $what }
 entry-no-effect = { $what } no tuvo efecto
 entry-lost = Se perdió { $message } de { $from } a { $to }
 entry-answered-read = { $client } leyó { $key } = { $value }
@@ -55,6 +57,7 @@ entry-operation-failed = { $client } no pudo { $what }: { $cause }
 entry-operation-unknown = { $client } intentó { $what }, pero se desconoce el resultado: { $cause }
 named-lock = el lock
 named-lock-of = el lock { $name }
+key-stored-as = Almacenada como
 
 ## Client operations. Each is a verb phrase that follows "could not" or "tried to", and also serves as a label.
 
@@ -80,6 +83,16 @@ operation-publish = publicar un registro con clave { $key }
 operation-deliver = consumir registros de { $key }
 operation-commit = hacer commit de un offset de { $key }
 operation-search = buscar { $key }
+request-write = escribir { $key } = { $value }
+request-cas = cambiar { $key } de { $other } a { $value }
+request-enqueue = encolar { $value } en { $key }
+request-append = añadir { $value } al final de { $key }
+request-add = añadir { $value } a { $key }
+request-remove = quitar { $value } de { $key }
+request-transfer = transferir { $value } de { $key } a { $other }
+request-txn = ejecutar una transacción ({ $value })
+request-insert = insertar «{ $value }» en { $key }
+request-publish = publicar { $key } = { $value }
 
 ## Why an operation failed
 
@@ -437,6 +450,7 @@ model-converged = Cuando cesan las escrituras, todas las réplicas acaban con lo
 
 branch-with = con { $what }
 branch-action = «{ $action }» en { $node }
+branch-request = petición de { $client }
 branch-changed = cambio en { $what }
 branch-without = sin { $what }
 branch-same = aún sin cambios

@@ -111,6 +111,7 @@ summary-groups = Estos grupos están aislados entre sí: { $groups }
 summary-group = uno con { $names }
 summary-between = entre { $from } y { $to }
 summary-from-to = de { $from } a { $to }
+summary-everywhere = { $what } (todo el clúster)
 summary-partitioned = La red está particionada
 summary-fault = Fallo activo: { $what }
 summary-fault-cut = Hay un enlace cortado

@@ -78,6 +78,7 @@ pub fn workbench_scenario(pattern: &str, algorithm: &str) -> Scenario {
         }
     }
     scenario.workload = from_value(&workload).unwrap_or(scenario.workload);
+    scenario.set_readable_names(true);
     scenario
 }
 

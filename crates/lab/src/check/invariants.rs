@@ -47,6 +47,7 @@ pub struct InvariantViolation {
 
 impl InvariantViolation {
     pub(crate) fn new(experiment: &Experiment, record: &ViolationRecord) -> Self {
+        let _names = experiment.use_names();
         let terms = InvariantTerms::new(experiment, record.violation.invariant);
         Self {
             event: record.event,
@@ -213,6 +214,7 @@ pub struct ViolationText {
 impl ViolationText {
     /// Uses the message's `.headline` and `.detail` attributes. A message without them has no headline.
     pub(super) fn new(experiment: &Experiment, record: &ViolationRecord) -> Self {
+        let _names = experiment.use_names();
         let message = &record.violation.text;
         let node_name = |node| experiment.node_name(node);
         let attribute = |name| text::render_attribute(message, name, node_name);

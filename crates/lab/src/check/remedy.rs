@@ -29,6 +29,7 @@ impl Remedy {
 impl Experiment {
     /// The step that an operator has to take at the cursor, if the system cannot recover on its own.
     pub fn remedy(&self) -> Option<Remedy> {
+        let _names = self.use_names();
         self.grader().remedy(self)
     }
 }

@@ -231,9 +231,8 @@ pub fn metric(algorithm: &Algorithm, id: &str) -> String {
         .unwrap_or_else(|| translate(&format!("value-{id}"), &[]))
 }
 
-/// Returns the name of the key or lock that an operation accesses.
-pub(crate) fn operation_target(function: Function, key: u64) -> String {
-    let name = names::format_key(key);
+/// Refers to the key or lock that an operation accesses, given its name.
+pub(crate) fn operation_target(function: Function, name: String) -> String {
     match function {
         // A lock that is named "lock" gets a phrase without the name.
         Function::Acquire | Function::Release if name == "lock" => text::translate("named-lock", &[]),
@@ -244,7 +243,8 @@ pub(crate) fn operation_target(function: Function, key: u64) -> String {
 
 /// Describes a client operation, such as "read k3".
 pub(crate) fn operation(function: Function, key: u64) -> String {
-    text::translate(&format!("operation-{}", function.id()), &[("key", operation_target(function, key))])
+    let target = operation_target(function, names::format_key(key));
+    text::translate(&format!("operation-{}", function.id()), &[("key", target)])
 }
 
 /// Formats the last [`MAX_LIST_ELEMENTS`] of a list value, such as "[… 7 8 9]".

@@ -6,6 +6,7 @@
 //! Documents refer to node states, facts and captions in English, whatever the active language is. For that
 //! purpose, a translated bundle keeps the English text of those messages under `ID.en`.
 
+use netsplit_protocols::parts::names;
 use netsplit_scenario::ProblemMessage;
 use netsplit_scenario::validate::NOUN_ARG;
 use netsplit_sim::declare::Condition;
@@ -202,6 +203,9 @@ fn render_with_id(id: &str, text: &Text, node_name: impl Fn(u32) -> String) -> S
         .map(|(key, value)| {
             let value = match value {
                 Arg::Node(node) => node_name(*node),
+                Arg::Number(number) if *key == "key" && names::has_name(*number as u64) => {
+                    names::format_key(*number as u64)
+                }
                 Arg::Number(number) => number.to_string(),
                 Arg::Time(nanos) => format_duration(*nanos),
                 Arg::Word(word) => word.clone(),

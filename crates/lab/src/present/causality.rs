@@ -209,6 +209,7 @@ pub fn event_at(experiment: &Experiment, node: u32, time: u64) -> Option<u64> {
 }
 
 fn to_step(experiment: &Experiment, window: &TraceWindow, record: &TraceRecord) -> CausalStep {
+    let _names = experiment.use_names();
     CausalStep {
         event: record.event,
         time: record.time,

@@ -49,6 +49,7 @@ const MAX_LOOKBACK_WORK: u64 = 300_000;
 /// Returns the changes made by the last event at `node` up to the cursor, or `None` if the node has no recent
 /// event or if user-written code makes it too slow to replay.
 pub fn last_node_diff(experiment: &mut Experiment, node: u32) -> Option<NodeDiff> {
+    let _names = experiment.use_names();
     let NodeDiff { event, time, sentence, .. } = last_event(experiment, node)?;
     if experiment.time_travel.work_to_replay(event) > MAX_LOOKBACK_WORK {
         return None;

@@ -80,6 +80,12 @@ impl Experiment {
         descriptions.collect()
     }
 
+    /// Returns the [faults](Self::faults) for display, with their [descriptions](Self::fault_descriptions) as labels.
+    pub fn described_faults(&self) -> Vec<FaultBlock> {
+        let faults = self.faults().into_iter().zip(self.fault_descriptions());
+        faults.map(|(fault, label)| FaultBlock { label, ..fault }).collect()
+    }
+
     /// Returns the frame with such titles as its nodes' names, or `None` if this kind of run has no titles.
     pub fn titled_frame(&self) -> Option<Frame> {
         presenter(self).titled_frame(self)

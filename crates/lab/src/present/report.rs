@@ -16,7 +16,7 @@ use crate::check::promises::{CheckRequest, CheckResult, DEFAULT_STEP_BUDGET, Sco
 use crate::check::remedy::Remedy;
 use crate::i18n::labels;
 use crate::present::design::part_verdicts;
-use crate::present::event_log::sentences::timeline_entry_label;
+use crate::present::event_log::sentences::{LabelStyle, timeline_entry_label};
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::series_values;
 use crate::run::recording::latency::Latency;
@@ -214,7 +214,7 @@ fn leader_faults(experiment: &Experiment) -> Vec<LeaderFault> {
     let hits = experiment.timeline.leader_hits.iter().map(|(entry, node)| LeaderFault {
         at_ns: experiment.timeline.entries[*entry].at,
         node: experiment.node_name(node.0),
-        label: timeline_entry_label(experiment, *entry as u32, crate::run::timeline::faults::fault_label),
+        label: timeline_entry_label(experiment, *entry as u32, LabelStyle::Notation),
     });
     hits.filter(|hit| hit.at_ns <= experiment.now()).collect()
 }

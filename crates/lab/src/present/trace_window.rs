@@ -35,6 +35,7 @@ impl TraceWindow {
     /// Replays from the last snapshot before the events `from` and `to` through `to`. A run with slow events reads its
     /// step log instead, if that reaches back to `from`.
     pub(crate) fn replay(experiment: &Experiment, from: u64, to: u64) -> Self {
+        let _names = experiment.use_names();
         let (mut records, mut observations) = (Vec::new(), Vec::new());
         let (start, scheduled) = experiment
             .time_travel

@@ -41,8 +41,7 @@ pub(crate) fn system_setup(scenario: &Scenario, algorithm: &'static Algorithm) -
     let system = &scenario.system;
     let settings = resolve_settings(algorithm.params, &[&system.params]);
     let overrides = system
-        .overrides
-        .iter()
+        .node_overrides()
         .map(|(node, params)| (node.clone(), resolve_settings(algorithm.params, &[&system.params, params])))
         .collect();
     let (_, _, default_nodes) = algorithm.nodes;

@@ -97,6 +97,9 @@ pub struct Capabilities {
     /// The ids of the settings that matter most, separated by spaces; `nodes` is the size of the cluster. The page shows
     /// the first four that an algorithm has above the map.
     pub key_settings: &'static str,
+    /// The algorithms whose [readable](crate::names::Naming) keys are a prefix and a number, such as "user17", each with that
+    /// prefix. This keeps the keys' order visible.
+    pub key_prefixes: &'static [(&'static str, &'static str)],
     /// The setting that a new comparison varies.
     pub first_difference: FirstDifference,
 }
@@ -133,6 +136,7 @@ impl Capabilities {
         as_part: &PartRules::DEFAULT,
         featured_actions: &[],
         key_settings: "nodes",
+        key_prefixes: &[],
         first_difference: FirstDifference::Algorithm(None),
     };
 
@@ -224,6 +228,12 @@ impl Capabilities {
     #[must_use]
     pub const fn with_verbatim_messages(self) -> Self {
         Self { has_verbatim_messages: true, ..self }
+    }
+
+    /// Sets [`Self::key_prefixes`].
+    #[must_use]
+    pub const fn with_key_prefixes(self, key_prefixes: &'static [(&'static str, &'static str)]) -> Self {
+        Self { key_prefixes, ..self }
     }
 
     /// Sets [`Self::has_containers`].

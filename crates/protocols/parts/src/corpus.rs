@@ -57,7 +57,7 @@ pub fn query(number: u64) -> u64 {
 /// them.
 pub fn query_words(query: u64) -> Vec<u8> {
     let index_of = |word: &str| WORDS.iter().position(|entry| *entry == word).map(|index| index as u8);
-    names::format_key(query).split('+').filter_map(index_of).collect()
+    names::raw_key(query).split('+').filter_map(index_of).collect()
 }
 
 #[cfg(test)]

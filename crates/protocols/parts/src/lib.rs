@@ -206,7 +206,7 @@
 //!
 //! Build a caption, a fact's value or a band's label with [`localized`](netsplit_sim::view::localized) if it
 //! contains words. `localized("phrase-answers", &[("received", &3), ("needed", &5)])` needs
-//! `phrase-answers = { $received } of { $needed } answers` in all three languages. Names and numbers are plain
+//! `phrase-answers = { $received } responded, { $needed } needed` in all three languages. Names and numbers are plain
 //! strings. `static/locales/en/phrases.ftl` has the phrases that several systems share, including this one.
 //!
 //! A violation such as "Leases are broken: …" can define `.headline` and `.detail`, which the page displays

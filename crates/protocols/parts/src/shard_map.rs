@@ -13,7 +13,7 @@
 //! It also implements [`Overview::find`](crate::host::Overview::find), or `Node::find` if it has no clients.
 //! Given the text that the user typed, `find` explains how the key is hashed, which server owns it and how a
 //! request gets there. [`parse_key`] turns that text into the number that servers use. A system that hashes
-//! key names hashes the result of [`format_key`].
+//! key names hashes the result of [`raw_key`].
 //!
 //! ```
 //! use netsplit_parts::shard_map;
@@ -39,7 +39,7 @@
 //! [`ServerShare`]: netsplit_sim::view::ServerShare
 //! [`KeyMovement`]: netsplit_sim::view::KeyMovement
 //! [`parse_key`]: crate::names::parse_key
-//! [`format_key`]: crate::names::format_key
+//! [`raw_key`]: crate::names::raw_key
 
 use netsplit_sim::view::RingArc;
 

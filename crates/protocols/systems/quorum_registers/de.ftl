@@ -65,7 +65,7 @@ breach-quorum-write = { breach-quorum-write.headline }: { breach-quorum-write.de
     .detail = kein Read wird diesen Write sehen
 breach-quorum-read = { $node } hat eine ältere Version von { $key } gelesen, als eine frühere Operation gelesen oder geschrieben hatte
 
-phrase-write-acks = { $received } von { $needed } Acks
+phrase-write-acks = Acks: { $received }, nötig: { $needed }
 phrase-tagged-value = { $value }, Tag { $tag } von { $client }
 
 # The stage.

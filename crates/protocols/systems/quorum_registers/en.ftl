@@ -65,7 +65,7 @@ breach-quorum-write = { breach-quorum-write.headline }: { breach-quorum-write.de
     .detail = no read will see this write
 breach-quorum-read = { $node } read a version of { $key } that is older than one that an earlier operation had read or written
 
-phrase-write-acks = { $received } of { $needed } acks
+phrase-write-acks = { $received } acknowledged, { $needed } needed
 phrase-tagged-value = { $value }, tag { $tag } by { $client }
 
 # The stage.

@@ -65,7 +65,7 @@ breach-quorum-write = { breach-quorum-write.headline }: { breach-quorum-write.de
     .detail = ninguna lectura verá esta escritura
 breach-quorum-read = { $node } leyó una versión de { $key } más antigua que la que había leído o escrito una operación anterior
 
-phrase-write-acks = { $received } de { $needed } acks
+phrase-write-acks = acks: { $received }, necesarios: { $needed }
 phrase-tagged-value = { $value }, etiqueta { $tag } de { $client }
 
 # The stage.

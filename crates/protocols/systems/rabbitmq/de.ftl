@@ -203,6 +203,7 @@ scene-rabbitmq-blocked = blockiert
     .remark = Ein Broker blockiert Publisher.
     .status = Ein Broker blockiert Publisher.
 scene-rabbitmq-rejected = teils abgelehnt
+scene-rabbitmq-confirmed-value = { $value } bestätigt
 scene-rabbitmq-confirmed = erhielt Confirm
 scene-rabbitmq-awaits-confirm = wartet auf Confirm
 scene-rabbitmq-acks-blocked = Verbindung blockiert

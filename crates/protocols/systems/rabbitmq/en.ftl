@@ -197,6 +197,7 @@ scene-rabbitmq-blocked = blocked
     .remark = A broker is blocking publishers.
     .status = A broker is blocking publishers.
 scene-rabbitmq-rejected = some are rejected
+scene-rabbitmq-confirmed-value = { $value } confirmed
 scene-rabbitmq-confirmed = got a confirm
 scene-rabbitmq-awaits-confirm = awaits a confirm
 scene-rabbitmq-acks-blocked = connection blocked

@@ -203,6 +203,7 @@ scene-rabbitmq-blocked = bloqueado
     .remark = Un broker está bloqueando a los publicadores.
     .status = Un broker está bloqueando a los publicadores.
 scene-rabbitmq-rejected = algunos se rechazan
+scene-rabbitmq-confirmed-value = { $value } confirmado
 scene-rabbitmq-confirmed = confirmado
 scene-rabbitmq-awaits-confirm = espera confirmación
 scene-rabbitmq-acks-blocked = conexión bloqueada

@@ -438,6 +438,7 @@ fn document(catalogue: &Catalogue, schemas: AlgorithmSchemas) -> Value {
             "breakpoints": list(breakpoint(), limits::BREAKPOINTS),
             "step": {"type": "integer", "minimum": 1, "maximum": limits::LESSON_STEPS},
             "story": name,
+            "readable_names": {"type": "boolean"},
         }), &[]),
     });
     let mut schema = object(properties, &[]);

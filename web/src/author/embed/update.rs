@@ -173,7 +173,10 @@ pub fn notify_host(host: &mut Option<HostConnection>, cx: &Context) {
     let mut started: Vec<_> = cx.run.panels.faults.iter().filter(|fault| fault.from <= now).collect();
     started.sort_by_key(|fault| fault.from);
     for fault in started.iter().skip(host.faults) {
-        let fields = json!({ "at": to_seconds(fault.from), "text": fault.label });
+        // The host gets the label in the notation of documents, not the one that the page shows.
+        let labeled = session.experiment().with_titles(session.experiment().faults());
+        let text = labeled.get(fault.index).map_or(&fault.label, |labeled| &labeled.label);
+        let fields = json!({ "at": to_seconds(fault.from), "text": text });
         host.channel.send(&protocol::encode_message("fault", fields));
     }
     host.faults = started.len();

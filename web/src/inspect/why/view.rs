@@ -75,11 +75,11 @@ fn is_about_fault(inquiry: &Inquiry) -> bool {
 fn fault_choice(faults: &[FaultSummary], cx: &Context) -> Option<El> {
     let current = faults.iter().find(|fault| fault.is_subject)?;
     if faults.iter().all(|fault| fault.is_subject) {
-        let labels = Vec::from_iter(faults.iter().map(|fault| fault.label.as_str())).join(", ");
+        let labels = Vec::from_iter(faults.iter().map(|fault| fault.description.as_str())).join(", ");
         return Some(el("p").attr("title", &labels).child(labels));
     }
     let to_option = |fault: &FaultSummary| {
-        let label = format!("{}, {}", fault.label, format_time(fault.at_ns));
+        let label = format!("{}, {}", fault.description, format_time(fault.at_ns));
         option(fault.number.to_string(), label, fault.number == current.number)
     };
     let select = el("select")

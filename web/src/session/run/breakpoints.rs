@@ -354,7 +354,7 @@ impl Breakpoints {
     }
 }
 
-/// Describes a lesson goal's condition. A goal is worded as a state ("Leaders: above 1"), whereas a
+/// Describes a lesson goal's condition. A goal is worded as a state ("2 nodes act as leader"), whereas a
 /// breakpoint is worded as a change ("The metric “Leaders” rises above 1").
 pub fn describe_goal_condition(
     condition: &StopCondition,
@@ -364,18 +364,25 @@ pub fn describe_goal_condition(
     match condition {
         StopCondition::Metric(id, is_above, threshold) => {
             let (generic_id, offset) = if *is_above { ("goal-more", 1.0) } else { ("goal-fewer", -1.0) };
-            // A metric that counts something may have its own wording.
-            let own_id = format!("{generic_id}-{}", id.replace('_', "-"));
-            let has_wording = threshold.fract() == 0.0 && netsplit_lab::i18n::text::has_message(&own_id);
+            // A metric that counts something may have its own wording, for all systems or for only this one.
+            let algorithm = experiment.instance().algorithm().id;
+            let own_id = [format!("{generic_id}-{algorithm}-{id}"), format!("{generic_id}-{id}")]
+                .map(|own_id| own_id.replace('_', "-"))
+                .into_iter()
+                .find(|own_id| threshold.fract() == 0.0 && netsplit_lab::i18n::text::has_message(own_id));
             let args = [
                 ("what", metric_label(experiment, id)),
                 ("limit", format::number(*threshold)),
                 ("count", format::number(threshold + offset)),
             ];
-            translate(if has_wording { &own_id } else { generic_id }, &args)
+            translate(own_id.as_deref().unwrap_or(generic_id), &args)
         }
         StopCondition::Fact(node, label, value) if matches!(label.as_str(), "state" | "caption") => {
-            translate("goal-shows", &[("node", experiment.node_name(*node)), ("value", from_english(value))])
+            let node = experiment.node_name(*node);
+            translate(
+                "goal-shows",
+                &[("node", node), ("state", value.clone()), ("value", from_english(value))],
+            )
         }
         _ => describe_breakpoint(condition, experiment, legend),
     }
@@ -525,14 +532,16 @@ mod tests {
         );
         let describe_goal =
             |condition: StopCondition| describe_goal_condition(&condition, &experiment, &legend);
-        assert_eq!(describe_goal(StopCondition::Metric("leaders".to_owned(), true, 1.0)), "Leaders: above 1");
         let count =
             |id: &str, is_above, limit| describe_goal(StopCondition::Metric(id.to_owned(), is_above, limit));
+        assert_eq!(count("leaders", true, 0.0), "There is a leader");
+        assert_eq!(count("leaders", true, 0.5), "The metric “Leaders” is above 0.5");
+        assert_eq!(count("up", false, 3.0), "Fewer than 3 servers are running");
         assert_eq!(count("endpoints", true, 5.0), "6 pods get requests");
         assert_eq!(count("failed", false, 1.0), "No request fails");
         assert_eq!(
             describe_goal(StopCondition::Fact(0, "state".to_owned(), "crashed".to_owned())),
-            "n1: crashed"
+            "n1 has crashed"
         );
     }
 

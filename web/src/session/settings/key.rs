@@ -30,6 +30,12 @@ pub fn product_names(catalog: &Catalogue, scenario: &Scenario) -> ProductNames {
     algorithm.map(|algorithm| algorithm.names().clone()).unwrap_or_default()
 }
 
+/// Returns whether a product's name for a setting can stand alone. That takes several words, as in `min.insync.replicas` or
+/// `tickTime`, because `inter` or `w` says nothing without its label.
+pub fn is_descriptive(real_name: &str) -> bool {
+    real_name.chars().skip(1).any(|character| !character.is_ascii_lowercase())
+}
+
 #[cfg(test)]
 mod tests {
     use netsplit_lab::catalog::declarations::catalog;
@@ -44,6 +50,12 @@ mod tests {
                 assert!((3..=4).contains(&settings.len()), "{}: {settings:?}", algorithm.id);
             }
         }
+    }
+
+    #[test]
+    fn a_real_name_needs_several_words_to_stand_alone() {
+        assert_eq!(["inter", "read", "w", "N"].map(is_descriptive), [false; 4]);
+        assert_eq!(["min.insync.replicas", "tickTime", "pre-vote", "pg_num"].map(is_descriptive), [true; 4]);
     }
 
     #[test]

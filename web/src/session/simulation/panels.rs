@@ -148,7 +148,9 @@ impl Session {
                 ]
                 .concat()
             ),
-            faults: experiment.with_titles(experiment.faults()),
+            // The words for links and partitions load with the viewer.
+            faults: if_loaded!(part::VIEWER, Some(experiment.described_faults()))
+                .unwrap_or_else(|| experiment.with_titles(experiment.faults())),
             active_faults: experiment.with_titles(experiment.active_faults()),
             bands: experiment.time_series().bands(),
             amounts: experiment.time_series().amounts(),

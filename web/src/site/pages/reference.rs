@@ -68,7 +68,9 @@ fn live_cluster(workbench: Scenario) -> Scenario {
         Some(Scenario { seed, system, network, topology, mut workload, .. }) => {
             // The clients wait for the first election.
             workload.start = workload.start.max(workbench.workload.start);
-            Scenario { seed, system, network, topology, workload, ..workbench }
+            let mut scenario = Scenario { seed, system, network, topology, workload, ..workbench };
+            scenario.set_readable_names(true);
+            scenario
         }
         None => workbench,
     }

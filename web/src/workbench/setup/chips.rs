@@ -17,7 +17,7 @@ use crate::session::intent::ui::UiMsg;
 use crate::session::menu::{MenuBody, item, item_list, menu_button, radio_item, separator};
 use crate::session::run::model::Run;
 use crate::session::settings::difference::{Difference, comparable_params};
-use crate::session::settings::key::{key_settings, product_names, real_name};
+use crate::session::settings::key::{is_descriptive, key_settings, product_names, real_name};
 use crate::session::settings::params::{self, Section};
 use crate::ui::util::format;
 use crate::ui::widgets::dom::{El, el, fragment};
@@ -28,7 +28,7 @@ use crate::workbench::compare::model::CompareMsg;
 struct KeySetting {
     decl: ParamDecl,
     value: Value,
-    /// The product's name for it.
+    /// The product's name for it, if that can stand in for its label.
     real_name: Option<String>,
 }
 
@@ -41,7 +41,7 @@ impl KeySetting {
         };
         let decl = algorithm.params.iter().find(|decl| decl.id == *id)?.clone();
         let names = product_names(&run.catalog, &run.scenario);
-        let real_name = real_name(&names, id).map(str::to_owned);
+        let real_name = real_name(&names, id).filter(|name| is_descriptive(name)).map(str::to_owned);
         Some(Self { value: params::get(&run.scenario, Section::System, &decl), decl, real_name })
     }
 
@@ -63,8 +63,7 @@ impl KeySetting {
 pub fn setting_chips(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> El {
     let chip = |id: Difference| {
         let setting = KeySetting::new(run, &id)?;
-        // A single letter, such as a paper's symbol, says nothing without its label.
-        let real_name = setting.real_name.as_ref().filter(|name| name.len() > 1);
+        let real_name = setting.real_name.as_ref();
         let name = match real_name {
             Some(name) => el("code").children(
                 name.split_inclusive('.').map(|part| fragment().child(part.to_owned()).child(el("wbr"))),

@@ -46,7 +46,10 @@ pub(crate) struct RunArgs {
 }
 
 pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
-    let scenario = args.options.overrides.load(&args.scenario.source)?;
+    let mut scenario = args.options.overrides.load(&args.scenario.source)?;
+    if args.json && !args.expand {
+        scenario.set_readable_names(false);
+    }
     let history = OutputFile::claim_optional("--history", args.history.as_deref())?;
     if args.trace.is_some() && !capabilities_of(&scenario).traces_requests {
         return Err(Failure::BadInput("--trace needs a design: a scenario with a `systems` list".to_owned()));

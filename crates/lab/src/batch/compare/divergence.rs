@@ -65,6 +65,7 @@ impl Comparison<'_> {
 
 /// An event's time and description, or `(None, "")` if the run does not have the event.
 fn describe_event(experiment: &Experiment, event: u64) -> (Option<u64>, String) {
+    let _names = experiment.use_names();
     let window = TraceWindow::replay(experiment, event, event);
     let Some(record) = window.event(event) else { return (None, String::new()) };
     let has_node = record.node != NO_NODE;

@@ -60,7 +60,10 @@ fn excuse(experiment: &Experiment, workload: Workload, kind: Kind, time: u64) ->
             && fault.to > stop + grace
             && fault_breaks(experiment, fault, &[Condition::AllReachable])
     })?;
-    Some(translate("code-undecided.fault", &[("fault", fault.label), ("time", format_time(stop))]))
+    Some(translate(
+        "code-undecided.fault",
+        &[("fault", experiment.fault_in_words(&fault)), ("time", format_time(stop))],
+    ))
 }
 
 fn grade(is_excused: bool) -> Grade {

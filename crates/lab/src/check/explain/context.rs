@@ -69,6 +69,7 @@ pub(crate) fn witness_context(
     checker: &OnlineChecker,
     mark: &ViolationMark,
 ) -> Option<WitnessContext> {
+    let _names = experiment.use_names();
     let Some(violation) = checker.register_violation(mark) else {
         return Some(object_context(experiment, mark));
     };

@@ -23,6 +23,7 @@ pub use context::{OperationBar, WitnessContext};
 
 /// Describes an operation in a sentence. `invoke` is the index of its invocation in the history.
 pub(super) fn describe_operation(experiment: &Experiment, invoke: usize) -> String {
+    let _names = experiment.use_names();
     let history = experiment.instance().history();
     let Some(record) = history.records().get(invoke) else { return String::new() };
     let Some(call) = history.call(record) else { return String::new() };
@@ -58,6 +59,7 @@ pub(super) fn describe_operation(experiment: &Experiment, invoke: usize) -> Stri
 
 /// Explains a violation. The result is cached, because finding a witness takes a search.
 pub(super) fn finding(experiment: &Experiment, mark: &ViolationMark) -> Finding {
+    let _names = experiment.use_names();
     let checker = experiment.instance().checker();
     experiment.caches.finding(mark.record, || match (checker.register_violation(mark), checker.objects()) {
         (Some(violation), _) => register_finding(experiment, checker.registers(), violation),

@@ -139,7 +139,11 @@ pub(crate) fn describe_result(history: &History, invoke: usize, prefix: &str) ->
     // The message's second argument: the shards that responded to a search, or else the call's second key.
     let other =
         if function == Function::Search { search.partial_shards } else { names::format_key(call.other) };
-    let args = [("key", labels::operation_target(function, call.key)), ("value", value), ("other", other)];
+    let args = [
+        ("key", labels::operation_target(function, names::format_key(call.key))),
+        ("value", value),
+        ("other", other),
+    ];
     Some(translate(&format!("{prefix}-{}{id_suffix}", function.id()), &args))
 }
 
@@ -193,7 +197,7 @@ fn object_finding(
     let conflicting = operations.iter().find(|op| !op.odd && op.to.is_some());
     let culprit_invoke = counterexample.operations.get(counterexample.culprit);
     let key = match culprit_invoke.and_then(|invoke| history.call(&history.records()[*invoke])) {
-        Some(Call::Other(call)) => labels::operation_target(function_of(call), call.key),
+        Some(Call::Other(call)) => labels::operation_target(function_of(call), names::format_key(call.key)),
         _ => String::new(),
     };
     let args = [

@@ -27,7 +27,7 @@ impl Experiment {
 
         let faults = self.faults().into_iter();
         let faults = faults.filter(|fault| !fault.no_effect && fault.from <= end && start <= fault.to);
-        steps.extend(faults.take(MAX_OF_EACH).map(|fault| (fault.from, fault.label)));
+        steps.extend(faults.take(MAX_OF_EACH).map(|fault| (fault.from, self.fault_in_words(&fault))));
         let log = part.event_log().entries(0, usize::MAX).into_iter();
         let notable =
             log.filter(|entry| entry.kind() == LogKind::Notable && (start..=end).contains(&entry.time));

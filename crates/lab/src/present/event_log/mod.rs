@@ -4,6 +4,7 @@
 //! position in the run. After a rewind, the log also has entries beyond it.
 
 mod filter;
+mod requests;
 pub(crate) mod sentences;
 mod subject;
 

@@ -3,6 +3,8 @@
 use netsplit_checker::{Call, Event};
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::names;
+use netsplit_protocols::registry::{self, Algorithm};
+use netsplit_scenario::Action;
 use netsplit_sim::history::{Cause, Function, Observation, ObservationKind, Operation, Outcome};
 use serde_json::Value;
 
@@ -10,34 +12,31 @@ use crate::catalog::ids::StringId;
 use crate::check::explain::objects;
 use crate::i18n::labels::{self, operation};
 use crate::i18n::text;
-use crate::present::event_log::{LogEntry, log_kind};
+use crate::present::event_log::{LogEntry, log_kind, requests};
 use crate::run::checker::objects::has_special_objects;
 use crate::run::experiment::Experiment;
 use crate::run::recording::records::{LogEvent, LogRecord, to_checker_cause};
 use crate::run::timeline::entry::Origin;
-use crate::run::timeline::faults::fault_description;
+use crate::run::timeline::faults::{fault_description, fault_label};
 
 /// Renders a log record in the current language.
 pub(crate) fn to_entry(experiment: &Experiment, log_record: &LogRecord) -> LogEntry {
+    let _names = experiment.use_names();
+    render_record(experiment, log_record)
+}
+
+/// Like [`to_entry`], but leaves the choice of names to the caller, which may be an export.
+fn render_record(experiment: &Experiment, log_record: &LogRecord) -> LogEntry {
     let name = |node: u32| experiment.node_name(node);
     let (node, sentence) = match &log_record.kind {
         LogEvent::Note(text, _) | LogEvent::InvariantViolation(text) => {
             (name(log_record.node), text::render_text(text, name))
         }
         LogEvent::Fault { entry: index, started: begins } => {
-            let label = timeline_entry_label(experiment, *index, fault_description);
-            let id = match (experiment.timeline.origin(*index), begins) {
-                (Some(Origin::Action(_)), _) => "entry-action",
-                (Some(Origin::Operation(_)), _) => "entry-operation",
-                (_, true) => "entry-fault-begins",
-                (_, false) => "entry-fault-ends",
-            };
-            (String::new(), text::translate(id, &[("what", label)]))
+            let id = if *begins { "entry-fault-begins" } else { "entry-fault-ends" };
+            (String::new(), timeline_sentence(experiment, *index, Some(id)))
         }
-        LogEvent::NoOp(index) => {
-            let label = timeline_entry_label(experiment, *index, fault_description);
-            (String::new(), text::translate("entry-no-effect", &[("what", label)]))
-        }
+        LogEvent::NoOp(index) => (String::new(), timeline_sentence(experiment, *index, None)),
         LogEvent::Lost { to, kind } => {
             let label = experiment.message_label(*kind);
             let args = [("from", name(log_record.node)), ("to", name(*to)), ("message", label)];
@@ -78,7 +77,7 @@ pub(crate) fn observation_sentence(experiment: &Experiment, observation: &Observ
     };
     let Observation { event, time, node, .. } = *observation;
     let log_record = LogRecord { event, source: event, time, node: node.0, kind };
-    Some(to_entry(experiment, &log_record).sentence)
+    Some(render_record(experiment, &log_record).sentence)
 }
 
 fn failure_sentence(
@@ -147,23 +146,62 @@ fn answer_sentence(
     )
 }
 
+/// Describes the entry at `index` in the timeline. `fault_message` is the message for a fault, or `None` if the entry had no
+/// effect.
+fn timeline_sentence(experiment: &Experiment, index: u32, fault_message: Option<&str>) -> String {
+    let origin = experiment.timeline.origin(index);
+    if let Some(Origin::Operation(position)) = origin
+        && let Some(operation) = experiment.scenario.operations.get(position)
+    {
+        return requests::sentence(experiment, operation, fault_message.is_some());
+    }
+    let id = match (fault_message, origin) {
+        (None, _) => "entry-no-effect",
+        (_, Some(Origin::Action(_))) => "entry-action",
+        (Some(id), _) => id,
+    };
+    text::translate(id, &[("what", timeline_entry_label(experiment, index, LabelStyle::Words))])
+}
+
+/// The two forms of a label.
+#[derive(Clone, Copy)]
+pub(crate) enum LabelStyle {
+    /// The notation of documents, such as "Cut link n1<>n3", which reports have in their JSON.
+    Notation,
+    /// Plain words, such as "Cut link between n1 and n3".
+    Words,
+}
+
+/// Formats the parameters of an action, to follow its name.
+fn action_params_label(algorithm: &Algorithm, action: &Action, style: LabelStyle) -> String {
+    let capabilities = registry::capabilities(algorithm.pattern.id, algorithm.id);
+    let params = action.params.iter().filter(|(id, _)| *id != netsplit_scenario::initial_manifest::FIELD);
+    let describe = |(id, value): (&String, &Value)| {
+        let LabelStyle::Words = style else { return format!(" {id}={value}") };
+        let declared = capabilities.action_params(&action.kind).find(|param| param.id == id);
+        let name = declared.map_or(id.as_str(), |param| param.label);
+        match value {
+            Value::Bool(true) => format!(" ({})", text::translate_label(name)),
+            Value::Bool(false) => String::new(),
+            _ => format!(" ({}: {})", text::translate_label(name), requests::as_text(value)),
+        }
+    };
+    params.map(describe).collect()
+}
+
 /// Formats one step of a transaction, which is `["r", key]` or `["append", key, value]`.
 fn transaction_step_label(step: &Value) -> String {
-    let part = |index: usize| match step.get(index) {
-        Some(Value::String(text)) => text.clone(),
-        Some(other) => other.to_string(),
-        None => String::new(),
-    };
+    let part = |index: usize| step.get(index).map(requests::as_text).unwrap_or_default();
     let function = if part(0) == "r" { "read".to_owned() } else { part(0) };
     format!("{function} {} {}", part(1), part(2)).trim_end().to_owned()
 }
 
 /// Returns a short label for the fault, action or scripted operation at `index` in the timeline.
-pub(crate) fn timeline_entry_label(
-    experiment: &Experiment,
-    index: u32,
-    describe_fault: fn(&netsplit_scenario::Fault) -> String,
-) -> String {
+pub(crate) fn timeline_entry_label(experiment: &Experiment, index: u32, style: LabelStyle) -> String {
+    let describe_fault = match style {
+        LabelStyle::Notation => fault_label,
+        LabelStyle::Words => fault_description,
+    };
     let label = |fault: &netsplit_scenario::Fault, origin| {
         describe_fault(&experiment.with_leader_resolved(fault, origin))
     };
@@ -187,13 +225,8 @@ pub(crate) fn timeline_entry_label(
             let declared = algorithm.actions.iter().find(|declaration| declaration.id == action.kind);
             let label = declared
                 .map_or_else(|| action.kind.clone(), |declaration| labels::action(algorithm, declaration));
-            let mut label = format!("{label} {}", action.node.as_deref().unwrap_or("")).trim_end().to_owned();
-            for (id, value) in
-                action.params.iter().filter(|(id, _)| *id != netsplit_scenario::initial_manifest::FIELD)
-            {
-                label += &format!(" {id}={value}");
-            }
-            label
+            let label = format!("{label} {}", action.node.as_deref().unwrap_or("")).trim_end().to_owned();
+            label + &action_params_label(algorithm, action, style)
         }),
         Some(Origin::Operation(position)) => experiment.scenario.operations.get(position).map(|operation| {
             let key = operation.key.as_deref().unwrap_or("k0");

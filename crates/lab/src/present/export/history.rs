@@ -37,7 +37,7 @@ pub fn model_name(model: Model) -> &'static str {
 /// A key or a value as JSON: a string if the user wrote it as a name, and otherwise a number.
 fn to_json(experiment: &Experiment, number: u64) -> Value {
     if names::is_name(number) {
-        return names::format_value(number).into();
+        return names::raw_value(number).into();
     }
     // A long name is hashed, so it has to be looked up in the scenario's operations.
     let scripted = experiment.scenario.operations.iter().find_map(|operation| {
@@ -48,7 +48,7 @@ fn to_json(experiment: &Experiment, number: u64) -> Value {
 }
 
 fn is_hashed_to(name: &str, number: u64) -> bool {
-    name.strip_prefix('k').unwrap_or(name).parse::<u64>().is_err() && names::parse_key(name) == number
+    name.strip_prefix('k').unwrap_or(name).parse::<u64>().is_err() && names::parse_raw_key(name) == number
 }
 
 /// Finds the name with this hash in an operation's value, which may be a nested list.
@@ -88,7 +88,7 @@ fn object_operation(experiment: &Experiment, record: &Record, call: &ObjectCall)
     let is_counter = matches!(model, Some(Model::Counter | Model::Replicated(ReplicatedType::Counter)));
     let value = match function {
         Function::Read if is_counter => json!(answer.flatten().map(|sum| sum as i64)),
-        Function::Insert => json!([call.other, names::format_value(call.value)]),
+        Function::Insert => json!([call.other, names::raw_value(call.value)]),
         Function::Dequeue | Function::Read => json!(answer.flatten().map(named)),
         Function::Poll | Function::Search => {
             answer.map_or(Value::Null, |_| list.iter().copied().map(named).collect())

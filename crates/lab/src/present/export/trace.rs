@@ -2,6 +2,7 @@
 //!
 //! There are two formats: lines of JSON, and a log for ShiViz, a tool that visualizes vector clocks.
 
+use netsplit_protocols::parts::names::Naming;
 use netsplit_sim::history::ObservationKind;
 use netsplit_sim::trace::Kind;
 
@@ -31,6 +32,7 @@ fn for_each_record(
     to: u64,
     visit: &mut dyn FnMut(&TraceWindow, &TraceRecord, u64),
 ) {
+    let _names = Naming::RAW.enter();
     let to = to.min(experiment.time_travel.frontier.events);
     let mut replay = Replay::before_event(experiment, from);
     while replay.simulation.events() < to {

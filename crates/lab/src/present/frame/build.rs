@@ -52,6 +52,7 @@ pub struct FrameUpdate {
 }
 
 fn update_frame(experiment: &Experiment, frame: &mut Frame, update: FrameUpdate) {
+    let _names = experiment.use_names();
     (frame.time, frame.events) = (experiment.now(), experiment.events());
     frame.messages.clear();
     for (instance, core) in experiment.cores(experiment.simulation.as_ref()) {

@@ -23,6 +23,7 @@ const NORMAL_REPLICATION_LAG: u64 = 3;
 
 /// Builds a node's frame in full detail, including its internals.
 pub(super) fn inspect_node(experiment: &Experiment, id: u32) -> NodeFrame {
+    let _names = experiment.use_names();
     let core = experiment.core_of(id);
     if id as usize >= core.nodes.len() {
         return NodeFrame::default();

@@ -1,5 +1,6 @@
 //! Builds the frames that show how keys are sharded across servers, and where a single key is stored.
 
+use netsplit_protocols::parts::names;
 use netsplit_sim::view::{KeyLocation, Partitioning, ServerShare};
 
 use crate::i18n::text;
@@ -55,11 +56,18 @@ fn recent_requests(experiment: &Experiment, shares: &[ServerShare]) -> Vec<u64> 
 
 /// Looks up where the key named `key` is stored.
 pub(super) fn key_frame(experiment: &Experiment, key: &str) -> Option<KeyFrame> {
+    let _names = experiment.use_names();
     let key = key.trim();
     let location = (!key.is_empty()).then(|| experiment.simulation.find(key)).flatten()?;
     let KeyLocation { hash, at: ring_position, owner, replicas, heir: next_owner, way: route } = location;
+    // The steps start from the name that the servers hash.
+    let raw_name = names::key_named(key).map(|key| ("key-stored-as", names::raw_key(key)));
     Some(KeyFrame {
-        hash: hash.into_iter().map(|(label, value)| (text::translate_label(label), value)).collect(),
+        hash: raw_name
+            .into_iter()
+            .chain(hash)
+            .map(|(label, value)| (text::translate_label(label), value))
+            .collect(),
         at: ring_position.map(ring_fraction),
         owner: owner.map(|node| experiment.node_name(node)),
         replicas: replicas.into_iter().map(|node| experiment.node_name(node)).collect(),

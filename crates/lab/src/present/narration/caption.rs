@@ -56,6 +56,7 @@ pub struct Caption {
 impl Experiment {
     /// The caption at the cursor.
     pub fn caption(&self) -> Caption {
+        let _names = self.use_names();
         let reasons = self.reasons();
         let first = |kind: ReasonKind| reasons.iter().find(|reason| reason.kind() == kind);
         let caption = |kind, at, reason: &RunReason| Caption {

@@ -53,6 +53,7 @@ pub(crate) fn progress(reasons: &[RunReason]) -> Option<(Progress, &RunReason)> 
 impl Experiment {
     /// The state of the service at the cursor.
     pub fn service(&self) -> Service {
+        let _names = self.use_names();
         let reasons = self.reasons();
         let (state, label, mut detail) = match progress(&reasons) {
             Some((progress, reason)) => {

@@ -145,9 +145,10 @@ pub(crate) fn capitalize(text: &str) -> String {
     capitalized
 }
 
-/// Whether the first word has a digit, like the name of a node.
+/// Whether the first word is the name of a key, or has a digit like the name of a node.
 pub(crate) fn starts_with_name(text: &str) -> bool {
-    text.split(' ').next().is_some_and(|word| word.contains(|c: char| c.is_ascii_digit()))
+    let word = text.split([' ', ',']).next().unwrap_or_default();
+    word.contains(|c: char| c.is_ascii_digit()) || names::key_named(word).is_some()
 }
 
 /// Names a system's keys as the rest of the page does: "k2" instead of "2".

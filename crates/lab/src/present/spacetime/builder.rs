@@ -67,6 +67,7 @@ impl SpaceTimeBuilder {
     /// Replays up to `budget` more events. Returns true once the replay has reached the end of the window or
     /// `max_events`. The run must not change between calls.
     pub fn advance(&mut self, experiment: &Experiment, budget: u64) -> bool {
+        let _names = experiment.use_names();
         if !experiment.capabilities.has_slow_events {
             return self.replay_events(experiment, budget);
         }
@@ -134,6 +135,7 @@ impl SpaceTimeBuilder {
 
     /// Returns the diagram for the part of the window replayed so far.
     pub fn finish(self, experiment: &Experiment) -> SpaceTime {
+        let _names = experiment.use_names();
         let is_truncated = self.event_limit.is_some_and(|limit| self.events(experiment) >= limit);
         let simulation = &*self.replay.simulation;
         let (from, to) = (self.from, if is_truncated { simulation.now() } else { self.to });

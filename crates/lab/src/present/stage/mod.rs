@@ -46,6 +46,7 @@ impl Experiment {
         subjects: &[String],
         selected: Option<&str>,
     ) -> Snapshot {
+        let _names = self.use_names();
         let mut context = SceneContext::new(self.simulation.core());
         context.selected = selected;
         context.board = board.and_then(BoardKind::from_id);

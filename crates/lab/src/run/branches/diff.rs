@@ -11,7 +11,7 @@ use netsplit_sim::small;
 use crate::catalog::declarations::capabilities_of;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
-use crate::run::timeline::faults::fault_label;
+use crate::run::timeline::faults::fault_description;
 
 /// A fault, action or operation in a scenario.
 trait Entry: PartialEq + Clone {
@@ -40,7 +40,7 @@ impl Entry for Fault {
         }
     }
     fn label(&self) -> String {
-        let mut label = fault_label(self);
+        let mut label = fault_description(self);
         // Lowercase the first letter, because the label appears inside a phrase. German capitalizes its nouns.
         label
             .get_mut(..1)
@@ -69,7 +69,7 @@ impl Entry for Operation {
         self.at.0
     }
     fn label(&self) -> String {
-        format!("{} {} {}", self.client, self.f, self.key.as_deref().unwrap_or("k0"))
+        translate("branch-request", &[("client", self.client.clone())])
     }
 }
 

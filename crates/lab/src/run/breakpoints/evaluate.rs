@@ -37,6 +37,7 @@ pub(crate) struct Step<'a> {
 /// The current value of a node's fact, by its English label. The labels `"state"` and `"caption"` select
 /// those parts of its view.
 pub(crate) fn fact_value(experiment: &Experiment, node: u32, label: &str) -> Option<String> {
+    let _names = experiment.use_names();
     fact_wordings(experiment, node, label).map(|(current, _)| current)
 }
 

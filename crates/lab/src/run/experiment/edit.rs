@@ -9,8 +9,11 @@
 //! A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
 use netsplit_on_demand::{on_demand, part};
+use netsplit_protocols::parts::names;
 use netsplit_scenario::{Action, Duration, Fault, Operation, Plan, Problem, Problems, Scenario};
 use netsplit_sim::fault::FAULTS;
+use netsplit_sim::history::Function;
+use serde_json::Value;
 
 use crate::catalog::action_params::uses_kubectl;
 use crate::catalog::declarations::{ADD_NODE, capabilities_of, catalog};
@@ -99,17 +102,37 @@ impl Experiment {
     }
 
     /// Like [`Self::inject`], but for a client operation. The operation keeps its own time if that is after
-    /// the cursor.
+    /// the cursor. Its keys may have the names that the picture shows, and are stored in their raw form.
     ///
     /// # Errors
     /// Fails if the run has ended or the operation is invalid. Problem paths are relative to the operation.
-    pub fn inject_operation(&mut self, operation: Operation) -> Result<usize, Problems> {
+    pub fn inject_operation(&mut self, mut operation: Operation) -> Result<usize, Problems> {
+        self.make_keys_raw(&mut operation);
         let at = self.injection_time(self.edit_point())?.max(operation.at.0);
         let index = self.scenario.operations.len();
         let mut changed = self.document().clone();
         changed.operations.push(Operation { at: Duration(at), ..operation });
         self.apply_injection(self.edit_point(), changed, &format!("operations[{index}]"))?;
         Ok(index)
+    }
+
+    /// Replaces the readable names of keys, so that the operation means the same in any view.
+    fn make_keys_raw(&self, operation: &mut Operation) {
+        let _names = self.use_names();
+        let make_raw = |key: &mut String| {
+            if let Some(number) = names::key_named(key) {
+                *key = names::raw_key(number);
+            }
+        };
+        operation.key.iter_mut().for_each(make_raw);
+        let items = operation.value.as_mut().and_then(Value::as_array_mut).into_iter().flatten();
+        // A transfer has `[account, amount]`, and each step of a transaction is `[verb, key, element]`.
+        for (index, item) in items.enumerate() {
+            let is_account = index == 0 && operation.f == Function::Transfer.id();
+            if let Some(Value::String(key)) = if is_account { Some(item) } else { item.get_mut(1) } {
+                make_raw(key);
+            }
+        }
     }
 
     /// Removes a fault and reruns the simulation up to the cursor. Does nothing if `index` is out of range,

@@ -91,6 +91,7 @@ impl Experiment {
 
     /// Like [`Self::run_until`], but also stops once the interpreter has exceeded `work_limit`.
     pub(super) fn run_within(&mut self, until: u64, budget: u64, work_limit: WorkLimit) -> RunOutcome {
+        let _names = self.use_names();
         // Any single slow event can exceed the limit.
         let max_batch = if self.capabilities.has_slow_events { 1 } else { u64::MAX };
         let mut remaining = budget;

@@ -18,6 +18,7 @@ use std::rc::Rc;
 
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::capabilities::Capabilities;
+use netsplit_protocols::parts::names::{Naming, NamingScope};
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::design::DesignNodes;
 use netsplit_scenario::{Plan, Problems, Scenario};
@@ -81,6 +82,8 @@ pub struct Experiment {
     pub(crate) definition: Definition,
     /// The capabilities of the main instance's system.
     pub(crate) capabilities: &'static Capabilities,
+    /// How keys and values are displayed; see [`Self::use_names`].
+    naming: Naming,
     /// The systems in the run, starting with the main one.
     pub(super) instances: Vec<Instance>,
     /// The names of the nodes of all instances.
@@ -195,8 +198,15 @@ impl Experiment {
         recorder.records_work_requests = is_judged_by_workload;
         recorder.keeps_event_log = options.record_details;
         let time_travel = TimeTravel::new(simulation.as_ref(), recorder.checkpoint(instances[0].history()));
+        let (capabilities, workload) = (capabilities_of(&scenario), &scenario.workload);
+        let naming = if scenario.has_readable_names() {
+            Naming::readable(instances[0].algorithm(), capabilities, workload.keys, workload.clients)
+        } else {
+            Naming::RAW
+        };
         Self {
-            capabilities: capabilities_of(&scenario),
+            capabilities,
+            naming,
             scenario,
             options,
             is_part: false,
@@ -227,6 +237,7 @@ impl Experiment {
             instances: self.instances.clone(),
             definition: self.definition,
             capabilities: self.capabilities,
+            naming: self.naming,
             groups: self.groups.clone(),
             timeline: self.timeline.clone(),
             recorder: self.recorder.clone(),
@@ -357,6 +368,12 @@ impl Experiment {
     pub fn process_name(&self, process: u64) -> String {
         let client = self.recorder.process_owners.get(process as usize);
         client.map_or_else(String::new, |client| self.node_name(*client))
+    }
+
+    /// Makes keys and values appear as the scenario's view asks, until the result is dropped. Every way from a frontend to a
+    /// text passes through a call of this. That includes simulating, during which nodes write their notes.
+    pub(crate) fn use_names(&self) -> NamingScope {
+        self.naming.enter()
     }
 
     /// The name of the node with this index, or `#` and the index if there is no such node.

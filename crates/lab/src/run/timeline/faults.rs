@@ -117,6 +117,15 @@ impl Experiment {
         blocks
     }
 
+    /// A block's label in words, such as "Cut link between n1 and n3".
+    pub(crate) fn fault_in_words(&self, block: &FaultBlock) -> String {
+        let (fault, origin) = match block.index.checked_sub(self.scenario.faults.len()) {
+            Some(position) => (self.chaos_faults().into_iter().nth(position), Origin::Chaos(position)),
+            None => (Some(self.scenario.faults[block.index].clone()), Origin::Fault(block.index)),
+        };
+        fault.map_or_else(String::new, |fault| fault_description(&self.with_leader_resolved(&fault, origin)))
+    }
+
     /// The faults that have an effect at some time, each with the id of its kind.
     pub(crate) fn effective_faults(&self) -> Vec<(String, FaultSpan)> {
         let spans = self.fault_spans();
@@ -188,16 +197,21 @@ pub(crate) fn fault_label(fault: &Fault) -> String {
     if target.is_empty() { name } else { format!("{name} {target}") }
 }
 
-/// Like [`fault_label`], but a partition or a link is put into words, as in "Partition (n1 is cut off from n2)".
+/// Like [`fault_label`], but the target is put into words, as in "Partition (n1 is cut off from n2)".
 pub(crate) fn fault_description(fault: &Fault) -> String {
     fn side(names: &[String]) -> Vec<&str> {
         names.iter().map(String::as_str).collect()
     }
-    let name = fault_name(&fault.kind, false);
+    let name = fault_name(&fault.kind, cuts_power(fault));
+    let is_partition = fault.kind == FaultType::Partition.id();
     let sides = match &fault.target {
         Target::Link(link) => return format!("{name} {}", nodes::link(&link.from, &link.to, link.both)),
         Target::Message(sent) => return format!("{name} {}", nodes::link(&sent.from, &sent.to, false)),
-        _ if fault.kind != FaultType::Partition.id() => return fault_label(fault),
+        Target::Nodes(names) if !is_partition => {
+            return format!("{name} {}", nodes::list(&side(names), nodes::MAX_NAMES));
+        }
+        Target::All if !is_partition => return text::translate("summary-everywhere", &[("what", name)]),
+        _ if !is_partition => return fault_label(fault),
         Target::Groups(groups) => groups.iter().map(|group| side(group)).collect(),
         Target::Nodes(names) => vec![side(names)],
         Target::Node(name) | Target::Zone(name) | Target::Role(name) => vec![vec![name.as_str()]],

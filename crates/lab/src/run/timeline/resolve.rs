@@ -294,8 +294,8 @@ impl Resolver<'_> {
     /// a read.
     fn operation(&self, spec: &Operation, origin: Origin) -> Option<Entry> {
         let client = self.node(&spec.client)?;
-        let function = self.function(&spec.f);
-        let key = spec.key.as_deref().map_or(0, names::parse_key);
+        let function = function_named(self.algorithm(), &spec.f);
+        let key = spec.key.as_deref().map_or(0, names::parse_raw_key);
         let server = spec
             .node
             .as_deref()
@@ -327,18 +327,18 @@ impl Resolver<'_> {
         let action = node::Action { id: "operation".to_owned(), node: Some(client), args };
         Some(Entry { at: spec.at.0, origin, kind: EntryKind::Action(action) })
     }
+}
 
-    /// The function with this id if the algorithm offers it, or else the closest register function.
-    fn function(&self, id: &str) -> Function {
-        let is_match = |function: &&Function| {
-            function.id() == id && self.algorithm().operations.iter().any(|object| object.offers(**function))
-        };
-        Function::ALL.iter().find(is_match).copied().unwrap_or(match id {
-            "read" | "get" => Function::Read,
-            "cas" => Function::Cas,
-            _ => Function::Write,
-        })
-    }
+/// The function with this id if the algorithm offers it, or else the closest register function.
+pub(crate) fn function_named(algorithm: &Algorithm, id: &str) -> Function {
+    let is_match = |function: &&Function| {
+        function.id() == id && algorithm.operations.iter().any(|object| object.offers(**function))
+    };
+    Function::ALL.iter().find(is_match).copied().unwrap_or(match id {
+        "read" | "get" => Function::Read,
+        "cas" => Function::Cas,
+        _ => Function::Write,
+    })
 }
 
 /// Encodes an operation's value as a `u64`. A short name is packed reversibly, and other text is hashed to 52
@@ -354,7 +354,7 @@ fn encode_value(value: Option<&Value>) -> u64 {
 }
 
 fn encode_key(key: Option<&Value>) -> u64 {
-    key.and_then(Value::as_str).map_or_else(|| encode_value(key), names::parse_key)
+    key.and_then(Value::as_str).map_or_else(|| encode_value(key), names::parse_raw_key)
 }
 
 /// The simulator's fault kind for a kind id and its parameters.

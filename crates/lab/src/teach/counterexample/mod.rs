@@ -117,6 +117,7 @@ pub enum BarStyle {
 /// The scenario is invalid, or its run does not violate `promise`.
 pub fn explain(scenario: &Scenario, promise: &str) -> Result<Counterexample, Problems> {
     let mut experiment = Experiment::open(scenario)?;
+    let _names = experiment.use_names();
     experiment.seek(experiment.duration());
     while !experiment.run_checker(u64::MAX) {}
     // The violation of a part's guarantee is in that part's history, but the faults are the whole design's.

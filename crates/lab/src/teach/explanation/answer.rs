@@ -68,8 +68,11 @@ pub struct FaultSummary {
     pub number: u64,
     /// Its start time (ns).
     pub at_ns: u64,
-    /// A short description, such as "Crash n1".
+    /// A short description, such as "Cut link n1<>n3".
     pub label: String,
+    /// The same in words, such as "Cut link between n1 and n3".
+    #[serde(default)]
+    pub description: String,
     /// Whether the question is about this fault, or about one that begins together with it.
     pub is_subject: bool,
 }

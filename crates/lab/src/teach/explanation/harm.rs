@@ -86,6 +86,7 @@ impl Case {
                 ..run.expanded_scenario()
             })?;
         }
+        let _names = run.use_names();
         run.seek(until.min(run.duration()));
         while !run.run_checker(u64::MAX) {}
         let (harm, until) = (find_harm(&run, question)?, run.now());
@@ -142,6 +143,7 @@ impl Case {
             number,
             at_ns: fault.from,
             label: fault.label.clone(),
+            description: self.run.fault_in_words(fault),
             is_subject: faults.iter().any(|it| it.index == fault.index),
         };
         Explanation {

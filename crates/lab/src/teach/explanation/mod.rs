@@ -101,6 +101,7 @@ impl Explainer {
     /// Fails if the scenario is invalid, or if its run lacks that violation, failed request or fault by then.
     pub fn new(scenario: &Scenario, question: &Question, until: u64) -> Result<Self, SearchError> {
         let case = Case::open(scenario, question, until)?;
+        let _names = case.run.use_names();
         let stage = if matches!(case.harm, Harm::Faults(_)) {
             Stage::Report
         } else {
@@ -111,6 +112,7 @@ impl Explainer {
 
     /// Runs the next replays. Returns true once the explanation is complete.
     pub fn step(&mut self) -> bool {
+        let _names = self.case.run.use_names();
         match &mut self.stage {
             Stage::Report => {
                 let account = self.report_faults();

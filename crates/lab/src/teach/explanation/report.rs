@@ -148,7 +148,7 @@ fn fault_steps(run: &mut Experiment, faults: &[FaultBlock], period: Period) -> V
     let mut steps = Disturbances::until(run, period.to, &earlier).steps;
     for fault in faults {
         if fault.no_effect && steps.iter().all(|step| step.at != fault.from) {
-            let sentence = translate("report-fault-begins", &[("name", fault.label.clone())]);
+            let sentence = translate("report-fault-begins", &[("name", run.fault_in_words(fault))]);
             steps.push(Draft::new(fault.from, Topic::Disturbance, sentence, fault.name(), Vec::new()));
         }
         if fault.from < fault.to && fault.to < period.to && !fault.no_effect {
@@ -295,6 +295,7 @@ pub fn key_moments(scenario: &Scenario, until: u64) -> Vec<Step> {
     let Ok(Case { mut run, until, .. }) = Case::open(scenario, &Question::LastFault, until) else {
         return Vec::new();
     };
+    let _names = run.use_names();
     let faults = numbered_faults(&run);
     let Some(first) = faults.first() else { return Vec::new() };
     let origins: Vec<Origin> = faults.iter().map(|fault| Origin::Fault(fault.index)).collect();

@@ -72,6 +72,12 @@ pub(super) fn sequence_of(number: u64) -> u64 {
     number & ((1 << SEQUENCE_BITS) - 1)
 }
 
+/// Splits an operation number into its source and incarnation, which are 0 for the workload until the client restarts, and
+/// its sequence field.
+pub(crate) fn split_operation_number(number: u64) -> (u64, u64) {
+    (number >> SEQUENCE_BITS, sequence_of(number))
+}
+
 /// Returns whether the user or a scenario specified the operation with this number.
 pub fn is_manual(number: u64) -> bool {
     number >> SOURCE_SHIFT == Source::Manual as u64

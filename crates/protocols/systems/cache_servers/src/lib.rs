@@ -140,7 +140,7 @@ fn placing(config: &Config, servers: &[u32]) -> Placement {
 
 /// The hash of a key's name.
 fn hash(key: u64) -> u64 {
-    ring_position(&names::format_key(key))
+    ring_position(&names::raw_key(key))
 }
 
 /// The timers of the client library.

@@ -14,7 +14,7 @@ const TOKEN: Purpose = Purpose::named("cassandra.token");
 
 /// A row's position on the ring: its key's token, shifted so that the lowest token is 0.
 pub fn ring_position(key: u64) -> u64 {
-    hashing::ring_position(&names::format_key(key))
+    hashing::ring_position(&names::raw_key(key))
 }
 
 /// The static cluster layout, which all nodes share.

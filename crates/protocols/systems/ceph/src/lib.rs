@@ -209,7 +209,7 @@ impl Plan {
 
     /// The placement group of an object.
     pub fn group(&self, key: u64) -> u32 {
-        hash::stable_mod(hash::object_hash(names::format_key(key).as_bytes()), self.config.pgs)
+        hash::stable_mod(hash::object_hash(names::raw_key(key).as_bytes()), self.config.pgs)
     }
 
     /// The OSDs that CRUSH assigns to a placement group.

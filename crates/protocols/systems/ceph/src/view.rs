@@ -315,7 +315,7 @@ impl Overview for Member {
         let group = plan.group(key);
         let (up_set, acting) = (map.up(group), map.acting(group));
         let hash = vec![
-            ("ceph-hash", format!("{:#010x}", hash::object_hash(names::format_key(key).as_bytes()))),
+            ("ceph-hash", format!("{:#010x}", hash::object_hash(names::raw_key(key).as_bytes()))),
             ("ceph-group", pg_name(group)),
             ("ceph-crush", osd_names(&up_set)),
         ];

@@ -145,7 +145,7 @@ impl Replica {
             (Data::Register, Function::Write) | (Data::Set, Function::Add) => vec![Edit::Put(op.value)],
             (Data::Set, Function::Remove) => vec![Edit::Take(op.value)],
             (Data::Text, Function::Insert) => {
-                let letters = names::format_value(op.value);
+                let letters = names::raw_value(op.value);
                 let position = |offset: usize| {
                     u32::try_from(op.expected).unwrap_or(u32::MAX).saturating_add(offset as u32)
                 };

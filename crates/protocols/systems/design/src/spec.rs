@@ -1,7 +1,7 @@
 //! [`Design`]: the parts of a run and who calls whom. Parts refer to each other by their index.
 
 use netsplit_parts::keyhash::kafka_partition;
-use netsplit_parts::names::format_key;
+use netsplit_parts::names::raw_key;
 use netsplit_parts::record::Algorithm;
 use netsplit_parts::workload::Workload;
 use netsplit_sim::declare::{Param, Settings, Value};
@@ -214,7 +214,7 @@ impl Part {
     /// Returns the partition for a key's messages, if the part is a Kafka topic.
     pub(crate) fn partition_of(&self, key: u64) -> Option<u16> {
         let partitions = self.settings.int("partitions") as u32;
-        (partitions > 0).then(|| kafka_partition(format_key(key).as_bytes(), partitions) as u16)
+        (partitions > 0).then(|| kafka_partition(raw_key(key).as_bytes(), partitions) as u16)
     }
 }
 

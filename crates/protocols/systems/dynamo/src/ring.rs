@@ -27,7 +27,7 @@ pub struct MembershipChange {
 
 /// An object's position on the ring, from the MD5 hash of its key.
 pub fn ring_position(key: u64) -> u64 {
-    keyhash::md5_position(names::format_key(key).as_bytes())
+    keyhash::md5_position(names::raw_key(key).as_bytes())
 }
 
 /// The static cluster layout, which all nodes share.

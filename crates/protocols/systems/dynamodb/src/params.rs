@@ -225,7 +225,7 @@ impl Layout {
 
     /// The hash of a key's name.
     pub fn hash(key: u64) -> u64 {
-        hashing::ring_position(&names::format_key(key))
+        hashing::ring_position(&names::raw_key(key))
     }
 
     /// The partition of a key. Each partition owns an equal range of hashes.

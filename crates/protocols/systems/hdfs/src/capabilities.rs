@@ -9,6 +9,7 @@ use crate::narration::NARRATOR;
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("replication hsync namenodes")
+    .with_key_prefixes(&[("hdfs", "log")])
     .with_actions(&[ActionRules::on_roles(
         &["failover", "start_namenode", "leave_safe_mode"],
         &["namenode"],

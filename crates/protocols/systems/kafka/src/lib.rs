@@ -220,8 +220,7 @@ impl Plan {
     /// The partition of a key's records.
     pub fn partition(&self, key: u64) -> u32 {
         let precomputed = self.partition_of_key.get(key as usize).copied();
-        precomputed
-            .unwrap_or_else(|| kafka_partition(names::format_key(key).as_bytes(), self.config.partitions))
+        precomputed.unwrap_or_else(|| kafka_partition(names::raw_key(key).as_bytes(), self.config.partitions))
     }
 
     /// A partition's display name.
@@ -376,7 +375,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     }
     let keys_per_partition = 0..setup.workload.keys.min(PRECOMPUTED_KEYS);
     let partition_of_key: Vec<u32> = keys_per_partition
-        .map(|key| kafka_partition(names::format_key(key).as_bytes(), config.partitions))
+        .map(|key| kafka_partition(names::raw_key(key).as_bytes(), config.partitions))
         .collect();
     let mut keys_per_partition = vec![0; config.partitions as usize];
     partition_of_key.iter().for_each(|partition| keys_per_partition[*partition as usize] += 1);

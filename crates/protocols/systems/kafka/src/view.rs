@@ -23,7 +23,7 @@ use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::keyhash::kafka_murmur2;
 use netsplit_parts::measures;
-use netsplit_parts::names::{format_key, parse_key};
+use netsplit_parts::names::{parse_key, raw_key};
 
 /// The number of most recent batches drawn for a log.
 const MAX_CELLS: usize = 10;
@@ -505,7 +505,7 @@ impl Overview for Member {
         let key = parse_key(key);
         let partition = plan.partition(key);
         let metadata = &cluster.image.partitions[partition as usize];
-        let hash = kafka_murmur2(format_key(key).as_bytes());
+        let hash = kafka_murmur2(raw_key(key).as_bytes());
         let route = match metadata.leader {
             Some(leader) => Text::new("kafka-way").with("owner", NodeId(leader)),
             None => Text::new("kafka-way-nobody"),

@@ -11,6 +11,7 @@ use crate::narration::NARRATOR;
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("shard_key balancer write_concern read_concern read_preference journaled")
+    .with_key_prefixes(&[("mongodb_sharded", "user")])
     .with_actions(&[ActionRules::on_roles(&["resync", "initiate"], &["server", "mongod", "config"])])
     .with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED_PARAMS));
 

@@ -150,7 +150,7 @@ impl Plan {
 
 /// A key's name. With hash tags there are four groups of keys, each in one slot.
 fn key_name(key: u64, tags: bool) -> String {
-    if tags { format!("{{g{}}}:{}", key % 4, names::format_key(key)) } else { names::format_key(key) }
+    if tags { format!("{{g{}}}:{}", key % 4, names::raw_key(key)) } else { names::raw_key(key) }
 }
 
 fn plain_slot(key: u64) -> u64 {

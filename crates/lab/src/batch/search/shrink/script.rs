@@ -45,7 +45,7 @@ pub(super) fn sent_operations(scenario: &Scenario, pins_nodes: bool) -> Option<V
             at: Duration(record.time),
             client,
             f: function.id().to_owned(),
-            key: Some(names::format_key(key)),
+            key: Some(names::raw_key(key)),
             value,
             node: receiver.map(|node| experiment.node_name(*node)),
         });
@@ -80,7 +80,7 @@ fn decode(
 ) -> Option<(Function, u64, Option<Value>)> {
     // A packed name is too large for a JavaScript number.
     let scalar =
-        |value: u64| if names::is_name(value) { names::format_value(value).into() } else { json!(value) };
+        |value: u64| if names::is_name(value) { names::raw_value(value).into() } else { json!(value) };
     Some(match *call {
         Call::Work => return None,
         Call::Read { key } => (Function::Read, key, None),
@@ -90,12 +90,12 @@ fn decode(
         Call::Other(ObjectCall { function, key, value, other, .. }) => {
             let function = Function::ALL.into_iter().find(|candidate| *candidate as u8 == function)?;
             let step = |step: Step| match step.append {
-                0 => json!(["r", names::format_key(step.key)]),
-                element => json!(["append", names::format_key(step.key), scalar(element)]),
+                0 => json!(["r", names::raw_key(step.key)]),
+                element => json!(["append", names::raw_key(step.key), scalar(element)]),
             };
             let value = match function {
                 Function::Transact => Some(Step::decode(history.list(record)).map(step).collect()),
-                Function::Transfer => Some(json!([names::format_key(other), value])),
+                Function::Transfer => Some(json!([names::raw_key(other), value])),
                 Function::Insert => Some(json!([other, scalar(value)])),
                 _ => (value != 0).then(|| scalar(value)),
             };

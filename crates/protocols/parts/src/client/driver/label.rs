@@ -7,7 +7,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos};
 
 use super::Client;
 use crate::client::is_manual;
-use crate::names::{format_key, format_value};
+use crate::names::{format_key, format_value, is_readable};
 use crate::workload::Arrivals;
 
 /// A busy client always has a request in flight. It counts as waiting only after this long without a result.
@@ -58,9 +58,8 @@ impl Client {
     fn describe_success(&self, operation: Operation, result: Option<u64>) -> Note {
         let (key, value) = (format_key(operation.key), format_value(operation.value));
         let text = match (operation.function, result) {
-            // The workload's generated values mean nothing to a viewer.
-            (Function::Read, _) if !is_manual(operation.number) => text!("scene-client-read-key", key = key),
-            (Function::Write, _) if !is_manual(operation.number) => {
+            (Function::Read, _) if !shows_value(operation) => text!("scene-client-read-key", key = key),
+            (Function::Write, _) if !shows_value(operation) => {
                 text!("scene-client-wrote-key", key = key)
             }
             (Function::Read, Some(read)) => text!("scene-client-read", key = key, value = format_value(read)),
@@ -78,11 +77,16 @@ impl Client {
     }
 }
 
+/// The workload's generated values mean nothing to a viewer, unless they have readable names.
+fn shows_value(operation: Operation) -> bool {
+    is_manual(operation.number) || is_readable()
+}
+
 fn describe_open(operation: Operation) -> String {
     let key = format_key(operation.key);
     match operation.function {
         Function::Read => text!("scene-client-reading", key = key),
-        Function::Write | Function::Cas if !is_manual(operation.number) => {
+        Function::Write | Function::Cas if !shows_value(operation) => {
             text!("scene-client-writing-key", key = key)
         }
         Function::Write | Function::Cas => {

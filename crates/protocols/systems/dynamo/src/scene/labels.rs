@@ -7,7 +7,7 @@ use netsplit_sim::text;
 use super::cart::{Cart, describe, list};
 use crate::server::Server;
 use netsplit_parts::client::{Client, is_manual};
-use netsplit_parts::names::{format_value, is_name};
+use netsplit_parts::names::{format_value, is_name, is_readable};
 
 pub(super) fn node_labels(cart: &Cart<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabel> {
     let nodes = cart.nodes().map(|(node, server)| {
@@ -39,7 +39,7 @@ fn node_state(cart: &Cart<'_>, node: u32, server: &Server) -> Note {
     }
 }
 
-/// Describes a scripted cart operation. Other operations and failures keep the generic label.
+/// Describes a cart operation whose items have readable names. Other operations and failures keep the generic label.
 fn client_state(cart: &Cart<'_>, node: u32, client: &Client) -> Option<Note> {
     if let Some((operation, _)) = client.oldest_open().filter(|(operation, _)| is_manual(operation.number)) {
         return Some(Note::new(describe_open(operation), Tone::Waiting));
@@ -48,7 +48,7 @@ fn client_state(cart: &Cart<'_>, node: u32, client: &Client) -> Option<Note> {
     let item = format_value(operation.value);
     let is_lost = operation.key == cart.key && cart.lost_items.contains(&operation.value);
     Some(match operation.function {
-        _ if !is_manual(operation.number) => return None,
+        _ if !is_manual(operation.number) && !is_readable() => return None,
         Function::Add if is_lost => Note::new(text!("scene-dynamo-added-lost", item = item), Tone::Bad),
         Function::Add => Note::new(text!("scene-dynamo-added", item = item), Tone::Good),
         Function::Remove => Note::new(text!("scene-dynamo-removed", item = item), Tone::Good),

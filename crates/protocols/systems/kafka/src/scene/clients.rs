@@ -1,6 +1,7 @@
 //! The producers, consumers and readers on the map.
 
 use netsplit_parts::client::Client;
+use netsplit_parts::names::{format_key, format_value, is_readable};
 use netsplit_sim::scene::{Flow, Group, NodeLabel, Note, Scene, Tone, count};
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
@@ -32,7 +33,7 @@ pub(super) fn draw_producers(snapshot: &Snapshot<'_>, clients: &[(usize, &Client
         let activity = client.activity(snapshot.context.status(node).elapsed);
         let state = match activity.tone {
             Tone::Good if config.acks == Acks::None => Note::new(text!("scene-kafka-sent"), Tone::Good),
-            Tone::Good => Note::new(text!("scene-kafka-acked"), Tone::Good),
+            Tone::Good => Note::new(describe_ack(client), Tone::Good),
             Tone::Waiting => Note::new(text!("scene-kafka-awaits-acks"), Tone::Waiting),
             _ => activity,
         };
@@ -40,6 +41,16 @@ pub(super) fn draw_producers(snapshot: &Snapshot<'_>, clients: &[(usize, &Client
         if let Some(leader) = producer.metadata.leader(0).filter(|_| config.partitions == 1) {
             scene.flows.push(Flow::new(node, leader).label(format!("acks={acks}")));
         }
+    }
+}
+
+/// Names the record that was acknowledged last, if it has a readable name.
+fn describe_ack(client: &Client) -> String {
+    match client.latest_result().filter(|_| is_readable()) {
+        Some((record, _)) => {
+            text!("scene-client-wrote", key = format_key(record.key), value = format_value(record.value))
+        }
+        None => text!("scene-kafka-acked"),
     }
 }
 

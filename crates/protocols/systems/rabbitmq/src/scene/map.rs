@@ -1,6 +1,7 @@
 //! The map: brokers with their roles and alarms, and the connections of publishers and consumers.
 
 use netsplit_parts::client::Client;
+use netsplit_parts::names::{format_value, is_readable};
 use netsplit_parts::raft::Role;
 use netsplit_sim::scene::{Flow, FlowKind, Group, NodeLabel, Note, Scene, Tone, count, duration};
 use netsplit_sim::text;
@@ -120,9 +121,13 @@ fn blocked_flow(node: u32, broker: u32) -> Flow {
 fn draw_publisher(snapshot: &Snapshot<'_>, node: u32, client: &Client, scene: &mut Scene) {
     let activity = client.activity(snapshot.context.status(node).elapsed);
     let blocked_at = snapshot.blocked_at(node);
+    let confirmed = match client.latest_result().filter(|_| is_readable()) {
+        Some((message, _)) => text!("scene-rabbitmq-confirmed-value", value = format_value(message.value)),
+        None => text!("scene-rabbitmq-confirmed"),
+    };
     let state = match activity.tone {
         _ if blocked_at.is_some() => Note::new(text!("scene-rabbitmq-blocked"), Tone::Bad),
-        Tone::Good => Note::new(text!("scene-rabbitmq-confirmed"), Tone::Good),
+        Tone::Good => Note::new(confirmed, Tone::Good),
         Tone::Waiting => Note::new(text!("scene-rabbitmq-awaits-confirm"), Tone::Waiting),
         _ => activity,
     };

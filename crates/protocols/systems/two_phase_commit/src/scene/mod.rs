@@ -12,6 +12,7 @@
 mod board;
 mod transaction;
 
+use netsplit_parts::names::{format_key, is_readable};
 use netsplit_sim::history::{Function, Outcome};
 use netsplit_sim::scene::{Board, Counter, Flow, Group, NodeLabel, Note, Scene, SceneContext, Tone, count};
 use netsplit_sim::text;
@@ -135,11 +136,19 @@ fn flow(node: u32, participant: &Participant, transaction: &Transaction) -> Opti
     })
 }
 
-/// Names a read of all balances, which the shared label only counts.
+/// Names a read of all balances, or a transfer between accounts with readable names. The shared label names neither.
 fn client_state(client: &Client) -> Option<Note> {
-    let (operation, Outcome::Ok(_)) = client.latest_result()? else { return None };
-    (operation.function == Function::Balances && client.in_flight() == 0)
-        .then(|| text!("scene-two-phase-read-balances").into())
+    let (operation, Outcome::Ok(result)) = client.latest_result().filter(|_| client.in_flight() == 0)? else {
+        return None;
+    };
+    match operation.function {
+        Function::Balances => Some(text!("scene-two-phase-read-balances").into()),
+        Function::Transfer if result == Some(1) && is_readable() => {
+            let (from, to) = (format_key(operation.key), format_key(operation.expected));
+            Some(Note::new(format!("{from} → {to}: {}", operation.value), Tone::Good))
+        }
+        _ => None,
+    }
 }
 
 fn counters(snapshot: &Snapshot<'_>) -> Vec<Counter> {
