@@ -102,7 +102,7 @@ slowTest('after a chip changes acks, Compare shows the new value beside the prev
   const setAcks = async (value) => {
     await chip.click();
     await page.getByRole('menuitemradio', { name: value, exact: true }).click();
-    await page.getByRole('button', { name: `acks ${value}`, exact: true }).waitFor();
+    await page.getByRole('button', { name: `Acknowledgments (acks) ${value}`, exact: true }).waitFor();
   };
   await setAcks('0');
   await setAcks('1');
