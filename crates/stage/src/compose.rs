@@ -15,6 +15,8 @@ const MIN_HEIGHT_FOR_BOARD: f64 = 150.0;
 const MIN_MAP_HEIGHT: f64 = 90.0;
 /// A narrower picture never has its board beside the map.
 const MIN_WIDTH_FOR_SIDE_BY_SIDE: f64 = 640.0;
+/// From this width on, a map that needs height has its board beside it.
+const WIDE_PICTURE: f64 = 900.0;
 /// The smallest width of a board beside a topology.
 const MIN_SIDE_BOARD_WIDTH: f64 = 325.0;
 /// The smallest width of a board beside a ring, and its smallest height below one.
@@ -172,14 +174,18 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
     let max_share = if options.stacks { 0.52 } else { 0.62 };
     let mut candidates: Vec<Split> =
         heights.iter().map(|height| below(area, height.min(area.height * max_share))).collect();
+    let prefers_beside = area.width >= WIDE_PICTURE && !options.blank_map && map::needs_height(snapshot);
     let max_height = match board {
+        _ if prefers_beside => area.height,
         Board::Ring(_) => area.height,
         Board::Versions(table) if table.over_time => area.height,
         Board::Inventory(_) => needs.roomy_height * 1.35,
         _ => needs.roomy_height * 1.6,
     };
-    if area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE && !options.stacks && !matches!(board, Board::Chain(_)) {
-        candidates.extend([0.6, 0.5, 0.42].map(|share| beside(area, share, max_height)));
+    let allows_beside = prefers_beside || (area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE && !options.stacks);
+    if allows_beside && !matches!(board, Board::Chain(_)) {
+        let shares = if prefers_beside { [0.44, 0.5, 0.58] } else { [0.6, 0.5, 0.42] };
+        candidates.extend(shares.map(|share| beside(area, share, max_height)));
     }
     let is_wide = matches!(
         board,
@@ -194,13 +200,15 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
         } else {
             map::lost_detail(snapshot, split.map)
         };
+        // A map that needs height wants most of the width too, so a board below it costs the most.
         // A table that fills less than half of a wide board is better off beside the map.
         let is_beside = board.x > area.x;
         map_cost
             + 2.0 * shortfall(needs.roomy_height, board.height)
             + 24.0 * shortfall(needs.min_height, board.height)
             + 6.0 * shortfall(needs.width, board.width)
-            + if is_beside && is_wide { 1.2 } else { 0.0 }
+            + if is_beside && is_wide && !prefers_beside { 1.2 } else { 0.0 }
+            + if prefers_beside { 10.0 * (board.width / area.width).min(0.8) } else { 0.0 }
             + if !is_wide && needs.width * 2.0 < board.width { 1.5 } else { 0.0 }
     };
     let previous = options.previous_areas.filter(|(map, board)| area.encloses(map.union(*board)));

@@ -37,7 +37,7 @@ pub struct Options {
     pub is_editable: bool,
     /// The fraction of the height that the map gets, with the board below it. By default, the layout chooses.
     pub map_share: Option<f64>,
-    /// Whether the board is always below the map, and never beside it.
+    /// Whether the board stays below the map. A round map in a wide picture has its board beside it even so.
     pub stacks: bool,
     /// An area at the bottom right that the frontend fills itself. The board goes above it, and the map to its left.
     pub panel: Option<Rect>,
@@ -74,6 +74,21 @@ pub struct NodePlace {
     pub(crate) ports: Ports,
 }
 
+impl NodePlace {
+    /// Returns whether the state is beside the node. The cell is then only as high as the node and its crown.
+    pub(crate) fn has_state_beside(&self) -> bool {
+        let (left, right) = (self.body.x - self.cell.x, self.cell.right() - self.body.right());
+        self.cell.height < self.body.height * 1.4 && (left - right).abs() > self.body.width / 2.0
+    }
+
+    /// Returns the part of the cell that the node takes with a state of the usual length.
+    pub(crate) fn footprint(&self) -> Rect {
+        let reach = self.body.width * if self.has_state_beside() { 2.4 } else { 0.95 };
+        let (x, cell) = (self.body.center().x, self.cell);
+        cell.trim((x - reach - cell.x).max(0.0), 0.0, (cell.right() - x - reach).max(0.0), 0.0)
+    }
+}
+
 /// The sides through which lines prefer to leave a node.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Ports {
@@ -84,6 +99,8 @@ pub(crate) enum Ports {
     Top,
     /// Lines are straight, even if other nodes are in their way.
     Direct,
+    /// The node is a tile among many, whose lines all start at this point on the edge of their box.
+    Tile(Point),
 }
 
 /// Where a labeled box is drawn.

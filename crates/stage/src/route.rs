@@ -77,6 +77,9 @@ impl Route {
 /// Returns the point at which a route toward `target` leaves a node.
 fn exit(node: &NodePlace, target: Point) -> Point {
     let (center, body) = (node.body.center(), node.body.grow(NODE_GAP));
+    if let Ports::Tile(exit) = node.ports {
+        return exit;
+    }
     if node.is_round {
         return center.step(center.direction(target), body.width / 2.0, 0.0);
     }
@@ -85,7 +88,7 @@ fn exit(node: &NodePlace, target: Point) -> Point {
         Ports::Direct => (target.x - center.x).abs() > (target.y - center.y).abs(),
         Ports::Any => (target.x - center.x).abs() > body.width,
         Ports::LeftAndRight => (target.x - center.x).abs() > body.width / 2.0,
-        Ports::TopAndBottom | Ports::Top => false,
+        Ports::TopAndBottom | Ports::Top | Ports::Tile(_) => false,
     };
     if is_beside || (body.y..=body.bottom()).contains(&target.y) {
         point(body.nearest(target).x, center.y)

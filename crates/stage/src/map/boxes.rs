@@ -27,7 +27,7 @@ pub(super) fn draw_frames(
     bright_nodes: &[u32],
 ) -> Vec<BoxPlace> {
     let mut places = Vec::new();
-    for &PlacedBox { group, area, header } in boxes {
+    for &PlacedBox { group, ref title, area, header } in boxes {
         let nodes = group.all_nodes();
         focus(painter, &nodes, bright_nodes);
         let corner = (header.height / 2.0).max(3.0);
@@ -41,13 +41,7 @@ pub(super) fn draw_frames(
             painter.panel(area, corner, color.at(0.06), color.stroke(1.0).faded(0.6));
         }
         painter.anchor(&group.id, area);
-        places.push(BoxPlace {
-            id: group.id.clone(),
-            label: painter.translate(&group.label),
-            area,
-            header,
-            nodes,
-        });
+        places.push(BoxPlace { id: group.id.clone(), label: painter.translate(title), area, header, nodes });
     }
     places
 }
@@ -58,12 +52,12 @@ pub(super) fn draw_titles(
     density: Density,
     bright_nodes: &[u32],
 ) {
-    for PlacedBox { group, header, .. } in boxes.iter().filter(|placed| placed.header.height > 0.0) {
+    for PlacedBox { group, title, header, .. } in boxes.iter().filter(|placed| placed.header.height > 0.0) {
         let nodes = group.all_nodes();
         focus(painter, &nodes, bright_nodes);
         let has_failed = has_failed(painter, &nodes);
         let room = header.trim(density.gap + 3.0, 0.0, density.gap, 0.0);
-        let (at, label) = (point(room.x, room.center().y + 1.5), painter.translate(&group.label));
+        let (at, label) = (point(room.x, room.center().y + 1.5), painter.translate(title));
         let font =
             bold(if density.shows_kinds() && bold(13.0).width(&label) <= room.width { 13.0 } else { 11.0 });
         let ink = if has_failed { Color::BAD } else { Color::INK };

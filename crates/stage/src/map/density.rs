@@ -68,6 +68,11 @@ impl Density {
         if self.radius < smallest { radius } else { radius.max(smallest) }
     }
 
+    /// Returns the smallest size of a tile, which has a client's name and, if it is high enough, a short state.
+    pub fn tile(&self) -> (f64, f64) {
+        ((self.card.0 * 0.29).max(self.card.0.min(32.0)), self.card.1 * 0.92)
+    }
+
     /// Returns the smallest cell for a node.
     pub fn cell(&self, actor: &Actor) -> (f64, f64) {
         if Self::is_round(actor) {

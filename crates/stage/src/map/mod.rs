@@ -8,6 +8,7 @@
 
 mod band;
 mod boxes;
+mod circle;
 mod density;
 mod lines;
 mod machines;
@@ -40,6 +41,13 @@ pub(crate) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
         return on_demand!(part::BOARD_TOPOLOGY, topology::lost_detail(snapshot, area));
     }
     plan::choose(snapshot, band::split(snapshot, area).1).lost_detail
+}
+
+/// Returns whether the map is best drawn about as high as it is wide, because it has a circle or a box of tiles.
+pub(crate) fn needs_height(snapshot: &Snapshot) -> bool {
+    let scene = &snapshot.scene;
+    let is_high = |group| plan::is_circle(snapshot, group) || plan::has_tiles(snapshot, group);
+    scene.machines.is_empty() && scene.stream.is_none() && scene.columns.iter().any(is_high)
 }
 
 /// Puts the nodes that the user has moved in their new places.

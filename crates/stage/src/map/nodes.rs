@@ -1,14 +1,14 @@
-//! Draws one node, as a circle or as a card.
+//! Draws one node, as a circle, a card or a tile.
 
-use netsplit_sim::scene::Tone;
+use netsplit_sim::scene::{Fill, Tone};
 use netsplit_sim::view::Mark;
 
 use super::density::{Density, KIND_FONT};
 use crate::geometry::{Point, Rect, point, rect};
-use crate::glyphs::ICON_WIDTH;
+use crate::glyphs::{ICON_WIDTH, text_color};
 use crate::metrics::{bold, regular};
 use crate::painter::{Align, Painter, tone_color};
-use crate::picture::NodePlace;
+use crate::picture::{NodePlace, Ports};
 use crate::shape::Color;
 use crate::snapshot::{Actor, Status};
 
@@ -18,6 +18,10 @@ const MIN_NAMED_SIZE: f64 = 18.0;
 const MIN_RADIUS_FOR_QUANTITY: f64 = 17.0;
 /// A card with less room has only its name in its first line.
 const MIN_WIDTH_FOR_BUFFER: f64 = 105.0;
+/// A lower card or tile has only one line.
+const MIN_HEIGHT_FOR_TWO_LINES: f64 = 30.0;
+/// The space between a circle and a state beside it, which the timer's arc takes a part of.
+const STATE_GAP: f64 = 9.0;
 
 pub(super) fn draw(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, density: Density) {
     if place.body.width <= MIN_NAMED_SIZE {
@@ -30,6 +34,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, 
         painter.fill(place.body, if place.is_round { place.body.width / 2.0 } else { 1.0 }, color);
     } else if place.is_round {
         draw_circle(painter, actor, place, density);
+    } else if matches!(place.ports, Ports::Tile(_)) {
+        draw_tile(painter, actor, place.body);
     } else {
         draw_card(painter, actor, place.body);
     }
@@ -165,16 +171,106 @@ fn draw_circle(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, dens
         draw_badge(painter, actor, center.orbit(radius + 2.0, 0.125), (radius * 0.3).max(5.0));
     }
     if density.state_height > 0.0 {
-        let at = point(center.x, place.cell.bottom() - 6.5);
-        let font = regular(if density.radius > 28.0 { 12.0 } else { 11.0 });
-        let color = tone_color(actor.state.tone, Color::MUTED);
-        painter.fitted(at, Align::Center, place.cell.width - 2.0, font, color, &actor.state.text);
+        draw_state(painter, actor, place, density);
+    }
+}
+
+/// Writes a circle's state where its cell has room for it: below it, above it, or in several lines beside it.
+fn draw_state(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, density: Density) {
+    let (NodePlace { body, cell, .. }, text) = (*place, &actor.state.text);
+    let (center, font) = (body.center(), regular(if density.radius > 28.0 { 12.0 } else { 11.0 }));
+    let color = tone_color(actor.state.tone, Color::MUTED);
+    if !place.has_state_beside() {
+        let y = match center.y < cell.center().y + density.crown_height / 2.0 {
+            true => cell.bottom() - 6.5,
+            false if actor.has_crown() || actor.size.is_some() => cell.y + 6.5,
+            false => cell.y + 4.5 + density.crown_height,
+        };
+        // A long state moves off center before it is shortened.
+        let half = font.width(font.shorten(text, cell.width - 2.0).unwrap_or_default()) / 2.0 + 1.0;
+        let x = center.x.max(cell.x + half).min(cell.right() - half);
+        painter.fitted(point(x, y), Align::Center, cell.width - 2.0, font, color, text);
+        return;
+    }
+    let reach = body.width / 2.0 + STATE_GAP;
+    let (x, align, width) = if center.x < cell.center().x {
+        (center.x + reach, Align::Left, cell.right() - center.x - reach)
+    } else {
+        (center.x - reach, Align::Right, center.x - reach - cell.x)
+    };
+    let max_lines = if density.shows_kinds() { 3 } else { 2 };
+    let mut shortened = Some(text.as_str());
+    while let Some(candidate) = shortened {
+        // Each clause starts a line if there are enough of them.
+        let mut lines = font.wrap(candidate, width);
+        if lines.len() > 1 {
+            let clauses: Vec<String> =
+                candidate.split_inclusive(", ").flat_map(|it| font.wrap(it.trim_end(), width)).collect();
+            lines = if clauses.len() <= max_lines { clauses } else { lines };
+        }
+        if lines.len() <= max_lines && lines.iter().all(|line| font.width(line) <= width) {
+            for (index, line) in lines.iter().enumerate() {
+                let offset = (index as f64 - (lines.len() - 1) as f64 / 2.0) * (font.size + 2.0);
+                painter.text(point(x, center.y + offset), align, font, color, line);
+            }
+            break;
+        }
+        shortened = font.shorten(candidate, font.width(candidate) - 1.0);
+    }
+    if shortened.unwrap_or_default() != text {
+        painter.omitted.push(text.clone());
+    }
+}
+
+/// Draws one of many clients in its hue. A warning makes it solid, and a state that is too long becomes a symbol.
+fn draw_tile(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
+    let (center, tone) = (body.center(), actor.state.tone);
+    let (color, corner) = (painter.color(actor.hue, Tone::Normal), (body.height / 7.0).min(6.0));
+    let fill = if tone == Tone::Warning && actor.hue != 0 && !actor.has_fault() {
+        Fill::Solid
+    } else {
+        Fill::Tinted
+    };
+    if actor.has_fault() || actor.hue == 0 {
+        draw_body(painter, actor, body, false);
+    } else if tone == Tone::Bad {
+        painter.panel(body, corner, color.at(0.18), Color::BAD.stroke(1.6));
+    } else {
+        painter.fill(body, corner, color.at(if fill == Fill::Solid { 1.0 } else { 0.18 }));
+    }
+    let (ink, has_second_line) = (text_color(color, fill), body.height >= MIN_HEIGHT_FOR_TWO_LINES);
+    let font = bold(if body.height >= 40.0 { 13.0 } else { 11.0 });
+    if let Some(name) = font.shorten(&actor.name, body.width) {
+        painter.cell_text(
+            center.offset(0.0, if has_second_line { -7.0 } else { 0.0 }),
+            font,
+            ink,
+            fill,
+            name,
+        );
+    }
+    let (at, text) = (center.offset(0.0, 7.5), &actor.state.text);
+    let state = KIND_FONT.shorten(text, body.width - 4.0).filter(|_| has_second_line);
+    match state {
+        _ if actor.has_fault() && has_second_line => draw_badge(painter, actor, at, 6.0),
+        Some(state) => painter.cell_text(
+            at,
+            KIND_FONT,
+            if fill == Fill::Solid { ink } else { Color::MUTED },
+            fill,
+            state,
+        ),
+        None if has_second_line && fill != Fill::Solid => painter.tone_icon(at, tone),
+        None => {}
+    }
+    if state.unwrap_or_default() != text {
+        painter.omitted.push(text.clone());
     }
 }
 
 fn draw_card(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
     let color = draw_body(painter, actor, body, false);
-    let has_second_line = body.height >= 30.0;
+    let has_second_line = body.height >= MIN_HEIGHT_FOR_TWO_LINES;
     let padding = (body.height * 0.2).min(10.0);
     let mut room = body.trim(padding, 0.0, padding * 0.6, 0.0);
     let title_y = if has_second_line { body.y + body.height * 0.3 } else { body.center().y };
@@ -184,7 +280,11 @@ fn draw_card(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
 
     // One symbol at the right of the title, if the name leaves room for it.
     let symbol = point(room.right() - 7.0, title_y);
-    let shows_tone = !has_second_line && actor.state.tone != Tone::Normal;
+    let (state_font, width) =
+        (regular(if body.height >= 50.0 { 12.0 } else { 11.0 }), body.width - padding * 1.5);
+    // The state's symbol moves up there if the state needs its whole line.
+    let fills_line = actor.is_client && state_font.shorten(&actor.state.text, width - ICON_WIDTH).is_none();
+    let shows_tone = (!has_second_line || fills_line) && actor.state.tone != Tone::Normal;
     let has_symbol = actor.has_fault() || actor.has_crown() || shows_tone;
     if has_symbol && font.width(&actor.name) + ICON_WIDTH <= room.width {
         if actor.has_fault() {
@@ -213,10 +313,16 @@ fn draw_card(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
         return;
     }
 
-    let (at, width) = (point(room.x, body.y + body.height * 0.71), body.width - padding * 1.5);
+    let at = point(room.x, body.y + body.height * 0.71);
+    if fills_line && actor.chips.is_empty() {
+        let is_alarming = matches!(actor.state.tone, Tone::Warning | Tone::Bad);
+        let color = if is_alarming { tone_color(actor.state.tone, Color::MUTED) } else { Color::MUTED };
+        painter.fitted(at, Align::Left, width, state_font, color, &actor.state.text);
+        return;
+    }
     let state_matters = actor.state.tone != Tone::Normal && actor.status != Status::Crashed;
     if actor.chips.is_empty() || state_matters {
-        painter.note(at, width, regular(if body.height >= 50.0 { 12.0 } else { 11.0 }), &actor.state);
+        painter.note(at, width, state_font, &actor.state);
         return;
     }
     let (font, height) = (bold(11.0), (body.height * 0.4).max(13.0));

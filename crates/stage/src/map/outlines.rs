@@ -8,8 +8,6 @@ use crate::painter::{Align, Painter};
 use crate::picture::NodePlace;
 
 const CORNER_RADIUS: f64 = 10.0;
-/// The widest part of a node's cell that an outline encloses, relative to the node's width.
-const MAX_WIDTH_RATIO: f64 = 1.9;
 
 /// Draws the outlines, and returns each closed path. An outline that would enclose a stranger is drawn around
 /// each member separately.
@@ -19,10 +17,7 @@ pub(super) fn draw<'a>(painter: &mut Painter<'a>, nodes: &[NodePlace]) -> Vec<(&
         // Later outlines are wider, so that shared edges stay visible.
         let margin = 1.0 + 3.0 * index as f64;
         let area = |node: &NodePlace| {
-            let width = node.cell.width.min(node.body.width * MAX_WIDTH_RATIO);
-            Rect::around(node.cell.center(), width, node.cell.height)
-                .trim(0.0, 0.0, 0.0, -2.0)
-                .grow(margin + if node.is_round { 0.0 } else { 2.0 })
+            node.footprint().trim(0.0, 0.0, 0.0, -2.0).grow(margin + if node.is_round { 0.0 } else { 2.0 })
         };
         let (members, others): (Vec<&NodePlace>, Vec<_>) =
             nodes.iter().partition(|node| outline.nodes.contains(&node.id));

@@ -155,13 +155,20 @@ fn straight_line(nodes: &[(&NodePlace, bool)], area: Rect, min_gap: f64) -> Opti
             let reach =
                 if node.is_round { width } else { width * normal.x.abs() + height * normal.y.abs() } / 2.0;
             let center = dot(node.body.center(), normal);
-            // The line also has to pass below a circle's state, and above its crown.
-            let [top, bottom] =
-                [node.cell.y, node.cell.bottom()].map(|y| dot(point(node.body.center().x, y), normal));
+            // The line also has to pass a circle's state and its crown.
+            let (middle, space) = (node.body.center(), node.footprint());
+            let ends = [
+                point(middle.x, space.y),
+                point(middle.x, space.bottom()),
+                point(space.x, middle.y),
+                point(space.right(), middle.y),
+            ];
+            let ends =
+                ends.iter().take(if node.has_state_beside() { 4 } else { 2 }).map(|end| dot(*end, normal));
             if *is_marked {
-                near = near.max(center + reach).max(top.max(bottom))
+                near = ends.fold(near.max(center + reach), f64::max);
             } else {
-                far = far.min(center - reach).min(top.min(bottom))
+                far = ends.fold(far.min(center - reach), f64::min);
             }
         }
         // Vertical and horizontal lines look best.

@@ -2,8 +2,9 @@
 
 use netsplit_sim::scene::{Group, Stripe};
 
+use super::circle::Circle;
 use super::density::Density;
-use super::plan::{Block, Content, Form, Plan, grid_sizes, insets};
+use super::plan::{Block, Content, Form, Plan, grid_sizes, insets, title};
 use crate::geometry::{Point, Rect, point, rect};
 use crate::picture::{NodePlace, Ports};
 use crate::snapshot::Snapshot;
@@ -11,6 +12,7 @@ use crate::snapshot::Snapshot;
 /// How much a column or a cell may grow beyond its smallest size.
 const MAX_STRETCH: f64 = 1.9;
 const MAX_CARD_STRETCH: f64 = 1.3;
+const MAX_CIRCLE_STRETCH: f64 = 3.0;
 const MAX_COLUMN_GAP: f64 = 190.0;
 
 #[derive(Default)]
@@ -22,6 +24,8 @@ pub(super) struct Layout<'a> {
 
 pub(super) struct PlacedBox<'a> {
     pub group: &'a Group,
+    /// The untranslated title.
+    pub title: String,
     pub area: Rect,
     pub header: Rect,
 }
@@ -34,19 +38,33 @@ pub(super) struct PlacedStripes<'a> {
 }
 
 pub(super) fn place<'a>(snapshot: &'a Snapshot, plan: &Plan<'a>, area: Rect) -> Layout<'a> {
-    let mut placer = Placer { snapshot, density: plan.density, layout: Layout::default() };
+    let mut placer =
+        Placer { snapshot, density: plan.density, flows_down: plan.flows_down, layout: Layout::default() };
     let length_of = |block: &Block<'_>| if plan.flows_down { block.size.1 } else { block.size.0 };
     let length = if plan.flows_down { area.height } else { area.width };
     let needed: f64 = plan.columns.iter().map(length_of).sum();
     let gap_count = plan.columns.len().saturating_sub(1) as f64;
 
-    // Gaps get their minimum first. Columns then take most of the rest, and the gaps what remains.
+    // Gaps get their minimum first. Columns then take most of the rest, and the gaps what remains. A circle gains the
+    // most from it, so the other columns leave it their part.
+    let is_circle = |block: &Block<'_>| matches!(block.content, Content::Group { form: Form::Circle(_), .. });
+    let circles: f64 = plan.columns.iter().filter(|block| is_circle(block)).map(length_of).sum();
     let min_gaps = (plan.density.column_gap * gap_count).min(length - needed);
-    let share = if gap_count > 0.0 { 0.6 } else { 1.0 };
-    let stretch = 1.0 + (length - needed - min_gaps) * share / needed.max(1.0);
-    let limit = |block: &Block<'_>| if placer.has_only_cards(block) { MAX_CARD_STRETCH } else { MAX_STRETCH };
-    let lengths: Vec<f64> =
-        plan.columns.iter().map(|block| length_of(block) * stretch.min(limit(block))).collect();
+    let extra = (length - needed - min_gaps)
+        * if gap_count == 0.0 {
+            1.0
+        } else if circles > 0.0 {
+            0.8
+        } else {
+            0.6
+        };
+    let stretch = |block: &Block<'_>| match block {
+        _ if is_circle(block) => (1.0 + extra / circles).min(MAX_CIRCLE_STRETCH),
+        _ if circles > 0.0 => 1.0,
+        _ if placer.has_only_cards(block) => (1.0 + extra / needed.max(1.0)).min(MAX_CARD_STRETCH),
+        _ => (1.0 + extra / needed.max(1.0)).min(MAX_STRETCH),
+    };
+    let lengths: Vec<f64> = plan.columns.iter().map(|block| length_of(block) * stretch(block)).collect();
     let spare = length - lengths.iter().sum::<f64>();
     let gap = (spare / gap_count.max(1.0)).min(MAX_COLUMN_GAP);
     let mut offset = (spare - gap * gap_count) / 2.0;
@@ -54,7 +72,15 @@ pub(super) fn place<'a>(snapshot: &'a Snapshot, plan: &Plan<'a>, area: Rect) -> 
         let slot = if plan.flows_down {
             rect(area.x, area.y + offset, area.width, length)
         } else {
-            let height = area.height.min((block.size.1 * 2.2).max(block.size.1 + 120.0));
+            // Beside a circle, the other columns stay close to the middle, where its gap is.
+            let growth = if is_circle(block) {
+                3.0
+            } else if circles > 0.0 {
+                1.0
+            } else {
+                2.2
+            };
+            let height = area.height.min((block.size.1 * growth).max(block.size.1 + 120.0));
             rect(area.x + offset, area.center().y - height / 2.0, length, height)
         };
         placer.block(block, slot, 0.0);
@@ -66,6 +92,7 @@ pub(super) fn place<'a>(snapshot: &'a Snapshot, plan: &Plan<'a>, area: Rect) -> 
 struct Placer<'a> {
     snapshot: &'a Snapshot,
     density: Density,
+    flows_down: bool,
     layout: Layout<'a>,
 }
 
@@ -81,12 +108,18 @@ impl<'a> Placer<'a> {
     fn block(&mut self, block: &Block<'a>, area: Rect, overhang: f64) {
         let (group, members, form, has_stripes) = match &block.content {
             Content::Node(id) => return self.node(*id, block.size, area),
-            Content::Group { group, members, form, has_stripes } => (*group, members, *form, *has_stripes),
+            Content::Group { group, members, form, has_stripes } => (*group, members, form, *has_stripes),
         };
-        let (left, top, right, bottom) = insets(group, &self.density, has_stripes);
-        if !group.label.is_empty() {
+        let title = title(self.snapshot, group);
+        let (left, top, right, bottom) = insets(group, &self.density, !title.is_empty(), has_stripes);
+        if !title.is_empty() {
             let header = Rect { height: self.density.header, ..area };
-            self.layout.boxes.push(PlacedBox { group, area: area.trim(0.0, 0.0, 0.0, -overhang), header });
+            self.layout.boxes.push(PlacedBox {
+                group,
+                title,
+                area: area.trim(0.0, 0.0, 0.0, -overhang),
+                header,
+            });
         }
         let inner = area.trim(left, top, right, bottom);
         if has_stripes {
@@ -100,9 +133,10 @@ impl<'a> Placer<'a> {
         }
         match form {
             Form::Grid(per_row) => {
-                self.grid(members, per_row, inner, if has_stripes { bottom - right } else { 0.0 })
+                self.grid(members, *per_row, inner, if has_stripes { bottom - right } else { 0.0 })
             }
-            Form::Circle => self.circle(members, inner),
+            Form::Tiles(per_row) => self.tiles(&group.nodes, *per_row, inner, area),
+            Form::Circle(circle) => self.circle(circle, members, inner),
         }
     }
 
@@ -134,79 +168,65 @@ impl<'a> Placer<'a> {
         sizes.iter().map(next).collect()
     }
 
-    fn circle(&mut self, members: &[Block<'a>], area: Rect) {
-        let count = members.len();
-        let (width, height) =
-            members.iter().fold((0.0_f64, 0.0_f64), |(w, h), m| (w.max(m.size.0), h.max(m.size.1)));
-        // Positions run from -1 to 1 on both axes, clockwise from the left.
-        let regular: Vec<Point> =
-            (0..count).map(|i| point(0.0, 0.0).orbit(1.0, 0.75 + i as f64 / count as f64)).collect();
-        let forms = if count == 3 {
-            vec![vec![point(0.0, -1.0), point(-1.0, 1.0), point(1.0, 1.0)]]
+    /// Places tiles in rows. Their lines all start at the edge of `frame` that faces the next column.
+    fn tiles(&mut self, nodes: &[u32], per_row: usize, area: Rect, frame: Rect) {
+        let (gap, (min_width, min_height)) = (self.density.gap, self.density.tile());
+        let (columns, rows) = (per_row as f64, nodes.len().div_ceil(per_row) as f64);
+        let width = ((area.width + gap) / columns).min(min_width * MAX_STRETCH + gap);
+        let height = ((area.height + gap) / rows).min(min_height * MAX_CARD_STRETCH + gap);
+        let grid = Rect::around(area.center(), width * columns - gap, height * rows - gap);
+        let exit = if self.flows_down {
+            point(frame.center().x, frame.bottom())
         } else {
-            vec![regular, flat_circle(count)]
+            point(frame.right(), frame.center().y)
         };
-        // Prefer the first form, and cells that are wide enough for long states.
-        for (index, positions) in forms.iter().enumerate() {
-            for cell_width in [1.5, 1.25, 1.0].map(|stretch| width * stretch) {
-                let cells = fit_cells(positions, area, cell_width, height);
-                let overlaps =
-                    |(i, cell): (usize, &Rect)| cells[..i].iter().any(|other| other.overlaps(*cell));
-                let is_last_resort = index + 1 == forms.len() && cell_width <= width;
-                if is_last_resort || !cells.iter().enumerate().any(overlaps) {
-                    return members
-                        .iter()
-                        .zip(cells)
-                        .for_each(|(member, cell)| self.block(member, cell, 0.0));
-                }
+        for (index, &id) in nodes.iter().enumerate() {
+            let (column, row) = ((index % per_row) as f64, (index / per_row) as f64);
+            let body = rect(grid.x + column * width, grid.y + row * height, width - gap, height - gap);
+            self.layout.nodes.push(NodePlace {
+                id,
+                body,
+                is_round: false,
+                cell: body,
+                ports: Ports::Tile(exit),
+            });
+        }
+    }
+
+    fn circle(&mut self, circle: &Circle, members: &[Block<'a>], area: Rect) {
+        for (member, (center, cell)) in members.iter().zip(circle.place(area)) {
+            let Content::Node(id) = member.content else { continue };
+            if self.snapshot.actor(id).is_some_and(Density::is_round) {
+                self.round_node(id, center, cell);
+            } else {
+                self.node(id, member.size, Rect::around(center, member.size.0, member.size.1));
             }
         }
     }
 
     fn node(&mut self, id: u32, (min_width, min_height): (f64, f64), area: Rect) {
-        let is_round = self.snapshot.actor(id).is_some_and(Density::is_round);
-        let Density { radius, crown_height, .. } = self.density;
-        let cell = Rect::around(area.center(), area.width.min(min_width * 2.2), min_height);
-        let size = self.snapshot.actor(id).and_then(|actor| actor.size);
-        let body = if let Some(percent) = size.filter(|_| is_round) {
-            let y = cell.y + crown_height + radius * 2.0 - self.density.full_radius();
-            let diameter = self.density.sized_radius(percent) * 2.0;
-            Rect::around(point(cell.center().x, y), diameter, diameter)
-        } else if is_round {
-            Rect::around(point(cell.center().x, cell.y + crown_height + radius), radius * 2.0, radius * 2.0)
-        } else {
-            // A card with a single line of text gains nothing from more width.
-            let stretch = if self.density.state_height > 0.0 { 1.9 } else { 1.2 };
-            Rect::around(cell.center(), area.width.min(min_width * stretch).min(220.0), min_height)
-        };
-        let cell = if is_round { cell } else { body };
-        let ports = if is_round && size.is_some() { Ports::Top } else { Ports::Any };
-        self.layout.nodes.push(NodePlace { id, body, is_round, cell, ports });
+        if self.snapshot.actor(id).is_some_and(Density::is_round) {
+            let cell = Rect::around(area.center(), area.width.min(min_width * 2.2), min_height);
+            let center = point(cell.center().x, cell.y + self.density.crown_height + self.density.radius);
+            return self.round_node(id, center, cell);
+        }
+        // A card with a single line of text gains nothing from more width.
+        let stretch = if self.density.state_height > 0.0 { 1.9 } else { 1.2 };
+        let body = Rect::around(area.center(), area.width.min(min_width * stretch).min(220.0), min_height);
+        self.layout.nodes.push(NodePlace { id, body, is_round: false, cell: body, ports: Ports::Any });
     }
-}
 
-/// Returns the positions on a flat circle: the left, a top row, the right, and a bottom row.
-fn flat_circle(count: usize) -> Vec<Point> {
-    let top_count = (count - 2).div_ceil(2);
-    let step = 2.0 / (top_count + 1) as f64;
-    let row = |length: usize, y: f64| {
-        (0..length).map(move |i| point((i as f64 - (length - 1) as f64 / 2.0) * step * -y, y))
-    };
-    let mut positions = vec![point(-1.0, 0.0)];
-    positions.extend(row(top_count, -1.0));
-    positions.push(point(1.0, 0.0));
-    positions.extend(row(count - 2 - top_count, 1.0));
-    positions
-}
-
-/// Scales positions so that cells around them just fill `area`.
-fn fit_cells(positions: &[Point], area: Rect, width: f64, height: f64) -> Vec<Rect> {
-    let extent =
-        positions.iter().fold(Rect::default(), |extent, at| extent.union(Rect::around(*at, 0.0, 0.0)));
-    let room = area.trim(0.0, 0.0, width, height);
-    let cell = |at: &Point| {
-        let (x, y) = ((at.x - extent.x) / extent.width, (at.y - extent.y) / extent.height);
-        rect(room.x + x * room.width, room.y + y * room.height, width, height)
-    };
-    positions.iter().map(cell).collect()
+    fn round_node(&mut self, id: u32, center: Point, cell: Rect) {
+        let density = self.density;
+        let (center, radius, ports) = match self.snapshot.actor(id).and_then(|actor| actor.size) {
+            Some(percent) => (
+                center.offset(0.0, density.radius - density.full_radius()),
+                density.sized_radius(percent),
+                Ports::Top,
+            ),
+            None => (center, density.radius, Ports::Any),
+        };
+        let body = Rect::around(center, radius * 2.0, radius * 2.0);
+        self.layout.nodes.push(NodePlace { id, body, is_round: true, cell, ports });
+    }
 }

@@ -4,7 +4,9 @@
 //! column may use the whole other axis, and takes the arrangement that is shortest along the first.
 
 use netsplit_sim::scene::{Arrangement, Group};
+use netsplit_sim::text;
 
+use super::circle::{Circle, Facing};
 use super::density::{Density, LEVELS};
 use crate::geometry::Rect;
 use crate::metrics::bold;
@@ -14,23 +16,40 @@ use crate::snapshot::Snapshot;
 const PHONE_WIDTH: f64 = 420.0;
 /// A wider map always flows from left to right.
 const MAX_WIDTH_FOR_DOWNWARD_FLOW: f64 = 560.0;
-/// The attempts in order, as `(index in LEVELS, keeps the preferred arrangements, detail lost)`.
-const ATTEMPTS: [(usize, bool, f64); 9] = [
-    (0, true, 0.0),
-    (1, true, 0.7),
-    (0, false, 1.5),
-    (1, false, 2.0),
-    (2, true, 3.0),
-    (2, false, 3.6),
-    (3, true, 6.0),
-    (3, false, 6.5),
-    (4, false, 9.0),
+/// The attempts in order, as `(index in LEVELS, fidelity, detail lost)`.
+const ATTEMPTS: [(usize, Fidelity, f64); 13] = [
+    (0, Fidelity::Exact, 0.0),
+    (1, Fidelity::Exact, 0.7),
+    (0, Fidelity::FlatCircles, 1.0),
+    (1, Fidelity::FlatCircles, 1.4),
+    (0, Fidelity::Grids, 1.5),
+    (1, Fidelity::Grids, 2.0),
+    (2, Fidelity::Exact, 3.0),
+    (2, Fidelity::FlatCircles, 3.3),
+    (2, Fidelity::Grids, 3.6),
+    (3, Fidelity::Exact, 6.0),
+    (3, Fidelity::FlatCircles, 6.2),
+    (3, Fidelity::Grids, 6.5),
+    (4, Fidelity::Grids, 9.0),
 ];
+const MIN_CARD_WIDTH_IN_ROW: f64 = 115.0;
+/// More peers than this stand in a grid.
+const MAX_CIRCLE: usize = 12;
+/// More clients than this are tiles instead of cards.
+const MAX_CLIENT_CARDS: usize = 8;
 const DETAIL_LOST_BY_DOTS: f64 = 14.0;
 /// With more nodes than this, only dots are tried.
 const MAX_NAMED_NODES: usize = 300;
 /// The same for nodes whose sizes matter, which small circles with names cannot show.
 const MAX_NAMED_SIZED_NODES: usize = 60;
+
+/// How closely a plan follows the arrangements that the groups prefer.
+#[derive(Clone, Copy, PartialEq)]
+enum Fidelity {
+    Exact,
+    FlatCircles,
+    Grids,
+}
 
 pub(super) struct Plan<'a> {
     pub density: Density,
@@ -50,30 +69,55 @@ pub(super) enum Content<'a> {
     Group { group: &'a Group, members: Vec<Block<'a>>, form: Form, has_stripes: bool },
 }
 
-#[derive(Clone, Copy, PartialEq)]
 pub(super) enum Form {
     /// Rows with this many members each.
     Grid(usize),
-    Circle,
+    /// Rows with this many tiles each.
+    Tiles(usize),
+    Circle(Circle),
+}
+
+/// Returns whether a group's nodes stand in a circle if there is room. Two peers do so only if there is something to
+/// face, and otherwise stand side by side.
+pub(super) fn is_circle(snapshot: &Snapshot, group: &Group) -> bool {
+    let min_count = if snapshot.scene.columns.len() > 1 { 2 } else { 3 };
+    group.arrangement == Arrangement::Circle
+        && group.groups.is_empty()
+        && group.stripes.is_empty()
+        && (min_count..=MAX_CIRCLE).contains(&group.nodes.len())
+}
+
+/// Returns whether a group consists of so many clients that they are drawn as tiles.
+pub(super) fn has_tiles(snapshot: &Snapshot, group: &Group) -> bool {
+    (MAX_CLIENT_CARDS + 1..=MAX_NAMED_NODES).contains(&group.nodes.len()) && has_only_clients(snapshot, group)
+}
+
+fn has_only_clients(snapshot: &Snapshot, group: &Group) -> bool {
+    group.groups.is_empty()
+        && group.nodes.iter().all(|id| snapshot.actor(*id).is_some_and(|actor| actor.is_client))
+}
+
+/// Returns the untranslated title of a group's box, which is empty if it has no box. Tiles always have one.
+pub(super) fn title(snapshot: &Snapshot, group: &Group) -> String {
+    if group.label.is_empty() && has_tiles(snapshot, group) {
+        text!("count-clients", count = group.nodes.len())
+    } else {
+        group.label.clone()
+    }
 }
 
 /// The space around a group's members, as `(left, top, right, bottom)`.
-pub(super) fn insets(group: &Group, density: &Density, has_stripes: bool) -> (f64, f64, f64, f64) {
-    let padding = if group.label.is_empty() { 0.0 } else { density.gap };
-    let top = if group.label.is_empty() { 0.0 } else { density.header.max(padding) };
+pub(super) fn insets(
+    group: &Group,
+    density: &Density,
+    has_box: bool,
+    has_stripes: bool,
+) -> (f64, f64, f64, f64) {
+    let padding = if has_box { density.gap } else { 0.0 };
+    let top = if has_box { density.header.max(padding) } else { 0.0 };
     let stripes = if has_stripes { group.stripes.len() as f64 * density.stripe + density.gap } else { 0.0 };
     let stripe_labels = if has_stripes { density.cell_width * 0.95 } else { 0.0 };
     (padding + stripe_labels, top, padding, padding + stripes)
-}
-
-/// Returns the smallest size of a circle of equal cells. A flat circle has one node at each side, and the
-/// others in a row at the top and a row at the bottom.
-fn circle_size(count: usize, (width, height): (f64, f64), max_height: f64) -> (f64, f64) {
-    match count {
-        3 if max_height >= height * 2.0 => (width * 2.1, height * 2.0),
-        3 => (width * 3.0, height * 1.4),
-        _ => (width * (2 + (count - 2).div_ceil(2)) as f64, height * 2.0),
-    }
 }
 
 pub(super) fn choose(snapshot: &Snapshot, area: Rect) -> Plan<'_> {
@@ -82,9 +126,9 @@ pub(super) fn choose(snapshot: &Snapshot, area: Rect) -> Plan<'_> {
         ..MAX_WIDTH_FOR_DOWNWARD_FLOW => &[false, true],
         _ => &[false],
     };
-    let attempt = |density: Density, keeps_arrangements: bool, lost_detail: f64| {
+    let attempt = |density: Density, fidelity: Fidelity, lost_detail: f64| {
         directions.iter().find_map(|&flows_down| {
-            let columns = Planner { snapshot, density, keeps_arrangements, flows_down }.columns(area)?;
+            let columns = Planner { snapshot, density, fidelity, flows_down }.columns(area)?;
             let penalty = if flows_down && area.width >= PHONE_WIDTH { 1.5 } else { 0.0 };
             Some(Plan { density, flows_down, columns, lost_detail: lost_detail + penalty })
         })
@@ -92,10 +136,15 @@ pub(super) fn choose(snapshot: &Snapshot, area: Rect) -> Plan<'_> {
     let has_sizes = snapshot.actors.first().is_some_and(|actor| actor.size.is_some());
     let max_named = if has_sizes { MAX_NAMED_SIZED_NODES } else { MAX_NAMED_NODES };
     let attempts = if snapshot.actors.len() <= max_named { &ATTEMPTS[..] } else { &[] };
-    let with_names = attempts.iter().find_map(|(level, keeps, lost)| attempt(LEVELS[*level], *keeps, *lost));
+    let has_circles = snapshot.scene.columns.iter().any(|group| is_circle(snapshot, group));
+    let mut attempts =
+        attempts.iter().filter(|(_, fidelity, _)| has_circles || *fidelity != Fidelity::FlatCircles);
+    let with_names = attempts.find_map(|(level, fidelity, lost)| attempt(LEVELS[*level], *fidelity, *lost));
     let with_dots = || {
         let radii = std::iter::successors(Some(9.0), |radius| Some(radius * 0.85).filter(|next| *next > 0.2));
-        radii.into_iter().find_map(|radius| attempt(Density::dots(radius), false, DETAIL_LOST_BY_DOTS))
+        radii
+            .into_iter()
+            .find_map(|radius| attempt(Density::dots(radius), Fidelity::Grids, DETAIL_LOST_BY_DOTS))
     };
     let nothing = || Plan {
         density: LEVELS[0],
@@ -109,7 +158,7 @@ pub(super) fn choose(snapshot: &Snapshot, area: Rect) -> Plan<'_> {
 struct Planner<'a> {
     snapshot: &'a Snapshot,
     density: Density,
-    keeps_arrangements: bool,
+    fidelity: Fidelity,
     flows_down: bool,
 }
 
@@ -121,40 +170,57 @@ impl<'a> Planner<'a> {
 
     fn columns(&self, area: Rect) -> Option<Vec<Block<'a>>> {
         let (length, breadth) = self.orient((area.width, area.height));
-        let columns = self.snapshot.scene.columns.iter().map(|group| self.group(group, breadth));
-        let columns: Vec<Block<'a>> = columns.collect::<Option<_>>()?;
+        let groups = &self.snapshot.scene.columns;
+        let column = |(index, group): (usize, &'a Group)| {
+            let are_clients = |group: &Group| has_only_clients(self.snapshot, group);
+            let follows_clients = index > 0 && are_clients(&groups[index - 1]);
+            let facing = match groups.get(index + 1) {
+                _ if self.flows_down => Facing::Up,
+                Some(next) if !follows_clients && are_clients(next) => Facing::Right,
+                _ => Facing::Left,
+            };
+            self.group(group, breadth, facing)
+        };
+        let columns: Vec<Block<'a>> = groups.iter().enumerate().map(column).collect::<Option<_>>()?;
         let gap = self.density.column_gap * if self.flows_down { 0.6 } else { 1.0 };
         let needed: f64 = columns.iter().map(|column| self.orient(column.size).0 + gap).sum();
         (needed - gap <= length).then_some(columns)
     }
 
     /// Returns the shortest arrangement of a group that is at most `breadth` across the flow.
-    fn group(&self, group: &'a Group, breadth: f64) -> Option<Block<'a>> {
+    fn group(&self, group: &'a Group, breadth: f64, facing: Facing) -> Option<Block<'a>> {
         let count = group.nodes.len() + group.groups.len();
-        let has_stripes = self.keeps_arrangements && !group.stripes.is_empty();
-        let (left, top, right, bottom) = insets(group, &self.density, has_stripes);
+        let keeps_arrangements = self.fidelity != Fidelity::Grids;
+        let title = title(self.snapshot, group);
+        let has_stripes = keeps_arrangements && !group.stripes.is_empty();
+        let (left, top, right, bottom) = insets(group, &self.density, !title.is_empty(), has_stripes);
         let inner_breadth = breadth - self.orient((left + right, top + bottom)).1;
-        let is_circle = group.arrangement == Arrangement::Circle && group.groups.is_empty() && count > 2;
         let candidates: Vec<Form> = match group.arrangement {
             _ if has_stripes => vec![Form::Grid(count)],
-            _ if self.keeps_arrangements && is_circle && count <= 12 => vec![Form::Circle],
-            Arrangement::Row if self.keeps_arrangements => vec![Form::Grid(count)],
+            _ if has_tiles(self.snapshot, group) => {
+                vec![Form::Tiles(self.tightest_rows(count, self.density.tile(), inner_breadth))]
+            }
+            _ if keeps_arrangements && is_circle(self.snapshot, group) => vec![self.circle(group, facing)],
+            Arrangement::Row if keeps_arrangements => vec![Form::Grid(count)],
             Arrangement::Abreast if self.flows_down => vec![Form::Grid(count)],
-            Arrangement::Column | Arrangement::Abreast if self.keeps_arrangements && !self.flows_down => {
+            Arrangement::Column | Arrangement::Abreast if keeps_arrangements && !self.flows_down => {
                 vec![Form::Grid(1)]
             }
             // A crowd is a square, so that neighbors in a grid topology are neighbors on the map.
             _ if count > MAX_NAMED_NODES => vec![Form::Grid((count - 1).isqrt() + 1)],
             // Equal cells are best packed as tightly across the flow as they fit.
-            _ if group.groups.is_empty() && count > 24 => vec![self.tightest_grid(group, inner_breadth)?],
+            _ if group.groups.is_empty() && count > 24 => {
+                vec![Form::Grid(self.tightest_rows(count, self.cell(group.nodes[0])?, inner_breadth))]
+            }
             _ => (1..=count).map(Form::Grid).collect(),
         };
+        let has_title = self.density.state_height > 0.0 && !title.is_empty();
+        let min_width = if has_title { bold(12.0).width(&self.snapshot.text(&title)) + 16.0 } else { 0.0 };
         let mut best: Option<Block<'a>> = None;
         for form in candidates {
-            let Some((members, (width, height))) = self.arrange(group, form, inner_breadth) else { continue };
-            let title = bold(12.0).width(&self.snapshot.text(&group.label)) + 16.0;
-            let min_width =
-                if self.density.state_height > 0.0 && !group.label.is_empty() { title } else { 0.0 };
+            let Some((members, (width, height))) = self.arrange(group, &form, inner_breadth, facing) else {
+                continue;
+            };
             let size = ((width + left + right).max(min_width), height + top + bottom);
             let (length, needed_breadth) = self.orient(size);
             let is_shorter = best.as_ref().is_none_or(|best| length < self.orient(best.size).0 - 0.5);
@@ -165,33 +231,51 @@ impl<'a> Planner<'a> {
         best
     }
 
-    fn tightest_grid(&self, group: &Group, breadth: f64) -> Option<Form> {
-        let cell = self.orient(self.density.cell(self.snapshot.actor(*group.nodes.first()?)?)).1;
-        let across = (((breadth + self.density.gap) / (cell + self.density.gap)) as usize).max(1);
-        Some(Form::Grid(if self.flows_down {
-            across.min(group.nodes.len())
-        } else {
-            group.nodes.len().div_ceil(across)
-        }))
+    fn cell(&self, node: u32) -> Option<(f64, f64)> {
+        Some(self.density.cell(self.snapshot.actor(node)?))
+    }
+
+    fn circle(&self, group: &Group, facing: Facing) -> Form {
+        let mut actors = group.nodes.iter().filter_map(|id| self.snapshot.actor(*id));
+        let card = actors.find(|actor| !Density::is_round(actor)).map(|actor| self.density.cell(actor));
+        let is_flat = self.fidelity == Fidelity::FlatCircles;
+        Form::Circle(Circle::new(group.nodes.len(), facing, is_flat, card, self.density))
+    }
+
+    /// Returns the number of equal cells in each row that makes a grid shortest along the flow.
+    fn tightest_rows(&self, count: usize, cell: (f64, f64), breadth: f64) -> usize {
+        let across =
+            (((breadth + self.density.gap) / (self.orient(cell).1 + self.density.gap)) as usize).max(1);
+        let along = count.div_ceil(across);
+        if self.flows_down { count.div_ceil(along) } else { along }
     }
 
     /// Plans a group's members in one form, and returns them with their total size.
-    fn arrange(&self, group: &'a Group, form: Form, breadth: f64) -> Option<(Vec<Block<'a>>, (f64, f64))> {
+    fn arrange(
+        &self,
+        group: &'a Group,
+        form: &Form,
+        breadth: f64,
+        facing: Facing,
+    ) -> Option<(Vec<Block<'a>>, (f64, f64))> {
         let (gap, count) = (self.density.gap, group.nodes.len() + group.groups.len());
         let node = |id: &u32| {
-            Some(Block { size: self.density.cell(self.snapshot.actor(*id)?), content: Content::Node(*id) })
+            let mut size = if matches!(form, Form::Tiles(_)) { self.density.tile() } else { self.cell(*id)? };
+            // Cards get narrower if that saves a second row, through which the lines of the first would run.
+            let share = (breadth + gap) / count as f64 - gap - 0.01;
+            if self.flows_down && share >= MIN_CARD_WIDTH_IN_ROW {
+                size.0 = size.0.min(share);
+            }
+            Some(Block { size, content: Content::Node(*id) })
         };
         let mut members: Vec<Block<'a>> = group.nodes.iter().map(node).collect::<Option<_>>()?;
-        let Form::Grid(per_row) = form else {
-            let cell =
-                members.iter().fold((0.0_f64, 0.0_f64), |(w, h), m| (w.max(m.size.0), h.max(m.size.1)));
-            let max_height = if self.flows_down { 0.0 } else { breadth };
-            return Some((members, circle_size(count, cell, max_height)));
+        let per_row = match form {
+            Form::Grid(per_row) | Form::Tiles(per_row) => *per_row.max(&1),
+            Form::Circle(circle) => return Some((members, circle.size())),
         };
-        let per_row = per_row.max(1);
         let lanes = if self.flows_down { per_row } else { count.div_ceil(per_row) } as f64;
         for subgroup in &group.groups {
-            members.push(self.group(subgroup, (breadth + gap) / lanes - gap)?);
+            members.push(self.group(subgroup, (breadth + gap) / lanes - gap, facing)?);
         }
         let (widths, heights) = grid_sizes(&members, per_row);
         let total = |sizes: Vec<f64>| sizes.iter().map(|size| size + gap).sum::<f64>() - gap;

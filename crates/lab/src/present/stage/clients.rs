@@ -38,11 +38,10 @@ pub(super) fn place_by_side(snapshot: &mut Snapshot, sides: &[Vec<String>]) {
     snapshot.scene.columns[0].nodes = near;
 }
 
-/// Returns whether a group's first members are at its left. A circle of three starts at the top.
+/// Returns whether a group's first members are at its left. Those of a circle are at its top.
 fn runs_left_to_right(group: &Group) -> bool {
     match group.arrangement {
         Arrangement::Row => true,
-        Arrangement::Circle => group.nodes.len() > 3,
         // Prometheus and Alertmanager are on the same side, so their order does not matter.
         Arrangement::Grid => !group.groups.is_empty() || group.id == "monitoring",
         _ => false,
