@@ -63,7 +63,7 @@ impl Circle {
         let Density { radius, crown_height, cell_width, gap, .. } = density;
         let mut min_unit = match facing {
             _ if is_flat => point(cell_width, radius * 2.0 + crown_height + gap),
-            Facing::Up => point(radius * MIN_SPACING * 1.1, radius * 2.3),
+            Facing::Up => point(radius * MIN_SPACING * 1.1, radius * 2.5),
             _ => point((cell_width * 0.9).max(radius * MIN_SPACING), radius * MIN_SPACING),
         };
         for (index, (at, side)) in seats.iter().enumerate() {
