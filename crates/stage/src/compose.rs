@@ -29,6 +29,8 @@ const CALLOUT_STRIP: f64 = 34.0;
 const CALLOUT_REACH: f64 = 0.16;
 /// How much lower the cost of a split must be to replace the previous one.
 const SWITCHING_COST: f64 = 1.5;
+/// A map that has lost this much detail no longer shows its nodes' states.
+const ILLEGIBLE_MAP: f64 = 6.0;
 
 /// The areas of the map and of the board.
 #[derive(Clone, Copy)]
@@ -40,6 +42,8 @@ struct Split {
 pub(crate) fn compose(snapshot: &Snapshot, options: &Options, bounds: Rect) -> Picture {
     let margin = if bounds.width < 600.0 { 6.0 } else { 12.0 };
     let area = bounds.trim(margin, 2.0, margin, 2.0);
+    let one_part = options.follows_subjects.then(|| part_with_subjects(snapshot, options, area)).flatten();
+    let options = one_part.as_ref().unwrap_or(options);
     let moved = (!snapshot.partitions.is_empty() && !options.blank_map && !is_board_only(snapshot, options))
         .then(|| {
             // The previous areas may be those of a map whose nodes had already moved.
@@ -65,6 +69,27 @@ pub(crate) fn compose(snapshot: &Snapshot, options: &Options, bounds: Rect) -> P
         board.y += CALLOUT_STRIP;
     }
     draw(snapshot, options, bounds, split, f64::MAX)
+}
+
+/// Returns options that hide the map or the board, if the other holds the subjects and the two do not fit together.
+fn part_with_subjects(snapshot: &Snapshot, options: &Options, area: Rect) -> Option<Options> {
+    let is_decided = options.hides_map || options.hides_board || options.blank_map;
+    let board = snapshot.scene.board.as_ref().filter(|_| !is_decided && !is_board_only(snapshot, options))?;
+    let split = choose_split(snapshot, options, area);
+    let is_map_legible = map::lost_detail(snapshot, split.map) < ILLEGIBLE_MAP;
+    // A board that lacks a little of its height hides only rows that are not subjects.
+    let is_board_legible = split.board.is_some_and(|it| it.height >= boards::needs(board).min_height * 0.8);
+    if is_map_legible && is_board_legible {
+        return None;
+    }
+    let mut trial = Painter::new(snapshot, &options.spotlight);
+    map::draw(&mut trial, options, &mut Picture { bounds: area, map_area: area, ..Picture::default() });
+    let is_on_map = |subject: &String| trial.anchors.iter().any(|(id, _)| id == subject);
+    let subjects = &options.spotlight.subjects;
+    let shows_map = subjects.first().is_none_or(is_on_map);
+    let needs_both = subjects.iter().any(|subject| is_on_map(subject) != shows_map);
+    let keeps_both = needs_both && if shows_map { is_map_legible } else { is_board_legible };
+    (!keeps_both).then(|| Options { hides_board: shows_map, hides_map: !shows_map, ..options.clone() })
 }
 
 fn is_board_only(snapshot: &Snapshot, options: &Options) -> bool {

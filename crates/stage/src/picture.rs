@@ -33,6 +33,9 @@ pub struct Options {
     pub hides_board: bool,
     /// Whether the board, if there is one, gets all the space.
     pub hides_map: bool,
+    /// Whether a picture that is too small for both the map and the board shows only the one with the spotlight's
+    /// subjects. Without subjects, that is the map.
+    pub follows_subjects: bool,
     /// Whether the user can change the run, so that the board shows its buttons and every node.
     pub is_editable: bool,
     /// The fraction of the height that the map gets, with the board below it. By default, the layout chooses.

@@ -11,7 +11,8 @@ use crate::shape::{Color, Stroke};
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Snapshot {
-    /// The system's scene. Its groups must list every node in `actors` once, and no other node.
+    /// The system's scene. Its groups must list every node in `actors` once. Any other node in them has not joined yet,
+    /// and its place stays empty.
     pub scene: Scene,
     /// The nodes that are part of the cluster, ordered by id.
     pub actors: Vec<Actor>,

@@ -28,7 +28,8 @@ pub(super) fn draw_frames(
 ) -> Vec<BoxPlace> {
     let mut places = Vec::new();
     for &PlacedBox { group, ref title, area, header } in boxes {
-        let nodes = group.all_nodes();
+        let mut nodes = group.all_nodes();
+        nodes.retain(|id| painter.snapshot.actor(*id).is_some());
         focus(painter, &nodes, bright_nodes);
         let corner = (header.height / 2.0).max(3.0);
         if has_failed(painter, &nodes) {

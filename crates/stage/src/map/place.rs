@@ -86,6 +86,7 @@ pub(super) fn place<'a>(snapshot: &'a Snapshot, plan: &Plan<'a>, area: Rect) -> 
         placer.block(block, slot, 0.0);
         offset += length + gap;
     }
+    placer.layout.nodes.retain(|node| snapshot.actor(node.id).is_some());
     placer.layout
 }
 

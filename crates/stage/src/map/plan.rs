@@ -210,7 +210,7 @@ impl<'a> Planner<'a> {
             _ if count > MAX_NAMED_NODES => vec![Form::Grid((count - 1).isqrt() + 1)],
             // Equal cells are best packed as tightly across the flow as they fit.
             _ if group.groups.is_empty() && count > 24 => {
-                vec![Form::Grid(self.tightest_rows(count, self.cell(group.nodes[0])?, inner_breadth))]
+                vec![Form::Grid(self.tightest_rows(count, self.cell(group, group.nodes[0])?, inner_breadth))]
             }
             _ => (1..=count).map(Form::Grid).collect(),
         };
@@ -231,8 +231,10 @@ impl<'a> Planner<'a> {
         best
     }
 
-    fn cell(&self, node: u32) -> Option<(f64, f64)> {
-        Some(self.density.cell(self.snapshot.actor(node)?))
+    /// Returns a node's smallest size. One that has not joined yet takes that of another member of its group.
+    fn cell(&self, group: &Group, node: u32) -> Option<(f64, f64)> {
+        let peer = || group.nodes.iter().rev().find_map(|id| self.snapshot.actor(*id));
+        Some(self.density.cell(self.snapshot.actor(node).or_else(peer)?))
     }
 
     fn circle(&self, group: &Group, facing: Facing) -> Form {
@@ -260,7 +262,8 @@ impl<'a> Planner<'a> {
     ) -> Option<(Vec<Block<'a>>, (f64, f64))> {
         let (gap, count) = (self.density.gap, group.nodes.len() + group.groups.len());
         let node = |id: &u32| {
-            let mut size = if matches!(form, Form::Tiles(_)) { self.density.tile() } else { self.cell(*id)? };
+            let mut size =
+                if matches!(form, Form::Tiles(_)) { self.density.tile() } else { self.cell(group, *id)? };
             // Cards get narrower if that saves a second row, through which the lines of the first would run.
             let share = (breadth + gap) / count as f64 - gap - 0.01;
             if self.flows_down && share >= MIN_CARD_WIDTH_IN_ROW {

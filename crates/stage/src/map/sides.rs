@@ -46,7 +46,7 @@ pub(crate) fn moved_apart(snapshot: &Snapshot, options: &Options, area: Rect) ->
     small::sort_by_key(&mut sides, |side| {
         small::sort_key([!has_clients(side), is_twin(side[0])].map(u32::from))
     });
-    let mut columns = scene.columns.clone();
+    let mut columns = restrict(&scene.columns, &|node| snapshot.actor(*node).is_some());
     columns.push(Group::boxed("control-plane", text!("scene-control-plane")).nodes(scene.control.clone()));
     let mut moved = snapshot.clone();
     (moved.scene.control, moved.scene.columns) = Default::default();

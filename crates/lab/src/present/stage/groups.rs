@@ -1,15 +1,40 @@
 //! Completes a scene's groups, so that they list every node that is present exactly once.
 
-use netsplit_scenario::Zone;
 use netsplit_scenario::twins::identity;
+use netsplit_scenario::{Scenario, Zone};
+use netsplit_sim::NodeMeta;
 use netsplit_sim::scene::Group;
 use netsplit_sim::text;
 use netsplit_stage::{Actor, Snapshot};
 
+use crate::catalog::declarations::ADD_NODE;
+
+/// Returns the spares that a scenario adds at some time, in ascending order.
+pub(super) fn joining_nodes(scenario: &Scenario, nodes: &[NodeMeta]) -> Vec<u32> {
+    let additions = || scenario.actions.iter().filter(|action| action.kind == ADD_NODE);
+    // An action that names no node adds the first spare that is left.
+    let mut unnamed = additions().filter(|action| action.node.is_none());
+    let mut joining = Vec::new();
+    for (id, node) in (0..).zip(nodes).filter(|(_, node)| node.absent) {
+        if additions().any(|action| action.node.as_ref() == Some(&node.name)) || unnamed.next().is_some() {
+            joining.push(id);
+        }
+    }
+    joining
+}
+
 /// Removes absent nodes and empty groups, adds the nodes that the system did not list, and adds boxes for the
-/// scenario's zones.
-pub(super) fn complete(snapshot: &mut Snapshot, zones: &[Zone]) {
+/// scenario's zones. The `joining` nodes get their places even while they are absent, so that no other node moves later.
+pub(super) fn complete(snapshot: &mut Snapshot, zones: &[Zone], joining: &[u32]) {
     let Snapshot { scene, actors, .. } = snapshot;
+    // The other kinds of map place their nodes by rules of their own.
+    let has_groups = scene.machines.is_empty() && scene.stream.is_none() && scene.topology.is_none();
+    let is_absent = |node: &u32| actors.binary_search_by_key(node, |actor| actor.id).is_err();
+    let vacant: Vec<u32> =
+        joining.iter().copied().filter(|node| has_groups && zones.is_empty() && is_absent(node)).collect();
+    for &node in &vacant {
+        reserve_place(&mut scene.columns, node);
+    }
     let mut unlisted: Vec<Option<&Actor>> =
         vec![None; actors.last().map_or(0, |actor| actor.id as usize + 1)];
     for actor in actors.iter() {
@@ -17,7 +42,7 @@ pub(super) fn complete(snapshot: &mut Snapshot, zones: &[Zone]) {
     }
     let mut claim = |node: &u32| unlisted.get_mut(*node as usize).and_then(Option::take).is_some();
     scene.control.retain(&mut claim);
-    prune(&mut scene.columns, &mut claim);
+    prune(&mut scene.columns, &mut claim, &vacant);
 
     let (clients, servers): (Vec<&Actor>, Vec<&Actor>) =
         unlisted.into_iter().flatten().partition(|actor| actor.is_client);
@@ -38,12 +63,23 @@ pub(super) fn complete(snapshot: &mut Snapshot, zones: &[Zone]) {
     }
 }
 
-fn prune(groups: &mut Vec<Group>, keep: &mut dyn FnMut(&u32) -> bool) {
-    for group in groups.iter_mut() {
-        group.nodes.retain(&mut *keep);
-        prune(&mut group.groups, keep);
+/// Lists a node after the servers that precede it, unless the system has listed it. Spares follow the servers of their kind.
+fn reserve_place(columns: &mut [Group], node: u32) {
+    if columns.iter().any(|column| column.all_nodes().contains(&node)) {
+        return;
     }
-    groups.retain(|group| !group.nodes.is_empty() || !group.groups.is_empty());
+    let has_predecessor = |column: &&mut Group| column.nodes.iter().any(|other| other + 1 == node);
+    if let Some(column) = columns.iter_mut().find(has_predecessor) {
+        column.nodes.push(node);
+    }
+}
+
+fn prune(groups: &mut Vec<Group>, keep: &mut dyn FnMut(&u32) -> bool, vacant: &[u32]) {
+    for group in groups.iter_mut() {
+        group.nodes.retain(|node| keep(node) || vacant.contains(node));
+        prune(&mut group.groups, keep, vacant);
+    }
+    groups.retain(|group| group.nodes.iter().any(|node| !vacant.contains(node)) || !group.groups.is_empty());
 }
 
 /// Gives a flat group one box per zone if it spans several or makes up the only one, and moves each zone's

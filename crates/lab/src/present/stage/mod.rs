@@ -59,7 +59,9 @@ impl Experiment {
         if self.has_twins() {
             on_demand!(part::TWINS, twins::complete(context.core, &mut scene));
         }
-        let mut snapshot = snapshot(frame, scene, &self.scenario.topology.zones, Some(&context.core.trace));
+        let joining = groups::joining_nodes(&self.scenario, &context.core.meta);
+        let mut snapshot =
+            snapshot(frame, scene, &self.scenario.topology.zones, &joining, Some(&context.core.trace));
         snapshot
             .actors
             .iter_mut()
@@ -112,14 +114,14 @@ pub(crate) fn plain_snapshot(frame: &Frame) -> Snapshot {
         |group: &GroupFrame| Group::boxed("", group.label.clone()).hue(group.hue).nodes(group.nodes.clone());
     let mut scene = Scene::default();
     scene.columns.push(Group::default().groups(frame.groups.iter().map(to_box)));
-    snapshot(frame, scene, &[], None)
+    snapshot(frame, scene, &[], &[], None)
 }
 
-fn snapshot(frame: &Frame, scene: Scene, zones: &[Zone], trace: Option<&Ring>) -> Snapshot {
+fn snapshot(frame: &Frame, scene: Scene, zones: &[Zone], joining: &[u32], trace: Option<&Ring>) -> Snapshot {
     let mut snapshot = Snapshot::default();
     snapshot.actors = actors::actors(frame, &scene);
     snapshot.scene = scene;
-    groups::complete(&mut snapshot, zones);
+    groups::complete(&mut snapshot, zones, joining);
     snapshot.links = links::links(frame, &frame.links, trace, &[], &snapshot);
     let partition = |frame: &PartitionFrame| Partition { fault: frame.fault, sides: frame.sides.clone() };
     snapshot.partitions = frame.partitions.iter().map(partition).collect();
