@@ -105,7 +105,7 @@ fn closest_free_area(
             let crosses = |taken: &&Rect| !taken.overlaps(target) && taken.is_crossed_by(base, tip);
             cost += painter.taken.iter().filter(crosses).count() as f64 * CROSSING_COST;
             let covers = |[from, to]: &&[Point; 2]| area.is_crossed_by(*from, *to);
-            cost += painter.key_lines.iter().filter(covers).count().min(2) as f64 * CROSSING_COST;
+            cost += painter.key_lines.iter().filter(covers).take(2).count() as f64 * CROSSING_COST;
             if is_better(cost) {
                 best = Some((cost, area));
             }

@@ -5,7 +5,8 @@ use netsplit_sim::scene::Tone;
 use crate::bidi::isolate;
 use crate::geometry::{Point, Rect, rect};
 use crate::metrics::Font;
-use crate::picture::{NodePlace, Ports, Spotlight, Target};
+use crate::picture::{NodePlace, Picture, Ports, Segment, Spotlight, Target};
+use crate::route::MAX_ROUTED_NODES;
 pub(crate) use crate::shape::Align;
 use crate::shape::{Color, Figure, Paint, Shape, Stroke};
 use crate::snapshot::Snapshot;
@@ -25,6 +26,12 @@ pub(crate) struct Painter<'a> {
     pub hatched: Vec<Rect>,
     /// The lines that matter. The callout prefers not to cover them.
     pub key_lines: Vec<[Point; 2]>,
+    /// The map's lines between nodes. Optional text avoids them.
+    pub segments: Vec<Segment>,
+    /// The places that are kept free for states and crowns, each with the node whose own lines may cross it.
+    pub reserved: Vec<(Rect, Option<u32>)>,
+    /// The bounds of the crowns above nodes.
+    pub crowns: Vec<Rect>,
     /// The elements that have an id, and where they are.
     pub anchors: Vec<(String, Rect)>,
     /// The elements that the user can select or press.
@@ -70,6 +77,9 @@ impl<'a> Painter<'a> {
             taken: Vec::new(),
             hatched: Vec::new(),
             key_lines: Vec::new(),
+            segments: Vec::new(),
+            reserved: Vec::new(),
+            crowns: Vec::new(),
             anchors: Vec::new(),
             targets: Vec::new(),
             nodes: Vec::new(),
@@ -121,8 +131,21 @@ impl<'a> Painter<'a> {
         }
     }
 
+    /// Records the course of a line between two nodes, unless the map is too large for lines to avoid anything.
+    pub fn record_link(&mut self, picture: &Picture, nodes: [u32; 2], points: &[Point]) {
+        if picture.nodes.len() <= MAX_ROUTED_NODES {
+            self.segments.extend(points.windows(2).map(|pair| Segment { nodes, from: pair[0], to: pair[1] }));
+        }
+    }
+
     pub fn is_free(&self, area: Rect) -> bool {
         !self.taken.iter().any(|taken| taken.overlaps(area))
+    }
+
+    /// Returns whether a line between nodes passes through an area, or almost does.
+    pub fn is_crossed(&self, area: Rect) -> bool {
+        let area = area.grow(1.5);
+        self.segments.iter().any(|segment| area.is_crossed_by(segment.from, segment.to))
     }
 
     pub fn draw(&mut self, figure: Figure, fill: Option<Paint>, stroke: Option<Stroke>) {
@@ -206,8 +229,9 @@ impl<'a> Painter<'a> {
         let mut candidate = font.shorten(text, f64::MAX)?;
         loop {
             let areas = places.iter().map(|(at, align)| text_bounds(*at, *align, font, candidate));
-            let has_clearance =
-                |area: Rect| self.is_free(area.trim(-TEXT_CLEARANCE, 0.0, -TEXT_CLEARANCE, 0.0));
+            let has_clearance = |area: Rect| {
+                self.is_free(area.trim(-TEXT_CLEARANCE, 0.0, -TEXT_CLEARANCE, 0.0)) && !self.is_crossed(area)
+            };
             if let Some(area) = areas.into_iter().find(|area| bounds.encloses(*area) && has_clearance(*area))
             {
                 return Some((area, candidate));

@@ -4,7 +4,7 @@ use netsplit_sim::scene::Board;
 use netsplit_sim::scene::space_time::Button;
 
 use crate::geometry::{Point, Rect, rect};
-use crate::route::Route;
+use crate::route::{Obstacle, Route};
 use crate::shape::{Figure, Shape};
 use crate::snapshot::{Actor, Snapshot};
 
@@ -86,6 +86,15 @@ pub(crate) enum Ports {
     Direct,
 }
 
+/// A straight piece of a line between two nodes.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Segment {
+    /// The nodes at the ends of the whole line.
+    pub nodes: [u32; 2],
+    pub from: Point,
+    pub to: Point,
+}
+
 /// Where a labeled box is drawn.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
@@ -150,6 +159,10 @@ pub struct Picture {
     pub boxes: Vec<BoxPlace>,
     /// The pairs of nodes that a line connects.
     pub lines: Vec<(u32, u32)>,
+    /// The straight pieces of those lines, each with the nodes at its line's ends. A large map has none.
+    pub(crate) segments: Vec<Segment>,
+    /// The nodes and labels that routes avoid. A large map has none.
+    pub(crate) obstacles: Vec<Obstacle>,
     /// The partitions that are drawn as one straight line, by fault index.
     pub partition_lines: Vec<(usize, [Point; 2])>,
     /// The nodes that share a card, each with the node that has the card's place.
@@ -185,13 +198,48 @@ impl Picture {
         self.nodes.iter().find(|node| node.id == id)
     }
 
-    /// Returns the path between two nodes. This searches for obstacles, so cache the result while animating.
+    /// Returns the path between two nodes. This searches for a way around obstacles, so cache the result while
+    /// animating.
     pub fn route(&self, from: u32, to: u32) -> Option<Route> {
         if self.is_board_only {
             return None;
         }
         let [from, to] = [from, to].map(|node| crate::snapshot::stand_in(&self.stand_ins, node));
-        Some(Route::between(self.node(from)?, self.node(to)?, &self.nodes, self.map_area))
+        Some(Route::between(self.node(from)?, self.node(to)?, self))
+    }
+
+    /// Returns whether every [route](Self::route) is the same in another picture.
+    pub fn has_same_routes(&self, other: &Self) -> bool {
+        (&self.nodes, &self.obstacles, self.map_area) == (&other.nodes, &other.obstacles, other.map_area)
+    }
+
+    /// Describes each place where a line of the map crosses a text, or a node other than its ends. A map with more
+    /// than 30 nodes has straight lines, and is not checked.
+    pub fn crossings(&self, snapshot: &Snapshot) -> Vec<String> {
+        let name = |node: u32| snapshot.actor(node).map_or("", |actor| &actor.name);
+        let mut crossings = Vec::new();
+        for &Segment { nodes: [a, b], from, to } in &self.segments {
+            let mut report = |what: &str| {
+                let crossing = format!("the line between {} and {} crosses {what}", name(a), name(b));
+                if !crossings.contains(&crossing) {
+                    crossings.push(crossing);
+                }
+            };
+            for node in self.nodes.iter().filter(|node| node.id != a && node.id != b) {
+                if Obstacle::node(node).is_crossed_by(from, to, 0.0) {
+                    report(name(node.id));
+                }
+            }
+            for shape in &self.map {
+                if let Figure::Text(bounds, .., text) = &shape.figure
+                    && bounds.is_crossed_by(from, to)
+                    && !self.nodes.iter().any(|node| node.body.encloses(*bounds))
+                {
+                    report(&format!("\"{text}\""));
+                }
+            }
+        }
+        crossings
     }
 
     /// Describes each place where something overlaps or is cut off.

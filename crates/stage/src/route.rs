@@ -1,64 +1,71 @@
 //! The path that a line or a message takes between two nodes.
+//!
+//! A route depends only on its ends and on the map's obstacles, so it does not move when other lines come and go.
+//! `search` finds a curve around the obstacles, and `fan` joins the lines from a stack of cards into one.
 
-use crate::geometry::{Point, Rect, point};
-use crate::picture::{NodePlace, Ports};
+mod fan;
+mod obstacle;
+mod search;
 
+pub(crate) use self::obstacle::{Obstacle, find_obstacles};
+use crate::geometry::{Point, Rect};
+use crate::picture::{NodePlace, Picture, Ports};
+
+/// In a map with more nodes, routes are straight. Curves would take too long to find, and be too many to follow.
+pub(crate) const MAX_ROUTED_NODES: usize = 30;
 /// The distance between a node's outline and the end of a route.
 const NODE_GAP: f64 = 4.0;
-/// The distances from the straight line at which a curve is tried, in order.
-const DETOURS: [f64; 6] = [22.0, -22.0, 44.0, -44.0, 64.0, -64.0];
-const CURVE_STEPS: u32 = 14;
+const MAX_POINTS: usize = 64;
 
-/// A straight line, or a quadratic curve around the nodes in its way.
+/// A straight line, or a curve around the nodes and labels in its way.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Route {
-    start: Point,
-    control: Option<Point>,
-    end: Point,
+    points: [Point; MAX_POINTS],
+    count: usize,
+    length: f64,
+    /// The fraction that is in the middle of the part that no other route shares.
+    pub(crate) middle: f64,
 }
 
 impl Route {
-    /// Finds the route between two nodes. It is the same in both directions.
-    pub(crate) fn between(from: &NodePlace, to: &NodePlace, nodes: &[NodePlace], bounds: Rect) -> Self {
+    /// Finds the route between two nodes of a picture. It is the same in both directions.
+    pub(crate) fn between(from: &NodePlace, to: &NodePlace, picture: &Picture) -> Self {
         if from.id > to.id {
-            let Self { start, control, end } = Self::between(to, from, nodes, bounds);
-            return Self { start: end, control, end: start };
+            let mut route = Self::between(to, from, picture);
+            route.points[..route.count].reverse();
+            return Self { middle: 1.0 - route.middle, ..route };
         }
-        let (a, b) = (from.body.center(), to.body.center());
-        let straight = Self { start: exit(from, b), control: None, end: exit(to, a) };
-        if to.ports == Ports::Direct {
-            return straight;
+        let search = search::Search::new(picture, [from.id, to.id]);
+        let is_fanned = !picture.obstacles.is_empty() && to.ports != Ports::Direct;
+        let (mut points, branch_middle) = is_fanned
+            .then(|| fan::curve(&search, from, to, &picture.nodes))
+            .flatten()
+            .unwrap_or_else(|| (search.curve(from.body.center(), to.body.center()), None));
+        for node in [from, to] {
+            let body = node.body.grow(NODE_GAP);
+            trim_start(&mut points, &|at| is_inside(body, node.is_round, at));
+            points.reverse();
         }
-        let upright = Self { start: vertical_exit(from, b), control: None, end: vertical_exit(to, a) };
-        let others = || nodes.iter().filter(|node| node.id != from.id && node.id != to.id);
-        let is_clear = |route: &Self| {
-            let points = route.points();
-            points.iter().all(|at| bounds.contains(*at))
-                && !others().any(|node| {
-                    // The corners of a circle's bounding box are empty.
-                    let body = node.body.grow(if node.is_round { node.body.width * -0.05 } else { 2.0 });
-                    points.windows(2).any(|segment| body.is_crossed_by(segment[0], segment[1]))
-                })
-        };
-        let curve = |detour: f64| {
-            let control = a.mix(b, 0.5).step(a.direction(b), 0.0, detour * 2.0);
-            Self { start: exit(from, control), control: Some(control), end: exit(to, control) }
-        };
-        let is_above = |route: &Self| route.control.is_some_and(|control| control.y < a.mix(b, 0.5).y);
-        let preferred = DETOURS.into_iter().filter(|_| from.ports == Ports::Top).map(curve).filter(is_above);
-        [straight, upright]
-            .into_iter()
-            .chain(preferred)
-            .chain(DETOURS.into_iter().map(curve))
-            .find(is_clear)
-            .unwrap_or(straight)
+        let mut route =
+            Self { points: [Point::default(); MAX_POINTS], count: 0, length: length(&points), middle: 0.5 };
+        route.count = points.len().min(MAX_POINTS);
+        route.points[..route.count].copy_from_slice(&points[..route.count]);
+        if let Some(distance) = branch_middle {
+            route.middle = (distance / route.length.max(1.0)).rem_euclid(1.0);
+        }
+        route
     }
 
-    /// Returns the position at a `fraction` of the route, from 0 to 1.
+    /// Returns the position at a `fraction` of the route's length, from 0 to 1.
     pub fn point_at(&self, fraction: f64) -> Point {
-        match self.control {
-            Some(control) => self.start.mix(control, fraction).mix(control.mix(self.end, fraction), fraction),
-            None => self.start.mix(self.end, fraction),
+        let (mut index, mut rest) = (1, fraction * self.length);
+        loop {
+            let (from, to) = (self.points[index - 1], self.points[index]);
+            let length = from.distance(to);
+            if rest <= length || index + 1 == self.count {
+                return from.step(from.direction(to), rest, 0.0);
+            }
+            (index, rest) = (index + 1, rest - length);
         }
     }
 
@@ -69,36 +76,32 @@ impl Route {
 
     /// Approximates the route by a polyline.
     pub fn points(&self) -> Vec<Point> {
-        let steps = if self.control.is_some() { CURVE_STEPS } else { 1 };
-        (0..=steps).map(|step| self.point_at(f64::from(step) / f64::from(steps))).collect()
+        self.points[..self.count].to_vec()
+    }
+
+    /// Returns the length along the curve.
+    pub fn length(&self) -> f64 {
+        self.length
     }
 }
 
-/// Returns the point at which a route toward `target` leaves a node.
-fn exit(node: &NodePlace, target: Point) -> Point {
-    let (center, body) = (node.body.center(), node.body.grow(NODE_GAP));
-    if node.is_round {
-        return center.step(center.direction(target), body.width / 2.0, 0.0);
-    }
-    // Cards are stacked closely, so a route leaves through the middle of a side.
-    let is_beside = match node.ports {
-        Ports::Direct => (target.x - center.x).abs() > (target.y - center.y).abs(),
-        Ports::Any => (target.x - center.x).abs() > body.width,
-        Ports::LeftAndRight => (target.x - center.x).abs() > body.width / 2.0,
-        Ports::TopAndBottom | Ports::Top => false,
-    };
-    if is_beside || (body.y..=body.bottom()).contains(&target.y) {
-        point(body.nearest(target).x, center.y)
-    } else {
-        vertical_exit(node, target)
-    }
+fn length(points: &[Point]) -> f64 {
+    points.windows(2).map(|pair| pair[0].distance(pair[1])).sum()
 }
 
-/// Like [`exit`], but a route leaves a card through its top or bottom if it can. That suits cards in a row.
-fn vertical_exit(node: &NodePlace, target: Point) -> Point {
-    let body = node.body.grow(NODE_GAP);
-    if node.is_round || (body.y..=body.bottom()).contains(&target.y) {
-        return exit(node, target);
+fn is_inside(body: Rect, is_round: bool, at: Point) -> bool {
+    if is_round { at.distance(body.center()) < body.width / 2.0 } else { body.contains(at) }
+}
+
+/// Removes the start of a polyline, up to the point at which it stops being hidden. At least two points remain.
+fn trim_start(points: &mut Vec<Point>, is_hidden: &dyn Fn(Point) -> bool) {
+    let first_visible = points.iter().position(|at| !is_hidden(*at)).unwrap_or(points.len() - 1);
+    if first_visible > 0 {
+        points.drain(..first_visible - 1);
+        let mut visible = points[1];
+        for _ in 0..12 {
+            let middle = points[0].mix(visible, 0.5);
+            if is_hidden(middle) { points[0] = middle } else { visible = middle }
+        }
     }
-    point(body.center().x, body.nearest(target).y)
 }

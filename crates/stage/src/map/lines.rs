@@ -6,8 +6,8 @@ use crate::geometry::{Point, Rect};
 use crate::metrics::regular;
 use crate::painter::{Align, Painter, tone_color};
 use crate::picture::Picture;
-use crate::route::Route;
-use crate::shape::Color;
+use crate::route::{Route, find_obstacles};
+use crate::shape::{Color, Shape};
 use crate::snapshot::{LinkState, Status};
 
 const PILL_SPACING: f64 = 34.0;
@@ -22,6 +22,13 @@ pub(super) struct Line {
     ends_at_machine: bool,
 }
 
+/// Prepares to draw lines that avoid the nodes and texts drawn so far. The lines go behind the shapes from number
+/// `first` on, so this removes and returns those.
+pub(super) fn lift_foreground(painter: &mut Painter<'_>, picture: &mut Picture, first: usize) -> Vec<Shape> {
+    picture.obstacles = find_obstacles(painter, &picture.nodes);
+    painter.shapes.split_off(first)
+}
+
 /// Draws the links that are in use or have a fault.
 pub(super) fn draw_links(
     painter: &mut Painter<'_>,
@@ -34,14 +41,14 @@ pub(super) fn draw_links(
         let (from, to) = link.ends;
         let is_fault = matches!(link.state, LinkState::Cut | LinkState::OneWayCut | LinkState::Degraded(_));
         let is_declared = snapshot.scene.flows.iter().any(|flow| link.joins(flow.from, flow.to));
-        let Some(route) = picture.route(from, to).filter(|_| is_fault || !is_declared) else { continue };
         let is_unrelated = !bright_nodes.contains(&from) && !bright_nodes.contains(&to);
         let joins_subjects = bright_nodes.contains(&from) && bright_nodes.contains(&to);
         // The zigzag line already shows that nothing crosses a partition.
         let is_implied = snapshot.partitions.iter().any(|partition| partition.separates(from, to));
-        if !is_fault && (painter.may_dim && is_unrelated || is_implied && !joins_subjects) {
+        if !is_fault && (is_declared || painter.may_dim && is_unrelated || is_implied && !joins_subjects) {
             continue;
         }
+        let Some(route) = picture.route(from, to) else { continue };
         painter.focus(is_fault || joins_subjects);
         let stroke = match link.state {
             LinkState::Cut => Color::BAD.stroke(1.3).dotted(),
@@ -51,19 +58,27 @@ pub(super) fn draw_links(
             }
             _ => Color::STRONG_LINE.stroke(1.0).faded(0.55),
         };
+        let is_client = |node: u32| snapshot.actor(node).is_some_and(|actor| actor.is_client);
         if link.state == LinkState::OneWayCut {
             draw_one_way_cut(painter, &route, picture);
+        } else if stroke.dash.is_none() && is_client(from) != is_client(to) {
+            let mut points = route.points();
+            if is_client(to) {
+                points.reverse();
+            }
+            painter.arrow(points, 1.1, Color::STRONG_LINE);
         } else {
             painter.line(route.points(), stroke);
         }
         if link.state == LinkState::Cut {
-            cross_out(painter, route.point_at(0.5));
+            cross_out(painter, route.point_at(route.middle));
         }
         // Links that share a fault get one label.
         let label = match &link.state {
             LinkState::Degraded(name) if !lines.iter().any(|line: &Line| line.label == *name) => name.clone(),
             _ => String::new(),
         };
+        painter.record_link(picture, [from, to], &route.points());
         lines.push(Line { route, label, color: Color::BAD, dimmed: false, ends_at_machine: false });
         picture.lines.push(link.ends);
     }
@@ -81,10 +96,11 @@ pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_node
         let touches_subject = bright_nodes.contains(&flow.from) || bright_nodes.contains(&flow.to);
         painter.focus(touches_subject || painter.is_subject(&flow.id));
         draw_flow(painter, flow, &route);
+        painter.record_link(picture, [flow.from, flow.to], &route.points());
         if !painter.dimmed {
             painter.key_lines.extend(route.points().windows(2).map(|pair| [pair[0], pair[1]]));
         }
-        painter.anchor(&flow.id, Rect::around(route.point_at(0.5), 10.0, 10.0));
+        painter.anchor(&flow.id, Rect::around(route.point_at(route.middle), 10.0, 10.0));
         let color =
             tone_color(flow.tone, if flow.kind == FlowKind::Pipe { Color::INK } else { Color::FAINT });
         lines.push(Line {
@@ -108,9 +124,9 @@ pub(super) fn draw_one_way_cut(painter: &mut Painter<'_>, route: &Route, picture
     let beside =
         |fraction: f64, across: f64| route.point_at(fraction).step(route.direction_at(fraction), 0.0, across);
     let lane = |from: f64, to: f64, across: f64| {
-        (0..=8).map(|i| beside(from + (to - from) * f64::from(i) / 8.0, across)).collect()
+        (0..=24).map(|i| beside(from + (to - from) * f64::from(i) / 24.0, across)).collect()
     };
-    let gap = (8.0 / route.point_at(0.0).distance(route.point_at(1.0))).min(0.2);
+    let gap = (8.0 / route.length()).min(0.2);
     painter.arrow(lane(1.0, 0.0, -5.0), 1.2, Color::STRONG_LINE);
     painter.arrow(lane(0.0, end - gap, 5.0), 1.6, Color::BAD);
     cross_out(painter, beside(end, 5.0));
@@ -134,13 +150,13 @@ fn draw_flow(painter: &mut Painter<'_>, flow: &Flow, route: &Route) {
             }
             painter.line(route.points(), color.stroke(1.4).dotted());
             if flow.kind == FlowKind::Pipe || flow.tone == Tone::Bad {
-                cross_out(painter, route.point_at(0.5));
+                cross_out(painter, route.point_at(route.middle));
             }
         }
         FlowKind::Heartbeat => painter.line(route.points(), color.stroke(1.0).faded(0.5)),
         FlowKind::Pipe => {
             painter.line(route.points(), color.stroke(11.0).faded(0.25));
-            let pills = (route.point_at(0.0).distance(route.point_at(1.0)) / PILL_SPACING) as u32;
+            let pills = (route.length() / PILL_SPACING) as u32;
             for fraction in (0..pills).map(|index| (f64::from(index) + 0.4) / f64::from(pills)) {
                 let (at, direction) = (route.point_at(fraction), route.direction_at(fraction));
                 painter.line(
@@ -148,7 +164,12 @@ fn draw_flow(painter: &mut Painter<'_>, flow: &Flow, route: &Route) {
                     color.stroke(6.0),
                 );
             }
-            painter.arrowhead(route.point_at(0.9), route.point_at(1.0), 14.0, color);
+            painter.arrowhead(
+                route.point_at(1.0 - 14.0 / route.length().max(14.0)),
+                route.point_at(1.0),
+                14.0,
+                color,
+            );
         }
         _ => painter.arrow(route.points(), 1.4, color),
     }
@@ -158,15 +179,22 @@ pub(super) fn draw_labels(painter: &mut Painter<'_>, lines: &[Line], bounds: Rec
     for line in lines.iter().filter(|line| !line.label.is_empty()) {
         let places_near = |fraction: f64| {
             let (at, direction) = (line.route.point_at(fraction), line.route.direction_at(fraction));
-            if direction.x.abs() > direction.y.abs() {
-                [14.0, -14.0].map(|dy| (at.offset(0.0, dy), Align::Center))
-            } else {
-                [(at.offset(11.0, 0.0), Align::Left), (at.offset(-11.0, 0.0), Align::Right)]
-            }
+            // Beside a slope, only a text that extends away from the line is clear of it.
+            [11.0, -11.0].map(|across| {
+                let place = at.step(direction, 0.0, across);
+                match place.x - at.x {
+                    ..-3.0 => (place, Align::Right),
+                    3.0.. => (place, Align::Left),
+                    _ => (place.offset(0.0, (place.y - at.y) * 0.25), Align::Center),
+                }
+            })
         };
         // Lines fan out toward machines, so their labels are easier to tell apart near that end.
-        let fractions =
-            line.ends_at_machine.then_some(0.78).into_iter().chain([0.35, 0.5, 0.25, 0.65, 0.15, 0.8]);
+        let fractions = line
+            .ends_at_machine
+            .then_some(0.78)
+            .into_iter()
+            .chain([0.35, 0.5, 0.25, 0.65, 0.15, 0.8, 0.42, 0.58, 0.72, 0.9]);
         let places: Vec<_> = fractions.flat_map(places_near).collect();
         painter.dimmed = line.dimmed;
         painter.placed(bounds, &places, regular(11.5), line.color, &line.label);

@@ -55,16 +55,22 @@ fn move_nodes(nodes: &mut [NodePlace], options: &Options, area: Rect) {
 
 /// Draws the map into `picture.map_area`, and records the positions of its parts in the picture.
 pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {
+    let scene = &painter.snapshot.scene;
+    if !scene.machines.is_empty() {
+        on_demand!(part::BOARD_MACHINES, machines::draw(painter, options, picture,));
+    } else if scene.stream.is_some() {
+        on_demand!(part::BOARD_STREAM, stream::draw(painter, options, picture,));
+    } else if scene.topology.is_some() {
+        on_demand!(part::BOARD_TOPOLOGY, topology::draw(painter, options, picture,));
+    } else {
+        draw_groups(painter, options, picture);
+    }
+    picture.segments = std::mem::take(&mut painter.segments);
+}
+
+/// Draws the usual map, whose nodes stand in columns and boxes.
+fn draw_groups(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {
     let (snapshot, area) = (painter.snapshot, picture.map_area);
-    if !snapshot.scene.machines.is_empty() {
-        return on_demand!(part::BOARD_MACHINES, machines::draw(painter, options, picture,));
-    }
-    if snapshot.scene.stream.is_some() {
-        return on_demand!(part::BOARD_STREAM, stream::draw(painter, options, picture,));
-    }
-    if snapshot.scene.topology.is_some() {
-        return on_demand!(part::BOARD_TOPOLOGY, topology::draw(painter, options, picture,));
-    }
     let (band_area, body_area) = band::split(snapshot, area);
     let plan = plan::choose(snapshot, body_area);
     let mut layout = place::place(snapshot, &plan, body_area);
@@ -90,11 +96,9 @@ pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
         band.draw_backdrop(painter);
     }
     let outlines = outlines::draw(painter, &layout.nodes);
-    let lines = lines::draw(painter, picture, &bright_nodes);
     let cuts = partition::draw(painter, options, picture, area);
-    let mut strokes: Vec<_> = lines.iter().map(|line| line.route.points()).collect();
     painter.key_lines.extend(cuts.iter().map(|cut| cut.line));
-    strokes.extend(cuts.iter().map(|cut| cut.line.to_vec()));
+    let mut strokes: Vec<_> = cuts.iter().map(|cut| cut.line.to_vec()).collect();
     strokes.extend(outlines.iter().map(|(_, hull)| hull.clone()));
 
     let first_foreground_shape = painter.shapes.len();
@@ -117,7 +121,13 @@ pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     }
     outlines::draw_labels(painter, &outlines, area);
     partition::draw_labels(painter, &cuts, picture, body_area);
+
+    let foreground = lines::lift_foreground(painter, picture, first_foreground_shape);
+    let lines = lines::draw(painter, picture, &bright_nodes);
+    let first_foreground_shape = painter.shapes.len();
+    painter.shapes.extend(foreground);
     lines::draw_labels(painter, &lines, area);
+    strokes.extend(lines.iter().map(|line| line.route.points()));
     let bodies: Vec<Rect> = layout.nodes.iter().map(|node| node.body).collect();
     painter.back_crossed_text(first_foreground_shape, &strokes, &bodies);
 }

@@ -119,11 +119,15 @@ fn draw_circle(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, dens
     if let Some((fraction, stroke)) = arc.filter(|_| is_up && has_room) {
         painter.line(center.arc(radius + 3.5, 0.0, fraction.clamp(0.0, 1.0)), stroke);
     }
+    let scale = (density.crown_height / 18.0).max(0.35);
+    let at = point(center.x, place.body.y - 7.0 * scale - 1.5);
+    let crown = Rect::around(at, 24.0 * scale, 16.0 * scale);
     if actor.has_crown() {
-        let scale = (density.crown_height / 18.0).max(0.35);
-        let at = point(center.x, place.body.y - 7.0 * scale - 1.5);
         painter.crown(at, scale, color, actor.mark == Mark::LeaderInDoubt);
-        painter.taken.push(Rect::around(at, 24.0 * scale, 16.0 * scale));
+        painter.taken.push(crown);
+        painter.crowns.push(crown);
+    } else if density.crown_height > 0.0 {
+        painter.reserved.push((crown, Some(place.id)));
     }
 
     let ink = if is_up { Color::INK } else { Color::MUTED };
@@ -168,6 +172,9 @@ fn draw_circle(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, dens
         let at = point(center.x, place.cell.bottom() - 6.5);
         let font = regular(if density.radius > 28.0 { 12.0 } else { 11.0 });
         let color = tone_color(actor.state.tone, Color::MUTED);
+        painter
+            .reserved
+            .push((Rect::around(at, density.cell_width.min(place.cell.width) * 0.85, font.size), None));
         painter.fitted(at, Align::Center, place.cell.width - 2.0, font, color, &actor.state.text);
     }
 }

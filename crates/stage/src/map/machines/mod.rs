@@ -39,7 +39,6 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     // Processes are compared with each other, so none is dimmed. The subjects get a stronger outline instead.
     painter.may_dim = false;
     picture.boxes.extend(control.iter().map(|control| control.draw_box(painter)));
-    let lines = lines::draw(painter, picture, &[]);
     let first_foreground_shape = painter.shapes.len();
     if let Some(control) = &control {
         control.draw_nodes(painter);
@@ -56,8 +55,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     } else {
         partition::draw(painter, options, picture, body_area);
     }
+    let foreground = lines::lift_foreground(painter, picture, first_foreground_shape);
+    let lines = lines::draw(painter, picture, &[]);
+    painter.shapes.extend(foreground);
     lines::draw_labels(painter, &lines, area);
-    let strokes: Vec<_> = lines.iter().map(|line| line.route.points()).collect();
-    let bodies: Vec<Rect> = picture.nodes.iter().map(|node| node.body).collect();
-    painter.back_crossed_text(first_foreground_shape, &strokes, &bodies);
 }

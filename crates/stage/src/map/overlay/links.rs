@@ -44,6 +44,7 @@ pub(super) fn draw<'a>(
             // The nodes' labels are outside the ring too.
             painter.taken.extend(points.iter().step_by(3).map(|at| Rect::around(*at, 3.0, 3.0)));
         }
+        painter.record_link(picture, [link.from, link.to], &points);
         if link.kind == LinkKind::Hop {
             picture.lines.push((link.from, link.to));
             hops.push((link, points.clone()));
@@ -128,6 +129,8 @@ pub(super) fn draw_badges(painter: &mut Painter<'_>, hops: &[(&Link, Vec<Point>)
             let size = BADGE_RADIUS * 2.0;
             if let Some(at) = places.find(|at| painter.is_free(Rect::around(*at, size, size))) {
                 painter.circle(at, BADGE_RADIUS + 1.0, Some(Color::STAGE.into()), None);
+                // The badge hides the lines behind it.
+                painter.segments.retain(|segment| segment.from.distance(at) > BADGE_RADIUS + STEP);
                 draw_badge(painter, at, &link.label, link.hue, link.tone);
             }
         }

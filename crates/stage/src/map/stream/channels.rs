@@ -111,14 +111,11 @@ pub(super) fn draw_labels(
     layout: &Layout,
     lanes: &[Lane<'_>],
 ) {
-    let first_text = painter.shapes.len();
     for lane in lanes.iter().filter(|lane| !lane.channel.note.text.is_empty()) {
         if lane.is_bright(painter) {
             lane.draw_note(painter, layout.flows_down);
         }
     }
-    let lines: Vec<_> = lanes.iter().map(|lane| lane.entry.clone()).collect();
-    painter.back_crossed_text(first_text, &lines, &[]);
     if layout.flows_down {
         // There is no other room for a callout near its subject, so it may cover the empty or dimmed parts of lanes.
         painter.taken.retain(|area| !lanes.iter().any(|lane| lane.area == *area));

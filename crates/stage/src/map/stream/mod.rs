@@ -19,6 +19,7 @@ use crate::geometry::{Rect, point};
 use crate::metrics::{bold, regular};
 use crate::painter::{Align, Painter};
 use crate::picture::{BoxPlace, Options, Picture};
+use crate::route::find_obstacles;
 use crate::shape::Color;
 use crate::snapshot::LinkState;
 
@@ -40,10 +41,14 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
         picture.boxes.push(draw_box(painter, operator, *frame, layout.header_height));
     }
     draw_input_and_output(painter, graph, &layout);
+    picture.obstacles = find_obstacles(painter, &picture.nodes);
     draw_faulty_links(painter, graph, picture);
 
     painter.may_dim = graph.channels.iter().any(|channel| painter.is_subject(&channel.id));
     let lanes = channels::draw(painter, graph, &layout);
+    for lane in &lanes {
+        painter.record_link(picture, [lane.channel.from, lane.channel.to], &lane.entry);
+    }
     picture.lines.extend(graph.channels.iter().map(|channel| (channel.from, channel.to)));
     painter.focus(true);
     for place in &layout.nodes {
@@ -104,10 +109,11 @@ fn draw_faulty_links(painter: &mut Painter<'_>, graph: &StreamGraph, picture: &m
             super::lines::draw_one_way_cut(painter, &route, picture);
         } else if link.state == LinkState::Cut {
             painter.line(route.points(), Color::BAD.stroke(1.3).dotted());
-            painter.cross(route.point_at(0.5), 4.5, Color::BAD);
+            painter.cross(route.point_at(route.middle), 4.5, Color::BAD);
         } else {
             painter.line(route.points(), Color::BAD.stroke(1.0).faded(0.5).dashed());
         }
+        painter.record_link(picture, link.ends.into(), &route.points());
         picture.lines.push(link.ends);
     }
 }

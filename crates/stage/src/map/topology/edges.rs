@@ -27,6 +27,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, topology: &Topology, picture: &mut
         let Some(route) = picture.route(a, b).filter(|_| !has_own_line) else { continue };
         let is_blocked = is_crashed(a) || is_crashed(b) || snapshot.is_cut(a, b) || snapshot.is_cut(b, a);
         if is_blocked { &mut blocked } else { &mut open }.push(route.points());
+        painter.record_link(picture, [a, b], &route.points());
         picture.lines.push((a, b));
     }
     let stroke = Color::STRONG_LINE.stroke(1.0);
@@ -43,6 +44,7 @@ pub(super) fn draw_flows(painter: &mut Painter<'_>, picture: &Picture) {
         if let Some(route) = picture.route(flow.from, flow.to).filter(|_| flow.from != flow.to) {
             let width = if flow.tone == Tone::Normal { 1.2 } else { 2.0 };
             painter.arrow(route.points(), width, painter.color(flow.hue, flow.tone));
+            painter.record_link(picture, [flow.from, flow.to], &route.points());
         }
     }
 }

@@ -11,7 +11,7 @@ mod layout;
 mod tests;
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_sim::scene::{Tone, TopologyShape};
+use netsplit_sim::scene::{Tone, Topology, TopologyShape};
 
 use self::layout::{Layout, NAMED_RADIUS, STATE_HEIGHT};
 use super::density::Density;
@@ -62,21 +62,24 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     cards::place_clients(painter, topology, &layout, &mut picture.nodes);
     super::move_nodes(&mut picture.nodes, options, picture.map_area);
 
+    let first_foreground_shape = painter.shapes.len();
+    captions::draw_heading(painter, topology, layout.heading);
+    draw_nodes(painter, topology, picture, &layout);
+    partition::draw_labels(painter, &boundaries, picture, layout.body);
+
+    let foreground = lines::lift_foreground(painter, picture, first_foreground_shape);
     let links = lines::draw_links(painter, picture, &[]);
     edges::draw(painter, topology, picture);
     edges::draw_flows(painter, picture);
-    let first_foreground_shape = painter.shapes.len();
     let mut strokes = Vec::new();
     for shape in &painter.shapes {
         if let Figure::Paths(paths) = &shape.figure {
             strokes.extend_from_slice(paths);
         }
     }
-
-    captions::draw_heading(painter, topology, layout.heading);
-    draw_nodes(painter, picture, &layout);
+    let first_foreground_shape = painter.shapes.len();
+    painter.shapes.extend(foreground);
     edges::label_flows(painter, picture);
-    partition::draw_labels(painter, &boundaries, picture, layout.body);
     lines::draw_labels(painter, &links, layout.body);
     let bodies: Vec<Rect> = picture.nodes.iter().map(|node| node.body).collect();
     painter.back_crossed_text(first_foreground_shape, &strokes, &bodies);
@@ -85,7 +88,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     }
 }
 
-fn draw_nodes(painter: &mut Painter<'_>, picture: &Picture, layout: &Layout) {
+fn draw_nodes(painter: &mut Painter<'_>, topology: &Topology, picture: &Picture, layout: &Layout) {
     let snapshot = painter.snapshot;
     let actors = || picture.nodes.iter().filter_map(|place| Some((snapshot.actor(place.id)?, place)));
     let density = Density { crown_height: layout.radius * 0.5, ..Density::dots(layout.radius) };
@@ -109,12 +112,19 @@ fn draw_nodes(painter: &mut Painter<'_>, picture: &Picture, layout: &Layout) {
     if layout.radius < NAMED_RADIUS {
         return;
     }
+    // States make way for the edges where they can, so that those stay straight.
+    for &(a, b) in edges::declared(topology).iter().chain(&topology.clients) {
+        if let Some(route) = picture.route(a, b) {
+            painter.record_link(picture, [a, b], &route.points());
+        }
+    }
     // Bad news gets the first choice of places.
     for is_bad in [true, false] {
         for (actor, place) in actors().filter(|(actor, _)| (actor.state.tone == Tone::Bad) == is_bad) {
             draw_state(painter, actor, place, picture, layout.body);
         }
     }
+    painter.segments.clear();
 }
 
 /// Writes a node's state next to it, no wider than leaves room for the states of the servers beside it.
@@ -142,7 +152,11 @@ fn draw_state(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, pictu
         (point(body.right() + 7.0, center.y), Align::Left),
         (point(x, body.y - 10.0), Align::Center),
     ];
+    let has_clear_place =
+        painter.find_place(bounds, &places, font, &text).is_some_and(|place| place.1 == text);
+    let edges = if has_clear_place { Vec::new() } else { std::mem::take(&mut painter.segments) };
     painter.placed(bounds, &places, font, tone_color(actor.state.tone, Color::MUTED), &text);
+    painter.segments.extend(edges);
 }
 
 /// Describes the heading, the servers of each color, and the annotation.
