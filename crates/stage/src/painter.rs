@@ -6,7 +6,7 @@ use crate::bidi::isolate;
 use crate::geometry::{Point, Rect, rect};
 use crate::metrics::Font;
 use crate::picture::{NodePlace, Picture, Ports, Segment, Spotlight, Target};
-use crate::route::MAX_ROUTED_NODES;
+use crate::route::has_detours;
 pub(crate) use crate::shape::Align;
 use crate::shape::{Color, Figure, Paint, Shape, Stroke};
 use crate::snapshot::Snapshot;
@@ -133,7 +133,7 @@ impl<'a> Painter<'a> {
 
     /// Records the course of a line between two nodes, unless the map is too large for lines to avoid anything.
     pub fn record_link(&mut self, picture: &Picture, nodes: [u32; 2], points: &[Point]) {
-        if picture.nodes.len() <= MAX_ROUTED_NODES {
+        if has_detours(&picture.nodes) {
             self.segments.extend(points.windows(2).map(|pair| Segment { nodes, from: pair[0], to: pair[1] }));
         }
     }

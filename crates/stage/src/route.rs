@@ -12,7 +12,7 @@ use crate::geometry::{Point, Rect};
 use crate::picture::{NodePlace, Picture, Ports};
 
 /// In a map with more nodes, routes are straight. Curves would take too long to find, and be too many to follow.
-pub(crate) const MAX_ROUTED_NODES: usize = 30;
+const MAX_ROUTED_NODES: usize = 30;
 /// The distance between a node's outline and the end of a route.
 const NODE_GAP: f64 = 4.0;
 const MAX_POINTS: usize = 64;
@@ -35,6 +35,10 @@ impl Route {
             route.points[..route.count].reverse();
             return Self { middle: 1.0 - route.middle, ..route };
         }
+        let [from, to] = &[from, to].map(|node| match node.ports {
+            Ports::Tile(exit) => NodePlace { body: Rect::around(exit, 0.0, 0.0), is_round: true, ..*node },
+            _ => *node,
+        });
         let search = search::Search::new(picture, [from.id, to.id]);
         let is_fanned = !picture.obstacles.is_empty() && to.ports != Ports::Direct;
         let (mut points, branch_middle) = is_fanned
@@ -83,6 +87,11 @@ impl Route {
     pub fn length(&self) -> f64 {
         self.length
     }
+}
+
+/// Returns whether a map is small enough for its lines to avoid obstacles. Tiles do not count, as they share a line.
+pub(crate) fn has_detours(nodes: &[NodePlace]) -> bool {
+    nodes.iter().filter(|node| !matches!(node.ports, Ports::Tile(_))).nth(MAX_ROUTED_NODES).is_none()
 }
 
 fn length(points: &[Point]) -> f64 {

@@ -1,9 +1,9 @@
 //! The nodes and labels that routes avoid.
 
-use super::MAX_ROUTED_NODES;
+use super::has_detours;
 use crate::geometry::{Point, Rect, point};
 use crate::painter::Painter;
-use crate::picture::NodePlace;
+use crate::picture::{NodePlace, Ports};
 use crate::shape::Figure;
 
 /// An area that no line should cross.
@@ -64,17 +64,26 @@ impl Obstacle {
 /// Lists the nodes, their crowns, and the texts that have been drawn outside them. The places that are reserved for
 /// states and crowns count even while they are empty, so that routes keep still when those change.
 pub(crate) fn find_obstacles(painter: &Painter<'_>, nodes: &[NodePlace]) -> Vec<Obstacle> {
-    if nodes.len() > MAX_ROUTED_NODES {
+    if !has_detours(nodes) {
         return Vec::new();
     }
-    let mut obstacles: Vec<Obstacle> = nodes.iter().map(Obstacle::node).collect();
+    let mut obstacles: Vec<Obstacle> = Vec::new();
+    for (index, node) in nodes.iter().enumerate() {
+        match (node.ports, obstacles.last_mut()) {
+            // The tiles in a box are one obstacle.
+            (Ports::Tile(_), Some(tiles)) if nodes[index - 1].ports == node.ports => {
+                *tiles = Obstacle::label(tiles.area.union(node.body));
+            }
+            _ => obstacles.push(Obstacle::node(node)),
+        }
+    }
     for &(area, owner) in &painter.reserved {
         obstacles.push(Obstacle { owner, is_reserved: true, ..Obstacle::label(area) });
     }
     obstacles.extend(painter.crowns.iter().copied().map(Obstacle::label));
     for shape in &painter.shapes {
         if let Figure::Text(bounds, ..) = shape.figure
-            && !nodes.iter().any(|node| node.body.contains(bounds.center()))
+            && !nodes.iter().any(|node| node.body.encloses(bounds))
         {
             obstacles.push(Obstacle::label(bounds));
         }
