@@ -62,7 +62,8 @@ enum Command {
     /// Exits with 1 if a moment never occurs.
     Story(story::StoryArgs),
     /// Draw each moment of a story as the web app shows it. Exits with 1 if a moment's subject is missing from its
-    /// picture, or if elements overlap.
+    /// picture, or if elements overlap. Warns if a line crosses a node or a label. A scenario without moments gets one
+    /// picture.
     Pictures(pictures::PicturesArgs),
     /// Test a lesson by playing each step's solution. Exits with 1 if a step cannot be completed, or if it completes
     /// without any action from the learner. With --grade, grade the result links that students have handed in.

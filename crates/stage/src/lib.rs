@@ -8,6 +8,7 @@
 //! | --- | --- |
 //! | `compose` | Divides the space between the map and the board |
 //! | `map` | Places and draws the nodes, their boxes and the lines between them |
+//! | `route` | Leads lines and messages around nodes and labels |
 //! | `boards` | Draws each kind of board |
 //! | `callout` | Finds a free place for the spotlight's callout |
 //! | [`miniature`] | Simplifies shapes for a thumbnail |

@@ -127,7 +127,7 @@ impl<'a> Painter<'a> {
     pub fn place_node(&mut self, id: u32, body: Rect, is_round: bool) {
         if let Some(actor) = self.snapshot.actor(id).filter(|_| self.nodes.iter().all(|node| node.id != id)) {
             self.anchor(&actor.name, body);
-            self.nodes.push(NodePlace { id, body, is_round, cell: body, ports: Ports::Direct });
+            self.nodes.push(NodePlace { id, body, is_round, cell: body, ports: Ports::Any });
         }
     }
 

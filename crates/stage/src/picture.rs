@@ -89,16 +89,11 @@ impl NodePlace {
     }
 }
 
-/// The sides through which lines prefer to leave a node.
+/// Where lines leave a node.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Ports {
+    /// Each line leaves wherever its route does.
     Any,
-    LeftAndRight,
-    TopAndBottom,
-    /// Curves from a circle pass above its neighbors, and so stay clear of their states.
-    Top,
-    /// Lines are straight, even if other nodes are in their way.
-    Direct,
     /// The node is a tile among many, whose lines all start at this point on the edge of their box.
     Tile(Point),
 }

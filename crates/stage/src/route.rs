@@ -40,14 +40,17 @@ impl Route {
             _ => *node,
         });
         let search = search::Search::new(picture, [from.id, to.id]);
-        let is_fanned = !picture.obstacles.is_empty() && to.ports != Ports::Direct;
-        let (mut points, branch_middle) = is_fanned
-            .then(|| fan::curve(&search, from, to, &picture.nodes))
-            .flatten()
-            .unwrap_or_else(|| (search.curve(from.body.center(), to.body.center()), None));
+        let fanned =
+            if picture.obstacles.is_empty() { None } else { fan::curve(&search, from, to, &picture.nodes) };
+        let (mut points, branch_middle) =
+            fanned.unwrap_or_else(|| (search.curve(from.body.center(), to.body.center()), None));
         for node in [from, to] {
-            let body = node.body.grow(NODE_GAP);
-            trim_start(&mut points, &|at| is_inside(body, node.is_round, at));
+            let is_own = |it: &&Obstacle| it.owner == Some(node.id) && !it.is_reserved;
+            let (body, parts) =
+                (Obstacle::node(node), Vec::from_iter(picture.obstacles.iter().filter(is_own)));
+            trim_start(&mut points, &|at| {
+                parts.iter().chain([&&body]).any(|part| part.is_crossed_by(at, at, NODE_GAP))
+            });
             points.reverse();
         }
         let mut route =
@@ -83,6 +86,12 @@ impl Route {
         self.points[..self.count].to_vec()
     }
 
+    /// Returns whether the route has to go around a node that is directly between its ends.
+    pub(crate) fn passes_node(&self, picture: &Picture) -> bool {
+        let (start, end) = (self.points[0], self.points[self.count - 1]);
+        self.count > 2 && picture.nodes.iter().any(|node| Obstacle::node(node).is_crossed_by(start, end, 0.0))
+    }
+
     /// Returns the length along the curve.
     pub fn length(&self) -> f64 {
         self.length
@@ -96,10 +105,6 @@ pub(crate) fn has_detours(nodes: &[NodePlace]) -> bool {
 
 fn length(points: &[Point]) -> f64 {
     points.windows(2).map(|pair| pair[0].distance(pair[1])).sum()
-}
-
-fn is_inside(body: Rect, is_round: bool, at: Point) -> bool {
-    if is_round { at.distance(body.center()) < body.width / 2.0 } else { body.contains(at) }
 }
 
 /// Removes the start of a polyline, up to the point at which it stops being hidden. At least two points remain.

@@ -1,4 +1,4 @@
-//! `netsplit pictures`: draws each moment of a story as an SVG file, and checks its spotlight.
+//! `netsplit pictures`: draws each moment of a story as an SVG file, and checks it.
 
 use std::path::PathBuf;
 
@@ -7,7 +7,7 @@ use clap::builder::PossibleValuesParser;
 use netsplit_lab::i18n::numbers::format_time;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::stage::describe_board;
-use netsplit_lab::teach::story::{STAGE_SIZES, Still, stills};
+use netsplit_lab::teach::story::{STAGE_SIZES, Still, representative_still, stills};
 
 use crate::args::{Overrides, ScenarioArg};
 use crate::output_file::OutputFolder;
@@ -22,7 +22,7 @@ pub(crate) struct PicturesArgs {
     /// Save the pictures in this folder as 1.svg, 2.svg, etc. Pictures of the replay are named fix-1.svg, etc.
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
-    /// The screen size to draw for.
+    /// The screen size to draw for. Every size is checked.
     #[arg(long, default_value = STAGE_SIZES[0].0, value_parser = PossibleValuesParser::new(STAGE_SIZES.map(|size| size.0)))]
     size: String,
     /// Also print each picture as text, with the ids that a moment can use as subjects.
@@ -32,17 +32,11 @@ pub(crate) struct PicturesArgs {
 
 pub(crate) fn run(args: &PicturesArgs) -> Result<(), Failure> {
     let scenario = args.overrides.load(&args.scenario.source)?;
-    if scenario.moments.is_empty() {
-        return Err(Failure::BadInput(
-            "this scenario has no story moments. To draw it anyway, use `netsplit export --format stage`."
-                .to_owned(),
-        ));
-    }
     let replay = scenario.with_fix();
     let mut stories = vec![("", scenario)];
     stories.extend(replay.map(|replay| ("fix-", replay)));
     let names = stories.iter().flat_map(|(prefix, story)| {
-        (1..=story.moments.len()).map(move |number| format!("{prefix}{number}.svg"))
+        (1..=story.moments.len().max(1)).map(move |number| format!("{prefix}{number}.svg"))
     });
     let folder = args.out.as_deref().map(|path| OutputFolder::claim("--out", path, names)).transpose()?;
     let mut problem_count = 0;
@@ -55,7 +49,7 @@ pub(crate) fn run(args: &PicturesArgs) -> Result<(), Failure> {
     }
 }
 
-/// Draws and checks each moment, and returns the number of problems.
+/// Draws and checks each moment, or a representative instant if there are none. Returns the number of problems.
 fn draw_story(
     args: &PicturesArgs,
     scenario: &Scenario,
@@ -64,16 +58,25 @@ fn draw_story(
 ) -> Result<usize, Failure> {
     let (_, width, height) =
         STAGE_SIZES.into_iter().find(|size| size.0 == args.size).unwrap_or(STAGE_SIZES[0]);
-    let stills = stills(scenario).map_err(|problems| args.scenario.invalid(&problems))?;
+    let mut labels: Vec<&str> = scenario.moments.iter().map(|moment| moment.label.as_str()).collect();
+    let stills = if labels.is_empty() {
+        labels.push(&scenario.title);
+        representative_still(scenario).map(|still| vec![still])
+    } else {
+        stills(scenario)
+    };
+    let stills = stills.map_err(|problems| args.scenario.invalid(&problems))?;
     let mut problem_count = 0;
-    for (index, moment) in scenario.moments.iter().enumerate() {
+    for (index, label) in labels.into_iter().enumerate() {
         let name = format!("{prefix}{}", index + 1);
-        let still = stills.iter().find(|still| still.moment == Some(index));
+        let still = stills.iter().find(|still| still.moment.unwrap_or(0) == index);
         let time = still.map_or(String::new(), |still| format_time(still.time));
-        let mut lines = vec![format!("{name:>5}  {time:>10}  {}", moment.label)];
+        let mut lines = vec![format!("{name:>5}  {time:>10}  {label}")];
         let problems = still.map_or(vec!["the moment never occurs".to_owned()], Still::problems);
         problem_count += problems.len();
         lines.extend(problems.iter().map(|problem| format!("problem: {problem}")));
+        let crossings = still.map(Still::crossings).unwrap_or_default();
+        lines.extend(crossings.iter().map(|crossing| format!("warning: {crossing}")));
         lines.extend(
             still.filter(|_| args.describe).into_iter().flat_map(|still| describe(still, width, height)),
         );

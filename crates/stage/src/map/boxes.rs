@@ -3,8 +3,8 @@
 use netsplit_sim::scene::{Note, StripeCell, Tone};
 use netsplit_sim::text;
 
-use super::density::Density;
 use super::place::{PlacedBox, PlacedStripes};
+use super::plan::Plan;
 use crate::geometry::{Rect, point, rect};
 use crate::metrics::{bold, regular};
 use crate::painter::{Align, Painter, tone_color};
@@ -49,7 +49,7 @@ pub(super) fn draw_frames(
 pub(super) fn draw_titles(
     painter: &mut Painter<'_>,
     boxes: &[PlacedBox<'_>],
-    density: Density,
+    &Plan { density, flows_down, .. }: &Plan<'_>,
     bright_nodes: &[u32],
 ) {
     for PlacedBox { group, title, header, .. } in boxes.iter().filter(|placed| placed.header.height > 0.0) {
@@ -66,9 +66,11 @@ pub(super) fn draw_titles(
         let note = if has_failed && group.note.tone != Tone::Bad { &failure } else { &group.note };
         let (x, color, text) =
             (title.right() + 7.0, tone_color(note.tone, Color::FAINT), painter.translate(&note.text));
+        // Lines that come from above pass between the title and the note.
+        let (start, align) = if flows_down { (room.right(), Align::Right) } else { (x, Align::Left) };
         painter.fitted(
-            point(x, at.y),
-            Align::Left,
+            point(start, at.y),
+            align,
             room.right() - x,
             regular((font.size - 1.0).max(11.0)),
             color,

@@ -8,7 +8,7 @@ use crate::painter::{Align, Painter, tone_color};
 use crate::picture::Picture;
 use crate::route::{Route, find_obstacles};
 use crate::shape::{Color, Shape};
-use crate::snapshot::{LinkState, Status};
+use crate::snapshot::{Link, LinkState, Status};
 
 const PILL_SPACING: f64 = 34.0;
 
@@ -37,6 +37,10 @@ pub(super) fn draw_links(
 ) -> Vec<Line> {
     let snapshot = painter.snapshot;
     let mut lines = Vec::new();
+    let is_client = |node: u32| snapshot.actor(node).is_some_and(|actor| actor.is_client);
+    let joins_servers = |link: &&Link| !is_client(link.ends.0) && !is_client(link.ends.1);
+    let server_count = snapshot.actors.iter().filter(|actor| !actor.is_client).count();
+    let is_mesh = snapshot.links.iter().filter(joins_servers).count() > server_count;
     for link in &snapshot.links {
         let (from, to) = link.ends;
         let is_fault = matches!(link.state, LinkState::Cut | LinkState::OneWayCut | LinkState::Degraded(_));
@@ -49,6 +53,15 @@ pub(super) fn draw_links(
             continue;
         }
         let Some(route) = picture.route(from, to) else { continue };
+        // Where everyone talks to everyone, lines around nodes would only add a tangle.
+        if is_mesh
+            && link.state == LinkState::Busy
+            && joins_servers(&link)
+            && !joins_subjects
+            && route.passes_node(picture)
+        {
+            continue;
+        }
         painter.focus(is_fault || joins_subjects);
         let stroke = match link.state {
             LinkState::Cut => Color::BAD.stroke(1.3).dotted(),
@@ -58,7 +71,6 @@ pub(super) fn draw_links(
             }
             _ => Color::STRONG_LINE.stroke(1.0).faded(0.55),
         };
-        let is_client = |node: u32| snapshot.actor(node).is_some_and(|actor| actor.is_client);
         if link.state == LinkState::OneWayCut {
             draw_one_way_cut(painter, &route, picture);
         } else if stroke.dash.is_none() && is_client(from) != is_client(to) {

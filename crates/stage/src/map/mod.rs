@@ -110,7 +110,7 @@ fn draw_groups(painter: &mut Painter<'_>, options: &Options, picture: &mut Pictu
     strokes.extend(outlines.iter().map(|(_, hull)| hull.clone()));
 
     let first_foreground_shape = painter.shapes.len();
-    boxes::draw_titles(painter, &layout.boxes, plan.density, &bright_nodes);
+    boxes::draw_titles(painter, &layout.boxes, &plan, &bright_nodes);
     for stripes in &layout.stripes {
         boxes::draw_stripes(painter, stripes, &layout.nodes);
     }

@@ -204,7 +204,7 @@ fn draw_state(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, densi
     } else {
         (center.x - reach, Align::Right, center.x - reach - cell.x)
     };
-    let usual = Rect::around(point(x, center.y), 0.0, font.size * 2.0 + 2.0);
+    let usual = Rect::around(body.nearest(point(x, center.y)), 0.0, font.size * 2.0 + 2.0);
     let shift = width.min(density.cell_width * 0.6) * if align == Align::Left { 1.0 } else { -1.0 };
     painter.reserved.push((usual.union(Rect { x: x + shift, ..usual }), None));
     let max_lines = if density.shows_kinds() { 3 } else { 2 };

@@ -218,15 +218,13 @@ impl<'a> Placer<'a> {
 
     fn round_node(&mut self, id: u32, center: Point, cell: Rect) {
         let density = self.density;
-        let (center, radius, ports) = match self.snapshot.actor(id).and_then(|actor| actor.size) {
-            Some(percent) => (
-                center.offset(0.0, density.radius - density.full_radius()),
-                density.sized_radius(percent),
-                Ports::Top,
-            ),
-            None => (center, density.radius, Ports::Any),
+        let (center, radius) = match self.snapshot.actor(id).and_then(|actor| actor.size) {
+            Some(percent) => {
+                (center.offset(0.0, density.radius - density.full_radius()), density.sized_radius(percent))
+            }
+            None => (center, density.radius),
         };
         let body = Rect::around(center, radius * 2.0, radius * 2.0);
-        self.layout.nodes.push(NodePlace { id, body, is_round: true, cell, ports });
+        self.layout.nodes.push(NodePlace { id, body, is_round: true, cell, ports: Ports::Any });
     }
 }

@@ -21,7 +21,7 @@ struct Lane<'a> {
     target: &'a NodePlace,
     direction: Point,
     width: f64,
-    /// The bounds of the centers of the cards whose sides are in line with this one.
+    /// The bounds of the centers of the equally wide cards that are in line with this one.
     stack: Rect,
 }
 
@@ -48,8 +48,10 @@ impl<'a> Lane<'a> {
             return None;
         }
         let center = |node: &NodePlace| Rect::around(node.body.center(), 0.0, 0.0);
-        let is_in_line =
-            |node: &&NodePlace| !node.is_round && (extent(node.body, direction).1 - edge).abs() < 1.0;
+        let is_in_line = |node: &&NodePlace| {
+            let differences = [extent(node.body, direction).1 - edge, node.body.width - card.body.width];
+            !node.is_round && differences.iter().all(|difference| difference.abs() < 1.0)
+        };
         let stack =
             nodes.iter().filter(is_in_line).fold(center(card), |stack, node| stack.union(center(node)));
         let across = point(direction.y, direction.x);
@@ -74,8 +76,16 @@ impl<'a> Lane<'a> {
         let start = extent(card.body, direction).1 + NODE_GAP;
         let on_side = |at: Point| at.step(direction, start - along(at, direction), 0.0);
         let (port, end) = (on_side(card.body.center()), target.body.center());
+        // The trunk is the same for all cards, so it must not depend on which of them count as obstacles.
+        let mut ahead = search.clone();
+        ahead.obstacles.retain(|obstacle| extent(obstacle.area, direction).1 > start);
         // A line meets a card at a right angle, and a circle at any angle.
-        let mut trunk = search.curve(on_side(if target.is_round { stack.nearest(end) } else { end }), end);
+        let mut trunk = ahead.curve(on_side(if target.is_round { stack.nearest(end) } else { end }), end);
+        if trunk.len() > 2 {
+            // A trunk that has to go around something starts in line with the gap through which it leaves the lane.
+            trim_start(&mut trunk, &|at| along(at, direction) < start + width - NODE_GAP);
+            trunk = ahead.curve(on_side(trunk[0]), end);
+        }
         let reach = (width - NODE_GAP * 2.0) * BRANCH_SHARE;
         trim_start(&mut trunk, &|at| along(at, direction) < start + reach);
         let junction = trunk[0];

@@ -82,10 +82,11 @@ pub(crate) fn find_obstacles(painter: &Painter<'_>, nodes: &[NodePlace]) -> Vec<
     }
     obstacles.extend(painter.crowns.iter().copied().map(Obstacle::label));
     for shape in &painter.shapes {
-        if let Figure::Text(bounds, ..) = shape.figure
-            && !nodes.iter().any(|node| node.body.encloses(bounds))
-        {
-            obstacles.push(Obstacle::label(bounds));
+        let Figure::Text(bounds, ..) = shape.figure else { continue };
+        // A long name may stick out of its node.
+        let node = nodes.iter().find(|node| node.body.contains(bounds.center()));
+        if node.is_none_or(|node| !node.body.encloses(bounds)) {
+            obstacles.push(Obstacle { owner: node.map(|node| node.id), ..Obstacle::label(bounds) });
         }
     }
     obstacles

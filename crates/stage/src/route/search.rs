@@ -33,6 +33,7 @@ const POINTS_PER_BEND: u32 = 7;
 const ROUNDINGS: [(f64, f64); 6] = [(1.0, 0.3), (1.0, 0.8), (0.6, 0.6), (0.35, 0.5), (0.2, 0.3), (0.08, 0.0)];
 
 /// The surroundings of one route.
+#[derive(Clone)]
 pub(super) struct Search<'a> {
     pub obstacles: Vec<&'a Obstacle>,
     bounds: Rect,
@@ -122,7 +123,8 @@ impl<'a> Search<'a> {
             }
             tried.push((origin, obstacle));
             for at in self.obstacles[obstacle].corners(clearance.margin + 0.3) {
-                let cost = reached[origin].cost + reached[origin].at.distance(at) + BEND_COST;
+                // Of two equally long ways, the upper one wins, so that the lines along a row stay together.
+                let cost = reached[origin].cost + reached[origin].at.distance(at) + BEND_COST + at.y * 1e-3;
                 let estimate = cost + at.distance(to);
                 if estimate <= max_cost && self.bounds.contains(at) && reached.iter().all(|it| it.at != at) {
                     open.push(Step { at, cost, estimate, previous: origin, obstacle: Some(obstacle) });

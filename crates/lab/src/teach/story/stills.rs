@@ -164,6 +164,17 @@ impl Still {
         }
         problems
     }
+
+    /// Describes each place where a line crosses a node or a label at any of the [`STAGE_SIZES`]. The picture is
+    /// still correct, so these are not among its [problems](Self::problems).
+    pub fn crossings(&self) -> Vec<String> {
+        let mut crossings = Vec::new();
+        for (size, width, height) in STAGE_SIZES {
+            let found = self.picture(width, height).crossings(&self.snapshot);
+            crossings.extend(found.iter().map(|crossing| format!("{size}: {crossing}")));
+        }
+        crossings
+    }
 }
 
 /// Returns whether a text contains a message id, or a missing argument such as `$node`. An amount such as $25 is neither.

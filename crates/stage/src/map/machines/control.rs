@@ -71,7 +71,7 @@ impl<'a> ControlPlane<'a> {
             body,
             is_round: false,
             cell: body,
-            ports: Ports::TopAndBottom,
+            ports: Ports::Any,
         })
     }
 

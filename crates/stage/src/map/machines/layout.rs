@@ -75,13 +75,13 @@ fn flow_right(tiers: &Tiers, area: Rect) -> Layout {
     let aside_height = if tiers.aside.is_empty() { 0.0 } else { (area.height * 0.2).min(40.0) };
     let aside_width = (front.width - step * 0.15).min(MAX_CARD_WIDTH * tiers.aside.len() as f64);
     let aside = rect(area.x, area.bottom() - aside_height, aside_width, aside_height);
-    layout.add_cards(&tiers.aside, aside, (aside.width, aside_height), Ports::Any);
+    layout.add_cards(&tiers.aside, aside, (aside.width, aside_height));
     for (index, nodes) in tiers.front.iter().enumerate() {
         let column = rect(area.x + step * 0.82 * index as f64, area.y, card.0, area.height);
         let margin = aside_height * 1.1;
-        layout.add_cards(nodes, column.trim(0.0, margin, 0.0, margin), card, Ports::LeftAndRight);
+        layout.add_cards(nodes, column.trim(0.0, margin, 0.0, margin), card);
     }
-    layout.add_cards(&tiers.back, area.trim(area.width - card.0, 0.0, 0.0, 0.0), card, Ports::LeftAndRight);
+    layout.add_cards(&tiers.back, area.trim(area.width - card.0, 0.0, 0.0, 0.0), card);
     layout.add_machines(tiers, area.trim(front.width, 0.0, step * back_count, 0.0), false);
     layout
 }
@@ -102,16 +102,11 @@ fn flow_down(tiers: &Tiers, area: Rect) -> Layout {
     let mut x = area.x;
     for nodes in &groups {
         let width = unit * weight(nodes);
-        layout.add_cards(
-            nodes,
-            rect(x, area.y, width - gap, height),
-            (MAX_CARD_WIDTH, height),
-            Ports::TopAndBottom,
-        );
+        layout.add_cards(nodes, rect(x, area.y, width - gap, height), (MAX_CARD_WIDTH, height));
         x += width;
     }
     let last_row = area.trim(0.0, area.height - height, 0.0, 0.0);
-    layout.add_cards(&tiers.back, last_row, (MAX_CARD_WIDTH, height), Ports::TopAndBottom);
+    layout.add_cards(&tiers.back, last_row, (MAX_CARD_WIDTH, height));
     let [top, bottom] = [groups.len(), tiers.back.len()].map(|count| if count == 0 { 0.0 } else { step });
     layout.add_machines(tiers, area.trim(0.0, top, 0.0, bottom), true);
     layout
@@ -119,29 +114,28 @@ fn flow_down(tiers: &Tiers, area: Rect) -> Layout {
 
 impl Layout {
     /// Centers cards in an area, as large as possible up to `max_size`.
-    fn add_cards(&mut self, nodes: &[u32], area: Rect, max_size: (f64, f64), ports: Ports) {
+    fn add_cards(&mut self, nodes: &[u32], area: Rect, max_size: (f64, f64)) {
         let grids = (1..=nodes.len()).map(|per_row| Cells::new(area, nodes.len(), per_row, CARD_GAP));
         let size = |cells: &Cells| {
             let card = cells.cell(area, 0);
             (card.width.min(card.height * 2.2) * 100.0) as u64
         };
         if let Some(cells) = grids.map(|cells| cells.at_most(max_size)).max_by_key(size) {
-            self.add(nodes, &cells, area, ports);
+            self.add(nodes, &cells, area);
         }
     }
 
     fn add_machines(&mut self, tiers: &Tiers, area: Rect, flows_down: bool) {
         let grid = Grid::choose(area, tiers.machines.len(), tiers.slots, flows_down);
-        let ports = if flows_down { Ports::TopAndBottom } else { Ports::LeftAndRight };
-        self.add(&tiers.machines, &grid.boxes, area, ports);
+        self.add(&tiers.machines, &grid.boxes, area);
         self.lost_detail += grid.lost_detail;
         self.grid = grid;
     }
 
-    fn add(&mut self, nodes: &[u32], cells: &Cells, area: Rect, ports: Ports) {
+    fn add(&mut self, nodes: &[u32], cells: &Cells, area: Rect) {
         for (index, id) in nodes.iter().enumerate() {
             let body = cells.centered_cell(area, index);
-            self.nodes.push(NodePlace { id: *id, body, is_round: false, cell: body, ports });
+            self.nodes.push(NodePlace { id: *id, body, is_round: false, cell: body, ports: Ports::Any });
         }
     }
 }

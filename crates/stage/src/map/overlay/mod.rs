@@ -35,7 +35,7 @@ pub(super) fn draw(
     // A node's place is its identifier, so the user cannot move it.
     for (index, id) in topology.servers.iter().enumerate() {
         let body = Rect::around(layout.node(index), layout.node_radius * 2.0, layout.node_radius * 2.0);
-        picture.nodes.push(NodePlace { id: *id, body, is_round: true, cell: body, ports: Ports::Direct });
+        picture.nodes.push(NodePlace { id: *id, body, is_round: true, cell: body, ports: Ports::Any });
     }
     let has_successors = ring.links.iter().any(|link| link.kind == LinkKind::Successor);
     // Next to successor arrows, a solid circle would hide the gaps in the ring.

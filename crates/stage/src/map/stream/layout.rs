@@ -76,13 +76,7 @@ impl Layout {
         for (index, id) in nodes.iter().enumerate() {
             let fraction = if count > 1.0 { index as f64 / (count - 1.0) } else { 0.5 };
             let body = rect(strip.x + (strip.width - width) * fraction, strip.y, width, strip.height);
-            self.nodes.push(NodePlace {
-                id: *id,
-                body,
-                is_round: false,
-                cell: body,
-                ports: Ports::TopAndBottom,
-            });
+            self.nodes.push(NodePlace { id: *id, body, is_round: false, cell: body, ports: Ports::Any });
         }
     }
 
@@ -115,16 +109,18 @@ impl Layout {
 
     fn add_tasks(&mut self, operator: &Operator, area: Rect) {
         let pitch = area.height / operator.tasks.len() as f64;
-        let (max_height, ports) = if self.flows_down {
-            (f64::MAX, Ports::TopAndBottom)
-        } else {
-            (MAX_TASK_HEIGHT, Ports::LeftAndRight)
-        };
+        let max_height = if self.flows_down { f64::MAX } else { MAX_TASK_HEIGHT };
         let height = (pitch - (pitch * 0.1).min(4.0)).min(max_height);
         for (index, task) in operator.tasks.iter().enumerate() {
             let cell = rect(area.x, area.y + pitch * index as f64, area.width, pitch);
             let body = self.orient(Rect::around(cell.center(), cell.width, height));
-            self.nodes.push(NodePlace { id: task.node, body, is_round: false, cell: body, ports });
+            self.nodes.push(NodePlace {
+                id: task.node,
+                body,
+                is_round: false,
+                cell: body,
+                ports: Ports::Any,
+            });
         }
     }
 }

@@ -17,7 +17,7 @@ const SERVICE_STEPS: u32 = 17;
 
 fn card(id: u32, body: Rect) -> NodePlace {
     let cell = body.trim(0.0, 0.0, 0.0, -STATE_HEIGHT);
-    NodePlace { id, body, is_round: false, cell, ports: Ports::Direct }
+    NodePlace { id, body, is_round: false, cell, ports: Ports::Any }
 }
 
 fn is_free(area: Rect, nodes: &[NodePlace], layout: &Layout) -> bool {

@@ -11,7 +11,7 @@ mod layout;
 mod tests;
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_sim::scene::{Tone, Topology, TopologyShape};
+use netsplit_sim::scene::{Tone, Topology};
 
 use self::layout::{Layout, NAMED_RADIUS, STATE_HEIGHT};
 use super::density::Density;
@@ -46,13 +46,10 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
         return on_demand!(part::BOARD_OVERLAY, overlay::draw(painter, topology, ring, options, picture));
     }
     let mut layout = Layout::new(topology, picture.map_area);
-    // In a row, a straight line to a distant server would look like a series of hops.
-    let has_rows = matches!(topology.shape, TopologyShape::Grid(_) | TopologyShape::Line);
-    let ports = if has_rows { Ports::Any } else { Ports::Direct };
     for (id, center) in topology.servers.iter().zip(&layout.centers) {
         let body = Rect::around(*center, layout.radius * 2.0, layout.radius * 2.0);
         let cell = body.trim(0.0, 0.0, 0.0, if layout.radius > 19.0 { -STATE_HEIGHT } else { 0.0 });
-        picture.nodes.push(NodePlace { id: *id, body, is_round: true, cell, ports });
+        picture.nodes.push(NodePlace { id: *id, body, is_round: true, cell, ports: Ports::Any });
     }
     super::move_nodes(&mut picture.nodes, options, picture.map_area);
     layout.centers = picture.nodes.iter().map(|node| node.body.center()).collect();

@@ -146,6 +146,9 @@ impl Renderer {
         options.previous_areas = areas.filter(|_| keeps_split);
         let picture = Picture::new(&self.snapshot, &options);
         let has_changed = picture != self.picture;
+        if !picture.has_same_routes(&self.picture) {
+            self.lanes.clear();
+        }
         self.picture = picture;
         self.options = options;
         (self.picture_stale, self.needs_new_split) = (false, false);

@@ -18,7 +18,6 @@ use super::path::{LANE_OFFSET, NODE_GAP, Path};
 use super::shapes::{self, circle_path, polyline_path};
 use super::{Overlay, Renderer};
 use crate::ui::util::math;
-use crate::workbench::stage::hit;
 
 /// Glyphs have tails for up to this many messages.
 const MAX_TAILS: usize = 60;
@@ -76,8 +75,7 @@ impl Renderer {
             let limit = if is_waiting { (1.0 - WAITING_GAP / route.length).max(0.5) } else { 1.0 };
             return unblocked_progress(message, frame.time).min(limit);
         }
-        let crossing =
-            self.partition_lines.iter().find_map(|(_, line)| hit::crossing((route.start, route.end), *line));
+        let crossing = self.partition_lines.iter().find_map(|(_, line)| route.crossing(*line));
         let receiver_crashed =
             || frame.nodes.iter().any(|node| node.id == message.to && node.status() == NodeStatus::Crashed);
         let obstacle = match crossing {
@@ -253,7 +251,9 @@ impl Renderer {
             for ((from, to), _) in counts.iter().filter(|(_, count)| level_of(**count) == level) {
                 let Some(route) = self.lane(*from, *to) else { continue };
                 canvas.move_to(route.start.0, route.start.1);
-                canvas.quadratic_curve_to(route.control.0, route.control.1, route.end.0, route.end.1);
+                for &(x, y) in &route.points()[1..] {
+                    canvas.line_to(x, y);
+                }
             }
             canvas.set_line_width(f64::from(level) * 0.75);
             canvas.stroke();
