@@ -125,11 +125,15 @@ fn draw_circle(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, dens
     if let Some((fraction, stroke)) = arc.filter(|_| is_up && has_room) {
         painter.line(center.arc(radius + 3.5, 0.0, fraction.clamp(0.0, 1.0)), stroke);
     }
+    let scale = (density.crown_height / 18.0).max(0.35);
+    let at = point(center.x, place.body.y - 7.0 * scale - 1.5);
+    let crown = Rect::around(at, 24.0 * scale, 16.0 * scale);
     if actor.has_crown() {
-        let scale = (density.crown_height / 18.0).max(0.35);
-        let at = point(center.x, place.body.y - 7.0 * scale - 1.5);
         painter.crown(at, scale, color, actor.mark == Mark::LeaderInDoubt);
-        painter.taken.push(Rect::around(at, 24.0 * scale, 16.0 * scale));
+        painter.taken.push(crown);
+        painter.crowns.push(crown);
+    } else if density.crown_height > 0.0 {
+        painter.reserved.push((crown, Some(place.id)));
     }
 
     let ink = if is_up { Color::INK } else { Color::MUTED };
@@ -186,6 +190,8 @@ fn draw_state(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, densi
             false if actor.has_crown() || actor.size.is_some() => cell.y + 6.5,
             false => cell.y + 4.5 + density.crown_height,
         };
+        let usual = Rect::around(point(center.x, y), density.cell_width.min(cell.width) * 0.85, font.size);
+        painter.reserved.push((usual, None));
         // A long state moves off center before it is shortened.
         let half = font.width(font.shorten(text, cell.width - 2.0).unwrap_or_default()) / 2.0 + 1.0;
         let x = center.x.max(cell.x + half).min(cell.right() - half);
@@ -198,6 +204,9 @@ fn draw_state(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, densi
     } else {
         (center.x - reach, Align::Right, center.x - reach - cell.x)
     };
+    let usual = Rect::around(body.nearest(point(x, center.y)), 0.0, font.size * 2.0 + 2.0);
+    let shift = width.min(density.cell_width * 0.6) * if align == Align::Left { 1.0 } else { -1.0 };
+    painter.reserved.push((usual.union(Rect { x: x + shift, ..usual }), None));
     let max_lines = if density.shows_kinds() { 3 } else { 2 };
     let mut shortened = Some(text.as_str());
     while let Some(candidate) = shortened {
