@@ -40,6 +40,7 @@ mod no_op_faults;
 mod operations;
 mod outages;
 mod pictures;
+mod placement;
 mod planted_bugs;
 mod playback;
 mod products;

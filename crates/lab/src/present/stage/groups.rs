@@ -2,7 +2,7 @@
 
 use netsplit_scenario::twins::identity;
 use netsplit_scenario::{Scenario, Zone};
-use netsplit_sim::NodeMeta;
+use netsplit_sim::core::NodeMeta;
 use netsplit_sim::scene::Group;
 use netsplit_sim::text;
 use netsplit_stage::{Actor, Snapshot};
