@@ -13,6 +13,7 @@ const MIN_LANE_WIDTH: f64 = 12.0;
 /// The part of the lane after which the branches have joined the trunk.
 const BRANCH_SHARE: f64 = 0.8;
 const BRANCH_STEPS: u32 = 12;
+const MAX_BRACKET_HEIGHT: f64 = 44.0;
 const DIRECTIONS: [Point; 4] = [point(1.0, 0.0), point(-1.0, 0.0), point(0.0, 1.0), point(0.0, -1.0)];
 
 /// The free space in front of one side of a card.
@@ -23,6 +24,8 @@ struct Lane<'a> {
     width: f64,
     /// The bounds of the centers of the equally wide cards that are in line with this one.
     stack: Rect,
+    /// The number of those cards.
+    count: usize,
 }
 
 /// Returns the smallest and the largest coordinate of an area along one of the [`DIRECTIONS`].
@@ -33,6 +36,32 @@ fn extent(area: Rect, direction: Point) -> (f64, f64) {
 
 fn along(at: Point, direction: Point) -> f64 {
     at.x * direction.x + at.y * direction.y
+}
+
+/// Approximates a cubic Bézier curve by a polyline.
+fn cubic(start: Point, [first, second]: [Point; 2], end: Point) -> Vec<Point> {
+    let at = |step: u32| {
+        let t = f64::from(step) / f64::from(BRANCH_STEPS);
+        let middle = first.mix(second, t);
+        start.mix(first, t).mix(middle, t).mix(middle.mix(second.mix(end, t), t), t)
+    };
+    (0..=BRANCH_STEPS).map(at).collect()
+}
+
+/// Returns an arc along the side of a stack, if the nodes are two of its cards with others between them.
+fn bracket(search: &Search<'_>, from: &NodePlace, to: &NodePlace) -> Option<Vec<Point>> {
+    let centers = [from.body.center(), to.body.center()];
+    if from.is_round || to.is_round || search.is_clear(&centers, TIGHT) {
+        return None;
+    }
+    let height = (centers[0].distance(centers[1]) * 0.2).min(MAX_BRACKET_HEIGHT);
+    let arc = |direction: Point, height: f64| {
+        let edge = extent(from.body, direction).1;
+        let ports = centers.map(|at| at.step(direction, edge + NODE_GAP - along(at, direction), 0.0));
+        let points = cubic(ports[0], ports.map(|at| at.step(direction, height, 0.0)), ports[1]);
+        ((extent(to.body, direction).1 - edge).abs() < 1.0 && search.is_clear(&points, TIGHT)).then_some(points)
+    };
+    [height, height / 3.0].into_iter().find_map(|height| DIRECTIONS.into_iter().find_map(|it| arc(it, height)))
 }
 
 impl<'a> Lane<'a> {
@@ -52,8 +81,10 @@ impl<'a> Lane<'a> {
             let differences = [extent(node.body, direction).1 - edge, node.body.width - card.body.width];
             !node.is_round && differences.iter().all(|difference| difference.abs() < 1.0)
         };
-        let stack =
-            nodes.iter().filter(is_in_line).fold(center(card), |stack, node| stack.union(center(node)));
+        let (mut stack, mut count) = (center(card), 0);
+        for node in nodes.iter().filter(is_in_line) {
+            (stack, count) = (stack.union(center(node)), count + 1);
+        }
         let across = point(direction.y, direction.x);
         let (low, high) = extent(stack.union(target.body), across);
         for obstacle in &search.obstacles {
@@ -62,17 +93,12 @@ impl<'a> Lane<'a> {
                 width = width.min(near - edge);
             }
         }
-        (width >= MIN_LANE_WIDTH).then_some(Self { card, target, direction, width, stack })
-    }
-
-    /// A lane beside a stack is better than any beside a single card, and a wide one is better than a narrow one.
-    fn rank(&self) -> (bool, f64) {
-        (self.stack.width + self.stack.height > 1.0, self.width)
+        (width >= MIN_LANE_WIDTH).then_some(Self { card, target, direction, width, stack, count })
     }
 
     /// Returns the curve from the card's side to the target's center, and the length of its branch.
     fn curve(&self, search: &Search<'_>) -> Option<(Vec<Point>, f64)> {
-        let Self { card, target, direction, width, stack } = *self;
+        let Self { card, target, direction, width, stack, .. } = *self;
         let start = extent(card.body, direction).1 + NODE_GAP;
         let on_side = |at: Point| at.step(direction, start - along(at, direction), 0.0);
         let (port, end) = (on_side(card.body.center()), target.body.center());
@@ -91,39 +117,36 @@ impl<'a> Lane<'a> {
         let junction = trunk[0];
         let heading = junction.direction(trunk[1]);
         let controls = [port.step(direction, reach * 0.55, 0.0), junction.step(heading, reach * -0.55, 0.0)];
-        let branch_point = |step: u32| {
-            let t = f64::from(step) / f64::from(BRANCH_STEPS);
-            let middle = controls[0].mix(controls[1], t);
-            port.mix(controls[0], t).mix(middle, t).mix(middle.mix(controls[1].mix(junction, t), t), t)
-        };
-        let mut points: Vec<Point> = (0..BRANCH_STEPS).map(branch_point).collect();
+        let mut points = cubic(port, controls, junction);
+        points.pop();
         let branch_length = length(&points);
         points.append(&mut trunk);
         search.is_clear(&points, TIGHT).then_some((points, branch_length))
     }
 }
 
-/// Returns the curve between two nodes, if one of them is a card with a free lane that faces the other. The number is
-/// the distance to the middle of the card's branch: from the start, or from the end if it is negative.
+/// Returns the curve between two nodes, if one is a card with a free lane that faces the other, or both are in one
+/// stack. The number is the distance to the middle of a branch: from the start, or from the end if it is negative.
 pub(super) fn curve(
     search: &Search<'_>,
     from: &NodePlace,
     to: &NodePlace,
     nodes: &[NodePlace],
 ) -> Option<(Vec<Point>, Option<f64>)> {
+    // The larger stack wins, and then the wider lane.
     let mut best: Option<Lane<'_>> = None;
     for ends in [[to, from], [from, to]] {
         for lane in DIRECTIONS.into_iter().filter_map(|direction| Lane::new(search, ends, direction, nodes)) {
-            if best.as_ref().is_none_or(|best| lane.rank() > best.rank()) {
+            if best.as_ref().is_none_or(|best| (lane.count, lane.width) > (best.count, best.width)) {
                 best = Some(lane);
             }
         }
     }
-    let lane = best?;
+    let Some(lane) = best else { return Some((bracket(search, from, to)?, None)) };
     let (mut points, mut branch_length) = lane.curve(search)?;
     if lane.card.id == to.id {
         points.reverse();
         branch_length = -branch_length;
     }
-    Some((points, lane.rank().0.then_some(branch_length / 2.0)))
+    Some((points, (lane.count > 1).then_some(branch_length / 2.0)))
 }

@@ -55,7 +55,9 @@ struct Step {
 impl<'a> Search<'a> {
     pub fn new(picture: &'a Picture, ends: [u32; 2]) -> Self {
         let is_in_the_way = |obstacle: &&Obstacle| obstacle.owner.is_none_or(|owner| !ends.contains(&owner));
-        Self { obstacles: picture.obstacles.iter().filter(is_in_the_way).collect(), bounds: picture.map_area }
+        // Cards may fill the map's width, so lines can use the margins beside it.
+        let bounds = picture.map_area.trim(-5.0, 0.0, -5.0, 0.0);
+        Self { obstacles: picture.obstacles.iter().filter(is_in_the_way).collect(), bounds }
     }
 
     /// Returns a curve between two points. It is straight if nothing is in its way, or if there is no way around.

@@ -2,7 +2,7 @@
 
 use netsplit_raster::Route;
 
-use super::Renderer;
+use super::{Line, Renderer};
 use crate::workbench::stage::hit;
 
 /// The distance between the end of a path and its node in a crowd.
@@ -54,7 +54,7 @@ impl Path {
     }
 
     /// Returns the fraction of the path at which it first crosses a line.
-    pub fn crossing(&self, line: hit::Line) -> Option<f64> {
+    pub fn crossing(&self, line: Line) -> Option<f64> {
         (0..self.steps).find_map(|step| {
             let part = hit::crossing((self.points[step], self.points[step + 1]), line)?;
             Some((step as f64 + part) / self.steps as f64)
