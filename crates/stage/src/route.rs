@@ -6,6 +6,8 @@
 mod fan;
 mod obstacle;
 mod search;
+#[cfg(test)]
+mod tests;
 
 pub(crate) use self::obstacle::{Obstacle, find_obstacles};
 use crate::geometry::{Point, Rect};

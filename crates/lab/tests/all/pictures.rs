@@ -1,26 +1,40 @@
-//! Every story's pictures show their subjects, and nothing overlaps or is cut off, on every screen size and in
-//! every language.
+//! Every story's pictures show their subjects, nothing overlaps or is cut off, and no line of a small map crosses
+//! a node or a label, on every screen size and in every language.
 
 use std::path::Path;
 use std::process::Command;
 
 use netsplit_lab::catalog::declarations::catalog;
-use netsplit_lab::gallery;
 use netsplit_lab::i18n::bundle;
 use netsplit_lab::scenario::{self, Scenario};
 use netsplit_lab::stage::{describe_board, legend};
-use netsplit_lab::teach::story::stills;
+use netsplit_lab::teach::story::{STAGE_SIZES, Still, stills};
+use netsplit_lab::{Experiment, gallery, workbench_scenario};
 use netsplit_testkit::sample;
+use serde_json::json;
 
 /// A process can install only one language, so the test runs itself again with this variable set.
 const LANGUAGE_VARIABLE: &str = "NETSPLIT_PICTURES_LANGUAGE";
 const MAX_CALLOUT_WORDS: usize = 8;
+/// A larger map may have crossings.
+const MAX_NODES_WITHOUT_CROSSINGS: usize = 10;
 
 fn stories() -> Vec<(&'static str, Scenario)> {
     let read = |entry: &netsplit_lab::GalleryEntry| {
         (entry.id, scenario::read(entry.json, catalog()).expect(entry.id))
     };
     gallery().iter().map(read).filter(|(_, scenario)| !scenario.moments.is_empty()).collect()
+}
+
+fn crossings(still: &Still) -> Vec<String> {
+    let mut crossings = Vec::new();
+    for (size, width, height) in STAGE_SIZES {
+        let picture = still.picture(width, height);
+        if picture.nodes.len() <= MAX_NODES_WITHOUT_CROSSINGS {
+            crossings.extend(picture.crossings(&still.snapshot).iter().map(|it| format!("{size}: {it}")));
+        }
+    }
+    crossings
 }
 
 fn picture_problems(scenario: &Scenario) -> Vec<String> {
@@ -31,6 +45,7 @@ fn picture_problems(scenario: &Scenario) -> Vec<String> {
     }
     for still in stills {
         let mut found = still.problems();
+        found.extend(crossings(&still));
         if !(2..=3).contains(&still.snapshot.scene.counters.len()) {
             found.push("it needs two or three counters".to_owned());
         }
@@ -68,6 +83,35 @@ fn every_moment_is_drawn_without_problems() {
         problems.extend(replay_problems.iter().map(|problem| format!("{id} with the fix, {problem}")));
     }
     assert!(problems.is_empty(), "in {language:?}:\n{}", problems.join("\n"));
+}
+
+/// Returns the stage after a sixth of a run, or after four seconds if that is earlier.
+fn early_still(scenario: &Scenario) -> Still {
+    let mut run = Experiment::open(scenario).expect("a valid setup");
+    run.disable_snapshots();
+    let time = (run.duration() / 6).min(4_000_000_000);
+    while !run.advance(time, 1 << 20).done {}
+    Still::new(&run, None)
+}
+
+#[test]
+fn no_line_crosses_a_node_or_a_label_in_the_workbench() {
+    let mut problems = Vec::new();
+    for algorithm in sample(netsplit_protocols::registry::algorithms()) {
+        let setup = workbench_scenario(algorithm.pattern.id, algorithm.id);
+        let healthy = early_still(&setup);
+        problems.extend(crossings(&healthy).iter().map(|it| format!("{}, {it}", algorithm.id)));
+
+        let Some(server) = healthy.snapshot.actors.iter().find(|actor| !actor.is_client) else { continue };
+        let mut document = scenario::to_value(&setup);
+        let at = format!("{}ms", healthy.time / 2_000_000);
+        document["faults"] = json!([{"at": at, "kind": "crash", "node": server.name}]);
+        // Some systems have no node that can crash.
+        let Ok(crash) = scenario::read(&document.to_string(), catalog()) else { continue };
+        let found = crossings(&early_still(&crash));
+        problems.extend(found.iter().map(|it| format!("{} after a crash, {it}", algorithm.id)));
+    }
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 fn check_language(code: &str) {

@@ -59,9 +59,12 @@ fn bracket(search: &Search<'_>, from: &NodePlace, to: &NodePlace) -> Option<Vec<
         let edge = extent(from.body, direction).1;
         let ports = centers.map(|at| at.step(direction, edge + NODE_GAP - along(at, direction), 0.0));
         let points = cubic(ports[0], ports.map(|at| at.step(direction, height, 0.0)), ports[1]);
-        ((extent(to.body, direction).1 - edge).abs() < 1.0 && search.is_clear(&points, TIGHT)).then_some(points)
+        ((extent(to.body, direction).1 - edge).abs() < 1.0 && search.is_clear(&points, TIGHT))
+            .then_some(points)
     };
-    [height, height / 3.0].into_iter().find_map(|height| DIRECTIONS.into_iter().find_map(|it| arc(it, height)))
+    [height, height / 3.0]
+        .into_iter()
+        .find_map(|height| DIRECTIONS.into_iter().find_map(|it| arc(it, height)))
 }
 
 impl<'a> Lane<'a> {

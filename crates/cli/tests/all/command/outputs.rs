@@ -125,3 +125,11 @@ fn commands_do_not_open_files_themselves() {
         }
     }
 }
+
+#[test]
+fn a_scenario_without_moments_gets_one_picture() {
+    let folder = folder_with("setup-picture", &[("raft.json", SCENARIO)]);
+    let output = command(&folder, "pictures raft.json --out pictures").output().unwrap();
+    assert!(output.status.success(), "{output:?}");
+    assert!(fs::read_to_string(folder.join("pictures/1.svg")).unwrap().contains("<svg"));
+}
