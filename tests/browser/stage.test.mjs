@@ -116,16 +116,16 @@ slowTest('the line of a partition is drawn, and one end of it dragged elsewhere'
     const sides = [true, false].map((side) => Object.keys(now).filter((name) => isLeft(name) === side));
     return `Partition (${new Intl.ListFormat('en-GB').format(sides.sort((a, b) => a.length - b.length)[0])} are cut off`;
   };
-  // Between n1 and the other servers, from the top of the map to its bottom.
+  // Between n1 and n2, from the top of the map to its bottom.
   const x = (now.n1[0] + now.n2[0]) / 2;
   const top = [x, box.y + 10];
-  const bottom = [x, (await page.locator('.divider').boundingBox()).y - 16];
+  const bottom = [x, box.y + box.height - 16];
   await page.keyboard.press('p');
   await drag(top, bottom);
   await page.locator(`button[data-fault="1"][aria-label*="${smallerSide(top, bottom)}"]`).waitFor();
   // Its lower end to the right, so that more servers are with n1.
   await drawn(page);
-  const moved = [now.n4[0], bottom[1]];
+  const moved = [now.n3[0], bottom[1]];
   assert.notEqual(smallerSide(top, moved), smallerSide(top, bottom));
   await drag(bottom, moved);
   await page.locator(`button[data-fault="1"][aria-label*="${smallerSide(top, moved)}"]`).waitFor();

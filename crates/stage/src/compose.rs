@@ -199,7 +199,9 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
     let max_share = if options.stacks { 0.52 } else { 0.62 };
     let mut candidates: Vec<Split> =
         heights.iter().map(|height| below(area, height.min(area.height * max_share))).collect();
-    let prefers_beside = area.width >= WIDE_PICTURE && !options.blank_map && map::needs_height(snapshot);
+    let has_choice = area.width >= WIDE_PICTURE && !options.blank_map;
+    let need_for_height = if has_choice { map::need_for_height(snapshot) } else { 0.0 };
+    let prefers_beside = need_for_height > 0.0;
     let max_height = match board {
         _ if prefers_beside => area.height,
         Board::Ring(_) => area.height,
@@ -232,8 +234,8 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
             + 2.0 * shortfall(needs.roomy_height, board.height)
             + 24.0 * shortfall(needs.min_height, board.height)
             + 6.0 * shortfall(needs.width, board.width)
-            + if is_beside && is_wide && !prefers_beside { 1.2 } else { 0.0 }
-            + if prefers_beside { 10.0 * (board.width / area.width).min(0.8) } else { 0.0 }
+            + if is_beside && is_wide && need_for_height < 1.0 { 1.2 } else { 0.0 }
+            + 10.0 * need_for_height * (board.width / area.width).min(0.8)
             + if !is_wide && needs.width * 2.0 < board.width { 1.5 } else { 0.0 }
     };
     let previous = options.previous_areas.filter(|(map, board)| area.encloses(map.union(*board)));

@@ -117,7 +117,7 @@ impl Circle {
         let ((width, height), extent, min_unit) = (self.size(), self.extent, self.min_unit);
         // The states get a part of the spare width.
         let x = min_unit.x + (area.width - width) * 0.7 / extent.width.max(0.1);
-        let y = min_unit.y + (area.height - height) * 0.95 / extent.height.max(0.1);
+        let y = min_unit.y + (area.height - height) * 0.88 / extent.height.max(0.1);
         let y = y.min(x * MAX_ASPECT).min(self.density.radius * MAX_SPACING).max(min_unit.y);
         let unit = point(x.min((y * MAX_ASPECT).max(min_unit.x * 1.5)), y);
         let middle = self.bounds(unit).center();

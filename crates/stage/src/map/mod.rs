@@ -23,6 +23,7 @@ pub(crate) mod stream;
 pub(crate) mod topology;
 
 use netsplit_on_demand::{on_demand, part};
+use netsplit_sim::scene::{Arrangement, Group};
 
 use crate::geometry::{Rect, point};
 use crate::painter::Painter;
@@ -43,11 +44,23 @@ pub(crate) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
     plan::choose(snapshot, band::split(snapshot, area).1).lost_detail
 }
 
-/// Returns whether the map is best drawn about as high as it is wide, because it has a circle or a box of tiles.
-pub(crate) fn needs_height(snapshot: &Snapshot) -> bool {
+/// Returns how much the map gains from having the whole height, from 0 to 1. A circle or a box of tiles needs it. A
+/// pool of a few servers or shards can then stand in one column, in which no member hides another from the clients.
+pub(crate) fn need_for_height(snapshot: &Snapshot) -> f64 {
     let scene = &snapshot.scene;
     let is_high = |group| plan::is_circle(snapshot, group) || plan::has_tiles(snapshot, group);
-    scene.machines.is_empty() && scene.stream.is_none() && scene.columns.iter().any(is_high)
+    let is_pool = |group: &Group| {
+        let count = group.nodes.len() + group.groups.len();
+        group.arrangement != Arrangement::Row && group.stripes.is_empty() && (3..=5).contains(&count)
+    };
+    if !scene.machines.is_empty() || scene.stream.is_some() {
+        0.0
+    } else if scene.columns.iter().any(is_high) {
+        1.0
+    } else {
+        let pool = scene.columns.iter().skip(1).find(|group| scene.control.is_empty() && is_pool(group));
+        pool.map_or(0.0, |pool| if pool.groups.is_empty() { 0.2 } else { 0.6 })
+    }
 }
 
 /// Puts the nodes that the user has moved in their new places.
