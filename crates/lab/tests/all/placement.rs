@@ -81,7 +81,7 @@ fn nodes_keep_their_places_when_another_joins() {
     for algorithm in ["raft", "cache_servers", "consistent_hashing", "cassandra", "dynamo"] {
         let document = json!({
             "system": {"algorithm": algorithm, "nodes": 4}, "workload": {"clients": 2},
-            "actions": [{"at": "20ms", "kind": "add_node"}],
+            "actions": [{"at": "20ms", "kind": "add_node", "node": "n5"}],
         });
         let [before, after] = snapshots(&document, [10, 30]).map(|snapshot| {
             let mut options = Options::new(WORKBENCH.0, WORKBENCH.1);

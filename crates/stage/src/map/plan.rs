@@ -32,6 +32,7 @@ const ATTEMPTS: [(usize, Fidelity, f64); 13] = [
     (3, Fidelity::Grids, 6.5),
     (4, Fidelity::Grids, 9.0),
 ];
+/// The width to which cards shrink so that they fit into one row of a narrow map.
 const MIN_CARD_WIDTH_IN_ROW: f64 = 115.0;
 /// More peers than this stand in a grid.
 const MAX_CIRCLE: usize = 12;
@@ -264,9 +265,12 @@ impl<'a> Planner<'a> {
         let node = |id: &u32| {
             let mut size =
                 if matches!(form, Form::Tiles(_)) { self.density.tile() } else { self.cell(group, *id)? };
-            // Cards get narrower if that saves a second row, through which the lines of the first would run.
+            // Cells get narrower if that saves a second row, through which the lines of the first would run.
             let share = (breadth + gap) / count as f64 - gap - 0.01;
-            if self.flows_down && share >= MIN_CARD_WIDTH_IN_ROW {
+            let is_round = size.1 > self.density.card.1;
+            let min_width =
+                if is_round { (size.0 * 0.75).max(self.density.radius * 2.4) } else { MIN_CARD_WIDTH_IN_ROW };
+            if self.flows_down && share >= min_width {
                 size.0 = size.0.min(share);
             }
             Some(Block { size, content: Content::Node(*id) })

@@ -11,16 +11,10 @@ use crate::catalog::declarations::ADD_NODE;
 
 /// Returns the spares that a scenario adds at some time, in ascending order.
 pub(super) fn joining_nodes(scenario: &Scenario, nodes: &[NodeMeta]) -> Vec<u32> {
-    let additions = || scenario.actions.iter().filter(|action| action.kind == ADD_NODE);
-    // An action that names no node adds the first spare that is left.
-    let mut unnamed = additions().filter(|action| action.node.is_none());
-    let mut joining = Vec::new();
-    for (id, node) in (0..).zip(nodes).filter(|(_, node)| node.absent) {
-        if additions().any(|action| action.node.as_ref() == Some(&node.name)) || unnamed.next().is_some() {
-            joining.push(id);
-        }
-    }
-    joining
+    let is_added = |name: &String| {
+        scenario.actions.iter().any(|action| action.kind == ADD_NODE && action.node.as_ref() == Some(name))
+    };
+    (0..).zip(nodes).filter(|(_, node)| node.absent && is_added(&node.name)).map(|(id, _)| id).collect()
 }
 
 /// Removes absent nodes and empty groups, adds the nodes that the system did not list, and adds boxes for the
