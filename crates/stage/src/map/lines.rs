@@ -11,6 +11,9 @@ use crate::shape::{Color, Shape};
 use crate::snapshot::{Link, LinkState, Status};
 
 const PILL_SPACING: f64 = 34.0;
+/// The places along a line at which its label is tried, and the distances from the line, best first.
+const LABEL_FRACTIONS: [f64; 10] = [0.35, 0.5, 0.25, 0.65, 0.15, 0.8, 0.42, 0.58, 0.72, 0.9];
+const LABEL_DISTANCES: [f64; 4] = [13.0, 9.0, 19.0, 27.0];
 
 /// A line that has been drawn, and the label that it should get.
 pub(super) struct Line {
@@ -189,25 +192,21 @@ fn draw_flow(painter: &mut Painter<'_>, flow: &Flow, route: &Route) {
 
 pub(super) fn draw_labels(painter: &mut Painter<'_>, lines: &[Line], bounds: Rect) {
     for line in lines.iter().filter(|line| !line.label.is_empty()) {
-        let places_near = |fraction: f64| {
-            let (at, direction) = (line.route.point_at(fraction), line.route.direction_at(fraction));
-            // Beside a slope, only a text that extends away from the line is clear of it.
-            [11.0, -11.0].map(|across| {
-                let place = at.step(direction, 0.0, across);
-                match place.x - at.x {
-                    ..-3.0 => (place, Align::Right),
-                    3.0.. => (place, Align::Left),
-                    _ => (place.offset(0.0, (place.y - at.y) * 0.25), Align::Center),
-                }
-            })
-        };
         // Lines fan out toward machines, so their labels are easier to tell apart near that end.
-        let fractions = line
-            .ends_at_machine
-            .then_some(0.78)
-            .into_iter()
-            .chain([0.35, 0.5, 0.25, 0.65, 0.15, 0.8, 0.42, 0.58, 0.72, 0.9]);
-        let places: Vec<_> = fractions.flat_map(places_near).collect();
+        let fractions = line.ends_at_machine.then_some(0.78).into_iter().chain(LABEL_FRACTIONS);
+        let spots: Vec<_> =
+            fractions.map(|it| (line.route.point_at(it), line.route.direction_at(it))).collect();
+        let mut places = Vec::new();
+        for distance in LABEL_DISTANCES {
+            for &(at, direction) in &spots {
+                for place in [distance, -distance].map(|across| at.step(direction, 0.0, across)) {
+                    // Beside a slope, only a text that extends away from the line is clear of it.
+                    let away = if place.x < at.x { Align::Right } else { Align::Left };
+                    places.extend((direction.x.abs() > direction.y.abs()).then_some((place, Align::Center)));
+                    places.push((place, away));
+                }
+            }
+        }
         painter.dimmed = line.dimmed;
         painter.placed(bounds, &places, regular(11.5), line.color, &line.label);
     }
