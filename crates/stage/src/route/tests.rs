@@ -9,11 +9,11 @@ fn row(state: &str) -> Snapshot {
     let actor = |id: u32| Actor {
         is_client: id > 2,
         is_card: id > 2,
-        state: Note::new(state, Tone::Normal),
+        state: Note::new(state.to_owned(), Tone::Normal),
         ..Actor::new(id, format!("n{id}"))
     };
     let mut snapshot = Snapshot { actors: (0..6).map(actor).collect(), ..Snapshot::default() };
-    let mut servers = Group::boxed("servers", "Servers").nodes(vec![0, 1, 2]);
+    let mut servers = Group::boxed("servers", "Servers".to_owned()).nodes(vec![0, 1, 2]);
     servers.arrangement = Arrangement::Row;
     let mut clients = Group::default().nodes(vec![3, 4, 5]);
     clients.arrangement = Arrangement::Column;
