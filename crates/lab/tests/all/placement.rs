@@ -1,6 +1,7 @@
 //! Where things stand on the stage: circles beside their boards, tiles for many clients, and places that do not change.
 
 use netsplit_lab::stage::{Figure, Options, Picture, Point, Snapshot};
+use netsplit_lab::teach::story::STAGE_SIZES;
 use netsplit_sim::time::MILLISECOND;
 use netsplit_testkit::documents;
 use serde_json::{Value, json};
@@ -59,6 +60,21 @@ fn a_round_map_stands_beside_its_board_with_its_states_outside() {
             }
         }
         assert_eq!(states, nodes - 1);
+    }
+}
+
+#[test]
+fn nothing_overlaps_in_a_circle_of_any_size() {
+    for nodes in 2..=12 {
+        let document = json!({"system": {"algorithm": "anti_entropy_lww", "nodes": nodes}});
+        let [mut snapshot] = snapshots(&document, [1]);
+        snapshot
+            .actors
+            .iter_mut()
+            .for_each(|actor| actor.state.text = "candidate, term 12, no quorum".to_owned());
+        for (size, width, height) in STAGE_SIZES {
+            assert_eq!(draw(&snapshot, (width, height)).problems(), [""; 0], "{nodes} nodes, {size}");
+        }
     }
 }
 
