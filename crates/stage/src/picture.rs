@@ -4,7 +4,7 @@ use netsplit_sim::scene::Board;
 use netsplit_sim::scene::space_time::Button;
 
 use crate::geometry::{Point, Rect, rect};
-use crate::route::Route;
+use crate::route::{Obstacle, Route};
 use crate::shape::{Figure, Shape};
 use crate::snapshot::{Actor, Snapshot};
 
@@ -33,11 +33,15 @@ pub struct Options {
     pub hides_board: bool,
     /// Whether the board, if there is one, gets all the space.
     pub hides_map: bool,
+    /// Whether a picture that is too small for both the map and the board shows only the one with the spotlight's
+    /// subjects. Without subjects, that is the map.
+    pub follows_subjects: bool,
     /// Whether the user can change the run, so that the board shows its buttons and every node.
     pub is_editable: bool,
     /// The fraction of the height that the map gets, with the board below it. By default, the layout chooses.
     pub map_share: Option<f64>,
-    /// Whether the board is always below the map, and never beside it.
+    /// Whether the board stays below the map. In a wide picture, a map that needs the height, such as a round one, has
+    /// its board beside it even so.
     pub stacks: bool,
     /// An area at the bottom right that the frontend fills itself. The board goes above it, and the map to its left.
     pub panel: Option<Rect>,
@@ -76,16 +80,37 @@ pub struct NodePlace {
     pub(crate) ports: Ports,
 }
 
-/// The sides through which lines prefer to leave a node.
+impl NodePlace {
+    /// Returns whether the state is beside the node. The cell is then only as high as the node and its crown.
+    pub(crate) fn has_state_beside(&self) -> bool {
+        let (left, right) = (self.body.x - self.cell.x, self.cell.right() - self.body.right());
+        self.cell.height < self.body.height * 1.4 && (left - right).abs() > self.body.width / 2.0
+    }
+
+    /// Returns the part of the cell that the node takes with a state of the usual length.
+    pub(crate) fn footprint(&self) -> Rect {
+        let reach = self.body.width * if self.has_state_beside() { 2.4 } else { 0.95 };
+        let (x, cell) = (self.body.center().x, self.cell);
+        cell.trim((x - reach - cell.x).max(0.0), 0.0, (cell.right() - x - reach).max(0.0), 0.0)
+    }
+}
+
+/// Where lines leave a node.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Ports {
+    /// Each line leaves wherever its route does.
     Any,
-    LeftAndRight,
-    TopAndBottom,
-    /// Curves from a circle pass above its neighbors, and so stay clear of their states.
-    Top,
-    /// Lines are straight, even if other nodes are in their way.
-    Direct,
+    /// The node is a tile among many, whose lines all start at this point on the edge of their box.
+    Tile(Point),
+}
+
+/// A straight piece of a line between two nodes.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Segment {
+    /// The nodes at the ends of the whole line.
+    pub nodes: [u32; 2],
+    pub from: Point,
+    pub to: Point,
 }
 
 /// Where a labeled box is drawn.
@@ -152,6 +177,10 @@ pub struct Picture {
     pub boxes: Vec<BoxPlace>,
     /// The pairs of nodes that a line connects.
     pub lines: Vec<(u32, u32)>,
+    /// The straight pieces of those lines, each with the nodes at its line's ends. A large map has none.
+    pub(crate) segments: Vec<Segment>,
+    /// The nodes and labels that routes avoid. A large map has none.
+    pub(crate) obstacles: Vec<Obstacle>,
     /// The partitions that are drawn as one straight line, by fault index.
     pub partition_lines: Vec<(usize, [Point; 2])>,
     /// The nodes that share a card, each with the node that has the card's place.
@@ -187,13 +216,48 @@ impl Picture {
         self.nodes.iter().find(|node| node.id == id)
     }
 
-    /// Returns the path between two nodes. This searches for obstacles, so cache the result while animating.
+    /// Returns the path between two nodes. This searches for a way around obstacles, so cache the result while
+    /// animating.
     pub fn route(&self, from: u32, to: u32) -> Option<Route> {
         if self.is_board_only {
             return None;
         }
         let [from, to] = [from, to].map(|node| crate::snapshot::stand_in(&self.stand_ins, node));
-        Some(Route::between(self.node(from)?, self.node(to)?, &self.nodes, self.map_area))
+        Some(Route::between(self.node(from)?, self.node(to)?, self))
+    }
+
+    /// Returns whether every [route](Self::route) is the same in another picture.
+    pub fn has_same_routes(&self, other: &Self) -> bool {
+        (&self.nodes, &self.obstacles, self.map_area) == (&other.nodes, &other.obstacles, other.map_area)
+    }
+
+    /// Describes each place where a line of the map crosses a text, or a node other than its ends. A map with more
+    /// than 30 nodes has straight lines, and is not checked.
+    pub fn crossings(&self, snapshot: &Snapshot) -> Vec<String> {
+        let name = |node: u32| snapshot.actor(node).map_or("", |actor| &actor.name);
+        let mut crossings = Vec::new();
+        for &Segment { nodes: [a, b], from, to } in &self.segments {
+            let mut report = |what: &str| {
+                let crossing = format!("the line between {} and {} crosses {what}", name(a), name(b));
+                if !crossings.contains(&crossing) {
+                    crossings.push(crossing);
+                }
+            };
+            for node in self.nodes.iter().filter(|node| node.id != a && node.id != b) {
+                if Obstacle::node(node).is_crossed_by(from, to, 0.0) {
+                    report(name(node.id));
+                }
+            }
+            for shape in &self.map {
+                if let Figure::Text(bounds, .., text) = &shape.figure
+                    && bounds.is_crossed_by(from, to)
+                    && !self.nodes.iter().any(|node| node.body.encloses(*bounds))
+                {
+                    report(&format!("\"{text}\""));
+                }
+            }
+        }
+        crossings
     }
 
     /// Describes each place where something overlaps or is cut off.

@@ -42,6 +42,7 @@ mod operations;
 mod outages;
 mod pictures;
 mod plain_labels;
+mod placement;
 mod planted_bugs;
 mod playback;
 mod products;

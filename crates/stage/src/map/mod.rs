@@ -8,6 +8,7 @@
 
 mod band;
 mod boxes;
+mod circle;
 mod density;
 mod lines;
 mod machines;
@@ -22,6 +23,7 @@ pub(crate) mod stream;
 pub(crate) mod topology;
 
 use netsplit_on_demand::{on_demand, part};
+use netsplit_sim::scene::{Arrangement, Group};
 
 use crate::geometry::{Rect, point};
 use crate::painter::Painter;
@@ -42,6 +44,25 @@ pub(crate) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
     plan::choose(snapshot, band::split(snapshot, area).1).lost_detail
 }
 
+/// Returns how much the map gains from having the whole height, from 0 to 1. A circle or a box of tiles needs it. A
+/// pool of a few servers or shards can then stand in one column, in which no member hides another from the clients.
+pub(crate) fn need_for_height(snapshot: &Snapshot) -> f64 {
+    let scene = &snapshot.scene;
+    let is_high = |group| plan::is_circle(snapshot, group) || plan::has_tiles(snapshot, group);
+    let is_pool = |group: &Group| {
+        let count = group.nodes.len() + group.groups.len();
+        group.arrangement != Arrangement::Row && group.stripes.is_empty() && (3..=5).contains(&count)
+    };
+    if !scene.machines.is_empty() || scene.stream.is_some() {
+        0.0
+    } else if scene.columns.iter().any(is_high) {
+        1.0
+    } else {
+        let pool = scene.columns.iter().skip(1).find(|group| scene.control.is_empty() && is_pool(group));
+        pool.map_or(0.0, |pool| if pool.groups.is_empty() { 0.2 } else { 0.6 })
+    }
+}
+
 /// Puts the nodes that the user has moved in their new places.
 fn move_nodes(nodes: &mut [NodePlace], options: &Options, area: Rect) {
     for (id, fraction) in &options.moved_nodes {
@@ -55,16 +76,22 @@ fn move_nodes(nodes: &mut [NodePlace], options: &Options, area: Rect) {
 
 /// Draws the map into `picture.map_area`, and records the positions of its parts in the picture.
 pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {
+    let scene = &painter.snapshot.scene;
+    if !scene.machines.is_empty() {
+        on_demand!(part::BOARD_MACHINES, machines::draw(painter, options, picture,));
+    } else if scene.stream.is_some() {
+        on_demand!(part::BOARD_STREAM, stream::draw(painter, options, picture,));
+    } else if scene.topology.is_some() {
+        on_demand!(part::BOARD_TOPOLOGY, topology::draw(painter, options, picture,));
+    } else {
+        draw_groups(painter, options, picture);
+    }
+    picture.segments = std::mem::take(&mut painter.segments);
+}
+
+/// Draws the usual map, whose nodes stand in columns and boxes.
+fn draw_groups(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {
     let (snapshot, area) = (painter.snapshot, picture.map_area);
-    if !snapshot.scene.machines.is_empty() {
-        return on_demand!(part::BOARD_MACHINES, machines::draw(painter, options, picture,));
-    }
-    if snapshot.scene.stream.is_some() {
-        return on_demand!(part::BOARD_STREAM, stream::draw(painter, options, picture,));
-    }
-    if snapshot.scene.topology.is_some() {
-        return on_demand!(part::BOARD_TOPOLOGY, topology::draw(painter, options, picture,));
-    }
     let (band_area, body_area) = band::split(snapshot, area);
     let plan = plan::choose(snapshot, body_area);
     let mut layout = place::place(snapshot, &plan, body_area);
@@ -90,15 +117,13 @@ pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
         band.draw_backdrop(painter);
     }
     let outlines = outlines::draw(painter, &layout.nodes);
-    let lines = lines::draw(painter, picture, &bright_nodes);
     let cuts = partition::draw(painter, options, picture, area);
-    let mut strokes: Vec<_> = lines.iter().map(|line| line.route.points()).collect();
     painter.key_lines.extend(cuts.iter().map(|cut| cut.line));
-    strokes.extend(cuts.iter().map(|cut| cut.line.to_vec()));
+    let mut strokes: Vec<_> = cuts.iter().map(|cut| cut.line.to_vec()).collect();
     strokes.extend(outlines.iter().map(|(_, hull)| hull.clone()));
 
     let first_foreground_shape = painter.shapes.len();
-    boxes::draw_titles(painter, &layout.boxes, plan.density, &bright_nodes);
+    boxes::draw_titles(painter, &layout.boxes, &plan, &bright_nodes);
     for stripes in &layout.stripes {
         boxes::draw_stripes(painter, stripes, &layout.nodes);
     }
@@ -117,7 +142,13 @@ pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     }
     outlines::draw_labels(painter, &outlines, area);
     partition::draw_labels(painter, &cuts, picture, body_area);
+
+    let foreground = lines::lift_foreground(painter, picture, first_foreground_shape);
+    let lines = lines::draw(painter, picture, &bright_nodes);
+    let first_foreground_shape = painter.shapes.len();
+    painter.shapes.extend(foreground);
     lines::draw_labels(painter, &lines, area);
+    strokes.extend(lines.iter().map(|line| line.route.points()));
     let bodies: Vec<Rect> = layout.nodes.iter().map(|node| node.body).collect();
     painter.back_crossed_text(first_foreground_shape, &strokes, &bodies);
 }
