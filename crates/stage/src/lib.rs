@@ -10,7 +10,7 @@
 //! | `map` | Places and draws the nodes, their boxes and the lines between them |
 //! | `boards` | Draws each kind of board |
 //! | `callout` | Finds a free place for the spotlight's callout |
-//! | [`miniature`] | Simplifies shapes for a thumbnail |
+//! | [`miniature`] | Crops a picture to a thumbnail |
 //! | `painter` | Collects shapes, and remembers which areas are taken |
 //!
 //! A small screen gets a simpler drawing, not a scaled one: text is never smaller than 11 px. Text that does

@@ -11,7 +11,7 @@ use crate::shape::{Color, Figure, Paint, Shape, Stroke};
 use crate::snapshot::Snapshot;
 
 /// The opacity of shapes outside the spotlight.
-const DIMMED_OPACITY: f64 = 0.5;
+pub(crate) const DIMMED_OPACITY: f64 = 0.5;
 /// The horizontal space that optional text keeps from its neighbors.
 const TEXT_CLEARANCE: f64 = 3.0;
 
@@ -132,7 +132,7 @@ impl<'a> Painter<'a> {
             if self.dimmed && !is_background { paint.color.at(paint.opacity * DIMMED_OPACITY) } else { paint }
         };
         let stroke = stroke.map(|stroke| Stroke { paint: dim(stroke.paint), ..stroke });
-        self.shapes.push(Shape::new(figure, fill.map(dim), stroke));
+        self.shapes.push(Shape { is_dimmed: self.dimmed, ..Shape::new(figure, fill.map(dim), stroke) });
     }
 
     pub fn fill(&mut self, area: Rect, radius: f64, paint: impl Into<Paint>) {

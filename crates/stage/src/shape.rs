@@ -155,10 +155,12 @@ pub struct Shape {
     pub stroke: Option<Stroke>,
     /// The CSS font family of a text that does not use the page's font.
     pub font_family: Option<&'static str>,
+    /// Whether it is outside the spotlight. Its paints are already dimmed.
+    pub(crate) is_dimmed: bool,
 }
 
 impl Shape {
     pub(crate) fn new(figure: Figure, fill: Option<Paint>, stroke: Option<Stroke>) -> Self {
-        Self { figure, fill, stroke, font_family: None }
+        Self { figure, fill, stroke, font_family: None, is_dimmed: false }
     }
 }

@@ -1,25 +1,39 @@
 //! Draws the thumbnails on the gallery's cards, by running the page's WebAssembly in Node.js.
 //!
-//! Each thumbnail is cached in the target directory, under a hash of its scenario.
+//! Each thumbnail is cached in the target directory, under a hash of its scenario and of the code that crops it.
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 use serde_json::Value;
 
 use crate::gallery::Scenario;
 use crate::page::content_hash;
 use crate::shell::{core_count, in_parallel, log};
-use crate::workspace::target_dir;
+use crate::workspace::{files_in, root, target_dir};
 use crate::{Result, program};
 
 /// The name of the SVG file in the site.
 pub const FILE_NAME: &str = "cards.svg";
 /// The fields of a scenario document that do not affect its thumbnail.
-const IGNORED_FIELDS: [&str; 8] =
-    ["title", "notes", "ending", "topics", "lesson", "expect", "compare", "view"];
+const IGNORED_FIELDS: [&str; 7] = ["title", "notes", "ending", "topics", "expect", "compare", "view"];
+/// The files and folders with the rule that turns a scenario into a thumbnail.
+const RULE_SOURCES: [&str; 5] = [
+    "crates/stage/src/miniature.rs",
+    "crates/stage/src/miniature",
+    "crates/lab/src/present/export/card.rs",
+    "crates/lab/src/present/thumbnail.rs",
+    "crates/lab/src/teach/story/thumbnail.rs",
+];
 
-/// Whether to reuse a thumbnail whose scenario is unchanged, although the code that draws it may have changed.
+/// A hash of the [`RULE_SOURCES`].
+static RULE_HASH: LazyLock<String> = LazyLock::new(|| {
+    let sources: Vec<Vec<u8>> = RULE_SOURCES.iter().map(|path| read_all(&root().join(path))).collect();
+    content_hash(&[&sources.concat()])
+});
+
+/// Whether to reuse a thumbnail whose scenario and rule are unchanged, although the system or its picture may have changed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Cache {
     Reuse,
@@ -70,7 +84,15 @@ fn cache_error(error: std::io::Error) -> String {
     format!("{}: {error}", cache_dir().display())
 }
 
-/// Returns a path that depends on the scenario without its [`IGNORED_FIELDS`].
+/// Returns the contents of a file, or of all files in a folder.
+fn read_all(path: &Path) -> Vec<u8> {
+    match files_in(path) {
+        Ok(names) => names.iter().flat_map(|name| read_all(&path.join(name))).collect(),
+        Err(_) => fs::read(path).unwrap_or_default(),
+    }
+}
+
+/// Returns a path that depends on the rule, and on the scenario without its [`IGNORED_FIELDS`].
 fn cache_path(scenario: &Scenario) -> PathBuf {
     let mut document = parse(scenario);
     if let Some(fields) = document.as_object_mut() {
@@ -78,7 +100,8 @@ fn cache_path(scenario: &Scenario) -> PathBuf {
             fields.remove(field);
         }
     }
-    cache_dir().join(format!("{}-{}.svg", scenario.id, content_hash(&[document.to_string().as_bytes()])))
+    let hash = content_hash(&[RULE_HASH.as_bytes(), document.to_string().as_bytes()]);
+    cache_dir().join(format!("{}-{hash}.svg", scenario.id))
 }
 
 #[cfg(test)]
@@ -90,5 +113,13 @@ mod tests {
         let key = |json: &str| cache_path(&Scenario { id: "a".to_owned(), json: json.to_owned() });
         assert_eq!(key(r#"{"title":"A","seed":1}"#), key(r#"{"seed":1,"notes":"B"}"#));
         assert_ne!(key(r#"{"seed":1}"#), key(r#"{"seed":2}"#));
+        assert_ne!(key(r#"{"lesson":{"steps":[1]}}"#), key(r#"{"lesson":{"steps":[2]}}"#));
+    }
+
+    #[test]
+    fn every_source_of_the_rule_exists() {
+        for path in RULE_SOURCES {
+            assert!(!read_all(&root().join(path)).is_empty(), "{path}");
+        }
     }
 }

@@ -53,6 +53,7 @@ mod speech;
 mod stage_figures;
 mod sweeps;
 mod texts;
+mod thumbnails;
 mod verdict;
 mod violations;
 mod warnings;

@@ -29,7 +29,7 @@ pub(crate) fn name(snapshot: &Snapshot, header: &Header, with_kind: bool) -> Str
     }
 }
 
-pub(super) fn is_subject(painter: &Painter<'_>, header: &Header) -> bool {
+pub(crate) fn is_subject(painter: &Painter<'_>, header: &Header) -> bool {
     painter.is_subject(&header.id) || header.node.is_some_and(|node| painter.is_node_subject(node))
 }
 

@@ -42,6 +42,12 @@ pub(crate) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
     plan::choose(snapshot, band::split(snapshot, area).1).lost_detail
 }
 
+/// Draws the lines and partitions between nodes that the caller has placed in `picture`, without their labels.
+pub(crate) fn draw_connections(painter: &mut Painter<'_>, picture: &mut Picture) {
+    lines::draw(painter, picture, &[]);
+    partition::draw(painter, &Options::default(), picture, picture.map_area);
+}
+
 /// Puts the nodes that the user has moved in their new places.
 fn move_nodes(nodes: &mut [NodePlace], options: &Options, area: Rect) {
     for (id, fraction) in &options.moved_nodes {

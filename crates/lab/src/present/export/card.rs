@@ -1,11 +1,9 @@
-//! Draws the thumbnail for a gallery card: the stage at a reduced size, without text.
+//! Writes the thumbnail for a gallery card as SVG. [`miniature`] decides what it shows.
 //!
 //! Colors are the page's CSS custom properties, so a thumbnail follows the theme.
 
-use netsplit_stage::miniature::simplify;
-use netsplit_stage::poster::message_shapes;
 use netsplit_stage::svg::group;
-use netsplit_stage::{Color, Figure, InFlight, Options, Picture, Snapshot};
+use netsplit_stage::{Color, InFlight, Snapshot, Spotlight, miniature};
 
 use crate::present::frame::{Frame, LegendEntry};
 use crate::present::stage::{plain_snapshot, still_messages};
@@ -15,33 +13,18 @@ pub const WIDTH: f64 = 280.0;
 /// The thumbnail's height, in SVG user units.
 pub const HEIGHT: f64 = 124.0;
 
-const SCALE: f64 = 0.4;
-const MARGIN: f64 = 3.0;
-const MAX_MESSAGES: usize = 9;
+const SCALE: f64 = WIDTH / miniature::BOUNDS.width;
 
 /// Returns the contents of an `<svg>` element of size [`WIDTH`] by [`HEIGHT`].
 pub fn thumbnail(snapshot: &Snapshot, messages: &[InFlight]) -> String {
-    let snapshot = &without_words(snapshot);
-    let picture = Picture::new(snapshot, &Options::new(WIDTH / SCALE, (HEIGHT - MARGIN * 2.0) / SCALE));
-    let in_flight = message_shapes(snapshot, &picture, &messages[..messages.len().min(MAX_MESSAGES)]);
-    let shapes = [picture.map, in_flight, picture.board].concat().into_iter();
-    let shapes = simplify(shapes.filter(|shape| !matches!(shape.figure, Figure::Text(..))));
-    let content = group(&shapes, &|color: Color| format!("var(--{})", color.token()));
-    format!("<g transform=\"translate(0 {MARGIN}) scale({SCALE})\">{content}</g>")
+    thumbnail_of_subjects(snapshot, &Spotlight::default(), messages)
 }
 
-/// Returns a copy that needs no room for labels, and leaves the room for clients to the servers.
-fn without_words(original: &Snapshot) -> Snapshot {
-    let is_server = |node: &u32| original.actor(*node).is_some_and(|actor| !actor.is_client);
-    let mut snapshot = original.clone();
-    snapshot.scene.columns.retain(|column| column.all_nodes().iter().any(is_server));
-    snapshot.translate = |_| String::new();
-    for actor in &mut snapshot.actors {
-        actor.is_card &= !actor.is_client;
-        actor.kind.clear();
-        actor.state.text.clear();
-    }
-    snapshot
+/// Like [`thumbnail`], but cropped to the subjects of a spotlight.
+pub(crate) fn thumbnail_of_subjects(snapshot: &Snapshot, spotlight: &Spotlight, messages: &[InFlight]) -> String {
+    let shapes = miniature::thumbnail(snapshot, spotlight, messages);
+    let content = group(&shapes, &|color: Color| format!("var(--{})", color.token()));
+    format!("<g transform=\"scale({SCALE})\">{content}</g>")
 }
 
 /// Like [`thumbnail`], but from a frame alone, which has no board. Hues identify shards if `shards` is true,

@@ -14,6 +14,7 @@ mod moments;
 mod planner;
 mod playback;
 mod stills;
+mod thumbnail;
 
 use netsplit_scenario::{BreakpointSpec, Problems, Scenario};
 use netsplit_sim::{NodeId, small};
@@ -32,7 +33,8 @@ use planner::{FoundMoment, PlanInput};
 pub use moments::MomentTime;
 pub use planner::opening_time;
 pub use playback::{PlaybackPlan, Segment};
-pub use stills::{STAGE_SIZES, Still, representative_still, stills, thumbnail_symbol};
+pub use stills::{STAGE_SIZES, Still, representative_still, stills};
+pub use thumbnail::{thumbnail_still, thumbnail_symbol};
 
 /// The lower limit on [`typical_message_delay`] (ns). Playback speeds are proportional to that delay.
 const MIN_MESSAGE_DELAY: u64 = 10_000;

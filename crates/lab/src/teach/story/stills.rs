@@ -4,7 +4,7 @@ use netsplit_scenario::{Moment, Problems, Scenario};
 use netsplit_stage::{Figure, InFlight, Options, Picture, Snapshot, Spotlight};
 
 use super::moments::MomentSearch;
-use crate::present::export::{card, poster};
+use crate::present::export::poster;
 use crate::run::experiment::Experiment;
 
 const EVENT_BUDGET: u64 = 1 << 20;
@@ -63,16 +63,6 @@ pub fn representative_still(scenario: &Scenario) -> Result<Still, Problems> {
     let mut experiment = open(scenario)?;
     while !experiment.advance(time, EVENT_BUDGET).done {}
     Ok(Still::new(&experiment, decisive.map(|(index, _)| index)))
-}
-
-/// Returns a scenario's thumbnail as an SVG `<symbol>` with the given id, on a line of its own.
-///
-/// # Errors
-/// Returns all validation problems if the scenario is invalid.
-pub fn thumbnail_symbol(id: &str, scenario: &Scenario) -> Result<String, Problems> {
-    let still = representative_still(scenario)?;
-    let thumbnail = card::thumbnail(&still.snapshot, &still.messages);
-    Ok(format!("<symbol id=\"{id}\" viewBox=\"0 0 {} {}\">{thumbnail}</symbol>\n", card::WIDTH, card::HEIGHT))
 }
 
 fn open(scenario: &Scenario) -> Result<Experiment, Problems> {

@@ -1,0 +1,61 @@
+//! The thumbnails of the gallery's stories and lessons.
+
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::stage::miniature::{BOUNDS, thumbnail};
+use netsplit_lab::stage::{Color, Figure, Point, Shape};
+use netsplit_lab::teach::story::thumbnail_still;
+use netsplit_lab::{GalleryEntry, gallery, scenario};
+use netsplit_testkit::sample;
+
+/// The distance between the points at which thumbnails are compared.
+const PITCH: usize = 4;
+
+fn shapes(entry: &GalleryEntry) -> Vec<Shape> {
+    let still = thumbnail_still(&scenario::read(entry.json, catalog()).expect("valid")).expect("it runs");
+    thumbnail(&still.snapshot, &still.spotlight, &still.messages)
+}
+
+/// Returns whether a figure's lines or rectangles are at this point.
+fn covers(figure: &Figure, at: Point) -> bool {
+    let is_near = |ends: &[Point]| ends[0].distance(at) + at.distance(ends[1]) <= ends[0].distance(ends[1]) + 0.5;
+    match figure {
+        Figure::Rects(areas, _) => areas.iter().any(|area| area.contains(at)),
+        Figure::Paths(paths) => paths.iter().flat_map(|path| path.windows(2)).any(is_near),
+        Figure::Text(.., text) => panic!("a thumbnail has the text {text}"),
+    }
+}
+
+/// Returns the topmost color at each point of a grid.
+fn pixels(shapes: &[Shape]) -> Vec<Option<Color>> {
+    let steps = |length: f64| (0..length as u32).step_by(PITCH).map(f64::from);
+    let color_at = |at: Point| {
+        let shape = shapes.iter().rfind(|shape| covers(&shape.figure, at))?;
+        shape.stroke.map(|stroke| stroke.paint).or(shape.fill).map(|paint| paint.color)
+    };
+    steps(BOUNDS.height).flat_map(|y| steps(BOUNDS.width).map(move |x| Point { x, y })).map(color_at).collect()
+}
+
+#[test]
+fn no_two_lessons_have_nearly_the_same_thumbnail() {
+    let lessons: Vec<_> = gallery::lessons().iter().map(|entry| (entry.id, pixels(&shapes(entry)))).collect();
+    let mut alike = Vec::new();
+    for (index, (id, pixels)) in lessons.iter().enumerate() {
+        for (other_id, other_pixels) in &lessons[..index] {
+            let painted = || pixels.iter().zip(other_pixels).filter(|(a, b)| a.is_some() || b.is_some());
+            if painted().filter(|(a, b)| a != b).count() * 3 <= painted().count() {
+                alike.push((id, other_id));
+            }
+        }
+    }
+    assert!(alike.is_empty(), "these differ in at most a third of what they paint: {alike:?}");
+}
+
+#[test]
+fn a_story_has_a_bold_thumbnail_without_text() {
+    let stories = gallery().iter().filter(|entry| entry.json.contains("\"decisive\""));
+    for entry in sample(sample(stories)) {
+        let pixels = pixels(&shapes(entry));
+        let percent = pixels.iter().flatten().count() * 100 / pixels.len();
+        assert!(percent >= 5, "{} paints only {percent}% of its card", entry.id);
+    }
+}

@@ -1,0 +1,234 @@
+//! Sorts a picture's shapes into the marks that a thumbnail keeps, and strengthens them.
+
+use super::crop::Projection;
+use crate::geometry::{Point, Rect, rect};
+use crate::painter::DIMMED_OPACITY;
+use crate::picture::{Picture, Spotlight};
+use crate::shape::{Color, Figure, Paint, Shape, Stroke};
+
+/// A larger figure is not a symbol.
+const MAX_SYMBOL_SIZE: f64 = 16.0;
+/// A fill with less opacity is a backdrop, unless it has a strong outline.
+const MIN_TINT: f64 = 0.095;
+/// The width of a stroke in the thumbnail, per pixel of its width on the stage, and the limits of the result.
+const STROKE_SCALE: f64 = 3.6;
+const STROKE_WIDTHS: (f64, f64) = (3.0, 9.0);
+const ARROWHEAD_SIZE: f64 = 20.0;
+
+/// How a mark takes part in the crop.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Kind {
+    /// A rectangle that stretches with the picture.
+    Cell,
+    /// A dot, a cross or a crown, which keeps its proportions.
+    Symbol,
+    Arrowhead,
+    Line,
+    /// A frame, a shade or a neutral line. It claims no space, and may run off the card.
+    Backdrop,
+}
+
+/// One rectangle or one group of paths, at full opacity even if it was dimmed.
+#[derive(Clone, Debug)]
+pub(super) struct Mark {
+    pub shape: Shape,
+    pub bounds: Rect,
+    pub kind: Kind,
+}
+
+fn is_background(color: Color) -> bool {
+    [Color::STAGE, Color::SURFACE, Color::RAISED].contains(&color)
+}
+
+fn is_neutral(color: Color) -> bool {
+    [Color::HAIRLINE, Color::LINE, Color::STRONG_LINE].contains(&color)
+}
+
+/// Returns the marks of a board, without the rows that have nothing in the spotlight and no fault.
+pub(super) fn of_board(shapes: &[Shape]) -> Vec<Mark> {
+    let mut marks = of_shapes(shapes);
+    let matters = |mark: &&Mark| {
+        !mark.shape.is_dimmed && (mark.kind == Kind::Cell || mark.kind == Kind::Symbol && mark.color() == Color::BAD)
+    };
+    let rows: Vec<Rect> = marks.iter().filter(matters).map(|mark| mark.bounds).collect();
+    let is_in_row = |mark: &Mark| rows.iter().any(|row| (row.y..=row.bottom()).contains(&mark.bounds.center().y));
+    // A single row has nothing to be compared with.
+    let has_two_rows = rows.iter().any(|row| row.y >= rows[0].bottom() || row.bottom() <= rows[0].y);
+    let dropped: Vec<Rect> = marks
+        .iter()
+        .filter(|mark| has_two_rows && mark.kind == Kind::Cell && !is_in_row(mark))
+        .map(|mark| mark.bounds)
+        .collect();
+    marks.retain(|mark| is_in_row(mark) || !dropped.iter().any(|row| mark.is_within_row(*row)));
+    marks
+}
+
+/// Returns the marks of a map whose nodes have contents, or are on a ring.
+pub(super) fn of_map(picture: &Picture, _spotlight: &Spotlight) -> Vec<Mark> {
+    of_shapes(&picture.map)
+}
+
+/// Returns the number of different styles among the marks that carry data.
+pub(super) fn variety(marks: &[Mark]) -> usize {
+    let style = |mark: &Mark| (mark.shape.fill, mark.shape.stroke);
+    let content: Vec<_> = marks.iter().filter(|mark| mark.is_content()).map(style).collect();
+    (0..content.len()).filter(|index| !content[..*index].contains(&content[*index])).count()
+}
+
+/// Splits shapes into marks, and drops the text and the fine detail.
+pub(super) fn of_shapes(shapes: &[Shape]) -> Vec<Mark> {
+    let mut marks = Vec::new();
+    for shape in shapes {
+        let brighten = |paint: Paint| {
+            paint.color.at((paint.opacity / if shape.is_dimmed { DIMMED_OPACITY } else { 1.0 }).min(1.0))
+        };
+        let fill = shape.fill.filter(|fill| fill.opacity > 0.0).map(brighten);
+        let stroke = shape.stroke.map(|stroke| Stroke { paint: brighten(stroke.paint), ..stroke });
+        let mut add = |figure: Figure, bounds: Rect| {
+            let shape = Shape { figure, fill, stroke, ..*shape };
+            marks.extend(classify(&shape, bounds).map(|kind| Mark { shape, bounds, kind }));
+        };
+        match &shape.figure {
+            // The two bars of a pause symbol stay together.
+            Figure::Rects(bars, radius) if bars.len() == 2 && *radius == 0.5 => {
+                add(shape.figure.clone(), bars[0].union(bars[1]));
+            }
+            Figure::Rects(areas, radius) => {
+                areas.iter().for_each(|area| add(Figure::Rects(vec![*area], *radius), *area));
+            }
+            Figure::Paths(paths) => {
+                let points = paths.iter().flatten().map(|at| rect(at.x, at.y, 0.0, 0.0));
+                points.reduce(Rect::union).into_iter().for_each(|bounds| add(shape.figure.clone(), bounds));
+            }
+            Figure::Text(..) => {}
+        }
+    }
+    // A rectangle around other cells is a frame, and must not become solid.
+    let cells: Vec<Rect> = marks.iter().filter(|it| it.kind == Kind::Cell).map(|it| it.bounds).collect();
+    for mark in marks.iter_mut().filter(|mark| mark.kind == Kind::Cell) {
+        if cells.iter().any(|cell| mark.bounds.grow(-1.0).encloses(*cell)) {
+            mark.kind = Kind::Backdrop;
+        }
+    }
+    marks
+}
+
+/// Returns `None` for what a thumbnail leaves out: panels, backings, axes, hatching and icons.
+fn classify(shape: &Shape, bounds: Rect) -> Option<Kind> {
+    let fill = shape.fill.filter(|fill| !is_background(fill.color));
+    let stroke = shape.stroke.filter(|stroke| stroke.paint.color != Color::HAIRLINE);
+    let color = fill.map(|fill| fill.color).or(stroke.map(|stroke| stroke.paint.color))?;
+    let size = bounds.width.max(bounds.height);
+    let is_small = size <= MAX_SYMBOL_SIZE;
+    match &shape.figure {
+        _ if size < 3.0 => None,
+        Figure::Rects(bars, _) if bars.len() > 1 => Some(Kind::Symbol),
+        Figure::Rects(_, radius) if radius * 2.0 >= size - 0.1 => {
+            (shape.fill.is_some() || !is_small).then_some(Kind::Symbol)
+        }
+        Figure::Rects(..) if stroke.is_none() && fill.is_some_and(|fill| fill.opacity < 0.15) => {
+            Some(Kind::Backdrop)
+        }
+        Figure::Rects(..) => Some(Kind::Cell),
+        Figure::Paths(paths) if shape.fill.is_some() => Some(match paths[0].len() {
+            4 if is_small && stroke.is_none() => Kind::Arrowhead,
+            _ if size <= MAX_SYMBOL_SIZE * 1.6 => Kind::Symbol,
+            _ => Kind::Backdrop,
+        }),
+        Figure::Paths(paths) if is_small && paths.len() == 2 && stroke?.paint.opacity == 1.0 => Some(Kind::Symbol),
+        Figure::Paths(paths) if paths.len() > 1 && stroke?.paint.opacity < 1.0 => None,
+        _ if size < 11.0 && stroke?.width < 1.5 || color == Color::LINE => None,
+        _ => Some(if is_neutral(color) { Kind::Backdrop } else { Kind::Line }),
+    }
+}
+
+impl Mark {
+    fn color(&self) -> Color {
+        let fill = self.shape.fill.filter(|fill| !is_background(fill.color));
+        fill.or(self.shape.stroke.map(|stroke| stroke.paint)).map_or(Color::STAGE, |paint| paint.color)
+    }
+
+    /// Returns whether the mark shows data, as opposed to a frame or an empty place.
+    pub fn is_content(&self) -> bool {
+        self.kind != Kind::Backdrop && self.color() != Color::LINE
+    }
+
+    fn is_within_row(&self, row: Rect) -> bool {
+        self.bounds.y >= row.y - 4.0 && self.bounds.bottom() <= row.bottom() + 4.0
+    }
+
+    /// Returns the fill of a cell or a dot whose tint becomes solid.
+    fn tint(&self) -> Option<Paint> {
+        let is_tint = |fill: &Paint| (MIN_TINT..1.0).contains(&fill.opacity) && self.shape.stroke.is_some();
+        self.shape.fill.filter(|fill| matches!(self.kind, Kind::Cell | Kind::Symbol) && is_tint(fill))
+    }
+
+    /// Returns the mark's bold shape on the card. `beneath` has the marks that are drawn before it.
+    pub fn strengthen(&self, projection: &Projection, beneath: &[Mark]) -> Shape {
+        let figure = self.project(projection);
+        if let Some(tint) = self.tint() {
+            return Shape::new(figure, Some(tint.color.into()), None);
+        }
+        // A symbol would be invisible on a tint that has become solid.
+        let covers = |other: &Mark| {
+            other.tint().is_some_and(|tint| tint.color == self.color()) && other.bounds.encloses(self.bounds)
+        };
+        let is_inverted = self.kind == Kind::Symbol && beneath.iter().any(covers);
+        let strengthen = |paint: Paint| match paint.color {
+            _ if is_inverted => paint.color.contrast().into(),
+            color => color.at((paint.opacity * 1.6).min(1.0)),
+        };
+        let stroke = self.shape.stroke.map(|stroke| {
+            let scaled = (stroke.width * STROKE_SCALE).clamp(STROKE_WIDTHS.0, STROKE_WIDTHS.1);
+            let width = if stroke.width > 4.0 { stroke.width * projection.zoom() } else { scaled }.round();
+            let dash = stroke.dash.map(|dash| dash.map(|length| (length * STROKE_SCALE * 0.7).round()));
+            Stroke { paint: strengthen(stroke.paint), width, dash }
+        });
+        Shape::new(figure, self.shape.fill.map(strengthen), stroke)
+    }
+
+    fn project(&self, projection: &Projection) -> Figure {
+        let (center, zoom) = (self.bounds.center(), projection.zoom());
+        let place = |at: Point| match self.kind {
+            Kind::Symbol => projection.point(center).offset((at.x - center.x) * zoom, (at.y - center.y) * zoom),
+            _ => projection.point(at),
+        };
+        match &self.shape.figure {
+            Figure::Rects(areas, radius) => {
+                let project = |area: &Rect| {
+                    let corner = place(Point { x: area.x, y: area.y });
+                    let opposite = place(Point { x: area.right(), y: area.bottom() });
+                    rect(corner.x, corner.y, opposite.x - corner.x, opposite.y - corner.y)
+                };
+                let limit = if self.kind == Kind::Symbol { f64::MAX } else { 10.0 };
+                Figure::Rects(areas.iter().map(project).collect(), (radius * zoom).min(limit))
+            }
+            Figure::Paths(paths) if self.kind == Kind::Arrowhead => {
+                let tip = place(paths[0][0]);
+                let direction = place(paths[0][1].mix(paths[0][2], 0.5)).direction(tip);
+                let corner = |side: f64| tip.step(direction, -ARROWHEAD_SIZE, ARROWHEAD_SIZE * side);
+                Figure::Paths(vec![vec![tip, corner(0.55), corner(-0.55), tip]])
+            }
+            Figure::Paths(paths) => Figure::Paths(
+                paths.iter().map(|path| without_bends(&Vec::from_iter(path.iter().copied().map(place)))).collect(),
+            ),
+            Figure::Text(..) => self.shape.figure.clone(),
+        }
+    }
+}
+
+/// Leaves out the points of a path that are within a unit of the line that replaces them.
+fn without_bends(path: &[Point]) -> Vec<Point> {
+    let [first, inner @ .., last] = path else { return path.to_vec() };
+    let direction = first.direction(*last);
+    let deviation = |at: &Point| {
+        let along = (at.x - first.x) * direction.x + (at.y - first.y) * direction.y;
+        at.distance(first.step(direction, along.clamp(0.0, first.distance(*last)), 0.0))
+    };
+    match (0..inner.len()).max_by_key(|index| (deviation(&inner[*index]) * 16.0) as u64) {
+        Some(index) if deviation(&inner[index]) > 0.8 => {
+            [&without_bends(&path[..index + 2]), &without_bends(&path[index + 1..])[1..]].concat()
+        }
+        _ => vec![*first, *last],
+    }
+}
