@@ -1,24 +1,25 @@
 //! Makes the thumbnail on a gallery card: a bold crop of one moment, without text.
 //!
 //! 1. **Choose** the map or the board, whichever holds the first subject (this file).
-//! 2. **Drop** the text, and whatever is neither in the spotlight nor faulty (`marks`).
+//! 2. **Drop** the text, and whatever is neither in the spotlight nor faulty (`keep`).
 //! 3. **Crop** to what is left, and close up the empty space (`crop`).
 //! 4. **Strengthen** the rest: tints become solid, strokes get wider, and nothing is dimmed (`marks`).
 //!
 //! A map of plain nodes would be mostly empty without its text, so `nodes` draws it again with larger ones.
 
 mod crop;
+mod keep;
 mod marks;
 mod nodes;
 mod simplify;
 #[cfg(test)]
 mod tests;
 
-use netsplit_sim::scene::{Board, Layout, Queue, Tone, Tray};
+use netsplit_sim::scene::{Board, Layout};
 
+use self::crop::Projection;
 use self::marks::Mark;
 pub use self::simplify::simplify;
-use crate::boards::headers;
 use crate::geometry::Rect;
 use crate::painter::Painter;
 use crate::picture::{Options, Picture, Spotlight};
@@ -28,43 +29,73 @@ use crate::snapshot::{InFlight, Snapshot};
 /// The bounds of a thumbnail. A unit is half a pixel, so that whole numbers are precise enough.
 pub const BOUNDS: Rect = Rect { x: 0.0, y: 0.0, width: 560.0, height: 248.0 };
 
-/// The most trays and squares that a queue keeps.
-const MAX_TRAYS: usize = 4;
-const MAX_SQUARES: u64 = 60;
+/// The space that stays free at the card's edges.
+const MARGIN: (f64, f64) = (28.0, 20.0);
+/// A board with at most this many marks is too plain to stand alone, and gets only this fraction of the card's width.
+const MAX_PLAIN_MARKS: usize = 6;
+const PLAIN_BOARD_SHARE: f64 = 0.42;
 
-/// Returns the shapes of a thumbnail, within [`BOUNDS`]. Without a spotlight, it shows the board if that has something
-/// to tell.
+/// Returns the shapes of a thumbnail with these [`BOUNDS`]. Backdrops and rings may reach beyond them.
 pub fn thumbnail(snapshot: &Snapshot, spotlight: &Spotlight, messages: &[InFlight]) -> Vec<Shape> {
     let spotlight = &Spotlight { subjects: spotlight.subjects.clone(), callout: String::new() };
-    let snapshot = &essentials(snapshot, spotlight);
+    let snapshot = &without_labels(snapshot, spotlight);
+    let painter = &Painter::new(snapshot, spotlight);
     let lay_out = |(width, height), is_board: bool| {
         let options = Options { spotlight: spotlight.clone(), ..Options::new(width, height) };
         Picture::new(snapshot, &Options { hides_map: is_board, hides_board: !is_board, ..options })
     };
     let map = lay_out(map_size(snapshot), false);
-    let board = snapshot.scene.board.as_ref().map(|board| lay_out(board_size(board), true));
-    let board_marks = board.as_ref().map(|board| marks::of_board(&board.board)).unwrap_or_default();
-
-    let holds = |picture: &Picture, subject: &String| picture.anchors.iter().any(|(id, _)| id == subject);
-    let is_on_map = spotlight.subjects.iter().find_map(|subject| {
-        let is_on_map = holds(&map, subject);
-        (is_on_map || board.as_ref().is_some_and(|board| holds(board, subject))).then_some(is_on_map)
-    });
-    let prefers_map = is_on_map.unwrap_or_else(|| marks::variety(&board_marks) < 2);
-    let shows_board = snapshot.scene.layout == Layout::BoardOnly || !prefers_map;
-    simplify(if shows_board && board_marks.iter().filter(|mark| mark.is_content()).count() > 1 {
-        crop::fill_card(&board_marks)
-    } else {
-        draw_map(snapshot, spotlight, &map, messages)
-    })
+    let room = BOUNDS.trim(MARGIN.0, MARGIN.1, MARGIN.0, MARGIN.1);
+    let Some(board) = &snapshot.scene.board else { return simplify(draw_map(painter, &map, messages, room)) };
+    let picture = lay_out(board_size(board), true);
+    let marks = keep::of_board(board, &picture);
+    if !chooses_board(painter, &map, &picture, &marks) {
+        return simplify(draw_map(painter, &map, messages, room));
+    }
+    let max_stretch = if matches!(board, Board::Queue(_) | Board::Ring(_)) { 1.0 } else { 2.4 };
+    let whole = Projection::fitting(&marks, room, max_stretch);
+    let is_plain = content(&marks).count() <= MAX_PLAIN_MARKS || whole.width() < room.width * 0.5;
+    if !is_plain || !has_plain_nodes(snapshot) {
+        return simplify(whole.apply(&marks));
+    }
+    let width = room.width * PLAIN_BOARD_SHARE;
+    let beside = Projection::fitting(&marks, room.trim(room.width - width, 0.0, 0.0, 0.0), max_stretch);
+    let map = nodes::draw(painter, &map, messages, room.trim(0.0, 0.0, width + MARGIN.0 * 1.5, 0.0));
+    simplify([map, beside.apply(&marks)].concat())
 }
 
-fn draw_map(snapshot: &Snapshot, spotlight: &Spotlight, map: &Picture, messages: &[InFlight]) -> Vec<Shape> {
-    if has_plain_nodes(snapshot) {
-        return nodes::draw(snapshot, spotlight, map, messages);
+fn content(marks: &[Mark]) -> impl Iterator<Item = &Mark> {
+    marks.iter().filter(|mark| mark.is_content())
+}
+
+/// Returns whether the thumbnail shows the board, of which it would keep these marks.
+fn chooses_board(painter: &Painter<'_>, map: &Picture, board: &Picture, marks: &[Mark]) -> bool {
+    let (snapshot, subjects) = (painter.snapshot, &painter.spotlight.subjects);
+    let Some(first_mark) = content(marks).next() else { return false };
+    let holds = |picture: &Picture, subject: &String| picture.anchors.iter().any(|(id, _)| id == subject);
+    let has_fault = !snapshot.partitions.is_empty() || snapshot.actors.iter().any(|actor| actor.has_fault());
+    match subjects.iter().find(|subject| holds(map, subject) || holds(board, subject)) {
+        _ if snapshot.scene.layout != Layout::Balanced => true,
+        Some(subject) if !holds(map, subject) => true,
+        _ if !has_plain_nodes(snapshot) => false,
+        // Healthy nodes say little without their text, so a subject on the board takes precedence over them.
+        Some(_) => !has_fault && subjects.iter().any(|subject| !holds(map, subject) && holds(board, subject)),
+        None => !has_fault || content(marks).any(|mark| mark.shape.fill != first_mark.shape.fill),
     }
-    let marks: Vec<Mark> = marks::of_map(map, spotlight);
-    crop::fill_card(&marks)
+}
+
+fn draw_map(painter: &Painter<'_>, map: &Picture, messages: &[InFlight], room: Rect) -> Vec<Shape> {
+    if has_plain_nodes(painter.snapshot) {
+        nodes::draw(painter, map, messages, room)
+    } else if painter.snapshot.ring_overlay().is_some() {
+        let mut marks = marks::of_shapes(&map.map);
+        marks.retain(|mark| !mark.is_faint_line());
+        let subjects = map.anchors.iter().filter(|(id, _)| painter.is_subject(id)).map(|(_, area)| *area);
+        Projection::of_ring(&marks, subjects.reduce(Rect::union), room).apply(&marks)
+    } else {
+        let marks = keep::of_map(painter, map);
+        Projection::fitting(&marks, room, 2.4).apply(&marks)
+    }
 }
 
 /// Returns whether the map's nodes have no contents and are not on a ring.
@@ -80,15 +111,15 @@ fn map_size(snapshot: &Snapshot) -> (f64, f64) {
 fn board_size(board: &Board) -> (f64, f64) {
     match board {
         Board::Logs(tracks) if tracks.graphs.is_empty() && tracks.lanes == 0 => (215.0, 185.0),
-        Board::Queue(_) => (330.0, 180.0),
+        Board::Queue(_) => (310.0, 160.0),
         Board::Ring(_) => (440.0, 200.0),
-        Board::Transactions(_) => (620.0, 300.0),
+        Board::Transactions(_) => (400.0, 230.0),
         _ => (420.0, 230.0),
     }
 }
 
-/// Returns a copy that needs no room for labels.
-fn essentials(original: &Snapshot, spotlight: &Spotlight) -> Snapshot {
+/// Returns a copy that needs no room for labels, and whose queue is short.
+fn without_labels(original: &Snapshot, spotlight: &Spotlight) -> Snapshot {
     let mut snapshot = original.clone();
     snapshot.translate = |_| String::new();
     for actor in &mut snapshot.actors {
@@ -96,32 +127,7 @@ fn essentials(original: &Snapshot, spotlight: &Spotlight) -> Snapshot {
         actor.state.text.clear();
     }
     if let Some(Board::Queue(queue)) = &mut snapshot.scene.board {
-        shorten_queue(queue, &Painter::new(original, spotlight));
+        keep::shorten_queue(&Painter::new(original, spotlight), queue);
     }
     snapshot
-}
-
-/// Keeps the trays in the spotlight, or else the fullest ones, and lets a square stand for enough items to be large.
-fn shorten_queue(queue: &mut Queue, painter: &Painter<'_>) {
-    let length = |tray: &Tray| tray.contents.iter().map(|(count, ..)| count).sum::<u64>();
-    for phase in &mut queue.phases {
-        let is_phase_subject = painter.is_subject(&phase.header.id);
-        let matters = |tray: &Tray| {
-            is_phase_subject || headers::is_subject(painter, &tray.header) || tray.note.tone == Tone::Bad
-        };
-        if phase.items.iter().any(matters) {
-            phase.items.retain(matters);
-        }
-        while let Some(shortest) = (0..phase.items.len())
-            .min_by_key(|index| length(&phase.items[*index]))
-            .filter(|_| phase.items.len() > MAX_TRAYS)
-        {
-            phase.items.remove(shortest);
-        }
-        phase.items.iter_mut().for_each(|tray| tray.note.text.clear());
-    }
-    let total: u64 = queue.phases.iter().flat_map(|phase| &phase.items).map(length).sum();
-    let per_square = total.div_ceil(MAX_SQUARES).max(1);
-    let trays = queue.phases.iter_mut().flat_map(|phase| &mut phase.items);
-    trays.flat_map(|tray| &mut tray.contents).for_each(|(count, ..)| *count = count.div_ceil(per_square));
 }

@@ -1,19 +1,17 @@
 //! Fits marks onto the card: closes up the empty rows and columns, and enlarges the rest.
 
-use super::BOUNDS;
 use super::marks::{Kind, Mark};
 use crate::geometry::{Point, Rect, point};
 use crate::shape::Shape;
 
-/// The space that stays free at the card's edges.
-const MARGIN: (f64, f64) = (28.0, 20.0);
 /// The widest empty column and the tallest empty row that remain (px on the stage).
 const MAX_GAP: (f64, f64) = (12.0, 7.0);
 const MAX_ZOOM: f64 = 6.0;
-/// How much more one axis may be enlarged than the other.
-const MAX_STRETCH: f64 = 2.4;
-/// A circle of this size (px on the stage) is a ring, which has to stay round.
-const MIN_RING_SIZE: f64 = 60.0;
+/// Symbols up to this size (px on the stage) are enlarged more than the rest, but no further than the second size.
+const SMALL_SYMBOL_SIZES: (f64, f64) = (16.0, 38.0);
+const SYMBOL_BOOST: f64 = 1.55;
+/// The least and the greatest diameter of a ring, relative to the height of the room for it.
+const RING_DIAMETERS: (f64, f64) = (1.0, 1.8);
 
 /// Maps one coordinate from the stage to the card.
 pub(super) struct Axis {
@@ -54,44 +52,78 @@ impl Axis {
 }
 
 /// Maps the stage to the card.
-pub(super) struct Projection(Axis, Axis);
+pub(super) struct Projection {
+    x: Axis,
+    y: Axis,
+    symbol_boost: f64,
+}
 
 impl Projection {
     /// Creates a projection that only enlarges.
     pub fn enlarging(zoom: f64) -> Self {
         let axis = || Axis::new(Vec::new(), 0.0).fit(zoom, 0.0);
-        Self(axis(), axis())
+        Self { x: axis(), y: axis(), symbol_boost: 1.0 }
+    }
+
+    /// Creates a projection with which the marks fill `room`. One axis gets at most `max_stretch` times the other's scale.
+    pub fn fitting(marks: &[Mark], room: Rect, max_stretch: f64) -> Self {
+        let (mut columns, mut rows) = (Vec::new(), Vec::new());
+        for Mark { bounds, kind, .. } in marks {
+            let (column, row) = ((bounds.x, bounds.right()), (bounds.y, bounds.bottom()));
+            match kind {
+                Kind::Backdrop => {}
+                Kind::Frame => {
+                    columns.extend([(column.0, column.0), (column.1, column.1)]);
+                    rows.extend([(row.0, row.0), (row.1, row.1)]);
+                }
+                // A marker's line runs across the rows, and must not keep the dropped ones open.
+                Kind::Line if bounds.width < 1.0 => columns.push(column),
+                _ => {
+                    columns.push(column);
+                    rows.push(row);
+                }
+            }
+        }
+        let (x, y) = (Axis::new(columns, MAX_GAP.0), Axis::new(rows, MAX_GAP.1));
+        let (scale_x, scale_y) = (room.width / x.length.max(1.0), room.height / y.length.max(1.0));
+        let limit = (scale_x.min(scale_y) * max_stretch).min(MAX_ZOOM);
+        let (x, y) = (x.fit(scale_x.min(limit), room.center().x), y.fit(scale_y.min(limit), room.center().y));
+        Self { x, y, symbol_boost: SYMBOL_BOOST }
+    }
+
+    /// Creates a projection that enlarges a ring beyond the top or the bottom of the card, as far as `focus` stays on it.
+    pub fn of_ring(marks: &[Mark], focus: Option<Rect>, room: Rect) -> Self {
+        let ring = marks.iter().map(|mark| mark.bounds).reduce(Rect::union).unwrap_or(room);
+        let focus = focus.map_or(ring, |focus| focus.grow(6.0));
+        let diameters = (ring.height / focus.height).max(RING_DIAMETERS.0).min(RING_DIAMETERS.1);
+        let (zoom, reach) = (room.height * diameters / ring.height, ring.height / diameters / 2.0);
+        let middle = focus.center().y.max(ring.y + reach).min(ring.bottom() - reach);
+        let axis = |at: f64, center: f64| Axis::new(vec![(at, at)], 0.0).fit(zoom, center);
+        Self { x: axis(ring.center().x, room.center().x), y: axis(middle, room.center().y), symbol_boost: 1.0 }
     }
 
     pub fn point(&self, at: Point) -> Point {
-        point(self.0.map(at.x), self.1.map(at.y))
+        point(self.x.map(at.x), self.y.map(at.y))
     }
 
-    /// Returns the scale of symbols.
+    /// Returns the width of the content on the card.
+    pub fn width(&self) -> f64 {
+        self.x.length * self.x.scale
+    }
+
+    /// Returns the scale of whatever has to keep its proportions.
     pub fn zoom(&self) -> f64 {
-        self.0.scale.min(self.1.scale)
+        self.x.scale.min(self.y.scale)
     }
 
+    /// Returns the scale of a symbol of this size.
+    pub fn symbol_zoom(&self, size: f64) -> f64 {
+        let boost = if size <= SMALL_SYMBOL_SIZES.0 { self.symbol_boost } else { 1.0 };
+        (self.zoom() * boost).min(SMALL_SYMBOL_SIZES.1 / size).max(self.zoom())
+    }
+
+    /// Returns the marks as bold shapes on the card.
     pub fn apply(&self, marks: &[Mark]) -> Vec<Shape> {
         marks.iter().enumerate().map(|(index, mark)| mark.strengthen(self, &marks[..index])).collect()
     }
-}
-
-/// Returns the marks as bold shapes that fill the card.
-pub(super) fn fill_card(marks: &[Mark]) -> Vec<Shape> {
-    let is_rigid = marks.iter().any(|mark| mark.kind == Kind::Symbol && mark.bounds.width >= MIN_RING_SIZE);
-    let (mut columns, mut rows) = (Vec::new(), Vec::new());
-    for Mark { bounds, kind, .. } in marks.iter().filter(|mark| mark.kind != Kind::Backdrop) {
-        columns.push((bounds.x, bounds.right()));
-        // A marker's line runs across the rows, and must not keep the dropped ones open.
-        if *kind != Kind::Line || bounds.width > 1.0 {
-            rows.push((bounds.y, bounds.bottom()));
-        }
-    }
-    let (max_gap, max_stretch) = if is_rigid { ((f64::MAX, f64::MAX), 1.0) } else { (MAX_GAP, MAX_STRETCH) };
-    let (x, y) = (Axis::new(columns, max_gap.0), Axis::new(rows, max_gap.1));
-    let room: Rect = BOUNDS.trim(MARGIN.0, MARGIN.1, MARGIN.0, MARGIN.1);
-    let (scale_x, scale_y) = (room.width / x.length.max(1.0), room.height / y.length.max(1.0));
-    let limit = (scale_x.min(scale_y) * max_stretch).min(MAX_ZOOM);
-    Projection(x.fit(scale_x.min(limit), room.center().x), y.fit(scale_y.min(limit), room.center().y)).apply(marks)
 }

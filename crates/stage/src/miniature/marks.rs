@@ -3,7 +3,6 @@
 use super::crop::Projection;
 use crate::geometry::{Point, Rect, rect};
 use crate::painter::DIMMED_OPACITY;
-use crate::picture::{Picture, Spotlight};
 use crate::shape::{Color, Figure, Paint, Shape, Stroke};
 
 /// A larger figure is not a symbol.
@@ -13,6 +12,8 @@ const MIN_TINT: f64 = 0.095;
 /// The width of a stroke in the thumbnail, per pixel of its width on the stage, and the limits of the result.
 const STROKE_SCALE: f64 = 3.6;
 const STROKE_WIDTHS: (f64, f64) = (3.0, 9.0);
+/// A wider stroke is a band, which is enlarged like an area.
+const MAX_LINE_WIDTH: f64 = 4.0;
 const ARROWHEAD_SIZE: f64 = 20.0;
 
 /// How a mark takes part in the crop.
@@ -24,7 +25,9 @@ pub(super) enum Kind {
     Symbol,
     Arrowhead,
     Line,
-    /// A frame, a shade or a neutral line. It claims no space, and may run off the card.
+    /// An outline around cells, which shrinks with the empty space inside it.
+    Frame,
+    /// A shade or a neutral line. It claims no space, and may run off the card.
     Backdrop,
 }
 
@@ -44,40 +47,9 @@ fn is_neutral(color: Color) -> bool {
     [Color::HAIRLINE, Color::LINE, Color::STRONG_LINE].contains(&color)
 }
 
-/// Returns the marks of a board, without the rows that have nothing in the spotlight and no fault.
-pub(super) fn of_board(shapes: &[Shape]) -> Vec<Mark> {
-    let mut marks = of_shapes(shapes);
-    let matters = |mark: &&Mark| {
-        !mark.shape.is_dimmed && (mark.kind == Kind::Cell || mark.kind == Kind::Symbol && mark.color() == Color::BAD)
-    };
-    let rows: Vec<Rect> = marks.iter().filter(matters).map(|mark| mark.bounds).collect();
-    let is_in_row = |mark: &Mark| rows.iter().any(|row| (row.y..=row.bottom()).contains(&mark.bounds.center().y));
-    // A single row has nothing to be compared with.
-    let has_two_rows = rows.iter().any(|row| row.y >= rows[0].bottom() || row.bottom() <= rows[0].y);
-    let dropped: Vec<Rect> = marks
-        .iter()
-        .filter(|mark| has_two_rows && mark.kind == Kind::Cell && !is_in_row(mark))
-        .map(|mark| mark.bounds)
-        .collect();
-    marks.retain(|mark| is_in_row(mark) || !dropped.iter().any(|row| mark.is_within_row(*row)));
-    marks
-}
-
-/// Returns the marks of a map whose nodes have contents, or are on a ring.
-pub(super) fn of_map(picture: &Picture, _spotlight: &Spotlight) -> Vec<Mark> {
-    of_shapes(&picture.map)
-}
-
-/// Returns the number of different styles among the marks that carry data.
-pub(super) fn variety(marks: &[Mark]) -> usize {
-    let style = |mark: &Mark| (mark.shape.fill, mark.shape.stroke);
-    let content: Vec<_> = marks.iter().filter(|mark| mark.is_content()).map(style).collect();
-    (0..content.len()).filter(|index| !content[..*index].contains(&content[*index])).count()
-}
-
 /// Splits shapes into marks, and drops the text and the fine detail.
 pub(super) fn of_shapes(shapes: &[Shape]) -> Vec<Mark> {
-    let mut marks = Vec::new();
+    let mut marks: Vec<Mark> = Vec::new();
     for shape in shapes {
         let brighten = |paint: Paint| {
             paint.color.at((paint.opacity / if shape.is_dimmed { DIMMED_OPACITY } else { 1.0 }).min(1.0))
@@ -85,6 +57,8 @@ pub(super) fn of_shapes(shapes: &[Shape]) -> Vec<Mark> {
         let fill = shape.fill.filter(|fill| fill.opacity > 0.0).map(brighten);
         let stroke = shape.stroke.map(|stroke| Stroke { paint: brighten(stroke.paint), ..stroke });
         let mut add = |figure: Figure, bounds: Rect| {
+            // A card's background is drawn before its outline.
+            let fill = fill.or(shape.fill.map(|_| Color::STAGE.into()));
             let shape = Shape { figure, fill, stroke, ..*shape };
             marks.extend(classify(&shape, bounds).map(|kind| Mark { shape, bounds, kind }));
         };
@@ -107,7 +81,7 @@ pub(super) fn of_shapes(shapes: &[Shape]) -> Vec<Mark> {
     let cells: Vec<Rect> = marks.iter().filter(|it| it.kind == Kind::Cell).map(|it| it.bounds).collect();
     for mark in marks.iter_mut().filter(|mark| mark.kind == Kind::Cell) {
         if cells.iter().any(|cell| mark.bounds.grow(-1.0).encloses(*cell)) {
-            mark.kind = Kind::Backdrop;
+            mark.kind = if mark.shape.stroke.is_some() { Kind::Frame } else { Kind::Backdrop };
         }
     }
     marks
@@ -121,7 +95,7 @@ fn classify(shape: &Shape, bounds: Rect) -> Option<Kind> {
     let size = bounds.width.max(bounds.height);
     let is_small = size <= MAX_SYMBOL_SIZE;
     match &shape.figure {
-        _ if size < 3.0 => None,
+        _ if size < 4.5 => None,
         Figure::Rects(bars, _) if bars.len() > 1 => Some(Kind::Symbol),
         Figure::Rects(_, radius) if radius * 2.0 >= size - 0.1 => {
             (shape.fill.is_some() || !is_small).then_some(Kind::Symbol)
@@ -137,41 +111,48 @@ fn classify(shape: &Shape, bounds: Rect) -> Option<Kind> {
         }),
         Figure::Paths(paths) if is_small && paths.len() == 2 && stroke?.paint.opacity == 1.0 => Some(Kind::Symbol),
         Figure::Paths(paths) if paths.len() > 1 && stroke?.paint.opacity < 1.0 => None,
-        _ if size < 11.0 && stroke?.width < 1.5 || color == Color::LINE => None,
+        Figure::Paths(paths) if size < 12.0 && paths[0].len() > 2 && stroke?.width < 1.5 => None,
+        _ if color == Color::LINE => None,
         _ => Some(if is_neutral(color) { Kind::Backdrop } else { Kind::Line }),
     }
 }
 
 impl Mark {
-    fn color(&self) -> Color {
+    pub fn color(&self) -> Color {
         let fill = self.shape.fill.filter(|fill| !is_background(fill.color));
         fill.or(self.shape.stroke.map(|stroke| stroke.paint)).map_or(Color::STAGE, |paint| paint.color)
     }
 
     /// Returns whether the mark shows data, as opposed to a frame or an empty place.
     pub fn is_content(&self) -> bool {
-        self.kind != Kind::Backdrop && self.color() != Color::LINE
+        !matches!(self.kind, Kind::Frame | Kind::Backdrop) && self.color() != Color::LINE
     }
 
-    fn is_within_row(&self, row: Rect) -> bool {
-        self.bounds.y >= row.y - 4.0 && self.bounds.bottom() <= row.bottom() + 4.0
+    /// Returns whether the mark is a line that is wide enough to be an area, such as a range on a ring.
+    pub fn is_band(&self) -> bool {
+        self.shape.stroke.is_some_and(|stroke| stroke.width > MAX_LINE_WIDTH)
     }
 
-    /// Returns the fill of a cell or a dot whose tint becomes solid.
-    fn tint(&self) -> Option<Paint> {
-        let is_tint = |fill: &Paint| (MIN_TINT..1.0).contains(&fill.opacity) && self.shape.stroke.is_some();
-        self.shape.fill.filter(|fill| matches!(self.kind, Kind::Cell | Kind::Symbol) && is_tint(fill))
+    pub fn is_faint_line(&self) -> bool {
+        self.kind == Kind::Backdrop && self.shape.stroke.is_some()
+    }
+
+    /// Returns whether the mark is a tinted cell or dot, or a card, which becomes solid.
+    fn becomes_solid(&self) -> bool {
+        let (Some(fill), Some(stroke)) = (self.shape.fill, self.shape.stroke) else { return false };
+        let is_card = self.kind == Kind::Cell && is_background(fill.color) && stroke.dash.is_none();
+        is_card || matches!(self.kind, Kind::Cell | Kind::Symbol) && (MIN_TINT..1.0).contains(&fill.opacity)
     }
 
     /// Returns the mark's bold shape on the card. `beneath` has the marks that are drawn before it.
     pub fn strengthen(&self, projection: &Projection, beneath: &[Mark]) -> Shape {
         let figure = self.project(projection);
-        if let Some(tint) = self.tint() {
-            return Shape::new(figure, Some(tint.color.into()), None);
+        if self.becomes_solid() {
+            return Shape::new(figure, Some(self.color().into()), None);
         }
         // A symbol would be invisible on a tint that has become solid.
         let covers = |other: &Mark| {
-            other.tint().is_some_and(|tint| tint.color == self.color()) && other.bounds.encloses(self.bounds)
+            other.becomes_solid() && other.color() == self.color() && other.bounds.encloses(self.bounds)
         };
         let is_inverted = self.kind == Kind::Symbol && beneath.iter().any(covers);
         let strengthen = |paint: Paint| match paint.color {
@@ -180,7 +161,7 @@ impl Mark {
         };
         let stroke = self.shape.stroke.map(|stroke| {
             let scaled = (stroke.width * STROKE_SCALE).clamp(STROKE_WIDTHS.0, STROKE_WIDTHS.1);
-            let width = if stroke.width > 4.0 { stroke.width * projection.zoom() } else { scaled }.round();
+            let width = if self.is_band() { stroke.width * projection.zoom() } else { scaled }.round();
             let dash = stroke.dash.map(|dash| dash.map(|length| (length * STROKE_SCALE * 0.7).round()));
             Stroke { paint: strengthen(stroke.paint), width, dash }
         });
@@ -188,7 +169,13 @@ impl Mark {
     }
 
     fn project(&self, projection: &Projection) -> Figure {
-        let (center, zoom) = (self.bounds.center(), projection.zoom());
+        let center = self.bounds.center();
+        let zoom = match self.kind {
+            Kind::Symbol => projection.symbol_zoom(self.bounds.width.max(self.bounds.height)),
+            _ => projection.zoom(),
+        };
+        // The wider outlines of neighboring cells must not touch.
+        let is_hollow = self.kind == Kind::Cell && self.shape.stroke.is_some() && !self.becomes_solid();
         let place = |at: Point| match self.kind {
             Kind::Symbol => projection.point(center).offset((at.x - center.x) * zoom, (at.y - center.y) * zoom),
             _ => projection.point(at),
@@ -198,7 +185,8 @@ impl Mark {
                 let project = |area: &Rect| {
                     let corner = place(Point { x: area.x, y: area.y });
                     let opposite = place(Point { x: area.right(), y: area.bottom() });
-                    rect(corner.x, corner.y, opposite.x - corner.x, opposite.y - corner.y)
+                    let area = rect(corner.x, corner.y, opposite.x - corner.x, opposite.y - corner.y);
+ if is_hollow && area.width > 8.0 { area.grow(-2.0) } else { area }
                 };
                 let limit = if self.kind == Kind::Symbol { f64::MAX } else { 10.0 };
                 Figure::Rects(areas.iter().map(project).collect(), (radius * zoom).min(limit))
