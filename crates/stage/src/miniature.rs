@@ -20,20 +20,22 @@ use netsplit_sim::scene::{Board, Layout};
 use self::crop::Projection;
 use self::marks::Mark;
 pub use self::simplify::simplify;
-use crate::geometry::Rect;
+use crate::geometry::{Rect, point};
 use crate::painter::Painter;
 use crate::picture::{Options, Picture, Spotlight};
-use crate::shape::Shape;
-use crate::snapshot::{InFlight, Snapshot};
+use crate::shape::{Color, Figure, Shape};
+use crate::snapshot::{Actor, InFlight, LinkState, Snapshot};
 
 /// The bounds of a thumbnail. A unit is half a pixel, so that whole numbers are precise enough.
 pub const BOUNDS: Rect = Rect { x: 0.0, y: 0.0, width: 560.0, height: 248.0 };
 
 /// The space that stays free at the card's edges.
 const MARGIN: (f64, f64) = (28.0, 20.0);
-/// A board with at most this many marks is too plain to stand alone, and gets only this fraction of the card's width.
-const MAX_PLAIN_MARKS: usize = 6;
-const PLAIN_BOARD_SHARE: f64 = 0.42;
+/// How much more one axis of a board may be enlarged than the other.
+const MAX_STRETCH: f64 = 2.4;
+/// A board with at most this many marks says too little alone. It stands beside the map, with this share of the width.
+const MAX_SMALL_BOARD_MARKS: usize = 5;
+const SMALL_BOARD_SHARE: f64 = 0.42;
 
 /// Returns the shapes of a thumbnail with these [`BOUNDS`]. Backdrops and rings may reach beyond them.
 pub fn thumbnail(snapshot: &Snapshot, spotlight: &Spotlight, messages: &[InFlight]) -> Vec<Shape> {
@@ -52,16 +54,24 @@ pub fn thumbnail(snapshot: &Snapshot, spotlight: &Spotlight, messages: &[InFligh
     if !chooses_board(painter, &map, &picture, &marks) {
         return simplify(draw_map(painter, &map, messages, room));
     }
-    let max_stretch = if matches!(board, Board::Queue(_) | Board::Ring(_)) { 1.0 } else { 2.4 };
+    let is_queue = matches!(board, Board::Queue(_));
+    let max_stretch = match board {
+        Board::Ring(_) => 1.0,
+        Board::Queue(_) => 1.25,
+        _ => MAX_STRETCH,
+    };
     let whole = Projection::fitting(&marks, room, max_stretch);
-    let is_plain = content(&marks).count() <= MAX_PLAIN_MARKS || whole.width() < room.width * 0.5;
-    if !is_plain || !has_plain_nodes(snapshot) {
+    let is_small = content(&marks).count() <= MAX_SMALL_BOARD_MARKS || whole.width() < room.width * 0.6;
+    if !is_small || is_queue || picture.is_board_only || !has_plain_nodes(snapshot) {
         return simplify(whole.apply(&marks));
     }
-    let width = room.width * PLAIN_BOARD_SHARE;
+    let width = room.width * SMALL_BOARD_SHARE;
     let beside = Projection::fitting(&marks, room.trim(room.width - width, 0.0, 0.0, 0.0), max_stretch);
-    let map = nodes::draw(painter, &map, messages, room.trim(0.0, 0.0, width + MARGIN.0 * 1.5, 0.0));
-    simplify([map, beside.apply(&marks)].concat())
+    let map = nodes::draw(painter, &map, messages, room.trim(0.0, 0.0, width + MARGIN.0 * 2.0, 0.0));
+    let x = room.right() - width - MARGIN.0;
+    let divider = Figure::Paths(vec![vec![point(x, 0.0), point(x, BOUNDS.height)]]);
+    let divider = Shape::new(divider, None, Some(Color::HAIRLINE.stroke(2.0)));
+    simplify([map, vec![divider], beside.apply(&marks)].concat())
 }
 
 fn content(marks: &[Mark]) -> impl Iterator<Item = &Mark> {
@@ -71,16 +81,23 @@ fn content(marks: &[Mark]) -> impl Iterator<Item = &Mark> {
 /// Returns whether the thumbnail shows the board, of which it would keep these marks.
 fn chooses_board(painter: &Painter<'_>, map: &Picture, board: &Picture, marks: &[Mark]) -> bool {
     let (snapshot, subjects) = (painter.snapshot, &painter.spotlight.subjects);
-    let Some(first_mark) = content(marks).next() else { return false };
     let holds = |picture: &Picture, subject: &String| picture.anchors.iter().any(|(id, _)| id == subject);
-    let has_fault = !snapshot.partitions.is_empty() || snapshot.actors.iter().any(|actor| actor.has_fault());
+    let is_only_on_board = |subject: &String| !holds(map, subject) && holds(board, subject);
+    let mut colors: Vec<&str> = content(marks).map(|mark| mark.color().token()).collect();
+    colors.sort_unstable();
+    colors.dedup();
+    let has_fault = !snapshot.partitions.is_empty()
+        || snapshot.actors.iter().any(Actor::has_fault)
+        || snapshot.links.iter().any(|link| link.state != LinkState::Busy);
+    let has_chart = matches!(&snapshot.scene.board, Some(Board::Logs(tracks) | Board::Clocks(tracks)) if !tracks.graphs.is_empty());
     match subjects.iter().find(|subject| holds(map, subject) || holds(board, subject)) {
-        _ if snapshot.scene.layout != Layout::Balanced => true,
-        Some(subject) if !holds(map, subject) => true,
+        _ if colors.is_empty() => false,
+        _ if snapshot.scene.layout != Layout::Balanced || has_chart => true,
+        Some(first) if is_only_on_board(first) => true,
         _ if !has_plain_nodes(snapshot) => false,
-        // Healthy nodes say little without their text, so a subject on the board takes precedence over them.
-        Some(_) => !has_fault && subjects.iter().any(|subject| !holds(map, subject) && holds(board, subject)),
-        None => !has_fault || content(marks).any(|mark| mark.shape.fill != first_mark.shape.fill),
+        // Healthy nodes say little without their text, so a colorful board with a later subject takes precedence.
+        Some(_) => !has_fault && colors.len() > 3 && subjects.iter().any(is_only_on_board),
+        None => !has_fault || colors.len() > 2,
     }
 }
 
@@ -88,19 +105,18 @@ fn draw_map(painter: &Painter<'_>, map: &Picture, messages: &[InFlight], room: R
     if has_plain_nodes(painter.snapshot) {
         nodes::draw(painter, map, messages, room)
     } else if painter.snapshot.ring_overlay().is_some() {
-        let mut marks = marks::of_shapes(&map.map);
-        marks.retain(|mark| !mark.is_faint_line());
+        let marks = keep::of_ring(map);
         let subjects = map.anchors.iter().filter(|(id, _)| painter.is_subject(id)).map(|(_, area)| *area);
         Projection::of_ring(&marks, subjects.reduce(Rect::union), room).apply(&marks)
     } else {
-        let marks = keep::of_map(painter, map);
-        Projection::fitting(&marks, room, 2.4).apply(&marks)
+        let marks = keep::of_machines(painter, map);
+        Projection::fitting(&marks, room, MAX_STRETCH).apply(&marks)
     }
 }
 
-/// Returns whether the map's nodes have no contents and are not on a ring.
+/// Returns whether the map's nodes are neither machines nor on a ring.
 fn has_plain_nodes(snapshot: &Snapshot) -> bool {
-    snapshot.scene.machines.is_empty() && snapshot.scene.stream.is_none() && snapshot.ring_overlay().is_none()
+    snapshot.scene.machines.is_empty() && snapshot.ring_overlay().is_none()
 }
 
 fn map_size(snapshot: &Snapshot) -> (f64, f64) {
@@ -113,7 +129,7 @@ fn board_size(board: &Board) -> (f64, f64) {
         Board::Logs(tracks) if tracks.graphs.is_empty() && tracks.lanes == 0 => (215.0, 185.0),
         Board::Queue(_) => (310.0, 160.0),
         Board::Ring(_) => (440.0, 200.0),
-        Board::Transactions(_) => (400.0, 230.0),
+        Board::Transactions(_) => (620.0, 330.0),
         _ => (420.0, 230.0),
     }
 }

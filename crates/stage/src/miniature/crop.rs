@@ -9,7 +9,7 @@ const MAX_GAP: (f64, f64) = (12.0, 7.0);
 const MAX_ZOOM: f64 = 6.0;
 /// Symbols up to this size (px on the stage) are enlarged more than the rest, but no further than the second size.
 const SMALL_SYMBOL_SIZES: (f64, f64) = (16.0, 38.0);
-const SYMBOL_BOOST: f64 = 1.55;
+const SYMBOL_BOOST: f64 = 1.4;
 /// The least and the greatest diameter of a ring, relative to the height of the room for it.
 const RING_DIAMETERS: (f64, f64) = (1.0, 1.8);
 

@@ -12,8 +12,6 @@ use crate::shape::Color;
 /// The most trays per phase, and the most squares, that a queue keeps.
 const MAX_TRAYS: usize = 3;
 const MAX_SQUARES: u64 = 56;
-/// The distance from a subject within which the tasks of a streaming job are kept (px on the stage).
-const STREAM_REACH: f64 = 70.0;
 
 /// Returns the marks of a board, without the rows that have nothing in the spotlight and no fault.
 pub(super) fn of_board(board: &Board, picture: &Picture) -> Vec<Mark> {
@@ -32,8 +30,8 @@ pub(super) fn of_board(board: &Board, picture: &Picture) -> Vec<Mark> {
     let is_in = |rows: &[Rect], y: f64| rows.iter().any(|row| (row.y..=row.bottom()).contains(&y));
     let cells = marks.iter().filter(|mark| mark.kind == Kind::Cell).map(|mark| mark.bounds);
     let dropped: Vec<Rect> = cells.filter(|cell| !is_in(&rows, cell.center().y)).collect();
-    // A single row would have nothing to be compared with.
-    if rows.iter().any(|row| !is_in(&rows[..1], row.center().y)) {
+    // A single row would have nothing to be compared with, and the tasks of a dataflow are not in rows.
+    if !matches!(board, Board::Dataflow(_)) && rows.iter().any(|row| !is_in(&rows[..1], row.center().y)) {
         let is_dropped = |y: f64| is_in(&dropped, y) && !is_in(&rows, y);
         marks.retain(|Mark { bounds, kind, .. }| match kind {
             Kind::Line | Kind::Backdrop => {
@@ -45,18 +43,24 @@ pub(super) fn of_board(board: &Board, picture: &Picture) -> Vec<Mark> {
     marks
 }
 
-/// Returns the marks of the machines, or of the streaming tasks near a subject, and of other nodes that matter.
-pub(super) fn of_map(painter: &Painter<'_>, map: &Picture) -> Vec<Mark> {
+/// Returns the marks of a ring of nodes, without the pointers that are not highlighted.
+pub(super) fn of_ring(map: &Picture) -> Vec<Mark> {
+    let mut marks = marks::of_shapes(&map.map);
+    marks.retain(|mark| !mark.is_plain_connector());
+    marks
+}
+
+/// Returns the marks of the machines, of the subjects around them, and of the highlighted lines between those.
+pub(super) fn of_machines(painter: &Painter<'_>, map: &Picture) -> Vec<Mark> {
     let snapshot = painter.snapshot;
-    let first_subject = map.anchors.iter().find(|(id, _)| painter.spotlight.subjects.first() == Some(id));
-    let is_kept = |node: &&NodePlace| match snapshot.scene.stream {
-        _ if snapshot.scene.control.contains(&node.id) => false,
-        Some(_) => first_subject.is_none_or(|(_, area)| area.grow(STREAM_REACH).overlaps(node.body)),
-        None => snapshot.machine(node.id).is_some() || painter.is_node_subject(node.id),
+    let is_kept = |node: &&NodePlace| {
+        snapshot.machine(node.id).is_some()
+            || painter.is_node_subject(node.id) && !snapshot.scene.control.contains(&node.id)
     };
     let (kept, dropped): (Vec<&NodePlace>, Vec<_>) = map.nodes.iter().partition(is_kept);
     let area = kept.iter().map(|node| node.body).reduce(Rect::union).unwrap_or(map.map_area);
     let mut marks = marks::of_shapes(&map.map);
+    marks.retain(|mark| !mark.is_plain_connector());
     let touches = |node: &&NodePlace, mark: &Mark| node.body.grow(9.0).overlaps(mark.bounds.grow(0.5));
     marks.retain(|mark| {
         kept.iter().any(|node| node.body.grow(6.0).encloses(mark.bounds))

@@ -14,6 +14,8 @@ const STROKE_SCALE: f64 = 3.6;
 const STROKE_WIDTHS: (f64, f64) = (3.0, 9.0);
 /// A wider stroke is a band, which is enlarged like an area.
 const MAX_LINE_WIDTH: f64 = 4.0;
+/// A smaller cell is pale instead of dashed, because its dashes would look like noise.
+const MIN_DASHED_SIZE: f64 = 22.0;
 const ARROWHEAD_SIZE: f64 = 20.0;
 
 /// How a mark takes part in the crop.
@@ -133,15 +135,20 @@ impl Mark {
         self.shape.stroke.is_some_and(|stroke| stroke.width > MAX_LINE_WIDTH)
     }
 
-    pub fn is_faint_line(&self) -> bool {
-        self.kind == Kind::Backdrop && self.shape.stroke.is_some()
+    /// Returns whether the mark is a neutral line or its arrowhead.
+    pub fn is_plain_connector(&self) -> bool {
+        matches!(self.shape.figure, Figure::Paths(_)) && is_neutral(self.color())
     }
 
-    /// Returns whether the mark is a tinted cell or dot, or a card, which becomes solid.
+    /// Returns whether the mark is a tinted cell or dot, or a node without a color, which becomes solid.
     fn becomes_solid(&self) -> bool {
         let (Some(fill), Some(stroke)) = (self.shape.fill, self.shape.stroke) else { return false };
-        let is_card = self.kind == Kind::Cell && is_background(fill.color) && stroke.dash.is_none();
-        is_card || matches!(self.kind, Kind::Cell | Kind::Symbol) && (MIN_TINT..1.0).contains(&fill.opacity)
+        let is_node = is_background(fill.color)
+            && stroke.dash.is_none()
+            && [Color::STRONG_LINE, Color::WARNING, Color::BAD].contains(&stroke.paint.color)
+            && self.bounds.width > MAX_SYMBOL_SIZE;
+        let is_tinted = (MIN_TINT..1.0).contains(&fill.opacity);
+        matches!(self.kind, Kind::Cell | Kind::Symbol) && (is_node || is_tinted)
     }
 
     /// Returns the mark's bold shape on the card. `beneath` has the marks that are drawn before it.
@@ -149,6 +156,14 @@ impl Mark {
         let figure = self.project(projection);
         if self.becomes_solid() {
             return Shape::new(figure, Some(self.color().into()), None);
+        }
+        let is_dashed = self.shape.stroke.is_some_and(|stroke| stroke.dash.is_some());
+        if let Figure::Rects(areas, _) = &figure
+            && self.kind == Kind::Cell
+            && is_dashed
+            && areas[0].width.min(areas[0].height) < MIN_DASHED_SIZE
+        {
+            return Shape::new(figure, Some(self.color().at(0.35)), None);
         }
         // A symbol would be invisible on a tint that has become solid.
         let covers = |other: &Mark| {
@@ -159,7 +174,8 @@ impl Mark {
             _ if is_inverted => paint.color.contrast().into(),
             color => color.at((paint.opacity * 1.6).min(1.0)),
         };
-        let stroke = self.shape.stroke.map(|stroke| {
+        // A wide outline would blunt the corners of a solid symbol.
+        let stroke = self.shape.stroke.filter(|stroke| Some(stroke.paint) != self.shape.fill).map(|stroke| {
             let scaled = (stroke.width * STROKE_SCALE).clamp(STROKE_WIDTHS.0, STROKE_WIDTHS.1);
             let width = if self.is_band() { stroke.width * projection.zoom() } else { scaled }.round();
             let dash = stroke.dash.map(|dash| dash.map(|length| (length * STROKE_SCALE * 0.7).round()));

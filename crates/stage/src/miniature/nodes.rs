@@ -1,6 +1,7 @@
 //! Draws a map of plain nodes for a thumbnail: a few large, solid nodes that keep their relative places.
 
 use netsplit_sim::declare::Role;
+use netsplit_sim::math::sqrt;
 use netsplit_sim::scene::Tone;
 use netsplit_sim::view::Mark;
 
@@ -12,31 +13,39 @@ use crate::painter::{Painter, tone_color};
 use crate::picture::{NodePlace, Picture, Ports};
 use crate::poster::message_shapes;
 use crate::shape::{Color, Shape};
-use crate::snapshot::{Actor, InFlight, Status};
+use crate::snapshot::{Actor, InFlight, Snapshot, Status};
 
 /// The map is drawn this much smaller than the card, so that its symbols come out large.
 const ZOOM: f64 = 2.8;
-const MAX_RADIUS: u32 = 16;
+const MAX_RADIUS: f64 = 17.0;
 const MIN_RADIUS_FOR_SYMBOL: f64 = 6.5;
 /// The size of a node outside the spotlight, relative to one in it.
-const BYSTANDER_SIZE: f64 = 0.62;
+const BYSTANDER_SIZE: f64 = 0.7;
 /// The size of a square, relative to a circle, at which the two look equally large.
 const SQUARE_SIZE: f64 = 0.85;
-/// The width of the room divided by this is about the number of nodes in it.
+/// The width of the room divided by this is about the most nodes in it.
 const WIDTH_PER_NODE: f64 = 26.0;
 /// Longer distances between the nodes' rows or columns are shortened to this (px on the stage).
 const MAX_DISTANCE: f64 = 70.0;
-/// A graph of servers is a pattern that needs more nodes to be recognized.
-const MAX_GRAPH_NODES: usize = 64;
+/// A taller map is turned on its side.
+const MAX_TALLNESS: f64 = 1.3;
+/// A node's radius, relative to the side of its share of the area.
+const FILL: f64 = 0.29;
+/// The least distance between two centers, relative to the sum of the radii. It leaves room for an arrow.
+const SPACING: f64 = 1.5;
+const SPREADING_ROUNDS: u32 = 40;
+const MAX_NODES_PER_GROUP: usize = 4;
 const MAX_MESSAGES: usize = 5;
 
 /// Draws the nodes of `map` that matter most into `room`.
 pub(super) fn draw(stage: &Painter<'_>, map: &Picture, messages: &[InFlight], room: Rect) -> Vec<Shape> {
     let (snapshot, mut painter) = (stage.snapshot, Painter::new(stage.snapshot, stage.spotlight));
     let room = rect(room.x / ZOOM, room.y / ZOOM, room.width / ZOOM, room.height / ZOOM);
-    let (nodes, bounds) = (place(&select(stage, map, room.width), room), room.grow(7.0));
-    let stand_ins = map.stand_ins.clone();
-    let mut picture = Picture { bounds, map_area: bounds, nodes, stand_ins, ..Picture::default() };
+    let nodes = place(snapshot, &select(stage, map, (room.width / WIDTH_PER_NODE) as usize + 2), room);
+    let (bounds, stand_ins) = (room.grow(7.0), map.stand_ins.clone());
+    // Lines aim at the centers of squares too.
+    let circles = nodes.iter().map(|node| NodePlace { is_round: true, ..*node }).collect();
+    let mut picture = Picture { bounds, map_area: bounds, nodes: circles, stand_ins, ..Picture::default() };
 
     for group in map.boxes.iter().filter(|it| it.nodes.len() > 1 && snapshot.are_all_crashed(&it.nodes)) {
         let members = picture.nodes.iter().filter(|node| group.nodes.contains(&node.id));
@@ -56,92 +65,101 @@ pub(super) fn draw(stage: &Painter<'_>, map: &Picture, messages: &[InFlight], ro
         }
     }
     painter.shapes.extend(message_shapes(snapshot, &picture, &visible));
-    for place in &picture.nodes {
+    for place in &nodes {
         let Some(actor) = snapshot.actor(place.id) else { continue };
-        // Without their titles, only a color tells apart the boxes of a design, whose nodes have none of their own.
-        let box_index = map.boxes.iter().rposition(|group| group.nodes.contains(&place.id));
-        let neutral = box_index.map_or(Color::FAINT, |index| Color::of_hue(index as u32 + 1, true));
+        // The nodes of a design have no colors. A box's id picks one, so that equal parts look alike on all cards.
+        let group = map.boxes.iter().rfind(|group| group.nodes.contains(&place.id) && !group.id.is_empty());
+        let hue = group.map(|group| group.id.bytes().map(u32::from).sum());
+        let neutral = hue.map_or(Color::FAINT, |hue| Color::of_hue(hue, true));
         draw_node(&mut painter, actor, place, neutral);
     }
     Projection::enlarging(ZOOM).apply(&marks::of_shapes(&painter.shapes))
 }
 
-/// Returns the nodes to show, each with its center on the map and its relative size.
-fn select(painter: &Painter<'_>, map: &Picture, width: f64) -> Vec<(NodePlace, f64)> {
+/// Returns up to `capacity` nodes to show, each with its relative size: the subjects, the faulty nodes, and then their
+/// neighbors. A graph of servers keeps more.
+fn select(painter: &Painter<'_>, map: &Picture, capacity: usize) -> Vec<(NodePlace, f64)> {
     let snapshot = painter.snapshot;
     let boxes = map.boxes.iter().map(|group| (&group.id, &group.nodes));
     let groups = boxes.chain(snapshot.scene.outlines.iter().map(|outline| (&outline.id, &outline.nodes)));
-    let mut named: Vec<u32> = groups.filter(|(id, _)| painter.is_subject(id)).flat_map(|it| it.1).copied().collect();
+    let groups = groups.filter(|(id, _)| painter.is_subject(id));
+    let mut subjects: Vec<u32> = groups.flat_map(|(_, nodes)| nodes.iter().take(MAX_NODES_PER_GROUP)).copied().collect();
     let flows = snapshot.scene.flows.iter().filter(|flow| painter.is_subject(&flow.id));
-    named.extend(flows.flat_map(|flow| [flow.from, flow.to]));
-    let is_subject = |actor: &Actor| painter.is_subject(&actor.name) || named.contains(&actor.id);
+    subjects.extend(flows.flat_map(|flow| [flow.from, flow.to]));
+    subjects.extend(map.nodes.iter().map(|node| node.id).filter(|id| painter.is_node_subject(*id)));
+    let matters = |actor: &Actor| subjects.contains(&actor.id) || actor.has_fault();
+    let is_first = |actor: &Actor| painter.spotlight.subjects.first() == Some(&actor.name);
+    let is_linked = |id: u32| subjects.iter().any(|it| map.lines.contains(&(*it, id)) || map.lines.contains(&(id, *it)));
+
     let mut nodes: Vec<(&NodePlace, &Actor)> =
         map.nodes.iter().filter_map(|place| Some((place, snapshot.actor(place.id)?))).collect();
-    let subjects: Vec<u32> = nodes.iter().filter(|(_, it)| is_subject(it)).map(|(_, it)| it.id).collect();
-    let matters = |actor: &Actor| subjects.contains(&actor.id) || actor.has_fault();
-
-    let is_first = |actor: &Actor| painter.spotlight.subjects.first() == Some(&actor.name);
-    let focus = nodes.iter().find(|(_, actor)| is_first(actor)).or(nodes.iter().find(|(_, actor)| matters(actor)));
+    let focus = nodes.iter().min_by_key(|(_, actor)| (!is_first(actor), !matters(actor), actor.is_client));
     let focus = focus.map_or(map.map_area.center(), |(place, _)| place.body.center());
-    let is_linked = |id: u32| subjects.iter().any(|it| map.lines.contains(&(*it, id)) || map.lines.contains(&(id, *it)));
     let is_graph = snapshot.scene.topology.is_some();
     nodes.sort_by_key(|(place, actor)| {
-        let rank = (!matters(actor), actor.is_client && !is_first(actor), !is_graph && !is_linked(actor.id));
+        let is_extra_client = actor.is_client && !is_first(actor);
+        let rank = (!matters(actor), is_extra_client, !is_graph && !is_linked(actor.id));
         (rank, place.body.center().distance(focus) as u64)
     });
-    let servers = nodes.iter().filter(|(_, actor)| !actor.is_client).count();
-    let wanted = if is_graph || subjects.is_empty() || !snapshot.partitions.is_empty() {
-        servers
-    } else {
-        nodes.iter().filter(|(_, actor)| matters(actor)).count()
+    let shows_all_servers = is_graph || subjects.is_empty() || !snapshot.partitions.is_empty();
+    let wanted = nodes.iter().filter(|(_, actor)| matters(actor) || shows_all_servers && !actor.is_client).count();
+    nodes.truncate(wanted.clamp(capacity.div_ceil(2) + 1, if is_graph { capacity * capacity } else { capacity }));
+    let size = |(place, actor): (&NodePlace, &Actor)| {
+        let is_round = place.is_round && !actor.is_client;
+        let emphasis = if subjects.is_empty() || matters(actor) { 1.0 } else { BYSTANDER_SIZE };
+        (NodePlace { is_round, ..*place }, emphasis * if is_round { 1.0 } else { SQUARE_SIZE })
     };
-    let capacity = (width / WIDTH_PER_NODE) as usize;
-    nodes.truncate(if is_graph { wanted.min(MAX_GRAPH_NODES) } else { wanted.max(capacity * 2 / 3 + 1).min(capacity + 1) });
-    let size = |actor: &Actor| match subjects.is_empty() || matters(actor) {
-        false => BYSTANDER_SIZE,
-        true if actor.is_client || actor.is_card => SQUARE_SIZE,
-        true => 1.0,
-    };
-    nodes.into_iter().map(|(place, actor)| (*place, size(actor))).collect()
+    nodes.into_iter().map(size).collect()
 }
 
-/// Spreads nodes over an area, and makes them as large as they can be while lines between them stay visible. A map
-/// that is taller than it is wide is turned on its side.
-fn place(nodes: &[(NodePlace, f64)], area: Rect) -> Vec<NodePlace> {
-    let arrange = |radius: f64, is_turned: bool| {
-        let position = |node: &NodePlace| {
-            let center = node.body.center();
-            if is_turned { point(center.y, center.x) } else { center }
-        };
-        let axis = |coordinate: fn(Point) -> f64, length: f64, center: f64| {
-            let centers = nodes.iter().map(|(node, _)| coordinate(position(node)));
-            let axis = Axis::new(centers.map(|at| (at, at)).collect(), MAX_DISTANCE);
-            // Nodes that are nearly in line stay so.
-            let scale = (length - radius * 2.0) / axis.length.max(MAX_DISTANCE);
-            axis.fit(scale, center)
-        };
-        let (x, y) = (axis(|at| at.x, area.width, area.center().x), axis(|at| at.y, area.height, area.center().y));
-        let moved = |(node, size): &(NodePlace, f64)| {
-            let center = point(x.map(position(node).x), y.map(position(node).y));
-            let body = Rect::around(center, radius * size * 2.0, radius * size * 2.0);
-            NodePlace { body, cell: body, ports: Ports::Direct, ..*node }
-        };
-        nodes.iter().map(moved).collect::<Vec<_>>()
+/// Spreads nodes over an area, at a size that depends on their number.
+fn place(snapshot: &Snapshot, nodes: &[(NodePlace, f64)], area: Rect) -> Vec<NodePlace> {
+    let axes = |centers: &[Point]| {
+        let axis = |of: fn(&Point) -> f64| Axis::new(centers.iter().map(|at| (of(at), of(at))).collect(), MAX_DISTANCE);
+        (axis(|at| at.x), axis(|at| at.y))
     };
-    let is_apart = |a: &NodePlace, b: &NodePlace| {
-        a.id == b.id || a.body.center().distance(b.body.center()) >= (a.body.width + b.body.width) * 0.64
+    let mut centers: Vec<Point> = nodes.iter().map(|(node, _)| node.body.center()).collect();
+    let (x, y) = axes(&centers);
+    let is_tall = y.length > x.length * MAX_TALLNESS;
+    let side = |node: &NodePlace| snapshot.partitions.first().and_then(|partition| partition.side_of(node.id));
+    for (center, (node, _)) in centers.iter_mut().zip(nodes) {
+        // The card is wide, so a tall map lies on its side, and the sides of a partition stand beside each other.
+        let turned = if is_tall { point(center.y, center.x) } else { *center };
+        *center = turned.offset(side(node).map_or(0.0, |side| (side + 1) as f64 * 1e4), 0.0);
+    }
+    let radius = (sqrt(area.width * area.height / nodes.len().max(1) as f64) * FILL).min(MAX_RADIUS);
+    // Nodes that are nearly in line stay so.
+    let fit = |axis: Axis, length: f64, center: f64| {
+        let scale = (length - radius * 2.0) / axis.length.max(MAX_DISTANCE);
+        axis.fit(scale, center)
     };
-    // Turning has to gain a few steps of size.
-    let sizes = (4..=MAX_RADIUS).rev().map(f64::from).flat_map(|radius| [(radius, false), (radius + 3.0, true)]);
-    let mut candidates = sizes.filter(|(radius, _)| *radius <= f64::from(MAX_RADIUS)).map(|it| arrange(it.0, it.1));
-    let fitting = candidates.find(|all| all.iter().all(|a| all.iter().all(|b| is_apart(a, b))));
-    fitting.unwrap_or_else(|| arrange(3.0, false))
+    let (x, y) = axes(&centers);
+    let (x, y) = (fit(x, area.width, area.center().x), fit(y, area.height, area.center().y));
+    centers.iter_mut().for_each(|center| *center = point(x.map(center.x), y.map(center.y)));
+
+    for _ in 0..SPREADING_ROUNDS {
+        for (a, b) in (0..nodes.len()).flat_map(|a| (0..a).map(move |b| (a, b))) {
+            let spacing = if side(&nodes[a].0) == side(&nodes[b].0) { SPACING } else { SPACING * 1.15 };
+            let shortfall = (nodes[a].1 + nodes[b].1) * radius * spacing - centers[a].distance(centers[b]);
+            // The slant lets a crowded column give way to the sides.
+            let away = centers[b].direction(centers[a].offset(if a % 2 == 0 { 0.5 } else { -0.5 }, 0.0));
+            for (index, sign) in [(a, 0.5), (b, -0.5)] {
+                let moved = centers[index].step(away, shortfall.max(0.0) * sign, 0.0);
+                centers[index] = area.grow(-radius * nodes[index].1).nearest(moved);
+            }
+        }
+    }
+    let moved = |((node, size), center): (&(NodePlace, f64), Point)| {
+        let body = Rect::around(center, radius * size * 2.0, radius * size * 2.0);
+        NodePlace { body, cell: body, ports: Ports::Direct, ..*node }
+    };
+    nodes.iter().zip(centers).map(moved).collect()
 }
 
 /// Draws a node in its color, with one symbol for its fault, its role or its news.
 fn draw_node(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, neutral: Color) {
     let (body, center, radius) = (place.body, place.body.center(), place.body.width / 2.0);
-    let corner = if place.is_round && !actor.is_client { radius } else { radius * 0.3 };
+    let corner = if place.is_round { radius } else { radius * 0.3 };
     if actor.status == Status::Crashed {
         painter.panel(body.grow(-0.7), corner, Color::STAGE, Color::BAD.stroke(1.4).dashed());
         return painter.cross(center, (radius * 0.38).min(7.0), Color::BAD);
@@ -159,7 +177,7 @@ fn draw_node(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, neutra
         Status::Paused => painter.pause_bars(center, radius * 0.42, ink),
         _ if actor.has_crown() => painter.crown(center, radius / 21.0, ink, false),
         _ if actor.mark == Mark::Candidate => {
-            painter.circle(center, radius * 0.66, None, Some(ink.stroke(1.3).dashed()));
+            painter.circle(center, radius * 0.66, Some(color.into()), Some(ink.stroke(1.3).dashed()));
         }
         _ if actor.is_client => {
             let corners: &[(f64, f64)] = match actor.state.tone {
