@@ -34,7 +34,7 @@ const MARGIN: (f64, f64) = (28.0, 20.0);
 /// How much more one axis of a board may be enlarged than the other.
 const MAX_STRETCH: f64 = 2.4;
 /// A board with at most this many marks says too little alone. It stands beside the map, with this share of the width.
-const MAX_SMALL_BOARD_MARKS: usize = 5;
+const MAX_SMALL_BOARD_MARKS: usize = 4;
 const SMALL_BOARD_SHARE: f64 = 0.42;
 
 /// Returns the shapes of a thumbnail with these [`BOUNDS`]. Backdrops and rings may reach beyond them.
@@ -61,7 +61,8 @@ pub fn thumbnail(snapshot: &Snapshot, spotlight: &Spotlight, messages: &[InFligh
         _ => MAX_STRETCH,
     };
     let whole = Projection::fitting(&marks, room, max_stretch);
-    let is_small = content(&marks).count() <= MAX_SMALL_BOARD_MARKS || whole.width() < room.width * 0.6;
+    let is_small = content(&marks).filter(|mark| !mark.is_fault_symbol()).count() <= MAX_SMALL_BOARD_MARKS
+        || whole.width() < room.width * 0.6;
     if !is_small || is_queue || picture.is_board_only || !has_plain_nodes(snapshot) {
         return simplify(whole.apply(&marks));
     }
@@ -83,7 +84,8 @@ fn chooses_board(painter: &Painter<'_>, map: &Picture, board: &Picture, marks: &
     let (snapshot, subjects) = (painter.snapshot, &painter.spotlight.subjects);
     let holds = |picture: &Picture, subject: &String| picture.anchors.iter().any(|(id, _)| id == subject);
     let is_only_on_board = |subject: &String| !holds(map, subject) && holds(board, subject);
-    let mut colors: Vec<&str> = content(marks).map(|mark| mark.color().token()).collect();
+    let mut colors: Vec<&str> =
+        content(marks).map(Mark::color).filter(|color| *color != Color::INK).map(Color::token).collect();
     colors.sort_unstable();
     colors.dedup();
     let has_fault = !snapshot.partitions.is_empty()
@@ -91,13 +93,13 @@ fn chooses_board(painter: &Painter<'_>, map: &Picture, board: &Picture, marks: &
         || snapshot.links.iter().any(|link| link.state != LinkState::Busy);
     let has_chart = matches!(&snapshot.scene.board, Some(Board::Logs(tracks) | Board::Clocks(tracks)) if !tracks.graphs.is_empty());
     match subjects.iter().find(|subject| holds(map, subject) || holds(board, subject)) {
-        _ if colors.is_empty() => false,
+        _ if content(marks).next().is_none() => false,
         _ if snapshot.scene.layout != Layout::Balanced || has_chart => true,
         Some(first) if is_only_on_board(first) => true,
         _ if !has_plain_nodes(snapshot) => false,
         // Healthy nodes say little without their text, so a colorful board with a later subject takes precedence.
         Some(_) => !has_fault && colors.len() > 3 && subjects.iter().any(is_only_on_board),
-        None => !has_fault || colors.len() > 2,
+        None => colors.len() > if has_fault { 2 } else { 1 },
     }
 }
 
@@ -127,6 +129,7 @@ fn map_size(snapshot: &Snapshot) -> (f64, f64) {
 fn board_size(board: &Board) -> (f64, f64) {
     match board {
         Board::Logs(tracks) if tracks.graphs.is_empty() && tracks.lanes == 0 => (215.0, 185.0),
+        Board::Placement(_) => (420.0, 180.0),
         Board::Queue(_) => (310.0, 160.0),
         Board::Ring(_) => (440.0, 200.0),
         Board::Transactions(_) => (620.0, 330.0),

@@ -17,7 +17,8 @@ fn shapes(entry: &GalleryEntry) -> Vec<Shape> {
 
 /// Returns whether a figure's lines or rectangles are at this point.
 fn covers(figure: &Figure, at: Point) -> bool {
-    let is_near = |ends: &[Point]| ends[0].distance(at) + at.distance(ends[1]) <= ends[0].distance(ends[1]) + 0.5;
+    let is_near =
+        |ends: &[Point]| ends[0].distance(at) + at.distance(ends[1]) <= ends[0].distance(ends[1]) + 0.5;
     match figure {
         Figure::Rects(areas, _) => areas.iter().any(|area| area.contains(at)),
         Figure::Paths(paths) => paths.iter().flat_map(|path| path.windows(2)).any(is_near),
@@ -32,7 +33,10 @@ fn pixels(shapes: &[Shape]) -> Vec<Option<Color>> {
         let shape = shapes.iter().rfind(|shape| covers(&shape.figure, at))?;
         shape.stroke.map(|stroke| stroke.paint).or(shape.fill).map(|paint| paint.color)
     };
-    steps(BOUNDS.height).flat_map(|y| steps(BOUNDS.width).map(move |x| Point { x, y })).map(color_at).collect()
+    steps(BOUNDS.height)
+        .flat_map(|y| steps(BOUNDS.width).map(move |x| Point { x, y }))
+        .map(color_at)
+        .collect()
 }
 
 #[test]

@@ -46,7 +46,8 @@ impl Axis {
     }
 
     pub fn map(&self, at: f64) -> f64 {
-        let lost = self.gaps.iter().map(|(from, to, loss)| loss * ((at - from) / (to - from)).clamp(0.0, 1.0));
+        let lost =
+            self.gaps.iter().map(|(from, to, loss)| loss * ((at - from) / (to - from)).clamp(0.0, 1.0));
         self.offset + (at - self.start - lost.sum::<f64>()) * self.scale
     }
 }
@@ -99,7 +100,11 @@ impl Projection {
         let (zoom, reach) = (room.height * diameters / ring.height, ring.height / diameters / 2.0);
         let middle = focus.center().y.max(ring.y + reach).min(ring.bottom() - reach);
         let axis = |at: f64, center: f64| Axis::new(vec![(at, at)], 0.0).fit(zoom, center);
-        Self { x: axis(ring.center().x, room.center().x), y: axis(middle, room.center().y), symbol_boost: 1.0 }
+        Self {
+            x: axis(ring.center().x, room.center().x),
+            y: axis(middle, room.center().y),
+            symbol_boost: 1.0,
+        }
     }
 
     pub fn point(&self, at: Point) -> Point {

@@ -12,20 +12,20 @@ use crate::shape::Color;
 /// The most trays per phase, and the most squares, that a queue keeps.
 const MAX_TRAYS: usize = 3;
 const MAX_SQUARES: u64 = 56;
+/// The least width and height of a whole ring (px on the stage).
+const MIN_RING_SIZE: f64 = 85.0;
 
 /// Returns the marks of a board, without the rows that have nothing in the spotlight and no fault.
 pub(super) fn of_board(board: &Board, picture: &Picture) -> Vec<Mark> {
     let mut marks = marks::of_shapes(&picture.board);
-    let ring = marks.iter().filter(|mark| mark.is_band()).map(|mark| mark.bounds).reduce(Rect::union);
-    if let (Board::Ring(_), Some(ring)) = (board, ring) {
-        // The rows beside a ring repeat it.
-        marks.retain(|mark| ring.grow(18.0).encloses(mark.bounds));
+    if matches!(board, Board::Ring(_)) {
+        // The rows beside a ring repeat it. A few stray arcs would not look like a ring.
+        let arcs = marks.iter().filter(|mark| mark.is_band()).map(|mark| mark.bounds).reduce(Rect::union);
+        let ring = arcs.filter(|ring| ring.width.min(ring.height) >= MIN_RING_SIZE);
+        marks.retain(|mark| ring.is_some_and(|ring| ring.grow(18.0).encloses(mark.bounds)));
         return marks;
     }
-    let matters = |mark: &&Mark| {
-        let is_fault = mark.kind == Kind::Symbol && mark.color() == Color::BAD;
-        !mark.shape.is_dimmed && (mark.kind == Kind::Cell || is_fault)
-    };
+    let matters = |mark: &&Mark| !mark.shape.is_dimmed && (mark.kind == Kind::Cell || mark.is_fault_symbol());
     let rows: Vec<Rect> = marks.iter().filter(matters).map(|mark| mark.bounds).collect();
     let is_in = |rows: &[Rect], y: f64| rows.iter().any(|row| (row.y..=row.bottom()).contains(&y));
     let cells = marks.iter().filter(|mark| mark.kind == Kind::Cell).map(|mark| mark.bounds);

@@ -15,7 +15,7 @@ const STROKE_WIDTHS: (f64, f64) = (3.0, 9.0);
 /// A wider stroke is a band, which is enlarged like an area.
 const MAX_LINE_WIDTH: f64 = 4.0;
 /// A smaller cell is pale instead of dashed, because its dashes would look like noise.
-const MIN_DASHED_SIZE: f64 = 22.0;
+const MIN_DASHED_SIZE: f64 = 27.0;
 const ARROWHEAD_SIZE: f64 = 20.0;
 
 /// How a mark takes part in the crop.
@@ -111,7 +111,9 @@ fn classify(shape: &Shape, bounds: Rect) -> Option<Kind> {
             _ if size <= MAX_SYMBOL_SIZE * 1.6 => Kind::Symbol,
             _ => Kind::Backdrop,
         }),
-        Figure::Paths(paths) if is_small && paths.len() == 2 && stroke?.paint.opacity == 1.0 => Some(Kind::Symbol),
+        Figure::Paths(paths) if is_small && paths.len() == 2 && stroke?.paint.opacity == 1.0 => {
+            Some(Kind::Symbol)
+        }
         Figure::Paths(paths) if paths.len() > 1 && stroke?.paint.opacity < 1.0 => None,
         Figure::Paths(paths) if size < 12.0 && paths[0].len() > 2 && stroke?.width < 1.5 => None,
         _ if color == Color::LINE => None,
@@ -133,6 +135,10 @@ impl Mark {
     /// Returns whether the mark is a line that is wide enough to be an area, such as a range on a ring.
     pub fn is_band(&self) -> bool {
         self.shape.stroke.is_some_and(|stroke| stroke.width > MAX_LINE_WIDTH)
+    }
+
+    pub fn is_fault_symbol(&self) -> bool {
+        self.kind == Kind::Symbol && self.color() == Color::BAD
     }
 
     /// Returns whether the mark is a neutral line or its arrowhead.
@@ -193,7 +199,9 @@ impl Mark {
         // The wider outlines of neighboring cells must not touch.
         let is_hollow = self.kind == Kind::Cell && self.shape.stroke.is_some() && !self.becomes_solid();
         let place = |at: Point| match self.kind {
-            Kind::Symbol => projection.point(center).offset((at.x - center.x) * zoom, (at.y - center.y) * zoom),
+            Kind::Symbol => {
+                projection.point(center).offset((at.x - center.x) * zoom, (at.y - center.y) * zoom)
+            }
             _ => projection.point(at),
         };
         match &self.shape.figure {
@@ -202,7 +210,7 @@ impl Mark {
                     let corner = place(Point { x: area.x, y: area.y });
                     let opposite = place(Point { x: area.right(), y: area.bottom() });
                     let area = rect(corner.x, corner.y, opposite.x - corner.x, opposite.y - corner.y);
- if is_hollow && area.width > 8.0 { area.grow(-2.0) } else { area }
+                    if is_hollow && area.width > 8.0 { area.grow(-2.0) } else { area }
                 };
                 let limit = if self.kind == Kind::Symbol { f64::MAX } else { 10.0 };
                 Figure::Rects(areas.iter().map(project).collect(), (radius * zoom).min(limit))
@@ -214,7 +222,10 @@ impl Mark {
                 Figure::Paths(vec![vec![tip, corner(0.55), corner(-0.55), tip]])
             }
             Figure::Paths(paths) => Figure::Paths(
-                paths.iter().map(|path| without_bends(&Vec::from_iter(path.iter().copied().map(place)))).collect(),
+                paths
+                    .iter()
+                    .map(|path| without_bends(&Vec::from_iter(path.iter().copied().map(place))))
+                    .collect(),
             ),
             Figure::Text(..) => self.shape.figure.clone(),
         }

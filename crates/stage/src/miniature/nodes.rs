@@ -35,6 +35,8 @@ const FILL: f64 = 0.29;
 const SPACING: f64 = 1.5;
 const SPREADING_ROUNDS: u32 = 40;
 const MAX_NODES_PER_GROUP: usize = 4;
+/// The number of colors for boxes. The palette's later ones are dull in large areas.
+const BOX_HUES: u32 = 4;
 const MAX_MESSAGES: usize = 5;
 
 /// Draws the nodes of `map` that matter most into `room`.
@@ -54,6 +56,12 @@ pub(super) fn draw(stage: &Painter<'_>, map: &Picture, messages: &[InFlight], ro
         }
     }
     draw_connections(&mut painter, &mut picture);
+    // The edges of a graph and the channels of a stream are neither links nor flows.
+    let is_drawn = |(a, b): (u32, u32)| picture.lines.contains(&(a, b)) || picture.lines.contains(&(b, a));
+    for route in map.lines.iter().filter(|ends| !is_drawn(**ends)).filter_map(|(a, b)| picture.route(*a, *b))
+    {
+        painter.line(route.points(), Color::STRONG_LINE.stroke(1.0).faded(0.55));
+    }
     let mut visible: Vec<InFlight> = Vec::new();
     for message in messages.iter().filter(|message| message.kind.role != Role::Client) {
         let (from, to) = message.ends;
@@ -69,7 +77,7 @@ pub(super) fn draw(stage: &Painter<'_>, map: &Picture, messages: &[InFlight], ro
         let Some(actor) = snapshot.actor(place.id) else { continue };
         // The nodes of a design have no colors. A box's id picks one, so that equal parts look alike on all cards.
         let group = map.boxes.iter().rfind(|group| group.nodes.contains(&place.id) && !group.id.is_empty());
-        let hue = group.map(|group| group.id.bytes().map(u32::from).sum());
+        let hue = group.map(|group| group.id.bytes().map(u32::from).sum::<u32>() % BOX_HUES + 1);
         let neutral = hue.map_or(Color::FAINT, |hue| Color::of_hue(hue, true));
         draw_node(&mut painter, actor, place, neutral);
     }
@@ -83,13 +91,19 @@ fn select(painter: &Painter<'_>, map: &Picture, capacity: usize) -> Vec<(NodePla
     let boxes = map.boxes.iter().map(|group| (&group.id, &group.nodes));
     let groups = boxes.chain(snapshot.scene.outlines.iter().map(|outline| (&outline.id, &outline.nodes)));
     let groups = groups.filter(|(id, _)| painter.is_subject(id));
-    let mut subjects: Vec<u32> = groups.flat_map(|(_, nodes)| nodes.iter().take(MAX_NODES_PER_GROUP)).copied().collect();
+    let mut subjects: Vec<u32> =
+        groups.flat_map(|(_, nodes)| nodes.iter().take(MAX_NODES_PER_GROUP)).copied().collect();
     let flows = snapshot.scene.flows.iter().filter(|flow| painter.is_subject(&flow.id));
     subjects.extend(flows.flat_map(|flow| [flow.from, flow.to]));
     subjects.extend(map.nodes.iter().map(|node| node.id).filter(|id| painter.is_node_subject(*id)));
-    let matters = |actor: &Actor| subjects.contains(&actor.id) || actor.has_fault();
+    let sides = snapshot.partitions.iter().flat_map(|partition| &partition.sides);
+    let cut_off = sides.min_by_key(|side| side.len()).map_or(&[][..], |side| side);
+    let matters = |actor: &Actor| {
+        subjects.contains(&actor.id) || actor.has_fault() || !actor.is_client && cut_off.contains(&actor.id)
+    };
     let is_first = |actor: &Actor| painter.spotlight.subjects.first() == Some(&actor.name);
-    let is_linked = |id: u32| subjects.iter().any(|it| map.lines.contains(&(*it, id)) || map.lines.contains(&(id, *it)));
+    let is_linked =
+        |id: u32| subjects.iter().any(|it| map.lines.contains(&(*it, id)) || map.lines.contains(&(id, *it)));
 
     let mut nodes: Vec<(&NodePlace, &Actor)> =
         map.nodes.iter().filter_map(|place| Some((place, snapshot.actor(place.id)?))).collect();
@@ -102,8 +116,11 @@ fn select(painter: &Painter<'_>, map: &Picture, capacity: usize) -> Vec<(NodePla
         (rank, place.body.center().distance(focus) as u64)
     });
     let shows_all_servers = is_graph || subjects.is_empty() || !snapshot.partitions.is_empty();
-    let wanted = nodes.iter().filter(|(_, actor)| matters(actor) || shows_all_servers && !actor.is_client).count();
-    nodes.truncate(wanted.clamp(capacity.div_ceil(2) + 1, if is_graph { capacity * capacity } else { capacity }));
+    let wanted =
+        nodes.iter().filter(|(_, actor)| matters(actor) || shows_all_servers && !actor.is_client).count();
+    nodes.truncate(
+        wanted.clamp(capacity.div_ceil(2) + 1, if is_graph { capacity * capacity } else { capacity }),
+    );
     let size = |(place, actor): (&NodePlace, &Actor)| {
         let is_round = place.is_round && !actor.is_client;
         let emphasis = if subjects.is_empty() || matters(actor) { 1.0 } else { BYSTANDER_SIZE };
@@ -115,13 +132,16 @@ fn select(painter: &Painter<'_>, map: &Picture, capacity: usize) -> Vec<(NodePla
 /// Spreads nodes over an area, at a size that depends on their number.
 fn place(snapshot: &Snapshot, nodes: &[(NodePlace, f64)], area: Rect) -> Vec<NodePlace> {
     let axes = |centers: &[Point]| {
-        let axis = |of: fn(&Point) -> f64| Axis::new(centers.iter().map(|at| (of(at), of(at))).collect(), MAX_DISTANCE);
+        let axis = |of: fn(&Point) -> f64| {
+            Axis::new(centers.iter().map(|at| (of(at), of(at))).collect(), MAX_DISTANCE)
+        };
         (axis(|at| at.x), axis(|at| at.y))
     };
     let mut centers: Vec<Point> = nodes.iter().map(|(node, _)| node.body.center()).collect();
     let (x, y) = axes(&centers);
     let is_tall = y.length > x.length * MAX_TALLNESS;
-    let side = |node: &NodePlace| snapshot.partitions.first().and_then(|partition| partition.side_of(node.id));
+    let side =
+        |node: &NodePlace| snapshot.partitions.first().and_then(|partition| partition.side_of(node.id));
     for (center, (node, _)) in centers.iter_mut().zip(nodes) {
         // The card is wide, so a tall map lies on its side, and the sides of a partition stand beside each other.
         let turned = if is_tall { point(center.y, center.x) } else { *center };
@@ -141,8 +161,10 @@ fn place(snapshot: &Snapshot, nodes: &[(NodePlace, f64)], area: Rect) -> Vec<Nod
         for (a, b) in (0..nodes.len()).flat_map(|a| (0..a).map(move |b| (a, b))) {
             let spacing = if side(&nodes[a].0) == side(&nodes[b].0) { SPACING } else { SPACING * 1.15 };
             let shortfall = (nodes[a].1 + nodes[b].1) * radius * spacing - centers[a].distance(centers[b]);
-            // The slant lets a crowded column give way to the sides.
-            let away = centers[b].direction(centers[a].offset(if a % 2 == 0 { 0.5 } else { -0.5 }, 0.0));
+            // The slant lets a crowded row or column give way to the sides.
+            let slant = if centers[a].x + centers[a].y > centers[b].x + centers[b].y { 0.5 } else { -0.5 };
+            let away =
+                centers[b].direction(centers[a].offset(slant, slant * if a % 2 == 0 { 1.0 } else { -1.0 }));
             for (index, sign) in [(a, 0.5), (b, -0.5)] {
                 let moved = centers[index].step(away, shortfall.max(0.0) * sign, 0.0);
                 centers[index] = area.grow(-radius * nodes[index].1).nearest(moved);

@@ -21,7 +21,11 @@ pub fn thumbnail(snapshot: &Snapshot, messages: &[InFlight]) -> String {
 }
 
 /// Like [`thumbnail`], but cropped to the subjects of a spotlight.
-pub(crate) fn thumbnail_of_subjects(snapshot: &Snapshot, spotlight: &Spotlight, messages: &[InFlight]) -> String {
+pub(crate) fn thumbnail_of_subjects(
+    snapshot: &Snapshot,
+    spotlight: &Spotlight,
+    messages: &[InFlight],
+) -> String {
     let shapes = miniature::thumbnail(snapshot, spotlight, messages);
     let content = group(&shapes, &|color: Color| format!("var(--{})", color.token()));
     format!("<g transform=\"scale({SCALE})\">{content}</g>")

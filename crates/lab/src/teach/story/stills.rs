@@ -55,6 +55,12 @@ pub fn stills(scenario: &Scenario) -> Result<Vec<Still>, Problems> {
 /// # Errors
 /// Returns all validation problems if the scenario is invalid.
 pub fn representative_still(scenario: &Scenario) -> Result<Still, Problems> {
+    let (experiment, moment) = representative_run(scenario)?;
+    Ok(Still::new(&experiment, moment))
+}
+
+/// Returns the run at the time of the [`representative_still`], and the index of the decisive moment.
+pub(super) fn representative_run(scenario: &Scenario) -> Result<(Experiment, Option<usize>), Problems> {
     let decisive = moment_times(scenario)?.into_iter().find(|(index, _)| scenario.spotlight(*index).decisive);
     let time = match decisive {
         Some((_, time)) => time,
@@ -62,7 +68,7 @@ pub fn representative_still(scenario: &Scenario) -> Result<Still, Problems> {
     };
     let mut experiment = open(scenario)?;
     while !experiment.advance(time, EVENT_BUDGET).done {}
-    Ok(Still::new(&experiment, decisive.map(|(index, _)| index)))
+    Ok((experiment, decisive.map(|(index, _)| index)))
 }
 
 fn open(scenario: &Scenario) -> Result<Experiment, Problems> {

@@ -2,11 +2,16 @@
 
 use netsplit_scenario::lesson::Step;
 use netsplit_scenario::{Problems, Scenario};
+use netsplit_sim::scene::{Flow, Tone};
+use netsplit_stage::Status;
 
-use super::stills::{Still, representative_still};
+use super::stills::{Still, representative_run};
 use crate::present::export::card;
 use crate::run::experiment::Experiment;
 use crate::teach::lesson::{from_scenario, scenario_at_step, solve};
+
+/// A design's part is in trouble if a larger fraction of its calls fails.
+const MAX_ERRORS: f64 = 0.05;
 
 /// Returns a scenario's thumbnail as an SVG `<symbol>` with the given id, on a line of its own.
 ///
@@ -18,22 +23,35 @@ pub fn thumbnail_symbol(id: &str, scenario: &Scenario) -> Result<String, Problem
     Ok(format!("<symbol id=\"{id}\" viewBox=\"0 0 {} {}\">{thumbnail}</symbol>\n", card::WIDTH, card::HEIGHT))
 }
 
-/// Returns the stage that a thumbnail is cropped from: a lesson's decisive step, or else the [`representative_still`].
+/// Returns the stage that a thumbnail is cropped from: a lesson's decisive step, or else the
+/// [representative one](super::representative_still).
 ///
 /// # Errors
 /// Returns all validation problems if the scenario is invalid.
 pub fn thumbnail_still(scenario: &Scenario) -> Result<Still, Problems> {
-    decisive_step(scenario).map_or_else(|| representative_still(scenario), Ok)
+    let (experiment, mut still) = if let Some((experiment, subjects)) = decisive_step(scenario) {
+        let mut still = Still::new(&experiment, None);
+        still.spotlight.subjects = subjects;
+        (experiment, still)
+    } else {
+        let (experiment, moment) = representative_run(scenario)?;
+        let still = Still::new(&experiment, moment);
+        (experiment, still)
+    };
+    outline_design(&experiment, &mut still);
+    Ok(still)
 }
 
-/// Returns the stage at the goal of a lesson's decisive step, with the spotlight on the nodes that the step points out.
+/// Returns the run at the goal of a lesson's decisive step, and the nodes that the step points out.
 ///
 /// Many lessons open with the same healthy cluster, and differ in what the learner does to it. The decisive step is
 /// therefore the last one that is solved with a fault or an action, or else the last one with a goal.
-fn decisive_step(document: &Scenario) -> Option<Still> {
+fn decisive_step(document: &Scenario) -> Option<(Experiment, Vec<String>)> {
     let lesson = from_scenario(document)?;
     let intervenes = |step: &Step| {
-        step.goal.as_ref().is_some_and(|goal| !goal.solution.faults.is_empty() || !goal.solution.actions.is_empty())
+        step.goal
+            .as_ref()
+            .is_some_and(|goal| !goal.solution.faults.is_empty() || !goal.solution.actions.is_empty())
     };
     let steps = || lesson.steps.iter();
     let index = steps().rposition(intervenes).or_else(|| steps().rposition(|step| step.goal.is_some()))?;
@@ -43,7 +61,36 @@ fn decisive_step(document: &Scenario) -> Option<Still> {
     let goal = step.goal.as_ref()?;
     let (mut experiment, reached_at) = solve(experiment, goal, &goal.solution).ok()?;
     experiment.seek(step.evidence_time().map(|time| time.0).or(reached_at)?);
-    let mut still = Still::new(&experiment, None);
-    still.spotlight.subjects.clone_from(&step.look_at);
-    Some(still)
+    Some((experiment, step.look_at.clone()))
+}
+
+/// Reduces a design to one node per part, with an arrow for each connection. Its own picture has lines only between
+/// the instances that happen to have exchanged a message, which do not show its structure.
+fn outline_design(experiment: &Experiment, Still { snapshot, spotlight, messages, .. }: &mut Still) {
+    let Some(run) = experiment.design() else { return };
+    let (parts, stats, bottleneck) = (&run.design().parts, experiment.part_stats(), run.bottleneck().part);
+    let tone = |part: usize| match stats[part].errors {
+        Some(errors) if errors > MAX_ERRORS => Tone::Bad,
+        _ if bottleneck == Some(part) => Tone::Warning,
+        _ => Tone::Normal,
+    };
+    // A part is represented by an instance that is a subject, or else by one that is down.
+    let representative = |part: usize| {
+        let actors = run.nodes(part).filter_map(|node| snapshot.actor(node));
+        actors
+            .min_by_key(|it| (!spotlight.subjects.contains(&it.name), it.status == Status::Up))
+            .map(|it| it.id)
+    };
+    let nodes: Vec<Option<u32>> = (0..parts.len()).map(representative).collect();
+    snapshot.actors.retain(|actor| nodes.contains(&Some(actor.id)));
+    for group in snapshot.scene.columns.iter_mut().flat_map(|column| &mut column.groups) {
+        group.nodes.retain(|node| nodes.contains(&Some(*node)));
+    }
+    snapshot.scene.board = None;
+    snapshot.links.clear();
+    messages.clear();
+    for (from, to) in run.design().connections() {
+        let ends = nodes[from].zip(nodes[to]);
+        snapshot.scene.flows.extend(ends.map(|(source, target)| Flow::new(source, target).tone(tone(to))));
+    }
 }

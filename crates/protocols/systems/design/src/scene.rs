@@ -20,14 +20,19 @@ impl Design {
         let mut columns = vec![0; self.parts.len()];
         // The longest chain has fewer links than there are parts, and each round settles one more of them.
         for _ in &self.parts {
-            for (index, part) in self.parts.iter().enumerate() {
-                let input = part.consumes().or(part.reads_from).map(|queue| (queue, index));
-                for (from, to) in part.targets().chain(part.writes_to).map(|to| (index, to)).chain(input) {
-                    columns[to] = columns[to].max(columns[from] + 1);
-                }
+            for (from, to) in self.connections() {
+                columns[to] = columns[to].max(columns[from] + 1);
             }
         }
         columns
+    }
+
+    /// Iterates over the pairs of parts between which calls or messages go, as `(from, to)`.
+    pub fn connections(&self) -> impl Iterator<Item = (usize, usize)> {
+        self.parts.iter().enumerate().flat_map(|(index, part)| {
+            let input = part.consumes().or(part.reads_from).map(|queue| (queue, index));
+            part.targets().chain(part.writes_to).map(move |to| (index, to)).chain(input)
+        })
     }
 }
 
