@@ -15,6 +15,8 @@ const MIN_HEIGHT_FOR_BOARD: f64 = 150.0;
 const MIN_MAP_HEIGHT: f64 = 90.0;
 /// A narrower picture never has its board beside the map.
 const MIN_WIDTH_FOR_SIDE_BY_SIDE: f64 = 640.0;
+/// From this width on, a map that needs height has its board beside it.
+const WIDE_PICTURE: f64 = 900.0;
 /// The smallest width of a board beside a topology.
 const MIN_SIDE_BOARD_WIDTH: f64 = 325.0;
 /// The smallest width of a board beside a ring, and its smallest height below one.
@@ -27,6 +29,8 @@ const CALLOUT_STRIP: f64 = 34.0;
 const CALLOUT_REACH: f64 = 0.16;
 /// How much lower the cost of a split must be to replace the previous one.
 const SWITCHING_COST: f64 = 1.5;
+/// A map that has lost this much detail no longer shows its nodes' states.
+const ILLEGIBLE_MAP: f64 = 6.0;
 
 /// The areas of the map and of the board.
 #[derive(Clone, Copy)]
@@ -38,6 +42,8 @@ struct Split {
 pub(crate) fn compose(snapshot: &Snapshot, options: &Options, bounds: Rect) -> Picture {
     let margin = if bounds.width < 600.0 { 6.0 } else { 12.0 };
     let area = bounds.trim(margin, 2.0, margin, 2.0);
+    let one_part = options.follows_subjects.then(|| part_with_subjects(snapshot, options, area)).flatten();
+    let options = one_part.as_ref().unwrap_or(options);
     let moved = (!snapshot.partitions.is_empty() && !options.blank_map && !is_board_only(snapshot, options))
         .then(|| {
             // The previous areas may be those of a map whose nodes had already moved.
@@ -63,6 +69,27 @@ pub(crate) fn compose(snapshot: &Snapshot, options: &Options, bounds: Rect) -> P
         board.y += CALLOUT_STRIP;
     }
     draw(snapshot, options, bounds, split, f64::MAX)
+}
+
+/// Returns options that hide the map or the board, if the other holds the subjects and the two do not fit together.
+fn part_with_subjects(snapshot: &Snapshot, options: &Options, area: Rect) -> Option<Options> {
+    let is_decided = options.hides_map || options.hides_board || options.blank_map;
+    let board = snapshot.scene.board.as_ref().filter(|_| !is_decided && !is_board_only(snapshot, options))?;
+    let split = choose_split(snapshot, options, area);
+    let is_map_legible = map::lost_detail(snapshot, split.map) < ILLEGIBLE_MAP;
+    // A board that lacks a little of its height hides only rows that are not subjects.
+    let is_board_legible = split.board.is_some_and(|it| it.height >= boards::needs(board).min_height * 0.8);
+    if is_map_legible && is_board_legible {
+        return None;
+    }
+    let mut trial = Painter::new(snapshot, &options.spotlight);
+    map::draw(&mut trial, options, &mut Picture { bounds: area, map_area: area, ..Picture::default() });
+    let is_on_map = |subject: &String| trial.anchors.iter().any(|(id, _)| id == subject);
+    let subjects = &options.spotlight.subjects;
+    let shows_map = subjects.first().is_none_or(is_on_map);
+    let needs_both = subjects.iter().any(|subject| is_on_map(subject) != shows_map);
+    let keeps_both = needs_both && if shows_map { is_map_legible } else { is_board_legible };
+    (!keeps_both).then(|| Options { hides_board: shows_map, hides_map: !shows_map, ..options.clone() })
 }
 
 fn is_board_only(snapshot: &Snapshot, options: &Options) -> bool {
@@ -172,14 +199,18 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
     let max_share = if options.stacks { 0.52 } else { 0.62 };
     let mut candidates: Vec<Split> =
         heights.iter().map(|height| below(area, height.min(area.height * max_share))).collect();
+    let prefers_beside = area.width >= WIDE_PICTURE && !options.blank_map && map::needs_height(snapshot);
     let max_height = match board {
+        _ if prefers_beside => area.height,
         Board::Ring(_) => area.height,
         Board::Versions(table) if table.over_time => area.height,
         Board::Inventory(_) => needs.roomy_height * 1.35,
         _ => needs.roomy_height * 1.6,
     };
-    if area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE && !options.stacks && !matches!(board, Board::Chain(_)) {
-        candidates.extend([0.6, 0.5, 0.42].map(|share| beside(area, share, max_height)));
+    let allows_beside = prefers_beside || (area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE && !options.stacks);
+    if allows_beside && !matches!(board, Board::Chain(_)) {
+        let shares = if prefers_beside { [0.44, 0.5, 0.58] } else { [0.6, 0.5, 0.42] };
+        candidates.extend(shares.map(|share| beside(area, share, max_height)));
     }
     let is_wide = matches!(
         board,
@@ -194,13 +225,15 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
         } else {
             map::lost_detail(snapshot, split.map)
         };
+        // A map that needs height wants most of the width too, so a board below it costs the most.
         // A table that fills less than half of a wide board is better off beside the map.
         let is_beside = board.x > area.x;
         map_cost
             + 2.0 * shortfall(needs.roomy_height, board.height)
             + 24.0 * shortfall(needs.min_height, board.height)
             + 6.0 * shortfall(needs.width, board.width)
-            + if is_beside && is_wide { 1.2 } else { 0.0 }
+            + if is_beside && is_wide && !prefers_beside { 1.2 } else { 0.0 }
+            + if prefers_beside { 10.0 * (board.width / area.width).min(0.8) } else { 0.0 }
             + if !is_wide && needs.width * 2.0 < board.width { 1.5 } else { 0.0 }
     };
     let previous = options.previous_areas.filter(|(map, board)| area.encloses(map.union(*board)));

@@ -5,7 +5,8 @@
 //! 3. **Crop** to what is left, and close up the empty space (`crop`).
 //! 4. **Strengthen** the rest: tints become solid, strokes get wider, and nothing is dimmed (`marks`).
 //!
-//! A map of plain nodes would be mostly empty without its text, so `nodes` draws it again with larger ones.
+//! A board that is too small to fill the card stands beside the map. A map of plain nodes would be mostly empty without its text, so
+//! `nodes` draws it again with larger ones.
 
 mod crop;
 mod keep;
@@ -34,7 +35,7 @@ const MARGIN: (f64, f64) = (28.0, 20.0);
 /// How much more one axis of a board may be enlarged than the other.
 const MAX_STRETCH: f64 = 2.4;
 /// A board with at most this many marks says too little alone. It stands beside the map, with this share of the width.
-const MAX_SMALL_BOARD_MARKS: usize = 4;
+const MAX_SMALL_BOARD_MARKS: usize = 5;
 const SMALL_BOARD_SHARE: f64 = 0.42;
 
 /// Returns the shapes of a thumbnail with these [`BOUNDS`]. Backdrops and rings may reach beyond them.
@@ -98,7 +99,7 @@ fn chooses_board(painter: &Painter<'_>, map: &Picture, board: &Picture, marks: &
         Some(first) if is_only_on_board(first) => true,
         _ if !has_plain_nodes(snapshot) => false,
         // Healthy nodes say little without their text, so a colorful board with a later subject takes precedence.
-        Some(_) => !has_fault && colors.len() > 3 && subjects.iter().any(is_only_on_board),
+        Some(_) => !has_fault && colors.len() > 2 && subjects.iter().any(is_only_on_board),
         None => colors.len() > if has_fault { 2 } else { 1 },
     }
 }

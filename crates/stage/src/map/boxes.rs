@@ -3,8 +3,8 @@
 use netsplit_sim::scene::{Note, StripeCell, Tone};
 use netsplit_sim::text;
 
-use super::density::Density;
 use super::place::{PlacedBox, PlacedStripes};
+use super::plan::Plan;
 use crate::geometry::{Rect, point, rect};
 use crate::metrics::{bold, regular};
 use crate::painter::{Align, Painter, tone_color};
@@ -27,8 +27,9 @@ pub(super) fn draw_frames(
     bright_nodes: &[u32],
 ) -> Vec<BoxPlace> {
     let mut places = Vec::new();
-    for &PlacedBox { group, area, header } in boxes {
-        let nodes = group.all_nodes();
+    for &PlacedBox { group, ref title, area, header } in boxes {
+        let mut nodes = group.all_nodes();
+        nodes.retain(|id| painter.snapshot.actor(*id).is_some());
         focus(painter, &nodes, bright_nodes);
         let corner = (header.height / 2.0).max(3.0);
         if has_failed(painter, &nodes) {
@@ -41,13 +42,7 @@ pub(super) fn draw_frames(
             painter.panel(area, corner, color.at(0.06), color.stroke(1.0).faded(0.6));
         }
         painter.anchor(&group.id, area);
-        places.push(BoxPlace {
-            id: group.id.clone(),
-            label: painter.translate(&group.label),
-            area,
-            header,
-            nodes,
-        });
+        places.push(BoxPlace { id: group.id.clone(), label: painter.translate(title), area, header, nodes });
     }
     places
 }
@@ -55,15 +50,15 @@ pub(super) fn draw_frames(
 pub(super) fn draw_titles(
     painter: &mut Painter<'_>,
     boxes: &[PlacedBox<'_>],
-    density: Density,
+    &Plan { density, flows_down, .. }: &Plan<'_>,
     bright_nodes: &[u32],
 ) {
-    for PlacedBox { group, header, .. } in boxes.iter().filter(|placed| placed.header.height > 0.0) {
+    for PlacedBox { group, title, header, .. } in boxes.iter().filter(|placed| placed.header.height > 0.0) {
         let nodes = group.all_nodes();
         focus(painter, &nodes, bright_nodes);
         let has_failed = has_failed(painter, &nodes);
         let room = header.trim(density.gap + 3.0, 0.0, density.gap, 0.0);
-        let (at, label) = (point(room.x, room.center().y + 1.5), painter.translate(&group.label));
+        let (at, label) = (point(room.x, room.center().y + 1.5), painter.translate(title));
         let font =
             bold(if density.shows_kinds() && bold(13.0).width(&label) <= room.width { 13.0 } else { 11.0 });
         let ink = if has_failed { Color::BAD } else { Color::INK };
@@ -72,9 +67,11 @@ pub(super) fn draw_titles(
         let note = if has_failed && group.note.tone != Tone::Bad { &failure } else { &group.note };
         let (x, color, text) =
             (title.right() + 7.0, tone_color(note.tone, Color::FAINT), painter.translate(&note.text));
+        // Lines that come from above pass between the title and the note.
+        let (start, align) = if flows_down { (room.right(), Align::Right) } else { (x, Align::Left) };
         painter.fitted(
-            point(x, at.y),
-            Align::Left,
+            point(start, at.y),
+            align,
             room.right() - x,
             regular((font.size - 1.0).max(11.0)),
             color,

@@ -8,6 +8,7 @@
 
 mod band;
 mod boxes;
+mod circle;
 mod density;
 mod lines;
 mod machines;
@@ -44,8 +45,16 @@ pub(crate) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
 
 /// Draws the lines and partitions between nodes that the caller has placed in `picture`, without their labels.
 pub(crate) fn draw_connections(painter: &mut Painter<'_>, picture: &mut Picture) {
+    picture.obstacles = crate::route::find_obstacles(painter, &picture.nodes);
     lines::draw(painter, picture, &[]);
     partition::draw(painter, &Options::default(), picture, picture.map_area);
+}
+
+/// Returns whether the map is best drawn about as high as it is wide, because it has a circle or a box of tiles.
+pub(crate) fn needs_height(snapshot: &Snapshot) -> bool {
+    let scene = &snapshot.scene;
+    let is_high = |group| plan::is_circle(snapshot, group) || plan::has_tiles(snapshot, group);
+    scene.machines.is_empty() && scene.stream.is_none() && scene.columns.iter().any(is_high)
 }
 
 /// Puts the nodes that the user has moved in their new places.
@@ -61,16 +70,22 @@ fn move_nodes(nodes: &mut [NodePlace], options: &Options, area: Rect) {
 
 /// Draws the map into `picture.map_area`, and records the positions of its parts in the picture.
 pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {
+    let scene = &painter.snapshot.scene;
+    if !scene.machines.is_empty() {
+        on_demand!(part::BOARD_MACHINES, machines::draw(painter, options, picture,));
+    } else if scene.stream.is_some() {
+        on_demand!(part::BOARD_STREAM, stream::draw(painter, options, picture,));
+    } else if scene.topology.is_some() {
+        on_demand!(part::BOARD_TOPOLOGY, topology::draw(painter, options, picture,));
+    } else {
+        draw_groups(painter, options, picture);
+    }
+    picture.segments = std::mem::take(&mut painter.segments);
+}
+
+/// Draws the usual map, whose nodes stand in columns and boxes.
+fn draw_groups(painter: &mut Painter<'_>, options: &Options, picture: &mut Picture) {
     let (snapshot, area) = (painter.snapshot, picture.map_area);
-    if !snapshot.scene.machines.is_empty() {
-        return on_demand!(part::BOARD_MACHINES, machines::draw(painter, options, picture,));
-    }
-    if snapshot.scene.stream.is_some() {
-        return on_demand!(part::BOARD_STREAM, stream::draw(painter, options, picture,));
-    }
-    if snapshot.scene.topology.is_some() {
-        return on_demand!(part::BOARD_TOPOLOGY, topology::draw(painter, options, picture,));
-    }
     let (band_area, body_area) = band::split(snapshot, area);
     let plan = plan::choose(snapshot, body_area);
     let mut layout = place::place(snapshot, &plan, body_area);
@@ -96,15 +111,13 @@ pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
         band.draw_backdrop(painter);
     }
     let outlines = outlines::draw(painter, &layout.nodes);
-    let lines = lines::draw(painter, picture, &bright_nodes);
     let cuts = partition::draw(painter, options, picture, area);
-    let mut strokes: Vec<_> = lines.iter().map(|line| line.route.points()).collect();
     painter.key_lines.extend(cuts.iter().map(|cut| cut.line));
-    strokes.extend(cuts.iter().map(|cut| cut.line.to_vec()));
+    let mut strokes: Vec<_> = cuts.iter().map(|cut| cut.line.to_vec()).collect();
     strokes.extend(outlines.iter().map(|(_, hull)| hull.clone()));
 
     let first_foreground_shape = painter.shapes.len();
-    boxes::draw_titles(painter, &layout.boxes, plan.density, &bright_nodes);
+    boxes::draw_titles(painter, &layout.boxes, &plan, &bright_nodes);
     for stripes in &layout.stripes {
         boxes::draw_stripes(painter, stripes, &layout.nodes);
     }
@@ -123,7 +136,13 @@ pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     }
     outlines::draw_labels(painter, &outlines, area);
     partition::draw_labels(painter, &cuts, picture, body_area);
+
+    let foreground = lines::lift_foreground(painter, picture, first_foreground_shape);
+    let lines = lines::draw(painter, picture, &bright_nodes);
+    let first_foreground_shape = painter.shapes.len();
+    painter.shapes.extend(foreground);
     lines::draw_labels(painter, &lines, area);
+    strokes.extend(lines.iter().map(|line| line.route.points()));
     let bodies: Vec<Rect> = layout.nodes.iter().map(|node| node.body).collect();
     painter.back_crossed_text(first_foreground_shape, &strokes, &bodies);
 }

@@ -7,7 +7,6 @@ use crate::boards::headers;
 use crate::geometry::Rect;
 use crate::painter::Painter;
 use crate::picture::{NodePlace, Picture};
-use crate::shape::Color;
 
 /// The most trays per phase, and the most squares, that a queue keeps.
 const MAX_TRAYS: usize = 3;

@@ -187,7 +187,9 @@ impl Mark {
             let dash = stroke.dash.map(|dash| dash.map(|length| (length * STROKE_SCALE * 0.7).round()));
             Stroke { paint: strengthen(stroke.paint), width, dash }
         });
-        Shape::new(figure, self.shape.fill.map(strengthen), stroke)
+        let is_hollow = self.kind == Kind::Cell && !is_dashed && !is_neutral(self.color());
+        let wash = is_hollow.then(|| self.color().at(0.18));
+        Shape::new(figure, self.shape.fill.map(strengthen).or(wash), stroke)
     }
 
     fn project(&self, projection: &Projection) -> Figure {

@@ -17,7 +17,7 @@ use crate::snapshot::{Actor, InFlight, Snapshot, Status};
 
 /// The map is drawn this much smaller than the card, so that its symbols come out large.
 const ZOOM: f64 = 2.8;
-const MAX_RADIUS: f64 = 17.0;
+const MAX_RADIUS: f64 = 21.0;
 const MIN_RADIUS_FOR_SYMBOL: f64 = 6.5;
 /// The size of a node outside the spotlight, relative to one in it.
 const BYSTANDER_SIZE: f64 = 0.7;
@@ -30,7 +30,7 @@ const MAX_DISTANCE: f64 = 70.0;
 /// A taller map is turned on its side.
 const MAX_TALLNESS: f64 = 1.3;
 /// A node's radius, relative to the side of its share of the area.
-const FILL: f64 = 0.29;
+const FILL: f64 = 0.28;
 /// The least distance between two centers, relative to the sum of the radii. It leaves room for an arrow.
 const SPACING: f64 = 1.5;
 const SPREADING_ROUNDS: u32 = 40;
@@ -159,12 +159,23 @@ fn place(snapshot: &Snapshot, nodes: &[(NodePlace, f64)], area: Rect) -> Vec<Nod
 
     for _ in 0..SPREADING_ROUNDS {
         for (a, b) in (0..nodes.len()).flat_map(|a| (0..a).map(move |b| (a, b))) {
-            let spacing = if side(&nodes[a].0) == side(&nodes[b].0) { SPACING } else { SPACING * 1.15 };
-            let shortfall = (nodes[a].1 + nodes[b].1) * radius * spacing - centers[a].distance(centers[b]);
-            // The slant lets a crowded row or column give way to the sides.
-            let slant = if centers[a].x + centers[a].y > centers[b].x + centers[b].y { 0.5 } else { -0.5 };
-            let away =
-                centers[b].direction(centers[a].offset(slant, slant * if a % 2 == 0 { 1.0 } else { -1.0 }));
+            let (from, to) = (centers[b], centers[a]);
+            let (distance, away) = match side(&nodes[a].0).zip(side(&nodes[b].0)) {
+                // A partition's line needs a free column.
+                Some((side_a, side_b)) if side_a != side_b => {
+                    let sign = if side_a > side_b { 1.0 } else { -1.0 };
+                    ((to.x - from.x) * sign, point(sign, 0.0))
+                }
+                // The slant lets a crowded row or column give way to the sides.
+                _ => {
+                    let slant = if to.x + to.y > from.x + from.y { 0.5 } else { -0.5 };
+                    (
+                        from.distance(to),
+                        from.direction(to.offset(slant, if a % 2 == 0 { slant } else { -slant })),
+                    )
+                }
+            };
+            let shortfall = (nodes[a].1 + nodes[b].1) * radius * SPACING - distance;
             for (index, sign) in [(a, 0.5), (b, -0.5)] {
                 let moved = centers[index].step(away, shortfall.max(0.0) * sign, 0.0);
                 centers[index] = area.grow(-radius * nodes[index].1).nearest(moved);
@@ -173,7 +184,7 @@ fn place(snapshot: &Snapshot, nodes: &[(NodePlace, f64)], area: Rect) -> Vec<Nod
     }
     let moved = |((node, size), center): (&(NodePlace, f64), Point)| {
         let body = Rect::around(center, radius * size * 2.0, radius * size * 2.0);
-        NodePlace { body, cell: body, ports: Ports::Direct, ..*node }
+        NodePlace { body, cell: body, ports: Ports::Any, ..*node }
     };
     nodes.iter().zip(centers).map(moved).collect()
 }

@@ -42,7 +42,7 @@ pub fn thumbnail_still(scenario: &Scenario) -> Result<Still, Problems> {
     Ok(still)
 }
 
-/// Returns the run at the goal of a lesson's decisive step, and the nodes that the step points out.
+/// Returns the run at the goal of a lesson's decisive step, and the step's subjects.
 ///
 /// Many lessons open with the same healthy cluster, and differ in what the learner does to it. The decisive step is
 /// therefore the last one that is solved with a fault or an action, or else the last one with a goal.
@@ -61,7 +61,9 @@ fn decisive_step(document: &Scenario) -> Option<(Experiment, Vec<String>)> {
     let goal = step.goal.as_ref()?;
     let (mut experiment, reached_at) = solve(experiment, goal, &goal.solution).ok()?;
     experiment.seek(step.evidence_time().map(|time| time.0).or(reached_at)?);
-    Some((experiment, step.look_at.clone()))
+    // A step can point only at nodes, although it may be about their data.
+    let board = (!step.look_at.is_empty()).then(|| "board".to_owned());
+    Some((experiment, step.look_at.iter().cloned().chain(board).collect()))
 }
 
 /// Reduces a design to one node per part, with an arrow for each connection. Its own picture has lines only between
@@ -82,7 +84,11 @@ fn outline_design(experiment: &Experiment, Still { snapshot, spotlight, messages
             .map(|it| it.id)
     };
     let nodes: Vec<Option<u32>> = (0..parts.len()).map(representative).collect();
-    snapshot.actors.retain(|actor| nodes.contains(&Some(actor.id)));
+    snapshot.actors.retain_mut(|actor| {
+        let part = nodes.iter().position(|node| *node == Some(actor.id));
+        actor.state.tone = part.map_or(Tone::Normal, tone);
+        part.is_some()
+    });
     for group in snapshot.scene.columns.iter_mut().flat_map(|column| &mut column.groups) {
         group.nodes.retain(|node| nodes.contains(&Some(*node)));
     }
