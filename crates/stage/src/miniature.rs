@@ -19,7 +19,7 @@ mod tests;
 use netsplit_sim::scene::{Board, Layout};
 
 use self::crop::Projection;
-use self::marks::Mark;
+use self::marks::{Kind, Mark};
 pub use self::simplify::simplify;
 use crate::geometry::{Rect, point};
 use crate::painter::Painter;
@@ -32,6 +32,7 @@ pub const BOUNDS: Rect = Rect { x: 0.0, y: 0.0, width: 560.0, height: 248.0 };
 
 /// The space that stays free at the card's edges.
 const MARGIN: (f64, f64) = (28.0, 20.0);
+const MAX_CELLS_PER_ROW: usize = 12;
 /// How much more one axis of a board may be enlarged than the other.
 const MAX_STRETCH: f64 = 2.4;
 /// A board with at most this many marks says too little alone. It stands beside the map, with this share of the width.
@@ -50,8 +51,13 @@ pub fn thumbnail(snapshot: &Snapshot, spotlight: &Spotlight, messages: &[InFligh
     let map = lay_out(map_size(snapshot), false);
     let room = BOUNDS.trim(MARGIN.0, MARGIN.1, MARGIN.0, MARGIN.1);
     let Some(board) = &snapshot.scene.board else { return simplify(draw_map(painter, &map, messages, room)) };
-    let picture = lay_out(board_size(board), true);
-    let marks = keep::of_board(board, &picture);
+    let mut layouts = board_sizes(board).iter().map(|size| {
+        let picture = lay_out(*size, true);
+        (keep::of_board(board, &picture), picture)
+    });
+    let simplest = layouts.next().unwrap_or_default();
+    let (marks, picture) =
+        layouts.rfind(|(marks, _)| longest_row(marks) <= MAX_CELLS_PER_ROW).unwrap_or(simplest);
     if !chooses_board(painter, &map, &picture, &marks) {
         return simplify(draw_map(painter, &map, messages, room));
     }
@@ -126,16 +132,24 @@ fn map_size(snapshot: &Snapshot) -> (f64, f64) {
     if snapshot.ring_overlay().is_some() { (300.0, 215.0) } else { (760.0, 340.0) }
 }
 
-/// Returns a size at which a board is simple. For example, a narrow log merges its entries into about a dozen cells.
-fn board_size(board: &Board) -> (f64, f64) {
+/// Returns the sizes at which a board is simple, narrowest first. The narrower a log is, the more entries it merges.
+fn board_sizes(board: &Board) -> &'static [(f64, f64)] {
     match board {
-        Board::Logs(tracks) if tracks.graphs.is_empty() && tracks.lanes == 0 => (215.0, 185.0),
-        Board::Placement(_) => (420.0, 180.0),
-        Board::Queue(_) => (310.0, 160.0),
-        Board::Ring(_) => (440.0, 200.0),
-        Board::Transactions(_) => (620.0, 330.0),
-        _ => (420.0, 230.0),
+        Board::Logs(tracks) if tracks.graphs.is_empty() && tracks.lanes == 0 => {
+            &[(215.0, 185.0), (300.0, 185.0), (400.0, 185.0)]
+        }
+        Board::Placement(_) => &[(420.0, 180.0)],
+        Board::Queue(_) => &[(310.0, 160.0)],
+        Board::Ring(_) => &[(440.0, 200.0)],
+        Board::Transactions(_) => &[(620.0, 330.0)],
+        _ => &[(420.0, 230.0)],
     }
+}
+
+/// Returns the largest number of cells that are side by side.
+fn longest_row(marks: &[Mark]) -> usize {
+    let tops = || marks.iter().filter(|mark| mark.kind == Kind::Cell).map(|cell| cell.bounds.y);
+    tops().map(|top| tops().filter(|other| *other == top).count()).max().unwrap_or(0)
 }
 
 /// Returns a copy that needs no room for labels, and whose queue is short.

@@ -7,8 +7,9 @@ use crate::shape::{Color, Figure, Paint, Shape, Stroke};
 
 /// A larger figure is not a symbol.
 const MAX_SYMBOL_SIZE: f64 = 16.0;
-/// A fill with less opacity is a backdrop, unless it has a strong outline.
+/// The least opacity of a tint inside an outline, and of a cell without one. Fainter fills are shades.
 const MIN_TINT: f64 = 0.095;
+const MIN_PALE_CELL: f64 = 0.11;
 /// The width of a stroke in the thumbnail, per pixel of its width on the stage, and the limits of the result.
 const STROKE_SCALE: f64 = 3.6;
 const STROKE_WIDTHS: (f64, f64) = (3.0, 9.0);
@@ -102,7 +103,7 @@ fn classify(shape: &Shape, bounds: Rect) -> Option<Kind> {
         Figure::Rects(_, radius) if radius * 2.0 >= size - 0.1 => {
             (shape.fill.is_some() || !is_small).then_some(Kind::Symbol)
         }
-        Figure::Rects(..) if stroke.is_none() && fill.is_some_and(|fill| fill.opacity < 0.15) => {
+        Figure::Rects(..) if stroke.is_none() && fill.is_some_and(|fill| fill.opacity < MIN_PALE_CELL) => {
             Some(Kind::Backdrop)
         }
         Figure::Rects(..) => Some(Kind::Cell),
