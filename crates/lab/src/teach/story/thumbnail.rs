@@ -1,6 +1,6 @@
 //! Chooses the moment that the thumbnail of a story, a lesson or any other scenario shows.
 
-use netsplit_scenario::lesson::Step;
+use netsplit_scenario::lesson::{Lesson, Step};
 use netsplit_scenario::{Problems, Scenario};
 use netsplit_sim::scene::{Flow, Tone};
 use netsplit_stage::Status;
@@ -42,12 +42,26 @@ pub fn thumbnail_still(scenario: &Scenario) -> Result<Still, Problems> {
     Ok(still)
 }
 
-/// Returns the run at the goal of a lesson's decisive step, and the step's subjects.
-///
-/// Many lessons open with the same healthy cluster, and differ in what the learner does to it. The decisive step is
-/// therefore the last one that is solved with a fault or an action, or else the last one with a goal.
+/// Returns the run at a lesson's decisive step, and the step's subjects.
 fn decisive_step(document: &Scenario) -> Option<(Experiment, Vec<String>)> {
     let lesson = from_scenario(document)?;
+    let (step, experiment) =
+        opening_incident(document, &lesson).or_else(|| last_intervention(document, &lesson))?;
+    // A step can point only at nodes, although it may be about their data.
+    let board = (!step.look_at.is_empty()).then(|| "board".to_owned());
+    Some((experiment, step.look_at.iter().cloned().chain(board).collect()))
+}
+
+/// Returns the first step and its opening, if a fault has occurred by then.
+fn opening_incident<'a>(document: &Scenario, lesson: &'a Lesson) -> Option<(&'a Step, Experiment)> {
+    let step = lesson.steps.first()?;
+    let is_incident = step.run.is_empty() && document.faults.iter().any(|fault| Some(fault.at) < step.at);
+    is_incident.then(|| Some((step, open_step(document, lesson, 0)?)))?
+}
+
+/// Returns the last step that is solved with a fault or an action, or else the last one with a goal, and the run at that
+/// goal. Many lessons open with the same healthy cluster, and differ in what the learner does to it.
+fn last_intervention<'a>(document: &Scenario, lesson: &'a Lesson) -> Option<(&'a Step, Experiment)> {
     let intervenes = |step: &Step| {
         step.goal
             .as_ref()
@@ -55,15 +69,18 @@ fn decisive_step(document: &Scenario) -> Option<(Experiment, Vec<String>)> {
     };
     let steps = || lesson.steps.iter();
     let index = steps().rposition(intervenes).or_else(|| steps().rposition(|step| step.goal.is_some()))?;
-    let (step, mut experiment) =
-        (&lesson.steps[index], Experiment::open(&scenario_at_step(document, &lesson, index)?).ok()?);
-    experiment.seek_to_opening();
+    let step = &lesson.steps[index];
     let goal = step.goal.as_ref()?;
-    let (mut experiment, reached_at) = solve(experiment, goal, &goal.solution).ok()?;
+    let (mut experiment, reached_at) =
+        solve(open_step(document, lesson, index)?, goal, &goal.solution).ok()?;
     experiment.seek(step.evidence_time().map(|time| time.0).or(reached_at)?);
-    // A step can point only at nodes, although it may be about their data.
-    let board = (!step.look_at.is_empty()).then(|| "board".to_owned());
-    Some((experiment, step.look_at.iter().cloned().chain(board).collect()))
+    Some((step, experiment))
+}
+
+fn open_step(document: &Scenario, lesson: &Lesson, index: usize) -> Option<Experiment> {
+    let mut experiment = Experiment::open(&scenario_at_step(document, lesson, index)?).ok()?;
+    experiment.seek_to_opening();
+    Some(experiment)
 }
 
 /// Reduces a design to one node per part, with an arrow for each connection. Its own picture has lines only between
