@@ -12,7 +12,7 @@
 //! | `boards` | Draws each kind of board |
 //! | `callout` | Finds a free place for the spotlight's callout |
 //! | [`drawing`] | Builds shapes for diagrams and charts that are laid out elsewhere |
-//! | [`miniature`] | Simplifies shapes for a thumbnail |
+//! | [`miniature`] | Crops a picture to a thumbnail |
 //! | `painter` | Collects shapes, and remembers which areas are taken |
 //!
 //! A small screen gets a simpler drawing, not a scaled one: text is never smaller than 11 px. Text that does

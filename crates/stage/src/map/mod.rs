@@ -152,3 +152,10 @@ fn draw_groups(painter: &mut Painter<'_>, options: &Options, picture: &mut Pictu
     let bodies: Vec<Rect> = layout.nodes.iter().map(|node| node.body).collect();
     painter.back_crossed_text(first_foreground_shape, &strokes, &bodies);
 }
+
+/// Draws the lines and partitions between nodes that the caller has placed in `picture`, without their labels.
+pub(crate) fn draw_connections(painter: &mut Painter<'_>, picture: &mut Picture) {
+    picture.obstacles = crate::route::find_obstacles(painter, &picture.nodes);
+    lines::draw(painter, picture, &[]);
+    partition::draw(painter, &Options::default(), picture, picture.map_area);
+}

@@ -4,7 +4,7 @@ use netsplit_scenario::{Moment, Problems, Scenario};
 use netsplit_stage::{Figure, InFlight, Options, Picture, Snapshot, Spotlight};
 
 use super::moments::MomentSearch;
-use crate::present::export::{card, poster};
+use crate::present::export::poster;
 use crate::run::experiment::Experiment;
 
 const EVENT_BUDGET: u64 = 1 << 20;
@@ -55,6 +55,12 @@ pub fn stills(scenario: &Scenario) -> Result<Vec<Still>, Problems> {
 /// # Errors
 /// Returns all validation problems if the scenario is invalid.
 pub fn representative_still(scenario: &Scenario) -> Result<Still, Problems> {
+    let (experiment, moment) = representative_run(scenario)?;
+    Ok(Still::new(&experiment, moment))
+}
+
+/// Returns the run at the time of the [`representative_still`], and the index of the decisive moment.
+pub(super) fn representative_run(scenario: &Scenario) -> Result<(Experiment, Option<usize>), Problems> {
     let decisive = moment_times(scenario)?.into_iter().find(|(index, _)| scenario.spotlight(*index).decisive);
     let time = match decisive {
         Some((_, time)) => time,
@@ -62,17 +68,7 @@ pub fn representative_still(scenario: &Scenario) -> Result<Still, Problems> {
     };
     let mut experiment = open(scenario)?;
     while !experiment.advance(time, EVENT_BUDGET).done {}
-    Ok(Still::new(&experiment, decisive.map(|(index, _)| index)))
-}
-
-/// Returns a scenario's thumbnail as an SVG `<symbol>` with the given id, on a line of its own.
-///
-/// # Errors
-/// Returns all validation problems if the scenario is invalid.
-pub fn thumbnail_symbol(id: &str, scenario: &Scenario) -> Result<String, Problems> {
-    let still = representative_still(scenario)?;
-    let thumbnail = card::thumbnail(&still.snapshot, &still.messages);
-    Ok(format!("<symbol id=\"{id}\" viewBox=\"0 0 {} {}\">{thumbnail}</symbol>\n", card::WIDTH, card::HEIGHT))
+    Ok((experiment, decisive.map(|(index, _)| index)))
 }
 
 fn open(scenario: &Scenario) -> Result<Experiment, Problems> {
