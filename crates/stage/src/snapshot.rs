@@ -167,6 +167,8 @@ pub struct Actor {
     pub size: Option<u8>,
     /// That quantity, such as "30%".
     pub quantity: String,
+    /// The number of requests in its queue.
+    pub queued: u64,
 }
 
 impl Actor {
@@ -197,6 +199,7 @@ impl Actor {
             chips: Vec::new(),
             size: None,
             quantity: String::new(),
+            queued: 0,
         }
     }
 

@@ -293,6 +293,23 @@ mechanism-failed-retries = { $count } { $count ->
    *[other] Wiederholungen
  } gescheitert
 mechanism-blocked = { $count } vom Circuit Breaker gestoppt
+mechanism-page-views = Seitenaufrufe, letzte Sekunde
+mechanism-orders = Bestellungen, letzte Sekunde
+mechanism-fast = { $count } innerhalb von { $target }
+mechanism-slow = { $count } langsamer
+mechanism-queued-now = { $count } noch in der Queue
+mechanism-multiplied = Eine gescheiterte Anfrage löste { $count } Aufrufe aus
+mechanism-first-attempts =
+    { $count ->
+        [one] { $count } erster Versuch
+       *[other] { $count } erste Versuche
+    }
+mechanism-caller-retries =
+    { $count ->
+        [one] { $count } Wiederholung des Aufrufers
+       *[other] { $count } Wiederholungen des Aufrufers
+    }
+mechanism-upstream-retries = { $count } durch Wiederholungen einer vorgelagerten Schicht
 mechanism-charges = Abbuchungen bisher
 mechanism-charged = { $count } ausgeführt, keine doppelt
 mechanism-charged-other = { $count } weitere

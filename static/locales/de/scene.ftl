@@ -38,6 +38,42 @@ scene-scale-entries = { $count ->
     [one] eine Zelle entspricht einem Eintrag
    *[other] eine Zelle entspricht { $count } Einträgen
 }
+scene-log-entries =
+    { $count ->
+        [one] { $count } Eintrag
+       *[other] { $count } Einträge
+    }
+scene-log-read = lies { $key }
+scene-log-members = Mitglieder
+scene-log-range = { $first } bis { $last }
+scene-log-agreed = { $terms ->
+    [single] alle aus { $term } und auf jedem Server gleich
+    [several] bis { $term } und auf jedem Server gleich
+   *[none] überall gleich
+}
+scene-log-copies = Kopien
+scene-log-rival-copies = { $most } zu { $others }
+scene-log-too-few-copies = { $copies }, nötig: { $needed }
+scene-latency = Latenz
+scene-latency-subtitle = { $count ->
+    [0] noch ist keine Anfrage fertig
+    [one] der bisher einzigen Anfrage
+   *[other] der letzten { $count } Anfragen
+}
+scene-latency-oldest = Älteste offene
+    .period = { "" }
+scene-latency-so-far = bisher { $time }
+scene-latency-hedged = bisher { $time }, nach { $delay } erneut gesendet
+scene-latency-requests = Fertige Anfragen
+    .instant = Eine Anfrage war { $place } fertig.
+scene-latency-row-median = Median
+    .period = Der Median der Latenz ist { $what }.
+scene-latency-row-p99 = 99. Perzentil
+    .period = Das 99. Perzentil ist { $what }.
+scene-latency-legend-finished = Zeit bis zur Antwort
+    .spoken = { "" }
+scene-latency-legend-waiting = Wartet noch
+scene-latency-legend-hedged = Wartet auf eine von zwei Kopien
 scene-more = { $count } weitere ausgeblendet
 scene-session-cut-off = abgeschnitten
 scene-live-replicas = Aktive Replikate

@@ -25,6 +25,7 @@ speech-entries = { $count ->
    *[other] die Einträge { $first } bis { $last }
 }
 speech-position = Position { $number }
+speech-latest-entries = { $who } hat zuletzt { $what } gespeichert.
 speech-keys = { $state ->
     [missing] { $who } hält { $place } nicht.
     [lost] { $who } kann { $place } nicht bedienen.

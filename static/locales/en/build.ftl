@@ -293,6 +293,23 @@ mechanism-failed-retries = { $count } { $count ->
    *[other] retries
  } failed
 mechanism-blocked = { $count } stopped by a breaker
+mechanism-page-views = Page views, last second
+mechanism-orders = Orders, last second
+mechanism-fast = { $count } within { $target }
+mechanism-slow = { $count } slower
+mechanism-queued-now = { $count } still queued
+mechanism-multiplied = One failed request caused { $count } calls
+mechanism-first-attempts =
+    { $count ->
+        [one] { $count } first attempt
+       *[other] { $count } first attempts
+    }
+mechanism-caller-retries =
+    { $count ->
+        [one] { $count } retry by the caller
+       *[other] { $count } retries by the caller
+    }
+mechanism-upstream-retries = { $count } because an earlier layer also retried
 mechanism-charges = Charges so far
 mechanism-charged = { $count } made, none twice
 mechanism-charged-other = { $count } { $count ->

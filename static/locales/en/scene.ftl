@@ -39,6 +39,43 @@ scene-scale-entries =
         [one] one cell is one entry
        *[other] one cell is { $count } entries
     }
+scene-log-entries =
+    { $count ->
+        [one] { $count } entry
+       *[other] { $count } entries
+    }
+scene-log-read = read { $key }
+scene-log-members = members
+scene-log-range = { $first } to { $last }
+# $term is a text such as “term 1” or “epoch 2”.
+scene-log-agreed = { $terms ->
+    [single] all from { $term }, and the same on every server
+    [several] up to { $term }, and the same on every server
+   *[none] the same everywhere
+}
+scene-log-copies = Copies
+scene-log-rival-copies = { $most } vs. { $others }
+scene-log-too-few-copies = { $copies }, needs { $needed }
+scene-latency = Latency
+scene-latency-subtitle = { $count ->
+    [0] no request has finished yet
+    [one] of the only request so far
+   *[other] of the last { $count } requests
+}
+scene-latency-oldest = Oldest open request
+    .period = { "" }
+scene-latency-so-far = { $time } so far
+scene-latency-hedged = { $time } so far, sent again after { $delay }
+scene-latency-requests = Finished requests
+    .instant = A request has finished { $place }.
+scene-latency-row-median = Median
+    .period = The median latency is { $what }.
+scene-latency-row-p99 = 99th percentile
+    .period = The 99th percentile is { $what }.
+scene-latency-legend-finished = Time until the response
+    .spoken = { "" }
+scene-latency-legend-waiting = Still waiting
+scene-latency-legend-hedged = Waiting for either of two copies
 scene-more = { $count } more not shown
 scene-session-cut-off = cut off
 scene-live-replicas = Live replicas

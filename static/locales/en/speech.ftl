@@ -38,6 +38,7 @@ speech-entries = { $count ->
    *[other] entries { $first } to { $last }
 }
 speech-position = position { $number }
+speech-latest-entries = { $who } has most recently stored { $what }.
 speech-keys = { $state ->
     [missing] { $who } does not hold { $place }.
     [lost] { $who } cannot serve { $place }.

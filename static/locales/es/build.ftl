@@ -314,6 +314,23 @@ mechanism-failed-retries = { $count } { $count ->
    *[other] reintentos fallidos
  }
 mechanism-blocked = { $count } sin enviar por el circuit breaker
+mechanism-page-views = Visitas, último segundo
+mechanism-orders = Pedidos, último segundo
+mechanism-fast = { $count } en { $target } o menos
+mechanism-slow = { $count } con más demora
+mechanism-queued-now = { $count } aún en cola
+mechanism-multiplied = Una petición fallida causó { $count } llamadas
+mechanism-first-attempts =
+    { $count ->
+        [one] { $count } primer intento
+       *[other] { $count } primeros intentos
+    }
+mechanism-caller-retries =
+    { $count ->
+        [one] { $count } reintento de quien llama
+       *[other] { $count } reintentos de quien llama
+    }
+mechanism-upstream-retries = { $count } por reintentos de una capa anterior
 mechanism-charges = Cobros hasta ahora
 mechanism-charged = { $count } en total, ninguno duplicado
 mechanism-charged-other = { $count } más

@@ -38,6 +38,42 @@ scene-scale-entries = { $count ->
     [one] cada celda es una entrada
    *[other] cada celda representa { $count } entradas
 }
+scene-log-entries =
+    { $count ->
+        [one] { $count } entrada
+       *[other] { $count } entradas
+    }
+scene-log-read = leer { $key }
+scene-log-members = miembros
+scene-log-range = { $first } a { $last }
+scene-log-agreed = { $terms ->
+    [single] solo { $term }, igual en todos los servidores
+    [several] hasta { $term }, igual en todos los servidores
+   *[none] igual en todas partes
+}
+scene-log-copies = Copias
+scene-log-rival-copies = { $most } contra { $others }
+scene-log-too-few-copies = { $copies }, necesita { $needed }
+scene-latency = Latencia
+scene-latency-subtitle = { $count ->
+    [0] aún no ha terminado ninguna petición
+    [one] de la única petición hasta ahora
+   *[other] de las últimas { $count } peticiones
+}
+scene-latency-oldest = Abierta más antigua
+    .period = { "" }
+scene-latency-so-far = lleva { $time }
+scene-latency-hedged = lleva { $time }, reenviada tras { $delay }
+scene-latency-requests = Terminadas
+    .instant = Una petición terminó { $place }.
+scene-latency-row-median = Mediana
+    .period = La latencia mediana es { $what }.
+scene-latency-row-p99 = Percentil 99
+    .period = El percentil 99 es { $what }.
+scene-latency-legend-finished = Tiempo hasta la respuesta
+    .spoken = { "" }
+scene-latency-legend-waiting = Sigue esperando
+scene-latency-legend-hedged = Espera una de las dos copias
 scene-more = { $count } más sin mostrar
 scene-session-cut-off = aislada
 scene-live-replicas = Réplicas activas

@@ -25,6 +25,7 @@ speech-entries = { $count ->
    *[other] las entradas { $first } a { $last }
 }
 speech-position = la posición { $number }
+speech-latest-entries = { $who } ha guardado por último { $what }.
 speech-keys = { $state ->
     [missing] { $who } no tiene { $place }.
     [lost] { $who } no puede servir { $place }.

@@ -14,6 +14,7 @@
 //! | Sharding and anti-entropy | [`hashing`], [`keyhash`], [`placement`], [`maglev`], [`shard_map`], [`merkle`] |
 //! | Time | [`truetime`], [`deadlines`], [`stability`], [`rate`] |
 //! | Textbook algorithms over reliable links | [`process`] |
+//! | Boards | [`log_board`], [`latency_board`] |
 //! | Collections | [`chunked`], [`slab`]; ordered maps and sets are in [`netsplit_sim::small`] |
 //!
 //! # Writing a system
@@ -248,6 +249,8 @@ pub mod fault_model;
 pub mod hashing;
 pub mod host;
 pub mod keyhash;
+pub mod latency_board;
+pub mod log_board;
 pub mod maglev;
 pub mod merkle;
 pub mod names;

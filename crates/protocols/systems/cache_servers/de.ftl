@@ -117,5 +117,21 @@ scene-cache-scheme =
         [jump] Jump-Hashing
     }, { $visible } von { $total } Schlüsseln
 scene-cache-overloaded = { $queries } warten
+scene-cache-queue-board = Wohin die Misses gehen
+scene-cache-capacity = die Datenbank schafft { $rate } Abfragen pro Sekunde
+scene-cache-recent-reads = Lesen, letzte Sekunde
+scene-cache-misses =
+    { $count ->
+        [one] { $count } Miss
+       *[other] { $count } Misses
+    }
+scene-cache-wait = { $count } warten, Wartezeit { $time }
+scene-cache-queue-scale =
+    { $count ->
+        [one] ein Quadrat ist eine Anfrage
+       *[other] ein Quadrat sind { $count } Anfragen
+    }
+scene-cache-legend-hit = Treffer
+scene-cache-legend-too-late = Zu weit hinten für den Timeout von { $time }
 scene-cache-refilled = neu
 scene-cache-new = neu dabei, { $rate } Lesezugriffe/s

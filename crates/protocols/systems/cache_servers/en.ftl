@@ -116,5 +116,21 @@ scene-cache-scheme =
         [jump] jump hashing
     }, { $visible } of { $total } keys
 scene-cache-overloaded = { $queries } queued
+scene-cache-queue-board = Where the misses go
+scene-cache-capacity = the database can answer { $rate } queries per second
+scene-cache-recent-reads = Reads, last second
+scene-cache-misses =
+    { $count ->
+        [one] { $count } miss
+       *[other] { $count } misses
+    }
+scene-cache-wait = { $count } queued, a wait of { $time }
+scene-cache-queue-scale =
+    { $count ->
+        [one] one square is one request
+       *[other] one square is { $count } requests
+    }
+scene-cache-legend-hit = Hit
+scene-cache-legend-too-late = Too far back for the timeout of { $time }
 scene-cache-refilled = new
 scene-cache-new = newly added, { $rate } reads/s

@@ -120,5 +120,21 @@ scene-cache-scheme =
         [jump] hashing jump
     }, { $visible } de { $total } claves
 scene-cache-overloaded = { $queries } en cola
+scene-cache-queue-board = Adónde van los fallos de caché
+scene-cache-capacity = la base de datos puede responder { $rate } consultas por segundo
+scene-cache-recent-reads = Lecturas, último segundo
+scene-cache-misses =
+    { $count ->
+        [one] { $count } fallo
+       *[other] { $count } fallos
+    }
+scene-cache-wait = { $count } en cola, espera de { $time }
+scene-cache-queue-scale =
+    { $count ->
+        [one] un cuadrado es una petición
+       *[other] un cuadrado son { $count } peticiones
+    }
+scene-cache-legend-hit = Acierto
+scene-cache-legend-too-late = Demasiado atrás para el timeout de { $time }
 scene-cache-refilled = nueva
 scene-cache-new = recién añadido, { $rate } lecturas/s

@@ -118,6 +118,7 @@ scene-crdt-title-register = Das Register auf jedem Replikat
 scene-crdt-title-set = Die Menge auf jedem Replikat
 scene-crdt-title-text = Der Text auf jedem Replikat
 scene-crdt-over-time = im Zeitverlauf
+scene-crdt-letter-ids = jeder Buchstabe hat eine ID (sein Replikat und einen logischen Zeitstempel)
 scene-crdt-keys = { $shown } von { $total } Schlüsseln
 scene-crdt-edited = { $time }: geändert
     .version = Nach der Änderung bei { $time } hat { $who } { $what }.

@@ -113,6 +113,7 @@ scene-crdt-title-register = The register at each replica
 scene-crdt-title-set = The set at each replica
 scene-crdt-title-text = The text at each replica
 scene-crdt-over-time = over time
+scene-crdt-letter-ids = each letter has an ID (its replica and a logical timestamp)
 scene-crdt-keys = { $shown } of { $total } keys
 scene-crdt-edited = { $time }: edited
     .version = After the edit at { $time }, { $who } has { $what }.

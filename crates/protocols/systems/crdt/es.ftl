@@ -118,6 +118,7 @@ scene-crdt-title-register = El registro en cada réplica
 scene-crdt-title-set = El conjunto en cada réplica
 scene-crdt-title-text = El texto en cada réplica
 scene-crdt-over-time = a lo largo del tiempo
+scene-crdt-letter-ids = cada letra tiene un ID (su réplica y una marca de tiempo lógica)
 scene-crdt-keys = { $shown } de { $total } claves
 scene-crdt-edited = { $time }: editado
     .version = Tras la edición a los { $time }, { $who } tiene { $what }.

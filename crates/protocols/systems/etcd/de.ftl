@@ -135,6 +135,11 @@ scene-etcd-scale =
         [one] eine Zelle ist eine Revision
        *[other] eine Zelle sind { $count } Revisionen
     }
+scene-etcd-revisions =
+    { $count ->
+        [one] { $count } Revision
+       *[other] { $count } Revisionen
+    }
 scene-etcd-offline = offline
 scene-etcd-current = Revision { $revision }
     .marker = Die aktuelle Revision ist { $revision }.

@@ -127,6 +127,11 @@ scene-etcd-scale =
         [one] one cell is one revision
        *[other] one cell is { $count } revisions
     }
+scene-etcd-revisions =
+    { $count ->
+        [one] { $count } revision
+       *[other] { $count } revisions
+    }
 scene-etcd-offline = offline
 scene-etcd-current = Revision { $revision }
     .marker = The current revision is { $revision }.

@@ -135,6 +135,11 @@ scene-etcd-scale =
         [one] una celda es una revisión
        *[other] una celda son { $count } revisiones
     }
+scene-etcd-revisions =
+    { $count ->
+        [one] { $count } revisión
+       *[other] { $count } revisiones
+    }
 scene-etcd-offline = fuera de servicio
 scene-etcd-current = Revisión { $revision }
     .marker = La revisión actual es { $revision }.

@@ -292,7 +292,7 @@ scene-mongodb-dirty-read = Dirty Read: { $key } = { $value }
 scene-mongodb-primaries = Primaries
 scene-mongodb-uncommitted = Ohne Mehrheit
 scene-mongodb-oplogs = Das Oplog jedes Mitglieds
-    .number = Term { $number }
+scene-mongodb-in-term = Term { $term }
 scene-mongodb-commit-point = Commit-Punkt
 scene-mongodb-dropped = nicht mehr im Oplog
 scene-mongodb-diverged = abgezweigt

@@ -278,7 +278,7 @@ scene-mongodb-dirty-read = dirty read: { $key } = { $value }
 scene-mongodb-primaries = Primaries
 scene-mongodb-uncommitted = Not on a majority
 scene-mongodb-oplogs = Each member's oplog
-    .number = term { $number }
+scene-mongodb-in-term = term { $term }
 scene-mongodb-commit-point = Majority commit point
 scene-mongodb-dropped = no longer in the oplog
 scene-mongodb-diverged = diverged

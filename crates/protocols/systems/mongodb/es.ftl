@@ -295,7 +295,7 @@ scene-mongodb-dirty-read = lectura sucia: { $key } = { $value }
 scene-mongodb-primaries = Primarios
 scene-mongodb-uncommitted = Sin mayoría
 scene-mongodb-oplogs = El oplog de cada miembro
-    .number = mandato { $number }
+scene-mongodb-in-term = mandato { $term }
 scene-mongodb-commit-point = Punto de commit
 scene-mongodb-dropped = ya no está en el oplog
 scene-mongodb-diverged = divergente

@@ -41,7 +41,11 @@ scene-multi-paxos-scale =
     }
 scene-multi-paxos-slot = Slot
     .leader = { $who } tritt als Leader auf.
-scene-multi-paxos-read = lies { $key }
+scene-multi-paxos-slots =
+    { $count ->
+        [one] { $count } Slot
+       *[other] { $count } Slots
+    }
 scene-multi-paxos-missing =
     { $count ->
         [one] { $count } Slot fehlt
@@ -54,8 +58,7 @@ scene-multi-paxos-decided = Commit-Punkt
 scene-multi-paxos-legend-chosen = Als gewählt bekannt
 scene-multi-paxos-legend-accepted = Akzeptiert, Ausgang unbekannt
 scene-multi-paxos-legend-empty = Leerer Slot
-scene-multi-paxos-in-ballot = { $value } ({ $ballot })
-scene-multi-paxos-subtitle = Ballots (Runde.Server) in Klammern
-    .spoken = auf einen akzeptierten Wert folgen Runde und Server seines Ballots
+scene-multi-paxos-in-ballot = Ballot { $ballot }
+scene-multi-paxos-subtitle = ein als gewählt bekannter Wert zeigt seinen ersten Ballot
 scene-multi-paxos-was-leader = hat diesen Wert als Leader vorgeschlagen
 scene-multi-paxos-proposes-again = muss den Wert von { $node } erneut vorschlagen, da er gewählt sein könnte

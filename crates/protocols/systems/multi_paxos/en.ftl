@@ -41,7 +41,11 @@ scene-multi-paxos-scale =
     }
 scene-multi-paxos-slot = Slot
     .leader = { $who } acts as the leader.
-scene-multi-paxos-read = read { $key }
+scene-multi-paxos-slots =
+    { $count ->
+        [one] { $count } slot
+       *[other] { $count } slots
+    }
 scene-multi-paxos-missing =
     { $count ->
         [one] { $count } slot missing
@@ -54,8 +58,7 @@ scene-multi-paxos-decided = Commit point
 scene-multi-paxos-legend-chosen = Known to be chosen
 scene-multi-paxos-legend-accepted = Accepted, outcome unknown
 scene-multi-paxos-legend-empty = Empty slot
-scene-multi-paxos-in-ballot = { $value } ({ $ballot })
-scene-multi-paxos-subtitle = ballots (round.server) in parentheses
-    .spoken = an accepted value is followed by its ballot's round and server
+scene-multi-paxos-in-ballot = ballot { $ballot }
+scene-multi-paxos-subtitle = a value that is known to be chosen shows its first ballot
 scene-multi-paxos-was-leader = was the leader that proposed this value
 scene-multi-paxos-proposes-again = must propose { $node }’s value again, because it may have been chosen

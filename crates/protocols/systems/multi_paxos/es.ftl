@@ -41,7 +41,11 @@ scene-multi-paxos-scale =
     }
 scene-multi-paxos-slot = Slot
     .leader = { $who } actúa como líder.
-scene-multi-paxos-read = leer { $key }
+scene-multi-paxos-slots =
+    { $count ->
+        [one] { $count } slot
+       *[other] { $count } slots
+    }
 scene-multi-paxos-missing =
     { $count ->
         [one] falta { $count } slot
@@ -54,8 +58,7 @@ scene-multi-paxos-decided = Punto de commit
 scene-multi-paxos-legend-chosen = Se sabe elegido
 scene-multi-paxos-legend-accepted = Aceptado, resultado desconocido
 scene-multi-paxos-legend-empty = Slot vacío
-scene-multi-paxos-in-ballot = { $value } ({ $ballot })
-scene-multi-paxos-subtitle = ballots (ronda.servidor) entre paréntesis
-    .spoken = a cada valor aceptado le siguen la ronda y el servidor de su votación
+scene-multi-paxos-in-ballot = ballot { $ballot }
+scene-multi-paxos-subtitle = un valor que se sabe elegido muestra su primer ballot
 scene-multi-paxos-was-leader = era el líder que propuso este valor
 scene-multi-paxos-proposes-again = debe reproponer el valor de { $node }, porque pudo ser elegido

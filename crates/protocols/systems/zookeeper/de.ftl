@@ -179,9 +179,15 @@ scene-zk-logs = Transaktionslogs
     .leader = { $who } tritt als Leader auf.
 scene-zk-scale =
     { $count ->
-        [one] eine Zelle ist eine Transaktion, gefärbt nach Epoche
+        [one] eine Zelle ist eine Transaktion
        *[other] eine Zelle sind { $count } Transaktionen
     }
+scene-zk-transactions =
+    { $count ->
+        [one] { $count } Transaktion
+       *[other] { $count } Transaktionen
+    }
+scene-zk-in-epoch = Epoche { $epoch }
 scene-zk-proposed = Nur vorgeschlagen
 scene-zk-in-snapshot = Im Snapshot
 scene-zk-legend-discarded = Verworfen

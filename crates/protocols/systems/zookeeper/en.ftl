@@ -173,9 +173,15 @@ scene-zk-logs = Transaction logs
     .leader = { $who } acts as the leader.
 scene-zk-scale =
     { $count ->
-        [one] one cell is one transaction, colored by epoch
+        [one] one cell is one transaction
        *[other] one cell is { $count } transactions
     }
+scene-zk-transactions =
+    { $count ->
+        [one] { $count } transaction
+       *[other] { $count } transactions
+    }
+scene-zk-in-epoch = epoch { $epoch }
 scene-zk-proposed = Only proposed
 scene-zk-in-snapshot = In a snapshot
 scene-zk-legend-discarded = Discarded

@@ -179,9 +179,15 @@ scene-zk-logs = Logs de transacciones
     .leader = { $who } actúa como líder.
 scene-zk-scale =
     { $count ->
-        [one] una celda es una transacción, con el color de su época
+        [one] una celda es una transacción
        *[other] una celda son { $count } transacciones
     }
+scene-zk-transactions =
+    { $count ->
+        [one] { $count } transacción
+       *[other] { $count } transacciones
+    }
+scene-zk-in-epoch = época { $epoch }
 scene-zk-proposed = Solo propuesta
 scene-zk-in-snapshot = En un snapshot
 scene-zk-legend-discarded = Descartada

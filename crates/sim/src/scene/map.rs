@@ -129,6 +129,8 @@ pub struct NodeLabel {
     pub size: Option<u8>,
     /// That quantity, such as "30%". It is shown below the name, in place of the kind.
     pub quantity: String,
+    /// The number of requests in its queue, which are drawn in a line in front of it. Its state should give the number.
+    pub queued: u64,
 }
 
 impl NodeLabel {
@@ -139,7 +141,7 @@ impl NodeLabel {
 
     setters!([state: Note, mark: Option<Mark>, countdown: Option<u8>], [card: bool, chips: Vec<Chip>]);
 
-    setters!([size: Option<u8>, quantity: String], []);
+    setters!([size: Option<u8>, quantity: String], [queued: u64]);
 
     /// Sets the field `hue`.
     #[must_use]

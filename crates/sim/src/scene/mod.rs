@@ -83,7 +83,7 @@ pub use stream::{Channel, ChannelItem, Operator, StreamGraph, StreamTask};
 pub use style::{Chip, Fill, Note, Tone};
 pub use table::{Arrow, Column, Row, Table};
 pub use topology::{Annotation, Topology, TopologyShape};
-pub use tracks::{Bracket, Marker, Span, SpanForm, Track, Tracks, Transfer};
+pub use tracks::{Bracket, Folding, Marker, Span, SpanForm, Track, Tracks, Transfer};
 
 /// Everything that a system declares about its picture at one instant.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -34,6 +34,29 @@ pub struct Tracks {
     pub brackets: Vec<Bracket>,
     /// Ranges that are being copied from one row to another.
     pub transfers: Vec<Transfer>,
+    /// If it is set, the rows are copies of one log, and the axis is not to scale.
+    pub folding: Option<Folding>,
+}
+
+/// Shows a replicated log entry by entry only where that matters: at its end, in the spotlight, and where the rows
+/// differ. Any other run of similar entries is folded into one cell, and the committed entries that all nodes have
+/// become one block across their rows. The axis should cover the whole log.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Folding {
+    /// The id of a message that counts folded entries, such as "{ $count } entries".
+    pub count: &'static str,
+    /// The number of copies that commits an entry. If it is set, a last row counts each entry's copies.
+    pub quorum: Option<u32>,
+}
+
+impl Folding {
+    /// Creates the settings for a board without a count of copies.
+    pub fn new(count: &'static str) -> Self {
+        Self { count, quorum: None }
+    }
+
+    setters!([quorum: Option<u32>], []);
 }
 
 impl Tracks {
@@ -42,7 +65,7 @@ impl Tracks {
         Self { title, from, to, ..Self::default() }
     }
 
-    setters!([subtitle: String, axis: String], [scale: &'static str]);
+    setters!([subtitle: String, axis: String, folding: Option<Folding>], [scale: &'static str]);
 }
 
 /// One row of [`Tracks`].
@@ -68,7 +91,7 @@ impl Track {
         let looks_like = |last: &Span| {
             (last.to, last.lane, last.form, last.hue, last.fill, last.tone)
                 == (span.from, span.lane, span.form, span.hue, span.fill, span.tone)
-                && (&last.id, &last.label) == (&span.id, &span.label)
+                && (&last.id, &last.label, &last.detail) == (&span.id, &span.label, &span.detail)
         };
         let has_extent = matches!(span.form, SpanForm::Cells | SpanForm::Bar);
         match self.spans.last_mut() {
@@ -119,6 +142,9 @@ pub struct Span {
     pub form: SpanForm,
     /// The text.
     pub label: String,
+    /// In a [folded](Folding) log, the term, epoch or ballot of the entries, such as "term 3". A narrow cell shows only
+    /// its last word.
+    pub detail: String,
     /// The color.
     pub hue: u32,
     /// The fill.
@@ -148,7 +174,7 @@ impl Span {
         Self { form: SpanForm::Point, ..Self::cells(at, at) }
     }
 
-    setters!([id: String, label: String], [lane: u32, hue: u32, fill: Fill, tone: Tone]);
+    setters!([id: String, label: String, detail: String], [lane: u32, hue: u32, fill: Fill, tone: Tone]);
 }
 
 /// A labeled position on the axis, such as the commit index or a key.

@@ -53,7 +53,16 @@ pub(super) fn column_width(painter: &Painter<'_>, headers: &[&Header], board_wid
 
 /// Draws a row's name, a crown or a cross if it is a node that leads or has crashed, and its note.
 pub(super) fn draw_row(painter: &mut Painter<'_>, header: &Header, area: Rect) {
-    let (snapshot, y) = (painter.snapshot, area.center().y);
+    draw_name_and_note(painter, header, area, false);
+}
+
+/// Like [`draw_row`], but with the note or the node's state below the name.
+pub(super) fn draw_tall_row(painter: &mut Painter<'_>, header: &Header, area: Rect) {
+    draw_name_and_note(painter, header, area, true);
+}
+
+fn draw_name_and_note(painter: &mut Painter<'_>, header: &Header, area: Rect, is_tall: bool) {
+    let (snapshot, y) = (painter.snapshot, area.center().y - if is_tall { 7.0 } else { 0.0 });
     let actor = actor(snapshot, header);
     let mut room = area.trim(0.0, 0.0, 4.0, 0.0);
     if header.hue > 0 {
@@ -62,7 +71,8 @@ pub(super) fn draw_row(painter: &mut Painter<'_>, header: &Header, area: Rect) {
         room = room.trim(14.0, 0.0, 0.0, 0.0);
     }
     let full_name = name(snapshot, header, true);
-    let has_room_for_kind = NAME_FONT.width(&full_name) + SYMBOL_WIDTH + NOTE_WIDTH * 0.8 <= room.width;
+    let note_width = if is_tall { 0.0 } else { NOTE_WIDTH * 0.8 };
+    let has_room_for_kind = NAME_FONT.width(&full_name) + SYMBOL_WIDTH + note_width <= room.width;
     let name = if has_room_for_kind { full_name } else { name(snapshot, header, false) };
     let font = if NAME_FONT.width(&name) <= room.width { NAME_FONT } else { NOTE_FONT };
     let Some(name) = painter.fitted(point(room.x, y), Align::Left, room.width, font, Color::INK, &name)
@@ -71,7 +81,7 @@ pub(super) fn draw_row(painter: &mut Painter<'_>, header: &Header, area: Rect) {
     };
     let mut x = name.right() + 5.0;
 
-    let mut note = header.note.clone();
+    let mut note = actor.filter(|_| is_tall).map_or(&header.note, |actor| &actor.state).clone();
     if let Some(actor) = actor.filter(|_| x + 12.0 <= area.right()) {
         let symbol = point(x + 6.0, y);
         match actor.status {
@@ -93,7 +103,8 @@ pub(super) fn draw_row(painter: &mut Painter<'_>, header: &Header, area: Rect) {
         }
     }
     let (color, text) = (tone_color(note.tone, Color::FAINT), painter.translate(&note.text));
-    painter.fitted(point(x, y), Align::Left, room.right() - x, NOTE_FONT, color, &text);
+    let at = if is_tall { point(room.x, y + 14.0) } else { point(x, y) };
+    painter.fitted(at, Align::Left, room.right() - at.x, NOTE_FONT, color, &text);
 }
 
 /// Draws the heading of a phase: its name, and its note if that fits.

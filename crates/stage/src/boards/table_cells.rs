@@ -3,7 +3,7 @@
 use netsplit_sim::scene::{Board, Chip, Fill, Tone};
 
 use crate::geometry::{Rect, rect};
-use crate::metrics::{Font, bold};
+use crate::metrics::{Font, bold, regular};
 use crate::painter::{Align, Painter};
 use crate::shape::Color;
 
@@ -48,14 +48,15 @@ impl CellStyle {
     }
 }
 
-/// Returns whether a chip is a letter of a text, which has its author below it.
+/// Returns whether a chip is a letter of a text, which has its id below it.
 fn is_tile(painter: &Painter<'_>, chip: &Chip) -> bool {
-    chip.label.chars().count() == 1 && FONT.width(&painter.translate(&chip.detail)) <= 24.0
+    chip.label.chars().count() == 1 && FONT.width(&painter.translate(&chip.detail)) <= 36.0
 }
 
 fn chip_width_range(painter: &Painter<'_>, chip: &Chip) -> (f64, f64) {
     if is_tile(painter, chip) {
-        return TILE_WIDTHS;
+        let detail_width = regular(11.0).width(&painter.translate(&chip.detail)) + 4.0;
+        return (TILE_WIDTHS.0.max(detail_width), TILE_WIDTHS.1);
     }
     (bold(11.0).width(&painter.translate(&chip.label)).max(12.0) + 6.0, painter.chip_width(chip, FONT) + 8.0)
 }

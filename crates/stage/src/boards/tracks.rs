@@ -1,5 +1,7 @@
 //! Draws boards whose rows share an axis: logs, key spaces and clocks.
 
+mod columns;
+mod folded;
 mod lanes;
 
 use netsplit_on_demand::{on_demand, part};
@@ -32,6 +34,9 @@ const MAX_ROOMY_LANES: usize = 10;
 const MIN_LANES_HEIGHT: f64 = 146.0;
 
 pub(super) fn needs(tracks: &Tracks) -> Needs {
+    if tracks.folding.is_some() {
+        return folded::needs(tracks);
+    }
     let rows = match tracks.lanes as usize {
         0 => tracks.rows.len(),
         lanes => (tracks.rows.len() * lanes).min(MAX_ROOMY_LANES),
@@ -56,6 +61,9 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
         Board::Clocks(tracks) => (tracks, Unit::Nanoseconds),
         _ => return Remarks::default(),
     };
+    if let Some(folding) = &tracks.folding {
+        return folded::draw(painter, tracks, folding, area);
+    }
     if matches!(board, Board::Ring(_)) {
         area = ring::draw(painter, tracks, area);
     }
@@ -69,13 +77,9 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
     let axis_height =
         if has_axis && (area.height >= 70.0 || graph_area.is_some()) { AXIS_STRIP } else { 0.0 };
     let rows_area = area.trim(0.0, MARKER_STRIP, 0.0, axis_height);
-    let is_subject = |track: &Track| {
-        headers::is_subject(painter, &track.header)
-            || track.spans.iter().any(|span| painter.is_subject(&span.id))
-    };
     let has_lanes = tracks.lanes > 0;
     let capacity = if has_lanes { usize::MAX } else { (rows_area.height / MIN_ROW_HEIGHT + 0.01) as usize };
-    let visible = select(tracks.rows.len(), capacity, &|index| is_subject(&tracks.rows[index]));
+    let visible = visible_rows(painter, tracks, capacity);
     let max_row_height = MAX_ROW_HEIGHT * f64::from(tracks.lanes.max(1));
     let row_height = (rows_area.height / visible.len().max(1) as f64).min(max_row_height);
 
@@ -136,8 +140,32 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
     }
     let has_cells =
         tracks.rows.iter().flat_map(|track| &track.spans).any(|span| span.form == SpanForm::Cells);
-    let scale = if tracks.scale.is_empty() { "scene-scale-entries" } else { tracks.scale };
-    Remarks { scale: has_cells.then_some((scale, rows.per_cell)), hidden: tracks.rows.len() - visible.len() }
+    let scale = has_cells.then_some((scale_id(tracks), rows.per_cell));
+    Remarks { scale, hidden: tracks.rows.len() - visible.len() }
+}
+
+fn scale_id(tracks: &Tracks) -> &'static str {
+    if tracks.scale.is_empty() { "scene-scale-entries" } else { tracks.scale }
+}
+
+/// Returns the indices of up to `capacity` rows, including those in the spotlight.
+fn visible_rows(painter: &Painter<'_>, tracks: &Tracks, capacity: usize) -> Vec<usize> {
+    select(tracks.rows.len(), capacity, &|index| {
+        let track = &tracks.rows[index];
+        headers::is_subject(painter, &track.header)
+            || track.spans.iter().any(|span| painter.is_subject(&span.id))
+    })
+}
+
+/// Returns whether a span is in the spotlight, either itself or through its row, a marker or a bracket.
+fn is_bright(painter: &Painter<'_>, tracks: &Tracks, track: &Track, span: &Span) -> bool {
+    let mut brackets = tracks.brackets.iter().filter(|bracket| painter.is_subject(&bracket.id));
+    painter.is_subject(&span.id)
+        || headers::is_subject(painter, &track.header)
+        || span.fill == Fill::Lost
+        // A marker refers to all rows.
+        || tracks.markers.iter().any(|marker| painter.is_subject(&marker.id))
+        || brackets.any(|bracket| span.from < bracket.to && bracket.from < span.to)
 }
 
 /// The data that all rows share.
@@ -160,19 +188,8 @@ impl Rows<'_> {
         }
     }
 
-    /// Returns whether a span reaches into a bracket that is in the spotlight.
-    fn is_bracketed(&self, painter: &Painter<'_>, span: &Span) -> bool {
-        let mut brackets = self.tracks.brackets.iter().filter(|bracket| painter.is_subject(&bracket.id));
-        brackets.any(|bracket| span.from < bracket.to && bracket.from < span.to)
-    }
-
     fn focus(&self, painter: &mut Painter<'_>, track: &Track, span: &Span) {
-        // A marker refers to all rows.
-        let has_marker_subject = self.tracks.markers.iter().any(|marker| painter.is_subject(&marker.id));
-        let is_subject = painter.is_subject(&span.id) || headers::is_subject(painter, &track.header);
-        painter.focus(
-            is_subject || has_marker_subject || span.fill == Fill::Lost || self.is_bracketed(painter, span),
-        );
+        painter.focus(is_bright(painter, self.tracks, track, span));
     }
 
     fn draw(&self, painter: &mut Painter<'_>, track: &Track, row: Rect) {

@@ -1,6 +1,6 @@
 //! Describes logs, key spaces and clocks.
 
-use netsplit_sim::scene::{BoardKind, Chip, Fill, SpanForm, Tone, Track, Tracks, count, decimal, time};
+use netsplit_sim::scene::{BoardKind, Chip, Fill, Span, SpanForm, Tone, Track, Tracks, count, decimal, time};
 use netsplit_sim::text;
 
 use super::words::{MAX_ROWS, Words, add_to_group};
@@ -8,6 +8,8 @@ use crate::snapshot::Status;
 
 /// The earlier spans of a log or a clock are only counted.
 const MAX_SPANS: usize = 12;
+/// The number of commands that are named at the end of a folded log.
+const LATEST_COMMANDS: usize = 3;
 /// A time axis that reaches further than this (ns) is described in days.
 const DAY: u64 = 86_400_000_000_000;
 
@@ -18,7 +20,10 @@ pub(super) fn describe(words: &Words<'_>, kind: BoardKind, tracks: &Tracks, line
     for curve in tracks.graphs.iter().flat_map(|graph| &graph.curves).filter(|it| !it.label.is_empty()) {
         lines.push(words.sentence(&text!("speech-curve", what = words.text(&curve.label)), &[&curve.label]));
     }
-    lines.extend(tracks.rows.iter().take(MAX_ROWS).map(|track| axis.row(track)));
+    lines.extend(tracks.rows.iter().take(MAX_ROWS).map(|track| match tracks.folding {
+        Some(_) => axis.folded_row(track),
+        None => axis.row(track, None),
+    }));
     lines.extend(words.omitted_rows(tracks.rows.len()));
     for marker in tracks.markers.iter().filter(|marker| !marker.label.is_empty()) {
         // In a log, a marker follows the entry that it refers to.
@@ -49,8 +54,23 @@ struct Axis<'a> {
 }
 
 impl Axis<'_> {
+    /// Describes a row of a folded log by its terms, followed by its latest commands.
+    fn folded_row(&self, track: &Track) -> String {
+        let mut by_term = Track::new(track.header.clone()).note(track.note.clone());
+        for span in &track.spans {
+            let is_entry = span.form == SpanForm::Cells;
+            by_term.push(span.clone().id("").label(if is_entry { &span.detail } else { &span.label }));
+        }
+        let is_held = |span: &&Span| span.form == SpanForm::Cells && span.fill != Fill::Lost;
+        let latest = track.spans.iter().rev().filter(is_held).take_while(|span| !span.label.is_empty());
+        let mut commands =
+            Vec::from_iter(latest.take(LATEST_COMMANDS).map(|span| self.words.text(&span.label)));
+        commands.reverse();
+        self.row(&by_term, Some(&self.words.list(&commands)))
+    }
+
     /// Describes a row, with one sentence for all spans that mean the same.
-    fn row(&self, track: &Track) -> String {
+    fn row(&self, track: &Track, commands: Option<&str>) -> String {
         let words = self.words.about(&[&track.header.label]);
         let (who, mut sentences, mut groups) = (words.name(&track.header), Vec::new(), Vec::new());
         let actor = track.header.node.and_then(|node| words.snapshot.actor(node));
@@ -102,6 +122,7 @@ impl Axis<'_> {
         }
         let omitted = skipped + groups.len().saturating_sub(MAX_SPANS);
         sentences.extend((omitted > 0).then(|| words.text(&text!("speech-omitted", count = omitted))));
+        sentences.extend(commands.map(|commands| words.fact("speech-latest-entries", &who, commands)));
         words.row(&who, sentences, &track.note)
     }
 

@@ -17,6 +17,7 @@ pub(crate) mod overlay;
 mod partition;
 mod place;
 mod plan;
+mod queues;
 pub(crate) mod sides;
 pub(crate) mod stream;
 pub(crate) mod topology;
@@ -115,6 +116,7 @@ pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
             nodes::draw(painter, actor, place, plan.density);
         }
     }
+    queues::draw(painter, &layout.nodes, area);
     outlines::draw_labels(painter, &outlines, area);
     partition::draw_labels(painter, &cuts, picture, body_area);
     lines::draw_labels(painter, &lines, area);

@@ -2,12 +2,13 @@
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::design::{
-    Effect, Ending, Finding, Occupancy, PartStats, Resource, Run, Span, SpanKind,
+    Effect, Ending, Finding, Occupancy, PartStats, RequestOutcomes, Resource, Run, Span, SpanKind,
 };
 use netsplit_lab::scenario::design::Category;
 
 use super::graph::leaf_paths;
 use super::status::{Harm, Status};
+use crate::ui::util::format;
 
 /// Some of the things that a [`Gauge`] counts.
 pub struct Share {
@@ -89,8 +90,43 @@ impl Mechanism {
                 .then(|| Breaker { is_open: open > 0, label: translate("mechanism-breaker", &args) })
         };
         let breakers = (0..run.design().parts[part].steps.len()).filter_map(breaker).collect();
-        Self { part, gauges: buckets.into_iter().chain(gauges.into_iter().flatten()).collect(), breakers }
+        let mut gauges: Vec<Gauge> = buckets
+            .into_iter()
+            .chain(multiplied_calls(run, part))
+            .chain(gauges.into_iter().flatten())
+            .collect();
+        if let Some([page_views, orders]) = run.page_views_and_orders(part) {
+            // These two include the queue and the calls, so only the first of the other gauges precedes them.
+            gauges.truncate(1);
+            gauges.extend([requests("page-views", page_views), requests("orders", orders)]);
+        }
+        Self { part, gauges, breakers }
     }
+}
+
+/// What has become of one kind of request. It keeps its place even if there are none.
+fn requests(id: &str, outcomes: RequestOutcomes) -> Gauge {
+    let limit = format::duration(RequestOutcomes::FAST);
+    let mut shares = vec![
+        share("fast", outcomes.fast, "good", &limit),
+        share("slow", outcomes.slow, "bad other", ""),
+        share("failed", outcomes.failed, "bad", ""),
+        share("queued-now", outcomes.queued, "queued", ""),
+    ];
+    shares.retain(|share| share.count > 0);
+    Gauge { title: translate(&format!("mechanism-{id}"), &[]), shares }
+}
+
+/// The calls that one failed request has caused, if several layers retry.
+fn multiplied_calls(run: &Run<'_>, part: usize) -> Option<Gauge> {
+    let origins = run.multiplied_calls(part)?;
+    let shares = vec![
+        share("first-attempts", origins.first_attempts, "waiting", ""),
+        share("caller-retries", origins.retries, "queued", ""),
+        share("upstream-retries", origins.from_upstream_retries, "bad", ""),
+    ];
+    let total: u64 = shares.iter().map(|share| share.count).sum();
+    Some(Gauge { title: translate("mechanism-multiplied", &[("count", total.to_string())]), shares })
 }
 
 /// The tokens of a part's rate limits. If there are too many, it keeps those that are running out.

@@ -33,6 +33,7 @@ fn actor(node: &NodeFrame, label: Option<&NodeLabel>) -> Actor {
         actor.state = Note::new(translate(&label.state.text), label.state.tone);
         actor.is_card |= label.card;
         (actor.size, actor.quantity) = (label.size, translate(&label.quantity));
+        actor.queued = label.queued;
         actor.chips.clone_from(&label.chips);
     } else if !node.client {
         actor.state = node.state.clone().into();

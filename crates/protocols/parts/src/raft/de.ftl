@@ -91,11 +91,8 @@ scene-raft-voters = Stimmberechtigt
 scene-raft-old-voters = Bisher stimmberechtigt
 scene-raft-stale-read = veralteter Wert
 scene-raft-stale-value = veraltet: { $key } = { $value }
-scene-raft-log-subtitle = Zahl und Farbe zeigen den Term
-    .spoken = { "" }
-    .number = Term { $number }
-    .leader = { $who } tritt als Leader auf.
 scene-raft-index = Index
+    .leader = { $who } tritt als Leader auf.
 scene-raft-term = Term { $term }
 scene-raft-commit-index = Commit-Index { $index }
     .marker = Der Commit-Index ist { $index }.

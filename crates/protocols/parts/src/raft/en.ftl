@@ -91,11 +91,8 @@ scene-raft-voters = Voters
 scene-raft-old-voters = Old voters
 scene-raft-stale-read = stale read
 scene-raft-stale-value = stale: { $key } = { $value }
-scene-raft-log-subtitle = numbers and colors are terms
-    .spoken = { "" }
-    .number = term { $number }
-    .leader = { $who } acts as the leader.
 scene-raft-index = Index
+    .leader = { $who } acts as the leader.
 scene-raft-term = term { $term }
 scene-raft-commit-index = Commit index { $index }
     .marker = The commit index is { $index }.

@@ -91,12 +91,9 @@ scene-raft-voters = Votantes
 scene-raft-old-voters = Votantes anteriores
 scene-raft-stale-read = lectura obsoleta
 scene-raft-stale-value = obsoleto: { $key } = { $value }
-scene-raft-log-subtitle = número y color indican el mandato
-    .spoken = { "" }
-    .number = mandato { $number }
-    .leader = { $who } actúa como líder.
 scene-raft-index = Índice
-scene-raft-term = mand. { $term }
+    .leader = { $who } actúa como líder.
+scene-raft-term = mandato { $term }
 scene-raft-commit-index = Índice de commit { $index }
     .marker = El índice de commit es { $index }.
 scene-raft-snapshot = snapshot

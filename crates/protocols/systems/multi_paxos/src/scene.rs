@@ -4,25 +4,26 @@
 //! Stories can spotlight `cluster`, `quorum`, `decided`, `gap`, `no-op`, `not-chosen`, and `write-x` for the
 //! writes to a named key `x`.
 
+use std::ops::Range;
+
 use netsplit_sim::history::Function;
 use netsplit_sim::scene::{
-    Board, Bracket, Chip, Counter, Fill, Flow, Group, Header, Marker, NodeLabel, Note, Outline, Scene,
-    SceneContext, Span, Tone, Track, Tracks, count,
+    Board, Bracket, Chip, Counter, Fill, Flow, Folding, Group, Header, Marker, NodeLabel, Note, Outline,
+    Scene, SceneContext, Span, Tone, Track, Tracks, count,
 };
 use netsplit_sim::text;
 
 use crate::Server;
-use netsplit_parts::names::{format_key, format_value, is_name};
+use netsplit_parts::log_board::{command_label, runs};
+use netsplit_parts::names::is_name;
 use netsplit_parts::paxos::views::slot_value;
 use netsplit_parts::paxos::{CHOSEN, Command, Replica, Role, Value, ballot_name};
-use netsplit_parts::raft::scene::{log_window, write_id};
+use netsplit_parts::raft::scene::write_id;
 
 /// A larger cluster gets no arrows, because they would cover its nodes.
 const MAX_SERVERS_WITH_FLOWS: usize = 9;
 /// A server that lacks fewer slots is merely waiting for messages in flight.
 const NOTABLE_LAG: u64 = 4;
-/// Logs up to this length get wide cells, which have room for a ballot.
-const SHORT_LOG: u64 = 4;
 
 /// All replicas as an outside observer sees them.
 struct Observer<'a> {
@@ -73,14 +74,11 @@ fn last_slot(replica: &Replica) -> u64 {
 fn describe(value: &Value) -> (String, String) {
     match value.command {
         Command::Noop => ("no-op".to_owned(), "no-op".to_owned()),
-        Command::Client(_, operation) if is_name(operation.key) && operation.function == Function::Read => {
-            (String::new(), text!("scene-multi-paxos-read", key = format_key(operation.key)))
+        Command::Client(_, operation) if is_name(operation.key) && operation.function != Function::Read => {
+            (write_id(operation.key), command_label(&operation))
         }
-        Command::Client(_, operation) if is_name(operation.key) => (
-            write_id(operation.key),
-            format!("{} = {}", format_key(operation.key), format_value(operation.value)),
-        ),
-        Command::Client(..) | Command::Members(_) => (String::new(), String::new()),
+        Command::Client(_, operation) => (String::new(), command_label(&operation)),
+        Command::Members(_) => (String::new(), text!("scene-log-members")),
     }
 }
 
@@ -143,16 +141,19 @@ impl Observer<'_> {
     fn board(&self) -> Tracks {
         let decided = self.newest.decided();
         let last = self.replicas.iter().map(|(_, replica)| last_slot(replica)).max().unwrap_or(0);
-        let (from, to) = if last <= SHORT_LOG { (0, SHORT_LOG + 1) } else { log_window(decided, last) };
-        let board = Tracks::new(text!("scene-logs"), from, to).scale("scene-multi-paxos-scale");
-        let mut board = board.axis(text!("scene-multi-paxos-slot"));
-        if last <= SHORT_LOG {
-            board.subtitle = text!("scene-multi-paxos-subtitle");
-        }
+        let folding = Folding::new("scene-multi-paxos-slots").quorum(self.replicas.len() as u32 / 2 + 1);
+        let board =
+            Tracks::new(text!("scene-logs"), 0, last).scale("scene-multi-paxos-scale").folding(folding);
+        let mut board =
+            board.axis(text!("scene-multi-paxos-slot")).subtitle(text!("scene-multi-paxos-subtitle"));
         for (node, replica) in &self.replicas {
             let mut track = Track::new(Header::node(*node)).note(self.remark(*node, replica));
-            for slot in from + 1..=last_slot(replica) {
-                track.push(self.cell(replica, slot, last <= SHORT_LOG));
+            let origin =
+                |position: u64| slot_value(replica, position + 1).map_or(0, |(_, value)| value.origin);
+            // The slots after the decided ones can have gaps, so each is looked at.
+            let undecided = (replica.decided()..last_slot(replica)).map(|position| position..position + 1);
+            for run in runs(0..replica.decided(), &[], &origin).into_iter().chain(undecided) {
+                track.push(self.cells(replica, run));
             }
             let missing = Span::bar(last_slot(replica), decided).fill(Fill::Missing);
             track.push(match decided.saturating_sub(last_slot(replica)) {
@@ -184,17 +185,16 @@ impl Observer<'_> {
         })
     }
 
-    fn cell(&self, replica: &Replica, slot: u64, is_wide: bool) -> Span {
-        let span = Span::cells(slot - 1, slot);
+    /// Returns the cells of some slots that are like the first of them.
+    fn cells(&self, replica: &Replica, positions: Range<u64>) -> Span {
+        let (span, slot) = (Span::cells(positions.start, positions.end), positions.start + 1);
         let Some((ballot, value)) = slot_value(replica, slot) else {
             return span.id("gap").fill(Fill::Missing);
         };
-        let (id, mut label) = describe(&value);
-        // Only the labels of writes and no-ops are plain text, and only those have an id.
-        if is_wide && ballot != CHOSEN && !id.is_empty() {
-            label = text!("scene-multi-paxos-in-ballot", value = label, ballot = ballot_name(ballot));
-        }
+        let (id, label) = if slot == positions.end { describe(&value) } else { Default::default() };
+        let name = ballot_name(if ballot == CHOSEN { value.origin } else { ballot });
         let span = span.id(id).label(label).hue(hue(value.origin));
+        let span = span.detail(text!("scene-multi-paxos-in-ballot", ballot = name));
         let span = match self.newest.chosen.get(slot as usize - 1) {
             Some(chosen) if *chosen == value => return span,
             Some(_) => span.tone(Tone::Bad),

@@ -112,12 +112,15 @@ pub fn two_leaders() -> El {
         .child(line("wire", "M48 91l56-47M246 83l-62-43m62 43-70 38"))
         .child(line("wire dashed", "M104 44l80-4M48 91l128 30"))
         .child(line("stroke red", "M152 10l6 10-13 10 8 12-14 9 9 12-14 9 8 12-13 9 8 12-14 9 8 12-9 8 6 9"))
-        .children([node("tinted sand", 48.0, 91.0, 17.0, "n1"), node("tinted sand", 104.0, 44.0, 17.0, "n2")])
+        .children([
+            node("tinted cobalt", 48.0, 91.0, 17.0, "n1"),
+            node("tinted cobalt", 104.0, 44.0, 17.0, "n2"),
+        ])
         .children(
             [(184.0, 40.0, "n3"), (246.0, 83.0, "n4"), (176.0, 121.0, "n5")]
                 .map(|(x, y, name)| node("tinted teal", x, y, 17.0, name)),
         )
-        .children([crown("tinted sand", 48, 69), crown("solid teal", 246, 61)])
+        .children([crown("tinted cobalt", 48, 69), crown("solid teal", 246, 61)])
 }
 
 /// A proxy that still sends requests to a pod that has exited.

@@ -1,19 +1,26 @@
 //! The board of a Raft group's logs. Entry `i` covers the axis from `i - 1` to `i`, and its hue is its term.
 
+use std::ops::Range;
+
 use netsplit_sim::history::Function;
-use netsplit_sim::scene::{Bracket, Chip, Fill, Header, Marker, Note, Span, Tone, Track, Tracks, count};
+use netsplit_sim::scene::{
+    Bracket, Chip, Fill, Folding, Header, Marker, Note, Span, Tone, Track, Tracks, count,
+};
 use netsplit_sim::text;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 use super::RaftScene;
-use crate::names::{format_key, format_value, is_name};
+use crate::log_board::{command_label, runs, write_label};
+use crate::names::{format_key, is_name};
 use crate::raft::members::majority;
 use crate::raft::{Entry, Payload, Replica, Role};
 
-/// The axis moves in steps of this many entries.
+/// A [window](log_window) moves in steps of this many entries.
 const WINDOW_STEP: u64 = 10;
 const MIN_WINDOW: u64 = 30;
 const MAX_WINDOW: u64 = 400;
+/// The entries at which this many logs end or diverge are labeled in all logs.
+const MAX_COMPARED_LOGS: usize = 9;
 /// How long truncated entries are crossed out, and how long their row mentions them.
 const CROSSED_OUT_FOR: Nanos = 300 * MILLISECOND;
 const MENTIONED_FOR: Nanos = 2 * SECOND;
@@ -44,9 +51,20 @@ impl NamedWrite {
         (command.operation.function == Function::Write && is_name(key)).then_some(Self { key, value })
     }
 
-    fn label(self, equals: &str) -> String {
-        format!("{}{equals}{}", format_key(self.key), format_value(self.value))
+    fn label(self) -> String {
+        write_label(self.key, self.value)
     }
+}
+
+/// Returns the cells of some entries from the same term as `first`. A single entry also shows its content.
+fn entry_cells(positions: Range<u64>, first: &Entry) -> Span {
+    let span = Span::cells(positions.start, positions.end).hue(first.term as u32);
+    span.detail(text!("scene-raft-term", term = first.term)).label(match &first.payload {
+        _ if positions.end - positions.start > 1 => String::new(),
+        Payload::Noop => "no-op".to_owned(),
+        Payload::Command(command) => command_label(&command.operation),
+        Payload::Members(_) => text!("scene-log-members"),
+    })
 }
 
 /// Returns the id by which a story spotlights the writes to a named key, such as `write-x`.
@@ -97,35 +115,44 @@ struct LogRow<'a> {
 }
 
 impl LogRow<'_> {
-    fn entry_span(&self, index: u64, entry: &Entry) -> Span {
-        let span = Span::cells(index - 1, index).hue(entry.term as u32);
-        let span = span.fill(if index <= self.committed { Fill::Solid } else { Fill::Pending });
-        let id = match self.conflict {
-            Some(agreed) if index > agreed => "conflict",
-            _ if index > self.committed => "uncommitted",
+    /// Returns the id of the entry that follows a position on the axis.
+    fn id_at(&self, position: u64) -> &'static str {
+        match self.conflict {
+            Some(agreed) if position >= agreed => "conflict",
+            _ if position >= self.committed => "uncommitted",
             _ => "committed",
-        };
-        match NamedWrite::of(entry) {
-            Some(write) => {
-                let tone = if id == "conflict" && self.is_overruled { Tone::Bad } else { Tone::Normal };
-                span.id(write_id(write.key)).label(write.label("=")).tone(tone)
-            }
-            None => span.id(id).label(entry.term.to_string()),
         }
     }
 
-    fn track(&self, from: u64, commit: u64) -> Track {
+    fn span(&self, positions: Range<u64>, first: &Entry) -> Span {
+        let id = self.id_at(positions.start);
+        let fill = if positions.start < self.committed { Fill::Solid } else { Fill::Pending };
+        let span = entry_cells(positions, first).fill(fill);
+        match NamedWrite::of(first).filter(|_| !span.label.is_empty()) {
+            Some(write) => {
+                let tone = if id == "conflict" && self.is_overruled { Tone::Bad } else { Tone::Normal };
+                span.id(write_id(write.key)).tone(tone)
+            }
+            None => span.id(id),
+        }
+    }
+
+    fn track(&self, commit: u64, singled_out: &[u64]) -> Track {
         let (replica, log) = (self.replica, &self.replica.log);
         let header = Header::node(self.node).note(text!("scene-raft-term", term = replica.term));
         let mut track = Track::new(header);
-        let base = log.base_index();
-        let snapshot = Span::bar(0, base).id("snapshot").hue(log.term_at(base) as u32).fill(Fill::Tinted);
-        track.push(snapshot.label(text!("scene-raft-snapshot")));
-        let crossed_out = self.truncation.filter(|(_, age)| *age < CROSSED_OUT_FOR);
-        let (keep, last) = crossed_out.map_or((0, 0), |(truncation, _)| (truncation.keep, truncation.last));
-        for index in (from.max(base) + 1..=log.last_index()).filter(|index| *index <= keep || *index > last) {
-            if let Some(entry) = log.get(index) {
-                track.push(self.entry_span(index, entry));
+        let (base, base_term) = (log.base_index(), log.term_at(log.base_index()));
+        let snapshot = Span::bar(0, base).id("snapshot").hue(base_term as u32).fill(Fill::Tinted);
+        // A snapshot records only its last term.
+        let term = if base_term == 1 { text!("scene-raft-term", term = 1) } else { String::new() };
+        track.push(snapshot.label(text!("scene-raft-snapshot")).detail(term));
+        let key = |position: u64| {
+            let boundaries = [Some(self.committed), self.conflict].into_iter().flatten();
+            log.term_at(position + 1) + boundaries.filter(|boundary| position >= *boundary).count() as u64
+        };
+        for run in runs(base..log.last_index(), singled_out, &key) {
+            if let Some(first) = log.get(run.start + 1) {
+                track.push(self.span(run, first));
             }
         }
         let missing = Span::bar(log.last_index(), commit).id("missing").fill(Fill::Missing);
@@ -133,7 +160,11 @@ impl LogRow<'_> {
             ..NOTABLE_LAG => missing,
             lag => missing.label(text!("scene-raft-missing", count = count(lag))),
         });
-        track.with(Span::cells(keep, last).id("truncated").fill(Fill::Lost))
+        if let Some((Truncation { keep, last, first, .. }, ..CROSSED_OUT_FOR)) = self.truncation {
+            let cells = first.filter(|_| last == keep + 1).map(|entry| entry_cells(keep..last, &entry));
+            track.push(cells.unwrap_or(Span::cells(keep, last)).id("truncated").fill(Fill::Lost));
+        }
+        track
     }
 }
 
@@ -141,8 +172,8 @@ impl<'a> RaftScene<'a> {
     /// Builds a board with one row per log.
     ///
     /// Stories can spotlight `commit-index`, `committed`, `uncommitted`, `conflict`, `truncated`, `missing`,
-    /// `snapshot` and [the writes to a named key](write_id). A spotlight on `snapshot` or on a write widens
-    /// the axis to include it.
+    /// `snapshot` and [the writes to a named key](write_id). A spotlight on `snapshot` or on a write keeps it
+    /// from being folded.
     pub fn log_board(&self) -> Tracks {
         let commit_of = |replica: &Replica| replica.displayed_commit(&self.replicas);
         let committer = self.replicas.iter().copied().max_by_key(|replica| commit_of(replica));
@@ -151,12 +182,15 @@ impl<'a> RaftScene<'a> {
             self.replicas.iter().map(|replica| self.row(replica, committer, commit)).collect();
         let last = self.replicas.iter().map(|replica| replica.log.last_index()).max().unwrap_or(0);
         let write = self.spotlighted_write();
-        let firsts = rows.iter().filter_map(|row| self.first_of_interest(row));
-        let (from, to) = log_window(firsts.chain(write.map(|(index, _)| index)).fold(commit, u64::min), last);
+        let ends =
+            rows.iter().map(|row| row.conflict.unwrap_or(row.replica.log.last_index().saturating_sub(1)));
+        let singled_out: Vec<u64> =
+            ends.take(MAX_COMPARED_LOGS).chain(write.map(|(index, _)| index - 1)).collect();
 
-        let board = Tracks::new(text!("scene-logs"), from, to).subtitle(text!("scene-raft-log-subtitle"));
-        let mut board = board.axis(text!("scene-raft-index"));
-        board.rows = rows.iter().map(|row| row.track(from, commit).note(self.row_note(row))).collect();
+        let board = Tracks::new(text!("scene-logs"), 0, last).axis(text!("scene-raft-index"));
+        let mut board = board.folding(Folding::new("scene-log-entries").quorum(self.quorum()));
+        board.rows =
+            rows.iter().map(|row| row.track(commit, &singled_out).note(self.row_note(row))).collect();
         let label = text!("scene-raft-commit-index", index = count(commit));
         board.markers.push(Marker::line(commit, label).id("commit-index"));
         let bracket = write.and_then(|(index, entry)| self.write_bracket(index, entry));
@@ -196,13 +230,11 @@ impl<'a> RaftScene<'a> {
         }
     }
 
-    /// Returns the earliest position in a row that the axis should include.
-    fn first_of_interest(&self, row: &LogRow<'_>) -> Option<u64> {
-        if self.context.is_subject("snapshot") {
-            return Some(row.replica.log.base_index().saturating_sub(WINDOW_STEP));
-        }
-        let conflict = row.conflict.filter(|_| self.context.is_up(row.node));
-        conflict.or(row.truncation.map(|(truncation, _)| truncation.keep))
+    /// Returns the number of copies that commits an entry, unless it also matters which of the logs have them.
+    fn quorum(&self) -> Option<u32> {
+        let members = self.authority()?.members;
+        let all_vote = members.new.count_ones() as usize == self.replicas.len();
+        (all_vote && !members.is_joint()).then(|| majority(members.new))
     }
 
     fn row_note(&self, row: &LogRow<'_>) -> Note {
@@ -213,7 +245,7 @@ impl<'a> RaftScene<'a> {
         };
         if let Some((truncation, _)) = row.truncation {
             let text = match truncation.first.as_ref().and_then(NamedWrite::of) {
-                Some(write) => text!("scene-raft-overwritten", write = write.label(" = ")),
+                Some(write) => text!("scene-raft-overwritten", write = write.label()),
                 None => text!("scene-raft-truncated", count = truncation.last - truncation.keep),
             };
             Note::new(text, Tone::Bad)
@@ -248,7 +280,7 @@ impl<'a> RaftScene<'a> {
     fn write_bracket(&self, index: u64, entry: &Entry) -> Option<Bracket> {
         let write = NamedWrite::of(entry)?;
         let holds = |replica: &&Replica| replica.log.get(index) == Some(entry);
-        let (label, total) = (write.label(" = "), self.replicas.len());
+        let (label, total) = (write.label(), self.replicas.len());
         let note = if self.up().any(|replica| holds(&replica)) {
             let copies = self.replicas.iter().copied().filter(holds).count();
             text!("scene-raft-copies", write = label, copies = copies, total = total).into()

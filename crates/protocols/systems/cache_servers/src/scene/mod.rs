@@ -1,5 +1,5 @@
 //! The scene of the cache servers: the cache tier and the database, with a board that shows where clients look
-//! for some of the keys.
+//! for some of the keys. The `queue` board follows the misses into the database's queue instead.
 //!
 //! Stories can spotlight these ids:
 //!
@@ -7,11 +7,13 @@
 //! - `moved`: the keys that now hash to another server
 //! - `lookup`: the row of hits and misses, and `misses` for only the latter
 //! - `hot-key`: the key that a hot key fault favors
+//! - `database-queue`, on the queue board
 
 mod key_sample;
+mod queue;
 
 use netsplit_parts::client::ClientConfig;
-use netsplit_sim::scene::{Counter, Group, NodeLabel, Note, Scene, SceneContext, Tone, count};
+use netsplit_sim::scene::{BoardKind, Counter, Group, NodeLabel, Note, Scene, SceneContext, Tone, count};
 use netsplit_sim::text;
 
 use crate::{Cache, Database, Member, Plan};
@@ -47,11 +49,16 @@ pub(crate) fn build(
         scene.labels.push(NodeLabel::new(cache.me.0, text!("scene-cache-server")).state(state));
     }
     let label = NodeLabel::new(plan.database.0, text!("scene-cache-database")).card(true);
-    scene.labels.push(label.state(database_state(database, context)));
-    key_sample::add_board(&mut scene, nodes, plan, clients, context);
+    let queued = context.status(plan.database.0).waiting.into();
+    scene.labels.push(label.state(database_state(database, context)).queued(queued));
 
     let hits: u64 =
         caches.iter().map(|cache| cache.hit_rate.0.per_second(context.status(cache.me.0).elapsed)).sum();
+    if context.wants(BoardKind::Queue) {
+        queue::add_board(&mut scene, plan, [hits, total_reads.saturating_sub(hits)], clients, context);
+    } else {
+        key_sample::add_board(&mut scene, nodes, plan, clients, context);
+    }
     let hit_rate = Counter::new(text!("scene-cache-hit-rate"), percent(hits, total_reads));
     scene.counters.push(hit_rate.unit(text!("scene-cache-last-second")));
     let busiest = caches.iter().max_by_key(|cache| reads(cache, context));

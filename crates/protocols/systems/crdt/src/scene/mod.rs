@@ -21,13 +21,15 @@ use netsplit_sim::small::Set;
 use netsplit_sim::text;
 
 use crate::replica::Replica;
-use crate::settings::Data;
+use crate::settings::{Data, Kind};
 use crate::value::Value;
 
 /// The maximum number of keys on the board.
 const MAX_KEYS: usize = 3;
 /// The maximum number of letters on an editor's card.
 const MAX_CARD_LETTERS: usize = 8;
+/// The maximum length of a text whose letters show their ids.
+const MAX_LETTERS_WITH_IDS: usize = 8;
 
 /// The replicas, indexed by site.
 struct Sites<'a> {
@@ -60,11 +62,24 @@ pub(crate) fn scene(
     if context.wants(BoardKind::Logs) {
         traffic::add(&mut scene, &sites.replicas);
     } else {
-        let table = if sites.keys.len() > 1 { sites.by_key() } else { timeline::table(&sites) };
+        let mut table = if sites.keys.len() > 1 { sites.by_key() } else { timeline::table(&sites) };
+        if sites.replicas[0].rules.kind == Kind::Rga {
+            explain_or_remove_ids(&mut table);
+        }
         scene.board = Some(Board::Versions(table));
         (scene.counters, scene.legend) = (sites.counters(), sites.legend());
     }
     scene
+}
+
+/// Keeps the letters' ids only in a single short text. Elsewhere they would keep the letters from reading as words.
+fn explain_or_remove_ids(table: &mut Table) {
+    let mut texts = table.rows.iter().flat_map(|row| &row.cells);
+    if table.over_time && texts.all(|letters| letters.len() <= MAX_LETTERS_WITH_IDS) {
+        table.subtitle = text!("scene-crdt-letter-ids");
+    } else {
+        table.rows.iter_mut().flat_map(|row| &mut row.cells).flatten().for_each(|chip| chip.detail.clear());
+    }
 }
 
 impl<'a> Sites<'a> {

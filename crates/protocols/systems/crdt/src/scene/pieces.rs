@@ -8,6 +8,7 @@ use crate::plain::Plain;
 use crate::replica::Replica;
 use crate::settings::Data;
 use crate::state::Object;
+use crate::text::Letter;
 
 /// One visible part of an object.
 #[derive(Clone, PartialEq, Eq)]
@@ -15,9 +16,9 @@ pub(super) struct Piece {
     pub label: String,
     /// The site that created it, if the data type records that.
     pub site: Option<u32>,
-    /// The sequence number of the update that created it, or 0 if the data type has none.
+    /// The sequence number or the logical timestamp of the update that created it, or 0 if the data type has none.
     number: u64,
-    /// The small text beside the label. Letters have none, so that they read as a word.
+    /// The small text beside the label, or below a letter.
     detail: String,
     tone: Tone,
 }
@@ -57,10 +58,11 @@ pub(super) fn of(object: Option<&Object>, replica: &Replica) -> Vec<Piece> {
             pieces.map(|piece| piece.with_origin(shows_number)).collect()
         }
         Some(Object::Text(text)) => {
-            let visible = text.letters().iter().filter(|letter| !letter.gone);
-            visible
-                .map(|letter| Piece::new(letter.letter.to_string(), Some(letter.dot.site), letter.dot.number))
-                .collect()
+            let piece = |letter: &Letter| {
+                // Letters are ordered by the sum, which is a logical timestamp, and then by the site.
+                Piece::new(letter.letter.to_string(), Some(letter.dot.site), letter.dot.sum).with_origin(true)
+            };
+            text.letters().iter().filter(|letter| !letter.gone).map(piece).collect()
         }
         Some(Object::Plain(Plain::Number(sum))) => vec![total(*sum, replica)],
         Some(Object::Plain(Plain::One(value))) => value.iter().map(untagged).collect(),

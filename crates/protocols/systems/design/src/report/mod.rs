@@ -3,6 +3,7 @@
 //! Parts are identified by their index in the design, and requests by their *number*, which counts them from 1 in
 //! the order in which they started.
 
+mod cascade;
 mod diagnosis;
 mod endpoints;
 mod holdings;
@@ -26,6 +27,7 @@ use crate::message::Stored;
 use crate::node::Process;
 pub use crate::node::slots::Occupancy;
 use crate::spec::Design;
+pub use cascade::{CallOrigins, RequestOutcomes};
 pub(crate) use diagnosis::{Assessment, Observer, observe};
 pub use diagnosis::{Bottleneck, Diagnosis, Incident};
 pub use holdings::Version;

@@ -1,14 +1,17 @@
 //! The board of the revisions that members have applied and watchers have received. Revision `r` covers the
 //! axis from `r - 1` to `r`.
 
-use netsplit_sim::scene::{Chip, Fill, Header, Marker, Note, SceneContext, Span, Tone, Track, Tracks, count};
+use netsplit_sim::scene::{
+    Chip, Fill, Folding, Header, Marker, Note, SceneContext, Span, Tone, Track, Tracks, count,
+};
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
 
 use super::{Nodes, is_blocked};
 use crate::session::WatchGap;
 use crate::{Server, Session};
-use netsplit_parts::names::{format_key, format_value, is_name};
+use netsplit_parts::log_board::{LATEST_ENTRIES, write_label};
+use netsplit_parts::names::is_name;
 use netsplit_parts::raft::Payload;
 use netsplit_parts::raft::scene::{log_window, write_id};
 
@@ -30,16 +33,16 @@ pub(super) fn board(nodes: &Nodes<'_>, context: &SceneContext<'_>) -> Tracks {
         .map(|(node, session)| recent_gap(*node, session, context).map_or(session.revision, |gap| gap.after));
     let first = members().map(|server| server.store.revision).chain(watched).fold(revision, u64::min);
     let last = members().map(|server| server.store.revision + pending(server)).fold(revision, u64::max);
-    let (from, to) = log_window(first, last);
+    let (recent, _) = log_window(first, last);
 
-    let board = Tracks::new(text!("scene-etcd-history"), from, to).scale("scene-etcd-scale");
-    let mut board = board.axis(text!("scene-etcd-revision"));
+    let board = Tracks::new(text!("scene-etcd-history"), 0, last).scale("scene-etcd-scale");
+    let mut board = board.axis(text!("scene-etcd-revision")).folding(Folding::new("scene-etcd-revisions"));
     for (node, server) in &nodes.servers {
         let track = Track::new(Header::node(*node));
         board.rows.push(if context.is_up(*node) {
-            member_row(track, server, from, revision).note(member_note(*node, server, nodes, context))
+            member_row(track, server, recent, revision).note(member_note(*node, server, nodes, context))
         } else {
-            track.with(Span::bar(from, to).fill(Fill::Missing).label(text!("scene-etcd-offline")))
+            track.with(Span::bar(0, last).fill(Fill::Missing).label(text!("scene-etcd-offline")))
         });
     }
     for (node, session) in watchers() {
@@ -72,18 +75,21 @@ fn pending(server: &Server) -> u64 {
     unapplied.filter(|(_, entry)| matches!(entry.payload, Payload::Command(_))).count() as u64
 }
 
-fn member_row(mut track: Track, server: &Server, from: u64, revision: u64) -> Track {
+/// Builds a member's row. It labels the latest writes, and those to named keys after the revision `recent`.
+fn member_row(mut track: Track, server: &Server, recent: u64, revision: u64) -> Track {
     let store = &server.store;
     // The compact revision itself is still available.
     let mut position = store.compacted.saturating_sub(1);
     let compacted = Span::bar(0, position).id("compacted").fill(Fill::Faded);
     track.push(compacted.label(text!("scene-etcd-compacted")));
-    for event in store.since(from + 1).filter(|event| event.put && is_name(event.key)) {
+    for event in store.since(recent + 1).filter(|event| event.put) {
+        if !is_name(event.key) && event.revision + LATEST_ENTRIES <= store.revision {
+            continue;
+        }
         track.push(Span::cells(position, event.revision - 1).hue(HUE));
-        let label = format!("{} = {}", format_key(event.key), format_value(event.value));
-        track.push(
-            Span::cells(event.revision - 1, event.revision).id(write_id(event.key)).hue(HUE).label(label),
-        );
+        let id = if is_name(event.key) { write_id(event.key) } else { String::new() };
+        let cell = Span::cells(event.revision - 1, event.revision).id(id).hue(HUE);
+        track.push(cell.label(write_label(event.key, event.value)));
         position = event.revision;
     }
     track.push(Span::cells(position, store.revision).hue(HUE));

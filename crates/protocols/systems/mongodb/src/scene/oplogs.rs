@@ -2,26 +2,27 @@
 
 use std::ops::Range;
 
-use netsplit_sim::scene::{Bracket, Chip, Fill, Header, Marker, Note, Span, Tone, Track, Tracks};
+use netsplit_sim::scene::{Bracket, Chip, Fill, Folding, Header, Marker, Note, Span, Tone, Track, Tracks};
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
 
 use super::members::Members;
-use super::{Rollback, commit_point, common_point, first_mismatch, uncommitted};
+use super::{Rollback, commit_point, common_point, uncommitted};
 use crate::message::State;
+use crate::oplog::Op;
 use crate::server::Server;
+use netsplit_parts::log_board::{command_label, runs};
 use netsplit_parts::names::{format_key, format_value};
 
-/// The axis moves in steps of this many entries, and shows at least three steps.
-const STEP: u64 = 10;
 /// How long rolled-back entries stay on the board.
 const ROLLED_BACK_FOR: Nanos = 12 * SECOND;
 
 /// Builds the board.
 pub(super) fn board(members: &Members<'_>) -> Tracks {
-    let window = window(members);
-    let mut board = Tracks::new(text!("scene-mongodb-oplogs"), window.start, window.end);
-    board.rows.extend(members.with_data().map(|server| oplog_row(members, server, window.start)));
+    let last = members.with_data().map(|server| server.oplog.last().at).max().unwrap_or(0);
+    let folding = Folding::new("scene-log-entries").quorum(members.newest.set.majority() as u32);
+    let mut board = Tracks::new(text!("scene-mongodb-oplogs"), 0, last).folding(folding);
+    board.rows.extend(members.with_data().map(|server| oplog_row(members, server)));
     for server in members.with_data() {
         board.rows.extend(rollback(members, server).map(|rollback| rollback_row(members, server, rollback)));
         board.brackets.extend(at_risk(members, server).or_else(|| gap(members, server)));
@@ -47,31 +48,25 @@ fn rollback<'a>(members: &Members<'_>, server: &'a Server) -> Option<&'a Rollbac
     server.last_rollback.0.as_ref().filter(|rollback| elapsed < rollback.at + ROLLED_BACK_FOR)
 }
 
-/// The visible positions: the ends of all oplogs, and everything in which they differ.
-fn window(members: &Members<'_>) -> Range<u64> {
-    let (mut first, mut last) = (u64::MAX, 0);
-    for server in members.with_data() {
-        first = first.min(common_point(server, members.newest));
-        last = last.max(server.oplog.last().at);
-        if let Some(Rollback { positions, .. }) = rollback(members, server) {
-            (first, last) = (first.min(positions.start), last.max(positions.end));
-        }
-    }
-    let end = (last + STEP / 2).next_multiple_of(STEP).max(3 * STEP);
-    let margin = 2 + last.saturating_sub(first) / 8;
-    (first.saturating_sub(margin) / STEP * STEP).min(end - 3 * STEP)..end
-}
-
-fn oplog_row(members: &Members<'_>, server: &Server, from: u64) -> Track {
+fn oplog_row(members: &Members<'_>, server: &Server) -> Track {
     let mut row = Track::new(Header::node(server.id.0));
     let (base, uncommitted) = (server.oplog.base(), uncommitted(members, server));
-    let dropped = Span::bar(from, base.at).label(text!("scene-mongodb-dropped"));
-    row.push(dropped.fill(Fill::Faded));
-    for span in terms(server, base.at.max(from)..uncommitted.start) {
-        row.push(span);
-    }
-    for span in terms(server, base.at.max(uncommitted.start)..uncommitted.end) {
-        row.push(span.id("uncommitted").fill(Fill::Pending));
+    row.push(Span::bar(0, base.at).label(text!("scene-mongodb-dropped")).fill(Fill::Faded));
+    let key =
+        |at: u64| server.oplog.get(at + 1).map_or(0, |entry| entry.term) + u64::from(at >= uncommitted.start);
+    for run in runs(base.at..uncommitted.end, &[], &key) {
+        let Some(first) = server.oplog.get(run.start + 1) else { continue };
+        let span = Span::cells(run.start, run.end).hue(first.term as u32);
+        let span = span.detail(text!("scene-mongodb-in-term", term = first.term)).label(match &first.op {
+            _ if run.end - run.start > 1 => String::new(),
+            Op::Noop(_) => "no-op".to_owned(),
+            Op::Write(_, operation) => command_label(operation),
+        });
+        row.push(if run.start < uncommitted.start {
+            span
+        } else {
+            span.id("uncommitted").fill(Fill::Pending)
+        });
     }
     let missing = uncommitted.end..members.newest.oplog.last().at;
     if common_point(server, members.newest) < uncommitted.end {
@@ -82,18 +77,6 @@ fn oplog_row(members: &Members<'_>, server: &Server, from: u64) -> Track {
         row.push(Span::bar(missing.start, missing.end).id("missing").fill(Fill::Missing).label(label));
     }
     row
-}
-
-/// One span for each term in a part of an oplog.
-fn terms(server: &Server, mut positions: Range<u64>) -> Vec<Span> {
-    let term_at = |at: u64| server.oplog.get(at + 1).map(|entry| entry.term);
-    let mut spans = Vec::new();
-    while let Some(term) = term_at(positions.start).filter(|_| !positions.is_empty()) {
-        let end = first_mismatch(positions.start + 1..positions.end, |at| term_at(at) == Some(term));
-        spans.push(Span::cells(positions.start, end).hue(term as u32));
-        positions.start = end;
-    }
-    spans
 }
 
 fn rollback_row(members: &Members<'_>, server: &Server, rollback: &Rollback) -> Track {

@@ -8,6 +8,9 @@ use netsplit_sim::{NodeId, text};
 
 use crate::server::Server;
 
+/// The number of entries at the end of the logs that are searched for disagreements.
+const COMPARED_ENTRIES: u64 = 400;
+
 /// Returns the replicas of the servers that have started, each with its node.
 pub(super) fn started<'a>(
     servers: &[(usize, &'a Server)],
@@ -33,8 +36,9 @@ pub(super) fn complete(scene: &mut Scene, servers: &[(usize, &Server)], context:
             .filter(|row| row.note.tone == Tone::Warning)
             .for_each(|row| row.note = Note::default());
     }
-    let found: Vec<_> =
-        (board.from + 1..=board.to).filter_map(|index| Disagreement::at(index, &correct)).collect();
+    let found: Vec<_> = (board.to.saturating_sub(COMPARED_ENTRIES) + 1..=board.to)
+        .filter_map(|index| Disagreement::at(index, &correct))
+        .collect();
     for row in &mut board.rows {
         if let Some(replica) = row.header.node.and_then(replica) {
             mark_entries(row, replica, &found);
@@ -104,7 +108,8 @@ impl<'a> Disagreement<'a> {
 /// Colors the entries that differ from the first server's. If they have the same term, nothing else tells them apart.
 fn mark_entries(row: &mut Track, replica: &Replica, disagreements: &[Disagreement<'_>]) {
     for span in std::mem::take(&mut row.spans) {
-        if span.form != SpanForm::Cells || span.id == "truncated" {
+        let is_disputed = disagreements.iter().any(|it| (span.from + 1..=span.to).contains(&it.index));
+        if span.form != SpanForm::Cells || span.id == "truncated" || !is_disputed {
             row.push(span);
             continue;
         }

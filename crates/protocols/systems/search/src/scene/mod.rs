@@ -8,11 +8,13 @@
 //! - `hedged`: hedged and tied queries
 //! - `failover`: queries that replace one to a failed leaf
 //! - `result`: the outcome of the search
+//! - those of the [latency board](latency_board), which a story asks for as `clocks`
 
 mod dataflow;
 
+use netsplit_parts::latency_board::{self, OpenRequest};
 use netsplit_sim::scene::{
-    Counter, Flow, Group, NodeLabel, Note, Scene, SceneContext, Tone, decimal, duration,
+    Board, BoardKind, Counter, Flow, Group, NodeLabel, Note, Scene, SceneContext, Tone, decimal, duration,
 };
 use netsplit_sim::{small, text};
 
@@ -43,9 +45,22 @@ pub(crate) fn build(nodes: &[(usize, &Member)], context: &SceneContext<'_>) -> O
             scene.flows.push(Flow::new(Plan::ROOT.0, node).id("stragglers").tone(Tone::Waiting));
         }
     }
-    dataflow::add_board(&mut scene, root, progress.as_ref(), context);
+    if context.wants(BoardKind::Clocks) {
+        add_latency_board(&mut scene, root, context);
+    } else {
+        dataflow::add_board(&mut scene, root, progress.as_ref(), context);
+    }
     scene.counters = counters(root, context);
     Some(scene)
+}
+
+fn add_latency_board(scene: &mut Scene, root: &Root, context: &SceneContext<'_>) {
+    let now = context.status(Plan::ROOT.0).elapsed;
+    let oldest =
+        root.searches.values().next().map(|search| OpenRequest::new(now.saturating_sub(search.began), None));
+    let latencies = Vec::from(root.latencies.0.clone());
+    scene.board = Some(Board::Clocks(latency_board::board(latencies, oldest, &root.plan.config.service)));
+    scene.legend = latency_board::legend();
 }
 
 fn shard_boxes(plan: &Plan) -> Group {

@@ -1,31 +1,52 @@
 //! The logs board: one row per server, and one column per zxid.
 
+use std::ops::Range;
+
 use netsplit_sim::scene::{
-    Board, Bracket, Chip, Fill, Header, Marker, Note, Scene, Span, Tone, Track, Tracks,
+    Board, Bracket, Chip, Fill, Folding, Header, Marker, Note, Scene, Span, Tone, Track, Tracks,
 };
 use netsplit_sim::text;
 
 use super::ensemble::Ensemble;
-use super::window::{self, COLUMNS};
+use super::window::{self, Sequence};
 use crate::{Change, Server, Txn, epoch, view};
+use netsplit_parts::log_board::{runs, write_label};
 use netsplit_parts::names::{format_key, format_value};
 
-/// Longer values, such as those of the generated workload, are left out of a cell.
-const MAX_VALUE_LENGTH: usize = 3;
+/// Consecutive transactions of one epoch that look the same in every row.
+struct Run {
+    positions: Range<u64>,
+    first: Txn,
+}
 
 pub(super) fn add_board(scene: &mut Scene, ensemble: &Ensemble<'_>) {
-    let columns = window::columns(ensemble);
-    // A short log gets wider cells, whose labels also fit on a phone.
-    let width = if columns.len() < COLUMNS / 2 { COLUMNS / 2 } else { COLUMNS };
-    let mut tracks =
-        Tracks::new(text!("scene-zk-logs"), 0, width as u64).axis("zxid").scale("scene-zk-scale");
-    let tick = |txn: &Option<Txn>| txn.map_or_else(|| "…".to_owned(), |txn| view::format_zxid(txn.zxid));
-    tracks.ticks = (0..).zip(columns.iter().map(tick)).collect();
-    tracks.rows =
-        ensemble.servers.iter().map(|(node, server)| row(ensemble, *node, server, &columns)).collect();
-    tracks.brackets.extend(bracket(ensemble, &columns));
-    if let Some(last) = columns.iter().rposition(|txn| txn.is_some_and(|txn| is_committed(ensemble, &txn))) {
-        tracks.markers.push(Marker::line(last as u64 + 1, text!("scene-zk-commit-point")).id("committed"));
+    let sequence = Sequence::new(ensemble);
+    let key = |position: u64| {
+        let Some(txn) = sequence.get(position) else { return 0 };
+        // Each of these only grows along the prevailing history, so their sum changes whenever one of them does.
+        let gone = |(_, server): &(u32, &Server)| match txn.zxid <= server.base.zxid {
+            true => 0,
+            false => 1 + u64::from(window::find(server, txn.zxid).is_none()),
+        };
+        epoch(txn.zxid)
+            + u64::from(txn.zxid > ensemble.commit)
+            + ensemble.servers.iter().map(gone).sum::<u64>()
+    };
+    let run = |positions: Range<u64>| Some(Run { first: *sequence.get(positions.start)?, positions });
+    let runs: Vec<Run> =
+        runs(0..sequence.end(), &sequence.orphan_positions(), &key).into_iter().filter_map(run).collect();
+
+    let folding = Folding::new("scene-zk-transactions").quorum(ensemble.latest.1.majority() as u32);
+    let tracks = Tracks::new(text!("scene-zk-logs"), 0, sequence.end());
+    let mut tracks = tracks.axis("zxid").scale("scene-zk-scale").folding(folding);
+    let tick = |position: u64| Some((position, view::format_zxid(sequence.get(position)?.zxid)));
+    tracks.ticks =
+        runs.iter().flat_map(|run| [run.positions.start, run.positions.end - 1]).filter_map(tick).collect();
+    tracks.ticks.dedup();
+    tracks.rows = ensemble.servers.iter().map(|(node, server)| row(ensemble, *node, server, &runs)).collect();
+    tracks.brackets.extend(bracket(ensemble, &runs));
+    if let Some(last) = runs.iter().rfind(|run| is_committed(ensemble, &run.first)) {
+        tracks.markers.push(Marker::line(last.positions.end, text!("scene-zk-commit-point")).id("committed"));
     }
     scene.board = Some(Board::Logs(tracks));
     let hue = ensemble.latest.1.current.max(1) as u32;
@@ -41,12 +62,15 @@ fn is_committed(ensemble: &Ensemble<'_>, txn: &Txn) -> bool {
     txn.zxid <= ensemble.commit && !window::is_orphan(ensemble, txn)
 }
 
-fn row(ensemble: &Ensemble<'_>, node: u32, server: &Server, columns: &[Option<Txn>]) -> Track {
+fn row(ensemble: &Ensemble<'_>, node: u32, server: &Server, runs: &[Run]) -> Track {
     let mut track = Track::new(Header::node(node).id(format!("log-{}", ensemble.context.name(node))));
-    for (position, column) in (0..).zip(columns) {
-        let Some(txn) = column else { continue };
-        let cell =
-            |txn: &Txn| Span::cells(position, position + 1).label(summary(txn)).hue(epoch(txn.zxid) as u32);
+    for Run { positions, first: txn } in runs {
+        let cells = || Span::cells(positions.start, positions.end);
+        let cell = |txn: &Txn| {
+            let label = if positions.end - positions.start == 1 { summary(txn) } else { String::new() };
+            let detail = text!("scene-zk-in-epoch", epoch = epoch(txn.zxid));
+            cells().label(label).detail(detail).hue(epoch(txn.zxid) as u32)
+        };
         let is_orphan = window::is_orphan(ensemble, txn);
         match window::find(server, txn.zxid) {
             // Only a planted bug gives two transactions the same zxid.
@@ -57,9 +81,7 @@ fn row(ensemble: &Ensemble<'_>, node: u32, server: &Server, columns: &[Option<Tx
                 track.push(cell(txn).fill(Fill::Lost))
             }
             None if !is_orphan && txn.zxid <= server.base.zxid => track.push(cell(txn).fill(Fill::Faded)),
-            None if is_committed(ensemble, txn) => {
-                track.push(Span::cells(position, position + 1).fill(Fill::Missing))
-            }
+            None if is_committed(ensemble, txn) => track.push(cells().fill(Fill::Missing)),
             None => {}
         }
     }
@@ -69,10 +91,7 @@ fn row(ensemble: &Ensemble<'_>, node: u32, server: &Server, columns: &[Option<Tx
 /// Describes a transaction in a few characters.
 fn summary(txn: &Txn) -> String {
     match txn.change {
-        Change::Set(key, value) | Change::SetIf(key, value, _) => match format_value(value) {
-            value if value.len() <= MAX_VALUE_LENGTH => format!("{}={value}", format_key(key)),
-            _ => format_key(key),
-        },
+        Change::Set(key, value) | Change::SetIf(key, value, _) => write_label(key, value),
         Change::Nothing => "no-op".to_owned(),
         Change::Create(..) => "create".to_owned(),
         Change::Delete(_) => "delete".to_owned(),
@@ -91,21 +110,19 @@ fn stale_value(ensemble: &Ensemble<'_>, node: u32, server: &Server) -> Option<No
 }
 
 /// Marks the transactions that have been discarded, or else those that are stranded on a single server.
-fn bracket(ensemble: &Ensemble<'_>, columns: &[Option<Txn>]) -> Option<Bracket> {
+fn bracket(ensemble: &Ensemble<'_>, runs: &[Run]) -> Option<Bracket> {
     let holders = |txn: &Txn| -> Vec<u32> {
         let has_it = |(_, server): &&(u32, &Server)| window::find(server, txn.zxid) == Some(txn);
         ensemble.servers.iter().filter(has_it).map(|(node, _)| *node).collect()
     };
-    let uncommitted = (0..)
-        .zip(columns)
-        .filter_map(|(position, txn)| Some((position, txn.filter(|txn| !is_committed(ensemble, txn))?)));
-    let mut rare = uncommitted
-        .map(|(position, txn)| (position, txn, holders(&txn)))
-        .filter(|(.., nodes)| nodes.len() <= 1);
-    let (from, first, nodes) = rare.next()?;
+    let uncommitted = runs.iter().filter(|run| !is_committed(ensemble, &run.first));
+    let mut rare = uncommitted.map(|run| (run, holders(&run.first))).filter(|(_, nodes)| nodes.len() <= 1);
+    let (&Run { positions: Range { start: from, end: mut to }, first }, nodes) = rare.next()?;
     let mut changes = vec![summary(&first)];
-    changes.extend(rare.take_while(|(.., others)| *others == nodes).map(|(_, txn, _)| summary(&txn)));
-    let to = from + changes.len() as u64;
+    for (run, _) in rare.take_while(|(_, others)| *others == nodes) {
+        changes.push(summary(&run.first));
+        to = run.positions.end;
+    }
     let Some(holder) = nodes.first() else {
         let note = Note::new(text!("scene-zk-discarded", changes = changes.join(" + ")), Tone::Bad);
         return Some(Bracket::new("discarded", from, to, note));

@@ -26,6 +26,8 @@ pub(super) const ATTEMPT_BITS: u32 = 8;
 /// The number of tried backends that a call remembers, enough for the maximum retries plus a hedged copy.
 pub(super) const MAX_TRIED_BACKENDS: usize = 12;
 const NO_BACKEND: u32 = u32::MAX;
+/// The number of latencies that the scene shows.
+const RECENT_REQUESTS: usize = 500;
 
 /// The outcome of an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -358,6 +360,13 @@ impl Balancer {
             None => self.ledger.cancelled += 1,
         }
         self.reply_if_complete(&call.request, call.fan_out, result, ctx);
+        // All parts of a request begin together, so the last one has the latency of the whole.
+        if call.fan_out.is_none_or(|fan_out| self.fan_outs.get(fan_out).is_none()) {
+            if self.latencies.0.len() == RECENT_REQUESTS {
+                self.latencies.0.pop_front();
+            }
+            self.latencies.0.push_back(ctx.elapsed().saturating_sub(call.began));
+        }
         self.serve_waiting(ctx);
     }
 

@@ -25,6 +25,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::composite::Signal;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Action, Ctx, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -137,6 +138,8 @@ pub struct Balancer {
     last_pick: Option<LastPick>,
     /// The elapsed time of the last event, for rendering views.
     last_event_at: Nanos,
+    /// The latencies of the requests that ended last.
+    pub(in crate::system) latencies: DisplayOnly<VecDeque<Nanos>>,
 }
 
 impl Balancer {
@@ -173,6 +176,7 @@ impl Balancer {
             limits: LimitCounts::default(),
             last_pick: None,
             last_event_at: 0,
+            latencies: DisplayOnly::default(),
         }
     }
 
@@ -414,7 +418,7 @@ impl Role<Tier> for Balancer {
             &self.queue_deadlines,
             &self.request_deadlines,
         ];
-        let words = self.waiting.len() * 2
+        let words = (self.waiting.len() + self.latencies.0.len()) * 2
             + self.reported_loads.len() * 4
             + self.sticky_backends.len()
             + self.untried.len();

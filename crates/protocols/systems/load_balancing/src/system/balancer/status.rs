@@ -69,6 +69,13 @@ impl Balancer {
         })
     }
 
+    /// Returns when the oldest open call began, and when its second copy did if two are in flight.
+    pub(in crate::system) fn oldest_call(&self) -> Option<(Nanos, Option<Nanos>)> {
+        let (_, call) = self.calls.iter().min_by_key(|(_, call)| call.began)?;
+        let [first, second] = call.in_flight;
+        Some((call.began, first.zip(second).map(|(first, second)| first.began.max(second.began))))
+    }
+
     /// Returns the outstanding subrequests of the fanned-out request that is closest to completion.
     pub(in crate::system) fn missing_parts(&self) -> Option<u32> {
         self.fan_outs.iter().map(|(_, fan_out)| fan_out.outstanding).min()

@@ -35,9 +35,8 @@ pub(super) fn all(pool: &Pool<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabe
     }
     for backend in pool.present() {
         let hue = if pool.is_ejected(backend) || backend.server.draining { 0 } else { REQUEST_HUE };
-        labels.push(
-            NodeLabel::new(backend.node, text!("scene-lb-backend")).hue(hue).state(state(pool, backend)),
-        );
+        let label = NodeLabel::new(backend.node, text!("scene-lb-backend")).hue(hue);
+        labels.push(label.state(state(pool, backend)).queued(backend.jobs.queued));
     }
     for backend in pool.backends.iter().filter(|backend| pool.is_out_of_service(backend)) {
         let label = NodeLabel::new(backend.node, text!("scene-lb-backend")).hue(0);
@@ -45,7 +44,7 @@ pub(super) fn all(pool: &Pool<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabe
     }
     if let Some(database) = &pool.database {
         let label = NodeLabel::new(database.node, text!("scene-lb-database")).hue(REQUEST_HUE);
-        labels.push(label.state(state(pool, database)));
+        labels.push(label.state(state(pool, database)).queued(database.jobs.queued));
     }
     labels
 }

@@ -6,12 +6,14 @@
 //! - Flows: `ejected`, `hot-backend` and `hedge`.
 //! - Queue board: `overdue`, `balancer-queue`, and `queue-b1`, `queue-db1` and so on for the trays.
 //! - Views board: `actual-load`, and `view-lb1` and so on for the rows.
+//! - Clocks board: those of the [latency board](netsplit_parts::latency_board).
 //! - Key space board, which needs a router: `moved-clients`.
 
 mod counters;
 mod demand;
 mod flows;
 mod labels;
+mod latencies;
 mod pool;
 mod queues;
 mod routing;
@@ -45,6 +47,7 @@ pub(super) fn build(
     match pool.router() {
         Some(router) if context.wants(BoardKind::KeySpace) => routing::add_board(&mut scene, &pool, router),
         _ if context.wants(BoardKind::Views) => views::add_board(&mut scene, &pool),
+        _ if context.wants(BoardKind::Clocks) => latencies::add_board(&mut scene, &pool),
         _ => queues::add_board(&mut scene, &pool, &demand),
     }
     scene
