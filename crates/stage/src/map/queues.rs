@@ -38,7 +38,19 @@ pub(super) fn draw(painter: &mut Painter<'_>, nodes: &[NodePlace], bounds: Rect)
             squares.take_while(|square| bounds.encloses(*square) && painter.is_free(*square)).collect()
         };
         let (left, above) = (squares_toward(true), squares_toward(false));
-        let squares = if above.len() > left.len() { above } else { left };
+        let mut squares = if above.len() > left.len() { above } else { left };
+        // A card in a tight grid has its queue along its bottom edge.
+        let edge_length = if place.is_round {
+            0
+        } else {
+            actor.queued.min(((body.width / PITCH) as u64).saturating_sub(2))
+        };
+        if (squares.len() as u64) < edge_length {
+            let square = |index: u64| {
+                Rect::around(point(body.x + (index as f64 + 1.5) * PITCH, body.bottom()), SIDE, SIDE)
+            };
+            squares = (0..edge_length).map(square).collect();
+        }
         let Some(extent) = squares.iter().copied().reduce(Rect::union) else { continue };
         let is_alarming = matches!(actor.state.tone, Tone::Warning | Tone::Bad);
         painter.focus(is_alarming || painter.is_subject(&actor.name));

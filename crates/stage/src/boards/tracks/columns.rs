@@ -8,6 +8,10 @@ use crate::painter::Painter;
 /// The widths of a run of entries and of a block across all rows, relative to that of one entry.
 const RUN_WEIGHT: f64 = 1.1;
 const BLOCK_WEIGHT: f64 = 1.4;
+/// A wide board stops unfolding entries at this many columns, because more would only be noise.
+const MAX_COLUMNS: usize = 8;
+/// The entries under a bracket are not folded if there are at most this many.
+const MAX_BRACKETED_CELLS: u64 = 3;
 
 /// One entry, or several that look alike in each row.
 #[derive(Clone, Copy)]
@@ -74,6 +78,9 @@ fn boundaries(tracks: &Tracks, rows: &[&Track], agreed: u64, pinned: &[u64]) -> 
     }
     boundaries.extend(tracks.markers.iter().map(|marker| marker.at));
     boundaries.extend(tracks.brackets.iter().flat_map(|bracket| [bracket.from, bracket.to]));
+    let short_brackets =
+        tracks.brackets.iter().filter(|bracket| bracket.to <= bracket.from + MAX_BRACKETED_CELLS);
+    boundaries.extend(short_brackets.flat_map(|bracket| bracket.from..bracket.to));
     boundaries.extend(pinned.iter().flat_map(|position| [*position, position + 1]));
     boundaries.push(agreed);
     boundaries.retain(|position| *position >= tracks.from);
@@ -114,20 +121,27 @@ pub(super) fn choose(
         let folded = columns[index];
         let (rest, last) = (column(folded.from, folded.to - 1), column(folded.to - 1, folded.to));
         let unfolded_total = total - folded.width + rest.width + last.width;
-        if unfolded_total > width {
+        if unfolded_total > width || columns.len() >= MAX_COLUMNS {
             break;
         }
         (columns[index], total) = (rest, unfolded_total);
         columns.insert(index + 1, last);
     }
 
-    // The first fold takes what is left over, so that single entries keep their width. If space is short, all shrink.
+    // The first fold takes what is left over, so that single entries keep their width.
     if let Some(first_fold) = columns.iter_mut().find(|column| column.count() > 1) {
         first_fold.width += (width - total).max(0.0);
     }
+    // If space is short, the entries in the spotlight shrink only once they take more than half of it.
+    let pinned_total: f64 = columns.iter().filter(|column| column.is_pinned).map(|column| column.width).sum();
+    let pinned_room = pinned_total.min((width / 2.0).max(pinned_total * width / total));
     let mut x = 0.0;
     for column in &mut columns {
-        (column.x, column.width) = (x, column.width * (width / total).min(1.0));
+        let scale = match column.is_pinned {
+            true => pinned_room / pinned_total,
+            false => ((width - pinned_room) / (total - pinned_total)).min(1.0),
+        };
+        (column.x, column.width) = (x, column.width * scale);
         x += column.width;
     }
     columns

@@ -80,7 +80,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, tracks: &Tracks, folding: &Folding
     let widths = match is_tall {
         true => CellWidths { normal: STACKED_WIDTH.min(plot.width / 4.5), pinned: STACKED_WIDTH },
         false if area.width >= WIDE_BOARD => CellWidths { normal: SPREAD_WIDTH, pinned: SPREAD_WIDTH },
-        false => CellWidths { normal: TERM_WIDTH, pinned: SPREAD_WIDTH * 0.8 },
+        false => CellWidths { normal: TERM_WIDTH, pinned: SPREAD_WIDTH * 0.74 },
     };
     let columns = columns::choose(painter, tracks, &rows, plot.width, widths);
     let gap = if has_notes_below { LINE_HEIGHT + 1.0 } else { (row_height * 0.12).max(3.0) };
@@ -266,6 +266,8 @@ impl Log<'_> {
             (bracket.from, bracket.to) = (pixel(bracket.from), pixel(bracket.to));
             axis.draw_bracket(painter, &bracket, strip.trim(0.0, strip.height - MARKER_STRIP, 0.0, 0.0));
         }
+        // The brackets choose their places first, but they go on top of the lines.
+        let brackets = painter.shapes.split_off(first_label);
         let mut lines = Vec::new();
         for marker in &self.tracks.markers {
             let mut marker = marker.clone();
@@ -273,6 +275,7 @@ impl Log<'_> {
             axis.draw_marker(painter, &marker, strip, Rect { height: 0.0, ..strip });
             lines.push(vec![point(axis.x(marker.at), strip.y), point(axis.x(marker.at), plot.bottom())]);
         }
+        painter.shapes.extend(brackets);
         for (track, row) in &self.rows {
             let (beside, below) =
                 (point(self.x(u64::MAX) + 6.0, row.center().y), row.bottom() + LINE_HEIGHT / 2.0);
