@@ -18,6 +18,7 @@ pub(crate) mod overlay;
 mod partition;
 mod place;
 mod plan;
+mod queues;
 pub(crate) mod sides;
 pub(crate) mod stream;
 pub(crate) mod topology;
@@ -140,6 +141,7 @@ fn draw_groups(painter: &mut Painter<'_>, options: &Options, picture: &mut Pictu
             nodes::draw(painter, actor, place, plan.density);
         }
     }
+    queues::draw(painter, &layout.nodes, area);
     outlines::draw_labels(painter, &outlines, area);
     partition::draw_labels(painter, &cuts, picture, body_area);
 
