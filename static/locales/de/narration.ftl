@@ -14,6 +14,7 @@ service-detail-starting = Der erste Leader ist noch nicht bereit
 service-detail-silent = Seit { $time } gelingt keine Anfrage
 service-detail-never = Bisher ist keine Anfrage gelungen
 service-detail-failures = Letzte Sekunde: { $lost } von { $all } gescheitert
+service-detail-failures-in-period = Letzte { $period }: { $lost } von { $all } gescheitert
 service-detail-overdue = { $count ->
     [one] 1 Anfrage ist überfällig
    *[other] { $count } Anfragen sind überfällig

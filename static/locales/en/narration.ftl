@@ -18,6 +18,7 @@ service-detail-starting = The first leader is not ready yet
 service-detail-silent = No request has succeeded for { $time }
 service-detail-never = No request has succeeded yet
 service-detail-failures = { $lost } of { $all } failed in the last second
+service-detail-failures-in-period = { $lost } of { $all } failed in the last { $period }
 service-detail-overdue = { $count ->
     [one] 1 request is overdue
    *[other] { $count } requests are overdue

@@ -14,6 +14,7 @@ service-detail-starting = El primer líder aún no está listo
 service-detail-silent = Ninguna petición con éxito desde hace { $time }
 service-detail-never = Aún no ha tenido éxito ninguna petición
 service-detail-failures = Último segundo: fallan { $lost } de { $all }
+service-detail-failures-in-period = Últimos { $period }: fallan { $lost } de { $all }
 service-detail-overdue = { $count ->
     [one] 1 petición va con retraso
    *[other] { $count } peticiones van con retraso

@@ -11,8 +11,8 @@ use netsplit_sim::network;
 use crate::catalog::declarations::capabilities_of;
 use crate::catalog::params::{resolve_settings, value_to_json};
 
-/// The start of the ids of those starting parameters that belong to the workload.
-const WORKLOAD_PREFIX: &str = "workload.";
+/// The separator in the path of a document's field. Starting parameters whose ids begin with it apply only in the workbench.
+const PATH_SEPARATOR: char = '/';
 /// The id of the starting parameter that sets a fixed playback speed.
 const SPEED: &str = "view.speed";
 
@@ -30,7 +30,7 @@ pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
         return scenario;
     }
     let start = start_of(pattern, algorithm);
-    for (param, value) in start.params.iter().filter(|(id, _)| !id.starts_with(WORKLOAD_PREFIX)) {
+    for (param, value) in start.params.iter().filter(|(id, _)| !id.starts_with(PATH_SEPARATOR)) {
         if *param == SPEED {
             scenario.view.speed = value_to_json(value).as_f64();
         } else {
@@ -65,19 +65,20 @@ fn add_start_actions(capabilities: &Capabilities, actions: &mut Vec<Action>) {
     }
 }
 
-/// The scenario that the workbench opens for an algorithm: the [`default_scenario`], with a workload in which no request
-/// fails. For example, the clients wait for the first election.
+/// The scenario that the workbench opens for an algorithm: the [`default_scenario`], at a size and pace that a person can
+/// follow, and in which nothing goes wrong before the first fault. For example, the clients wait for the first election.
 ///
-/// An algorithm declares that workload among its starting parameters, with ids such as `workload.start`.
+/// An algorithm declares the differences among its starting parameters, with paths such as `/workload/start` as their ids.
 pub fn workbench_scenario(pattern: &str, algorithm: &str) -> Scenario {
     let mut scenario = default_scenario(pattern, algorithm);
-    let mut workload = to_value(&scenario.workload);
+    let mut document = to_value(&scenario);
     for (id, value) in start_of(pattern, algorithm).params {
-        if let Some(field) = id.strip_prefix(WORKLOAD_PREFIX) {
-            workload[field] = value_to_json(value);
+        if let Some(path) = id.strip_prefix(PATH_SEPARATOR) {
+            let field = path.split(PATH_SEPARATOR).fold(&mut document, |object, name| &mut object[name]);
+            *field = value_to_json(value);
         }
     }
-    scenario.workload = from_value(&workload).unwrap_or(scenario.workload);
+    scenario = from_value(&document).unwrap_or(scenario);
     scenario
 }
 

@@ -49,6 +49,7 @@ mod replay;
 mod scenes;
 mod search;
 mod seek;
+mod setups;
 mod speech;
 mod stage_figures;
 mod sweeps;

@@ -11,7 +11,9 @@ use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::{
     ActionKind, Layout, MessageKind, NodeRole, Param, Promise, Series, Settings, Value,
 };
+use netsplit_sim::distribution::Distribution;
 use netsplit_sim::network::{Network, Transport};
+use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_sim::view::Text;
 
 use crate::aliases::Alias;
@@ -236,7 +238,20 @@ pub struct Start {
     /// The open-loop request rate of all clients together, per second. Use 0 for a closed loop.
     pub rate: f64,
     /// Parameters that differ from their defaults.
+    ///
+    /// An id that starts with a slash is the path of any field of the document, such as `/workload/clients`,
+    /// `/system/nodes` or `/system/params/interval`. It applies only to the scenario that the workbench opens.
     pub params: &'static [(&'static str, Value)],
+}
+
+impl Start {
+    /// Makes each client in the workbench wait a few seconds between requests, so that a person can follow a write until it
+    /// has reached every replica. Use it with [`Self::HALF_SPEED`].
+    pub const SLOW_CLIENTS: (&str, Value) =
+        ("/workload/think", Value::Law(Distribution::Uniform { min: 1_500 * MILLISECOND, max: 4 * SECOND }));
+    /// Plays the workbench's run at half of real time. The automatic speed follows single messages, which is too slow if
+    /// requests are seconds apart.
+    pub const HALF_SPEED: (&str, Value) = ("/view/speed", Value::Real(0.5));
 }
 
 /// Links an invariant to a promise, so that it only has to hold under that promise's conditions.

@@ -54,6 +54,8 @@ scene-anti-entropy-title = Was jedes Replikat speichert
     }
 scene-anti-entropy-subtitle = der höhere Zeitstempel gewinnt
 scene-anti-entropy-timestamp = Stempel { $time }
+scene-anti-entropy-previous = vorher { $value }
+scene-anti-entropy-stale-copies = { $count } veraltet
 scene-anti-entropy-no-value = kein Wert
     .spoken = keinen Wert
 scene-anti-entropy-lost = { $value } ist verloren, hier um { $time } geschrieben
@@ -62,6 +64,8 @@ scene-anti-entropy-current = Aktuelle Replikate
 scene-anti-entropy-divergent = Abweichende Schlüssel
 scene-anti-entropy-legend-highest = Höchster Zeitstempel
     .spoken = { "" }
+scene-anti-entropy-legend-repaired = Gerade repariert
+    .spoken = gerade repariert
 scene-anti-entropy-legend-stale = Veraltet
     .spoken = veraltet
 scene-anti-entropy-legend-lost = Bestätigt, dann verloren

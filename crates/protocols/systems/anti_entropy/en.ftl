@@ -54,6 +54,8 @@ scene-anti-entropy-title = What each replica stores
     }
 scene-anti-entropy-subtitle = the higher timestamp wins
 scene-anti-entropy-timestamp = stamped { $time }
+scene-anti-entropy-previous = was { $value }
+scene-anti-entropy-stale-copies = { $count } stale
 scene-anti-entropy-no-value = no value
     .spoken = no value
 scene-anti-entropy-lost = { $value } is lost, written here at { $time }
@@ -62,6 +64,8 @@ scene-anti-entropy-current = Replicas up to date
 scene-anti-entropy-divergent = Keys that differ
 scene-anti-entropy-legend-highest = Highest timestamp
     .spoken = { "" }
+scene-anti-entropy-legend-repaired = Just repaired
+    .spoken = just repaired
 scene-anti-entropy-legend-stale = Stale
     .spoken = stale
 scene-anti-entropy-legend-lost = Acknowledged, then lost

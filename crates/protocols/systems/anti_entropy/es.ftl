@@ -54,6 +54,8 @@ scene-anti-entropy-title = Qué guarda cada réplica
     }
 scene-anti-entropy-subtitle = gana la marca de tiempo mayor
 scene-anti-entropy-timestamp = marca { $time }
+scene-anti-entropy-previous = antes { $value }
+scene-anti-entropy-stale-copies = { $count } sin actualizar
 scene-anti-entropy-no-value = sin valor
     .spoken = ningún valor
 scene-anti-entropy-lost = { $value } se pierde, escrito aquí a los { $time }
@@ -62,6 +64,8 @@ scene-anti-entropy-current = Réplicas al día
 scene-anti-entropy-divergent = Claves distintas
 scene-anti-entropy-legend-highest = Marca de tiempo mayor
     .spoken = { "" }
+scene-anti-entropy-legend-repaired = Recién reparado
+    .spoken = recién reparado
 scene-anti-entropy-legend-stale = Obsoleto
     .spoken = obsoleto
 scene-anti-entropy-legend-lost = Confirmado y perdido

@@ -450,6 +450,30 @@ scene-lb-moved = Umgezogen
     }
 scene-lb-legend-moved = Zu anderem Balancer umgezogen
 scene-lb-legend-dead-balancer = Balancer ausgefallen
+scene-lb-hashed-clients = Welches Backend jeder Client nutzt
+scene-lb-hashed-by = { $algorithm ->
+    [maglev] der Hash des Clients wählt einen Eintrag der Tabelle
+    [bounded_hash] das nächste auf dem Ring, außer es ist an seiner Lastgrenze
+   *[source_hash] der Hash des Clients modulo die Zahl der Backends
+}
+scene-lb-modulo-moves = mit Hash modulo N wären { $count } Clients umgezogen
+scene-lb-client-count = { $count ->
+    [one] 1 Client
+   *[other] { $count } Clients
+}
+    .remark = { "" }
+scene-lb-stayed-count = { $count } geblieben
+scene-lb-moved-count = { $count } umgezogen
+scene-lb-legend-stayed = Geblieben
+    .spoken = { "" }
+    .version = { $who } bedient { $what }.
+scene-lb-legend-arrived = Umgezogen
+    .version = { $who } hat { $label } übernommen.
+scene-lb-legend-departed = Vorher hier
+    .version = { $who } bedient { $label } nicht mehr.
+scene-lb-legend-stranded = Backend nicht erreichbar
+    .spoken = { "" }
+    .version = { $who } ist nicht erreichbar, bekommt aber noch die Anfragen von { $what }.
 scene-lb-retrying =
     { $count ->
         [one] wiederholt { $count } Anfrage

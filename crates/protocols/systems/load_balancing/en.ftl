@@ -447,6 +447,30 @@ scene-lb-moved = Moved
     }
 scene-lb-legend-moved = Moved to another balancer
 scene-lb-legend-dead-balancer = Its balancer is down
+scene-lb-hashed-clients = Which backend each client uses
+scene-lb-hashed-by = { $algorithm ->
+    [maglev] the client's hash selects an entry of the lookup table
+    [bounded_hash] the next one on the ring, unless it is at its load limit
+   *[source_hash] the client's hash modulo the number of backends
+}
+scene-lb-modulo-moves = hash modulo N would have moved { $count } clients
+scene-lb-client-count = { $count ->
+    [one] 1 client
+   *[other] { $count } clients
+}
+    .remark = { "" }
+scene-lb-stayed-count = { $count } stayed
+scene-lb-moved-count = { $count } moved
+scene-lb-legend-stayed = Kept its backend
+    .spoken = { "" }
+    .version = { $who } serves { $what }.
+scene-lb-legend-arrived = Moved
+    .version = { $who } has taken over { $label }.
+scene-lb-legend-departed = Where it was
+    .version = { $who } no longer serves { $label }.
+scene-lb-legend-stranded = Its backend is unreachable
+    .spoken = { "" }
+    .version = { $who } is unreachable, but still gets the requests of { $what }.
 scene-lb-retrying =
     { $count ->
         [one] retrying { $count } request

@@ -453,6 +453,33 @@ scene-lb-moved = Movidos
     }
 scene-lb-legend-moved = Pasó a otro balanceador
 scene-lb-legend-dead-balancer = Balanceador caído
+scene-lb-hashed-clients = Qué backend usa cada cliente
+scene-lb-hashed-by = { $algorithm ->
+    [maglev] el hash del cliente elige una entrada de la tabla
+    [bounded_hash] el siguiente del anillo, salvo que esté en su límite de carga
+   *[source_hash] el hash del cliente módulo el número de backends
+}
+scene-lb-modulo-moves = el hash módulo N habría movido { $count } clientes
+scene-lb-client-count = { $count ->
+    [one] 1 cliente
+   *[other] { $count } clientes
+}
+    .remark = { "" }
+scene-lb-stayed-count = { $count } sin cambio
+scene-lb-moved-count = { $count ->
+    [one] 1 movido
+   *[other] { $count } movidos
+}
+scene-lb-legend-stayed = Conserva su backend
+    .spoken = { "" }
+    .version = { $who } atiende a { $what }.
+scene-lb-legend-arrived = Movido
+    .version = { $who } ha pasado a atender a { $label }.
+scene-lb-legend-departed = Dónde estaba
+    .version = { $who } ya no atiende a { $label }.
+scene-lb-legend-stranded = Backend inaccesible
+    .spoken = { "" }
+    .version = { $who } es inaccesible, pero se le siguen enviando las peticiones de { $what }.
 scene-lb-retrying =
     { $count ->
         [one] reintenta { $count } petición

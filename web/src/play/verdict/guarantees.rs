@@ -284,7 +284,19 @@ impl<'a> Marks<'a> {
                 ..Guarantee::default()
             });
         }
+        for guarantee in list.iter_mut().filter(|it| it.grade == Grade::NeverPromised && it.id != DURABLE) {
+            guarantee.is_routine = self.is_undisturbed();
+        }
         list
+    }
+
+    /// Whether only the workload has acted so far: no fault has begun, and no story or user has set out to show something.
+    fn is_undisturbed(&self) -> bool {
+        let (scenario, now) = (self.experiment.document(), self.experiment.now());
+        scenario.moments.is_empty()
+            && scenario.operations.is_empty()
+            && scenario.actions.is_empty()
+            && scenario.faults.iter().all(|fault| fault.at.nanos() > now)
     }
 
     /// Whether this is the property that the online checker found to be violated.

@@ -1,5 +1,6 @@
 //! Tests of the status line's sentences.
 
+use netsplit_lab::scenario::{Duration, Fault, Target};
 use netsplit_lab::{Band, Experiment, FaultBlock, Frame, Grade, NodeFrame, PartitionFrame};
 
 use super::availability::availability;
@@ -41,6 +42,19 @@ fn a_violation_is_named_at_once_during_playback_and_is_gone_after_a_rewind() {
     assert_eq!((&*text, &*grade), ("Acknowledged writes were lost", "Not guaranteed with these settings"));
     assert!(guarantees.main_violation().is_some_and(|it| it.why.is_some()));
     assert_eq!(line_at(&mut guarantees, &mut run, 4 * SECOND, true).0, "Both guarantees hold");
+}
+
+#[test]
+fn a_property_that_was_never_promised_is_a_warning_only_after_a_fault() {
+    let mut scenario = netsplit_lab::default_scenario("eventual_consistency", "anti_entropy_lww");
+    let crash = Fault::new(Duration(3 * SECOND), "crash");
+    scenario.faults.push(Fault { target: Target::Node("n5".to_owned()), ..crash });
+    let mut run = Experiment::open(&scenario).expect("a valid scenario");
+    for (time, tone) in [(2 * SECOND, Tone::Plain), (4 * SECOND, Tone::Warn)] {
+        let mut guarantees = Guarantees::default();
+        let (_, grade) = line_at(&mut guarantees, &mut run, time, false);
+        assert_eq!((&*grade, guarantees.status(false).tone), ("Not guaranteed with these settings", tone));
+    }
 }
 
 #[test]

@@ -92,6 +92,8 @@ pub struct Guarantee {
     pub why: Option<Intent>,
     /// Among violations, the status line names the one with the highest rank.
     pub rank: u8,
+    /// Whether the system violates this property in normal operation, which is no cause for a warning.
+    pub is_routine: bool,
 }
 
 impl Guarantee {
@@ -115,7 +117,8 @@ impl Guarantee {
     /// The violation's name, and its grade or an objective's measured value.
     pub fn status(&self) -> Status {
         let detail = if Objective::is_id(&self.id) { self.finding.clone() } else { self.grade_in_words() };
-        Status { detail, ..Status::new(self.grade, self.violation.clone()) }
+        let status = Status { detail, ..Status::new(self.grade, self.violation.clone()) };
+        if self.is_routine { Status { tone: Tone::Plain, ..status } } else { status }
     }
 }
 

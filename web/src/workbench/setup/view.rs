@@ -374,14 +374,12 @@ impl<'a> SetupPanel<'a> {
     fn collapsed_group(&self, section: Section, name: &str, decls: &[&ParamDecl]) -> El {
         let mut changed_count = 0u64;
         let mut controls = fragment();
-        // The workload that an algorithm starts with is not a change that the user made.
+        // The settings that an algorithm starts with are not changes that the user made.
         let system = &self.props.scenario.system;
-        let initial =
-            (section == Section::Workload).then(|| workbench_scenario(&system.pattern, &system.algorithm));
+        let initial = workbench_scenario(&system.pattern, &system.algorithm);
         for decl in decls {
             let value = params::get(&self.props.scenario, section, decl);
-            let is_initial =
-                initial.as_ref().is_some_and(|initial| params::get(initial, section, decl) == value);
+            let is_initial = params::get(&initial, section, decl) == value;
             if !is_initial && !decl.values_equal(&value, &decl.default) {
                 changed_count += 1;
             }

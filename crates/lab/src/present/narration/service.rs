@@ -1,13 +1,17 @@
-//! Sums up what clients have experienced in the last second, or how the work of a system without clients is going.
+//! Sums up what clients have experienced recently, or how the work of a system without clients is going.
 
 use netsplit_protocols::parts::narration::{Progress, ReasonKind};
+use netsplit_scenario::Mode;
 use netsplit_sim::time::SECOND;
 
 use super::reasons::RunReason;
 use super::statement::format_digits;
+use crate::catalog::params::to_sim_distribution;
 use crate::i18n::text::{translate, translate_count};
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes;
+use crate::run::recording::last_second::LastSecond;
+use crate::run::recording::metrics::Bucket;
 
 /// In a busy system, a few requests are always unusually slow. They count if there is one for this many successes, or if one
 /// has waited for a second.
@@ -74,10 +78,27 @@ impl Experiment {
         Service { state, label: translate(&format!("service-{label}"), &[]), detail, lost_writes }
     }
 
+    /// Returns the length of the period by which the service is judged (ns), and its requests. That is the last second, unless
+    /// the clients pause for longer: one client's failure is no outage if the others have not sent anything yet.
+    fn recent_requests(&self) -> (u64, LastSecond) {
+        let (workload, tally, now) = (&self.scenario.workload, self.tally(), self.now());
+        let think_time = to_sim_distribution(&workload.think).mean() as u64;
+        if workload.mode != Mode::Closed || !(SECOND..MAX_IDLE_TIME).contains(&think_time) {
+            return (SECOND, self.last_second());
+        }
+        let mut ended = Bucket::new();
+        for request in
+            self.recorder.requests.ended_after(tally.ok + tally.failed, now.saturating_sub(MAX_IDLE_TIME))
+        {
+            ended.add(request);
+        }
+        (MAX_IDLE_TIME, LastSecond::new(&ended, &[], tally, now))
+    }
+
     /// Returns the state, the end of its label's id, and the evidence.
     fn request_service(&self, is_blocked: bool) -> (ServiceState, &'static str, String) {
-        let (second, tally, now) = (self.last_second(), self.tally(), self.now());
-        let (ok, failed, overdue) = (second.ok, second.unsuccessful(), tally.overdue_count(now));
+        let ((period, recent), tally, now) = (self.recent_requests(), self.tally(), self.now());
+        let (ok, failed, overdue) = (recent.ok, recent.unsuccessful(), tally.overdue_count(now));
         let is_late = overdue * SUCCESSES_PER_OVERDUE > ok
             || tally.open_start_times().any(|start| start + SECOND < now);
         let (last_success, has_failed_since) = self.recorder.requests.last_success(tally.ok + tally.failed);
@@ -89,9 +110,10 @@ impl Experiment {
             (0, _) if failed > 0 || is_late => {
                 (ServiceState::Down, "down", if last_success.is_some() { "silent" } else { "never" })
             }
+            (_, 1..) if period > SECOND => (ServiceState::Degraded, "degraded", "failures-in-period"),
             (_, 1..) => (ServiceState::Degraded, "degraded", "failures"),
             _ if is_late => (ServiceState::Degraded, "degraded", "overdue"),
-            (1.., _) if second.p50.is_none_or(|ms| ms < 1.0) => (ServiceState::Serving, "serving", "instant"),
+            (1.., _) if recent.p50.is_none_or(|ms| ms < 1.0) => (ServiceState::Serving, "serving", "instant"),
             (1.., _) => (ServiceState::Serving, "serving", "latency"),
             _ if last_success.is_some() && silence < MAX_IDLE_TIME && !has_failed_since && !is_blocked => {
                 (ServiceState::Serving, "serving", "quiet")
@@ -100,7 +122,8 @@ impl Experiment {
         };
         let args = [
             ("time", format_digits(silence, 2)),
-            ("median", format_digits((second.p50.unwrap_or(0.0) * 1e6) as u64, 2)),
+            ("median", format_digits((recent.p50.unwrap_or(0.0) * 1e6) as u64, 2)),
+            ("period", format_digits(period, 2)),
             ("lost", failed.to_string()),
             ("all", (ok + failed).to_string()),
             ("count", overdue.to_string()),

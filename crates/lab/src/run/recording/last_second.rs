@@ -113,6 +113,12 @@ impl RequestLog {
         (success.map(|it| it.time), requests().next_back().is_some_and(|it| it.failure.is_some()))
     }
 
+    /// Those of the run's first `count` requests that ended after `time`, newest first, except any that have been dropped.
+    pub(crate) fn ended_after(&self, count: u64, time: u64) -> impl Iterator<Item = &EndedRequest> {
+        let end = (count.saturating_sub(self.dropped) as usize).min(self.requests.len());
+        self.requests.range(0, end).rev().take_while(move |request| request.time > time)
+    }
+
     /// Forgets all requests after the run's first `count`.
     pub(super) fn truncate(&mut self, count: u64) {
         self.dropped = self.dropped.min(count);

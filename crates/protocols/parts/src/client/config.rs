@@ -68,6 +68,9 @@ pub struct ClientConfig {
     /// Whether to skip servers that refuse connections, and to keep trying until the timeout if all of them
     /// do (gRPC's wait-for-ready).
     pub waits_for_ready: bool,
+    /// Whether a client stays with its server after a failed attempt, if that server has completed another request in the
+    /// meantime. Set this if servers forward requests, so that the failure may lie with another server.
+    pub keeps_working_server: bool,
     /// Whether a request that follows [`super::Answer::Once`] is marked with [`super::ASKING`].
     pub says_once: bool,
     /// Whether the client gives each operation a timestamp from its own clock, and sends it as
@@ -120,6 +123,7 @@ impl ClientConfig {
             relayed: false,
             careful: false,
             waits_for_ready: false,
+            keeps_working_server: false,
             says_once: false,
             timestamps: false,
             rising: false,

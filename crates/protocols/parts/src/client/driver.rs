@@ -143,6 +143,8 @@ pub struct Client {
     stop_time: Nanos,
     /// The default target. With a leader-based route, this is the presumed leader.
     server: NodeId,
+    /// When an operation last succeeded at the default target.
+    last_success_at_server: Nanos,
     /// Allocated on first use.
     optional_state: Option<Box<OptionalState>>,
     /// The highest [`Reply::session`] received.
@@ -180,6 +182,7 @@ impl Client {
             spike_permille: 0,
             stop_time: 0,
             server,
+            last_success_at_server: 0,
             optional_state: None,
             session: 0,
             last_timestamp: 0,
@@ -212,6 +215,11 @@ impl Client {
     /// Returns whether the operation with this number is in flight.
     pub fn is_in_flight(&self, number: u64) -> bool {
         self.pending.get(number).is_some()
+    }
+
+    /// Returns the default server.
+    pub fn server(&self) -> NodeId {
+        self.server
     }
 
     /// Sets the default server, for a protocol whose clients work out the leader themselves.
@@ -538,12 +546,14 @@ impl Client {
         pending.maybe_executed |= execution == Execution::Unknown;
         let (key, target) = (pending.operation.key, pending.target);
         let is_update = pending.operation.function.may_write();
+        let keeps_server =
+            self.config.keeps_working_server && self.last_success_at_server > pending.attempt_started;
         if cause == Cause::Timeout && !is_update {
             self.mark_silent(target, ctx.elapsed());
         }
 
         // If the server is unresponsive or knows no leader, try the other servers before returning to it.
-        if execution == Execution::Unknown || cause == Cause::Unavailable {
+        if !keeps_server && (execution == Execution::Unknown || cause == Cause::Unavailable) {
             if self.config.fetches_slot_map {
                 self.refresh_slot_map_avoiding(target, ctx);
             } else if self.server == target || self.config.route == Route::Map {
@@ -588,6 +598,9 @@ impl Client {
         let attempts = finished.attempt + 1;
         ctx.complete(number, outcome, attempts);
         self.latest_result = Some((finished.operation, outcome, ctx.elapsed()));
+        if matches!(outcome, Outcome::Ok(_)) && finished.target == self.server {
+            self.last_success_at_server = ctx.elapsed();
+        }
         match outcome {
             Outcome::Ok(_) => self.ok_count += 1,
             Outcome::Fail(_) => self.failed_count += 1,

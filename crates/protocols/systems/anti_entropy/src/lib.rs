@@ -18,7 +18,7 @@ mod watch;
 use std::sync::Arc;
 
 use netsplit_sim::Simulation;
-use netsplit_sim::declare::{Aspect, Condition, Layout, Promise, Settings};
+use netsplit_sim::declare::{Aspect, Condition, Layout, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
@@ -33,7 +33,7 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::build_hosted;
-use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, REPLICATION, Setup, Uses};
+use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, REPLICATION, Setup, Start, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// The algorithms that this crate registers.
@@ -54,8 +54,19 @@ pub static ANTI_ENTROPY: Algorithm = Algorithm {
     layout: Layout::Graph,
     series: view::Measured::SERIES,
     lanes: &[("agreement", "")],
+    amounts: &["divergent_keys"],
     transport: Transport::Datagram,
     uses: |_| Uses { clock: true, ..Uses::DATA },
+    // The replicas agree between writes, so a partition makes a visible difference.
+    start: Start {
+        rate: 0.0,
+        params: &[
+            Start::SLOW_CLIENTS,
+            Start::HALF_SPEED,
+            ("/workload/keys", Value::Int(4)),
+            ("/system/params/interval", Value::Duration(250 * MILLISECOND)),
+        ],
+    },
     promises,
     build: build_on_demand!(build),
     ..Algorithm::DEFAULTS

@@ -11,7 +11,7 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Detail, NodeView, Text};
 
-use super::scene::{LastRepair, Trail};
+use super::scene::{Repair, Trail};
 use super::{Config, PlantedBug, view};
 use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::host::Envelope;
@@ -205,10 +205,21 @@ impl Replica {
                 }
             }
             Gossip::Repair(items, requested_keys) => {
-                let repaired = items.iter().filter(|(key, item)| self.merge(*key, *item, ctx)).count() as u64;
+                self.trail.0.forget_old_repairs(ctx.elapsed());
+                let mut repaired = 0_u64;
+                for (key, item) in items.iter() {
+                    let previous = self.items.get(key).map(|stored| stored.value);
+                    if self.merge(*key, *item, ctx) {
+                        repaired += 1;
+                        self.trail.0.repairs.push(Repair {
+                            key: *key,
+                            previous,
+                            peer: from.0,
+                            at: ctx.elapsed(),
+                        });
+                    }
+                }
                 if repaired > 0 {
-                    self.trail.0.repair =
-                        Some(LastRepair { peer: from.0, count: repaired, at: ctx.elapsed() });
                     self.ticket += 1;
                     ctx.sync(self.ticket);
                     ctx.note(|| {

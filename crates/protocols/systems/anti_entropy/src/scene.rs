@@ -19,7 +19,7 @@ use crate::protocol::{Replica, Version, VersionedValue};
 const MAX_KEYS: usize = 20;
 /// With more keys than this, the board omits timestamps and lost writes.
 const MAX_DETAILED_KEYS: usize = 4;
-/// How long the arrow for a repair stays on the map.
+/// How long a repair stands out on the map and the board.
 const REPAIR_VISIBLE_FOR: Nanos = SECOND / 2;
 /// A clock that is off by more than this is faulty.
 const CLOCK_TOLERANCE: Nanos = SECOND / 10;
@@ -32,17 +32,31 @@ pub(crate) struct Trail {
     pub writes: Map<u64, (VersionedValue, Option<Version>)>,
     /// The elapsed time of each of those writes.
     pub written_at: Map<u64, Nanos>,
-    pub repair: Option<LastRepair>,
+    /// The recent repairs that the replica received, oldest first.
+    pub repairs: Vec<Repair>,
 }
 
-/// The latest repair that a replica received.
+impl Trail {
+    pub(crate) fn forget_old_repairs(&mut self, elapsed: Nanos) {
+        self.repairs.retain(|repair| repair.is_recent(elapsed));
+    }
+}
+
+/// A version that a replica has copied from a peer.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct LastRepair {
+pub(crate) struct Repair {
+    pub key: u64,
+    /// The value that it replaced.
+    pub previous: Option<u64>,
     pub peer: u32,
-    /// The number of keys repaired.
-    pub count: u64,
     /// The replica's elapsed time.
     pub at: Nanos,
+}
+
+impl Repair {
+    fn is_recent(&self, elapsed: Nanos) -> bool {
+        elapsed.saturating_sub(self.at) < REPAIR_VISIBLE_FOR
+    }
 }
 
 struct Replicas<'a> {
@@ -70,10 +84,11 @@ pub(crate) fn scene(
         scene.labels.push(NodeLabel::new(node, text!("scene-kind-replica")).state(state).hue(hue));
     }
     scene.flows.extend(replicas.latest_repair());
-    scene.board = Some(Board::Versions(replicas.table()));
+    scene.board = Some(Board::Versions(replicas.table(clients)));
     scene.counters = replicas.counters();
     scene.legend = vec![
-        Chip::new(text!("scene-anti-entropy-legend-highest")).hue(CURRENT_HUE),
+        Chip::new(text!("scene-anti-entropy-legend-highest")).hue(CURRENT_HUE).fill(Fill::Faded),
+        Chip::new(text!("scene-anti-entropy-legend-repaired")).hue(CURRENT_HUE),
         Chip::new(text!("scene-anti-entropy-legend-stale")).fill(Fill::Tinted).tone(Tone::Warning),
         Chip::new(text!("scene-anti-entropy-legend-lost")).fill(Fill::Lost),
     ];
@@ -116,14 +131,39 @@ impl<'a> Replicas<'a> {
         }
     }
 
+    /// Iterates over the repairs at a replica that still stand out, newest first.
+    fn recent_repairs(&self, node: u32) -> impl Iterator<Item = &'a Repair> {
+        let elapsed = self.context.status(node).elapsed;
+        self.replicas[node as usize]
+            .trail
+            .0
+            .repairs
+            .iter()
+            .rev()
+            .take_while(move |repair| repair.is_recent(elapsed))
+    }
+
     fn latest_repair(&self) -> Option<Flow> {
-        let repairs = (0..).zip(&self.replicas).filter_map(|(node, replica)| {
-            let LastRepair { peer, count, at } = replica.trail.0.repair?;
-            Some((self.context.status(node).elapsed.saturating_sub(at), peer, node, count))
-        });
-        let (_, peer, node, count) = repairs.min().filter(|(age, ..)| *age < REPAIR_VISIBLE_FOR)?;
-        let label = text!("scene-anti-entropy-repair", count = count);
-        Some(Flow::new(peer, node).id("repair").label(label).hue(CURRENT_HUE))
+        let repairs = (0..self.replicas.len() as u32)
+            .filter_map(|node| Some((node, self.recent_repairs(node).next()?)));
+        let (node, repair) = repairs
+            .min_by_key(|(node, repair)| self.context.status(*node).elapsed.saturating_sub(repair.at))?;
+        let count = self.recent_repairs(node).take_while(|other| other.at == repair.at).count();
+        let label = match self.repaired_item(node, repair.key) {
+            Some((item, _)) if count == 1 => {
+                format!("{} = {}", format_key(repair.key), format_value(item.value))
+            }
+            _ => text!("scene-anti-entropy-repair", count = count),
+        };
+        Some(Flow::new(repair.peer, node).id("repair").label(label).hue(CURRENT_HUE))
+    }
+
+    /// Returns a replica's item for a key with the repair that has just brought it, unless a client has written it since.
+    fn repaired_item(&self, node: u32, key: u64) -> Option<(&'a VersionedValue, &'a Repair)> {
+        let replica = self.replicas[node as usize];
+        let repair = self.recent_repairs(node).find(|repair| repair.key == key)?;
+        let is_overwritten = replica.trail.0.written_at.get(&key).is_some_and(|at| *at > repair.at);
+        replica.items.get(&key).filter(|_| !is_overwritten).map(|item| (item, repair))
     }
 
     /// Returns a replica's latest write to a key, if it lost to an earlier write or to one that had not seen it.
@@ -153,11 +193,31 @@ impl<'a> Replicas<'a> {
         has_won.then(|| text!("scene-anti-entropy-won", value = value, time = at).into())
     }
 
-    fn table(&self) -> Table {
-        let (named, numbered): (Vec<u64>, Vec<u64>) = self.highest.keys().partition(|key| is_name(**key));
-        let keys: Vec<u64> = named.into_iter().chain(numbered).take(MAX_KEYS).collect();
+    /// Chooses the keys on the board. Those of a small workload are there before their first writes, so that no column moves.
+    fn keys(&self, clients: &[(usize, &Client)]) -> Vec<u64> {
+        let workload = clients.first().map(|(_, client)| &client.config().workload);
+        let expected = workload
+            .filter(|it| {
+                it.keys <= MAX_DETAILED_KEYS as u64 && it.read_share < 1.0 && it.start <= self.context.now()
+            })
+            .map_or(0, |it| it.keys);
+        let written = self.highest.keys().copied().filter(|key| *key >= expected);
+        let (named, numbered): (Vec<u64>, Vec<u64>) = written.partition(|key| is_name(*key));
+        named.into_iter().chain(0..expected).chain(numbered).take(MAX_KEYS).collect()
+    }
+
+    fn column(&self, key: u64, is_detailed: bool) -> Column {
+        let header = Header::new(format_key(key)).id(format_key(key));
+        let stale = self.replicas.iter().filter(|replica| !self.is_current(replica, key)).count();
+        let note = (is_detailed && stale > 0)
+            .then(|| Note::new(text!("scene-anti-entropy-stale-copies", count = stale), Tone::Warning));
+        Column::new(header.note(note.unwrap_or_default()))
+    }
+
+    fn table(&self, clients: &[(usize, &Client)]) -> Table {
+        let keys = self.keys(clients);
         let is_detailed = keys.len() <= MAX_DETAILED_KEYS;
-        let column = |key: &u64| Column::new(Header::new(format_key(*key)).id(format_key(*key)));
+        let column = |key: &u64| self.column(*key, is_detailed);
         let mut table = Table::new(text!("scene-anti-entropy-title"), keys.iter().map(column).collect())
             .subtitle(text!("scene-anti-entropy-subtitle"));
         for (node, replica) in (0..).zip(&self.replicas) {
@@ -176,17 +236,26 @@ impl<'a> Replicas<'a> {
                 is_detailed.then(|| text!("scene-anti-entropy-timestamp", time = time(item.version.time)));
             Chip::new(format_value(item.value)).detail(detail.unwrap_or_default())
         };
-        let stored = match replica.items.get(&key) {
-            Some(item) if self.is_current(replica, key) => {
-                chip(item).hue(CURRENT_HUE).id(format!("held-{}", self.context.name(node)))
-            }
-            Some(item) => chip(item).fill(Fill::Tinted).tone(Tone::Warning).id("stale"),
-            None if is_detailed => {
-                Chip::new(text!("scene-anti-entropy-no-value")).fill(Fill::Missing).id("stale")
-            }
-            None => Chip::new("").fill(Fill::Missing).id("stale"),
-        };
         let lost = is_detailed.then(|| self.lost_write(replica, key)).flatten();
+        let stale = |chip: Chip| chip.fill(Fill::Tinted).tone(Tone::Warning).id("stale");
+        let no_value = || Chip::new(text!("scene-anti-entropy-no-value"));
+        let stored = match (replica.items.get(&key), self.is_current(replica, key)) {
+            (Some(item), true) => {
+                let chip = chip(item).hue(CURRENT_HUE).id(format!("held-{}", self.context.name(node)));
+                match self.repaired_item(node, key).map(|(_, repair)| repair.previous) {
+                    // Beside a lost write, the timestamp explains more.
+                    Some(Some(previous)) if is_detailed && lost.is_none() => {
+                        chip.detail(text!("scene-anti-entropy-previous", value = format_value(previous)))
+                    }
+                    Some(_) => chip,
+                    None => chip.fill(Fill::Faded),
+                }
+            }
+            (Some(item), false) => stale(chip(item)),
+            (None, true) => no_value().fill(Fill::Missing),
+            (None, false) if is_detailed => stale(no_value()),
+            (None, false) => Chip::new("").fill(Fill::Missing).id("stale"),
+        };
         std::iter::once(stored).chain(lost.map(|item| chip(&item).fill(Fill::Lost).id("lost"))).collect()
     }
 

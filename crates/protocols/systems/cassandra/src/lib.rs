@@ -47,7 +47,7 @@ mod write;
 use std::sync::Arc;
 
 use netsplit_sim::Cluster;
-use netsplit_sim::declare::{ActionKind, Layout};
+use netsplit_sim::declare::{ActionKind, Layout, Value};
 use netsplit_sim::draw::Purpose;
 use netsplit_sim::history::Function;
 use netsplit_sim::node::{Ctx, NodeId};
@@ -74,7 +74,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Uses,
+    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, Uses,
 };
 
 /// The algorithms that this crate registers.
@@ -119,6 +119,16 @@ pub static CASSANDRA: Algorithm = Algorithm {
         ActionKind { id: "repair", label: "", on_node: true },
         ActionKind { id: halt::RESTART, label: "", on_node: true },
     ],
+    // With the default level ONE, even a healthy cluster returns stale values.
+    start: Start {
+        rate: 0.0,
+        params: &[
+            ("/workload/clients", Value::Int(1)),
+            ("/workload/keys", Value::Int(6)),
+            ("/system/params/write", Value::Choice("quorum")),
+            ("/system/params/read", Value::Choice("quorum")),
+        ],
+    },
     promises: params::promises,
     invariants: &[
         Invariant::equivalent_to("overlap", "reads_meet_writes"),

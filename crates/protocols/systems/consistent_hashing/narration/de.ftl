@@ -7,6 +7,8 @@ why-hash-ring-entry = { $share ->
     .rule = Ein Client bleibt bei seinem Einstiegsknoten, auch wenn er ihn nicht erreicht, und kommt so auch an Schlüssel auf gesunden Knoten nicht heran.
 why-hash-ring-random-entry = Anfragen, die über { $awaited } in den Cluster gehen, schlagen fehl, egal welchem Knoten ihr Schlüssel gehört.
     .rule = Ein Client wählt für jede Anfrage einen zufälligen Einstiegsknoten und merkt sich nicht, welche ausgefallen sind.
+why-hash-ring-failover = { $node } erreicht den Cluster nicht über { $awaited } und wird den nächsten Knoten versuchen.
+    .rule = Ein Client wechselt sofort, wenn seine Verbindung abgelehnt wird, sonst nach einem Timeout. Jeder Knoten kann Anfragen weiterleiten.
 why-hash-ring-owner = { $awaited-count ->
     [one] Anfragen erhalten keine Antwort von { $awaited }, wo die einzige Kopie von { $share } % der genutzten Schlüssel liegt.
    *[other] Anfragen erhalten keine Antwort von { $awaited }, wo die einzigen Kopien von { $share } % der genutzten Schlüssel liegen.
@@ -35,6 +37,7 @@ why-hash-ring-copying = { $node } kopiert Schlüsselbereiche von { $awaited }, i
 why-hash-ring-handover = { $node } kann die Übernahme von Schlüsselbereichen nicht abschließen, weil von { $awaited } keine Antwort kommt.
     .rule = Nur der Besitzer kann einen Bereich abgeben, daher wiederholt der neue Besitzer seine Anfrage, bis er eine Antwort erhält.
 why-hash-ring-if-batch = Größere Batches nehmen den Anfragen der Clients mehr Netz- und Plattenleistung weg.
+why-hash-ring-if-failover = Die Clients erreichen die Schlüssel der intakten Knoten wieder, die des ausgefallenen Knotens aber nicht.
 
 why-ring-joins =
     .rule = Ein neuer Knoten übernimmt nur die Bereiche, die an seinen Punkten auf dem Ring enden. Alle anderen Schlüssel bleiben, wo sie sind.

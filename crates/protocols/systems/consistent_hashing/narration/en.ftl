@@ -7,6 +7,8 @@ why-hash-ring-entry = { $share ->
     .rule = A client stays with its entry node even if it cannot reach it, so it also loses access to the keys on healthy nodes.
 why-hash-ring-random-entry = Requests that enter the cluster through { $awaited } fail, whichever node owns their key.
     .rule = A client picks a random entry node for each request, and does not remember which nodes have failed.
+why-hash-ring-failover = { $node } cannot enter the cluster through { $awaited }, and will try the next node.
+    .rule = A client moves at once if its connection is refused, and otherwise when a request times out. Any node can forward a request.
 why-hash-ring-owner = { $awaited-count ->
     [one] Requests get no answer from { $awaited }, which has the only copy of { $share }% of the keys in use.
    *[other] Requests get no answer from { $awaited }, which have the only copies of { $share }% of the keys in use.
@@ -35,6 +37,7 @@ why-hash-ring-copying = { $node } is copying key ranges from { $awaited }, in ba
 why-hash-ring-handover = { $node } cannot finish taking over key ranges, because it gets no answer from { $awaited }.
     .rule = Only the owner of a range can give it away, so the new owner repeats its request until it gets an answer.
 why-hash-ring-if-batch = Larger batches take more of the network and disks away from client requests.
+why-hash-ring-if-failover = Clients reach the keys on healthy nodes again, but the keys on the failed node stay unavailable.
 
 why-ring-joins =
     .rule = A new node takes over only the ranges that end at its own points on the ring. All other keys stay where they are.

@@ -7,6 +7,8 @@ why-hash-ring-entry = { $share ->
     .rule = Un cliente sigue con su nodo de entrada aunque no lo alcance, así que también pierde el acceso a las claves de los nodos sanos.
 why-hash-ring-random-entry = Las peticiones que entran en el clúster por { $awaited } fallan, sea cual sea el propietario de su clave.
     .rule = Un cliente elige un nodo de entrada al azar para cada petición y no recuerda qué nodos han fallado.
+why-hash-ring-failover = { $node } no puede entrar en el clúster por { $awaited } y probará con el siguiente nodo.
+    .rule = Un cliente cambia de nodo en cuanto se rechaza su conexión o, si no, tras un timeout. Cualquier nodo puede reenviar una petición.
 why-hash-ring-owner = { $awaited-count ->
     [one] Las peticiones no reciben respuesta de { $awaited }, que tiene la única copia del { $share } % de las claves en uso.
    *[other] Las peticiones no reciben respuesta de { $awaited }, que tienen las únicas copias del { $share } % de las claves en uso.
@@ -35,6 +37,7 @@ why-hash-ring-copying = { $node } está copiando rangos de claves de { $awaited 
 why-hash-ring-handover = { $node } no puede terminar de asumir rangos de claves, porque no recibe respuesta de { $awaited }.
     .rule = Solo el propietario puede ceder un rango, así que el nuevo propietario repite su petición hasta recibir respuesta.
 why-hash-ring-if-batch = Los lotes más grandes quitan más red y disco a las peticiones de los clientes.
+why-hash-ring-if-failover = Los clientes vuelven a llegar a las claves de los nodos sanos, pero no a las del nodo que ha fallado.
 
 why-ring-joins =
     .rule = Un nodo nuevo solo asume los rangos que terminan en sus puntos del anillo. Las demás claves se quedan donde están.

@@ -8,7 +8,7 @@ use crate::narration::NARRATOR;
 /// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("nodes virtual_nodes batch");
+    .with_key_settings("nodes virtual_nodes batch client_failover");
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

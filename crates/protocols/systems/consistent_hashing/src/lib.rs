@@ -32,7 +32,7 @@ mod watch;
 
 use std::sync::Arc;
 
-use netsplit_sim::declare::{ActionKind, Aspect, Condition, Layout, Promise};
+use netsplit_sim::declare::{ActionKind, Aspect, Condition, Layout, Promise, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -45,10 +45,10 @@ pub use server::Shard;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
-use netsplit_parts::declare::{concat_kinds, count, duration};
+use netsplit_parts::declare::{concat_kinds, count, duration, switch};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
-use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup};
+use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup, Start};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use ownership::Rings;
 
@@ -81,6 +81,16 @@ pub static CONSISTENT_HASHING: Algorithm = Algorithm {
         ActionKind { id: "decommission", label: "", on_node: true },
     ],
     hues: Hues::Shards,
+    // In an open loop, a request that waits for a failed owner does not hold up those for other keys.
+    start: Start {
+        rate: 0.0,
+        params: &[
+            ("/system/params/client_failover", Value::Bool(true)),
+            ("/workload/mode", Value::Choice("open")),
+            ("/workload/rate", Value::Real(60.0)),
+            ("/workload/keys", Value::Int(20)),
+        ],
+    },
     promises: |_| {
         vec![
             Promise::new("durable", Aspect::Durability, &[Condition::NoDiskLost]),
@@ -107,6 +117,7 @@ parameters! {
         stock: u64 = count(2_000, 0, 100_000),
         batch: u64 = count(20, 1, 10_000),
         pace: Nanos = duration(100 * MILLISECOND, MILLISECOND, 60 * SECOND),
+        client_failover: bool = switch(false),
         sync: Distribution = SYNC_TIME,
         service: Nanos = SERVICE_TIME,
         broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
@@ -147,7 +158,10 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Shard>> {
         (meta, Shard::new(Arc::clone(&rings), me, config))
     });
     let targets = (0..setup.nodes).map(NodeId).collect();
-    let mut clients = ClientConfig::new(setup.workload.clone(), targets, Route::Session);
+    let route = if shared.client_failover { Route::Leader } else { Route::Session };
+    let mut clients = ClientConfig::new(setup.workload.clone(), targets, route);
+    (clients.waits_for_ready, clients.keeps_working_server) =
+        (shared.client_failover, shared.client_failover);
     // The owner answers a forwarded request, and it would apply a repeated write twice.
     (clients.relayed, clients.careful) = (true, true);
     hosted_cluster(setup, servers.collect(), clients, 1)

@@ -1,6 +1,6 @@
 //! Says which keys and clients a fault affects, and what a handover is waiting for.
 
-use netsplit_parts::client::Client;
+use netsplit_parts::client::{Client, Route};
 use netsplit_parts::narration::{Decision, NarrationContext, Narrator, Reason, WhatIf};
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Settings};
@@ -47,6 +47,12 @@ fn wiped_nodes(context: &NarrationContext<'_>, servers: &[(u32, &Shard)]) -> Vec
     servers.iter().map(|(node, _)| *node).filter(|node| victims.contains(&NodeId(*node))).collect()
 }
 
+/// Returns the nodes to which a client sends its requests.
+fn entry_nodes(client: &Client) -> impl Iterator<Item = &NodeId> {
+    let config = client.config();
+    config.targets.iter().filter(move |target| config.route == Route::Any || **target == client.server())
+}
+
 struct Ring<'a> {
     context: &'a NarrationContext<'a>,
     servers: Vec<(u32, &'a Shard)>,
@@ -69,29 +75,24 @@ impl<'a> Ring<'a> {
         Self { context, servers, clients, owners }
     }
 
-    /// Returns the nodes to which a client sends its requests.
-    fn entries(&self, node: u32, client: &'a Client) -> &'a [NodeId] {
-        let config = client.config();
-        let first_client = (self.context.core.nodes.len() as u32).saturating_sub(config.workload.clients);
-        let index = node.saturating_sub(first_client) as usize % config.targets.len().max(1);
-        if config.workload.sticky { &config.targets[index..=index] } else { &config.targets }
-    }
-
     /// Reports the clients that cannot reach the node through which they enter the cluster.
     fn entry_wait(&self) -> Option<Reason> {
         let (mut clients, mut entries, mut failures) = (Vec::new(), Vec::new(), 0);
         for (node, client) in &self.clients {
-            let is_lost = |entry: &&NodeId| !self.context.can_reach(*node, entry.0);
-            if let Some(entry) = self.entries(*node, client).iter().find(is_lost) {
+            if let Some(entry) = entry_nodes(client).find(|entry| !self.context.can_reach(*node, entry.0)) {
                 clients.push(*node);
                 entries.extend((!entries.contains(&entry.0)).then_some(entry.0));
                 failures += client.counts().1;
             }
         }
-        let is_sticky = self.clients.first()?.1.config().workload.sticky;
-        let id = if is_sticky { "why-hash-ring-entry" } else { "why-hash-ring-random-entry" };
         let all_failures: u64 = self.clients.iter().map(|(_, client)| client.counts().1).sum();
-        let wait = Reason::degrading(Text::new(id)).with("share", failures * 100 / all_failures.max(1));
+        let wait = match self.clients.first()?.1.config().route {
+            Route::Leader => Reason::degrading(Text::new("why-hash-ring-failover")),
+            Route::Sticky => Reason::degrading(Text::new("why-hash-ring-entry"))
+                .with("share", failures * 100 / all_failures.max(1))
+                .what_if(WhatIf::new("why-hash-ring-if-failover").turn_on("client_failover")),
+            _ => Reason::degrading(Text::new("why-hash-ring-random-entry")),
+        };
         (!clients.is_empty()).then(|| wait.by(clients).awaiting(entries))
     }
 
@@ -99,8 +100,7 @@ impl<'a> Ring<'a> {
     fn is_unreachable(&self, owner: u32) -> bool {
         let context = self.context;
         let is_path_cut = |(node, client): &(u32, &'a Client)| {
-            let mut entries =
-                self.entries(*node, client).iter().filter(|entry| context.can_reach(*node, entry.0));
+            let mut entries = entry_nodes(client).filter(|entry| context.can_reach(*node, entry.0));
             entries.any(|entry| !context.can_reach(entry.0, owner) || !context.can_reach(owner, *node))
         };
         let has_faults = !context.core.active.is_empty();

@@ -47,6 +47,7 @@ use netsplit_sim::declare::{self, Aspect, Condition, Promise, Settings};
 use netsplit_sim::history::Function;
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
+use netsplit_sim::time::MILLISECOND;
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use compat::*;
@@ -106,6 +107,19 @@ const REPLICAS: Algorithm = Algorithm {
     ..Algorithm::DEFAULTS
 };
 
+const CLOSED_LOOP: (&str, declare::Value) = ("/workload/mode", declare::Value::Choice("closed"));
+const ONE_KEY: (&str, declare::Value) = ("/workload/keys", declare::Value::Int(1));
+const ONLY_UPDATES: (&str, declare::Value) = ("/workload/read_share", declare::Value::Real(0.0));
+const SHORT_INTERVAL: (&str, declare::Value) =
+    ("/system/params/interval", declare::Value::Duration(200 * MILLISECOND));
+
+/// In the workbench, the clients update one object, and the replicas agree between two updates. The board shows what a read
+/// would return.
+const START: Start = Start {
+    rate: 12.0,
+    params: &[Start::SLOW_CLIENTS, Start::HALF_SPEED, CLOSED_LOOP, ONE_KEY, ONLY_UPDATES, SHORT_INTERVAL],
+};
+
 /// A replicated text.
 pub static TEXT: Algorithm = Algorithm {
     id: "crdt_text",
@@ -115,7 +129,17 @@ pub static TEXT: Algorithm = Algorithm {
         &[(Function::Insert, 3), (Function::Erase, 1), (Function::Poll, 1)],
     )],
     // Like a real editor, a new scenario sends only the edits that a peer lacks.
-    start: Start { rate: 12.0, params: &[("by", declare::Value::Choice("operations"))] },
+    start: Start {
+        params: &[
+            ("by", declare::Value::Choice("operations")),
+            Start::SLOW_CLIENTS,
+            Start::HALF_SPEED,
+            CLOSED_LOOP,
+            ONE_KEY,
+            ONLY_UPDATES,
+        ],
+        ..START
+    },
     ..REPLICAS
 };
 
@@ -130,7 +154,7 @@ pub static COUNTER: Algorithm = Algorithm {
         LINEARIZABLE,
         Invariant::equivalent_to("enough", "not_below_zero"),
     ],
-    start: Start { rate: 12.0, params: &[] },
+    start: START,
     ..REPLICAS
 };
 
@@ -142,7 +166,7 @@ pub static SET: Algorithm = Algorithm {
         ReplicatedType::Set,
         &[(Function::Add, 1), (Function::Remove, 1), (Function::Poll, 1)],
     )],
-    start: Start { rate: 12.0, params: &[] },
+    start: START,
     ..REPLICAS
 };
 
@@ -151,7 +175,7 @@ pub static REGISTER: Algorithm = Algorithm {
     id: "crdt_register",
     params: settings::REGISTER,
     operations: &[Object::REGISTERS, replicated_object(ReplicatedType::Register, &[(Function::Poll, 0)])],
-    start: Start { rate: 12.0, params: &[] },
+    start: START,
     ..REPLICAS
 };
 

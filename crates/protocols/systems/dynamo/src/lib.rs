@@ -41,7 +41,7 @@ mod watch;
 use std::sync::Arc;
 
 use netsplit_sim::Cluster;
-use netsplit_sim::declare::{ActionKind, Layout};
+use netsplit_sim::declare::{ActionKind, Layout, Value};
 use netsplit_sim::node::NodeId;
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
@@ -65,7 +65,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Hosted, library_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Uses,
+    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, Uses,
 };
 
 /// The algorithms that this crate registers.
@@ -101,6 +101,11 @@ pub static DYNAMO: Algorithm = Algorithm {
         ActionKind { id: "decommission", label: "", on_node: true },
         ActionKind { id: "join", label: "", on_node: true },
     ],
+    // A single client creates no siblings while all nodes are reachable.
+    start: Start {
+        rate: 0.0,
+        params: &[("/workload/clients", Value::Int(1)), ("/workload/keys", Value::Int(6))],
+    },
     promises: params::promises,
     invariants: &[
         Invariant::equivalent_to("items", "items_stay"),

@@ -116,7 +116,10 @@ pub static DYNAMODB: Algorithm = Algorithm {
     messages: &concat_kinds::<{ REQUESTS.len() + Dynamo::KINDS.len() }>(&[REQUESTS, Dynamo::KINDS]),
     hues: Hues::Shards,
     uses: |settings| Uses { clock: Config::of(settings).regions > 1, ..Uses::DATA },
-    start: Start { rate: 0.0, params: &[("partitions", Value::Int(2))] },
+    start: Start {
+        rate: 0.0,
+        params: &[("partitions", Value::Int(2)), ("/system/params/reads", Value::Choice("strong"))],
+    },
     series: view::Measured::SERIES,
     lanes: &[("leaders", "")],
     promises: params::promises,

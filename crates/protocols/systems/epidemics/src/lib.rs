@@ -29,7 +29,7 @@ mod tests;
 
 use std::sync::Arc;
 
-use netsplit_sim::declare::{Aspect, Condition, Layout, Promise, Settings};
+use netsplit_sim::declare::{Aspect, Condition, Layout, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
@@ -47,7 +47,9 @@ use netsplit_parts::declare::{concat_kinds, count, duration, real, switch};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, Invariant, Plot, REPLICATION, Setup, Uses};
+use netsplit_parts::record::{
+    Algorithm, EVENTUAL_CONSISTENCY, Invariant, Plot, REPLICATION, Setup, Start, Uses,
+};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// The algorithms that this crate registers.
@@ -72,6 +74,19 @@ pub static EPIDEMICS: Algorithm = Algorithm {
     plots: &[RESIDUE_PLOT],
     transport: Transport::Datagram,
     uses: |_| Uses { clock: true, ..Uses::DATA },
+    // One update spreads at a time.
+    start: Start {
+        rate: 0.0,
+        params: &[
+            Start::SLOW_CLIENTS,
+            Start::HALF_SPEED,
+            ("/system/nodes", Value::Int(16)),
+            ("/system/params/cycle", Value::Duration(200 * MILLISECOND)),
+            ("/workload/clients", Value::Int(1)),
+            ("/workload/keys", Value::Int(1)),
+            ("/workload/read_share", Value::Real(0.0)),
+        ],
+    },
     promises,
     invariants: &[Invariant::equivalent_to("deletes", "deleted_stays")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),

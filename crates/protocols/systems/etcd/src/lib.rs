@@ -82,7 +82,7 @@ pub static ETCD: Algorithm = Algorithm {
         ActionKind { id: "compact", label: "", on_node: false },
     ],
     // Clients wait for the first election.
-    start: Start { rate: 0.0, params: &[("workload.start", Value::Duration(3 * SECOND))] },
+    start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(3 * SECOND))] },
     promises: promises::promises,
     invariants: &[
         Invariant::implied_by("linearizable", "fresh_reads"),

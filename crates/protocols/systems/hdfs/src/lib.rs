@@ -117,7 +117,7 @@ pub static HDFS: Algorithm = Algorithm {
         ActionKind { id: operator::LEAVE_SAFE_MODE, label: "", on_node: true },
     ],
     // Clients wait until the DataNodes have registered.
-    start: Start { rate: 0.0, params: &[("workload.start", Value::Duration(2 * SECOND))] },
+    start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(2 * SECOND))] },
     promises,
     invariants: &[
         Invariant::equivalent_to("pipeline", "pipeline_full"),

@@ -93,7 +93,7 @@ pub static LEASES: Algorithm = Algorithm {
     transport: Transport::Datagram,
     uses: |settings| Uses { clock: Config::of(settings).clock == Clock::Wall, ..Uses::DATA },
     // Clients wait until a worker holds the lease.
-    start: Start { rate: 0.0, params: &[("workload.start", Value::Duration(SECOND))] },
+    start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(SECOND))] },
     promises,
     invariants: &[
         Invariant::equivalent_to("one_holder", "one_holder"),

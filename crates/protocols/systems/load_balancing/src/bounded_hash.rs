@@ -27,6 +27,7 @@ pub static ALGORITHM: Algorithm = Algorithm {
     id: "bounded_hash",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
     uses: |settings| Config::of(settings).hash_on.uses(),
+    start: declare::HASHED_START,
     build: build_on_demand!(|setup| declare::build(setup, make)),
     ..declare::BASE
 };
@@ -119,6 +120,13 @@ impl Rule for BoundedHash {
         let pick = view.best(0, |a, b| view.lighter(a, b))?;
         self.last_pick = Some(LastPick { pick, skipped, bound: bound(pick) });
         Some(pick)
+    }
+    fn hashes_clients(&self) -> bool {
+        self.config.hash_on == HashOn::Client
+    }
+    fn backend_of(&self, hash: u64, _: &View<'_>) -> Option<u32> {
+        let next = self.ring.partition_point(|(position, _)| *position < hash);
+        self.ring.get(next).or(self.ring.first()).map(|(_, backend)| *backend)
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
         let last = self.last_pick?;

@@ -85,6 +85,12 @@ impl Rule for Maglev {
         self.last_pick = Some((pick, entry as u32));
         Some(pick)
     }
+    fn hashes_clients(&self) -> bool {
+        self.hash_on == HashOn::Client
+    }
+    fn backend_of(&self, hash: u64, _: &View<'_>) -> Option<u32> {
+        self.table.get((hash % u64::from(self.size)) as usize).copied()
+    }
     fn why(&self, view: &View<'_>) -> Option<Text> {
         let (pick, entry) = self.last_pick?;
         Some(Text::new("lb-choice-maglev").with("e", entry).with("c", view.node(pick)))

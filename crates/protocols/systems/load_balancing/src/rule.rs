@@ -140,6 +140,14 @@ pub trait Rule: Debug {
 
     /// Picks an eligible backend. Returns `None` only if there is none.
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32>;
+    /// Whether the rule picks a backend by the hash of the client.
+    fn hashes_clients(&self) -> bool {
+        false
+    }
+    /// For a rule that hashes, the backend that it tries first for this hash, as of its latest pick.
+    fn backend_of(&self, _hash: u64, _view: &View<'_>) -> Option<u32> {
+        None
+    }
     /// Called with the response time when a backend responds successfully.
     fn answered(&mut self, _backend: u32, _latency: Nanos, _now: Nanos) {}
     /// Called when a request fails in a way that passive health checks count.

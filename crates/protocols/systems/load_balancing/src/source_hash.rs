@@ -16,7 +16,7 @@ use netsplit_parts::record::Algorithm;
 /// The source hashing algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "source_hash",
-    start: declare::HASHED_START,
+    start: declare::CLIENT_HASHED_START,
     build: build_on_demand!(|setup| declare::build(setup, make)),
     ..declare::BASE
 };
@@ -32,25 +32,36 @@ struct SourceHash {
     last_pick: Option<(u32, u32)>,
 }
 
+/// Returns the position among the backends in rotation to which a hash maps.
+fn position_of(hash: u64, view: &View<'_>) -> Option<usize> {
+    // Use the full weights, because the changing weights of a slow start would keep moving clients.
+    let weight = |index: &u32| u64::from(view.peers[*index as usize].weight);
+    let mut remaining = hash % view.weight_in_use.max(1);
+    view.usable.iter().position(|index| {
+        let is_hit = remaining < weight(index);
+        remaining = remaining.saturating_sub(weight(index));
+        is_hit
+    })
+}
+
 impl Rule for SourceHash {
     fn algorithm(&self) -> &'static str {
         "source_hash"
     }
 
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
-        // Use the full weights, because the changing weights of a slow start would keep moving clients.
-        let weight = |index: &u32| u64::from(view.peers[*index as usize].weight);
-        let mut remaining = request.flow % view.weight_in_use.max(1);
-        let index = view.usable.iter().position(|index| {
-            let is_hit = remaining < weight(index);
-            remaining = remaining.saturating_sub(weight(index));
-            is_hit
-        })?;
+        let index = position_of(request.flow, view)?;
         // If that backend is not eligible, use the next one that is.
         let (before, after) = view.usable.split_at(index);
         let pick = after.iter().chain(before).copied().find(|index| view.is_ready(*index))?;
         self.last_pick = Some((pick, view.usable.len() as u32));
         Some(pick)
+    }
+    fn hashes_clients(&self) -> bool {
+        true
+    }
+    fn backend_of(&self, hash: u64, view: &View<'_>) -> Option<u32> {
+        position_of(hash, view).map(|position| view.usable[position])
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
         let (pick, candidates) = self.last_pick?;

@@ -50,7 +50,7 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, EVENTUAL_CONSISTENCY, Invariant, Leader, Preset, PresetValue, Setup, Uses,
+    Algorithm, EVENTUAL_CONSISTENCY, Invariant, Leader, Preset, PresetValue, Setup, Start, Uses,
 };
 use netsplit_parts::{build_on_demand, choices, parameters};
 
@@ -79,6 +79,16 @@ pub static MULTI_LEADER: Algorithm = Algorithm {
     series: view::Measured::SERIES,
     lanes: &[("agreement", "")],
     uses: |settings| Uses { clock: Config::of(settings).conflicts == Conflicts::LastWriter, ..Uses::DATA },
+    // Writes are too far apart to conflict, until a fault delays their replication.
+    start: Start {
+        rate: 0.0,
+        params: &[
+            Start::SLOW_CLIENTS,
+            Start::HALF_SPEED,
+            ("/workload/keys", Value::Int(3)),
+            ("/workload/read_share", Value::Real(0.25)),
+        ],
+    },
     promises,
     invariants: &[Invariant::equivalent_to("concurrent_kept", "no_write_dropped")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),

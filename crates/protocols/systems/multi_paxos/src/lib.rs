@@ -62,7 +62,7 @@ pub static MULTI_PAXOS: Algorithm = Algorithm {
     lanes: &[("leaders", "")],
     transport: Transport::Datagram,
     // Clients wait for the first election.
-    start: Start { rate: 0.0, params: &[("workload.start", Value::Duration(SECOND))] },
+    start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(SECOND))] },
     promises,
     invariants: &[Invariant::equivalent_to("primary_order", "primary_order")],
     warnings: |setup| {

@@ -58,7 +58,7 @@ pub static PAXOS: Algorithm = Algorithm {
     // Busier clients make proposers duel until requests time out.
     start: Start {
         rate: 0.0,
-        params: &[("workload.think", Value::Law(Distribution::Exponential { mean: 200 * MILLISECOND }))],
+        params: &[("/workload/think", Value::Law(Distribution::Exponential { mean: 200 * MILLISECOND }))],
     },
     promises,
     build: build_on_demand!(|setup| Box::new(cluster(setup))),

@@ -67,7 +67,7 @@ pub static RAFT: Algorithm = Algorithm {
     ],
     transport: Transport::Datagram,
     // Clients wait for the first election.
-    start: Start { rate: 0.0, params: &[("workload.start", Value::Duration(SECOND))] },
+    start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(SECOND))] },
     promises: params::promises,
     invariants: &[Invariant::implied_by("linearizable", "fresh_reads")],
     warnings: params::warnings,

@@ -68,7 +68,7 @@ pub static RING: Algorithm = Algorithm {
     transport: Transport::Datagram,
     uses: |_| Uses::WORK,
     // Clients wait for the first election.
-    start: Start { rate: 0.0, params: &[("workload.start", Value::Duration(500 * MILLISECOND))] },
+    start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(500 * MILLISECOND))] },
     promises: |_| PROMISES.to_vec(),
     invariants: &[
         Invariant::equivalent_to("one_coordinator", "all_follow"),

@@ -45,7 +45,10 @@ pub static TWO_GENERALS: Algorithm = Algorithm {
     hues: Hues::Shards,
     uses: |_| Uses { clients: false, keys: false, work: false, disk: false, clock: true },
     // The automatic speed skips quiet times, and with them the outcome of each round.
-    start: Start { rate: 0.0, params: &[("view.speed", Value::Real(0.25))] },
+    start: Start {
+        rate: 0.0,
+        params: &[("view.speed", Value::Real(0.25)), ("/system/params/capture", Value::Real(0.0))],
+    },
     series: journal::Metrics::SERIES,
     promises: |_| vec![Promise { promised: false, ..promise(COORDINATED_ATTACK) }, promise(SOUND_KNOWLEDGE)],
     invariants: &[invariant(COORDINATED_ATTACK), invariant(SOUND_KNOWLEDGE)],

@@ -88,7 +88,7 @@ pub static ZOOKEEPER: Algorithm = Algorithm {
     lanes: &[("leaders", ""), ("holders", "")],
     actions: &[ActionKind { id: "close_session", label: "", on_node: true }],
     // Clients wait for the first election.
-    start: Start { rate: 0.0, params: &[("workload.start", Value::Duration(SECOND))] },
+    start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(SECOND))] },
     promises: params::promises,
     invariants: &[Invariant::equivalent_to("sequential", "session_order")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),

@@ -218,8 +218,10 @@ fn describe_result(client: &Client, data: Data) -> Option<Note> {
     let (operation, Outcome::Ok(result)) = client.latest_result()? else { return None };
     let (key, value) = (format_key(operation.key), format_value(operation.value));
     let text = match operation.function {
+        // A counter's refusal matters, but there is no harm in removing from an empty set or text.
         Function::Remove | Function::Erase if result == Some(0) => {
-            return Some(Note::new(text!("scene-crdt-nothing-left"), Tone::Warning));
+            let tone = if data == Data::Counter { Tone::Warning } else { Tone::Normal };
+            return Some(Note::new(text!("scene-crdt-nothing-left"), tone));
         }
         Function::Add if data == Data::Counter => format!("{key} +{value}"),
         Function::Remove if data == Data::Counter => format!("{key} −{value}"),

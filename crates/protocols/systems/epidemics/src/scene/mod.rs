@@ -115,8 +115,13 @@ fn arrow(node: u32, site: &Site, context: &SceneContext<'_>) -> Option<Flow> {
 
 fn counters(sites: &Sites<'_>, update: Update) -> Vec<Counter> {
     let sent: u64 = sites.iter().map(|(_, site)| site.sent).sum();
+    let mut reached = Counter::part(text!("scene-epidemics-reached"), update.reached, sites.len() as u64);
+    // A site has missed the update only once nobody spreads it.
+    if update.spreading > 0 && reached.tone == Tone::Warning {
+        reached.tone = Tone::Normal;
+    }
     vec![
-        Counter::part(text!("scene-epidemics-reached"), update.reached, sites.len() as u64),
+        reached,
         Counter::count(text!("scene-epidemics-still-spreading"), update.spreading),
         Counter::new(text!("scene-epidemics-copies"), decimal(sent as f64 / sites.len().max(1) as f64, 1))
             .unit(text!("scene-epidemics-per-site")),

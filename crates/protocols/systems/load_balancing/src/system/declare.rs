@@ -69,8 +69,9 @@ pub const BASE: Algorithm = Algorithm {
         ActionKind { id: "decommission", label: "", on_node: true },
     ],
     uses: |_| Uses { keys: false, ..Uses::WORK },
-    // The load is 80% of the default backends' capacity, so queues visibly grow and shrink.
-    start: Start { rate: 160.0, params: &[SERVICE] },
+    // The load is 80% of the default backends' capacity, so queues visibly grow and shrink. The workbench starts at 50%,
+    // where they stay short until something goes wrong.
+    start: Start { rate: 160.0, params: &[SERVICE, ("/workload/rate", Value::Real(100.0))] },
     promises,
     invariants: &[Invariant::implied_by(SURVIVES_BACKEND_FAILURE, SURVIVES_BACKEND_FAILURE)],
     warnings,
@@ -80,16 +81,23 @@ pub const BASE: Algorithm = Algorithm {
 
 const SERVICE: (&str, Value) = ("service", Value::Law(Distribution::Exponential { mean: 20 * MILLISECOND }));
 
-/// The start for rules that hash. They spread the load unevenly, so they need less of it, and many clients and keys.
-pub(crate) const HASHED_START: Start = Start {
-    params: &[
-        SERVICE,
-        ("workload.rate", Value::Real(100.0)),
-        ("workload.clients", Value::Int(24)),
-        ("workload.keys", Value::Int(1000)),
-    ],
-    ..BASE.start
-};
+/// The workbench's settings for rules that hash. They spread the load unevenly, so they need less of it, and many clients and
+/// keys. A health check removes a failed backend, which shows how many clients have to move. The last entry is only for the
+/// rules that can also hash a key.
+const HASHED_PARAMS: &[(&str, Value)] = &[
+    SERVICE,
+    ("/workload/rate", Value::Real(60.0)),
+    ("/workload/clients", Value::Int(24)),
+    ("/workload/keys", Value::Int(1000)),
+    ("/system/params/check_interval", Value::Duration(500 * MILLISECOND)),
+    ("/system/params/hash_on", Value::Choice("client")),
+];
+
+/// The start for rules that have the parameter `hash_on`.
+pub(crate) const HASHED_START: Start = Start { params: HASHED_PARAMS, ..BASE.start };
+/// The start for a rule that always hashes the client.
+pub(crate) const CLIENT_HASHED_START: Start =
+    Start { params: HASHED_PARAMS.split_at(HASHED_PARAMS.len() - 1).0, ..BASE.start };
 
 fn warnings(setup: &Setup) -> Vec<Text> {
     let (limit, parts) =

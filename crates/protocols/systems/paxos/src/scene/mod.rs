@@ -89,13 +89,10 @@ fn quorum(
 fn counters(servers: &[(usize, &Server)], context: &SceneContext<'_>) -> Vec<Counter> {
     let decided = servers.iter().map(|(_, server)| server.decided.len()).max().unwrap_or(0);
     let rejected = context.total(REJECTED_BALLOTS);
-    let is_stuck = rejected > 0 && decided == 0;
+    // Proposers compete all the time. That is a problem only if it keeps them from deciding anything.
+    let tone = if rejected > 0 && decided == 0 { Tone::Warning } else { Tone::Normal };
     vec![
-        Counter::count(text!("scene-paxos-decrees"), decided as u64).tone(if is_stuck {
-            Tone::Warning
-        } else {
-            Tone::Normal
-        }),
-        Counter::problem(text!("scene-paxos-rejected"), rejected, Tone::Warning),
+        Counter::count(text!("scene-paxos-decrees"), decided as u64).tone(tone),
+        Counter::count(text!("scene-paxos-rejected"), rejected).tone(tone),
     ]
 }

@@ -107,7 +107,9 @@ fn counters(snapshot: &Snapshot<'_>) -> Vec<Counter> {
         Counter::count(text!("scene-sl-leaders"), leaders).tone(tone)
     };
     let at_risk = snapshot.servers.iter().map(|server| writes_at_risk(snapshot, server)).sum();
-    vec![first, Counter::problem(text!("scene-sl-uncopied"), at_risk, Tone::Warning), lost_writes(snapshot)]
+    // With asynchronous replication, the latest few writes are always at risk.
+    let tone = if snapshot.context.core.active.is_empty() { Tone::Normal } else { Tone::Warning };
+    vec![first, Counter::problem(text!("scene-sl-uncopied"), at_risk, tone), lost_writes(snapshot)]
 }
 
 /// Counts the acknowledged writes that the newest leader lacks. They are not gone yet while a running server has them.

@@ -297,6 +297,7 @@ impl Balancer {
             match self.rule.pick(&request_info, &view) {
                 Some(backend) => {
                     self.last_pick = Some(LastPick { clock: ctx.clock(), sticky: None });
+                    self.assignment.0.update(&*self.rule, &view, &self.config.flows);
                     let in_use = self
                         .sticky_backends
                         .get(client)

@@ -4,6 +4,7 @@
 //! Each request becomes a *call*. A call is either waiting or has one attempt in flight, or two if it is
 //! hedged.
 
+pub(super) mod assignment;
 mod attempt;
 mod call;
 mod handshake;
@@ -25,6 +26,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::composite::Signal;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Action, Ctx, NodeStatus};
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -33,6 +35,7 @@ use super::message::{Hop, Wire};
 use super::params::{Abandoned, BalancerSettings, Sticky, TierSettings};
 use super::rate::Rate;
 use super::tier::{Tier, TierTimer};
+use assignment::Assignment;
 pub use call::Ledger;
 use call::{AttemptOutcome, Call, FanOut};
 use limits::LimitCounts;
@@ -135,6 +138,7 @@ pub struct Balancer {
     ledger: Ledger,
     limits: LimitCounts,
     last_pick: Option<LastPick>,
+    assignment: DisplayOnly<Assignment>,
     /// The elapsed time of the last event, for rendering views.
     last_event_at: Nanos,
 }
@@ -172,6 +176,7 @@ impl Balancer {
             ledger: Ledger::default(),
             limits: LimitCounts::default(),
             last_pick: None,
+            assignment: DisplayOnly::default(),
             last_event_at: 0,
         }
     }

@@ -2,6 +2,7 @@
 
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
+use super::assignment::{Assignment, MAX_ASSIGNED_CLIENTS};
 use super::call::ATTEMPT_BITS;
 use super::{Balancer, BalancerConfig};
 
@@ -15,6 +16,12 @@ impl Balancer {
 
     pub(in crate::system) fn algorithm(&self) -> &'static str {
         self.rule.algorithm()
+    }
+
+    /// Returns each client's backend, if the client's hash decides it and there are few enough clients.
+    pub(in crate::system) fn assignment(&self) -> Option<&Assignment> {
+        let is_hashed = self.rule.hashes_clients() && self.sticky_backends.is_empty();
+        (is_hashed && self.config.flows.len() <= MAX_ASSIGNED_CLIENTS).then_some(&self.assignment.0)
     }
 
     pub(in crate::system) fn is_in_panic(&self) -> bool {

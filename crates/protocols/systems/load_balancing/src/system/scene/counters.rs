@@ -25,11 +25,7 @@ fn for_settings(pool: &Pool<'_>, demand: &Demand) -> Counter {
     if !pool.routers.is_empty() {
         let moved = pool.router().map_or(0, |router| router.moved);
         Counter::problem(text!("scene-lb-clients-moved"), moved, Tone::Warning)
-    } else if settings.check_interval > 0
-        || settings.max_fails > 0
-        || settings.outlier_errors > 0
-        || settings.outlier_success > 0
-    {
+    } else if pool.has_health_checks() {
         let in_rotation =
             pool.present().filter(|backend| !pool.is_ejected(backend) && !backend.server.draining);
         Counter::part(

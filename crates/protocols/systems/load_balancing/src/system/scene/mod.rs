@@ -6,8 +6,10 @@
 //! - Flows: `ejected`, `hot-backend` and `hedge`.
 //! - Queue board: `overdue`, `balancer-queue`, and `queue-b1`, `queue-db1` and so on for the trays.
 //! - Views board: `actual-load`, and `view-lb1` and so on for the rows.
+//! - Board of clients, for a balancer that hashes them: `moved-clients`.
 //! - Key space board, which needs a router: `moved-clients`.
 
+mod clients;
 mod counters;
 mod demand;
 mod flows;
@@ -21,6 +23,7 @@ use netsplit_sim::scene::{BoardKind, Group, Scene, SceneContext};
 use netsplit_sim::text;
 
 use super::Tier;
+use clients::HashedClients;
 use demand::Demand;
 use netsplit_parts::client::Client;
 use pool::Pool;
@@ -45,7 +48,10 @@ pub(super) fn build(
     match pool.router() {
         Some(router) if context.wants(BoardKind::KeySpace) => routing::add_board(&mut scene, &pool, router),
         _ if context.wants(BoardKind::Views) => views::add_board(&mut scene, &pool),
-        _ => queues::add_board(&mut scene, &pool, &demand),
+        _ => match HashedClients::new(&pool, clients).filter(|_| !context.wants(BoardKind::Queue)) {
+            Some(hashed) => hashed.add_to(&mut scene),
+            None => queues::add_board(&mut scene, &pool, &demand),
+        },
     }
     scene
 }

@@ -138,6 +138,14 @@ impl<'a> Pool<'a> {
         self.routers.iter().find(|(node, _)| self.context.is_up(*node)).map(|(_, router)| *router)
     }
 
+    pub(super) fn has_health_checks(&self) -> bool {
+        let settings = &self.config.settings;
+        settings.check_interval > 0
+            || settings.max_fails > 0
+            || settings.outlier_errors > 0
+            || settings.outlier_success > 0
+    }
+
     pub(super) fn live_balancers(&self) -> usize {
         self.live_balancers
     }
