@@ -56,6 +56,7 @@ scene-anti-entropy-subtitle = der höhere Zeitstempel gewinnt
 scene-anti-entropy-timestamp = Stempel { $time }
 scene-anti-entropy-previous = vorher { $value }
 scene-anti-entropy-stale-copies = { $count } veraltet
+    .spoken = { "" }
 scene-anti-entropy-no-value = kein Wert
     .spoken = keinen Wert
 scene-anti-entropy-lost = { $value } ist verloren, hier um { $time } geschrieben

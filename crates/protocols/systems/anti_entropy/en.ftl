@@ -56,6 +56,7 @@ scene-anti-entropy-subtitle = the higher timestamp wins
 scene-anti-entropy-timestamp = stamped { $time }
 scene-anti-entropy-previous = was { $value }
 scene-anti-entropy-stale-copies = { $count } stale
+    .spoken = { "" }
 scene-anti-entropy-no-value = no value
     .spoken = no value
 scene-anti-entropy-lost = { $value } is lost, written here at { $time }

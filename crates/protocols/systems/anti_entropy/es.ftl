@@ -56,6 +56,7 @@ scene-anti-entropy-subtitle = gana la marca de tiempo mayor
 scene-anti-entropy-timestamp = marca { $time }
 scene-anti-entropy-previous = antes { $value }
 scene-anti-entropy-stale-copies = { $count } sin actualizar
+    .spoken = { "" }
 scene-anti-entropy-no-value = sin valor
     .spoken = ningún valor
 scene-anti-entropy-lost = { $value } se pierde, escrito aquí a los { $time }

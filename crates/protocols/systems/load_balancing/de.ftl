@@ -461,9 +461,10 @@ scene-lb-client-count = { $count ->
     [one] 1 Client
    *[other] { $count } Clients
 }
-    .remark = { "" }
 scene-lb-stayed-count = { $count } geblieben
+    .spoken = { "" }
 scene-lb-moved-count = { $count } umgezogen
+    .spoken = { "" }
 scene-lb-legend-stayed = Geblieben
     .spoken = { "" }
     .version = { $who } bedient { $what }.

@@ -458,9 +458,10 @@ scene-lb-client-count = { $count ->
     [one] 1 client
    *[other] { $count } clients
 }
-    .remark = { "" }
 scene-lb-stayed-count = { $count } stayed
+    .spoken = { "" }
 scene-lb-moved-count = { $count } moved
+    .spoken = { "" }
 scene-lb-legend-stayed = Kept its backend
     .spoken = { "" }
     .version = { $who } serves { $what }.

@@ -464,12 +464,13 @@ scene-lb-client-count = { $count ->
     [one] 1 cliente
    *[other] { $count } clientes
 }
-    .remark = { "" }
 scene-lb-stayed-count = { $count } sin cambio
+    .spoken = { "" }
 scene-lb-moved-count = { $count ->
     [one] 1 movido
    *[other] { $count } movidos
 }
+    .spoken = { "" }
 scene-lb-legend-stayed = Conserva su backend
     .spoken = { "" }
     .version = { $who } atiende a { $what }.

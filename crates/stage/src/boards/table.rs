@@ -23,11 +23,17 @@ fn heading_height(table: &Table) -> f64 {
     HEADING_HEIGHT * f64::from(u8::from(has_names) + u8::from(has_groups))
 }
 
+fn is_anonymous_member(column: &Column) -> bool {
+    !column.group.text.is_empty() && column.header.node.is_none() && column.header.label.is_empty()
+}
+
 pub(super) fn needs(board: &Board, table: &Table) -> Needs {
     let style = CellStyle::of(board);
     let height = |row_height: f64| heading_height(table) + table.rows.len().max(2) as f64 * row_height;
     let (roomy_row, width) = match style {
         CellStyle::Chips if table.over_time => (84.0, 760.0),
+        // The columns of a group are interchangeable, so their number may change without moving the board.
+        CellStyle::Chips if table.columns.first().is_some_and(is_anonymous_member) => (44.0, 560.0),
         CellStyle::Chips => (36.0, 220.0 + table.columns.len().min(4) as f64 * 130.0),
         CellStyle::Square => (31.0, 190.0 + table.columns.len() as f64 * 28.0),
         CellStyle::Filled => (30.0, 260.0 + table.columns.len() as f64 * 48.0),

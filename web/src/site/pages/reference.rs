@@ -7,7 +7,7 @@ use netsplit_lab::catalog::guarantees::guarantees;
 use netsplit_lab::scenario::catalogue::ParamDecl;
 use netsplit_lab::scenario::schema::scenario_schema;
 use netsplit_lab::scenario::{Scenario, read};
-use netsplit_lab::{capabilities_of, link, workbench_scenario};
+use netsplit_lab::{capabilities_of, default_scenario, link, workbench_scenario};
 use netsplit_on_demand::{on_demand, part};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
@@ -68,7 +68,11 @@ fn live_cluster(workbench: Scenario) -> Scenario {
         Some(Scenario { seed, system, network, topology, mut workload, .. }) => {
             // The clients wait for the first election.
             workload.start = workload.start.max(workbench.workload.start);
-            Scenario { seed, system, network, topology, workload, ..workbench }
+            // The workbench's speed suits only its own workload.
+            let speed = default_scenario(&system.pattern, &system.algorithm).view.speed;
+            let mut scenario = Scenario { seed, system, network, topology, workload, ..workbench };
+            scenario.view.speed = speed;
+            scenario
         }
         None => workbench,
     }

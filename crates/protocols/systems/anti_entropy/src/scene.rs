@@ -5,6 +5,7 @@
 
 use netsplit_parts::client::Client;
 use netsplit_parts::names::{format_key, format_value, is_name};
+use netsplit_parts::workload::Workload;
 use netsplit_sim::scene::{
     Board, Chip, Column, Counter, Fill, Flow, Group, Header, NodeLabel, Note, Row, Scene, SceneContext,
     Table, Tone, time,
@@ -83,8 +84,13 @@ pub(crate) fn scene(
         let hue = if state.tone == Tone::Normal { CURRENT_HUE } else { 0 };
         scene.labels.push(NodeLabel::new(node, text!("scene-kind-replica")).state(state).hue(hue));
     }
+    let workload = clients.first().and_then(|(_, client)| small_workload(client, context.now()));
+    if workload.is_some() && clients.len() <= servers.len() {
+        // Its requests may be seconds apart, which is too rare to keep a link on the map.
+        scene.flows.extend(clients.iter().map(|(node, client)| Flow::new(*node as u32, client.server().0)));
+    }
     scene.flows.extend(replicas.latest_repair());
-    scene.board = Some(Board::Versions(replicas.table(clients)));
+    scene.board = Some(Board::Versions(replicas.table(workload.map_or(0, |workload| workload.keys))));
     scene.counters = replicas.counters();
     scene.legend = vec![
         Chip::new(text!("scene-anti-entropy-legend-highest")).hue(CURRENT_HUE).fill(Fill::Faded),
@@ -93,6 +99,13 @@ pub(crate) fn scene(
         Chip::new(text!("scene-anti-entropy-legend-lost")).fill(Fill::Lost),
     ];
     scene
+}
+
+/// Returns the workload if it has begun to write to a few keys, and each client stays with one replica.
+fn small_workload(client: &Client, now: Nanos) -> Option<&Workload> {
+    Some(&client.config().workload).filter(|it| {
+        it.keys <= MAX_DETAILED_KEYS as u64 && it.sticky && it.read_share < 1.0 && it.start <= now
+    })
 }
 
 /// Arranges the replicas in a circle. If each has its own client, they form a row below their clients instead, so
@@ -193,14 +206,8 @@ impl<'a> Replicas<'a> {
         has_won.then(|| text!("scene-anti-entropy-won", value = value, time = at).into())
     }
 
-    /// Chooses the keys on the board. Those of a small workload are there before their first writes, so that no column moves.
-    fn keys(&self, clients: &[(usize, &Client)]) -> Vec<u64> {
-        let workload = clients.first().map(|(_, client)| &client.config().workload);
-        let expected = workload
-            .filter(|it| {
-                it.keys <= MAX_DETAILED_KEYS as u64 && it.read_share < 1.0 && it.start <= self.context.now()
-            })
-            .map_or(0, |it| it.keys);
+    /// Chooses the keys on the board. The first `expected` ones are there before they are written, so that no column moves.
+    fn keys(&self, expected: u64) -> Vec<u64> {
         let written = self.highest.keys().copied().filter(|key| *key >= expected);
         let (named, numbered): (Vec<u64>, Vec<u64>) = written.partition(|key| is_name(*key));
         named.into_iter().chain(0..expected).chain(numbered).take(MAX_KEYS).collect()
@@ -214,8 +221,8 @@ impl<'a> Replicas<'a> {
         Column::new(header.note(note.unwrap_or_default()))
     }
 
-    fn table(&self, clients: &[(usize, &Client)]) -> Table {
-        let keys = self.keys(clients);
+    fn table(&self, expected_keys: u64) -> Table {
+        let keys = self.keys(expected_keys);
         let is_detailed = keys.len() <= MAX_DETAILED_KEYS;
         let column = |key: &u64| self.column(*key, is_detailed);
         let mut table = Table::new(text!("scene-anti-entropy-title"), keys.iter().map(column).collect())

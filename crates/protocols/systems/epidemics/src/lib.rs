@@ -80,7 +80,7 @@ pub static EPIDEMICS: Algorithm = Algorithm {
         params: &[
             Start::SLOW_CLIENTS,
             Start::HALF_SPEED,
-            ("/system/nodes", Value::Int(16)),
+            ("/system/nodes", Value::Int(10)),
             ("/system/params/cycle", Value::Duration(200 * MILLISECOND)),
             ("/workload/clients", Value::Int(1)),
             ("/workload/keys", Value::Int(1)),

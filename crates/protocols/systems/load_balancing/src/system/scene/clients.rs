@@ -122,16 +122,16 @@ impl<'a> HashedClients<'a> {
         }
     }
 
-    /// Builds a table with a row for each backend. The first column holds the clients that stayed, and each client that moved
-    /// has a column of its own.
+    /// Builds a table with a row for each backend. Each client that moved has a column of its own. Those that stayed share the
+    /// last one, which a narrow board hides first.
     fn table(&self) -> Table {
         let moved_count = self.moved().count();
         let column = |heading: String| Column::new(Header::default()).group(heading);
-        let mut columns = vec![column(match moved_count {
+        let mut columns = vec![column(text!("scene-lb-moved-count", count = moved_count)); moved_count];
+        columns.push(column(match moved_count {
             0 => text!("scene-lb-client-count", count = self.placements.len()),
             _ => text!("scene-lb-stayed-count", count = self.placements.len() - moved_count),
-        })];
-        columns.extend(self.moved().map(|_| column(text!("scene-lb-moved-count", count = moved_count))));
+        }));
         let by_modulo = self.assignment.moves_by_modulo;
         let subtitle = if moved_count > 0 && by_modulo > moved_count {
             text!("scene-lb-modulo-moves", count = by_modulo)
@@ -145,7 +145,7 @@ impl<'a> HashedClients<'a> {
             let (from, to) = (row_of(it.moved_from?)?, row_of(it.backend)?);
             Some(Arrow::new((from, column), (to, column)).hue(self.hue(it.backend)))
         };
-        table.arrows = (1..).zip(self.moved()).filter_map(arrow).collect();
+        table.arrows = self.moved().enumerate().filter_map(arrow).collect();
         table
     }
 
@@ -158,13 +158,13 @@ impl<'a> HashedClients<'a> {
                 fill
             })
         };
-        let stayed = self.clients_of(backend.node).filter(|it| it.moved_from.is_none());
-        let mut cells = vec![stayed.map(|it| chip(it, Fill::Faded)).collect()];
-        cells.extend(self.moved().map(|it| match backend.node {
+        let mut cells = Vec::from_iter(self.moved().map(|it| match backend.node {
             node if node == it.backend => vec![chip(it, Fill::Solid).id("moved-clients")],
             node if Some(node) == it.moved_from => vec![chip(it, Fill::Pending)],
             _ => Vec::new(),
         }));
-        Row::new(Header::node(backend.node), cells).note(self.state(backend))
+        let stayed = self.clients_of(backend.node).filter(|it| it.moved_from.is_none());
+        cells.push(stayed.map(|it| chip(it, Fill::Faded)).collect());
+        Row::new(Header::node(backend.node).note(self.state(backend)), cells)
     }
 }
