@@ -4,6 +4,7 @@
 //! Each request becomes a *call*. A call is either waiting or has one attempt in flight, or two if it is
 //! hedged.
 
+pub(super) mod assignment;
 mod attempt;
 mod call;
 mod handshake;
@@ -34,6 +35,7 @@ use super::message::{Hop, Wire};
 use super::params::{Abandoned, BalancerSettings, Sticky, TierSettings};
 use super::rate::Rate;
 use super::tier::{Tier, TierTimer};
+use assignment::Assignment;
 pub use call::Ledger;
 use call::{AttemptOutcome, Call, FanOut};
 use limits::LimitCounts;
@@ -136,6 +138,7 @@ pub struct Balancer {
     ledger: Ledger,
     limits: LimitCounts,
     last_pick: Option<LastPick>,
+    assignment: DisplayOnly<Assignment>,
     /// The elapsed time of the last event, for rendering views.
     last_event_at: Nanos,
     /// The latencies of the requests that ended last.
@@ -175,6 +178,7 @@ impl Balancer {
             ledger: Ledger::default(),
             limits: LimitCounts::default(),
             last_pick: None,
+            assignment: DisplayOnly::default(),
             last_event_at: 0,
             latencies: DisplayOnly::default(),
         }

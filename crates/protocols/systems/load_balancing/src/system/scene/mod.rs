@@ -7,8 +7,10 @@
 //! - Queue board: `overdue`, `balancer-queue`, and `queue-b1`, `queue-db1` and so on for the trays.
 //! - Views board: `actual-load`, and `view-lb1` and so on for the rows.
 //! - Clocks board: those of the [latency board](netsplit_parts::latency_board).
+//! - Board of clients, for a balancer that hashes them: `moved-clients`.
 //! - Key space board, which needs a router: `moved-clients`.
 
+mod clients;
 mod counters;
 mod demand;
 mod flows;
@@ -23,6 +25,7 @@ use netsplit_sim::scene::{BoardKind, Group, Scene, SceneContext};
 use netsplit_sim::text;
 
 use super::Tier;
+use clients::HashedClients;
 use demand::Demand;
 use netsplit_parts::client::Client;
 use pool::Pool;
@@ -48,7 +51,10 @@ pub(super) fn build(
         Some(router) if context.wants(BoardKind::KeySpace) => routing::add_board(&mut scene, &pool, router),
         _ if context.wants(BoardKind::Views) => views::add_board(&mut scene, &pool),
         _ if context.wants(BoardKind::Clocks) => latencies::add_board(&mut scene, &pool),
-        _ => queues::add_board(&mut scene, &pool, &demand),
+        _ => match HashedClients::new(&pool, clients).filter(|_| !context.wants(BoardKind::Queue)) {
+            Some(hashed) => hashed.add_to(&mut scene),
+            None => queues::add_board(&mut scene, &pool, &demand),
+        },
     }
     scene
 }
