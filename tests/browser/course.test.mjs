@@ -168,8 +168,8 @@ test('two runs beside each other, by pointer: algorithm, numbers, the first diff
   for (const [at, words] of [/^Latency: 99% .* in A, .* in B$/, /^p99 latency over time: A [\d.]+ ms, B [\d.]+ ms$/,
     /^Successful operations: A [\d.]+ \/s, B [\d.]+ \/s$/, /^Failed or timed-out operations: A 0 \/s, B 0 \/s$/].entries()) assert.match(said[at], words);
   assert.equal(said.length, 4);
-  assert.equal(await page.locator('.res .ln.ra').count(), 4);
-  assert.equal(await page.locator('.res .ln.rb').count(), 4);
+  assert.equal(await page.locator('.res .chart svg:has([stroke="var(--run-a)"])').count(), 4);
+  assert.equal(await page.locator('.res .chart svg:has([stroke="var(--run-b)"])').count(), 4);
   const apart = await page.locator('.res svg[role=img], .numbers, .tool-row, .stage').evaluateAll((all) => {
     const boxes = all.map((one) => one.getBoundingClientRect());
     return boxes.every((a, at) => boxes.every((b, other) => at >= other

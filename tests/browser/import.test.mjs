@@ -41,8 +41,8 @@ test('traces become a design with marked guesses, and the open design survives',
   await drop(page, [gzipSync(traces(100)), traces(150)]);
   await sees('.import-verdict', 'The endpoint matches');
   assert.match(await page.locator('.import-latency tbody').innerText(), /<i>shop\s+GET \/cart\s+100\s+5\sms\s+5\sms/);
-  await sees('.import-map svg b', '<i>shop');
-  await sees('.import-map svg b', /^Users$/);
+  await sees('.import-map svg text', '<i>shop');
+  await sees('.import-map svg text', /^Users$/);
   await sees('.import-notes', 'The design starts with the objectives');
   assert.equal(page.workers().length, 1);
   assert.deepEqual((await axe(page)).map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`), []);
@@ -53,15 +53,15 @@ test('traces become a design with marked guesses, and the open design survives',
   // A second instance needs a load balancer, which the worker has to download first.
   await field('nodes').fill('2');
   await page.locator('.import').focus();
-  await sees('.import-map svg b', 'HAProxy');
-  await sees('.import-map svg [data-assumed]', 'Guessed');
+  await sees('.import-map svg text', 'HAProxy');
+  await sees('.import-map svg text', 'Guessed');
   await sees('.import-notes', 'HAProxy is a guess');
 
   // The answer survives both Escape and another file.
   await page.keyboard.press('Escape');
   await page.locator('.import').waitFor({ state: 'detached' });
   await drop(page, [traces(200)]);
-  await sees('.import-map svg b', 'HAProxy');
+  await sees('.import-map svg text', 'HAProxy');
   await click('Create the design');
   await sees('.run-bar', 'Design from traces');
   await sees('.build-card[data-part=lb]', /^HAProxy/);

@@ -24,7 +24,7 @@ const SHOP = {
  */
 function coveredLabels(charts) {
   return charts.flatMap((chart) => {
-    const shapes = [...chart.querySelectorAll('text, path[stroke][d*=V]')];
+    const shapes = [...chart.querySelectorAll('text, path[stroke]')].filter((shape) => shape.textContent || shape.getBBox().width === 0);
     return shapes.filter((label) => label.textContent && shapes.some((other) => {
       const [a, b] = [label, other].map((shape) => shape.getBoundingClientRect());
       return other !== label && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;

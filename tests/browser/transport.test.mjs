@@ -120,14 +120,14 @@ test('charts are read at an instant, by pointer and by keys', async () => {
   const chart = page.locator('.chart svg[data-chart]').first();
   const box = await chart.boundingBox();
   await page.mouse.move(box.x + box.width / 3, box.y + box.height / 2);
-  await page.locator('.readl').first().waitFor({ state: 'attached' });
+  await page.locator('.chart-readout').first().waitFor({ state: 'attached' });
   await page.mouse.move(10, 10);
-  await page.waitForFunction(() => !document.querySelector('.readl'));
+  await page.waitForFunction(() => !document.querySelector('.chart-readout'));
   await chart.focus();
   await page.keyboard.press('ArrowLeft');
   await page.locator('.charts [role=status]').filter({ hasText: / at .* succeeded\b/ }).waitFor({ state: 'attached' });
   await page.keyboard.press('Escape');
-  await page.waitForFunction(() => !document.querySelector('.readl'));
+  await page.waitForFunction(() => !document.querySelector('.chart-readout'));
   errors.none();
 });
 

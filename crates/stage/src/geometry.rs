@@ -71,7 +71,7 @@ pub struct Rect {
 }
 
 /// Creates a rectangle. A negative width or height becomes 0.
-pub fn rect(x: f64, y: f64, width: f64, height: f64) -> Rect {
+pub const fn rect(x: f64, y: f64, width: f64, height: f64) -> Rect {
     Rect { x, y, width: width.max(0.0), height: height.max(0.0) }
 }
 
@@ -110,10 +110,26 @@ impl Rect {
         rect(self.x + left, self.y + top, self.width - left - right, self.height - top - bottom)
     }
 
+    /// Shrinks the rectangle by `x` on the left and the right, and by `y` at the top and the bottom.
+    #[must_use]
+    pub fn inset(self, x: f64, y: f64) -> Self {
+        self.trim(x, y, x, y)
+    }
+
     /// Extends the rectangle on all sides.
     #[must_use]
     pub fn grow(self, margin: f64) -> Self {
         self.trim(-margin, -margin, -margin, -margin)
+    }
+
+    /// Divides the rectangle into `count` columns if it is wider than `aspect` times its height, and otherwise into rows.
+    pub fn divide(self, count: usize, aspect: f64) -> impl Iterator<Item = Self> {
+        const GAP: f64 = 8.0;
+        let [column, row] = [self.width, self.height].map(|length| (length + GAP) / count as f64);
+        (0..count).map(move |index| match self.width > aspect * self.height {
+            true => Self { x: self.x + column * index as f64, width: column - GAP, ..self },
+            false => Self { y: self.y + row * index as f64, height: row - GAP, ..self },
+        })
     }
 
     /// Returns the smallest rectangle that contains both.

@@ -4,8 +4,9 @@ use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::scene::{Board, Chip, Fill, FlowKind, Layout, Tone};
 use netsplit_sim::text;
 
+use crate::drawing::Drawing;
 use crate::geometry::{Rect, point};
-use crate::metrics::bold;
+use crate::metrics::{bold, regular};
 use crate::painter::Painter;
 use crate::picture::Spotlight;
 use crate::shape::{Color, Shape};
@@ -24,6 +25,31 @@ pub struct LegendItem {
     pub swatch: Vec<Shape>,
     /// The translated explanation.
     pub label: String,
+}
+
+impl LegendItem {
+    /// Creates an entry whose sample is what `draw` draws.
+    pub fn new(label: String, draw: &dyn Fn(&mut Drawing)) -> Self {
+        let mut drawing = Drawing::default();
+        draw(&mut drawing);
+        Self { swatch: drawing.shapes().to_vec(), label }
+    }
+}
+
+impl Drawing {
+    /// Draws a legend on one line, as large as it fits, but at most at `max_scale`.
+    pub fn legend(&mut self, mut area: Rect, items: &[LegendItem], max_scale: f64) {
+        let font = regular(12.0);
+        let pitch = |item: &LegendItem| SWATCH_SIZE + font.width(&item.label) + 20.0;
+        let scale = (area.width / items.iter().map(pitch).sum::<f64>()).min(max_scale);
+        for item in items {
+            self.scaled(area, scale, &mut |drawing, _| {
+                drawing.extend(&item.swatch);
+                drawing.label((SWATCH_SIZE + 5.0, 2.0), font, Color::MUTED, &item.label);
+            });
+            area.x += pitch(item) * scale;
+        }
+    }
 }
 
 /// Returns the legend, most important entries first. It does not cover messages, or the states that the map has in

@@ -11,7 +11,8 @@
 //! | `route` | Leads lines and messages around nodes and labels |
 //! | `boards` | Draws each kind of board |
 //! | `callout` | Finds a free place for the spotlight's callout |
-//! | [`drawing`] | Builds shapes for diagrams and charts that are laid out elsewhere |
+//! | [`chart`] | Lays out line charts |
+//! | [`drawing`] | Builds shapes for pictures that are laid out elsewhere |
 //! | [`miniature`] | Crops a picture to a thumbnail |
 //! | `painter` | Collects shapes, and remembers which areas are taken |
 //!
@@ -22,6 +23,7 @@
 pub mod bidi;
 mod boards;
 mod callout;
+pub mod chart;
 mod comparison;
 mod compose;
 mod describe;
@@ -43,7 +45,7 @@ pub mod svg;
 pub use describe::describe_board;
 pub use geometry::{Point, Rect, point, rect};
 pub use legend::{LegendItem, MAX_LEGEND_ITEMS, SWATCH_SIZE, legend};
-pub use metrics::Font;
+pub use metrics::{Font, bold, regular};
 pub use picture::{BoxPlace, NodePlace, Options, Picture, Spotlight, Target};
 pub use route::Route;
 pub use shape::{Align, Color, Figure, Paint, Shape, Stroke};

@@ -28,11 +28,13 @@ pub struct Font {
     pub bold: bool,
 }
 
-pub(crate) const fn regular(size: f64) -> Font {
+/// Returns the regular font of this size.
+pub const fn regular(size: f64) -> Font {
     Font { size, bold: false }
 }
 
-pub(crate) const fn bold(size: f64) -> Font {
+/// Returns the bold font of this size.
+pub const fn bold(size: f64) -> Font {
     Font { size, bold: true }
 }
 
@@ -41,6 +43,8 @@ impl Font {
     pub fn width(self, text: &str) -> f64 {
         let width_of = |character: char| match character {
             '→' | '←' | '…' | '—' => 1000,
+            // East Asian characters and emoji are square.
+            '\u{2e80}'.. => 1050,
             _ if bidi::is_isolate_mark(character) => 0,
             _ => *ASCII_WIDTHS.get((character as usize).wrapping_sub(32)).unwrap_or(&OTHER_WIDTH),
         };

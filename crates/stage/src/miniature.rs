@@ -149,7 +149,7 @@ fn board_sizes(board: &Board) -> &'static [(f64, f64)] {
 /// Returns the largest number of cells that are side by side.
 fn longest_row(marks: &[Mark]) -> usize {
     let tops = || marks.iter().filter(|mark| mark.kind == Kind::Cell).map(|cell| cell.bounds.y);
-    tops().map(|top| tops().filter(|other| *other == top).count()).max().unwrap_or(0)
+    tops().map(|top| tops().filter(|other| (*other - top).abs() < 0.5).count()).max().unwrap_or(0)
 }
 
 /// Returns a copy that needs no room for labels, and whose queue is short.

@@ -12,11 +12,13 @@ pub struct Color(&'static str);
 impl Color {
     /// The background.
     pub const STAGE: Self = Self("stage");
-    pub(crate) const SURFACE: Self = Self("surface");
+    /// Cards and panels.
+    pub const SURFACE: Self = Self("surface");
     pub(crate) const RAISED: Self = Self("raised");
     /// Grid lines.
     pub const HAIRLINE: Self = Self("line");
-    pub(crate) const LINE: Self = Self("line-2");
+    /// The borders of panels.
+    pub const LINE: Self = Self("line-2");
     /// Outlines and links.
     pub const STRONG_LINE: Self = Self("line-3");
     /// Text.
@@ -25,18 +27,40 @@ impl Color {
     pub const MUTED: Self = Self("ink-2");
     /// The least important text.
     pub const FAINT: Self = Self("ink-3");
-    pub(crate) const INVERSE: Self = Self("ink-inv");
-    pub(crate) const GOOD: Self = Self("ok");
-    pub(crate) const WARNING: Self = Self("warn");
+    /// Text on [`Self::INK`].
+    pub const INVERSE: Self = Self("ink-inv");
+    /// Success.
+    pub const GOOD: Self = Self("ok");
+    /// Waiting and overload.
+    pub const WARNING: Self = Self("warn");
     /// Faults and violations.
     pub const BAD: Self = Self("fault");
     /// The selection.
     pub const FOCUS: Self = Self("focus");
+    /// Data that stands out, but is neither good nor bad.
+    pub const ACCENT: Self = Self("blue");
+    /// The two runs of a comparison.
+    pub const RUNS: [Self; 2] = [Self("run-a"), Self("run-b")];
+    /// The series of a query's result.
+    pub const SERIES: &[Self] = &[
+        Self("sky"),
+        Self("green"),
+        Self("indigo"),
+        Self("orange"),
+        Self("purple"),
+        Self("blue"),
+        Self("yellow"),
+    ];
     const YELLOW_SHARD: Self = Self("shard-6");
 
     /// Returns the name of the CSS custom property in `tokens.css`, without its leading dashes.
     pub fn token(self) -> &'static str {
         self.0
+    }
+
+    /// Returns the CSS value that follows the page's theme.
+    pub fn css_variable(self) -> String {
+        format!("var(--{})", self.0)
     }
 
     /// Returns a hue's color from the palette for shards or for terms.
@@ -62,18 +86,18 @@ impl Color {
     }
 
     /// Returns the color for text on a solid fill of this color.
-    pub(crate) fn contrast(self) -> Self {
+    pub fn contrast(self) -> Self {
         Self(if self == Self::YELLOW_SHARD { "on-yellow" } else { "on-cat" })
     }
 
     /// Returns the color with an opacity from 0 to 1.
-    pub fn at(self, opacity: f64) -> Paint {
+    pub const fn at(self, opacity: f64) -> Paint {
         Paint { color: self, opacity }
     }
 
     /// Returns a solid line in this color.
-    pub fn stroke(self, width: f64) -> Stroke {
-        Stroke { paint: self.into(), width, dash: None }
+    pub const fn stroke(self, width: f64) -> Stroke {
+        Stroke { paint: self.at(1.0), width, dash: None }
     }
 }
 

@@ -52,7 +52,6 @@ build-use-data-center = 0,5 ms verwenden
 
 ## The map
 
-build-image-no-map = Die Karte ist gerade nicht zu sehen. Kehre zu ihr zurück und speichere das Bild noch einmal.
 build-diagram = Architekturkarte
 build-unconnected = Nicht verbunden
 build-load = Last

@@ -52,7 +52,6 @@ build-use-data-center = Use 0.5 ms
 
 ## The map
 
-build-image-no-map = The map is not on the screen. Go back to it, and save the image again.
 build-diagram = Architecture map
 build-unconnected = Not connected
 build-load = load

@@ -52,7 +52,6 @@ build-use-data-center = Usar 0,5 ms
 
 ## The map
 
-build-image-no-map = El mapa no está en pantalla. Vuelve a él y guarda la imagen de nuevo.
 build-diagram = Mapa de la arquitectura
 build-unconnected = Sin conectar
 build-load = carga

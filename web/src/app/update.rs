@@ -241,8 +241,7 @@ impl App {
     }
 
     fn export(&mut self, format: ExportFormat) {
-        let stages = Stages { stage: &self.stage, comparison: &self.comparison, surfaces: &self.surfaces };
-        if !self.screens.iter().any(|screen| screen.export(format, &stages, &mut self.cx)) {
+        if !self.screens.iter().any(|screen| screen.export(format, &mut self.cx)) {
             export_file(&self.diagram, &self.stage, &self.surfaces, &mut self.cx, format);
         }
     }

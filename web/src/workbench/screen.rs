@@ -44,7 +44,7 @@ pub trait Screen {
     fn invalidate(&mut self, _is_new_run: bool) {}
 
     /// Saves a file in place of the page. Returns whether the screen is responsible for this format.
-    fn export(&self, _format: ExportFormat, _stages: &Stages<'_>, _cx: &mut Context) -> bool {
+    fn export(&self, _format: ExportFormat, _cx: &mut Context) -> bool {
         false
     }
 }

@@ -37,7 +37,10 @@ fn a_round_map_stands_beside_its_board_with_its_states_outside() {
     for nodes in [3, 5, 6, 9] {
         let picture = draw(&raft(nodes), WORKBENCH);
         let board = picture.board_area.expect("a board");
-        assert!(board.x > picture.map_area.right() && board.height == picture.map_area.height, "{nodes}");
+        assert!(
+            board.x > picture.map_area.right() && (board.height - picture.map_area.height).abs() < 0.5,
+            "{nodes}"
+        );
 
         let centers = server_centers(&picture);
         let mean = |axis: fn(&Point) -> f64| centers.iter().map(axis).sum::<f64>() / f64::from(nodes);

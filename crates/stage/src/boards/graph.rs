@@ -1,9 +1,10 @@
 //! Draws the line charts above the rows of a board with tracks.
 
-use netsplit_sim::declare::Role;
 use netsplit_sim::scene::{Curve, Graph};
 
 use super::axis::Axis;
+use crate::chart::{Axes, Scale};
+use crate::drawing::Drawing;
 use crate::geometry::{Point, Rect, point, rect};
 use crate::metrics::{bold, regular};
 use crate::painter::{Align, Painter};
@@ -18,7 +19,7 @@ const GAP: f64 = 6.0;
 fn color(curve: &Curve) -> Color {
     match curve.hue {
         0 => Color::BAD,
-        1 => Color::of_message(Role::Data),
+        1 => Color::SERIES[0],
         _ => Color::WARNING,
     }
 }
@@ -39,42 +40,38 @@ pub(super) fn draw(painter: &mut Painter<'_>, graphs: &[Graph], axis: &Axis, are
 fn draw_graph(painter: &mut Painter<'_>, graph: &Graph, axis: &Axis, area: Rect) {
     let (Some((low, _)), Some((high, _))) = (graph.levels.first(), graph.levels.last()) else { return };
     let plot = Rect { x: axis.plot.x, width: axis.plot.width, ..area.trim(0.0, 7.0, 0.0, 6.0) };
-    let y = |value: f64| plot.bottom() - ((value - low) / (high - low)).clamp(0.0, 1.0) * plot.height;
-    let to_point = |(at, value): &(u64, f64)| point(axis.x(*at), y(*value));
+    let axes = Axes::new(plot, Scale::linear(axis.from as f64, axis.to as f64), Scale::linear(*low, *high));
+    let sample = |(at, value): &(u64, f64)| (*at as f64, *value);
     painter.dimmed = false;
     for (value, label) in graph.levels.iter().rev() {
-        painter.line(
-            vec![point(plot.x, y(*value)), point(plot.right(), y(*value))],
-            Color::HAIRLINE.stroke(1.0),
-        );
-        let places = [(point(plot.x - 8.0, y(*value)), Align::Right)];
+        let left = point(plot.x, axes.y(*value));
+        painter.line(vec![left, left.offset(plot.width, 0.0)], Color::HAIRLINE.stroke(1.0));
+        let places = [(left.offset(-8.0, 0.0), Align::Right)];
         painter.placed(area, &places, regular(11.0), Color::MUTED, &painter.translate(label));
     }
 
-    let mut lines = Vec::new();
+    let (mut drawing, mut lines) = (Drawing::default(), Vec::new());
     for curve in &graph.curves {
         let color = color(curve);
-        for segment in &curve.segments {
-            let points: Vec<Point> = segment.iter().map(to_point).collect();
-            let (Some(first), Some(last)) = (points.first(), points.last()) else { continue };
-            if curve.is_area {
-                let base = [point(last.x, y(0.0)), point(first.x, y(0.0))];
-                painter.polygon([&points[..], &base].concat(), Some(color.at(0.16)), None);
-            } else if points.len() <= MAX_DOTS {
-                points.iter().for_each(|dot| painter.circle(*dot, 3.2, Some(color.into()), None));
-            }
-            painter.key_lines.extend(points.windows(2).map(|pair| [pair[0], pair[1]]));
-            painter.line(points.clone(), color.stroke(if curve.is_area { 1.4 } else { 2.4 }));
-            lines.push(points);
+        let pieces: Vec<Vec<_>> = curve.segments.iter().map(|it| it.iter().map(sample).collect()).collect();
+        if curve.is_area {
+            axes.fill_below(&mut drawing, &pieces, color.at(0.16));
+        } else {
+            let dotted = pieces.iter().filter(|piece| piece.len() <= MAX_DOTS).flatten();
+            drawing.dots(&dotted.map(|it| axes.point(*it)).collect::<Vec<_>>(), 3.2, color.into());
         }
+        let stroke = color.stroke(if curve.is_area { 1.4 } else { 2.4 });
+        lines.extend(axes.draw_curve(&mut drawing, &pieces, stroke));
     }
+    painter.shapes.extend_from_slice(drawing.shapes());
+    painter.key_lines.extend(lines.iter().flat_map(|line| line.windows(2)).map(|pair| [pair[0], pair[1]]));
 
     let first_label = painter.shapes.len();
     // An area often reaches the top, where it has the fewest places for its label.
     let labeled = graph.curves.iter().rev().filter(|curve| !curve.label.is_empty());
     for curve in labeled.clone().filter(|curve| curve.is_area).chain(labeled.filter(|curve| !curve.is_area)) {
         let last = curve.segments.last().and_then(|segment| segment.last());
-        let end = last.map_or(point(plot.center().x, y(high / 2.0)), to_point);
+        let end = last.map_or(point(plot.center().x, axes.y(high / 2.0)), |it| axes.point(sample(it)));
         let (font, text) = (bold(12.0), painter.translate(&curve.label));
         let places = label_places(end, font.width(&text), &lines);
         let label = painter.placed(area, &places, font, color(curve), &text);

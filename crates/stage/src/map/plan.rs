@@ -75,7 +75,7 @@ pub(super) enum Form {
     Grid(usize),
     /// Rows with this many tiles each.
     Tiles(usize),
-    Circle(Circle),
+    Circle(Box<Circle>),
 }
 
 /// Returns whether a group's nodes stand in a circle if there is room. Two peers do so only if there is something to
@@ -242,7 +242,7 @@ impl<'a> Planner<'a> {
         let mut actors = group.nodes.iter().filter_map(|id| self.snapshot.actor(*id));
         let card = actors.find(|actor| !Density::is_round(actor)).map(|actor| self.density.cell(actor));
         let is_flat = self.fidelity == Fidelity::FlatCircles;
-        Form::Circle(Circle::new(group.nodes.len(), facing, is_flat, card, self.density))
+        Form::Circle(Box::new(Circle::new(group.nodes.len(), facing, is_flat, card, self.density)))
     }
 
     /// Returns the number of equal cells in each row that makes a grid shortest along the flow.

@@ -67,7 +67,7 @@ pub(super) fn of_shapes(shapes: &[Shape]) -> Vec<Mark> {
         };
         match &shape.figure {
             // The two bars of a pause symbol stay together.
-            Figure::Rects(bars, radius) if bars.len() == 2 && *radius == 0.5 => {
+            Figure::Rects(bars, radius) if bars.len() == 2 && (*radius - 0.5).abs() < 0.01 => {
                 add(shape.figure.clone(), bars[0].union(bars[1]));
             }
             Figure::Rects(areas, radius) => {
@@ -112,7 +112,7 @@ fn classify(shape: &Shape, bounds: Rect) -> Option<Kind> {
             _ if size <= MAX_SYMBOL_SIZE * 1.6 => Kind::Symbol,
             _ => Kind::Backdrop,
         }),
-        Figure::Paths(paths) if is_small && paths.len() == 2 && stroke?.paint.opacity == 1.0 => {
+        Figure::Paths(paths) if is_small && paths.len() == 2 && stroke?.paint.opacity >= 1.0 => {
             Some(Kind::Symbol)
         }
         Figure::Paths(paths) if paths.len() > 1 && stroke?.paint.opacity < 1.0 => None,

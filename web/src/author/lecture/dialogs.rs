@@ -32,7 +32,7 @@ pub fn slides(reel: &Reel, slides: &[(Content, AttrValue)], dispatch: &Callback<
             button.emit_on_click(dispatch, LectureMsg::SaveSlide(index, format)).child(name)
         };
         let buttons = [(ImageFormat::Png, "PNG"), (ImageFormat::Svg, "SVG")].map(save);
-        // `Drawing` has escaped the story's text.
+        // The SVG writer has escaped the story's text.
         el("li")
             .key(number.clone())
             .child(el("div").child(Html::from_html_unchecked(svg.clone())))

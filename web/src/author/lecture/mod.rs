@@ -1,7 +1,7 @@
 //! Takes a story into a lecture: as a picture, as slides, as a video, or presented in a large room.
 //!
 //! - `slide` composes one 16:9 SVG image. A picture, a page of the slides and a frame of the video are all such images.
-//! - `pane` draws one run on a slide, with the help of `design` and `chart`. All of them write to a `drawing`.
+//! - `pane` draws one run on a slide, with the help of `design` and `chart`. All of them produce the stage's shapes.
 //! - `storyboard` lists the images of the slides or the video, and `reel` plays a copy of the run to draw them.
 //! - `video` feeds the browser's encoder, and `picture` saves one image.
 //! - `room` is presentation mode with only the map or only the board.
@@ -12,7 +12,6 @@
 mod chart;
 mod design;
 mod dialogs;
-mod drawing;
 pub mod entry;
 mod pane;
 mod picture;

@@ -2,14 +2,14 @@
 
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scene::Board;
+use netsplit_lab::stage::drawing::Drawing;
 use netsplit_lab::stage::poster::{legend_with_messages, message_shapes};
-use netsplit_lab::stage::{InFlight, LegendItem, Options, Picture, Rect, Snapshot, legend};
+use netsplit_lab::stage::{InFlight, LegendItem, Options, Picture, Rect, Snapshot, legend, rect};
 use netsplit_lab::{Experiment, capabilities_of};
 use netsplit_on_demand::{on_demand, part};
 
 use super::chart;
 use super::design::{self, DesignPicture};
-use super::drawing::{Drawing, rect};
 use super::entry::View;
 
 /// The enlargement of a system that has the slide's whole width.
@@ -24,12 +24,6 @@ pub fn required_parts(scenario: &Scenario) -> Vec<&'static str> {
         scenario.has_monitoring().then_some(part::LECTURE_CHART),
     ];
     parts.into_iter().flatten().collect()
-}
-
-/// An entry of the legend. Its sample fills a square of `SWATCH_SIZE`.
-pub struct Key {
-    pub sample: Drawing,
-    pub label: String,
 }
 
 /// The picture of one run, and what it remembers between a video's frames.
@@ -78,7 +72,7 @@ impl Pane {
     }
 
     /// Draws the latest capture of `experiment`, and returns its legend.
-    pub fn draw(&mut self, drawing: &mut Drawing, area: Rect, experiment: &Experiment) -> Vec<Key> {
+    pub fn draw(&mut self, drawing: &mut Drawing, area: Rect, experiment: &Experiment) -> Vec<LegendItem> {
         let is_wide = area.width >= WIDE_PANE;
         // Prometheus as a system has the chart on its own board.
         let has_graph =
@@ -101,17 +95,12 @@ impl Pane {
                 None => self.draw_system(drawing),
             }
         });
-        let key = |item: LegendItem| {
-            let mut sample = Drawing::default();
-            sample.shapes(&item.swatch);
-            Key { sample, label: item.label }
-        };
         match &self.design {
             Some(design) => design.legend(),
             None => {
                 // A slide has room for the messages even if the stage's own legend is full.
                 let messages = legend_with_messages(&Snapshot::default(), &self.seen_messages);
-                legend(&self.snapshot).into_iter().chain(messages).map(key).collect()
+                legend(&self.snapshot).into_iter().chain(messages).collect()
             }
         }
     }
@@ -126,7 +115,7 @@ impl Pane {
         }
         let messages = message_shapes(&self.snapshot, &picture, &self.messages);
         for shapes in [&picture.map, &messages, &picture.board, &picture.callout] {
-            drawing.shapes(shapes);
+            drawing.extend(shapes);
         }
     }
 }

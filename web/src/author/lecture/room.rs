@@ -4,13 +4,13 @@
 
 use netsplit_lab::capabilities_of;
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::stage::Options;
+use netsplit_lab::stage::drawing::Drawing;
+use netsplit_lab::stage::{Color, Options, rect, svg};
 use netsplit_on_demand::part;
 use web_sys::Element;
 use yew::NodeRef;
 
 use super::design::{self, DesignPicture};
-use super::drawing::{Drawing, rect};
 use super::entry::{LectureMsg, View};
 use super::picture::current_content;
 use crate::play::story::caption::caption_heading;
@@ -95,11 +95,14 @@ impl Room {
             options.hides_callout = run > 0 || stage.overlay.framing.hides_callout;
             if width > 0.0 && (is_moving || self.drawn_with[run].as_ref() != Some(&options)) {
                 let elapsed_ms = if is_moving { browser::now_ms() - self.captured_ms } else { 0.0 };
-                let mut drawing = Drawing { is_themed: true, ..Drawing::default() };
+                let mut drawing = Drawing::default();
                 drawing.scaled(rect(0.0, 0.0, width, height), scale, &mut |drawing, _| {
                     design.draw(drawing, &options, self.view, elapsed_ms)
                 });
-                element.set_inner_html(&format!("<svg>{}</svg>", drawing.markup));
+                element.set_inner_html(&format!(
+                    "<svg>{}</svg>",
+                    svg::group(drawing.shapes(), &Color::css_variable)
+                ));
                 self.drawn_with[run] = Some(options);
             }
         }

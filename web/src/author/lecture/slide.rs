@@ -1,14 +1,16 @@
 //! Composes a 16:9 image of a run at its cursor: the text, the counters, the stage, the legend and a footer.
 
+use std::cell::RefCell;
+
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::present::export::poster::light_theme_value;
 use netsplit_lab::scenario::lesson::{Answer, Question};
 use netsplit_lab::scene::{Counter, Tone};
-use netsplit_lab::stage::svg::escape;
-use netsplit_lab::stage::{Rect, SWATCH_SIZE, Snapshot, describe_board};
+use netsplit_lab::stage::drawing::{Drawing, Paragraph};
+use netsplit_lab::stage::svg::{escape, group};
+use netsplit_lab::stage::{Color, LegendItem, Rect, Snapshot, bold, describe_board, rect, regular};
 
-use super::drawing::{Drawing, Paragraph, bold, divide, inset, rect, regular, text_width};
-use super::pane::{Key, Pane};
+use super::pane::Pane;
 use crate::play::story::caption::caption_heading;
 use crate::play::story::ending::sections;
 use crate::session::simulation::Session;
@@ -23,6 +25,7 @@ pub const PIXEL_RATIO: f64 = 1.5;
 const CONTENT: Rect = rect(32.0, 28.0, 1216.0, 622.0);
 const HEADING_TOP: f64 = 8.0;
 const LEGEND: Rect = rect(CONTENT.x, 656.0, CONTENT.width, 24.0);
+const MAX_LEGEND_SCALE: f64 = 1.3;
 const FOOTER: Rect = rect(CONTENT.x, 688.0, CONTENT.width, 20.0);
 const CAPTION_HEIGHT: f64 = 104.0;
 const COUNTERS_SIZE: (f64, f64) = (420.0, 56.0);
@@ -73,10 +76,10 @@ impl Content {
     pub fn paragraphs(self, session: &Session, title: &str) -> Vec<Paragraph> {
         let story = &session.scenario;
         match self {
-            Self::Title => vec![Paragraph::new(title, bold(28.0), "ink")],
+            Self::Title => vec![Paragraph::new(title, bold(28.0), Color::INK)],
             Self::Caption(MomentCue { index, upcoming }) => {
                 let text = story.moments.get(index).map_or("", |moment| &moment.text);
-                vec![Paragraph::new(text, bold(28.0), if upcoming { "ink-2" } else { "ink" })]
+                vec![Paragraph::new(text, bold(28.0), if upcoming { Color::MUTED } else { Color::INK })]
             }
             Self::Question(index) | Self::Answer(index) => story
                 .question(index)
@@ -95,9 +98,9 @@ fn lettered(question: &Question) -> impl Iterator<Item = (String, &Answer)> {
 fn solution(question: &Question, size: f64, space_above: f64) -> Vec<Paragraph> {
     let explain = |(text, answer): (String, &Answer)| {
         [
-            Paragraph::new(&translate("lecture-answer", &[("answer", text)]), bold(size), "ok")
+            Paragraph::new(&translate("lecture-answer", &[("answer", text)]), bold(size), Color::GOOD)
                 .after(space_above),
-            Paragraph::new(&answer.why, regular(size - 2.0), "ink").after(2.0),
+            Paragraph::new(&answer.why, regular(size - 2.0), Color::INK).after(2.0),
         ]
     };
     lettered(question).filter(|(_, answer)| answer.right).flat_map(explain).collect()
@@ -105,11 +108,11 @@ fn solution(question: &Question, size: f64, space_above: f64) -> Vec<Paragraph> 
 
 fn question_card(question: &Question, is_revealed: bool) -> Vec<Paragraph> {
     let mut card = vec![
-        Paragraph::new(raw_message("lecture-question"), bold(20.0), "ink-2").after(16.0),
-        Paragraph::new(&question.text, bold(34.0), "ink").after(8.0),
+        Paragraph::new(raw_message("lecture-question"), bold(20.0), Color::MUTED).after(16.0),
+        Paragraph::new(&question.text, bold(34.0), Color::INK).after(8.0),
     ];
     for (text, answer) in lettered(question) {
-        let color = if is_revealed && !answer.right { "ink-3" } else { "ink" };
+        let color = if is_revealed && !answer.right { Color::FAINT } else { Color::INK };
         card.push(Paragraph::new(&text, regular(26.0), color).after(22.0));
     }
     if is_revealed {
@@ -120,7 +123,7 @@ fn question_card(question: &Question, is_revealed: bool) -> Vec<Paragraph> {
 
 /// Returns the story's conclusion, or else the impact on clients.
 fn ending_card(session: &Session) -> Vec<Paragraph> {
-    let headline = |text: &str| vec![Paragraph::new(text, bold(36.0), "ink").after(16.0)];
+    let headline = |text: &str| vec![Paragraph::new(text, bold(36.0), Color::INK).after(16.0)];
     let Some(ending) = session.ending() else {
         let impact = session.lookahead.as_ref().and_then(|it| it.ending()).filter(|impact| impact.asked > 0);
         return headline(impact.map_or(raw_message("pace-end"), |impact| &impact.sentence));
@@ -129,10 +132,10 @@ fn ending_card(session: &Session) -> Vec<Paragraph> {
     for (heading_id, text) in sections(&ending, &session.scenario) {
         match heading_id {
             Some(id) => card.extend([
-                Paragraph::new(raw_message(id), bold(20.0), "ink-2").after(28.0),
-                Paragraph::new(text, regular(24.0), "ink").after(4.0),
+                Paragraph::new(raw_message(id), bold(20.0), Color::MUTED).after(28.0),
+                Paragraph::new(text, regular(24.0), Color::INK).after(4.0),
             ]),
-            None => card.push(Paragraph::new(text, bold(22.0), "blue").after(18.0)),
+            None => card.push(Paragraph::new(text, bold(22.0), Color::ACCENT).after(18.0)),
         }
     }
     card
@@ -170,13 +173,13 @@ impl Composer {
     /// Returns the latest capture as an SVG document. It opens with the answer to the question of the moment `answered`.
     pub fn compose(&mut self, session: &Session, content: Content, answered: Option<usize>) -> String {
         let (mut drawing, mut area) = (Drawing::default(), CONTENT);
-        drawing.boxes(&[rect(0.0, 0.0, SIZE.0, SIZE.1)], 0.0, "stage", ("none", 0.0));
+        drawing.rects(vec![rect(0.0, 0.0, SIZE.0, SIZE.1)], Color::STAGE.into());
         if let Some(question) = answered.and_then(|index| session.scenario.question(index)) {
             drawing.paragraphs(take_top(&mut area, ANSWER_HEIGHT), &solution(question, 20.0, 0.0));
         }
         let (text, counters) = if matches!(content, Content::Title | Content::Caption(_)) {
             let mut header = take_top(&mut area, CAPTION_HEIGHT);
-            (take_left(&mut header, CONTENT.width - COUNTERS_SIZE.0 - GAP), inset(header, 0.0, 4.0))
+            (take_left(&mut header, CONTENT.width - COUNTERS_SIZE.0 - GAP), header.inset(0.0, 4.0))
         } else {
             (take_left(&mut area, CARD_WIDTH), take_top(&mut area, COUNTERS_SIZE.1))
         };
@@ -184,7 +187,7 @@ impl Composer {
         drawing.paragraphs(text, &paragraphs);
         // The heading uses the margin, so that the caption stays in place.
         if matches!(content, Content::Caption(_)) && session.moment_at_cursor().is_none() {
-            drawing.text((CONTENT.x, HEADING_TOP), regular(16.0), "ink-2", &caption_heading(session));
+            drawing.label((CONTENT.x, HEADING_TOP), regular(16.0), Color::MUTED, &caption_heading(session));
         }
         let legend = match session.second_run() {
             Some(run) => self.draw_comparison(
@@ -195,16 +198,20 @@ impl Composer {
             ),
             None => {
                 draw_counters(&mut drawing, counters, &self.panes[0].snapshot);
-                self.panes[0].draw(&mut drawing, inset(area, -STAGE_BLEED, 0.0), session.experiment())
+                self.panes[0].draw(&mut drawing, area.inset(-STAGE_BLEED, 0.0), session.experiment())
             }
         };
-        draw_legend(&mut drawing, &legend);
+        drawing.legend(LEGEND, &legend, MAX_LEGEND_SCALE);
         self.draw_footer(&mut drawing, session, content);
 
         let snapshot = &self.panes[0].snapshot;
         let nodes = snapshot.actors.iter().map(|actor| format!("{}: {}", actor.title(), actor.state.text));
-        let description: Vec<String> =
-            paragraphs.into_iter().map(|it| it.text).chain(nodes).chain(describe_board(snapshot)).collect();
+        let description: Vec<String> = paragraphs
+            .iter()
+            .map(|it| it.text().to_owned())
+            .chain(nodes)
+            .chain(describe_board(snapshot))
+            .collect();
         let [font, title, description] =
             [light_theme_value("font-ui"), &self.title, &description.join("; ")].map(escape);
         let (width, height) = SIZE;
@@ -213,7 +220,7 @@ impl Composer {
              font-family=\"{font}\">\n<title>{title}</title>\n<desc>{description}</desc>\n{}</svg>\n",
             width * PIXEL_RATIO,
             height * PIXEL_RATIO,
-            drawing.markup,
+            group(drawing.shapes(), &light_color),
         )
     }
 
@@ -223,14 +230,14 @@ impl Composer {
         area: Rect,
         session: &Session,
         names: [(&str, &String); 2],
-    ) -> Vec<Key> {
-        let mut legend: Vec<Key> = Vec::new();
+    ) -> Vec<LegendItem> {
+        let mut legend: Vec<LegendItem> = Vec::new();
         let runs = self.panes.iter_mut().zip(session.experiments()).zip(names);
-        for (((pane, experiment), (letter, name)), mut area) in runs.zip(divide(area, 2, 1.6)) {
+        for (((pane, experiment), (letter, name)), mut area) in runs.zip(area.divide(2, 1.6)) {
             let mut header = take_top(&mut area, COUNTERS_SIZE.1);
-            let name = Paragraph::new(&format!("{letter}: {name}"), bold(20.0), "ink");
+            let name = Paragraph::new(&format!("{letter}: {name}"), bold(20.0), Color::INK);
             drawing.paragraphs(take_left(&mut header, area.width * 0.34), &[name]);
-            draw_counters(drawing, inset(header, STAGE_BLEED, 0.0), &pane.snapshot);
+            draw_counters(drawing, header.inset(STAGE_BLEED, 0.0), &pane.snapshot);
             let mut keys = pane.draw(drawing, area, experiment);
             keys.retain(|key| legend.iter().all(|other| other.label != key.label));
             legend.append(&mut keys);
@@ -244,16 +251,16 @@ impl Composer {
         if content != Content::Title {
             drawing.paragraphs(
                 Rect { width: FOOTER.width * 0.7, ..FOOTER },
-                &[Paragraph::new(&self.title, font, "ink-3")],
+                &[Paragraph::new(&self.title, font, Color::FAINT)],
             );
         }
-        drawing.text(
+        drawing.label(
             (FOOTER.right() - TIME_WIDTH - font.width(&position), FOOTER.y),
             font,
-            "ink-2",
+            Color::MUTED,
             &position,
         );
-        drawing.text((FOOTER.right() - font.width(&time), FOOTER.y), font, "ink-3", &time);
+        drawing.label((FOOTER.right() - font.width(&time), FOOTER.y), font, Color::FAINT, &time);
     }
 }
 
@@ -285,30 +292,24 @@ fn draw_counters(drawing: &mut Drawing, area: Rect, snapshot: &Snapshot) {
         for counter in counters {
             let [label, value, unit] = texts(counter);
             let color = match counter.tone {
-                Tone::Good => "ok",
-                Tone::Waiting | Tone::Warning => "warn",
-                Tone::Bad => "bad",
-                _ => "ink",
+                Tone::Good => Color::GOOD,
+                Tone::Waiting | Tone::Warning => Color::WARNING,
+                Tone::Bad => Color::BAD,
+                _ => Color::INK,
             };
-            drawing.text((x, 0.0), small, "ink-2", &label);
-            let width = drawing.text((x, 20.0), large, color, &value);
-            drawing.text((x + width + 4.0, 33.0), small, "ink-2", &unit);
+            drawing.label((x, 0.0), small, Color::MUTED, &label);
+            let width = drawing.label((x, 20.0), large, color, &value);
+            drawing.label((x + width + 4.0, 33.0), small, Color::MUTED, &unit);
             x += pitch(counter);
         }
     });
 }
 
-fn draw_legend(drawing: &mut Drawing, keys: &[Key]) {
-    const MAX_SCALE: f64 = 1.3;
-    let font = regular(12.0);
-    let pitch = |key: &Key| SWATCH_SIZE + text_width(font, &key.label) + 20.0;
-    let scale = (LEGEND.width / keys.iter().map(pitch).sum::<f64>()).min(MAX_SCALE);
-    let mut area = LEGEND;
-    for key in keys {
-        drawing.scaled(area, scale, &mut |drawing, _| {
-            drawing.markup += &key.sample.markup;
-            drawing.text((SWATCH_SIZE + 5.0, 2.0), font, "ink-2", &key.label);
-        });
-        area.x += pitch(key) * scale;
-    }
+/// Returns a color of the light theme. It is cached, because a video asks for a thousand colors per frame.
+fn light_color(color: Color) -> String {
+    thread_local!(static COLORS: RefCell<Vec<(Color, &'static str)>> = const { RefCell::new(Vec::new()) });
+    COLORS.with_borrow_mut(|colors| match colors.iter().find(|(known, _)| *known == color) {
+        Some((_, value)) => (*value).to_owned(),
+        None => colors.push_mut((color, light_theme_value(color.token()))).1.to_owned(),
+    })
 }

@@ -53,7 +53,7 @@ pub fn slides(session: &Session, lookahead: &Lookahead) -> Vec<Shot> {
 /// Lists the frames of a video, which plays at the story's own pace and rests at each slide.
 pub fn video(session: &Session, lookahead: &Lookahead) -> Vec<Shot> {
     let length = |content: Content| {
-        content.paragraphs(session, "").iter().map(|it| it.text.chars().count()).sum::<usize>()
+        content.paragraphs(session, "").iter().map(|it| it.text().chars().count()).sum::<usize>()
     };
     let reading = |length: usize| (length as f64 * READING_PER_CHAR).max(MIN_READING);
     let (mut shots, mut now) = (Vec::new(), lookahead.start_time());

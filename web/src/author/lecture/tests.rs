@@ -1,6 +1,5 @@
 use serde_json::{Value, json};
 
-use super::drawing::{Drawing, Paragraph, bold, rect, text_width, wrap};
 use super::reel::Reel;
 use super::slide::{Composer, Content};
 use super::storyboard::{self, FRAMES_PER_SECOND};
@@ -109,23 +108,6 @@ fn between_moments_a_picture_dates_its_caption_and_has_no_callout() {
         assert_eq!(svg.contains(">Still up<"), is_at_moment);
         assert_eq!(svg.contains(">What happened at 1.50 s<"), !is_at_moment);
     }
-}
-
-#[test]
-fn long_text_stays_inside_its_area() {
-    for text in ["word ".repeat(300), "x".repeat(900), "分区".repeat(300)] {
-        assert!(wrap(bold(20.0), &text, 200.0).iter().all(|line| text_width(bold(20.0), line) <= 200.0));
-        let mut drawing = Drawing::default();
-        let height =
-            drawing.paragraphs(rect(0.0, 0.0, 200.0, 60.0), &[Paragraph::new(&text, bold(20.0), "ink")]);
-        assert!(height <= 60.0 && drawing.markup.ends_with("…</text>"));
-    }
-}
-
-#[test]
-fn a_number_stays_with_its_unit() {
-    let width = text_width(bold(20.0), "Down for 0.4") + 1.0;
-    assert_eq!(wrap(bold(20.0), "Down for 0.4 s.", width), ["Down for", "0.4 s."]);
 }
 
 #[test]

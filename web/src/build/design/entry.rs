@@ -112,14 +112,14 @@ impl Screen for BuildScreen {
             | interior.is_some_and(|interior| interior.draw(session, wall_ms, stages.surfaces.pixel_ratio))
     }
 
-    fn export(&self, format: ExportFormat, stages: &Stages<'_>, cx: &mut Context) -> bool {
-        let is_map = self.editor.is_some()
-            && cx.run.scenario.moments.is_empty()
+    fn export(&self, format: ExportFormat, cx: &mut Context) -> bool {
+        let is_map = cx.run.scenario.moments.is_empty()
             && matches!(format, ExportFormat::StagePng | ExportFormat::StageSvg);
-        if is_map {
-            image::save(stages, cx, format);
+        let Some(editor) = self.editor.as_ref().filter(|_| is_map) else { return false };
+        if !cx.defer_until_loaded(&[part::LECTURE_DESIGN], &Intent::Export(format)) {
+            on_demand!(part::LECTURE_DESIGN, image::save(editor, cx, format));
         }
-        is_map
+        true
     }
 }
 

@@ -10,7 +10,8 @@
 //! - `forecast` estimates when the busiest part saturates, and `figures` sums up the requests for the status line.
 //! - `mixes` keeps the users' weights while they are being rewired.
 //! - `objectives` shows and edits the limits on latency and errors.
-//! - `trace` follows one request, and `image` saves the map as a file.
+//! - `trace` follows one request.
+//! - `picture` draws the map without its controls, and `image` saves that as a file.
 //!
 //! The rest of the app goes through `entry`, so that the other modules can be downloaded on demand.
 
@@ -35,6 +36,7 @@ pub mod model;
 pub mod objectives;
 mod page;
 mod palette;
+pub mod picture;
 mod placement;
 #[cfg(test)]
 mod screen_tests;

@@ -121,7 +121,28 @@ pub(crate) struct Harm {
     pub count: u64,
 }
 
+/// What is wrong with a wire.
+#[derive(Clone, Copy)]
+pub enum WireTrouble {
+    /// A network fault affects it.
+    Faulty,
+    /// It leads to a region that is considered unhealthy.
+    Unhealthy,
+    /// Its caller's workers are stuck waiting on it.
+    Blocked,
+}
+
 impl Status {
+    pub fn wire_trouble(&self, index: usize) -> Option<WireTrouble> {
+        let edge = &self.edges[index];
+        let is_blocked = |(part, step)| edge.from == part && edge.steps.iter().any(|(leaf, _)| *leaf == step);
+        match () {
+            () if self.wire_faults[index] => Some(WireTrouble::Faulty),
+            () if self.unhealthy_regions.contains(&index) => Some(WireTrouble::Unhealthy),
+            () => self.blocked.is_some_and(is_blocked).then_some(WireTrouble::Blocked),
+        }
+    }
+
     /// Reads the run at its cursor. Returns whether it has a different design than before.
     pub fn refresh(&mut self, experiment: &Experiment, wall_ms: f64) -> bool {
         let scenario = experiment.document();

@@ -4,10 +4,10 @@ use netsplit_lab::batch::trace_import::{MAX_BYTES, Source};
 use netsplit_lab::scenario::design::{self, Design, Part, StepKind};
 use serde_json::{Value, json};
 
-use super::layout::{Grid, Route, edge_label};
+use super::labels::edge_label;
 use super::model::{CHUNK_BYTES, SavedAnswer, Step, TraceFile, TraceImport};
 use super::runner::{chunk_request, new_runner};
-use crate::build::design::graph::{Edge, edges};
+use crate::build::design::graph::edges;
 use crate::session::workers::job::Runner;
 
 struct Harness {
@@ -150,15 +150,6 @@ fn files_over_the_limit_are_refused_unread() {
     assert!(import([MAX_BYTES - 1, 1]).next_step().is_some());
     let mut refused = import([MAX_BYTES, 1]);
     assert!(refused.next_step().is_none() && refused.error.unwrap().contains("200 MB"));
-}
-
-#[test]
-fn a_wire_that_skips_a_column_gets_a_free_row() {
-    let edges =
-        [(0, 1), (0, 2), (0, 3), (1, 3), (2, 3)].map(|(from, to)| Edge { from, to, ..Edge::default() });
-    let grid = Grid::new(4, &edges);
-    assert_eq!((grid.columns, grid.rows), (vec![0, 1, 1, 2], vec![1.0, 0.0, 1.0, 0.0]));
-    assert_eq!(grid.routes, [Route::Branch, Route::Branch, Route::Lane(2.0), Route::Branch, Route::Across]);
 }
 
 #[test]

@@ -4,24 +4,30 @@
 //! the *readout*, the time that the user is pointing at. Without a readout, it is the run's value at the
 //! playhead, or else the latest sample before it.
 //!
-//! Lengths are in SVG units, and a chart is 344 units wide. The CSS classes are `tt` (title), `tv` (value),
-//! `ax` (axis label), `gridl` (grid line), `ln` (line), `lnlab` (a line's label), `wash` (fault shading),
-//! `nowl` (playhead), `readl` (readout) and `keyed` (a chart with legend rows).
+//! Lengths are in SVG units, and a chart is 344 units wide. The CSS classes are `tt` (title) and `tv` (value).
 
 use std::ops::Range;
 
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::stage::chart::{Axes, Scale, TICK_FONT, linear_ticks, log_ticks};
+use netsplit_lab::stage::drawing::Drawing;
+use netsplit_lab::stage::{Align, Color, Rect, Stroke, point, rect};
 use netsplit_lab::{Chart, FaultBlock};
 
 use super::window::{FaultSpan, PLOT_LEFT, PLOT_RIGHT, TimeWindow};
-use crate::ui::util::{format, math, scale};
+use crate::ui::util::format;
 use crate::ui::widgets::dom::{El, el, fragment};
-use crate::ui::widgets::svg::{path, px, rect, svg_text};
+use crate::ui::widgets::shapes::shape_group;
+use crate::ui::widgets::svg::{px, svg_text};
 
 /// The default height of the plot area.
 pub const PLOT_HEIGHT: f64 = 108.0;
-/// The vertical space that a tick label needs.
-const TICK_LABEL_HEIGHT: f64 = 16.0;
+/// A lower plot has fewer ticks.
+const LOW_PLOT_HEIGHT: f64 = 32.0;
+const LINE_WIDTH: f64 = 1.5;
+/// The dashes that tell more than three lines apart in a legend, besides their colors.
+const DASHES: [Option<[f64; 2]>; 6] =
+    [None, Some([6.0, 2.0]), Some([2.0, 2.0]), Some([10.0, 3.0]), Some([4.0, 4.0]), Some([1.5, 3.0])];
 const LEGEND_ROW_HEIGHT: f64 = 16.0;
 /// The number of characters that fit in the row of the title.
 const HEADER_CHARS: usize = 54;
@@ -52,7 +58,13 @@ struct Line<'a> {
     label: &'a str,
     samples: &'a [Option<f64>],
     current_value: Option<f64>,
-    class: String,
+    stroke: Stroke,
+}
+
+impl Line<'_> {
+    fn counts_failures(&self) -> bool {
+        self.stroke.paint.color == Color::BAD
+    }
 }
 
 /// A chart that has been laid out and is ready to draw.
@@ -61,11 +73,9 @@ pub struct TimeSeries<'a> {
     window: &'a TimeWindow,
     lines: Vec<Line<'a>>,
     label_placement: LabelPlacement,
-    /// The top of the plot area.
-    top: f64,
-    /// The height of the plot area.
-    height: f64,
-    /// The ticks of the y axis in ascending order. The first and last are the ends of the axis.
+    /// The plot, and a little room above its highest tick.
+    area: Rect,
+    axes: Axes,
     ticks: Vec<f64>,
     has_visible_samples: bool,
 }
@@ -79,7 +89,7 @@ impl<'a> TimeSeries<'a> {
         height: f64,
         colors: LineColors,
     ) -> Self {
-        let lines = styled_lines(chart, values, window, colors);
+        let mut lines = styled_lines(chart, values, window, colors);
         let buckets = visible_buckets(chart, window);
         let label_placement = if lines.len() > 1 && lines.iter().any(|line| line.label.len() > 10) {
             LabelPlacement::Rows
@@ -90,6 +100,9 @@ impl<'a> TimeSeries<'a> {
         } else {
             LabelPlacement::Header
         };
+        if label_placement == LabelPlacement::Rows && lines.len() > 3 {
+            lines.iter_mut().zip(DASHES.iter().cycle()).for_each(|(line, dash)| line.stroke.dash = *dash);
+        }
         let header_height = if height < PLOT_HEIGHT { 20.0 } else { 24.0 };
         let legend_rows = match label_placement {
             LabelPlacement::Rows => lines.len(),
@@ -104,7 +117,13 @@ impl<'a> TimeSeries<'a> {
         }
         let ticks = y_ticks(chart, &visible_samples, height);
         let has_visible_samples = !visible_samples.is_empty();
-        Self { chart, window, lines, label_placement, top, height, ticks, has_visible_samples }
+        let (area, y) = (rect(PLOT_LEFT, top, PLOT_RIGHT - PLOT_LEFT, height), Scale::spanning(&ticks));
+        let axes = Axes::new(
+            Rect { y: top + 6.0, height: height - 6.0, ..area },
+            Scale::linear(window.from as f64, window.to as f64),
+            if chart.log { y.logarithmic() } else { y },
+        );
+        Self { chart, window, lines, label_placement, area, axes, ticks, has_visible_samples }
     }
 
     /// Describes the current values for screen readers.
@@ -127,66 +146,48 @@ impl<'a> TimeSeries<'a> {
 
     /// Draws the chart as an SVG element.
     pub fn draw(&self, faults: &[FaultBlock]) -> El {
-        let bottom_margin = if self.height < PLOT_HEIGHT { 4.0 } else { 8.0 };
-        let lines =
-            self.lines.iter().map(|line| el("path").class(&line.class).attr("d", self.path_data(line)));
+        let (mut drawing, area) = (Drawing::default(), self.area);
+        self.draw_faults(&mut drawing, faults);
+        self.axes.draw_grid(&mut drawing, &self.ticks, &format::number);
+        for line in &self.lines {
+            self.axes.draw_curve(&mut drawing, &self.pieces(line), line.stroke);
+        }
+        if !self.has_visible_samples {
+            let note = raw_message(if self.window.now == 0 { "charts-play" } else { "label-no-values-yet" });
+            drawing.text(area.center(), Align::Center, TICK_FONT, Color::FAINT, note);
+        }
+        self.dim_areas(&mut drawing);
+        if self.label_placement == LabelPlacement::OnLines {
+            self.label_lines(&mut drawing);
+        }
+        self.vertical_line(&mut drawing, self.window.x(self.window.now), Color::INK.stroke(1.25));
+        let legend = (self.label_placement == LabelPlacement::Rows).then(|| self.legend_rows(&mut drawing));
+        let bottom_margin = if area.height < PLOT_HEIGHT { 4.0 } else { 8.0 };
         el("svg")
-            .class(if self.label_placement == LabelPlacement::Rows { "keyed" } else { "" })
-            .attr("viewBox", format!("0 0 344 {:.0}", self.bottom() + bottom_margin))
+            .attr("viewBox", format!("0 0 344 {:.0}", area.bottom() + bottom_margin))
             .attr("role", "img")
             .attr("aria-label", self.describe())
             .child(svg_text("tt", "16".to_owned(), "13".to_owned()).child(&self.chart.label))
             .child(self.header_values())
-            .child((self.label_placement == LabelPlacement::Rows).then(|| self.legend_rows()))
-            .children(self.window.fault_spans(faults).iter().map(|span| self.fault_shading(span)))
-            .child(self.grid())
-            .children(lines)
-            .child((!self.has_visible_samples).then(|| self.empty_note()))
-            .child(self.dimmed_areas())
-            .child((self.label_placement == LabelPlacement::OnLines).then(|| self.labels_on_lines()))
-            .child(self.vertical_line("nowl", self.window.x(self.window.now)))
+            .child(legend)
+            .child(shape_group(drawing.shapes()))
             .child(self.window.readout_time.map(|_| self.readout()))
     }
 
-    fn bottom(&self) -> f64 {
-        self.top + self.height
-    }
-
-    /// Returns the y coordinate of `value`, clamped to the axis.
-    fn y(&self, value: f64) -> f64 {
-        let (min, max) = (self.ticks[0], self.ticks[self.ticks.len() - 1]);
-        let share = if self.chart.log {
-            math::log10(value.max(min) / min) / math::log10(max / min)
-        } else {
-            (value - min) / (max - min)
-        };
-        // The highest tick is 6 units below the top of the plot area.
-        self.bottom() - share.clamp(0.0, 1.0) * (self.height - 6.0)
-    }
-
-    /// Builds the SVG path of a line, with a gap wherever a sample is missing.
-    fn path_data(&self, line: &Line<'_>) -> String {
-        let bucket_ns = self.chart.bucket.max(1);
-        let buckets = visible_buckets(self.chart, self.window);
-        let mut data = String::new();
-        let mut is_pen_down = false;
-        for (index, sample) in line.samples.iter().enumerate().skip(buckets.start).take(buckets.len()) {
-            if let Some(value) = sample {
-                let x = self.window.x(index as u64 * bucket_ns + bucket_ns / 2);
-                // Each piece starts with a tiny segment, so that an isolated sample appears as a dot.
-                let (command, dot) = if is_pen_down { ("L", "") } else { ("M", "h.01") };
-                data.push_str(&format!("{command}{x:.1} {:.1}{dot}", self.y(*value)));
-            }
-            is_pen_down = sample.is_some();
-        }
-        data
+    /// Returns a line's visible samples, split wherever one is missing.
+    fn pieces(&self, line: &Line<'_>) -> Vec<Vec<(f64, f64)>> {
+        let (bucket_ns, buckets) = (self.chart.bucket.max(1), visible_buckets(self.chart, self.window));
+        let samples = line.samples.iter().enumerate().skip(buckets.start).take(buckets.len());
+        let time = |index: usize| (index as f64 + 0.5) * bucket_ns as f64;
+        let samples: Vec<_> = samples.map(|(index, value)| value.map(|it| (time(index), it))).collect();
+        samples.split(Option::is_none).map(|piece| piece.iter().flatten().copied().collect()).collect()
     }
 
     /// Draws the unit at the top right, after the current values if the header has room for them.
     fn header_values(&self) -> El {
         let labeled_value = |line: &Line<'_>| {
             let value = line.current_value?;
-            let counts_failures = line.class.contains("bad");
+            let counts_failures = line.counts_failures();
             if counts_failures && value <= 0.0 {
                 return None;
             }
@@ -212,12 +213,12 @@ impl<'a> TimeSeries<'a> {
             .child(muted_suffix(&self.chart.unit))
     }
 
-    fn legend_rows(&self) -> El {
+    fn legend_rows(&self, drawing: &mut Drawing) -> El {
         let row = |(index, line): (usize, &Line<'_>)| {
             let y = 29.0 + LEGEND_ROW_HEIGHT * index as f64;
             let value = line.current_value.map_or_else(|| "–".to_owned(), format::number);
+            drawing.line(point(16.0, y - 4.0), point(36.0, y - 4.0), line.stroke);
             fragment()
-                .child(el("path").class(&line.class).attr("d", format!("M16 {:.1}H36", y - 4.0)))
                 .child(svg_text("tv", "44".to_owned(), px(y)).child(line.label.to_owned()))
                 .child(svg_text("tv n", "328".to_owned(), px(y)).attr("text-anchor", "end").child(value))
         };
@@ -225,96 +226,75 @@ impl<'a> TimeSeries<'a> {
     }
 
     /// Labels each line at its current value. The labels include the values while there is a readout.
-    fn labels_on_lines(&self) -> El {
-        let has_readout = self.window.readout_time.is_some();
-        let readout_x = self.window.readout_x();
+    fn label_lines(&self, drawing: &mut Drawing) {
+        let (has_readout, readout_x) = (self.window.readout_time.is_some(), self.window.readout_x());
         // Near the right edge, the labels move to the left of the readout.
-        let (x, anchor) = if has_readout && readout_x > 270.0 {
-            (readout_x - 4.0, "end")
+        let (x, align) = if has_readout && readout_x > 270.0 {
+            (readout_x - 4.0, Align::Right)
         } else {
-            ((readout_x + 4.0).min(PLOT_RIGHT), "start")
+            ((readout_x + 4.0).min(PLOT_RIGHT), Align::Left)
         };
         let mut used_ys: Vec<f64> = Vec::new();
-        let label = |line: &Line<'_>| {
-            let value = line.current_value?;
+        for line in &self.lines {
+            let Some(value) = line.current_value else { continue };
             // Move up until the label overlaps no other. If there is no such place, omit it.
-            let mut y = self.y(value).clamp(self.top + 8.0, self.bottom() - 2.0);
-            while used_ys.iter().any(|used_y| (used_y - y).abs() < 10.0) {
-                y -= 10.0;
-                if y < self.top {
-                    return None;
-                }
+            let mut y = self.axes.y(value).clamp(self.area.y + 8.0, self.area.bottom() - 2.0);
+            while used_ys.iter().any(|used_y| (used_y - y).abs() < TICK_FONT.size) {
+                y -= TICK_FONT.size;
             }
-            used_ys.push(y);
-            let text = if has_readout {
-                format!("{} {}", line.label, format::number(value))
-            } else {
-                line.label.to_owned()
-            };
-            let label =
-                el("text").class(line.class.replace("ln", "lnlab")).attr("x", px(x)).attr("y", px(y + 3.0));
-            Some(label.attr("text-anchor", anchor).child(text))
-        };
-        fragment().children(self.lines.iter().filter_map(label))
+            if y >= self.area.y {
+                used_ys.push(y);
+                let value = if has_readout { format::number(value) } else { String::new() };
+                let text = format!("{} {value}", line.label);
+                drawing.backed_text(point(x, y), align, TICK_FONT, line.stroke.paint.color, text.trim_end());
+            }
+        }
     }
 
-    fn fault_shading(&self, &FaultSpan { left, right, .. }: &FaultSpan) -> El {
-        let (top, bottom) = (self.top, self.bottom());
-        fragment()
-            .child(rect("wash", left, top, (right - left).max(1.0), px(self.height)))
-            .child(path("washedge", format!("M{left:.1} {top}V{bottom}M{right:.1} {top}V{bottom}")))
+    /// Returns the part of the plot between two x coordinates.
+    fn between(&self, left: f64, right: f64) -> Rect {
+        Rect { x: left, width: (right - left).max(1.0), ..self.area }
     }
 
-    /// Draws labeled horizontal grid lines, skipping ticks if their labels would overlap.
-    fn grid(&self) -> El {
-        let max_labels = (self.height / TICK_LABEL_HEIGHT) as usize + 1;
-        let grid_line = |tick: &f64| {
-            let y = self.y(*tick).round() + 0.5;
-            let label = svg_text("ax", "42".to_owned(), px(y + 3.5)).attr("text-anchor", "end");
-            fragment()
-                .child(path("gridl", format!("M{PLOT_LEFT} {y}H{PLOT_RIGHT}")))
-                .child(label.child(format::number(*tick)))
-        };
-        fragment().children(self.ticks.iter().step_by(self.ticks.len().div_ceil(max_labels)).map(grid_line))
-    }
-
-    fn empty_note(&self) -> El {
-        let text = if self.window.now == 0 {
-            raw_message("charts-play")
-        } else {
-            raw_message("label-no-values-yet")
-        };
-        svg_text("ax", px(f64::midpoint(PLOT_LEFT, PLOT_RIGHT)), px(self.top + self.height / 2.0))
-            .attr("text-anchor", "middle")
-            .child(text)
+    fn draw_faults(&self, drawing: &mut Drawing, faults: &[FaultBlock]) {
+        for FaultSpan { left, right, .. } in self.window.fault_spans(faults) {
+            drawing.rects(vec![self.between(left, right)], Color::BAD.at(0.09));
+            for x in [left, right] {
+                self.vertical_line(drawing, x, Color::BAD.stroke(1.0).dotted().faded(0.6));
+            }
+        }
     }
 
     /// Dims the time after the playhead, and the warm-up.
-    fn dimmed_areas(&self) -> El {
-        let dimmed = |left: f64, right: f64| rect("future", left, self.top, right - left, px(self.height));
-        let playhead_x = self.window.x(self.window.now);
-        let future = (playhead_x < PLOT_RIGHT - 1.0).then(|| dimmed(playhead_x, PLOT_RIGHT));
-        let warm_up_x = self.window.x(self.window.warm_up);
-        let warm_up = (warm_up_x > PLOT_LEFT).then(|| {
-            let edge = path("gridl", format!("M{warm_up_x:.1} {}V{}", self.top, self.bottom()));
-            fragment().child(dimmed(PLOT_LEFT, warm_up_x)).child(edge)
-        });
-        fragment().child(future).child(warm_up)
+    fn dim_areas(&self, drawing: &mut Drawing) {
+        let [playhead_x, warm_up_x] = [self.window.now, self.window.warm_up].map(|time| self.window.x(time));
+        let spans = [(PLOT_LEFT, warm_up_x), (playhead_x, PLOT_RIGHT)].into_iter();
+        let areas =
+            spans.filter(|(left, right)| right - left > 1.0).map(|(left, right)| self.between(left, right));
+        drawing.rects(areas.collect(), Color::SURFACE.at(0.62));
+        if warm_up_x > PLOT_LEFT {
+            self.vertical_line(drawing, warm_up_x, Color::HAIRLINE.stroke(1.0));
+        }
     }
 
-    fn vertical_line(&self, class: &'static str, x: f64) -> El {
-        path(class, format!("M{x:.1} {}V{}", self.top - 2.0, self.bottom() + 2.0))
+    fn vertical_line(&self, drawing: &mut Drawing, x: f64, stroke: Stroke) {
+        drawing.line(point(x, self.area.y), point(x, self.area.bottom()), stroke);
     }
 
     /// Draws the readout as a vertical line with a dot on each series.
     fn readout(&self) -> El {
-        let x = self.window.readout_x();
-        let dot = |line: &Line<'_>| {
-            let y = self.y(line.current_value?);
-            Some(el("circle").class("readdot").attr("cx", px(x)).attr("cy", px(y)).attr("r", "2.5"))
-        };
-        fragment().child(self.vertical_line("readl", x)).children(self.lines.iter().filter_map(dot))
+        let (mut drawing, x) = (Drawing::default(), self.window.readout_x());
+        let dots = self.lines.iter().filter_map(|line| Some(point(x, self.axes.y(line.current_value?))));
+        self.vertical_line(&mut drawing, x, Color::MUTED.stroke(1.0).dashed());
+        drawing.dots(&dots.collect::<Vec<_>>(), 2.5, Color::INK.into());
+        shape_group(drawing.shapes()).class("chart-readout")
     }
+}
+
+/// Returns the style of a line that belongs to one of two compared runs.
+pub fn run_stroke(run: usize) -> Stroke {
+    let stroke = Color::RUNS[run.min(1)].stroke(LINE_WIDTH);
+    if run == 0 { stroke.dashed() } else { stroke }
 }
 
 /// Estimates the length of the title and the values together. It allows for every value in the visible `buckets`, so that
@@ -324,7 +304,7 @@ fn header_chars(chart: &Chart, lines: &[Line<'_>], buckets: &Range<usize>) -> us
     let value_chars = |line: &Line<'_>| {
         let samples = line.samples.iter().skip(buckets.start).take(buckets.len()).flatten();
         let peak = samples.copied().chain(line.current_value).fold(0.0, f64::max);
-        if line.class.contains("bad") && peak <= 0.0 {
+        if line.counts_failures() && peak <= 0.0 {
             return 0;
         }
         let label = if lines.len() == 1 { 0 } else { 1 + chars(line.label) };
@@ -333,7 +313,7 @@ fn header_chars(chart: &Chart, lines: &[Line<'_>], buckets: &Range<usize>) -> us
     chars(&chart.label) + lines.iter().map(value_chars).sum::<usize>() + 1 + chars(&chart.unit)
 }
 
-/// Assigns each line its CSS class and current value.
+/// Assigns each line its style and current value.
 ///
 /// With up to three series, failures are red and dashed, and the other lines are solid, lighter and dotted in
 /// turn. With more, each series gets a hue.
@@ -343,23 +323,22 @@ fn styled_lines<'a>(
     window: &TimeWindow,
     colors: LineColors,
 ) -> Vec<Line<'a>> {
-    let mut neutral_classes = ["ln", "ln soft"].into_iter();
+    let mut neutral_strokes = [Color::INK, Color::FAINT].map(|color| color.stroke(LINE_WIDTH)).into_iter();
     let mut lines = Vec::new();
     for (index, (label, samples)) in chart.lines.iter().enumerate() {
-        let class = if colors == LineColors::ByRun {
-            // The colors of run A and run B.
-            ["ln ra", "ln rb"][index.min(1)].to_owned()
+        let stroke = if colors == LineColors::ByRun {
+            run_stroke(index)
         } else if chart.lines.len() > 3 {
-            format!("ln s{}", index % 6 + 1)
+            Color::of_hue(index as u32 + 1, true).stroke(LINE_WIDTH)
         } else if chart.is_failure_line(index) {
-            "ln bad".to_owned()
+            Color::BAD.stroke(LINE_WIDTH).dashed()
         } else {
-            neutral_classes.next().unwrap_or("ln soft dots").to_owned()
+            neutral_strokes.next().unwrap_or(Color::MUTED.stroke(LINE_WIDTH).dotted())
         };
         let at_playhead = values.get(index).copied().filter(|_| window.readout_time.is_none());
         let current_value =
             at_playhead.unwrap_or_else(|| current_sample(samples, chart.bucket.max(1), window));
-        lines.push(Line { label, samples, current_value, class });
+        lines.push(Line { label, samples, current_value, stroke });
     }
     lines
 }
@@ -386,12 +365,12 @@ fn y_ticks(chart: &Chart, samples: &[f64], plot_height: f64) -> Vec<f64> {
         let min_positive = samples.iter().copied().filter(|sample| *sample > 0.0).fold(f64::MAX, f64::min);
         let axis_max = max.max(1.0);
         // Without a positive sample, `min_positive` is still `f64::MAX`.
-        return scale::log_ticks(min_positive.min(axis_max), axis_max);
+        return log_ticks(min_positive.min(axis_max), axis_max);
     }
     // A count, such as the number of leaders, only gets whole numbers as ticks.
     let is_count = chart.unit.is_empty() && samples.iter().all(|sample| sample.fract() == 0.0);
-    let max_steps = if plot_height < 2.0 * TICK_LABEL_HEIGHT { 2 } else { 3 };
-    let mut ticks = scale::linear_ticks(if is_count { max.max(1.0) } else { max }, max_steps);
+    let max_steps = if plot_height < LOW_PLOT_HEIGHT { 2 } else { 3 };
+    let mut ticks = linear_ticks(0.0, if is_count { max.max(1.0) } else { max }, max_steps);
     if is_count {
         ticks.retain(|tick| tick.fract() == 0.0);
     }

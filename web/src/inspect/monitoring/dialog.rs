@@ -8,9 +8,9 @@ use yew::prelude::*;
 
 use super::alerts::{AlertHistory, changes, details};
 use super::chart::chart;
+use super::drawing::MAX_SERIES;
 use super::editor::{code_field, error_line, query_editor, query_options};
 use super::entry::{DashboardMsg, Setting};
-use super::legend::MAX_SERIES;
 use super::plot::Plot;
 use super::settings::{INTERVALS, RULE_COLUMNS};
 use super::view::Page;

@@ -1,5 +1,6 @@
 //! Example queries, and the true series that corresponds to a query.
 
+use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::monitoring::Monitoring;
 
@@ -75,11 +76,12 @@ pub fn matching_truth(query: &str) -> &'static str {
     guesses.into_iter().find(|(matches, _)| *matches).map_or("none", |(_, truth)| truth)
 }
 
-/// Returns whether a query selects only some of the servers that handle the users' requests. Outside of a design,
-/// every request passes through each job that counts any.
-pub fn selects_subset(query: &str, scenario: &Scenario) -> bool {
+/// Returns the name of the true series beside a query. It says so if the query selects only some of the servers that
+/// handle the users' requests. Outside of a design, every request passes through each job that counts any.
+pub fn truth_name(query: &str, scenario: &Scenario) -> &'static str {
     let labels = filtered_labels(query);
-    labels.contains(&"instance") || (labels.contains(&"job") && scenario.is_design())
+    let is_subset = labels.contains(&"instance") || (labels.contains(&"job") && scenario.is_design());
+    raw_message(if is_subset { "dashboard-really-whole" } else { "dashboard-really" })
 }
 
 /// Returns the id of the message that names a true series.

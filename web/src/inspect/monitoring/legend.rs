@@ -1,32 +1,24 @@
-//! The legend of a chart with several series, and the style of each series.
+//! The legend of a chart with several series.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::stage::drawing::Drawing;
+use netsplit_lab::stage::{Stroke, point};
 
+use super::drawing::{MAX_SERIES, TRUTH, series_stroke};
 use super::plot::Plot;
 use crate::ui::widgets::dom::{El, el};
-use crate::ui::widgets::svg::path;
-
-/// The numbers of colors and of dash patterns in `dashboard.css`.
-const COLORS: usize = 7;
-const DASH_PATTERNS: usize = 3;
-/// The most series that the chart and its table show. Each has a style of its own.
-pub const MAX_SERIES: usize = 20;
-const _: () = assert!(MAX_SERIES <= COLORS * DASH_PATTERNS);
-
-pub fn series_class(index: usize) -> String {
-    format!("series-{} dashes-{}", index % COLORS, index / COLORS)
-}
+use crate::ui::widgets::shapes::shape_group;
 
 /// Lists each series with its current value.
 pub fn legend(plot: &Plot) -> El {
-    let entry = |class: String, name: String, value: String| {
-        let swatch =
-            el("svg").class(class).attr("aria-hidden", true).child(path("series-line", "M1 4H17".to_owned()));
+    let entry = |stroke: Stroke, name: String, value: String| {
+        let mut sample = Drawing::default();
+        sample.line(point(1.0, 4.0), point(17.0, 4.0), stroke);
+        let swatch = el("svg").attr("aria-hidden", true).child(shape_group(sample.shapes()));
         el("li").attr("title", &name).child(swatch).child(el("span").child(name)).child(el("b").child(value))
     };
-    let truth = plot.truth_value().map(|value| {
-        entry("series-truth".to_owned(), raw_message("dashboard-really-whole").to_owned(), value)
-    });
+    let truth =
+        plot.truth_value().map(|value| entry(TRUTH, raw_message("dashboard-really-whole").to_owned(), value));
     // A short legend scrolls, so the series that have always been zero come last.
     let (idle, active): (Vec<_>, Vec<_>) = plot
         .lines
@@ -36,7 +28,7 @@ pub fn legend(plot: &Plot) -> El {
         .partition(|(_, line)| line.points.iter().all(|(_, value)| *value == 0.0));
     let lines = active.into_iter().chain(idle).map(|(index, line)| {
         entry(
-            series_class(index),
+            series_stroke(index),
             plot.short_name(line),
             plot.format(plot.query_sampling.latest(&line.points)),
         )

@@ -4,6 +4,7 @@ pub mod availability;
 pub mod comparison;
 pub mod faults;
 pub mod guarantees;
+mod latency_chart;
 pub mod menu;
 pub mod notices;
 pub(crate) mod results;

@@ -1,6 +1,6 @@
 //! The charts, table and status line that compare two runs.
 
-use netsplit_lab::batch::compare::{LatencyCurve, MetricComparison, VerdictComparison};
+use netsplit_lab::batch::compare::{MetricComparison, VerdictComparison};
 use netsplit_lab::batch::sweep::check_title;
 use netsplit_lab::i18n::labels;
 use netsplit_lab::i18n::text::{raw_message, translate};
@@ -9,28 +9,22 @@ use yew::prelude::*;
 
 use super::availability::availability;
 use super::comparison::{RUN_LETTERS, comparison_status};
+use super::latency_chart::latency_chart;
 use super::view::{faults_part, line, result_part, status_icon, summary_button};
 use crate::inspect::charts::time_series::PLOT_HEIGHT;
 use crate::inspect::charts::view::{TimeAxis, comparison_chart};
-use crate::inspect::charts::window::{PLOT_LEFT, PLOT_RIGHT};
 use crate::session::context::ui::Ui;
 use crate::session::intent::Intent;
 use crate::session::run::guarantees::Status;
 use crate::session::run::model::Run;
 use crate::session::simulation::panels::operation_counts;
 use crate::session::simulation::second_run::ComparisonResults;
-use crate::ui::util::{format, math, scale};
-use crate::ui::widgets::dom::{El, el, fragment};
+use crate::ui::util::format;
+use crate::ui::widgets::dom::{El, el};
 use crate::ui::widgets::icons::icon;
-use crate::ui::widgets::svg::{path, px, run_marker, run_marker_icon, svg_text};
+use crate::ui::widgets::svg::run_marker_icon;
 use crate::workbench::compare::model::{CompareMsg, Comparison};
 use crate::workbench::compare::view::shows_two_runs;
-
-/// The y coordinates of the top and bottom of the latency chart's plot area (px).
-const CURVE_TOP: f64 = 24.0;
-const CURVE_BOTTOM: f64 = 172.0;
-/// The maximum number of labels on the latency axis.
-const MAX_LATENCY_TICKS: usize = 5;
 
 /// The place on the page where the results appear.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -78,7 +72,7 @@ pub fn format_value(value: Option<f64>, unit: &str) -> String {
 }
 
 /// Converts milliseconds to nanoseconds, rounded to three significant digits.
-fn to_rounded_ns(ms: f64) -> u64 {
+pub(super) fn to_rounded_ns(ms: f64) -> u64 {
     let ns = (ms * 1e6).max(0.0) as u64;
     let third_digit_place = 10u64.pow(ns.max(1).ilog10().saturating_sub(2));
     (ns + third_digit_place / 2) / third_digit_place * third_digit_place
@@ -166,105 +160,6 @@ fn grade_cell(grade_id: &Option<String>, outcome: Option<Grade>) -> El {
         Grade::AssumptionBroken => ("grade-assumption", "i-warn", "i16 c-warn"),
     };
     el("td").child(icon(icon_id, icon_class)).child(el("small").child(raw_message(label_id)))
-}
-
-/// Returns the latency (ms) within which `share` of the operations were answered, if that many ever were.
-fn latency_percentile(curve: &LatencyCurve, share: f64) -> Option<f64> {
-    curve.iter().find(|(_, answered)| *answered >= share).map(|(ms, _)| *ms)
-}
-
-/// Plots the cumulative latency distribution of both runs on a logarithmic axis and marks their p99.
-fn latency_chart(results: &ComparisonResults) -> El {
-    let curves = [&results.latency_curves.a, &results.latency_curves.b];
-    let latencies: Vec<f64> = curves.into_iter().flatten().map(|(ms, _)| *ms).collect();
-    let min_ms = latencies.iter().copied().filter(|ms| *ms > 0.0).fold(f64::MAX, f64::min);
-    let max_ms = latencies.iter().copied().fold(0.0, f64::max);
-    let svg = el("svg").attr("viewBox", "0 0 344 190").attr("role", "img");
-    let title = svg_text("tt", "16".to_owned(), "13".to_owned()).child(raw_message("compare-curve"));
-    if latencies.is_empty() {
-        let placeholder = svg_text("ax", px((PLOT_LEFT + PLOT_RIGHT) / 2.0), "100".to_owned())
-            .attr("text-anchor", "middle")
-            .child(raw_message("label-no-values-yet"));
-        let svg = svg.attr("aria-label", raw_message("compare-no-curve")).child(title).child(placeholder);
-        return el("div").class("chart").child(svg);
-    }
-
-    // If every latency is zero, there is no smallest positive one.
-    let min_ms = if max_ms > 0.0 { min_ms } else { 1.0 };
-    let ticks = scale::log_ticks(min_ms, max_ms.max(min_ms * 1.01));
-    let (axis_min, axis_max) = (ticks[0], ticks[ticks.len() - 1]);
-    let x = |ms: f64| {
-        let share = math::log10(ms.max(axis_min) / axis_min) / math::log10(axis_max / axis_min);
-        PLOT_LEFT + (PLOT_RIGHT - PLOT_LEFT) * share.clamp(0.0, 1.0)
-    };
-    let y = |share: f64| CURVE_BOTTOM - share.clamp(0.0, 1.0) * (CURVE_BOTTOM - CURVE_TOP - 6.0);
-
-    let curve_line = |(run_index, curve): (usize, &LatencyCurve)| {
-        let mut path_data = String::new();
-        for (index, (ms, share)) in curve.iter().enumerate() {
-            let command = if index == 0 { "M" } else { "L" };
-            path_data.push_str(&format!("{command}{:.1} {:.1}", x(*ms), y(*share)));
-        }
-        // If some operations were never answered, the curve levels off below 100%.
-        if curve.last().is_some_and(|(_, share)| *share < 1.0) {
-            path_data.push_str(&format!("H{PLOT_RIGHT}"));
-        }
-        path(["ln ra", "ln rb"][run_index], path_data)
-    };
-    let p99s = curves.map(|curve| latency_percentile(curve, 0.99));
-    let p99_marker = |(run_index, p99): (usize, &Option<f64>)| {
-        p99.map(|ms| run_marker(run_index, x(ms).round(), y(0.99).round()))
-    };
-    // The arrow is left out if the markers are too close together.
-    let arrow = match p99s {
-        [Some(a), Some(b)] if !results.is_pending && (x(a) - x(b)).abs() > 40.0 => {
-            p99_arrow(results, x(a).min(x(b)), x(a).max(x(b)), y(0.99) + 16.0)
-        }
-        _ => fragment(),
-    };
-    let latency_gridline = |ms: &f64| {
-        let line_x = x(*ms).round() + 0.5;
-        let label = svg_text("ax", px(line_x), "185".to_owned()).attr("text-anchor", "middle");
-        fragment()
-            .child(path("gridl", format!("M{line_x} {CURVE_TOP}V{CURVE_BOTTOM}")))
-            .child(label.child(format::duration((ms * 1e6) as u64)))
-    };
-    let share_gridline = |share: f64| {
-        let line_y = y(share).round() + 0.5;
-        let label = svg_text("ax", "42".to_owned(), px(line_y + 3.5)).attr("text-anchor", "end");
-        let line = path("gridl", format!("M{PLOT_LEFT} {line_y}H{PLOT_RIGHT}"));
-        fragment().child(line).child(label.child(format::percent(share)))
-    };
-    let describe_run = |run_index: usize| match (p99s[run_index], curves[run_index].last()) {
-        (Some(ms), _) => translate("compare-within", &[("time", format::duration(to_rounded_ns(ms)))]),
-        (None, Some((_, share))) => translate("compare-ever", &[("share", format::percent(*share))]),
-        (None, None) => raw_message("compare-no-values").to_owned(),
-    };
-
-    let tick_step = ticks.len().div_ceil(MAX_LATENCY_TICKS);
-    let svg = svg
-        .attr("aria-label", translate("compare-curves", &[("a", describe_run(0)), ("b", describe_run(1))]))
-        .child(title)
-        .children([0.0, 0.5, 0.99].map(share_gridline))
-        .children(ticks.iter().step_by(tick_step).map(latency_gridline))
-        .children(curves.into_iter().enumerate().map(curve_line))
-        .children(p99s.iter().enumerate().filter_map(p99_marker))
-        .child(arrow);
-    el("div").class("chart").child(svg)
-}
-
-/// Draws a double-headed arrow between the p99 markers at `left` and `right`, labeled with their ratio.
-fn p99_arrow(results: &ComparisonResults, left: f64, right: f64, y: f64) -> El {
-    let ratio = results.rows.iter().find(|row| row.id == "latency_ms.p99").map(|row| row.words.clone());
-    let arrow = format!(
-        "M{:.1} {y:.1}H{:.1}m-5 -4l5 4l-5 4M{:.1} {:.1}l-5 4l5 4",
-        left + 2.0,
-        right - 2.0,
-        left + 7.0,
-        y - 4.0
-    );
-    let label = svg_text("rname", px((left + right) / 2.0), px(y + 15.0)).attr("text-anchor", "middle");
-    fragment().child(path("span", arrow)).child(label.child(format!("p99 {}", ratio.unwrap_or_default())))
 }
 
 /// Renders the status line of a comparison: how the outcomes differ, the faults, and a link to where the runs diverge.

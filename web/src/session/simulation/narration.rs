@@ -190,7 +190,8 @@ impl Session {
 
     /// Returns to automatic speed if playback is in slow motion, in which a restarted run would take minutes to get anywhere.
     pub fn leave_slow_motion(&mut self) {
-        self.playback.auto_speed |= self.playback.speed < 1.0 && self.playback.speed <= self.slow_motion_speed();
+        self.playback.auto_speed |=
+            self.playback.speed < 1.0 && self.playback.speed <= self.slow_motion_speed();
     }
 }
 

@@ -6,8 +6,8 @@
 use std::fmt::Write as _;
 
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::stage::svg::{self, escape};
-use netsplit_lab::stage::{Align, Figure, NodePlace, Options, Picture, Shape, Snapshot};
+use netsplit_lab::stage::svg::escape;
+use netsplit_lab::stage::{NodePlace, Options, Picture, Snapshot};
 use yew::prelude::*;
 use yew::virtual_dom::VNode;
 
@@ -19,7 +19,7 @@ use crate::session::navigation::welcome_scenarios;
 use crate::session::run::model::Run;
 use crate::session::simulation::Session;
 use crate::ui::widgets::dom::{El, el, fragment};
-use crate::workbench::stage::legend::with_style;
+use crate::ui::widgets::shapes::shape_element;
 
 const UPDATE_COMMAND: &str = "NETSPLIT_DOCS=write cargo test -p netsplit-web --lib prerender";
 
@@ -47,24 +47,6 @@ fn node_marker(snapshot: &Snapshot, node: &NodePlace) -> Option<El> {
     let center = node.body.center();
     let data = format!("M{:.0} {:.0}h2", center.x - 1.0, center.y);
     Some(el("path").attr("data-name", &snapshot.actor(node.id)?.name).attr("d", data))
-}
-
-fn shape_element(shape: &Shape) -> El {
-    let Figure::Text(bounds, font, align, text) = &shape.figure else {
-        return with_style(el("path"), shape).attr("d", svg::path_data(&shape.figure));
-    };
-    let anchor = match align {
-        Align::Left => None,
-        Align::Center => Some("middle"),
-        Align::Right => Some("end"),
-    };
-    with_style(el("text"), shape)
-        .attr("x", svg::coordinate(align.position(*bounds).x))
-        .attr("y", svg::coordinate(font.baseline(*bounds)))
-        .attr("font-size", svg::coordinate(font.size))
-        .optional_attr("font-weight", font.bold.then_some("600"))
-        .optional_attr("text-anchor", anchor)
-        .child(text)
 }
 
 fn welcome_page() -> El {

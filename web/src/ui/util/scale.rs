@@ -1,43 +1,12 @@
-//! Chooses round tick values and ranges for chart axes and the timeline.
+//! Chooses round ticks and ranges for time axes.
 
-use super::math;
+use netsplit_lab::stage::chart::round_step;
 
 /// A hard limit on the result of [`time_ticks`].
 const MAX_TIME_TICKS: usize = 64;
 /// The steps between ticks on a long time axis, in minutes: from 15 s to four weeks.
 const CLOCK_STEPS: [f64; 15] =
     [0.25, 0.5, 1.0, 2.0, 5.0, 10.0, 30.0, 60.0, 240.0, 480.0, 1440.0, 2880.0, 10_080.0, 20_160.0, 40_320.0];
-
-/// Returns the smallest step of 1, 2 or 5 times a power of ten that covers `range` in at most `max_steps`
-/// steps.
-pub fn round_step(range: f64, max_steps: usize) -> f64 {
-    if !(range.is_finite() && range > 0.0) {
-        return 1.0;
-    }
-    let min_step = range / max_steps.max(1) as f64;
-    let magnitude = math::pow(10.0, math::log10(min_step).floor());
-    // The 0.999_999 keeps a rounding error from selecting the next larger step.
-    let factor = [1.0, 2.0, 5.0, 10.0]
-        .into_iter()
-        .find(|factor| factor * magnitude >= min_step * 0.999_999)
-        .unwrap_or(10.0);
-    factor * magnitude
-}
-
-/// Returns evenly spaced ticks from 0 to the first one at or above `max`.
-pub fn linear_ticks(max: f64, max_steps: usize) -> Vec<f64> {
-    let step = round_step(if max > 0.0 { max } else { 1.0 }, max_steps);
-    // The 1e-9 keeps a rounding error from adding a tick.
-    let count = ((max / step) - 1e-9).ceil().max(1.0) as usize;
-    (0..=count).map(|index| index as f64 * step).collect()
-}
-
-/// Returns the powers of ten that enclose the range from `min` to `max`.
-pub fn log_ticks(min: f64, max: f64) -> Vec<f64> {
-    let low = math::log10(min.max(1e-9)).floor() as i32;
-    let high = (math::log10(max.max(min).max(1e-9)).ceil() as i32).max(low + 1);
-    (low..=high).map(|decade| math::pow(10.0, f64::from(decade))).collect()
-}
 
 /// Returns ticks at round times between `from` and `to` (ns), about `max_steps` of them at most.
 pub fn time_ticks(from: u64, to: u64, max_steps: usize) -> Vec<u64> {
@@ -86,13 +55,6 @@ pub fn window_for_bucket(bucket_ns: u64) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn steps_are_round() {
-        assert_eq!(linear_ticks(120.0, 3), [0.0, 50.0, 100.0, 150.0]);
-        assert_eq!(linear_ticks(0.0, 3).first(), Some(&0.0));
-        assert_eq!(log_ticks(12.0, 800.0), [10.0, 100.0, 1000.0]);
-    }
 
     #[test]
     fn timeline_grows_with_the_frontier() {

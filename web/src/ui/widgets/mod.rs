@@ -4,5 +4,6 @@
 pub mod controls;
 pub mod dom;
 pub mod icons;
+pub mod shapes;
 pub mod svg;
 pub mod terms;

@@ -4,7 +4,7 @@ use netsplit_lab::LegendEntry;
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::catalog::ids::Role;
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::stage::{Color, LegendItem, MAX_LEGEND_ITEMS, Shape, svg};
+use netsplit_lab::stage::{LegendItem, MAX_LEGEND_ITEMS};
 
 use super::board::takes_turns;
 use super::crowd::{self, DotStyle, StateGroup};
@@ -18,6 +18,7 @@ use crate::ui::browser;
 use crate::ui::util::format;
 use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::icons::{decorative_svg, lost_message_glyph, message_glyph};
+use crate::ui::widgets::shapes::shape_element;
 use crate::ui::widgets::terms::link_first_term;
 
 /// Renders the legend: a crowd's node states, the picture's symbols, and the message kinds that are currently visible.
@@ -117,16 +118,7 @@ fn state_group_item(group: &StateGroup, hues_are_shards: bool) -> El {
 }
 
 fn symbol_item((index, item): (usize, &LegendItem)) -> El {
-    let shapes = item
-        .swatch
-        .iter()
-        .map(|shape| with_style(el("path"), shape).attr("d", svg::path_data(&shape.figure)));
+    let shapes = item.swatch.iter().map(shape_element);
     let swatch = decorative_svg("0 0 18 18", "sample".to_owned()).children(shapes);
     el("li").key(format!("symbol {index}")).child(swatch).child(&item.label)
-}
-
-/// Gives an SVG element a shape's fill and stroke, in the colors of the current theme.
-pub fn with_style(element: El, shape: &Shape) -> El {
-    let attributes = svg::attributes(shape, &|color: Color| format!("var(--{})", color.token()));
-    attributes.into_iter().fold(element, |element, (name, value)| element.attr(name, value))
 }

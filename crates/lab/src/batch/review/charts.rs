@@ -1,19 +1,22 @@
 //! Draws latency and goodput against load as SVG.
 
 use netsplit_scenario::design::{Metric, Objective};
-use netsplit_stage::svg::escape;
+use netsplit_stage::chart::{Axes, Labels, Scale, TICK_FONT, linear_ticks};
+use netsplit_stage::drawing::Drawing;
+use netsplit_stage::svg::{coordinate, escape, group};
+use netsplit_stage::{Align, Color, Font, Point, Rect, Stroke, bold, point, rect, regular};
 
-use super::labels::{Labels, Point, points_between, width};
 use super::report::{LoadPoint, Report, Spread};
 use super::text::{message, millis, number};
 use crate::check::objectives;
 use crate::i18n::text::translate;
 
-/// The edges of the plot, in a picture of 460 by 240.
-const LEFT: i32 = 48;
-const RIGHT: i32 = 440;
-const TOP: i32 = 26;
-const BOTTOM: i32 = 200;
+/// The width and the height of a chart, and the plot inside it.
+const SIZE: (f64, f64) = (460.0, 240.0);
+const PLOT: Rect = rect(48.0, 26.0, 392.0, 174.0);
+const MAX_TICK_STEPS: usize = 5;
+/// The number of places along an objective's line that are tried for its label.
+const LABEL_PLACES: u32 = 50;
 
 /// A chart of a review.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,118 +56,90 @@ pub(super) fn draw(report: &Report, objectives: &[Objective]) -> [Chart; 2] {
     [latency.finish("review-p99", "review-p99-unit"), goodput.finish("review-goodput", "review-goodput-unit")]
 }
 
-/// Returns a round distance between ticks that divides `max` into at most five steps.
-fn tick_step(max: f64) -> f64 {
-    let decades = std::iter::successors(Some(0.001), |decade| Some(decade * 10.0)).take(16);
-    decades
-        .flat_map(|decade| [decade, decade * 2.0, decade * 5.0])
-        .find(|step| step * 5.0 >= max)
-        .unwrap_or(max)
-}
-
 struct Plot<'a> {
     report: &'a Report,
+    axes: Axes,
     max_load: f64,
     max_value: f64,
-    svg: String,
+    drawing: Drawing,
     labels: Labels,
     /// The objective's label and the points of its line. It is placed last, because it has the most choice.
     objective: Option<(String, Vec<Point>)>,
+    /// The elements that the user can point at.
+    targets: String,
 }
 
 impl<'a> Plot<'a> {
     /// Draws the axes, and marks today's load and the highest one.
     fn new(report: &'a Report, max_load: f64, max_value: f64) -> Self {
-        let step = tick_step(max_value);
-        let steps = (max_value / step).ceil().max(1.0);
-        let labels = Labels::new([LEFT, TOP, RIGHT, BOTTOM]);
-        let mut plot =
-            Self { report, max_load, max_value: steps * step, svg: String::new(), labels, objective: None };
-        for value in (0..=steps as u32).map(|index| f64::from(index) * step) {
-            plot.line(&format!("M{LEFT} {}H{RIGHT}", plot.y(value)), "line", "");
-            plot.text((LEFT - 8, plot.y(value) + 4), "end", "ink-3", &number(value));
+        let (mut drawing, ticks) = (Drawing::default(), linear_ticks(0.0, max_value, MAX_TICK_STEPS));
+        let axes = Axes::new(PLOT, Scale::linear(0.0, max_load), Scale::spanning(&ticks));
+        axes.draw_grid(&mut drawing, &ticks, &number);
+        for load in linear_ticks(0.0, max_load, MAX_TICK_STEPS).into_iter().filter(|load| *load <= max_load) {
+            axes.draw_x_label(&mut drawing, load, Align::Center, &number(load));
         }
-        for load in
-            (0..=5).map(|index| f64::from(index) * tick_step(max_load)).filter(|load| *load <= max_load)
-        {
-            plot.text((plot.x(load), BOTTOM + 17), "middle", "ink-3", &number(load));
-        }
-        plot.text(((LEFT + RIGHT) / 2, BOTTOM + 35), "middle", "ink-3", &message("review-offered-load"));
+        axes.draw_x_title(&mut drawing, &message("review-offered-load"));
+        let (labels, max_value) = (Labels::new(PLOT, Color::STAGE), ticks[ticks.len() - 1]);
+        let mut plot = Self {
+            report,
+            axes,
+            max_load,
+            max_value,
+            drawing,
+            labels,
+            objective: None,
+            targets: String::new(),
+        };
         plot.mark_loads();
         plot
     }
 
     fn mark_loads(&mut self) {
         let capacity = &self.report.capacity;
-        let mark = |id, load, color| (self.x(load), translate(id, &[("load", number(load))]), color);
-        let mut marks = vec![mark("review-chart-today", self.report.load, "ink-3")];
+        let mark = |id, load, font: Font, color| {
+            (self.axes.x(load), translate(id, &[("load", number(load))]), font, color)
+        };
+        let mut marks = vec![mark("review-chart-today", self.report.load, TICK_FONT, Color::FAINT)];
         if let Some(highest) =
             capacity.highest_load.filter(|_| capacity.is_final && capacity.violated_at.is_some())
         {
-            marks.insert(
-                usize::from(highest >= self.report.load),
-                mark("review-chart-highest", highest, "ink"),
-            );
-            self.area(&format!("M{0} {TOP}H{RIGHT}V{BOTTOM}H{0}", self.x(highest)), "bad", ".06");
+            let mark = mark("review-chart-highest", highest, bold(12.0), Color::INK);
+            let overload = Rect { x: mark.0, width: PLOT.right() - mark.0, ..PLOT };
+            self.drawing.rects(vec![overload], Color::BAD.at(0.06));
+            marks.insert(usize::from(highest >= self.report.load), mark);
         }
         // Each label is centered on its line, as far as the other label and the picture's edges allow.
-        let (mut free_from, mut needed) = (0, marks.iter().map(|mark| width(&mark.1)).sum::<i32>());
-        for (x, label, color) in marks {
-            let start = (x - width(&label) / 2).min(RIGHT + 20 - needed).max(free_from);
-            self.line(&format!("M{x} {}V{BOTTOM}", TOP - 5), color, "");
-            self.labels.avoid_line((x, TOP), (x, BOTTOM));
-            self.text((start + width(&label) / 2, TOP - 11), "middle", color, &label);
-            (free_from, needed) = (start + width(&label), needed - width(&label));
+        let room = |label: &str, font: Font| font.width(label) + 10.0;
+        let (mut free_from, mut needed) = (0.0, marks.iter().map(|mark| room(&mark.1, mark.2)).sum::<f64>());
+        for (x, label, font, color) in marks {
+            let width = room(&label, font);
+            let start = (x - width / 2.0).min(SIZE.0 - needed).max(free_from);
+            let line = vec![vec![point(x, PLOT.y - 5.0), point(x, PLOT.bottom())]];
+            self.labels.avoid(&line);
+            self.drawing.lines(line, color.stroke(1.0));
+            self.drawing.text(point(start + width / 2.0, PLOT.y - 15.0), Align::Center, font, color, &label);
+            (free_from, needed) = (start + width, needed - width);
         }
     }
 
-    fn x(&self, load: f64) -> i32 {
-        LEFT + (load / self.max_load * f64::from(RIGHT - LEFT)).round() as i32
-    }
-
-    fn y(&self, value: f64) -> i32 {
-        BOTTOM - ((value / self.max_value).min(1e3) * f64::from(BOTTOM - TOP)).round() as i32
-    }
-
-    fn line(&mut self, path: &str, color: &str, attributes: &str) {
-        self.svg += &format!(r#"<path d="{path}" fill="none" stroke="var(--{color})" {attributes}/>"#);
-    }
-
-    fn area(&mut self, path: &str, color: &str, opacity: &str) {
-        self.svg += &format!(r#"<path d="{path}Z" fill="var(--{color})" opacity="{opacity}"/>"#);
-    }
-
-    fn text(&mut self, (x, y): Point, anchor: &str, color: &str, text: &str) {
-        let (weight, text) = (if color == "ink" { 600 } else { 400 }, escape(text));
-        self.svg += &format!(
-            r#"<text x="{x}" y="{y}" text-anchor="{anchor}" fill="var(--{color})" font-weight="{weight}">{text}</text>"#
-        );
-    }
-
-    /// Draws a label inside the plot, with an outline that hides the grid behind it.
-    fn label(&mut self, text: &str, color: &str, beside: &[Point], is_required: bool) {
-        if let Some((at, anchor)) = self.labels.place(text, beside, is_required) {
-            self.svg += r#"<g stroke="var(--stage)" stroke-width="3" stroke-linejoin="round" paint-order="stroke" pointer-events="none">"#;
-            self.text(at, anchor, color, text);
-            self.svg += "</g>";
-        }
+    fn curve(&mut self, samples: Vec<(f64, f64)>, stroke: Stroke) {
+        self.labels.avoid(&self.axes.draw_curve(&mut self.drawing, &[samples], stroke));
     }
 
     /// Draws an objective as a line. `ends` turns its limit into the values at both ends of the axis.
     fn objective(&mut self, objective: Option<&Objective>, ends: &dyn Fn(f64) -> (f64, f64)) {
         let Some(objective) = objective else { return };
-        let (from, to) = ends(objective.limit);
-        self.line(
-            &format!("M{LEFT} {}L{RIGHT} {}", self.y(from), self.y(to)),
-            "bad",
-            r#"stroke-dasharray="5 4""#,
-        );
+        let (first, last) = ends(objective.limit);
+        let mut ends = [(0.0, first), (self.max_load, last)];
+        self.curve(ends.to_vec(), Color::BAD.stroke(1.0).dashed());
+        // The goodput curve hides a rising line except at its right end, so the search for a place starts there.
+        if last > first {
+            ends.reverse();
+        }
+        let [from, to] = ends.map(|sample| self.axes.point(sample));
+        let places = (0..=LABEL_PLACES).map(|step| from.mix(to, f64::from(step) / f64::from(LABEL_PLACES)));
         let label = translate("review-chart-objective", &[("name", objectives::label(objective))]);
-        let (from, to) = ((LEFT, self.y(from)), (RIGHT, self.y(to)));
-        self.labels.avoid_line(from, to);
-        // The goodput curve hides a rising line except at its right end, so the search for a spot starts there.
-        let line = if to.1 < from.1 { points_between(to, from) } else { points_between(from, to) };
-        self.objective = Some((label, line));
+        self.objective = Some((label, places.collect()));
     }
 
     fn series(&mut self, spread_of: &dyn Fn(&LoadPoint) -> Option<Spread>, format: fn(f64) -> String) {
@@ -172,54 +147,38 @@ impl<'a> Plot<'a> {
         let points = report.capacity.points.iter().enumerate();
         let points: Vec<_> =
             points.filter_map(|(index, it)| Some((index, it.load, spread_of(it)?))).collect();
-        if points.is_empty() {
-            return;
-        }
-        let [mut medians, mut upper, mut lower] = [const { String::new() }; 3];
-        for (_, load, spread) in &points {
-            let corner = |value| format!("{} {} ", self.x(*load), self.y(value));
-            medians += &corner(spread.median);
-            upper += &corner(spread.max);
-            lower.insert_str(0, &corner(spread.min));
-        }
-        // A nested picture clips the curve.
-        self.svg +=
-            &format!(r#"<svg y="{TOP}" width="460" height="{BOTTOM}" viewBox="0 {TOP} 460 {BOTTOM}">"#);
-        self.area(&format!("M{upper}{lower}"), "blue", ".2");
-        self.line(&format!("M{medians}"), "blue", r#"stroke-width="2" stroke-linejoin="round""#);
-        self.svg += "</svg>";
-        for pair in points.windows(2) {
-            let [from, to] =
-                [pair[0], pair[1]].map(|(_, load, spread)| (self.x(load), self.y(spread.median)));
-            self.labels.avoid_line(from, to);
-        }
-        for (index, load, spread) in points {
-            let (x, y, value) = (self.x(load), self.y(spread.median), format(spread.median));
-            if y < TOP {
-                continue;
-            }
-            let is_marked = [Some(report.load), report.capacity.highest_load].contains(&Some(load));
-            let (radius, load) = (if is_marked { 4 } else { 2 }, number(load));
-            self.svg += &format!(
-                r#"<circle data-point="{index}" cx="{x}" cy="{y}" r="{radius}" fill="var(--blue)" stroke="transparent" stroke-width="12"><title>{load}/s: {value}</title></circle>"#
+        let samples = |value: fn(&Spread) -> f64| -> Vec<(f64, f64)> {
+            points.iter().map(|(_, load, spread)| (*load, value(spread))).collect()
+        };
+        let (upper, lower) = (samples(|it| it.max), samples(|it| it.min));
+        self.axes.fill_between(&mut self.drawing, &upper, &lower, Color::ACCENT.at(0.2));
+        self.curve(samples(|it| it.median), Color::ACCENT.stroke(2.0));
+        for (index, load, spread) in points.iter().filter(|(.., spread)| spread.median <= self.max_value) {
+            let (at, value) = (self.axes.point((*load, spread.median)), format(spread.median));
+            let is_marked = [Some(report.load), report.capacity.highest_load].contains(&Some(*load));
+            let (radius, load) = (if is_marked { 4 } else { 2 }, number(*load));
+            let ([x, y], fill) = ([at.x, at.y].map(coordinate), Color::ACCENT.css_variable());
+            self.targets += &format!(
+                r#"<circle data-point="{index}" cx="{x}" cy="{y}" r="{radius}" fill="{fill}" stroke="transparent" stroke-width="12"><title>{load}/s: {value}</title></circle>"#
             );
             if is_marked {
-                self.label(&value, "ink", &[(x, y)], false);
+                self.labels.draw(&mut self.drawing, &[at], (bold(12.0), Color::INK), &value, false);
             }
         }
     }
 
     fn finish(mut self, title: &str, subtitle: &str) -> Chart {
-        if let Some((label, mut spots)) = self.objective.take() {
+        if let Some((label, mut places)) = self.objective.take() {
             // Without room beside its line, the label serves as a legend in the corner.
-            spots.push((LEFT, TOP));
-            self.label(&label, "bad", &spots, true);
+            places.push(point(PLOT.x, PLOT.y));
+            self.labels.draw(&mut self.drawing, &places, (regular(12.0), Color::BAD), &label, true);
         }
-        let (title, subtitle) = (message(title), message(subtitle));
+        let (title, subtitle, (width, height)) = (message(title), message(subtitle), SIZE);
         let svg = format!(
-            r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 460 240" font-size="12" role="img" aria-label="{}">{}</svg>"#,
+            r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {height}" role="img" aria-label="{}">{}{}</svg>"#,
             escape(&title),
-            self.svg
+            group(self.drawing.shapes(), &Color::css_variable),
+            self.targets
         );
         Chart { title, subtitle, svg }
     }

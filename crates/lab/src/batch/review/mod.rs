@@ -30,7 +30,6 @@ mod export;
 mod failures;
 mod guarantees;
 mod job;
-mod labels;
 mod measure;
 mod mechanisms;
 mod reasons;

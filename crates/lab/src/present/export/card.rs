@@ -27,7 +27,7 @@ pub(crate) fn thumbnail_of_subjects(
     messages: &[InFlight],
 ) -> String {
     let shapes = miniature::thumbnail(snapshot, spotlight, messages);
-    let content = group(&shapes, &|color: Color| format!("var(--{})", color.token()));
+    let content = group(&shapes, &Color::css_variable);
     format!("<g transform=\"scale({SCALE})\">{content}</g>")
 }
 

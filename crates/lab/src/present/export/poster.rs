@@ -35,12 +35,7 @@ pub fn svg(
 }
 
 /// Writes an SVG file with groups of shapes, each at its offset.
-pub(super) fn document(
-    size: (f64, f64),
-    title: &str,
-    description: &str,
-    layers: &[(Point, Vec<Shape>)],
-) -> String {
+pub fn document(size: (f64, f64), title: &str, description: &str, layers: &[(Point, Vec<Shape>)]) -> String {
     let css_color = |color: Color| light_theme_value(color.token()).to_owned();
     let (width, height) = (size.0.ceil(), size.1.ceil());
     let mut out = format!(

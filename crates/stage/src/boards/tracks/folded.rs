@@ -38,8 +38,7 @@ pub(super) fn needs(tracks: &Tracks) -> Needs {
     let height = |row_height: f64| MARKER_STRIP + INDEX_STRIP + tracks.rows.len() as f64 * row_height;
     Needs {
         roomy_height: (height(TALL_ROW_HEIGHT + 1.0) + COPIES_STRIP)
-            .max(MARKER_STRIP + INDEX_STRIP + 150.0)
-            .min(400.0),
+            .clamp(MARKER_STRIP + INDEX_STRIP + 150.0, 400.0),
         min_height: height(MIN_ROW_HEIGHT),
         width: 520.0,
     }

@@ -30,7 +30,7 @@ use crate::ui::widgets::svg::px;
 const LONG_TITLE: usize = 11;
 
 /// The load from which it is shown as a warning.
-const HIGH_LOAD: f64 = 0.9;
+pub const HIGH_LOAD: f64 = 0.9;
 /// The share of errors from which it is shown as a problem.
 const MANY_ERRORS: f64 = 0.005;
 /// The combined height of an open card's header, verdict and borders. `build.css` has the two heights.

@@ -13,7 +13,7 @@ use crate::ui::widgets::dom::{El, el};
 use crate::ui::widgets::icons::icon;
 
 /// The selected endpoint.
-pub(super) struct Focus {
+pub struct Focus {
     pub service: usize,
     pub endpoint: usize,
     /// The indices of the edges on its path.
@@ -50,23 +50,30 @@ impl Focus {
 }
 
 /// Returns the number of rows in a card's list.
-pub(super) fn row_count(status: &Status, part: usize) -> usize {
+pub fn row_count(status: &Status, part: usize) -> usize {
     let parts = &status.design.parts;
     parts[part].endpoints.len().min(if parts.len() < MANY_PARTS { 5 } else { 3 })
 }
 
 /// Returns the endpoints that have a row: the first ones and the selected one. If some have none, the last row offers them.
-pub(super) fn listed_endpoints(status: &Status, part: usize, selected: Option<usize>) -> Vec<usize> {
+pub fn listed_endpoints(status: &Status, part: usize, selected: Option<usize>) -> Vec<usize> {
     let rows = row_count(status, part);
     let count = rows - usize::from(rows < status.design.parts[part].endpoints.len());
     (0..count).map(|row| if row + 1 == count { row.max(selected.unwrap_or(0)) } else { row }).collect()
 }
 
+/// Formats the share of a service's calls that go to some of its endpoints.
+pub fn share_of_calls(status: &Status, part: usize, endpoints: &[usize]) -> String {
+    let rates = &status.endpoint_rates[part];
+    let (rate, total) =
+        (endpoints.iter().map(|endpoint| rates[*endpoint]).sum::<f64>(), rates.iter().sum::<f64>());
+    if total > 0.0 { format::percent(rate / total) } else { "–".to_owned() }
+}
+
 pub(super) fn endpoint_list(page: &Page<'_>, status: &Status, index: usize, focus: Option<&Focus>) -> El {
     let (part, rates) = (&status.design.parts[index], &status.endpoint_rates[index]);
     let selected = focus.filter(|focus| focus.service == index).map(|focus| focus.endpoint);
-    let total: f64 = rates.iter().sum();
-    let share = |rate: f64| if total > 0.0 { format::percent(rate / total) } else { "–".to_owned() };
+    let share = |endpoints: &[usize]| share_of_calls(status, index, endpoints);
     let is_aiming = page.editor.wire_start.is_some() || page.stage.partition.is_some();
     let row = |&endpoint: &usize| {
         let (name, is_selected) = (&part.endpoints[endpoint].name, selected == Some(endpoint));
@@ -82,7 +89,7 @@ pub(super) fn endpoint_list(page: &Page<'_>, status: &Status, index: usize, focu
             .attr("title", name)
             .child((!method.is_empty()).then(|| el("small").child(method.to_owned())))
             .child(el("b").child(el("bdi").child(path.to_owned())))
-            .child(el("span").child(share(rates[endpoint])))
+            .child(el("span").child(share(&[endpoint])))
     };
     let listed = listed_endpoints(status, index, selected);
     let others: Vec<usize> = (0..rates.len()).filter(|endpoint| !listed.contains(endpoint)).collect();
@@ -90,7 +97,7 @@ pub(super) fn endpoint_list(page: &Page<'_>, status: &Status, index: usize, focu
         let (label, service) =
             (translate_count("build-more-endpoints", others.len() as u64), part.name.clone());
         let choice = |endpoint: usize| {
-            let text = format!("{} ({})", part.endpoints[endpoint].name, share(rates[endpoint]));
+            let text = format!("{} ({})", part.endpoints[endpoint].name, share(&[endpoint]));
             option(endpoint.to_string(), text, selected == Some(endpoint))
         };
         let select = el("select")
@@ -100,11 +107,10 @@ pub(super) fn endpoint_list(page: &Page<'_>, status: &Status, index: usize, focu
             .on_change(page.dispatch.reform(move |event| {
                 BuildMsg::SelectEndpoint(service.clone(), input_value(&event).parse().ok()).into()
             }));
-        let rate = others.iter().map(|endpoint| rates[*endpoint]).sum();
         el("div")
             .child(el("small").child(label))
             .child(icon("i-down", "i14"))
-            .child(el("span").child(share(rate)))
+            .child(el("span").child(share(&others)))
             .child(select)
     });
     el("div")

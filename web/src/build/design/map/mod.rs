@@ -3,12 +3,12 @@
 pub mod board;
 pub mod card;
 pub mod details;
-mod endpoints;
+pub mod endpoints;
 mod instances;
 pub mod interior;
 mod monitoring;
 mod overview;
-mod pills;
+pub mod pills;
 mod pods;
 pub mod routes;
 pub mod spotlight;

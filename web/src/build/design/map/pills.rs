@@ -16,7 +16,7 @@ use crate::ui::widgets::svg::px;
 const MIN_SPACING: f64 = 18.0;
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Pill {
+pub struct Pill {
     /// The step numbers. Without any, the text names the endpoints that use the wire.
     pub number: String,
     pub text: String,
@@ -93,7 +93,7 @@ impl Pill {
 }
 
 /// Lets the wires of the selected endpoint start at its row, and moves the service's other wires out of their way.
-pub(super) fn attach_wires(status: &Status, focus: &Focus, layout: &mut Layout) {
+pub fn attach_wires(status: &Status, focus: &Focus, layout: &mut Layout) {
     let listed = listed_endpoints(status, focus.service, Some(focus.endpoint));
     let rows_below = row_count(status, focus.service) - focus.endpoint.min(listed.len() - 1);
     let y = layout.cards[focus.service].bottom() - (rows_below as f64 - 0.5) * ENDPOINT_ROW - 1.0;
@@ -107,7 +107,7 @@ pub(super) fn attach_wires(status: &Status, focus: &Focus, layout: &mut Layout) 
 }
 
 /// Returns the pills that have room, with their positions. The wires of a parallel group are joined under one pill.
-pub(super) fn place_pills(status: &Status, focus: Option<&Focus>, layout: &mut Layout) -> Vec<(Pill, Point)> {
+pub fn place_pills(status: &Status, focus: Option<&Focus>, layout: &mut Layout) -> Vec<(Pill, Point)> {
     let (edges, is_narrow) = (&status.edges, layout.style.is_narrow());
     let mut pills: Vec<_> = (0..edges.len()).map(|edge| Pill::of_edge(status, edge, focus)).collect();
     let mut placed: Vec<(Pill, Point)> = Vec::new();

@@ -1,6 +1,7 @@
 use super::card::{limiting_resource, short_subtitle};
 use super::endpoints::{Focus, listed_endpoints};
 use super::pills::place_pills;
+use crate::build::design::image;
 use crate::build::design::layout::{CardShape, Layout};
 use crate::build::design::mechanism::Mechanism;
 use crate::build::design::status::Status;
@@ -110,4 +111,17 @@ fn the_board_shows_each_clients_tokens_and_the_rejections_behind_a_balancer() {
     assert_eq!([&calm.title, &noisy.title], ["Tokens · calm", "Tokens · noisy"]);
     assert!(calm.shares[0].count > 15 && noisy.shares[0].count < 2);
     assert!(calls.shares[1].label.ends_with("rejected") && calls.shares[1].count > 300);
+}
+
+#[test]
+fn an_image_has_every_part_the_endpoints_and_the_selected_path() {
+    let status = status_after(SHOP, 2);
+    let focus = Focus::new(&status, ("shop", 0));
+    let (svg, (width, height)) = image::draw(&status, focus.as_ref(), "<Shop>");
+    std::fs::write("/tmp/design.svg", &svg).unwrap(); // TEMP
+    let parts = status.design.parts.iter().map(|part| part.label());
+    for text in parts.chain(["POST /buy", "3 in parallel", "Path of GET /item, with its step numbers"]) {
+        assert!(svg.contains(&format!(">{text}</text>")), "{text} is missing from {svg}");
+    }
+    assert!(svg.contains("&lt;Shop&gt;") && (width / height - 16.0 / 9.0).abs() < 1e-9);
 }

@@ -9,7 +9,7 @@ use super::endpoints::Focus;
 use crate::build::design::layout::{Layout, Wire};
 use crate::build::design::model::BuildMsg;
 use crate::build::design::page::Page;
-use crate::build::design::status::{Dot, Status};
+use crate::build::design::status::{Dot, Status, WireTrouble};
 use crate::session::intent::selection::Hit;
 use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::svg::{path, px};
@@ -43,17 +43,14 @@ pub(super) fn wires(page: &Page<'_>, status: &Status, layout: &Layout, focus: Op
         let (dx, dy) = ((end.y - tail.y) * 0.55, (end.x - tail.x) * 0.55);
         let corners = [(end.x, end.y), (tail.x + dx, tail.y + dy), (tail.x - dx, tail.y - dy)];
         let arrow = corners.map(|(x, y)| format!("{} {}", px(x), px(y))).join("L");
-        let is_blocked = |(part, step): (usize, usize)| {
-            wire.edge.from == part && wire.edge.steps.iter().any(|(leaf, _)| *leaf == step)
-        };
-        let class = match is_on_path(index) {
-            _ if status.wire_faults[index] => "faulty",
-            _ if status.unhealthy_regions.contains(&index) => "unhealthy",
+        let class = match (status.wire_trouble(index), is_on_path(index)) {
+            (Some(WireTrouble::Faulty), _) => "faulty",
+            (Some(WireTrouble::Unhealthy), _) => "unhealthy",
             _ if is_highlighted(wire) => "on",
-            _ if status.blocked.is_some_and(is_blocked) => "blocked",
-            Some(true) => "path",
-            Some(false) => "dimmed",
-            None => "",
+            (Some(WireTrouble::Blocked), _) => "blocked",
+            (None, Some(true)) => "path",
+            (None, Some(false)) => "dimmed",
+            (None, None) => "",
         };
         el("g")
             .class(class)

@@ -1,61 +1,10 @@
-//! Arranges the imported design as a tree that grows to the right, and labels its connections.
+//! Labels the connections of the imported design.
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::design::{Design, StepKind, StepPath};
 
-use crate::build::design::graph::{Edge, depths};
+use crate::build::design::graph::Edge;
 use crate::ui::util::format;
-
-/// The way from a caller to a callee.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Route {
-    /// The callee is the caller's child in the tree.
-    Branch,
-    /// The callee is in the next column, but has another parent.
-    Across,
-    /// The callee is further away, and this row is kept free for the wire.
-    Lane(f64),
-}
-
-pub struct Grid {
-    /// The column of each part.
-    pub columns: Vec<usize>,
-    /// The row of each part. A parent is centered on its children.
-    pub rows: Vec<f64>,
-    /// The route of each edge.
-    pub routes: Vec<Route>,
-    pub row_count: f64,
-}
-
-impl Grid {
-    pub fn new(part_count: usize, edges: &[Edge]) -> Self {
-        let (columns, routes) = (depths(part_count, edges), vec![Route::Across; edges.len()]);
-        let mut grid = Self { columns, rows: vec![0.0; part_count], routes, row_count: 0.0 };
-        let mut is_placed = vec![false; part_count];
-        for part in 0..part_count {
-            if grid.columns[part] == 0 {
-                grid.place(part, edges, &mut is_placed);
-            }
-        }
-        grid
-    }
-
-    fn place(&mut self, part: usize, edges: &[Edge], is_placed: &mut [bool]) {
-        is_placed[part] = true;
-        let first_row = self.row_count;
-        for (index, edge) in edges.iter().enumerate().filter(|(_, edge)| edge.from == part) {
-            if self.columns[edge.to] > self.columns[part] + 1 {
-                self.routes[index] = Route::Lane(self.row_count);
-                self.row_count += 1.0;
-            } else if !is_placed[edge.to] {
-                self.routes[index] = Route::Branch;
-                self.place(edge.to, edges, is_placed);
-            }
-        }
-        self.row_count = self.row_count.max(first_row + 1.0);
-        self.rows[part] = (first_row + self.row_count - 1.0) / 2.0;
-    }
-}
 
 /// Describes the callee's hit rate, or else the first step along the edge that is more than a plain call.
 pub fn edge_label(design: &Design, edge: &Edge, hit_rate: Option<f64>) -> Option<String> {

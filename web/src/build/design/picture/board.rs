@@ -1,10 +1,8 @@
 //! Draws a design's board: the circuit breakers and the gauges of the parts that a moment is about.
 
-use netsplit_lab::stage::Rect;
+use netsplit_lab::stage::drawing::{Drawing, LABEL_SIZE, Paragraph};
+use netsplit_lab::stage::{Color, Rect, bold, rect, regular};
 
-use crate::author::lecture::drawing::{
-    Drawing, LABEL_SIZE, Paragraph, bold, divide, inset, rect, regular, text_width,
-};
 use crate::build::design::map::board::{MAX_GAUGES, cell_count, cell_unit, unit_label};
 use crate::build::design::mechanism::{Gauge, Mechanism};
 use crate::build::design::status::Status;
@@ -15,15 +13,16 @@ const MAX_CELL_PITCH: f64 = 30.0;
 const LINE_HEIGHT: f64 = 14.0;
 
 pub fn draw(drawing: &mut Drawing, area: Rect, status: &Status) {
-    for (mechanism, area) in status.mechanisms.iter().zip(divide(area, status.mechanisms.len(), 1.4)) {
-        drawing.boxes(&[area], 8.0, "surface", ("line-2", 1.0));
-        let (title, start) = (status.design.parts[mechanism.part].label(), drawing.markup.len());
+    for (mechanism, area) in status.mechanisms.iter().zip(area.divide(status.mechanisms.len(), 1.4)) {
+        drawing.boxes(&[area], 8.0, Some(Color::SURFACE.into()), Some(Color::LINE.stroke(1.0)));
+        let (title, mut panel) = (status.design.parts[mechanism.part].label(), Drawing::default());
         for row_length in ROW_LENGTHS {
-            drawing.markup.truncate(start);
-            if draw_panel(drawing, inset(area, 8.0, 6.0), title, mechanism, row_length) {
+            panel = Drawing::default();
+            if draw_panel(&mut panel, area.inset(8.0, 6.0), title, mechanism, row_length) {
                 break;
             }
         }
+        drawing.extend(panel.shapes());
     }
 }
 
@@ -35,22 +34,22 @@ fn draw_panel(
     mechanism: &Mechanism,
     row_length: u64,
 ) -> bool {
-    let mut heading = vec![Paragraph::new(title, bold(13.0), "ink")];
+    let mut heading = vec![Paragraph::new(title, bold(13.0), Color::INK)];
     for breaker in &mechanism.breakers {
         heading.push(Paragraph::new(
             &breaker.label,
             bold(LABEL_SIZE),
-            if breaker.is_open { "warn" } else { "ink-2" },
+            if breaker.is_open { Color::WARNING } else { Color::MUTED },
         ));
     }
     let mut y = area.y + drawing.paragraphs(area, &heading);
     for gauge in mechanism.gauges.iter().take(MAX_GAUGES) {
-        let start = drawing.markup.len();
-        y = draw_gauge(drawing, Rect { y: y + 4.0, ..area }, gauge, row_length);
+        let mut cells = Drawing::default();
+        y = draw_gauge(&mut cells, Rect { y: y + 4.0, ..area }, gauge, row_length);
         if y > area.bottom() {
-            drawing.markup.truncate(start);
             return false;
         }
+        drawing.extend(cells.shapes());
     }
     true
 }
@@ -59,17 +58,17 @@ fn draw_panel(
 fn draw_gauge(drawing: &mut Drawing, area: Rect, gauge: &Gauge, row_length: u64) -> f64 {
     let (font, unit) = (regular(LABEL_SIZE), cell_unit(gauge));
     let (mut x, mut y) =
-        (area.x + drawing.text((area.x, area.y), bold(LABEL_SIZE), "ink", &gauge.title) + 8.0, area.y);
+        (area.x + drawing.label((area.x, area.y), bold(LABEL_SIZE), Color::INK, &gauge.title) + 8.0, area.y);
     let keys = gauge.shares.iter().map(|share| (share.label.clone(), Some(share.tone)));
     for (label, tone) in keys.chain(unit_label(unit).map(|label| (label, None))) {
         let indent = tone.map_or(0.0, |_| 11.0);
-        if x + indent + text_width(font, &label) > area.right() {
+        if x + indent + font.width(&label) > area.right() {
             (x, y) = (area.x, y + LINE_HEIGHT);
         }
         if let Some(tone) = tone {
             draw_cells(drawing, &[rect(x, y + 3.0, 7.5, 7.5)], tone);
         }
-        x += indent + drawing.text((x + indent, y), font, "ink-2", &label) + 8.0;
+        x += indent + drawing.label((x + indent, y), font, Color::MUTED, &label) + 8.0;
     }
     let (top, pitch) = (y + LINE_HEIGHT + 2.0, (area.width / row_length as f64).min(MAX_CELL_PITCH));
     // Narrow cells become stripes.
@@ -90,16 +89,16 @@ fn draw_gauge(drawing: &mut Drawing, area: Rect, gauge: &Gauge, row_length: u64)
 /// Draws cells in the colors that `build.css` has for the class `tone`. Those that it hatches are outlined.
 fn draw_cells(drawing: &mut Drawing, cells: &[Rect], tone: &str) {
     let color = match tone.trim_end_matches(" other") {
-        "good" => "ok",
-        "waiting" => "blue",
-        "queued" => "warn",
-        "bad" => "bad",
-        _ => "line-3",
+        "good" => Color::GOOD,
+        "waiting" => Color::ACCENT,
+        "queued" => Color::WARNING,
+        "bad" => Color::BAD,
+        _ => Color::STRONG_LINE,
     };
     let (fill, width) = match tone {
-        "idle" => ("none", 0.5),
-        _ if tone.ends_with(" other") => ("none", 1.4),
-        _ => (color, 0.5),
+        "idle" => (None, 0.5),
+        _ if tone.ends_with(" other") => (None, 1.4),
+        _ => (Some(color.into()), 0.5),
     };
-    drawing.boxes(cells, 1.0, fill, (color, width));
+    drawing.boxes(cells, 1.0, fill, Some(color.stroke(width)));
 }

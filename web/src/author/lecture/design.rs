@@ -1,20 +1,16 @@
-//! Draws a design for an audience.
+//! Arranges a design's map and board for an audience.
 //!
 //! The Build page shrinks its cards until they fit. Here the text keeps its size, and a small card says less instead.
 
-mod board;
-mod card;
-mod map;
-
 use netsplit_lab::Experiment;
-use netsplit_lab::stage::{Options, Rect};
+use netsplit_lab::stage::drawing::Drawing;
+use netsplit_lab::stage::{LegendItem, Options, Rect, rect};
 use netsplit_on_demand::{on_demand, part};
 
-use super::drawing::{Drawing, inset, rect};
 use super::entry::View;
-use super::pane::Key;
 use crate::build::design::map::board::parts_to_show;
 use crate::build::design::mechanism::Mechanism;
+use crate::build::design::picture::{board, map};
 use crate::build::design::status::Status;
 
 /// A map that is this many times as wide as high has the board below it.
@@ -31,7 +27,7 @@ pub trait DesignPicture {
     /// Draws the latest capture, with its calls moved on by `elapsed_ms`.
     fn draw(&self, drawing: &mut Drawing, options: &Options, view: View, elapsed_ms: f64);
 
-    fn legend(&self) -> Vec<Key>;
+    fn legend(&self) -> Vec<LegendItem>;
 }
 
 pub fn new_picture() -> Box<dyn DesignPicture> {
@@ -56,7 +52,7 @@ impl DesignPicture for Status {
             return;
         }
         let (area, layout) =
-            (inset(rect(0.0, 0.0, options.width, options.height), GAP, 3.0), map::arrange(self));
+            (rect(0.0, 0.0, options.width, options.height).inset(GAP, 3.0), map::arrange(self));
         let beside = |board: Rect| (Some(Rect { width: board.x - GAP - area.x, ..area }), Some(board));
         let (map_area, board_area) = match (view, options.panel) {
             (View::Board, _) if !self.mechanisms.is_empty() => (None, Some(area)),
@@ -83,7 +79,7 @@ impl DesignPicture for Status {
         }
     }
 
-    fn legend(&self) -> Vec<Key> {
-        map::legend(self)
+    fn legend(&self) -> Vec<LegendItem> {
+        map::legend(self, None, true)
     }
 }
