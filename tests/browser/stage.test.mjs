@@ -34,11 +34,11 @@ slowTest('the wheel magnifies what is under the pointer, a drag moves the stage,
   await page.mouse.wheel(0, -300);
   const near = await until(page, (now) => apart(now.n1, now.n3) > apart(first.n1, first.n3) * 1.7, 'magnified');
   assert.ok(apart(near.n3, first.n3) <= 2, `n3 stays under the pointer: ${near.n3} ${first.n3}`);
-  // An empty place of the stage.
-  const box = await page.locator('.stage canvas').first().boundingBox();
-  await page.mouse.move(box.x + 120, box.y + 60);
+  // An empty place of the stage: the middle of the circle.
+  const [middleX, middleY] = [(near.n1[0] + near.n3[0]) / 2, near.n3[1]];
+  await page.mouse.move(middleX, middleY);
   await page.mouse.down();
-  await page.mouse.move(box.x + 60, box.y + 30, { steps: 4 });
+  await page.mouse.move(middleX - 60, middleY - 30, { steps: 4 });
   await page.mouse.up();
   await until(page, (now) => apart(now.n3, [near.n3[0] - 60, near.n3[1] - 30]) <= 2, 'moved');
   await page.keyboard.press('0');
@@ -125,7 +125,7 @@ slowTest('the line of a partition is drawn, and one end of it dragged elsewhere'
   await page.locator(`button[data-fault="1"][aria-label*="${smallerSide(top, bottom)}"]`).waitFor();
   // Its lower end to the right, so that more servers are with n1.
   await drawn(page);
-  const moved = [now.n3[0], bottom[1]];
+  const moved = [now.n4[0] + 80, bottom[1]];
   assert.notEqual(smallerSide(top, moved), smallerSide(top, bottom));
   await drag(bottom, moved);
   await page.locator(`button[data-fault="1"][aria-label*="${smallerSide(top, moved)}"]`).waitFor();

@@ -297,7 +297,11 @@ mechanism-orders = Bestellungen, letzte Sekunde
 mechanism-fast = { $count } innerhalb von { $target }
 mechanism-slow = { $count } langsamer
 mechanism-queued-now = { $count } noch in der Queue
-mechanism-multiplied = Eine gescheiterte Anfrage löste { $count } Aufrufe aus
+mechanism-multiplied =
+    { $count ->
+        [one] Eine gescheiterte Anfrage löste 1 Aufruf aus
+       *[other] Eine gescheiterte Anfrage löste { $count } Aufrufe aus
+    }
 mechanism-first-attempts =
     { $count ->
         [one] { $count } erster Versuch

@@ -297,7 +297,11 @@ mechanism-orders = Orders, last second
 mechanism-fast = { $count } within { $target }
 mechanism-slow = { $count } slower
 mechanism-queued-now = { $count } still queued
-mechanism-multiplied = One failed request caused { $count } calls
+mechanism-multiplied =
+    { $count ->
+        [one] One failed request caused 1 call
+       *[other] One failed request caused { $count } calls
+    }
 mechanism-first-attempts =
     { $count ->
         [one] { $count } first attempt

@@ -318,7 +318,11 @@ mechanism-orders = Pedidos, último segundo
 mechanism-fast = { $count } en { $target } o menos
 mechanism-slow = { $count } con más demora
 mechanism-queued-now = { $count } aún en cola
-mechanism-multiplied = Una petición fallida causó { $count } llamadas
+mechanism-multiplied =
+    { $count ->
+        [one] Una petición fallida causó 1 llamada
+       *[other] Una petición fallida causó { $count } llamadas
+    }
 mechanism-first-attempts =
     { $count ->
         [one] { $count } primer intento

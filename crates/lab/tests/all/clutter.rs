@@ -80,13 +80,13 @@ fn a_replay_does_not_keep_the_title_of_the_failure() {
 
 #[test]
 fn compared_runs_draw_their_queues_at_one_scale() {
-    let queues = |slowdown: u32| {
-        let fault = json!({"at": "100ms", "kind": "slow", "node": "b2", "factor": slowdown});
+    let queues = |time_ms: u64| {
+        let fault = json!({"at": "100ms", "kind": "slow", "node": "b2", "factor": 100});
         let document = json!({"system": {"algorithm": "round_robin"}, "faults": [fault],
             "workload": {"mode": "open", "rate": 2000, "timeout": "20s"}});
         let mut run =
             Experiment::open(&read(&document.to_string(), catalog()).expect("valid")).expect("valid");
-        run.seek(4_000_000_000);
+        run.seek(time_ms * 1_000_000);
         Still::new(&run, None)
     };
     // A tray's squares are the only shape with many rectangles.
@@ -97,7 +97,7 @@ fn compared_runs_draw_their_queues_at_one_scale() {
         };
         still.picture(680.0, 400.0).board.iter().filter_map(size).max().expect("a queue").1
     };
-    let (mut short, long) = (queues(2), queues(100));
+    let (mut short, long) = (queues(150), queues(4000));
     assert!(square_size(&short) > square_size(&long));
     short.snapshot.share_scale(&long.snapshot);
     assert_eq!(square_size(&short), square_size(&long));

@@ -27,8 +27,8 @@ fn a_log_with_no_entry_one_entry_or_many_is_a_sentence() {
 
 #[test]
 fn a_system_words_its_own_units_and_leaves_out_colors() {
-    let writes = Tracks::new(text!("scene-sl-logs"), 0, 40).subtitle(text!("scene-sl-subtitle"));
-    let spans = vec![Span::cells(20, 36).label("1").hue(1)];
+    let writes = Tracks::new(text!("scene-sl-logs"), 0, 40);
+    let spans = vec![Span::cells(20, 36).label("epoch 1").hue(1)];
     assert_eq!(describe_log(writes, spans), "n1 has writes 21 to 36 (epoch 1).");
     let offsets = Tracks::new("Log".to_owned(), 0, 40).axis(text!("scene-kafka-offset"));
     assert_eq!(describe_log(offsets, vec![Span::cells(0, 24)]), "n1 has offsets 0 to 23.");

@@ -10,7 +10,7 @@ epidemics-param-rumors = Rumor Mongering
     .pull = Pull
     .push_pull = Push und Pull
     .off = Keine Gerüchte
-epidemics-param-k = k
+epidemics-param-k = Kontaktlimit (k)
     .help = Nach wie vielen unnötigen Kontakten ein Standort ein Gerücht nicht mehr verbreitet. Ein größeres k verfehlt weniger Standorte, erzeugt aber mehr Traffic.
 epidemics-param-interest = Abbruchregel
     .help = Ein Standort hört nach k unnötigen Kontakten in Folge auf, oder nach jedem mit Wahrscheinlichkeit 1/k.
@@ -114,7 +114,7 @@ scene-epidemics-missed = hat es verpasst
 scene-epidemics-anti-entropy = Anti-Entropy
 scene-epidemics-reached = Erreichte Standorte
 scene-epidemics-still-spreading = Verbreiten noch
-scene-epidemics-copies = Update gesendet
+scene-epidemics-copies = Gesendete Updates
 scene-epidemics-spread = Wie viele Standorte das neueste Update haben
     .view = In Zyklus { $place } ist die Zahl der Standorte mit dem Status „{ $who }“ { $what }.
 scene-epidemics-cycle = Zyklus
@@ -147,7 +147,7 @@ scene-epidemics-legend-deleted = Gelöscht, aber gespeichert
     .version = { $who } speichert { $place }, obwohl dieser Eintrag gelöscht wurde.
 scene-epidemics-timestamp = bei { $time }
     .spoken = Zeitstempel { $time }
-scene-epidemics-per-site = Mal je Standort
+scene-epidemics-per-site = je Standort
 scene-epidemics-stops-counter =
     { $count ->
         [one] ein Standort hört auf, sobald ein Partner es schon hat

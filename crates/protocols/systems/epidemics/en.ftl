@@ -10,7 +10,7 @@ epidemics-param-rumors = Rumor mongering
     .pull = Pull
     .push_pull = Push and pull
     .off = No rumors
-epidemics-param-k = k
+epidemics-param-k = Contact limit (k)
     .help = How many unnecessary contacts (with peers that already know the rumor) a site makes before it stops spreading the rumor. With a larger k, fewer sites miss the rumor, but there is more traffic.
 epidemics-param-interest = Stopping rule
     .help = A site stops spreading a rumor after k consecutive unnecessary contacts, or with probability 1/k after each one.
@@ -107,7 +107,7 @@ scene-epidemics-missed = missed it
 scene-epidemics-anti-entropy = anti-entropy
 scene-epidemics-reached = Sites reached
 scene-epidemics-still-spreading = Still spreading
-scene-epidemics-copies = Update sent
+scene-epidemics-copies = Updates sent
 scene-epidemics-spread = How many sites have the newest update
     .view = In cycle { $place }, the number of sites that are “{ $who }” is { $what }.
 scene-epidemics-cycle = Cycle
@@ -140,7 +140,7 @@ scene-epidemics-legend-deleted = Deleted, but still stored
     .version = { $who } stores { $place }, although that item was deleted.
 scene-epidemics-timestamp = at { $time }
     .spoken = timestamp { $time }
-scene-epidemics-per-site = times per site
+scene-epidemics-per-site = per site
 scene-epidemics-stops-counter =
     { $count ->
         [one] a site stops spreading it as soon as it meets a peer that already has it

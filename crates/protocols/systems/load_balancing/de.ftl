@@ -456,7 +456,11 @@ scene-lb-hashed-by = { $algorithm ->
     [bounded_hash] das nächste auf dem Ring, außer es ist an seiner Lastgrenze
    *[source_hash] der Hash des Clients modulo die Zahl der Backends
 }
-scene-lb-modulo-moves = mit Hash modulo N wären { $count } Clients umgezogen
+scene-lb-modulo-moves =
+    { $count ->
+        [one] mit Hash modulo N wäre 1 Client umgezogen
+       *[other] mit Hash modulo N wären { $count } Clients umgezogen
+    }
 scene-lb-client-count = { $count ->
     [one] 1 Client
    *[other] { $count } Clients

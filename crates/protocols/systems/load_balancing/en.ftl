@@ -453,7 +453,11 @@ scene-lb-hashed-by = { $algorithm ->
     [bounded_hash] the next one on the ring, unless it is at its load limit
    *[source_hash] the client's hash modulo the number of backends
 }
-scene-lb-modulo-moves = hash modulo N would have moved { $count } clients
+scene-lb-modulo-moves =
+    { $count ->
+        [one] hash modulo N would have moved 1 client
+       *[other] hash modulo N would have moved { $count } clients
+    }
 scene-lb-client-count = { $count ->
     [one] 1 client
    *[other] { $count } clients

@@ -459,7 +459,11 @@ scene-lb-hashed-by = { $algorithm ->
     [bounded_hash] el siguiente del anillo, salvo que esté en su límite de carga
    *[source_hash] el hash del cliente módulo el número de backends
 }
-scene-lb-modulo-moves = el hash módulo N habría movido { $count } clientes
+scene-lb-modulo-moves =
+    { $count ->
+        [one] el hash módulo N habría movido 1 cliente
+       *[other] el hash módulo N habría movido { $count } clientes
+    }
 scene-lb-client-count = { $count ->
     [one] 1 cliente
    *[other] { $count } clientes

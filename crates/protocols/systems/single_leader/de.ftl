@@ -255,9 +255,12 @@ scene-sl-legend-missing = Nicht erhalten
     .log = { $who } hat { $place } nicht erhalten.
 scene-sl-legend-discarded = Verworfen
 scene-sl-axis = Log-Position
-scene-sl-subtitle = Zahlen sind die Epochen der Leader
-    .spoken = { "" }
-    .number = Epoche { $number }
+scene-sl-in-epoch = Epoche { $epoch }
+scene-sl-writes =
+    { $count ->
+        [one] { $count } Write
+       *[other] { $count } Writes
+    }
 scene-sl-never-copied = { $count } bestätigt, aber nie auf { $leader } kopiert
     .remark = { $count ->
         [one] Ein Write wurde bestätigt, aber nie auf { $leader } kopiert.

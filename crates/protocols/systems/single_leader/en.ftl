@@ -246,9 +246,12 @@ scene-sl-legend-missing = Not received
     .log = { $who } has not received { $place }.
 scene-sl-legend-discarded = Dropped
 scene-sl-axis = Log position
-scene-sl-subtitle = numbers are the leaders’ epochs
-    .spoken = { "" }
-    .number = epoch { $number }
+scene-sl-in-epoch = epoch { $epoch }
+scene-sl-writes =
+    { $count ->
+        [one] { $count } write
+       *[other] { $count } writes
+    }
 scene-sl-never-copied = { $count } acknowledged, but never copied to { $leader }
     .remark = { $count ->
         [one] One write was acknowledged, but never copied to { $leader }.

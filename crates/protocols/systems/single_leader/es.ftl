@@ -255,9 +255,12 @@ scene-sl-legend-missing = No recibida
     .log = { $who } no ha recibido { $place }.
 scene-sl-legend-discarded = Descartada
 scene-sl-axis = Posición
-scene-sl-subtitle = los números son las épocas de los líderes
-    .spoken = { "" }
-    .number = época { $number }
+scene-sl-in-epoch = época { $epoch }
+scene-sl-writes =
+    { $count ->
+        [one] { $count } escritura
+       *[other] { $count } escrituras
+    }
 scene-sl-never-copied = { $count } con confirmación, pero sin copia en { $leader }
     .remark = { $count ->
         [one] Una escritura se confirmó, pero nunca se copió a { $leader }.

@@ -126,8 +126,11 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
     for bracket in tracks.brackets.iter().filter(|bracket| axis.x(bracket.to) > axis.x(bracket.from)) {
         axis.draw_bracket(painter, bracket, above);
     }
+    // The brackets choose their places first, but they go on top of the lines.
+    let brackets = painter.shapes.split_off(first_label);
     let markers = tracks.markers.iter().filter(|marker| axis.shows(marker.at));
     markers.clone().for_each(|marker| axis.draw_marker(painter, marker, above, below));
+    painter.shapes.extend(brackets);
     let line = |x: f64| vec![point(x, above.y), point(x, plot.bottom())];
     let lines: Vec<_> =
         markers.filter(|marker| marker.has_line).map(|marker| line(axis.x(marker.at))).collect();

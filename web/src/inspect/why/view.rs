@@ -15,6 +15,7 @@ use crate::session::context::Context;
 use crate::session::intent::Intent;
 use crate::session::intent::inquiry::Inquiry;
 use crate::session::intent::overlay::Sheet;
+use crate::session::settings::key::reference;
 use crate::session::workers::job::Job;
 use crate::ui::widgets::controls::{dropdown, option};
 use crate::ui::widgets::dom::{El, el, fragment};
@@ -164,9 +165,8 @@ fn sections(why: &Why, inquiry: &Inquiry, explanation: &Explanation, cx: &Contex
 }
 
 fn setting_name(setting: &SettingName) -> El {
-    el(if setting.is_product_name { "code" } else { "span" })
-        .attr("title", &setting.label)
-        .child(&setting.name)
+    let (text, is_code) = reference(setting);
+    el(if is_code { "code" } else { "span" }).attr("title", &setting.label).child(text)
 }
 
 fn rule_text(explanation: &Explanation, rule: &str, setting: Option<&SettingName>) -> El {

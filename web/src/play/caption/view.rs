@@ -17,6 +17,7 @@ use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::Drawer;
 use crate::session::intent::ui::WindowMsg;
 use crate::session::run::model::Run;
+use crate::session::settings::key::reference;
 use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::icons::icon;
 
@@ -68,7 +69,8 @@ fn symbol(shown: &ShownCaption) -> El {
 }
 
 fn setting_link(setting: &SettingName, cx: &Context) -> El {
-    let class = if setting.is_product_name { "setting-name mono" } else { "setting-name" };
+    let (text, is_code) = reference(setting);
+    let class = if is_code { "setting-name mono" } else { "setting-name" };
     // A design's settings are not in the drawer.
     let can_edit = cx.ui.offers_settings() && !cx.run.screen_layout.replaces_map;
     let link = match cx.ui.mode {
@@ -83,7 +85,7 @@ fn setting_link(setting: &SettingName, cx: &Context) -> El {
     } else {
         setting.label.clone()
     };
-    link.unwrap_or_else(|| el("span")).class(class).attr("title", title).child(&setting.name)
+    link.unwrap_or_else(|| el("span")).class(class).attr("title", title).child(text)
 }
 
 fn report_button(cx: &Context) -> Option<El> {

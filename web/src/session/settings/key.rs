@@ -2,6 +2,7 @@
 
 use netsplit_lab::capabilities_of;
 pub use netsplit_lab::catalog::declarations::real_name;
+use netsplit_lab::present::narration::SettingName;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::catalogue::Catalogue;
 use netsplit_lab::scenario::product::ProductNames;
@@ -34,6 +35,16 @@ pub fn product_names(catalog: &Catalogue, scenario: &Scenario) -> ProductNames {
 /// `tickTime`, because `inter` or `w` says nothing without its label.
 pub fn is_descriptive(real_name: &str) -> bool {
     real_name.chars().skip(1).any(|character| !character.is_ascii_lowercase())
+}
+
+/// Returns the text that refers to a setting, and whether it is code. A cryptic name follows the setting's label.
+pub fn reference(setting: &SettingName) -> (String, bool) {
+    let SettingName { name, label, is_product_name, .. } = setting;
+    if name == label || is_descriptive(name) {
+        (name.clone(), *is_product_name)
+    } else {
+        (format!("{label}, {name}"), false)
+    }
 }
 
 #[cfg(test)]

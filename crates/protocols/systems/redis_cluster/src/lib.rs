@@ -153,6 +153,12 @@ fn key_name(key: u64, tags: bool) -> String {
     if tags { format!("{{g{}}}:{}", key % 4, names::raw_key(key)) } else { names::raw_key(key) }
 }
 
+/// Names a key wherever its slot is shown. The slot comes from the name that the servers store, so that is included.
+fn describe_key(key: u64, tags: bool) -> String {
+    let (name, stored_name) = (names::format_key(key), key_name(key, tags));
+    if stored_name.ends_with(&name) { stored_name } else { format!("{name} ({stored_name})") }
+}
+
 fn plain_slot(key: u64) -> u64 {
     redis_slot(key_name(key, false).as_bytes()).into()
 }

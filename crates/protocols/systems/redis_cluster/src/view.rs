@@ -9,7 +9,7 @@ use netsplit_sim::view::{
 
 use super::replicate::Link;
 use super::slots::{SLOTS, Slots, Span};
-use super::{Redis, Server, State, key_name, remedy};
+use super::{Redis, Server, State, describe_key, key_name, remedy};
 use netsplit_parts::client::{Client, SlotRange};
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
@@ -97,10 +97,8 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
     let current_values = server.data.items.iter().filter_map(|(key, values)| Some((key, values.last()?)));
     let rows = current_values.map(|(key, value)| {
         let slot = server.plan.slot_of(*key);
-        // The slot comes from the name that the server stores.
-        let (name, stored_name) = (names::format_key(*key), key_name(*key, server.plan.config.tags));
         (
-            if stored_name.ends_with(&name) { stored_name } else { format!("{name} ({stored_name})") },
+            describe_key(*key, server.plan.config.tags),
             localized("phrase-value-in-slot", &[("value", &names::format_value(*value)), ("slot", &slot)]),
             0,
         )

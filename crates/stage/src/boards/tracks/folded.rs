@@ -23,7 +23,7 @@ const MAX_ROW_HEIGHT: f64 = 60.0;
 const MAX_CELL_HEIGHT: f64 = 42.0;
 const LINE_HEIGHT: f64 = 14.0;
 /// The width of a column whose cells have their command above their term, beside it, or not at all.
-const STACKED_WIDTH: f64 = 78.0;
+const STACKED_WIDTH: f64 = 92.0;
 const SPREAD_WIDTH: f64 = 124.0;
 const TERM_WIDTH: f64 = 58.0;
 /// The width of the rows' names if they have a second line.
@@ -189,7 +189,9 @@ impl Log<'_> {
             let ink = painter.cells(vec![area], painter.color(span.hue, span.tone), span.fill);
             let (label, term) = match span.form {
                 SpanForm::Cells if column.count() > 1 && span.fill != Fill::Missing => {
-                    (self.entry_count(painter, column), painter.translate(&span.detail))
+                    let words = Some(self.entry_count(painter, column))
+                        .filter(|it| SMALL_FONT.width(it) <= area.width - 4.0);
+                    (words.unwrap_or_else(|| format!("×{}", column.count())), painter.translate(&span.detail))
                 }
                 SpanForm::Cells => (painter.translate(&span.label), painter.translate(&span.detail)),
                 _ => (painter.translate(&span.label), String::new()),

@@ -1,7 +1,6 @@
 //! The board that shows which hash slots each server holds.
 
 use netsplit_parts::followed_key::FollowedKey;
-use netsplit_parts::names::format_key;
 use netsplit_sim::scene::{
     Board, Bracket, Chip, Fill, Header, Note, Scene, Span as Bar, Tone, Track, Tracks, Transfer, count,
 };
@@ -9,7 +8,7 @@ use netsplit_sim::text;
 
 use super::Cluster;
 use crate::slots::SLOTS;
-use crate::{Server, Span};
+use crate::{Server, Span, describe_key};
 
 /// Converts an inclusive range of slots to positions on the axis.
 fn extent(span: Span) -> (u64, u64) {
@@ -27,7 +26,9 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, followed: &Fol
     tracks.brackets = brackets(cluster);
     let slot = cluster.servers.first().map_or(0, |server| u64::from(server.plan.slot_of(followed.key)));
     if let Some(mut marker) = followed.marker(slot) {
-        marker.label = text!("scene-redis-key-slot", key = format_key(followed.key), slot = count(slot));
+        let has_tags = cluster.servers.first().is_some_and(|server| server.plan.config.tags);
+        marker.label =
+            text!("scene-redis-key-slot", key = describe_key(followed.key, has_tags), slot = count(slot));
         tracks.markers.push(marker);
     }
     for (target, server) in cluster.servers.iter().enumerate() {

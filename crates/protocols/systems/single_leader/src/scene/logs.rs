@@ -2,33 +2,26 @@
 
 use std::ops::Range;
 
-use netsplit_sim::scene::{Bracket, Chip, Fill, Header, Note, Span, Tone, Track, Tracks};
+use netsplit_sim::scene::{Bracket, Chip, Fill, Folding, Header, Note, Span, Tone, Track, Tracks};
 use netsplit_sim::text;
 use netsplit_sim::time::{Nanos, SECOND};
 
-use super::{Discarded, Snapshot, acknowledged, common_prefix, first_mismatch, uncopied, writes_at_risk};
+use super::{Discarded, Snapshot, acknowledged, common_prefix, uncopied, writes_at_risk};
 use crate::message::Entry;
 use crate::server::Server;
-use netsplit_parts::names::{format_key, format_value};
+use netsplit_parts::log_board::{runs, write_label};
 
-/// Logs up to this length show each write's key and value.
-const SHORT_LOG: u64 = 5;
-/// The axis moves in steps of this many entries, and shows at least three steps.
-const STEP: u64 = 10;
 /// How long discarded entries stay on the board.
 const DISCARDED_FOR: Nanos = 12 * SECOND;
 
 /// Builds the board.
 pub(super) fn board(snapshot: &Snapshot<'_>) -> Tracks {
-    let window = window(snapshot);
-    let mut board = Tracks::new(text!("scene-sl-logs"), window.start, window.end).scale("scene-sl-scale");
-    board.axis = text!("scene-sl-axis");
-    if window.end > SHORT_LOG {
-        board.subtitle = text!("scene-sl-subtitle");
-    }
-    board.rows.extend(snapshot.servers.iter().map(|server| log_row(snapshot, server, &window)));
+    let last = snapshot.servers.iter().map(|server| server.log.len() as u64).max().unwrap_or(0);
+    let mut board = Tracks::new(text!("scene-sl-logs"), 0, last).folding(Folding::new("scene-sl-writes"));
+    board = board.scale("scene-sl-scale").axis(text!("scene-sl-axis"));
+    board.rows.extend(snapshot.servers.iter().map(|server| log_row(snapshot, server)));
     for server in &snapshot.servers {
-        board.rows.extend(discarded(snapshot, server).map(|it| discarded_row(snapshot, server, it, &window)));
+        board.rows.extend(discarded(snapshot, server).map(|it| discarded_row(snapshot, server, it)));
     }
     board.brackets.extend(snapshot.servers.iter().filter_map(|server| bracket(snapshot, server)));
     board
@@ -50,35 +43,18 @@ pub(super) fn discarded<'a>(snapshot: &Snapshot<'_>, server: &'a Server) -> Opti
     server.discarded.0.as_ref().filter(|discarded| elapsed < discarded.at + DISCARDED_FOR)
 }
 
-/// The visible positions: the ends of all logs, and everything in which they differ.
-fn window(snapshot: &Snapshot<'_>) -> Range<u64> {
-    let (mut first, mut last) = (u64::MAX, 0);
-    for server in &snapshot.servers {
-        first = first.min(common_prefix(server, snapshot.newest));
-        last = last.max(server.log.len() as u64);
-        if let Some(Discarded { positions, .. }) = discarded(snapshot, server) {
-            (first, last) = (first.min(positions.start), last.max(positions.end));
-        }
-    }
-    if last < SHORT_LOG {
-        return 0..SHORT_LOG;
-    }
-    let end = (last + STEP / 2).next_multiple_of(STEP).max(3 * STEP);
-    (first.saturating_sub(2) / STEP * STEP).min(end - 3 * STEP)..end
-}
-
-fn log_row(snapshot: &Snapshot<'_>, server: &Server, window: &Range<u64>) -> Track {
+fn log_row(snapshot: &Snapshot<'_>, server: &Server) -> Track {
     let mut row = Track::new(Header::node(server.me.0));
     let (length, acknowledged) = (server.log.len() as u64, acknowledged(server));
     let uncopied =
         if writes_at_risk(snapshot, server) > 0 { uncopied(snapshot, server).start } else { acknowledged };
     let parts = [
-        (window.start..uncopied, "", Fill::Solid),
+        (0..uncopied, "", Fill::Solid),
         (uncopied..acknowledged, "uncopied", Fill::Solid),
         (acknowledged..length, "waiting", Fill::Pending),
     ];
     for (positions, id, fill) in parts {
-        for span in entries(server, positions, window) {
+        for span in entries(server, positions) {
             row.push(span.id(id).fill(fill));
         }
     }
@@ -95,45 +71,39 @@ fn log_row(snapshot: &Snapshot<'_>, server: &Server, window: &Range<u64>) -> Tra
     row
 }
 
-/// One span per entry of a short log, or per epoch of a longer one.
-fn entries(server: &Server, mut positions: Range<u64>, window: &Range<u64>) -> Vec<Span> {
-    let mut spans = Vec::new();
-    while let Some(entry) = server.log.get(positions.start as usize).filter(|_| !positions.is_empty()) {
-        let from = positions.start;
-        let span = if window.end == SHORT_LOG {
-            Span::cells(from, from + 1).label(describe(entry))
+/// One span for each of the latest entries, and one per epoch for the others.
+fn entries(server: &Server, positions: Range<u64>) -> Vec<Span> {
+    let entry = |position: u64| server.log.get(position as usize);
+    let span = |run: Range<u64>| {
+        let first = entry(run.start)?;
+        let span = Span::cells(run.start, run.end).detail(text!("scene-sl-in-epoch", epoch = first.epoch));
+        Some(span.hue(first.epoch as u32).label(if run.end - run.start == 1 {
+            describe(first)
         } else {
-            let same_epoch =
-                |index| server.log.get(index as usize).is_some_and(|next| next.epoch == entry.epoch);
-            Span::cells(from, first_mismatch(from + 1..positions.end, same_epoch))
-                .label(entry.epoch.to_string())
-        };
-        positions.start = span.to;
-        spans.push(span.hue(entry.epoch as u32));
-    }
-    spans
+            String::new()
+        }))
+    };
+    runs(positions, &[], &|position| entry(position).map_or(0, |it| it.epoch))
+        .into_iter()
+        .filter_map(span)
+        .collect()
 }
 
 fn describe(entry: &Entry) -> String {
-    format!("{} = {}", format_key(entry.operation.key), format_value(entry.operation.value))
+    write_label(entry.operation.key, entry.operation.value)
 }
 
-fn discarded_row(
-    snapshot: &Snapshot<'_>,
-    server: &Server,
-    discarded: &Discarded,
-    window: &Range<u64>,
-) -> Track {
+fn discarded_row(snapshot: &Snapshot<'_>, server: &Server, discarded: &Discarded) -> Track {
     let Range { start, end } = discarded.positions;
     let (lost, leader) = (snapshot.count_lost(&discarded.entries), snapshot.name(snapshot.newest));
-    let note = match (&*discarded.entries, (end - start).saturating_sub(lost)) {
-        ([entry], _) if window.end == SHORT_LOG => describe(entry),
+    let label = if let [entry] = &*discarded.entries { describe(entry) } else { String::new() };
+    let note = match (end - start).saturating_sub(lost) {
         _ if lost == 0 => text!("scene-sl-never-acknowledged"),
-        (_, 0) => text!("scene-sl-never-copied", count = lost, leader = leader),
-        (_, others) => text!("scene-sl-partly-lost", count = lost, others = others),
+        0 => text!("scene-sl-never-copied", count = lost, leader = leader),
+        others => text!("scene-sl-partly-lost", count = lost, others = others),
     };
     Track::new(Header::new(text!("scene-sl-discarded-by", node = snapshot.name(server))).id("discarded"))
-        .with(Span::cells(start, end).id("discarded").fill(Fill::Lost))
+        .with(Span::cells(start, end).id("discarded").fill(Fill::Lost).label(label))
         .note(Note::new(note, Tone::Bad))
 }
 
