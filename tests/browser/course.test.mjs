@@ -308,12 +308,8 @@ slowTest('what the second run violates is marked on the time line, stops the pla
   assert.equal(await mistake.inputValue(), 'none');
   await mistake.selectOption('log_not_persisted');
   await page.evaluate(() => document.activeElement.blur());
-  const begun = await time(page);
-  await page.getByRole('contentinfo').getByRole('button', { name: 'Play' }).click();
-  await page.waitForFunction((begun) => {
-    const { time, playing } = document.querySelector('[data-playing]').dataset;
-    return playing === 'false' && Number(time) > begun;
-  }, begun, { timeout: 60_000 });
+  // The change starts the runs.
+  await page.locator('.sr[role=alert]', { hasText: 'Playback is paused' }).waitFor({ timeout: 60_000 });
   const at = await time(page);
   assert.match(await page.locator('.sr[role=alert]').innerText(), /^In run B: .+ Playback is paused\.$/);
   assert.match(await page.locator('.status-runs').innerText(), /^Run B: Invariant violated at /);

@@ -121,7 +121,7 @@ test('an embedded story fetches only its own code and texts, until the reader do
   await watch(page, 'search-failover', 'de');
   await page.locator('.board-text').waitFor({ state: 'attached' });
   await page.waitForTimeout(500);
-  assert.deepEqual(took(pieces), ['bg', 'board_dataflow', 'search', 'viewer']);
+  assert.deepEqual(took(pieces), ['bg', 'board_dataflow', 'board_tracks', 'search', 'viewer']);
   assert.deepEqual(took(texts), ['words/de/main', 'words/de/search', 'words/de/speech', 'words/de/viewer']);
   await page.locator('.top [aria-expanded]').last().click();
   await page.locator('.tool-row').waitFor();

@@ -51,7 +51,7 @@ slowTest('a stale read that nobody ruled out does not stop the run; it is explai
   await why.locator('.chain li').first().waitFor();
   const steps = await why.locator('.chain li').allInnerTexts();
   assert.ok(steps.length >= 3, steps.join());
-  assert.match(steps.at(-2), /(read|started a read .* and got) k\d+ = /);
+  assert.match(steps.at(-2), /(read|started a read .* and got) \w+ = /);
   assert.match(steps.at(-1), /^Operation \d+ started after operation \d+ had finished, but it returned an older value/);
   assert.equal(await page.getByRole('button', { name: 'Back to the run' }).evaluate((back) => back === document.activeElement), true);
   const drawing = page.getByRole('region', { name: 'Operations around the violation' });

@@ -312,12 +312,12 @@ mechanism-caller-retries =
         [one] { $count } retry by the caller
        *[other] { $count } retries by the caller
     }
-mechanism-upstream-retries = { $count } because an earlier layer also retried
+mechanism-upstream-retries = { $count } caused by retries upstream
 mechanism-charges = Charges so far
 mechanism-charged = { $count } made, none twice
 mechanism-charged-other = { $count } { $count ->
-    [one] other
-   *[other] others
+    [one] other charge
+   *[other] other charges
  }
 mechanism-refunded = { $count } refunded
 mechanism-charged-twice = { $count } { $count ->

@@ -130,11 +130,6 @@ scene-etcd-missed =
 scene-etcd-stuck = steht bei Revision { $revision }
 scene-etcd-seen = bei Revision { $revision }
 scene-etcd-history = Historie des Stores
-scene-etcd-scale =
-    { $count ->
-        [one] eine Zelle ist eine Revision
-       *[other] eine Zelle sind { $count } Revisionen
-    }
 scene-etcd-revisions =
     { $count ->
         [one] { $count } Revision

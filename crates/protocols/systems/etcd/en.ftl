@@ -122,11 +122,6 @@ scene-etcd-missed =
 scene-etcd-stuck = stuck at revision { $revision }
 scene-etcd-seen = at revision { $revision }
 scene-etcd-history = History of the store
-scene-etcd-scale =
-    { $count ->
-        [one] one cell is one revision
-       *[other] one cell is { $count } revisions
-    }
 scene-etcd-revisions =
     { $count ->
         [one] { $count } revision

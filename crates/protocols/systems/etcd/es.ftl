@@ -130,11 +130,6 @@ scene-etcd-missed =
 scene-etcd-stuck = parado en revisión { $revision }
 scene-etcd-seen = en la revisión { $revision }
 scene-etcd-history = Historial del almacén
-scene-etcd-scale =
-    { $count ->
-        [one] una celda es una revisión
-       *[other] una celda son { $count } revisiones
-    }
 scene-etcd-revisions =
     { $count ->
         [one] { $count } revisión

@@ -34,11 +34,6 @@ scene-multi-paxos-quorum = Zusage für Ballot { $ballot }
 scene-multi-paxos-ballot = Höchstes Ballot
 scene-multi-paxos-slots-decided = Committete Slots
 scene-multi-paxos-skipped = Übersprungene Befehle
-scene-multi-paxos-scale =
-    { $count ->
-        [one] eine Zelle ist ein Slot
-       *[other] eine Zelle sind { $count } Slots
-    }
 scene-multi-paxos-slot = Slot
     .leader = { $who } tritt als Leader auf.
 scene-multi-paxos-slots =

@@ -34,11 +34,6 @@ scene-multi-paxos-quorum = Promised ballot { $ballot }
 scene-multi-paxos-ballot = Highest ballot
 scene-multi-paxos-slots-decided = Slots committed
 scene-multi-paxos-skipped = Commands skipped
-scene-multi-paxos-scale =
-    { $count ->
-        [one] one cell is one slot
-       *[other] one cell is { $count } slots
-    }
 scene-multi-paxos-slot = Slot
     .leader = { $who } acts as the leader.
 scene-multi-paxos-slots =

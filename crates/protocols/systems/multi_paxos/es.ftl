@@ -34,11 +34,6 @@ scene-multi-paxos-quorum = Prometen el ballot { $ballot }
 scene-multi-paxos-ballot = Ballot más alto
 scene-multi-paxos-slots-decided = Slots confirmados
 scene-multi-paxos-skipped = Comandos omitidos
-scene-multi-paxos-scale =
-    { $count ->
-        [one] una celda es un slot
-       *[other] una celda son { $count } slots
-    }
 scene-multi-paxos-slot = Slot
     .leader = { $who } actúa como líder.
 scene-multi-paxos-slots =

@@ -217,11 +217,6 @@ scene-sl-logs = Das Log jedes Servers
         [one] Write { $first }
        *[other] die Writes { $first } bis { $last }
     }
-scene-sl-scale =
-    { $count ->
-        [one] eine Zelle ist ein Write
-       *[other] eine Zelle sind { $count } Writes
-    }
 scene-sl-behind =
     { $count ->
         [one] { $count } Write fehlt

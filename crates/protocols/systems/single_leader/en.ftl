@@ -212,11 +212,6 @@ scene-sl-logs = Each server's log
         [one] write { $first }
        *[other] writes { $first } to { $last }
     }
-scene-sl-scale =
-    { $count ->
-        [one] one cell is one write
-       *[other] one cell is { $count } writes
-    }
 scene-sl-behind =
     { $count ->
         [one] { $count } write behind

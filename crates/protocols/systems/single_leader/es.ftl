@@ -217,11 +217,6 @@ scene-sl-logs = El log de cada servidor
         [one] la escritura { $first }
        *[other] las escrituras { $first } a { $last }
     }
-scene-sl-scale =
-    { $count ->
-        [one] una celda es una escritura
-       *[other] una celda son { $count } escrituras
-    }
 scene-sl-behind =
     { $count ->
         [one] falta { $count } escritura

@@ -177,11 +177,6 @@ scene-zk-logs = Transaktionslogs
        *[other] die Transaktionen { $names }
     }
     .leader = { $who } tritt als Leader auf.
-scene-zk-scale =
-    { $count ->
-        [one] eine Zelle ist eine Transaktion
-       *[other] eine Zelle sind { $count } Transaktionen
-    }
 scene-zk-transactions =
     { $count ->
         [one] { $count } Transaktion

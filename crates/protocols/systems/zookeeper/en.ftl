@@ -171,11 +171,6 @@ scene-zk-logs = Transaction logs
        *[other] transactions { $names }
     }
     .leader = { $who } acts as the leader.
-scene-zk-scale =
-    { $count ->
-        [one] one cell is one transaction
-       *[other] one cell is { $count } transactions
-    }
 scene-zk-transactions =
     { $count ->
         [one] { $count } transaction

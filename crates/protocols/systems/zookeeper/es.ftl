@@ -177,11 +177,6 @@ scene-zk-logs = Logs de transacciones
        *[other] las transacciones { $names }
     }
     .leader = { $who } actúa como líder.
-scene-zk-scale =
-    { $count ->
-        [one] una celda es una transacción
-       *[other] una celda son { $count } transacciones
-    }
 scene-zk-transactions =
     { $count ->
         [one] { $count } transacción

@@ -93,8 +93,34 @@ pub fn value_at(decl: &ParamDecl, current: f64, position: f64) -> Value {
     from_number(decl, value.min(max))
 }
 
+/// Returns the value to which a slider is set when it moves to `position`. An arrow key moves it by one position, which
+/// seldom changes the rounded value, so that leads to the next value instead.
+pub fn value_after_move(decl: &ParamDecl, current: f64, position: f64) -> Value {
+    let step = position - position_in(range(decl, current), current).round();
+    let positions = if (step.abs() - 1.0).abs() < 0.01 { STEP_COUNT as u32 } else { 0 };
+    let mut further = (0..positions).map(|index| value_at(decl, current, position + step * f64::from(index)));
+    let is_beyond =
+        |value: &Value| to_number(decl, value).is_some_and(|number| (number - current) * step > 0.0);
+    further.find(is_beyond).unwrap_or_else(|| value_at(decl, current, position))
+}
+
 /// Rounds `value` to the precision of the second significant digit of `magnitude`.
 fn round_to_two_digits(value: f64, magnitude: f64) -> f64 {
     let step = math::pow(10.0, math::log10(magnitude.abs().max(1e-12)).floor() - 1.0);
     (value / step).round() * step
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_lab::catalog::declarations::catalog;
+
+    use super::*;
+
+    #[test]
+    fn an_arrow_key_leads_to_the_next_value() {
+        let decl = catalog().workload.iter().find(|decl| decl.id == "clients").expect("a parameter");
+        let position = position_in(range(decl, 5.0), 5.0).round();
+        let after = |step: f64| to_number(decl, &value_after_move(decl, 5.0, position + step));
+        assert_eq!([-1.0, 0.0, 1.0].map(after), [Some(4.0), Some(5.0), Some(6.0)]);
+    }
 }

@@ -170,7 +170,7 @@ fn slider_control(param: &ParamControl<'_>) -> El {
             let position = parse_number(&input_value(&event));
             on_drag.emit(None);
             if let Some(position) = position {
-                on_change.emit(slider::value_at(&decl, committed, position));
+                on_change.emit(slider::value_after_move(&decl, committed, position));
             }
         })
     };

@@ -10,6 +10,7 @@ use crate::session::context::Context;
 use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::Menu;
 use crate::session::intent::selection::Selection;
+use crate::ui::browser;
 
 /// The height of the stage from which the home page shows the board, in CSS pixels.
 const MIN_WELCOME_HEIGHT_FOR_BOARD: f64 = 480.0;
@@ -86,6 +87,8 @@ fn update_overlay(stage: &mut StageState, surfaces: &Surfaces, cx: &Context, wal
     let narrates = cx.ui.narrates(&cx.run);
     overlay.shows_handles = cx.ui.options.editable && !narrates && !cx.ui.presenting;
     overlay.framing.stacks = is_welcome;
+    overlay.framing.follows_subjects =
+        narrates && browser::is_phone() && cx.run.screen_layout.large_room.is_none();
     let has_tools =
         cx.ui.lesson.as_ref().is_none_or(|lesson| lesson.step().goal.is_some() && !lesson.blocks_playback());
     overlay.framing.is_editable =

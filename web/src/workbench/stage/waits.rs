@@ -1,6 +1,7 @@
 //! Shows the live caption's wait on the nodes that are waiting.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::present::narration::CaptionKind;
 use netsplit_lab::scene::{Note, Tone};
 use netsplit_lab::stage::{Snapshot, Status};
@@ -23,6 +24,10 @@ pub(super) fn show_waits(experiment: &Experiment, snapshot: &mut Snapshot) {
         let Some(wait) = wait.filter(|_| !actor.is_impaired) else { continue };
         if has_deadline || actor.state.text.is_empty() {
             actor.state = Note::new(wait.label.clone(), Tone::Warning);
+        } else if actor.state.tone == Tone::Good && actor.is_client {
+            // Its latest success is not what the count is about.
+            actor.state =
+                Note::new(format!("{}, {}", raw_message("scene-client-waiting"), wait.label), Tone::Waiting);
         } else if actor.state.text.len() + wait.label.len() <= MAX_STATE_CHARS {
             actor.state.text = format!("{}, {}", actor.state.text, wait.label);
         }

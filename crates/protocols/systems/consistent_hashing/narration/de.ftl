@@ -13,7 +13,7 @@ why-hash-ring-owner = { $awaited-count ->
     [one] Anfragen erhalten keine Antwort von { $awaited }, wo die einzige Kopie von { $share } % der genutzten Schlüssel liegt.
    *[other] Anfragen erhalten keine Antwort von { $awaited }, wo die einzigen Kopien von { $share } % der genutzten Schlüssel liegen.
  }
-    .rule = Dieser Ring hat weder Replikate noch Failover, daher kann kein anderer Knoten diese Schlüssel bedienen.
+    .rule = Dieser Ring hat keine Replikate, daher kann kein anderer Knoten diese Schlüssel bedienen.
 why-hash-ring-all-down = Kein Knoten läuft, daher lässt sich kein Schlüssel lesen oder schreiben.
     .rule = Jeder Knoten hält seine Schlüssel auf der eigenen Platte und bedient sie wieder, sobald er läuft.
 why-hash-ring-full = Schreibvorgänge auf { $share } % der genutzten Schlüssel werden abgelehnt, weil auf { $awaited } kein Plattenplatz frei ist.

@@ -13,7 +13,7 @@ why-hash-ring-owner = { $awaited-count ->
     [one] Requests get no answer from { $awaited }, which has the only copy of { $share }% of the keys in use.
    *[other] Requests get no answer from { $awaited }, which have the only copies of { $share }% of the keys in use.
  }
-    .rule = This ring has no replicas and no failover, so no other node can serve those keys.
+    .rule = This ring has no replicas, so no other node can serve those keys.
 why-hash-ring-all-down = No node is running, so no key can be read or written.
     .rule = Each node keeps its keys on its own disk, and serves them again once it runs.
 why-hash-ring-full = Writes to { $share }% of the keys in use are refused, because there is no disk space on { $awaited }.

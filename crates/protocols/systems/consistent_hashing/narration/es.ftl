@@ -13,7 +13,7 @@ why-hash-ring-owner = { $awaited-count ->
     [one] Las peticiones no reciben respuesta de { $awaited }, que tiene la única copia del { $share } % de las claves en uso.
    *[other] Las peticiones no reciben respuesta de { $awaited }, que tienen las únicas copias del { $share } % de las claves en uso.
  }
-    .rule = Este anillo no tiene réplicas ni failover, así que ningún otro nodo puede servir esas claves.
+    .rule = Este anillo no tiene réplicas, así que ningún otro nodo puede servir esas claves.
 why-hash-ring-all-down = No hay ningún nodo en marcha, así que no se puede leer ni escribir ninguna clave.
     .rule = Cada nodo guarda sus claves en su propio disco y vuelve a servirlas cuando está en marcha.
 why-hash-ring-full = Se rechazan las escrituras en el { $share } % de las claves en uso, porque no queda espacio en disco en { $awaited }.

@@ -142,8 +142,7 @@ impl Observer<'_> {
         let decided = self.newest.decided();
         let last = self.replicas.iter().map(|(_, replica)| last_slot(replica)).max().unwrap_or(0);
         let folding = Folding::new("scene-multi-paxos-slots").quorum(self.replicas.len() as u32 / 2 + 1);
-        let board =
-            Tracks::new(text!("scene-logs"), 0, last).scale("scene-multi-paxos-scale").folding(folding);
+        let board = Tracks::new(text!("scene-logs"), 0, last).folding(folding);
         let mut board =
             board.axis(text!("scene-multi-paxos-slot")).subtitle(text!("scene-multi-paxos-subtitle"));
         for (node, replica) in &self.replicas {

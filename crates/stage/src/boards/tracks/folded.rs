@@ -5,7 +5,7 @@ use netsplit_sim::text;
 use netsplit_sim::view::localized;
 
 use super::columns::{self, CellWidths, Column, is_committed};
-use super::{MARKER_STRIP, MIN_ROW_HEIGHT, is_bright, scale_id, visible_rows};
+use super::{MARKER_STRIP, MIN_ROW_HEIGHT, is_bright, visible_rows};
 use crate::boards::axis::{Axis, Unit};
 use crate::boards::{Needs, Remarks, headers};
 use crate::geometry::{Rect, point, rect};
@@ -105,7 +105,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, tracks: &Tracks, folding: &Folding
         log.draw_copies(painter, quorum, rect(area.x, plot.bottom(), area.width, COPIES_STRIP));
     }
     log.draw_pointers(painter, Rect { height: top, ..area }, area.right(), has_notes_below);
-    Remarks { scale: Some((scale_id(tracks), 1)), hidden: tracks.rows.len() - visible.len() }
+    Remarks { scale: None, hidden: tracks.rows.len() - visible.len() }
 }
 
 /// Returns the space that the rows' notes take beside the cells.

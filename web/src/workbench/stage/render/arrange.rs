@@ -22,6 +22,8 @@ pub struct Framing {
     pub hides_map: bool,
     /// Whether the board is always below the map.
     pub stacks: bool,
+    /// Whether a small stage shows only the map or only the board, if that holds the spotlight's subjects.
+    pub follows_subjects: bool,
     /// Whether the board shows its buttons.
     pub is_editable: bool,
     /// The area that the dashboard covers.
@@ -113,6 +115,7 @@ impl Renderer {
         options.hides_callout = overlay.framing.hides_callout;
         options.hides_board = hides_board;
         options.stacks = stacks;
+        options.follows_subjects = overlay.framing.follows_subjects;
         options.shared_areas = overlay.framing.shared_areas;
         options.panel = overlay.framing.panel;
         options.is_editable = overlay.framing.is_editable;

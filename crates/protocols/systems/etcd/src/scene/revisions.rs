@@ -35,7 +35,7 @@ pub(super) fn board(nodes: &Nodes<'_>, context: &SceneContext<'_>) -> Tracks {
     let last = members().map(|server| server.store.revision + pending(server)).fold(revision, u64::max);
     let (recent, _) = log_window(first, last);
 
-    let board = Tracks::new(text!("scene-etcd-history"), 0, last).scale("scene-etcd-scale");
+    let board = Tracks::new(text!("scene-etcd-history"), 0, last);
     let mut board = board.axis(text!("scene-etcd-revision")).folding(Folding::new("scene-etcd-revisions"));
     for (node, server) in &nodes.servers {
         let track = Track::new(Header::node(*node));

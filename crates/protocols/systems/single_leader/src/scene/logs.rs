@@ -18,7 +18,7 @@ const DISCARDED_FOR: Nanos = 12 * SECOND;
 pub(super) fn board(snapshot: &Snapshot<'_>) -> Tracks {
     let last = snapshot.servers.iter().map(|server| server.log.len() as u64).max().unwrap_or(0);
     let mut board = Tracks::new(text!("scene-sl-logs"), 0, last).folding(Folding::new("scene-sl-writes"));
-    board = board.scale("scene-sl-scale").axis(text!("scene-sl-axis"));
+    board = board.axis(text!("scene-sl-axis"));
     board.rows.extend(snapshot.servers.iter().map(|server| log_row(snapshot, server)));
     for server in &snapshot.servers {
         board.rows.extend(discarded(snapshot, server).map(|it| discarded_row(snapshot, server, it)));
