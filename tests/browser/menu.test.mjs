@@ -22,9 +22,9 @@ const faults = (page, text) => page.locator('.status-faults').filter({ hasText: 
 const focusOn = (page, selector) => page.locator(`${selector}:focus`).waitFor();
 
 /** A point on the link from the leader to n5 where no message is. */
-async function onLink(page) {
+async function onLink(page, peer = 'n5') {
   await drawn(page);
-  const [a, b] = [await middle(page, 'n1'), await middle(page, 'n5')];
+  const [a, b] = [await middle(page, 'n1'), await middle(page, peer)];
   return [a[0] * 0.4 + b[0] * 0.6, a[1] * 0.4 + b[1] * 0.6];
 }
 
@@ -205,8 +205,9 @@ slowTest('a fault key acts in the open menu or on the focused node, and otherwis
 
 test('a tap opens the menu of a node or a link as a bottom sheet', async () => {
   const { page, errors } = await site.open(AT_REST, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-  await page.touchscreen.tap(...await onLink(page));
-  await page.getByRole('dialog', { name: 'Link n1 – n5' }).getByRole('button', { name: 'Close' }).tap();
+  // Neighbors in the circle are too close together for a finger.
+  await page.touchscreen.tap(...await onLink(page, 'n4'));
+  await page.getByRole('dialog', { name: 'Link n1 – n4' }).getByRole('button', { name: 'Close' }).tap();
   await page.touchscreen.tap(...await middle(page, 'n5'));
   await page.getByRole('menu', { name: 'Server n5' }).waitFor();
   await shot(page, 'menu-phone');

@@ -68,3 +68,14 @@ fn figure_8_shows_the_term_of_the_entry_on_a_majority() {
         assert!(text.contains("term 2"), "{text}");
     }
 }
+
+#[test]
+fn the_block_hides_neither_conflicting_nor_dropped_entries() {
+    let stills = stills(&stories::story("acknowledged-then-gone")).expect("a valid story");
+    // Two leaders have acknowledged different writes from position 37 on, and the old one later drops its own.
+    for still in &stills[2..] {
+        let text = board_of_size(&still.snapshot, 560.0, 430.0);
+        assert_eq!(text.matches("same on every server").count(), 1, "{text}");
+        assert!(text.contains("36 writes all from epoch 1"), "{text}");
+    }
+}

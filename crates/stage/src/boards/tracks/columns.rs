@@ -62,7 +62,23 @@ fn agreed(painter: &Painter<'_>, tracks: &Tracks) -> u64 {
         let end = track.spans.iter().map(|span| span.to).fold(tracks.from, u64::max);
         track.spans.iter().filter(is_distinct).map(|span| span.from).fold(end, u64::min)
     };
-    tracks.rows.iter().filter(|track| track.header.node.is_some()).map(settled).min().unwrap_or(tracks.from)
+    let logs = || tracks.rows.iter().filter(|track| track.header.node.is_some());
+    // Two leaders can each acknowledge their own entries at the same positions.
+    let conflicts = logs().flat_map(|a| logs().filter_map(move |b| first_conflict(a, b)));
+    // A row of dropped entries needs its own columns.
+    let lost = tracks.rows.iter().flat_map(|track| &track.spans).filter(|span| span.fill == Fill::Lost);
+    logs().map(settled).chain(conflicts).chain(lost.map(|span| span.from)).min().unwrap_or(tracks.from)
+}
+
+/// Returns the first position at which two logs have entries from different terms.
+fn first_conflict(one: &Track, other: &Track) -> Option<u64> {
+    fn entries(track: &Track) -> impl Iterator<Item = &Span> {
+        track.spans.iter().filter(|span| span.form == SpanForm::Cells && !span.detail.is_empty())
+    }
+    entries(one).find_map(|a| {
+        let b = entries(other).find(|b| a.from < b.to && b.from < a.to && a.hue != b.hue)?;
+        Some(a.from.max(b.from))
+    })
 }
 
 /// Returns the positions at which a column must end, in order.

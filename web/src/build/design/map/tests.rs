@@ -118,9 +118,8 @@ fn an_image_has_every_part_the_endpoints_and_the_selected_path() {
     let status = status_after(SHOP, 2);
     let focus = Focus::new(&status, ("shop", 0));
     let (svg, (width, height)) = image::draw(&status, focus.as_ref(), "<Shop>");
-    std::fs::write("/tmp/design.svg", &svg).unwrap(); // TEMP
     let parts = status.design.parts.iter().map(|part| part.label());
-    for text in parts.chain(["POST /buy", "3 in parallel", "Path of GET /item, with its step numbers"]) {
+    for text in parts.chain(["POST /buy", "3: In parallel", "Path of GET /item, with its step numbers"]) {
         assert!(svg.contains(&format!(">{text}</text>")), "{text} is missing from {svg}");
     }
     assert!(svg.contains("&lt;Shop&gt;") && (width / height - 16.0 / 9.0).abs() < 1e-9);

@@ -121,7 +121,8 @@ pub fn draw_whole(drawing: &mut Drawing, status: &Status, focus: Option<&Focus>)
         wire::draw_steps(drawing, it);
     }
     for (pill, start) in pills {
-        let text = [pill.number, pill.text, pill.frequency].join(" ");
+        let number = if pill.number.is_empty() { pill.number } else { pill.number + ":" };
+        let text = [number, pill.text, pill.frequency].join(" ");
         wire::draw_pill(drawing, start, text.trim(), Color::MUTED);
     }
     for part in parts {
