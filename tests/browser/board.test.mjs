@@ -79,7 +79,7 @@ for (const [action, kind, label, expect] of [
 }
 
 slowTest('the divider between the map and the board follows the pointer and the arrow keys', async () => {
-  const { page, errors } = await site.open('?scenario=kafka-three-copies&autoplay=0', LAPTOP);
+  const { page, errors } = await site.open(RACKS, { viewport: { width: 900, height: 1000 } });
   const divider = page.getByRole('separator', { name: 'Divider between the map and the board' });
   await divider.waitFor();
   await drawn(page);

@@ -310,6 +310,7 @@ slowTest('what the second run violates is marked on the time line, stops the pla
   await page.evaluate(() => document.activeElement.blur());
   // The change starts the runs.
   await page.locator('.sr[role=alert]', { hasText: 'Playback is paused' }).waitFor({ timeout: 60_000 });
+  await page.locator('[data-playing=false]').waitFor();
   const at = await time(page);
   assert.match(await page.locator('.sr[role=alert]').innerText(), /^In run B: .+ Playback is paused\.$/);
   assert.match(await page.locator('.status-runs').innerText(), /^Run B: Invariant violated at /);
