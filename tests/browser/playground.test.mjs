@@ -171,7 +171,7 @@ slowTest('a partition is drawn by hand, and the sides are named', async () => {
   const start = page.getByRole('button', { name: 'Partition the network' });
   await start.click();
   const box = await page.locator('.stage canvas').first().boundingBox();
-  const x = box.x + box.width * 0.52;
+  const x = box.x + box.width * 0.33;
   await page.mouse.move(x, box.y + 60);
   await page.mouse.down();
   await page.mouse.move(x, box.y + box.height * 0.5, { steps: 5 });
