@@ -119,7 +119,8 @@ slowTest('the line of a partition is drawn, and one end of it dragged elsewhere'
   // Between n1 and n2, from the top of the map to its bottom.
   const x = (now.n1[0] + now.n2[0]) / 2;
   const top = [x, box.y + 10];
-  const bottom = [x, box.y + box.height - 16];
+  // The fault's lane in the timeline takes some of the stage's height.
+  const bottom = [x, box.y + box.height - 50];
   await page.keyboard.press('p');
   await drag(top, bottom);
   await page.locator(`button[data-fault="1"][aria-label*="${smallerSide(top, bottom)}"]`).waitFor();

@@ -114,7 +114,7 @@ for (const [order, system] of sample([...systems.entries()], 15)) {
     assert.ok(await page.locator('.narration .counter').count() >= 2, 'a story has two or three counters');
     assert.deepEqual(await page.evaluate(findClippedText), []);
 
-    assert.notEqual(report.board, '', 'the board is drawn');
+    assert.ok(report.board !== '' || layout.name === 'phone', 'the board is drawn, unless a phone shows only the subject');
     await stage.locator('.board-text').waitFor({ state: 'attached' });
     const rows = await stage.locator('.board-text').getByRole('listitem').allTextContents();
     assert.ok(rows.length > 0, 'the board is available as text');

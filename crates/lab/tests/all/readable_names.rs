@@ -91,6 +91,8 @@ fn every_system_shows_names_and_runs_as_without_them() {
             let mut words = raw_words(&named, &text);
             // Spanner's transactions have ids such as "c1:13".
             words.retain(|word| id != "spanner" || word.starts_with('k'));
+            // Redis's slot comes from the stored name, which follows the readable one in parentheses.
+            words.retain(|word| id != "redis_cluster" || !text.contains(&format!("({word})")));
             assert_eq!(words, BTreeSet::new(), "{id}");
         }
         assert_eq!(named.trace_hash(), raw.trace_hash(), "{id}");

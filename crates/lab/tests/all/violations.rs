@@ -79,11 +79,11 @@ fn lost_acknowledged_writes_are_reported_when_they_are_lost() {
     assert!((15 * SECOND..17 * SECOND).contains(&loss.time), "{loss:?}");
     let lost_count = experiment.report().metrics.own["lost_writes"];
     assert!(
-        loss.sentence.starts_with(&format!("{lost_count} acknowledged writes were lost: k")),
+        loss.sentence.starts_with(&format!("{lost_count} acknowledged writes were lost: erin")),
         "{}",
         loss.sentence
     );
-    assert!(loss.sentence.contains(" = c1:"), "{}", loss.sentence);
+    assert!(loss.sentence.contains(" = Dakar"), "{}", loss.sentence);
     // The loss is in the log. It is a landmark, as is the moment when n1 discards the writes.
     assert!(
         experiment.event_log().entries(loss.event, 100).iter().any(|entry| entry.sentence == loss.sentence)
