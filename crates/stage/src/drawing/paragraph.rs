@@ -98,7 +98,7 @@ impl Drawing {
             let mut lines = break_lines(font, &text, area.width);
             if (1..lines.len()).contains(&room) {
                 let last = &mut lines[room - 1];
-                while font.width(last) + font.size > area.width && last.pop().is_some() {}
+                while font.width(last) + font.width("…") > area.width && last.pop().is_some() {}
                 last.push('…');
             }
             let (x, align) = if bidi::is_right_to_left(&text) {

@@ -5,6 +5,7 @@
 mod diagnosis;
 mod endpoints;
 mod evidence;
+pub(crate) mod outline;
 pub(super) mod stats;
 pub(super) mod titles;
 mod waterfall;

@@ -2,16 +2,12 @@
 
 use netsplit_scenario::lesson::{Lesson, Step};
 use netsplit_scenario::{Problems, Scenario};
-use netsplit_sim::scene::{Flow, Tone};
-use netsplit_stage::Status;
 
 use super::stills::{Still, representative_run};
+use crate::present::design::outline;
 use crate::present::export::card;
 use crate::run::experiment::Experiment;
 use crate::teach::lesson::{from_scenario, scenario_at_step, solve};
-
-/// A design's part is in trouble if a larger fraction of its calls fails.
-const MAX_ERRORS: f64 = 0.05;
 
 /// Returns a scenario's thumbnail as an SVG `<symbol>` with the given id, on a line of its own.
 ///
@@ -38,7 +34,7 @@ pub fn thumbnail_still(scenario: &Scenario) -> Result<Still, Problems> {
         let still = Still::new(&experiment, moment);
         (experiment, still)
     };
-    outline_design(&experiment, &mut still);
+    outline::reduce_to_parts(&experiment, &mut still.snapshot, &still.spotlight, &mut still.messages);
     Ok(still)
 }
 
@@ -81,39 +77,4 @@ fn open_step(document: &Scenario, lesson: &Lesson, index: usize) -> Option<Exper
     let mut experiment = Experiment::open(&scenario_at_step(document, lesson, index)?).ok()?;
     experiment.seek_to_opening();
     Some(experiment)
-}
-
-/// Reduces a design to one node per part, with an arrow for each connection. Its own picture has lines only between
-/// the instances that happen to have exchanged a message, which do not show its structure.
-fn outline_design(experiment: &Experiment, Still { snapshot, spotlight, messages, .. }: &mut Still) {
-    let Some(run) = experiment.design() else { return };
-    let (parts, stats, bottleneck) = (&run.design().parts, experiment.part_stats(), run.bottleneck().part);
-    let tone = |part: usize| match stats[part].errors {
-        Some(errors) if errors > MAX_ERRORS => Tone::Bad,
-        _ if bottleneck == Some(part) => Tone::Warning,
-        _ => Tone::Normal,
-    };
-    // A part is represented by an instance that is a subject, or else by one that is down.
-    let representative = |part: usize| {
-        let actors = run.nodes(part).filter_map(|node| snapshot.actor(node));
-        actors
-            .min_by_key(|it| (!spotlight.subjects.contains(&it.name), it.status == Status::Up))
-            .map(|it| it.id)
-    };
-    let nodes: Vec<Option<u32>> = (0..parts.len()).map(representative).collect();
-    snapshot.actors.retain_mut(|actor| {
-        let part = nodes.iter().position(|node| *node == Some(actor.id));
-        actor.state.tone = part.map_or(Tone::Normal, tone);
-        part.is_some()
-    });
-    for group in snapshot.scene.columns.iter_mut().flat_map(|column| &mut column.groups) {
-        group.nodes.retain(|node| nodes.contains(&Some(*node)));
-    }
-    snapshot.scene.board = None;
-    snapshot.links.clear();
-    messages.clear();
-    for (from, to) in run.design().connections() {
-        let ends = nodes[from].zip(nodes[to]);
-        snapshot.scene.flows.extend(ends.map(|(source, target)| Flow::new(source, target).tone(tone(to))));
-    }
 }
