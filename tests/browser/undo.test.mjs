@@ -42,7 +42,7 @@ test('a crash, a parameter and another algorithm are undone and done again, by k
   // Another seed starts anew; undone, the run stands where it was left.
   await openSettings(page, 'Seed');
   await page.getByRole('button', { name: 'Pick a random seed' }).click();
-  await page.waitForFunction((value) => document.querySelector('[data-hash]').dataset.hash !== value, broken);
+  await page.locator('[data-playing=true]').waitFor();
   await undo.click();
   await hashIs(page, broken);
   await undo.click();
