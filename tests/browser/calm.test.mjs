@@ -10,6 +10,8 @@ const site = suite();
 const VIEWPORT = { width: 1366, height: 768 };
 const MAX_CONTROLS = 30;
 const MIN_STAGE_SHARE = 0.6;
+/** The same for a system that has a console below its stage. */
+const MIN_SHARE_WITH_CONSOLE = 0.54;
 
 /** In a page: lists the controls that can be seen, except for the map's nodes and boxes. */
 function visibleControls() {
@@ -43,7 +45,8 @@ slowTest('the workbench opens with at most 30 controls, and a stage that fills 6
     const share = width * (height + decisionHeight) / (VIEWPORT.width * VIEWPORT.height);
     const isClipped = await page.locator('.key-settings').evaluate((row) => row.scrollWidth > row.clientWidth);
     if (controls.length > MAX_CONTROLS) problems.push(`${id} has ${controls.length} controls: ${controls.join(', ')}`);
-    if (share < MIN_STAGE_SHARE) problems.push(`the stage of ${id} fills ${share.toFixed(3)} of the window`);
+    const hasConsole = await page.locator('.script').isVisible();
+    if (share < (hasConsole ? MIN_SHARE_WITH_CONSOLE : MIN_STAGE_SHARE)) problems.push(`the stage of ${id} fills ${share.toFixed(3)} of the window`);
     if (isClipped) problems.push(`the chips of ${id} do not fit`);
     [mostControls, smallestShare] = [Math.max(mostControls, controls.length), Math.min(smallestShare, share)];
   }

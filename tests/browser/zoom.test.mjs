@@ -51,7 +51,7 @@ const TOURS = {
   'a question': [paused(QUIZ_STORY), seekToEnd, '.quiz', button('Yes'), '.quiz .right'],
   'the story editor': [paused(QUIZ_STORY), action('Edit a copy'), '.author-form'],
   'the workbench': [workbench('minority-leader'), '.setting-chip', (page) => nodeMenu(page, 'n1'), '.menu', close,
-    (page) => choose(page, 'n1', 'Crash'), expandTimeline, '.timeline-tools', click('[data-tool=partition]'), '.aimbar', close, action('Compare'), '.two'],
+    click('[data-tool=partition]'), '.aimbar', close, (page) => choose(page, 'n1', 'Crash'), expandTimeline, '.timeline-tools', action('Compare'), '.two'],
   'the drawer': [workbench('minority-leader'), openSettings, '.settings-filter', details('Metrics'), '.drawer', details('Events'), '.logbar', press('4'), '.spacetime',
     details('Dashboard'), button('What would your dashboard have shown?'), '.dashboard-chart'],
   'a dialog': [workbench('minority-leader'), button('Share'), '.sharing', click('.dlg [role=tab]:nth-child(2)'), '.embedding', close, press('?'), '.keys', close, action('Try to break it'), '.find-form'],
