@@ -1,4 +1,4 @@
-//! Where things stand on the stage: circles beside their boards, tiles for many clients, and places that do not change.
+//! The stage's layout: circles beside their boards, tiles for many clients, and places that do not change.
 
 use netsplit_lab::stage::{Figure, Options, Picture, Point, Snapshot};
 use netsplit_lab::teach::story::STAGE_SIZES;

@@ -186,7 +186,7 @@ fn no_two_keys_or_values_share_a_name() {
     let _names = Naming::readable(raft, &Capabilities::DEFAULT, 3, 3).enter();
     let typed = ["Lima", "Lima2", "city", "city2", "x"].map(|name| names::pack(name).expect("a short name"));
     let mut values = Vec::from(typed);
-    // The workload, a restarted client, a spike and the console, for each step and client. There is no fourth client.
+    // Each step and client of the workload, a restarted client, a spike and the console. There is no fourth client.
     for first in [1, 1 << 24 | 1, 1 << 30 | 1, 2 << 30 | 1] {
         for (step, client) in (0..3).flat_map(|step| (1..=4).map(move |client| (step, client))) {
             values.extend((first..first + 200).map(|operation| step << 44 | client << 32 | operation));

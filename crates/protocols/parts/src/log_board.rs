@@ -1,4 +1,4 @@
-//! What the [folded](netsplit_sim::scene::Folding) boards of replicated logs share.
+//! Helpers for the [folded](netsplit_sim::scene::Folding) boards of replicated logs.
 
 use std::ops::Range;
 

@@ -111,7 +111,7 @@ pub struct Section {
     pub form: SectionForm,
     /// The chips, from left to right.
     pub chips: Vec<Chip>,
-    /// What the chips amount to, such as "2 replicas confirmed, so the write succeeds".
+    /// The conclusion from the chips, such as "2 replicas confirmed, so the write succeeds".
     pub headline: Note,
     /// A further sentence. It is dropped if space is short.
     pub remark: String,

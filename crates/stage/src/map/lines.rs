@@ -56,7 +56,7 @@ pub(super) fn draw_links(
             continue;
         }
         let Some(route) = picture.route(from, to) else { continue };
-        // Where everyone talks to everyone, lines around nodes would only add a tangle.
+        // If every node talks to all the others, lines around nodes would only add a tangle.
         if is_mesh
             && link.state == LinkState::Busy
             && joins_servers(&link)

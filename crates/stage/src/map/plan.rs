@@ -88,7 +88,7 @@ pub(super) fn is_circle(snapshot: &Snapshot, group: &Group) -> bool {
         && (min_count..=MAX_CIRCLE).contains(&group.nodes.len())
 }
 
-/// Returns whether a group consists of so many clients that they are drawn as tiles.
+/// Returns whether a group has more than [`MAX_CLIENT_CARDS`] clients, which are then drawn as tiles.
 pub(super) fn has_tiles(snapshot: &Snapshot, group: &Group) -> bool {
     (MAX_CLIENT_CARDS + 1..=MAX_NAMED_NODES).contains(&group.nodes.len()) && has_only_clients(snapshot, group)
 }

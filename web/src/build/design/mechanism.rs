@@ -104,7 +104,7 @@ impl Mechanism {
     }
 }
 
-/// What has become of one kind of request. It keeps its place even if there are none.
+/// The outcomes of one kind of request. The gauge keeps its place even if there are none.
 fn requests(id: &str, outcomes: RequestOutcomes) -> Gauge {
     let limit = format::duration(RequestOutcomes::FAST);
     let mut shares = vec![

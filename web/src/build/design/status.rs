@@ -121,7 +121,7 @@ pub(crate) struct Harm {
     pub count: u64,
 }
 
-/// What is wrong with a wire.
+/// A problem with a wire.
 #[derive(Clone, Copy)]
 pub enum WireTrouble {
     /// A network fault affects it.

@@ -34,7 +34,7 @@ pub struct ChartDrawing {
     pub background: Drawing,
     pub series: Vec<Drawing>,
     pub labels: Drawing,
-    /// What the labels say. A chart with several series has a legend instead.
+    /// The labels' texts. A chart with several series has a legend instead.
     pub label_texts: Vec<String>,
 }
 

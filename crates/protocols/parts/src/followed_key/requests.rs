@@ -10,7 +10,7 @@ use netsplit_sim::time::Nanos;
 
 use super::choice::CANDIDATES;
 
-/// What a request asks of the replicas.
+/// The kind of work that a request gives the replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RequestKind {
@@ -46,7 +46,7 @@ pub struct TrackedRequest {
     pub senders: Vec<u32>,
     /// The node that coordinates it.
     pub coordinator: u32,
-    /// What it asks for.
+    /// The kind of request.
     pub kind: RequestKind,
     /// How far it has come.
     pub status: RequestStatus,

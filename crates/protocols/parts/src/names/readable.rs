@@ -41,7 +41,7 @@ thread_local! {
 /// The way in which one run's keys and values are displayed.
 ///
 /// It applies to [`format_key`](super::format_key), [`format_value`](super::format_value) and
-/// [`parse_key`](super::parse_key) on this thread, for as long as the result of [`Self::enter`] lives. Whoever runs or draws
+/// [`parse_key`](super::parse_key) on this thread, for as long as the result of [`Self::enter`] lives. Code that runs or draws
 /// a simulation enters its naming first, so systems do not have to know about it.
 #[derive(Clone, Copy, Debug)]
 pub struct Naming {

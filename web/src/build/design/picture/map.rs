@@ -135,7 +135,7 @@ pub fn draw_whole(drawing: &mut Drawing, status: &Status, focus: Option<&Focus>)
 
 fn draw_wires(drawing: &mut Drawing, status: &Status, layout: &Layout, focus: Option<&Focus>) {
     let is_on_path = |index: usize| focus.map(|focus| focus.edges.contains(&index));
-    // Where wires share a lane, those of the path are on top.
+    // If wires share a lane, those of the path are on top.
     let (path, others): (Vec<_>, Vec<_>) =
         (0..layout.wires.len()).partition(|it| is_on_path(*it) == Some(true));
     for index in others.into_iter().chain(path) {

@@ -8,7 +8,7 @@ use crate::ledger::span::{Action, Span, SpanKind};
 use crate::params::{Effect, UsersConfig, When};
 use crate::spec::{Category, Part, Step};
 
-/// What has become of the users' requests of one kind.
+/// The outcomes of the users' requests of one kind.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RequestOutcomes {
