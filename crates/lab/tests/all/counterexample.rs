@@ -115,7 +115,7 @@ fn an_assumption_that_is_not_met_is_named() {
     let sentences = sentences(&counterexample);
     assert_eq!(
         sentences[..2],
-        ["The clock of n1 (a leader) is 1 s ahead.", "c1 commits transaction 1, which appends 5 to k0."]
+        ["The clock of n1 (a leader) is 1 s ahead.", "c1 commits transaction 1, which appends 5 to alice."]
     );
     let assumption =
         "“every clock's error is within its reported uncertainty”, which does not hold in this run.";

@@ -26,13 +26,13 @@ fn a_hot_key_is_marked_on_the_node_that_serves_it() {
         let frame = experiment.frame();
         let marked = hot_key_badges(&frame);
         let [(name, amount)] = &marked[..] else { panic!("{at} s: {marked:?}") };
-        assert_eq!(amount, "k7 60 %");
+        assert_eq!(amount, "heidi 60 %");
         let load =
             |node: &&netsplit_lab::NodeFrame| node.queue.map_or(0, |(busy, waiting, _)| busy + waiting);
         let busiest =
             frame.nodes.iter().filter(|node| !node.client).max_by_key(load).expect("there are nodes");
         assert_eq!(&busiest.name, name, "{at} s");
-        assert!(busiest.name_in_words.contains("Hot key k7 60 %"), "{}", busiest.name_in_words);
+        assert!(busiest.name_in_words.contains("Hot key heidi 60 %"), "{}", busiest.name_in_words);
     }
     // If every node stores every key, no node gets the badge.
     let mut scenario = default_scenario("leader_election", "raft");

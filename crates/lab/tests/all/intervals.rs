@@ -39,7 +39,7 @@ fn a_commit_waits_until_its_timestamp_is_definitely_past() {
         assert!(reading.earliest <= reading.at && reading.at <= reading.latest, "{reading:?}");
     }
     // Throughout the wait, n1 holds the row lock and the leader lease.
-    let lock = spans(n1, "lock").find(|lock| lock.label.starts_with("k0 locked")).expect("locked");
+    let lock = spans(n1, "lock").find(|lock| lock.label.starts_with("alice locked")).expect("locked");
     assert!(lock.from <= wait.from && lock.to == wait.to, "{lock:?} {wait:?}");
     let lease = spans(n1, "lease").next().expect("leads");
     assert!(

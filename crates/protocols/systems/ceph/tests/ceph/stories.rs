@@ -21,7 +21,10 @@ fn a_rack_failure_loses_two_replicas_unless_the_failure_domain_is_the_rack() {
 #[test]
 fn two_replicas_serve_again_after_a_silent_osd_is_marked_down() {
     let answers = results::scripted_answers(&run_until(&story("ceph-silent"), 90));
-    assert_eq!(answers, "c1 wrote k0 = 1, acknowledged; c1 wrote k0 = 2, acknowledged; c2 read k0 = 2");
+    assert_eq!(
+        answers,
+        "c1 wrote alice = 1, acknowledged; c1 wrote alice = 2, acknowledged; c2 read alice = 2"
+    );
 }
 
 #[test]
