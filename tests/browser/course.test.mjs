@@ -306,9 +306,14 @@ slowTest('what the second run violates is marked on the time line, stops the pla
   await page.waitForFunction(() => /None/.test(document.querySelector('.sh').textContent));
   const mistake = page.getByRole('combobox', { name: 'Planted bug for run B' });
   assert.equal(await mistake.inputValue(), 'none');
+  // The first change has restarted the runs. One to run B keeps the cursor, and only later violations pause playback.
+  await page.locator('.play').click();
+  await page.locator('[data-playing=false]').waitFor();
   await mistake.selectOption('log_not_persisted');
   await page.evaluate(() => document.activeElement.blur());
-  // The change starts the runs.
+  await page.keyboard.press('Home');
+  await timeIs(page, 0);
+  await page.keyboard.press(' ');
   await page.locator('.sr[role=alert]', { hasText: 'Playback is paused' }).waitFor({ timeout: 60_000 });
   await page.locator('[data-playing=false]').waitFor();
   const at = await time(page);

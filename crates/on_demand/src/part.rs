@@ -94,6 +94,7 @@ pub const BOARD_LANES: &str = "board_lanes";
 pub const BOARD_TRACKS: &str = "board_tracks";
 pub const BOARD_TABLE: &str = "board_table";
 pub const BOARD_KEY: &str = "board_key";
+pub const BOARD_TREND: &str = "board_trend";
 pub const BOARD_TRANSACTIONS: &str = "board_transactions";
 pub const BOARD_QUEUE: &str = "board_queue";
 pub const BOARD_DATAFLOW: &str = "board_dataflow";

@@ -47,7 +47,10 @@ scene-key-replica-responded = { $action ->
 scene-key-replica-skipped = galt als ausgefallen, daher hat { $coordinator } nichts gesendet
 scene-key-replica-current = aktuell
 scene-key-replica-not-asked = wurde nicht gefragt
-scene-key-replica-silent = hat nicht geantwortet
+scene-key-replica-silent = { $action ->
+    [read] hat den Read nicht beantwortet
+   *[write] hat den Write nicht bestätigt
+}
 
 scene-key-needs = { $needed } von { $total } nötig
 scene-key-waiting = { $action ->

@@ -346,7 +346,10 @@ unreached = { unreached.headline }: { unreached.detail }
 ## Explanations of violations
 
 finding-stale-read = Stale Read bei { $time }
-finding-stale-read-sentence = { $client } las { $what }, obwohl { $newer } schon wirksam war.
+finding-stale-read-sentence = { $action ->
+    [read] { $client } las { $what }, obwohl ein früherer Read schon den neueren Wert { $newer } geliefert hatte.
+   *[write] { $client } las { $what }, obwohl der neuere Write { $newer } schon bestätigt war.
+}
 finding-stale-read-because = Operation { $last } begann nach dem Ende von Operation { $other }, lieferte aber einen älteren Wert. Das ist nicht linearisierbar.
 finding-unwritten-value = Nie geschriebener Wert bei { $time } gelesen
 finding-unwritten-value-sentence = { $client } las { $what }, aber kein Client hatte begonnen, diesen Wert zu schreiben.

@@ -43,6 +43,10 @@ effect-pause = friert den Prozess ein
 effect-slow = Arbeit dauert länger
 effect-cut = beide Richtungen
 effect-partition = von allen anderen Knoten
+effect-partition-with-clients = { $count ->
+    [one] zusammen mit seinem Client
+   *[other] zusammen mit seinen { $count } Clients
+}
 effect-hot-key = viele Anfragen für einen Schlüssel
 
 shortcut-needs-target = Wähle zuerst einen Knoten oder eine Verbindung, und drücke dann die Taste.

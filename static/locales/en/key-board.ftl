@@ -57,7 +57,10 @@ scene-key-replica-responded = { $action ->
 scene-key-replica-skipped = marked as down, so { $coordinator } sent it nothing
 scene-key-replica-current = up to date
 scene-key-replica-not-asked = was not asked
-scene-key-replica-silent = has not answered
+scene-key-replica-silent = { $action ->
+    [read] has not answered the read
+   *[write] has not confirmed the write
+}
 
 ## The quorum of the latest request
 

@@ -86,7 +86,7 @@ scene-legend-stopped = Nothing gets through
 scene-legend-timer = Time left on a timer
 scene-legend-pipe = Bulk copy
 scene-legend-one-way = Blocked in this direction
-scene-stack-state = { $state } (×{ $count })
+scene-stack-state = { $count } of them: { $state }
 # A story shows heartbeats and gossip, or acknowledgments, if a word of its caption begins with one of these.
 scene-words-periodic = heartbeat gossip ping pong keep-alive keepalive hear silen renew suspect
 scene-words-ack = ack confirm

@@ -358,7 +358,10 @@ unreached = { unreached.headline }: { unreached.detail }
 # A finding has a title, a -sentence that says what happened, and a -because that concludes the proof.
 # $what and $newer look like "x = 3". $last and $other are the numbers of operations in the list.
 finding-stale-read = Stale read at { $time }
-finding-stale-read-sentence = { $client } read { $what }, although { $newer } had already taken effect.
+finding-stale-read-sentence = { $action ->
+    [read] { $client } read { $what }, although an earlier read had already returned the newer { $newer }.
+   *[write] { $client } read { $what }, although the newer write { $newer } had already been acknowledged.
+}
 finding-stale-read-because = Operation { $last } started after operation { $other } had finished, but it returned an older value. That is not linearizable.
 finding-unwritten-value = Read of an unwritten value at { $time }
 finding-unwritten-value-sentence = { $client } read { $what }, but no client had started to write that value.

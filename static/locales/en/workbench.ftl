@@ -45,6 +45,10 @@ effect-pause = freezes the process
 effect-slow = work takes longer
 effect-cut = both directions
 effect-partition = from all other nodes
+effect-partition-with-clients = { $count ->
+    [one] together with its client
+   *[other] together with its { $count } clients
+}
 effect-hot-key = many requests for one key
 
 shortcut-needs-target = Select a node or a link first, and then press the key.

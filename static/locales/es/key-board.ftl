@@ -47,7 +47,10 @@ scene-key-replica-responded = { $action ->
 scene-key-replica-skipped = marcada como caída, así que { $coordinator } no le envió nada
 scene-key-replica-current = al día
 scene-key-replica-not-asked = no fue consultada
-scene-key-replica-silent = no ha respondido
+scene-key-replica-silent = { $action ->
+    [read] no ha respondido a la lectura
+   *[write] no ha confirmado la escritura
+}
 
 scene-key-needs = exige { $needed } de { $total }
 scene-key-waiting = { $action ->

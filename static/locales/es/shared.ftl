@@ -345,7 +345,10 @@ unreached = { unreached.headline }: { unreached.detail }
 ## Explanations of violations
 
 finding-stale-read = Lectura obsoleta a los { $time }
-finding-stale-read-sentence = { $client } leyó { $what }, aunque { $newer } ya había surtido efecto.
+finding-stale-read-sentence = { $action ->
+    [read] { $client } leyó { $what }, aunque una lectura anterior ya había devuelto el valor más reciente { $newer }.
+   *[write] { $client } leyó { $what }, aunque la escritura más reciente { $newer } ya estaba confirmada.
+}
 finding-stale-read-because = La operación { $last } empezó cuando la operación { $other } ya había terminado, pero devolvió un valor más antiguo. Eso no es linealizable.
 finding-unwritten-value = Lectura de un valor no escrito a los { $time }
 finding-unwritten-value-sentence = { $client } leyó { $what }, pero ningún cliente había empezado a escribir ese valor.

@@ -43,6 +43,10 @@ effect-pause = congela el proceso
 effect-slow = el trabajo tarda más
 effect-cut = ambos sentidos
 effect-partition = de los demás nodos
+effect-partition-with-clients = { $count ->
+    [one] junto con su cliente
+   *[other] junto con sus { $count } clientes
+}
 effect-hot-key = muchas peticiones a una clave
 
 shortcut-needs-target = Selecciona primero un nodo o un enlace y luego pulsa la tecla.

@@ -58,7 +58,10 @@ fn a_stale_read_is_found_and_explained() {
     let operations: Vec<(&str, &str, bool)> =
         finding.shown.iter().map(|op| (op.client.as_str(), op.words.as_str(), op.odd)).collect();
     assert_eq!(operations, [("c1", "x = 7", false), ("c1", "x = 9", false), ("c2", "x = 7", true)]);
-    assert_eq!(finding.sentence, "c2 read x = 7, although x = 9 had already taken effect.");
+    assert_eq!(
+        finding.sentence,
+        "c2 read x = 7, although the newer write x = 9 had already been acknowledged."
+    );
 
     // The verdict depends on the cursor: no violation before the first read, and one before the second.
     experiment.seek(6_900_000_000);

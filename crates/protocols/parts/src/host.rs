@@ -238,10 +238,13 @@ fn servers<S>(nodes: &[Hosted<S>]) -> Vec<(usize, &S)> {
     nodes.iter().enumerate().filter_map(|(index, node)| Some((index, node.server()?))).collect()
 }
 
-/// Shows each client's activity, unless the system has given it a state.
+/// Shows each client's activity, unless the system has given it a state, and lists the clients that are pinned.
 fn label_clients(scene: &mut Scene, clients: &[(usize, &Client)], context: &SceneContext<'_>) {
     for (index, client) in clients {
         let node = *index as u32;
+        if client.config().route == Route::Sticky && client.config().targets.len() > 1 {
+            scene.pinned_clients.push((node, Client::server(client).0));
+        }
         let activity = || client.activity(context.status(node).elapsed);
         match scene.labels.iter_mut().find(|label| label.node == node) {
             Some(label) if label.state == Note::default() => label.state = activity(),

@@ -134,4 +134,4 @@ scene-cache-queue-scale =
 scene-cache-legend-hit = Treffer
 scene-cache-legend-too-late = Zu weit hinten für den Timeout von { $time }
 scene-cache-refilled = neu
-scene-cache-new = neu dabei, { $rate } Lesezugriffe/s
+scene-cache-new = { $rate } Reads/s, neu

@@ -74,8 +74,14 @@ scene-cache-tier = Cache tier
 scene-cache-server = Cache
 scene-cache-database = Database
 scene-cache-removed = removed
-scene-cache-reads = { $rate } reads/s
-scene-cache-queries = { $rate } queries/s
+scene-cache-reads = { $rate ->
+    [one] 1 read/s
+   *[other] { $rate } reads/s
+}
+scene-cache-queries = { $rate ->
+    [one] 1 query/s
+   *[other] { $rate } queries/s
+}
 scene-cache-percent = { $percent }%
 scene-cache-hit-rate = Hit rate
 scene-cache-last-second = last second
@@ -133,4 +139,7 @@ scene-cache-queue-scale =
 scene-cache-legend-hit = Hit
 scene-cache-legend-too-late = Too far back for the timeout of { $time }
 scene-cache-refilled = new
-scene-cache-new = newly added, { $rate } reads/s
+scene-cache-new = { $rate ->
+    [one] 1 read/s, new
+   *[other] { $rate } reads/s, new
+}

@@ -137,4 +137,4 @@ scene-cache-queue-scale =
 scene-cache-legend-hit = Acierto
 scene-cache-legend-too-late = Demasiado atrás para el timeout de { $time }
 scene-cache-refilled = nueva
-scene-cache-new = recién añadido, { $rate } lecturas/s
+scene-cache-new = { $rate } lect./s, nuevo

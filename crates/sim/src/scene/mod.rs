@@ -81,7 +81,7 @@ pub use shared::Shared;
 pub use space_time::SpaceTime;
 pub use stream::{Channel, ChannelItem, Operator, StreamGraph, StreamTask};
 pub use style::{Chip, Fill, Note, Tone};
-pub use table::{Arrow, Column, Row, Section, SectionForm, Table};
+pub use table::{Arrow, Column, Row, Section, SectionForm, Table, Trend};
 pub use topology::{Annotation, Topology, TopologyShape};
 pub use tracks::{Bracket, Folding, Marker, Span, SpanForm, Track, Tracks, Transfer};
 
@@ -110,6 +110,9 @@ pub struct Scene {
     pub flows: Vec<Flow>,
     /// The nodes whose recent messages get no line, because they have nothing to do with the key that the scene follows.
     pub quiet_nodes: Vec<u32>,
+    /// The clients that only ever use one of several servers, each with that server. A user who cuts the server off from
+    /// the others usually means to keep the two together.
+    pub pinned_clients: Vec<(u32, u32)>,
     /// The keys that the user can choose to follow, in a row above the board. The one that is followed is solid.
     pub key_choices: Vec<Chip>,
     /// The picture of the system's data.

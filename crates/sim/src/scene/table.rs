@@ -1,6 +1,7 @@
 //! Boards that are tables of chips: placement, versions and views.
 
 use super::{Chip, Header, Note};
+use crate::time::Nanos;
 
 /// A table whose cells hold chips.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -24,6 +25,8 @@ pub struct Table {
     /// If the rows are the replicas of one key, what else there is to know about it. If space is short, the first
     /// sections give way.
     pub sections: Vec<Section>,
+    /// A small chart below the rows of a versions board. It is dropped if space is short.
+    pub trend: Option<Trend>,
 }
 
 impl Table {
@@ -137,4 +140,30 @@ pub enum SectionForm {
     Quorum(usize),
     /// Writes that are waiting. Those without a label are narrow, and are left out if they do not fit.
     Backlog,
+}
+
+/// The recent history of one of the system's [series](crate::declare::Series). A system only names the series, and the
+/// frontend fills in the rest from its recording of the run.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Trend {
+    /// The chart's name, with the current value as its remark.
+    pub header: Header,
+    /// The id of the series.
+    pub series: &'static str,
+    /// The value at the top of the chart.
+    pub max: f64,
+    /// The times at the left and the right edge.
+    pub period: (Nanos, Nanos),
+    /// The series' values so far, each with its time.
+    pub samples: Vec<(Nanos, f64)>,
+    /// The faults so far, each with its start, its end and its translated name.
+    pub faults: Vec<(Nanos, Nanos, String)>,
+}
+
+impl Trend {
+    /// Creates an empty chart.
+    pub fn new(header: Header, series: &'static str, max: f64) -> Self {
+        Self { header, series, max, period: (0, 0), samples: Vec::new(), faults: Vec::new() }
+    }
 }

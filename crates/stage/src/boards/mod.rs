@@ -19,6 +19,7 @@ mod table;
 mod table_cells;
 mod tracks;
 pub(crate) mod transactions;
+mod trend;
 
 use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::scene::{Board, count};

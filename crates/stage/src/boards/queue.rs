@@ -11,6 +11,7 @@ use crate::shape::Color;
 
 pub(super) const HEADING_HEIGHT: f64 = 18.0;
 const MIN_TRAY_HEIGHT: f64 = 17.0;
+const TALL_TRAY_HEIGHT: f64 = 100.0;
 const NOTE_FONT: Font = regular(11.5);
 /// The distances between neighboring squares that are tried, in order. Below the last, squares are merged.
 const PITCHES: [f64; 6] = [17.0, 13.0, 10.0, 8.0, 6.5, 5.0];
@@ -191,7 +192,8 @@ fn draw_tray(painter: &mut Painter<'_>, placed: &PlacedTray<'_>, pitch: f64, per
         Some(_) => (placed.note, Align::Left),
     };
     painter.fitted(align.position(area), align, area.width, NOTE_FONT, color, &note);
-    painter.taken.push(frame);
+    // A callout may use the empty part of a tall tray.
+    painter.taken.extend(if frame.height < TALL_TRAY_HEIGHT { Some(frame) } else { filled });
     painter.anchor(
         &tray.header.id,
         filled.map_or(frame, |filled| Rect { width: filled.right() - frame.x, ..frame }),

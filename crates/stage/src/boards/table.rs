@@ -5,7 +5,7 @@ use netsplit_sim::scene::{Arrow, Board, Column, Note, Row, Table, Tone};
 use netsplit_sim::text;
 
 use super::table_cells::{self, CellStyle};
-use super::{Needs, Remarks, headers, key, select};
+use super::{Needs, Remarks, headers, key, select, trend};
 use crate::geometry::{Point, Rect, point, rect};
 use crate::metrics::{bold, regular};
 use crate::painter::{Align, Painter, tone_color};
@@ -74,6 +74,12 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
         return Remarks::default();
     };
     let style = CellStyle::of(board);
+    let area = match &table.trend {
+        Some(trend) => {
+            on_demand!(part::BOARD_TREND, trend::draw(painter, trend, needs(board, table).roomy_height, area))
+        }
+        None => area,
+    };
     let (area, section_name_width) = if table.sections.is_empty() {
         (area, 0.0)
     } else {

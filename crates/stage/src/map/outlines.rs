@@ -4,7 +4,7 @@ use netsplit_sim::scene::{Outline, Tone};
 
 use crate::geometry::{Point, Rect, point};
 use crate::metrics::bold;
-use crate::painter::{Align, Painter};
+use crate::painter::{Align, Painter, text_bounds};
 use crate::picture::NodePlace;
 
 const CORNER_RADIUS: f64 = 10.0;
@@ -71,6 +71,7 @@ pub(super) fn draw_labels(painter: &mut Painter<'_>, drawn: &[(&Outline, Vec<Poi
         );
         let outline = parts[0].0;
         let (color, label) = (painter.color(outline.hue, outline.tone), painter.translate(&outline.label));
+        places.retain(|(at, align)| painter.is_free(text_bounds(*at, *align, bold(11.5), &label).grow(2.0)));
         painter.placed(bounds, &places, bold(11.5), color, &label);
     }
 }

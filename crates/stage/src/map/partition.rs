@@ -8,7 +8,7 @@ use netsplit_sim::text;
 use super::sides::sides;
 use crate::geometry::{Point, Rect, point};
 use crate::metrics::bold;
-use crate::painter::{Align, Painter};
+use crate::painter::{Align, Painter, text_bounds};
 use crate::picture::{NodePlace, Options, Picture};
 use crate::shape::{Color, Figure};
 use crate::snapshot::{Snapshot, Status};
@@ -206,6 +206,11 @@ pub(super) fn draw_labels(painter: &mut Painter<'_>, cuts: &[Cut], picture: &Pic
                 );
             }
         }
+        // A timer's arc lies just outside its node.
+        places.retain(|(at, align)| {
+            let bounds = text_bounds(*at, *align, font, &label).grow(SHADE_WIDTH);
+            !picture.nodes.iter().any(|node| node.body.overlaps(bounds))
+        });
         is_named |= painter.placed(area, &places, font, Color::BAD, &label).is_some();
     }
     if !is_named {

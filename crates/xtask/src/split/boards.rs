@@ -17,6 +17,7 @@ const BOARD_PARTS: &[(&str, &[&str])] = &[
     (BOARD_SPACE_TIME, &["SpaceTime::new"]),
     (BOARD_TARGETS, &["SpaceTime::new", "context.selected", "FollowedKey::choose"]),
     (BOARD_KEY, &["FollowedKey::choose"]),
+    (BOARD_TREND, &["Trend::new"]),
     (BOARD_LANES, &["board.lanes ="]),
     (BOARD_TRACKS, &["Board::Logs", "Board::KeySpace", "Board::Ring", "Board::Clocks"]),
     (BOARD_TABLE, &["Board::Placement", "Board::Versions", "Board::Views"]),

@@ -114,6 +114,14 @@ impl Run {
         Effects { new_fault, ..effects }
     }
 
+    /// Returns the names of the clients that use only this server.
+    pub fn clients_pinned_to(&self, server: &str) -> Vec<String> {
+        self.session
+            .as_ref()
+            .map(|session| session.experiment().clients_pinned_to(server))
+            .unwrap_or_default()
+    }
+
     fn send_command(&mut self, command: &str, node: &str) -> Effects {
         let Some(session) = self.session.as_mut() else { return Effects::default() };
         match session.send_command(command, node) {

@@ -94,6 +94,7 @@ fn fault_offer(run: &Run, decl: &FaultDecl, hit: &Hit) -> Option<Offer> {
         _ if decl.target == TargetKind::Link => Group::Network,
         _ => Group::Common,
     };
+    let mut pinned_clients = Vec::new();
     let has_nodes = nodes_of(run, hit).next().is_some();
     let applies_to = |node: &NodeFrame| match kind {
         "restart" => is_stopped(node),
@@ -109,10 +110,11 @@ fn fault_offer(run: &Run, decl: &FaultDecl, hit: &Hit) -> Option<Offer> {
         (Hit::Box(node_box), TargetKind::Node) => Some(node_box.server_target()),
         (_, TargetKind::Groups) if has_nodes => {
             label = translate("menu-cut-off", &[]);
-            if matches!(hit, Hit::Node(_)) {
+            if let Hit::Node(name) = hit {
                 group = Group::Network;
+                pinned_clients = run.clients_pinned_to(name);
             }
-            Some(isolate(hit.node_names()).target)
+            Some(isolate([hit.node_names(), pinned_clients.clone()].concat()).target)
         }
         (Hit::Node(_), TargetKind::Link) if has_nodes => {
             group = Group::Network;
@@ -130,6 +132,9 @@ fn fault_offer(run: &Run, decl: &FaultDecl, hit: &Hit) -> Option<Offer> {
     let detail = match &target {
         Some(Target::Link(link)) if !link.both => {
             translate("label-way", &[("from", link.from.clone()), ("to", link.to.clone())])
+        }
+        Some(_) if !pinned_clients.is_empty() => {
+            translate("effect-partition-with-clients", &[("count", pinned_clients.len().to_string())])
         }
         Some(_) => lookup(&format!("effect-{}", kind.replace('_', "-")))
             .or_else(|| decl.params.first().map(describe_default))

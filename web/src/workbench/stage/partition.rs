@@ -62,4 +62,12 @@ impl PartitionTool {
         }
         None
     }
+
+    /// Puts a server's own clients on its side. The user can still move each of them with a click.
+    pub fn bring_along(&mut self, server: &str, clients: Vec<String>) {
+        self.picked_nodes.retain(|node| !clients.contains(node));
+        if self.picked_nodes.iter().any(|node| node == server) {
+            self.picked_nodes.extend(clients);
+        }
+    }
 }

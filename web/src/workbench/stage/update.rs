@@ -158,8 +158,12 @@ pub fn update_stage(stage: &mut StageState, cx: &mut Context, msg: StageMsg) {
             if browser::element_exists(".aimbar :focus") {
                 cx.focus.pending_selector = Some(".tool-row [data-tool=partition]");
             }
+            let clicked = if let StageMsg::Click(Hit::Node(name)) = &msg { Some(name.clone()) } else { None };
             if let Some(fault) = stage.update(msg) {
                 edit_run(cx, RunMsg::InjectFault(fault));
+            }
+            if let Some((tool, server)) = stage.partition.as_mut().zip(clicked) {
+                tool.bring_along(&server, cx.run.clients_pinned_to(&server));
             }
             // An embed's instructions are in its tool row.
             if stage.partition.is_some() && cx.ui.mode == Mode::Embed {

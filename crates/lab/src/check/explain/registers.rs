@@ -243,6 +243,7 @@ pub(crate) fn register_finding(
         ("client", client),
         ("what", culprit_label),
         ("newer", conflict_label),
+        ("action", if conflict.is_some_and(|op| op.write) { "write" } else { "read" }.to_owned()),
         ("time", format_time(violation.time)),
         ("last", culprit_number),
         ("other", conflict_number),

@@ -9,6 +9,7 @@ mod figures;
 mod groups;
 mod links;
 mod narration;
+mod trend;
 mod twins;
 
 use netsplit_on_demand::{on_demand, part};
@@ -16,7 +17,7 @@ use netsplit_protocols::parts::record::Hues;
 use netsplit_scenario::Zone;
 use netsplit_sim::declare::MessageKind;
 use netsplit_sim::node::Action;
-use netsplit_sim::scene::{BoardKind, DECIMAL_MARK, GROUP_MARK, Group, Scene, SceneContext};
+use netsplit_sim::scene::{Board, BoardKind, DECIMAL_MARK, GROUP_MARK, Group, Scene, SceneContext, Table};
 use netsplit_sim::trace::Ring;
 use netsplit_stage::{InFlight, LinkState, Partition, Snapshot};
 
@@ -58,6 +59,9 @@ impl Experiment {
         (context.lost_writes, context.lost_values) = (lost_values.len() as u64, &lost_values);
         let mut scene = presenter(self).scene(self).unwrap_or_else(|| self.simulation.scene(&context));
         figures::complete(self, &mut scene);
+        if let Some(Board::Versions(Table { trend: Some(trend), .. })) = &mut scene.board {
+            on_demand!(part::BOARD_TREND, trend::complete(self, trend));
+        }
         if self.has_twins() {
             on_demand!(part::TWINS, twins::complete(context.core, &mut scene));
         }
@@ -80,6 +84,13 @@ impl Experiment {
         }
         snapshot.hues_are_shards = self.instance().algorithm().hues == Hues::Shards;
         snapshot
+    }
+
+    /// Returns the names of the clients that use only this server, although the system has others.
+    pub fn clients_pinned_to(&self, server: &str) -> Vec<String> {
+        let scene = self.simulation.scene(&SceneContext::new(self.simulation.core()));
+        let pinned = scene.pinned_clients.iter().filter(|(_, node)| self.node_name(*node) == server);
+        pinned.map(|(client, _)| self.node_name(*client)).collect()
     }
 
     /// Returns the actions that are still to come in a story, or in a script that drives the system.

@@ -46,6 +46,7 @@ impl SavedRun {
             .collect();
         let mut run = validate(Value::Object(step_document(&fields, &overrides)), catalog()).ok()?;
         run.view.cursor = Some(Cursor { time: self.cursor.time.min(run.duration), ..self.cursor });
+        run.set_readable_names(opening.has_readable_names());
         Some(run)
     }
 }

@@ -46,6 +46,8 @@ pub(super) enum Source {
 const SEQUENCE_BITS: u32 = 24;
 const INCARNATION_BITS: u32 = 6;
 const SOURCE_SHIFT: u32 = INCARNATION_BITS + SEQUENCE_BITS;
+/// The first half of [`split_operation_number`] for a manual operation of a client that has never restarted.
+pub(crate) const FIRST_MANUAL_SERIES: u64 = (Source::Manual as u64) << INCARNATION_BITS;
 
 /// The number of incarnations after which the incarnation field wraps around.
 const INCARNATIONS_PER_WRAP: u64 = 1 << INCARNATION_BITS;

@@ -19,7 +19,7 @@ pub use arguments::UNIQUE_ELEMENT;
 pub use config::{ClientConfig, Route};
 pub use driver::{Client, ClientCtx, ClientTimer};
 pub use generator::is_manual;
-pub(crate) use generator::split_operation_number;
+pub(crate) use generator::{FIRST_MANUAL_SERIES, split_operation_number};
 pub use readers::{NearestServers, Readers};
 
 use netsplit_sim::NodeId;

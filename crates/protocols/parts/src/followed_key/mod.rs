@@ -90,7 +90,7 @@ impl<'a> FollowedKey<'a> {
         request: Option<&TrackedRequest>,
     ) {
         if let Some(request) = request.filter(|_| self.is_featured) {
-            scene.flows.extend(request.flows(&self.holders));
+            scene.flows.extend(request.flows(&self.holders, self.context));
         }
         if !self.context.is_story {
             scene.quiet_nodes.extend(servers);

@@ -158,11 +158,13 @@ impl TrackedRequest {
     }
 
     /// Returns the lines from the client to the coordinator, and from there to the replicas.
-    pub(super) fn flows(&self, replicas: &[u32]) -> Vec<Flow> {
+    pub(super) fn flows(&self, replicas: &[u32], context: &SceneContext<'_>) -> Vec<Flow> {
         let path = [&self.senders[..], &[self.coordinator]].concat();
         let mut flows: Vec<Flow> = path.windows(2).map(|pair| Flow::new(pair[0], pair[1])).collect();
         for node in &self.contacted {
-            let action = self.quorum().filter(|_| self.responded.contains(node));
+            // A response from before a fault would contradict the line, which the fault has stopped.
+            let is_working = context.can_reach(self.coordinator, *node);
+            let action = self.quorum().filter(|_| is_working && self.responded.contains(node));
             let label = action.map(|(action, _)| text!("scene-key-responded", action = action));
             flows.push(Flow::new(self.coordinator, *node).label(label.unwrap_or_default()));
         }
@@ -188,7 +190,7 @@ impl TrackedRequest {
         } else if action == "write" && is_current && self.status != RequestStatus::Open {
             text!("scene-key-replica-current").into()
         } else {
-            Note::new(text!("scene-key-replica-silent"), Tone::Waiting)
+            Note::new(text!("scene-key-replica-silent", action = action), Tone::Waiting)
         })
     }
 

@@ -1,12 +1,12 @@
 //! Words for the keys and values that the workload generates: `city = Lima` instead of `k0 = c1:1`.
 //!
 //! A name is a pure function of the number, so it is the same at every moment of a run, and no two numbers share one. When
-//! a list of words runs out, it starts again with a suffix: "Lima", and later "Lima2".
+//! a list of words runs out, it starts again with a number: "Lima 2" for a value, and "alice2" for a key, which users type.
 
 use std::cell::Cell;
 
 use crate::capabilities::Capabilities;
-use crate::client::split_operation_number;
+use crate::client::{FIRST_MANUAL_SERIES, split_operation_number};
 use crate::operations::Model;
 use crate::record::Algorithm;
 
@@ -27,6 +27,9 @@ const CITIES: &[&str] = &[
     "Lille", "Cadiz", "Genoa", "Siena", "Mainz", "Turku", "Essen", "Sucre", "Belem", "Macau", "Patna",
     "Derby", "Surat", "Malmo", "Kazan",
 ];
+/// The values of operations that a scenario or the user starts without giving one.
+const MANUAL_CITIES: &[&str] =
+    &["Vienna", "Prague", "Lisbon", "Madrid", "Dublin", "Athens", "Berlin", "Havana"];
 /// The elements of sets, such as shopping carts.
 const GROCERIES: &[&str] = &[
     "milk", "eggs", "rice", "tea", "salt", "figs", "oats", "beans", "jam", "corn", "soup", "nuts", "ham",
@@ -100,7 +103,7 @@ impl Naming {
         match self.keys {
             _ if !self.is_readable() || key > u32::MAX.into() => None,
             [prefix] => Some(format!("{prefix}{key}")),
-            words => Some(nth_word(words, key)),
+            words => Some(nth_word(words, key, "")),
         }
     }
 
@@ -121,13 +124,15 @@ impl Naming {
             return None;
         }
         let (series, sequence) = split_operation_number(operation_number);
+        let is_manual = self.values == CITIES && series == FIRST_MANUAL_SERIES;
+        let words = if is_manual { MANUAL_CITIES } else { self.values };
         // The steps of a transaction get different words, and their suffixes keep them apart from later operations.
-        let mut name = nth_word(self.values, sequence * self.clients + client - 1 + step);
+        let mut name = nth_word(words, sequence * self.clients + client - 1 + step, " ");
         if step > 0 {
             name += &format!(".{}", step + 1);
         }
         // A restarted client and a traffic spike count their operations from 0 again.
-        if series > 0 {
+        if series > 0 && !is_manual {
             name += &format!("-{series}");
         }
         Some(name)
@@ -136,13 +141,14 @@ impl Naming {
     /// Whether a name that the user chose could be mistaken for that of a generated value.
     pub(super) fn resembles_value(self, name: &str) -> bool {
         find_word(self.values, name).is_some()
+            || self.values == CITIES && find_word(MANUAL_CITIES, name).is_some()
     }
 }
 
-fn nth_word(words: &[&str], index: u64) -> String {
+fn nth_word(words: &[&str], index: u64, separator: &str) -> String {
     let count = words.len() as u64;
     let word = words[(index % count) as usize];
-    if index < count { word.to_owned() } else { format!("{word}{}", index / count + 1) }
+    if index < count { word.to_owned() } else { format!("{word}{separator}{}", index / count + 1) }
 }
 
 /// Splits a name into the index of its word and its suffix.

@@ -8,7 +8,7 @@ use netsplit_parts::names::{format_key, format_value, is_name};
 use netsplit_parts::workload::Workload;
 use netsplit_sim::scene::{
     Board, Chip, Column, Counter, Fill, Flow, Group, Header, NodeLabel, Note, Row, Scene, SceneContext,
-    Table, Tone, time,
+    Table, Tone, Trend, time,
 };
 use netsplit_sim::small::Map;
 use netsplit_sim::text;
@@ -90,7 +90,10 @@ pub(crate) fn scene(
         scene.flows.extend(clients.iter().map(|(node, client)| Flow::new(*node as u32, client.server().0)));
     }
     scene.flows.extend(replicas.latest_repair());
-    scene.board = Some(Board::Versions(replicas.table(workload.map_or(0, |workload| workload.keys))));
+    let mut table = replicas.table(workload.map_or(0, |workload| workload.keys));
+    table.trend =
+        (!context.is_story && !table.columns.is_empty()).then(|| replicas.trend(table.columns.len()));
+    scene.board = Some(Board::Versions(table));
     scene.counters = replicas.counters();
     scene.legend = vec![
         Chip::new(text!("scene-anti-entropy-legend-highest")).hue(CURRENT_HUE).fill(Fill::Faded),
@@ -234,6 +237,18 @@ impl<'a> Replicas<'a> {
             table.rows.push(Row::new(Header::node(node), cells.collect()).note(note));
         }
         table
+    }
+
+    /// Returns the chart of stale copies, for a board with this many columns.
+    fn trend(&self, columns: usize) -> Trend {
+        let stale: usize = self.replicas.iter().map(|replica| self.stale_keys(replica)).sum();
+        let total = self.highest.len().max(columns) * self.replicas.len();
+        let header = Header::new(text!("scene-anti-entropy-trend")).note(text!(
+            "scene-anti-entropy-trend-value",
+            stale = stale,
+            total = total
+        ));
+        Trend::new(header, "stale_copies", total as f64)
     }
 
     fn cell(&self, node: u32, key: u64, is_detailed: bool) -> Vec<Chip> {

@@ -20,6 +20,8 @@ measures! {
         divergent_keys: gauge(),
         /// Client writes discarded on arrival because the stored timestamp was higher.
         discarded: gauge(),
+        /// The copies of all keys that lack their key's highest version.
+        stale_copies: gauge(),
     }
 }
 
@@ -28,9 +30,9 @@ const MAX_DRAWN_KEYS: usize = 9;
 
 /// A comparison of the replicas' copies of one key.
 struct KeyCopies {
-    first_version: Version,
-    all_equal: bool,
-    count: usize,
+    highest: Version,
+    /// The number of replicas that have that version.
+    current: usize,
 }
 
 /// Builds a replica's node view.
@@ -92,17 +94,16 @@ impl Overview for Replica {
         let mut keys: Map<u64, KeyCopies> = Map::new();
         for (_, server) in servers {
             for (key, item) in server.items.iter() {
-                let entry = keys.get_or_insert_with(*key, || KeyCopies {
-                    first_version: item.version,
-                    all_equal: true,
-                    count: 0,
-                });
-                entry.all_equal &= entry.first_version == item.version;
-                entry.count += 1;
+                let copies =
+                    keys.get_or_insert_with(*key, || KeyCopies { highest: item.version, current: 0 });
+                if item.version > copies.highest {
+                    *copies = KeyCopies { highest: item.version, current: 0 };
+                }
+                copies.current += usize::from(item.version == copies.highest);
             }
         }
-        let divergent_keys =
-            keys.values().filter(|copies| !copies.all_equal || copies.count < servers.len()).count();
+        let divergent_keys = keys.values().filter(|copies| copies.current < servers.len()).count();
+        let stale_copies: usize = keys.values().map(|copies| servers.len() - copies.current).sum();
         let discarded: u64 = servers.iter().map(|(_, server)| server.discarded).sum();
         let label = if divergent_keys == 0 {
             localized("phrase-all-agree", &[])
@@ -111,7 +112,12 @@ impl Overview for Replica {
         };
         ClusterView {
             bands: vec![("agreement", label, if divergent_keys == 0 { 3 } else { 2 })],
-            values: Measured { divergent_keys: divergent_keys as f64, discarded: discarded as f64 }.values(),
+            values: Measured {
+                divergent_keys: divergent_keys as f64,
+                discarded: discarded as f64,
+                stale_copies: stale_copies as f64,
+            }
+            .values(),
             ..ClusterView::default()
         }
     }

@@ -40,6 +40,14 @@ impl Column {
     pub fn span<'a>(&self, track: &'a Track) -> Option<&'a Span> {
         track.spans.iter().rfind(|span| self.overlaps(span))
     }
+
+    /// Returns the entries that a row has in this column, even if discarded ones are drawn over them.
+    pub fn held_span<'a>(&self, track: &'a Track) -> Option<&'a Span> {
+        track
+            .spans
+            .iter()
+            .rfind(|span| self.overlaps(span) && !matches!(span.fill, Fill::Missing | Fill::Lost))
+    }
 }
 
 /// The widths that single entries would like to have.

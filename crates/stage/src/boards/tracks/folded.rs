@@ -186,20 +186,39 @@ impl Log<'_> {
             };
             let spans = || track.spans.iter().filter(|span| column.overlaps(span));
             painter.focus(spans().any(|span| is_bright(painter, self.tracks, track, span)));
-            let ink = painter.cells(vec![area], painter.color(span.hue, span.tone), span.fill);
-            let (label, term) = match span.form {
-                SpanForm::Cells if column.count() > 1 && span.fill != Fill::Missing => {
-                    let words = Some(self.entry_count(painter, column))
-                        .filter(|it| SMALL_FONT.width(it) <= area.width - 4.0);
-                    (words.unwrap_or_else(|| format!("×{}", column.count())), painter.translate(&span.detail))
+            match column.held_span(track).filter(|_| span.fill == Fill::Lost) {
+                // The discarded entries are above those that have replaced them.
+                Some(replacement) if area.height >= LINE_HEIGHT * 2.0 => {
+                    let half = area.height / 2.0 + 1.0;
+                    self.draw_cell(painter, column, span, area.trim(0.0, 0.0, 0.0, half), true);
+                    self.draw_cell(painter, column, replacement, area.trim(0.0, half, 0.0, 0.0), false);
                 }
-                SpanForm::Cells => (painter.translate(&span.label), painter.translate(&span.detail)),
-                _ => (painter.translate(&span.label), String::new()),
-            };
-            write_cell(painter, area, span, ink, [&label, &term], column.is_pinned);
+                _ => self.draw_cell(painter, column, span, area, column.is_pinned),
+            }
             painter.taken.push(area);
             anchor_all(painter, &mut spans(), area);
         }
+    }
+
+    fn draw_cell(
+        &self,
+        painter: &mut Painter<'_>,
+        column: &Column,
+        span: &Span,
+        area: Rect,
+        is_pinned: bool,
+    ) {
+        let ink = painter.cells(vec![area], painter.color(span.hue, span.tone), span.fill);
+        let (label, term) = match span.form {
+            SpanForm::Cells if column.count() > 1 && span.fill != Fill::Missing => {
+                let words = Some(self.entry_count(painter, column))
+                    .filter(|it| SMALL_FONT.width(it) <= area.width - 4.0);
+                (words.unwrap_or_else(|| format!("×{}", column.count())), painter.translate(&span.detail))
+            }
+            SpanForm::Cells => (painter.translate(&span.label), painter.translate(&span.detail)),
+            _ => (painter.translate(&span.label), String::new()),
+        };
+        write_cell(painter, area, span, ink, [&label, &term], is_pinned);
     }
 
     fn draw_indices(&self, painter: &mut Painter<'_>, strip: Rect) {
@@ -228,9 +247,7 @@ impl Log<'_> {
 
     /// Counts the logs that have the most common entry of a column, and those that have another one.
     fn copies(&self, column: &Column) -> (usize, usize) {
-        let spans = self.tracks.rows.iter().filter_map(|track| column.span(track));
-        let held: Vec<&Span> =
-            spans.filter(|span| !matches!(span.fill, Fill::Missing | Fill::Lost)).collect();
+        let held: Vec<&Span> = self.tracks.rows.iter().filter_map(|track| column.held_span(track)).collect();
         // A snapshot does not have the color of each entry in it, but there is only one committed entry.
         let is_same =
             |a: &Span, b: &Span| is_committed(a) && is_committed(b) || (a.hue, a.tone) == (b.hue, b.tone);
@@ -280,8 +297,13 @@ impl Log<'_> {
         for (track, row) in &self.rows {
             let (beside, below) =
                 (point(self.x(u64::MAX) + 6.0, row.center().y), row.bottom() + LINE_HEIGHT / 2.0);
+            // A note is usually about the entries that the row has discarded, or else about its first uncommitted ones.
+            let lost = track.spans.iter().find(|span| span.fill == Fill::Lost);
+            let subject = lost.or_else(|| track.spans.iter().find(|span| !is_committed(span)));
+            let start = self.x(subject.map_or(u64::MAX, |span| span.from));
             let places = [
                 (beside, Align::Left),
+                (point(start + 4.0, below), Align::Left),
                 (point(self.x(u64::MAX) - 4.0, below), Align::Right),
                 (point(row.x + 4.0, below), Align::Left),
             ];

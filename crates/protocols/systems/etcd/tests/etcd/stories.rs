@@ -125,7 +125,9 @@ fn a_serializable_read_is_old_and_a_linearizable_one_waits() {
     let found = old.checks().consistency().expect("etcd speaks of it");
     assert_eq!(found.grade, Grade::NeverPromised, "{}", found.sentence);
     assert!(
-        found.sentence.contains("c1 read x = 1, although x = 2 had already taken effect"),
+        found
+            .sentence
+            .contains("c1 read x = 1, although the newer write x = 2 had already been acknowledged"),
         "{}",
         found.sentence
     );

@@ -50,7 +50,8 @@ fn a_session_expires_while_its_client_cannot_know() {
 fn a_lagging_server_answers_an_old_value_and_after_a_sync_it_does_not() {
     let experiment = run_to_end(&story("zookeeper-stale-read"));
     assert!(
-        verdict(&experiment).contains("c1 read x = 1, although x = 2 had already taken effect"),
+        verdict(&experiment)
+            .contains("c1 read x = 1, although the newer write x = 2 had already been acknowledged"),
         "{}",
         verdict(&experiment)
     );
@@ -62,7 +63,8 @@ fn a_lagging_server_answers_an_old_value_and_after_a_sync_it_does_not() {
 fn a_deposed_leader_answers_a_sync_but_commits_no_write() {
     let experiment = run_to_end(&story("zookeeper-sync-asleep"));
     assert!(
-        verdict(&experiment).contains("c1 read x = 1, although x = 2 had already taken effect"),
+        verdict(&experiment)
+            .contains("c1 read x = 1, although the newer write x = 2 had already been acknowledged"),
         "{}",
         verdict(&experiment)
     );
