@@ -15,12 +15,12 @@ const { lang } = document.documentElement;
 const words = new URL(`./words-${lang}.txt?v=__VERSION__`, import.meta.url);
 
 // A split build also has excerpts of those words. Each line of `index` is an excerpt's name and the ids of its scenarios,
-// and `home` is the home page's scenario. A saved file and the offline cache have only the whole bundle.
+// each of which is an excerpt too. `home` is the home page's scenario. A saved file and the offline cache have only the whole bundle.
 const isOneFile = 'onefile' in document.documentElement.dataset;
 const canCache = isSecureContext && origin !== 'null' && !isOneFile;
 const excerpts = isOneFile || (canCache && navigator.serviceWorker?.controller) ? null : __EXCERPTS__;
 const rows = excerpts?.index.split('\n').map((line) => line.split(' ')) ?? [];
-const excerptUrl = (name) => rows.some(([other]) => other === name) && new URL(`words/${lang}/${name}.txt${words.search}`, words);
+const excerptUrl = (name) => rows.some((row) => row.includes(name)) && new URL(`words/${lang}/${name}.txt${words.search}`, words);
 globalThis.netsplitExcerpts = excerpts && { index: excerpts.index, url: excerptUrl, bundle: words };
 
 // They are read while the program is on its way.
@@ -33,7 +33,7 @@ globalThis.netsplitWordBytes.catch(() => {});
 // The parts that this address will probably need. They download beside the main module, instead of after it.
 const isHome = 'first' in document.documentElement.dataset;
 const scenario = isHome ? excerpts?.home : /[?#&]scenario=([\w-]+)/.exec(location.href)?.[1];
-const likelyParts = [rows.find((row) => row.includes(scenario, 1))?.[0], !isHome && 'viewer'].filter(Boolean);
+const likelyParts = [scenario, rows.find((row) => row.includes(scenario, 1))?.[0].replace('_stories', ''), !isHome && 'viewer'].filter(Boolean);
 
 // What only the pages of their own need: the small pictures of the gallery, and the glossary.
 const cards = new URL('./cards.svg?v=__VERSION__', import.meta.url);

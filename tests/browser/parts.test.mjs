@@ -122,10 +122,10 @@ test('an embedded story fetches only its own code and texts, until the reader do
   await page.locator('.board-text').waitFor({ state: 'attached' });
   await page.waitForTimeout(500);
   assert.deepEqual(took(pieces), ['bg', 'board_dataflow', 'board_tracks', 'search', 'viewer']);
-  assert.deepEqual(took(texts), ['words/de/main', 'words/de/search', 'words/de/speech', 'words/de/viewer']);
+  assert.deepEqual(took(texts), ['words/de/main', 'words/de/search', 'words/de/search-failover', 'words/de/speech', 'words/de/viewer']);
   await page.locator('.top [aria-expanded]').last().click();
   await page.locator('.tool-row').waitFor();
-  assert.deepEqual(tookBesidesNarration(pieces), ['compare', 'declarations', 'panels', 'twins', 'workbench']);
+  assert.deepEqual(tookBesidesNarration(pieces), ['compare', 'declarations', 'panels', 'twins', 'validator', 'workbench']);
   errors.none();
 });
 

@@ -58,6 +58,7 @@ pub fn run() {
         return thread::serve(app::registry::RUNNERS);
     }
     browser::install_panic_hook();
+    netsplit_lab::scenario::validate::skip_checks_until(|| parts::is_loaded(part::VALIDATOR));
     browser::discard_saved_run_on_navigation();
     browser::fetch_locale(|bundle| {
         // `web/boot.js` reports a failed download.

@@ -4,6 +4,10 @@
 
 /// Plays a run anywhere but on the home page.
 pub const VIEWER: &str = "viewer";
+/// Checks a document, which the gallery's stories do not need.
+pub const VALIDATOR: &str = "validator";
+/// Ends the name of the excerpt with all stories of a system. Each story also has an excerpt of its own.
+pub const STORIES_SUFFIX: &str = "_stories";
 /// Shows two runs side by side.
 pub const COMPARE: &str = "compare";
 /// The style sheet that includes the later screens. This part has no code.
@@ -39,6 +43,8 @@ pub const SHEETS: &str = "sheets";
 pub const FINDER: &str = "finder";
 /// A story's questions, and SCORM packages.
 pub const QUIZ: &str = "quiz";
+/// Generates, shows and grades practice problems.
+pub const PRACTICE: &str = "practice";
 /// The story editor.
 pub const STORY_EDITOR: &str = "story_editor";
 /// The checkers of transactions, locks and other objects that are not registers.
@@ -92,6 +98,7 @@ pub const BOARD_SPACE_TIME: &str = "board_space_time";
 pub const BOARD_TARGETS: &str = "board_targets";
 pub const BOARD_LANES: &str = "board_lanes";
 pub const BOARD_TRACKS: &str = "board_tracks";
+pub const BOARD_FOLDED: &str = "board_folded";
 pub const BOARD_TABLE: &str = "board_table";
 pub const BOARD_KEY: &str = "board_key";
 pub const BOARD_TREND: &str = "board_trend";

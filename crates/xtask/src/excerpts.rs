@@ -1,14 +1,14 @@
 //! Cuts each language bundle into *excerpts*, so that a part of the page arrives with its own texts.
 //!
-//! An excerpt, `words/CODE/PART.txt`, has the messages and stories from its part's files, and any other message that
-//! the part's code names. Each lesson has an excerpt of its own. A message whose id is computed must be in a file of
+//! An excerpt, `words/CODE/PART.txt`, has the messages from its part's files, and any other message that the part's
+//! code names. Each story and lesson has an excerpt of its own, and so have all stories of a system together. A message whose id is computed must be in a file of
 //! the part that shows it, or of a base. The browser tests fail if the page looks up one that has not arrived.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use netsplit_on_demand::part::{CATALOG, NARRATION, NARRATION_SUFFIX};
+use netsplit_on_demand::part::{CATALOG, NARRATION, NARRATION_SUFFIX, STORIES_SUFFIX};
 use netsplit_words::Language;
 use serde_json::json;
 
@@ -50,7 +50,9 @@ pub fn write(out_dir: &Path, languages: &Languages, mentioned_ids: &MentionedIds
     let line = |(name, excerpt): (&String, &Excerpt)| {
         excerpt.documents.iter().fold(name.clone(), |line, id| line + " " + id)
     };
-    let lines: Vec<String> = excerpts.iter().map(line).collect();
+    // A story is already in its system's line.
+    let is_story = |id: &String| excerpts.iter().any(|(name, it)| name != id && it.documents.contains(id));
+    let lines: Vec<String> = excerpts.iter().filter(|(name, _)| !is_story(name)).map(line).collect();
     Ok(Excerpts {
         hash,
         json: json!({ "index": lines.join("\n"), "home": gallery::default_scenario_id()? }).to_string(),
@@ -87,15 +89,18 @@ fn plan(mentioned_ids: &MentionedIds) -> Result<BTreeMap<String, Excerpt>> {
     for (part, ids) in mentioned_ids {
         add(part, &(ids & &all_ids));
     }
+    let parts = Parts::load()?;
     for file in netsplit_words::gallery::files(&root())? {
-        excerpts
-            .entry(system_of(&file).unwrap_or_else(|| stem(&file)))
-            .or_default()
-            .documents
-            .insert(stem(&file));
+        let id = stem(&file);
+        if parts.bases.contains_key(&id) {
+            return Err(format!("the scenario `{id}` has the name of a part of the page"));
+        }
+        for name in system_of(&file).map(|system| system + STORIES_SUFFIX).into_iter().chain([id.clone()]) {
+            excerpts.entry(name).or_default().documents.insert(id.clone());
+        }
     }
 
-    let (parts, complete) = (Parts::load()?, excerpts.clone());
+    let complete = excerpts.clone();
     for (name, excerpt) in excerpts.iter_mut().filter(|(name, _)| *name != MAIN) {
         for base in parts.all_bases(name).into_iter().chain([MAIN]).filter_map(|base| complete.get(base)) {
             excerpt.messages.retain(|id| !base.messages.contains(id));
@@ -145,7 +150,7 @@ mod tests {
             Vec::from_iter(texts.iter().filter(|(_, text)| text.contains(line)).map(|(name, _)| *name))
         };
         assert_eq!(holders("\nbully-jobs\0"), ["bully", CATALOG, "ring"]);
-        assert_eq!(holders("\nbully-election\t"), ["bully"]);
+        assert_eq!(holders("\nbully-election\t"), ["bully-election", "bully_stories"]);
         assert_eq!(holders("\nlesson-cap\t"), ["lesson-cap"]);
         assert_eq!(holders("\nfault-crash.help\0"), [MAIN]);
     }

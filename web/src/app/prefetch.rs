@@ -11,7 +11,7 @@ use crate::session::context::Context;
 use crate::session::intent::Intent;
 use crate::session::intent::mode::Mode;
 use crate::session::loading::parts::{self, PREFETCH_DELAY_MS};
-use crate::session::loading::words::part_of_document;
+use crate::session::loading::words::parts_of_document;
 use crate::session::navigation::welcome_scenarios;
 use crate::site::welcome::directory::load_directory;
 use crate::ui::browser;
@@ -37,9 +37,7 @@ pub fn start_prefetch(cx: &Context) {
     let mut queue = vec![part::WORKBENCH, part::LIBRARY, part::PAGES];
     match mode {
         _ if mode == Mode::Embed || browser::iframe::is_framed() => return,
-        Mode::Welcome => {
-            queue.extend(welcome_scenarios::entries().filter_map(|(_, id)| part_of_document(id)))
-        }
+        Mode::Welcome => queue.extend(welcome_scenarios::entries().flat_map(|(_, id)| parts_of_document(id))),
         _ => queue.push(part::FINDER),
     }
     Timeout::new(PREFETCH_DELAY_MS, || prefetch_next(queue.into_iter(), dispatch)).forget();

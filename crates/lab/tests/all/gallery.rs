@@ -208,3 +208,18 @@ fn stories_that_build_on_each_other_start_with_their_introduction() {
         assert!(later.all(|entry| entry.algorithm != system), "{system}'s stories are not consecutive");
     }
 }
+
+/// The page opens the gallery's stories before it has downloaded the validator's checks.
+#[test]
+fn the_checks_leave_every_story_as_it_is() {
+    use netsplit_lab::scenario::{json, read, to_value, validate};
+    let catalog = netsplit_lab::catalog::declarations::catalog();
+    validate::skip_checks_until(|| false);
+    for entry in netsplit_lab::gallery() {
+        let checked = read(entry.json, catalog).expect("a valid story");
+        for document in [json::parse(entry.json).expect("JSON"), to_value(&checked)] {
+            assert!(validate(document, catalog).is_ok_and(|story| story == checked), "{}", entry.id);
+        }
+    }
+    assert!(read(r#"{"version": 1, "system": "raft", "duration": "0s"}"#, catalog).is_err());
+}

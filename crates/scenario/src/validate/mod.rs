@@ -44,11 +44,28 @@ pub(crate) use format::{distinct, field_path};
 pub(crate) use shorthand::{PER_NODE_PARAM, find_preset};
 pub(crate) use suggest::unknown_name;
 
+use std::cell::Cell;
+
+use netsplit_on_demand::{on_demand, part};
+
 use crate::catalogue::Catalogue;
 use crate::{Scenario, from_value, json, limits, migrate};
 use serde_json::Value;
 
 pub use crate::compat::validate::*;
+
+thread_local! {
+    static HAS_CHECKS: Cell<fn() -> bool> = const { Cell::new(|| true) };
+}
+
+/// Makes [`validate`] skip its third stage for as long as `has_checks` returns false. [`read`] never skips it.
+///
+/// This is for the page, which downloads the checks before it lets anybody change a scenario. Until then, it validates only
+/// the gallery's stories, which pass that stage unchanged.
+#[doc(hidden)]
+pub fn skip_checks_until(has_checks: fn() -> bool) {
+    HAS_CHECKS.set(has_checks);
+}
 
 /// Parses and validates a scenario. The text may contain comments and trailing commas.
 ///
@@ -62,9 +79,9 @@ pub fn read(text: &str, catalogue: &Catalogue) -> Result<Scenario, Problems> {
     }
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     match json::parse(text) {
-        Ok(value) => validate(value, catalogue),
+        Ok(value) => run_stages(value, catalogue, true),
         Err(error) if json::is_too_deep(&error) => Err(Problems::one(too_deep())),
-        Err(error) => Err(Problems::one(syntax::problem(text, &error))),
+        Err(error) => Err(Problems::one(on_demand!(part::VALIDATOR, syntax::problem(text, &error)))),
     }
 }
 
@@ -72,7 +89,11 @@ pub fn read(text: &str, catalogue: &Catalogue) -> Result<Scenario, Problems> {
 ///
 /// # Errors
 /// Returns every problem in the document.
-pub fn validate(mut document: Value, catalogue: &Catalogue) -> Result<Scenario, Problems> {
+pub fn validate(document: Value, catalogue: &Catalogue) -> Result<Scenario, Problems> {
+    run_stages(document, catalogue, HAS_CHECKS.get()())
+}
+
+fn run_stages(mut document: Value, catalogue: &Catalogue, checks: bool) -> Result<Scenario, Problems> {
     if !depth_within(&document, limits::DEPTH) {
         return Err(Problems::one(too_deep()));
     }
@@ -85,9 +106,11 @@ pub fn validate(mut document: Value, catalogue: &Catalogue) -> Result<Scenario, 
     let mut document = migrate::migrate(document).map_err(Problems::one)?;
     let mut validator = validator::Validator::new(catalogue);
     validator.expand_shorthands(&mut document);
-    validator.check_document(&mut document);
+    if checks {
+        on_demand!(part::VALIDATOR, validator.check_document(&mut document));
+    }
     if !validator.problems.is_empty() {
-        follow_on::remove(&mut validator.problems);
+        on_demand!(part::VALIDATOR, follow_on::remove(&mut validator.problems));
         return Err(validator.problems);
     }
     // Deserialization only fails here if the validator missed something.

@@ -62,7 +62,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
         _ => return Remarks::default(),
     };
     if let Some(folding) = &tracks.folding {
-        return folded::draw(painter, tracks, folding, area);
+        return on_demand!(part::BOARD_FOLDED, folded::draw(painter, tracks, folding, area));
     }
     if matches!(board, Board::Ring(_)) {
         area = ring::draw(painter, tracks, area);

@@ -20,6 +20,7 @@ const BOARD_PARTS: &[(&str, &[&str])] = &[
     (BOARD_TREND, &["Trend::new"]),
     (BOARD_LANES, &["board.lanes ="]),
     (BOARD_TRACKS, &["Board::Logs", "Board::KeySpace", "Board::Ring", "Board::Clocks"]),
+    (BOARD_FOLDED, &["Folding::new", ".log_board("]),
     (BOARD_TABLE, &["Board::Placement", "Board::Versions", "Board::Views"]),
     (BOARD_TRANSACTIONS, &["Board::Transactions"]),
     (BOARD_QUEUE, &["Board::Queue"]),

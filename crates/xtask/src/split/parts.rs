@@ -18,12 +18,13 @@ pub const SYSTEMS_FOLDER: &str = "crates/protocols/systems";
 /// A *base* always loads with the part, which therefore leaves out whatever the base has.
 const FEATURES: &[(&str, &[&str], &[&str])] = &[
     (VIEWER, &[], &["view", "status", "outcomes"]),
+    (VALIDATOR, &[], &["problems"]),
     (COMPARE, &[VIEWER], &["compare"]),
     (STYLES, &[], &[]),
     (TWINS, &[VIEWER], &["twins"]),
     (SPEECH, &[], &["speech"]),
     (NARRATION, &[VIEWER], &["narration"]),
-    (WORKBENCH, &[COMPARE, STYLES], &["advice", "files", "lesson", "panels", "results", "work"]),
+    (WORKBENCH, &[COMPARE, STYLES, VALIDATOR], &["advice", "files", "lesson", "panels", "results", "work"]),
     (PANELS, &[WORKBENCH, NARRATION], &[]),
     (DECLARATIONS, &[], &[]),
     (CATALOG, &[DECLARATIONS], &[]),
@@ -43,8 +44,9 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     // These boards have messages of their own.
     (BOARD_SPACE_TIME, &[], &["space-time-board"]),
     (BOARD_KEY, &[], &["key-board"]),
+    (BOARD_FOLDED, &[BOARD_TRACKS], &[]),
     (BOARD_TRANSACTIONS, &[], &["transactions-board"]),
-    (DESIGN, &[VIEWER, DECLARATIONS], &["design"]),
+    (DESIGN, &[VIEWER, DECLARATIONS, VALIDATOR], &["design"]),
     (BUILD, &[DESIGN, STYLES], &["build", "trace"]),
     (DESIGN_EDITOR, &[BUILD, WORKBENCH, CATALOG], &["inspector"]),
     (TRACE_IMPORT, &[DESIGN, CATALOG], &["import"]),
@@ -151,7 +153,7 @@ mod tests {
         for (file, parts) in [
             ("web/onefile.js", &in_saved_page[..]),
             ("web/parts.js", &[LIBRARY, STYLES]),
-            ("web/boot.js", &[VIEWER]),
+            ("web/boot.js", &[VIEWER, STORIES_SUFFIX]),
             ("crates/protocols/src/systems.rs", &[DECLARATIONS]),
         ] {
             let source = std::fs::read_to_string(root().join(file)).unwrap();

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::view::section_title;
 use crate::session::intent::Intent;
-use crate::session::loading::words::part_of_document;
+use crate::session::loading::words::parts_of_document;
 use crate::session::run::model::Run;
 use crate::session::simulation::narration::has_guided_steps;
 use crate::ui::widgets::dom::{El, el};
@@ -38,7 +38,8 @@ pub fn view(run: &Run) -> Option<El> {
 /// Renders a link to the tutorial for the current pattern, unless there is none or a tutorial is already open.
 pub fn tutorial_link(run: &Run, dispatch: &Callback<Intent>) -> Option<El> {
     let (_, id) = TUTORIALS.iter().find(|(pattern, _)| *pattern == run.scenario.system.pattern)?;
-    if has_guided_steps(&run.scenario) || part_of_document(id).or_else(|| gallery::document(id)).is_none() {
+    if has_guided_steps(&run.scenario) || parts_of_document(id).is_empty() && gallery::document(id).is_none()
+    {
         return None;
     }
     let link =

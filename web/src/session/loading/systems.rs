@@ -10,7 +10,7 @@ use netsplit_on_demand::part;
 
 use super::design::{member_systems, mentions_design, parts_for_systems};
 use super::parts;
-use super::words::part_of_document;
+use super::words::{parts_of_document, stories_of};
 
 /// The parts that a monitored run needs: PromQL, the Prometheus server and the dashboard.
 pub const MONITORING_PARTS: [&str; 2] = [part::PROMETHEUS, part::DASHBOARD];
@@ -32,6 +32,18 @@ pub(crate) fn needs_screen(scenario: &Scenario, part: &str) -> bool {
 
 /// Returns the missing parts that it takes to validate and translate a document, judging by its text.
 pub fn awaited_by_document(text: &str) -> Vec<&'static str> {
+    let mut required = for_document(text, parts::is_loaded(part::CATALOG));
+    // A changed story that has lost its id is recognized by its title.
+    if text.contains("\"title\"") && !text.contains("\"story\"") {
+        let systems = required.iter().map(|part| if *part == part::BUILD { part::DESIGN } else { part });
+        required.extend(systems.filter_map(stories_of).collect::<Vec<_>>());
+    }
+    required.push(part::VALIDATOR);
+    parts::missing(&required)
+}
+
+/// Like [`awaited_by_document`], for one of the gallery's stories.
+pub fn awaited_by_story(text: &str) -> Vec<&'static str> {
     parts::missing(&for_document(text, parts::is_loaded(part::CATALOG)))
 }
 
@@ -50,7 +62,7 @@ fn for_document(text: &str, has_catalog: bool) -> Vec<&'static str> {
         [Some(system)] if !has_catalog => vec![system],
         _ => vec![part::CATALOG],
     };
-    required.extend(string_fields(text, "\"story\"").filter_map(part_of_document));
+    required.extend(string_fields(text, "\"story\"").flat_map(parts_of_document));
     required.extend(string_fields(text, "\"kind\"").any(|kind| kind == BYZANTINE).then_some(part::TWINS));
     required
 }

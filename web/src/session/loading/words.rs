@@ -4,6 +4,7 @@ use std::sync::OnceLock;
 
 use js_sys::Reflect;
 use netsplit_lab::i18n::bundle;
+use netsplit_on_demand::part::STORIES_SUFFIX;
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
@@ -31,12 +32,20 @@ pub fn uses_excerpts() -> bool {
     !index().is_empty()
 }
 
-/// Returns the part whose excerpt has a gallery scenario or a lesson.
-pub fn part_of_document(id: &str) -> Option<&'static str> {
-    index().lines().find_map(|line| {
-        let (part, ids) = line.split_once(' ')?;
-        ids.split(' ').any(|other| other == id).then_some(part)
-    })
+/// Returns the excerpt with a gallery scenario or a lesson, and the part of the scenario's system.
+pub fn parts_of_document(id: &str) -> Vec<&'static str> {
+    let in_line = |line: &'static str| {
+        let (name, ids) = line.split_once(' ')?;
+        let excerpt = ids.split(' ').find(|other| *other == id)?;
+        Some([excerpt].into_iter().chain(name.strip_suffix(STORIES_SUFFIX)).collect())
+    };
+    index().lines().find_map(in_line).unwrap_or_default()
+}
+
+/// Returns the excerpt with all stories of a system.
+pub fn stories_of(system: &str) -> Option<&'static str> {
+    let mut names = index().lines().filter_map(|line| line.split(' ').next());
+    names.find(|name| name.strip_suffix(STORIES_SUFFIX) == Some(system))
 }
 
 /// Returns the index that `web/boot.js` describes.

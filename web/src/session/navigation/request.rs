@@ -5,7 +5,7 @@ use netsplit_lab::i18n::text::{self, translate, translate_count};
 use netsplit_lab::scenario::link::extract_json;
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
 use netsplit_lab::scenario::{
-    BrokenLink, BrokenLinkKind, Decoded, Problem, Problems, Scenario, decode, read,
+    BrokenLink, BrokenLinkKind, Decoded, Problem, Problems, Scenario, decode, json, read, validate,
 };
 use netsplit_lab::{gallery, workbench_scenario};
 use netsplit_on_demand::{on_demand, part};
@@ -18,8 +18,8 @@ use super::result_link::attach_result;
 use crate::session::intent::files::{BadLink, LinkProblem};
 use crate::session::intent::route::has_fragment;
 use crate::session::loading::parts;
-use crate::session::loading::systems::{awaited_by_document, for_scenario};
-use crate::session::loading::words::{part_of_document, uses_excerpts};
+use crate::session::loading::systems::{awaited_by_document, awaited_by_story, for_scenario};
+use crate::session::loading::words::{parts_of_document, uses_excerpts};
 
 /// The pattern and the algorithm of [`fallback_scenario`].
 pub const FALLBACK_SYSTEM: (&str, &str) = ("leader_election", "raft");
@@ -99,7 +99,7 @@ fn decode_link(text: &str) -> OpenRequest {
 /// Looks up a gallery scenario by id.
 pub fn from_gallery(id: &str) -> OpenRequest {
     let Some(document) = gallery::document(id) else {
-        if let Some(request) = awaiting(parts::missing(part_of_document(id).as_slice())) {
+        if let Some(request) = awaiting(parts::missing(&parts_of_document(id))) {
             return request;
         }
         return OpenRequest::Invalid(BadLink {
@@ -113,12 +113,20 @@ pub fn from_gallery(id: &str) -> OpenRequest {
             requested_by_name: true,
         });
     };
-    let mut request = from_json(document, id);
+    let mut request = if gallery::is_lesson(id) { from_json(document, id) } else { from_story(document, id) };
     if let OpenRequest::Scenario(scenario) = &mut request {
         // `story` records which gallery scenario this is, so that a shared link can be localized.
         scenario.view.story = Some(id.to_owned());
     }
     request
+}
+
+/// Like [`from_json`], for one of the gallery's stories. These are known to be valid, so they open without the validator.
+fn from_story(text: &str, id: &str) -> OpenRequest {
+    awaiting(awaited_by_story(text)).unwrap_or_else(|| {
+        let story = json::parse(text).ok().and_then(|document| validate(document, catalog()).ok());
+        story.map_or_else(|| from_json(text, id), |story| OpenRequest::Scenario(Box::new(story)))
+    })
 }
 
 /// Parses a scenario file. `name` identifies it in error messages.

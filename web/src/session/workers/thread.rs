@@ -9,6 +9,7 @@
 //! Steps 2 and 3 repeat until the page terminates the worker. An error starts with [`FAILED`].
 
 use netsplit_lab::i18n::bundle;
+use netsplit_on_demand::part;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
@@ -52,7 +53,7 @@ pub fn serve(kinds: &[RunnerKind]) {
     // The build starts the program without a runner, to draw the gallery's thumbnails.
     let Some(setup) = global("netsplitRunner") else { return };
     let Some(setup) = RunnerSetup::from_text(setup.leak(), kinds) else { return send(FAILED) };
-    parts::load_all(&setup.required_parts(), move |is_loaded| {
+    parts::load_all(&[setup.required_parts(), vec![part::VALIDATOR]].concat(), move |is_loaded| {
         let Some(mut runner) = is_loaded.then(|| setup.new_runner()).flatten() else { return send(FAILED) };
         let on_message: Closure<dyn FnMut(MessageEvent)> = Closure::new(move |event: MessageEvent| {
             if !runner.begin(&event.data().as_string().unwrap_or_default()) {
