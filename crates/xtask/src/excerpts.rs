@@ -89,18 +89,15 @@ fn plan(mentioned_ids: &MentionedIds) -> Result<BTreeMap<String, Excerpt>> {
     for (part, ids) in mentioned_ids {
         add(part, &(ids & &all_ids));
     }
-    let parts = Parts::load()?;
     for file in netsplit_words::gallery::files(&root())? {
         let id = stem(&file);
-        if parts.bases.contains_key(&id) {
-            return Err(format!("the scenario `{id}` has the name of a part of the page"));
-        }
+        // A story that has the name of a part shares that part's excerpt.
         for name in system_of(&file).map(|system| system + STORIES_SUFFIX).into_iter().chain([id.clone()]) {
             excerpts.entry(name).or_default().documents.insert(id.clone());
         }
     }
 
-    let complete = excerpts.clone();
+    let (parts, complete) = (Parts::load()?, excerpts.clone());
     for (name, excerpt) in excerpts.iter_mut().filter(|(name, _)| *name != MAIN) {
         for base in parts.all_bases(name).into_iter().chain([MAIN]).filter_map(|base| complete.get(base)) {
             excerpt.messages.retain(|id| !base.messages.contains(id));

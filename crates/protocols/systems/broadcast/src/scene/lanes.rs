@@ -77,5 +77,7 @@ fn order_note(lane: usize, burst: &Burst, context: &SceneContext<'_>) -> Option<
     }
     let reference = (0..lane).find(|other| skipped_at(*other).is_none() && context.is_up(*other as u32))?;
     let text = text!("scene-broadcast-differs", node = context.name(reference as u32));
-    burst.orders_differ(lane, reference).then(|| Note::new(text, Tone::Warning))
+    // Only total order forbids this, and it reports the violation itself.
+    let tone = if context.is_story { Tone::Warning } else { Tone::Normal };
+    burst.orders_differ(lane, reference).then(|| Note::new(text, tone))
 }
