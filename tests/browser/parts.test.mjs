@@ -73,8 +73,8 @@ test('the home page plays with its own system alone, and then prefetches the nex
 test('another system and a sheet fetch their parts, each once', async () => {
   const { page, pieces, errors } = await open('');
   await moves(page);
-  assert.deepEqual(tookBesidesNarration(pieces), ['bg', 'board_tracks', 'compare', 'raft', 'viewer', 'workbench']);
-  for (const [system, ...parts] of [['ring', 'board_table', 'declarations', 'panels', 'ring', 'twins'], ['single_leader', 'single_leader'], ['ring'], ['raft']]) {
+  assert.deepEqual(tookBesidesNarration(pieces), ['bg', 'board_folded', 'board_tracks', 'compare', 'raft', 'viewer', 'workbench']);
+  for (const [system, ...parts] of [['ring', 'board_table', 'declarations', 'panels', 'ring', 'twins', 'validator'], ['single_leader', 'single_leader'], ['ring'], ['raft']]) {
     await switchTo(page, system);
     await moves(page);
     assert.deepEqual(tookBesidesNarration(pieces), parts, system);

@@ -183,6 +183,8 @@ pub fn localize(scenario: &mut Scenario) {
         return;
     }
     netsplit_scenario::story::translate_presentation(scenario, &translated);
+    // The captions name the keys as the picture should show them.
+    scenario.set_readable_names(translated.has_readable_names());
     scenario.title = translated.title;
     scenario.notes = translated.notes;
     scenario.moments = translated.moments;

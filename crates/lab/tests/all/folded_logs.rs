@@ -79,3 +79,13 @@ fn the_block_hides_neither_conflicting_nor_dropped_entries() {
         assert!(text.contains("36 writes all from epoch 1"), "{text}");
     }
 }
+
+#[test]
+fn an_entry_that_replaces_another_is_shown_and_counted() {
+    let document =
+        serde_json::from_str(netsplit_lab::gallery::document("figure-8").expect("a story")).expect("JSON");
+    let mut run = documents::open(&document);
+    run.seek(3355 * SECOND / 1000);
+    let text = board_of_size(&run.stage_snapshot(&run.frame(), None, &["write-x".to_owned()]), 560.0, 430.0);
+    assert!(text.contains("3 vs. 2") && text.matches("term 2").count() == 3, "{text}");
+}

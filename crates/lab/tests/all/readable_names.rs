@@ -211,3 +211,14 @@ fn the_choice_survives_links_and_comparisons() {
     let pair = Pair::open(&scenario).expect("a valid comparison");
     assert!(pair.a.document().has_readable_names() && pair.b.document().has_readable_names());
 }
+
+#[test]
+fn an_old_link_to_a_story_gets_the_names_that_its_captions_use() {
+    let mut story = validate(
+        &serde_json::from_str(netsplit_lab::gallery::document("fast-clock").expect("a story")).expect("JSON"),
+    );
+    story.view.story = Some("fast-clock".to_owned());
+    story.set_readable_names(false);
+    netsplit_lab::gallery::localize(&mut story);
+    assert!(story.has_readable_names());
+}

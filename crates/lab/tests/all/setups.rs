@@ -175,3 +175,16 @@ fn a_hashing_balancer_shows_which_clients_moved() {
         );
     }
 }
+
+#[test]
+fn anti_entropy_charts_its_stale_copies_and_knows_each_replicas_clients() {
+    let partition = json!({"at": "6s", "for": "8s", "kind": "partition", "groups": [["n1", "c1"]]});
+    let mut run = with_fault(&workbench("anti_entropy_lww"), partition);
+    let scene = scene_at(&mut run, 19 * SECOND);
+    let trend = table(&scene).trend.as_ref().expect("a chart");
+    let stale_at = |time: Nanos| trend.samples.iter().find(|(at, _)| *at >= time).expect("a sample").1;
+    assert!(stale_at(13 * SECOND) > stale_at(18 * SECOND), "{:?}", trend.samples);
+    assert_eq!(trend.faults, [(6 * SECOND, 14 * SECOND, "Partition".to_owned())]);
+    assert_eq!(run.clients_pinned_to("n1"), ["c1"]);
+    assert!(open_scenario(&workbench("raft")).clients_pinned_to("n1").is_empty());
+}

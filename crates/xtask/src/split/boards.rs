@@ -17,7 +17,7 @@ const BOARD_PARTS: &[(&str, &[&str])] = &[
     (BOARD_SPACE_TIME, &["SpaceTime::new"]),
     (BOARD_TARGETS, &["SpaceTime::new", "context.selected", "FollowedKey::choose"]),
     (BOARD_KEY, &["FollowedKey::choose"]),
-    (BOARD_TREND, &["Trend::new"]),
+    (BOARD_TREND, &["table.trend ="]),
     (BOARD_LANES, &["board.lanes ="]),
     (BOARD_TRACKS, &["Board::Logs", "Board::KeySpace", "Board::Ring", "Board::Clocks"]),
     (BOARD_FOLDED, &["Folding::new", ".log_board("]),

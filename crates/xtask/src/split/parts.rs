@@ -24,10 +24,11 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     (TWINS, &[VIEWER], &["twins"]),
     (SPEECH, &[], &["speech"]),
     (NARRATION, &[VIEWER], &["narration"]),
-    (WORKBENCH, &[COMPARE, STYLES, VALIDATOR], &["advice", "files", "lesson", "panels", "results", "work"]),
+    (WORKBENCH, &[COMPARE, STYLES], &["advice", "files", "lesson", "panels", "results", "work"]),
     (PANELS, &[WORKBENCH, NARRATION], &[]),
     (DECLARATIONS, &[], &[]),
-    (CATALOG, &[DECLARATIONS], &[]),
+    // Any change to a run waits for the catalog, and from then on every scenario has to be checked.
+    (CATALOG, &[DECLARATIONS, VALIDATOR], &[]),
     (LIBRARY, &[], &["offline"]),
     (PAGES, &[PANELS, TWINS, LIBRARY, CATALOG], &["lookup", "plan", "topics", "work-page"]),
     (REFERENCE, &[PAGES], &[]),

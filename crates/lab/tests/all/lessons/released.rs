@@ -7,7 +7,8 @@ use netsplit_lab::{gallery, link, owned_catalog};
 use super::lessons;
 
 /// Links and saved progress name a lesson by its id, and challenges name it by its number. Saved attempts and result
-/// links hold its rules hash, and a link with a copy of the lesson is recognized by its content hash.
+/// links hold its rules hash, and a link with a copy of the lesson is recognized by its content hash. Such a link gets the
+/// current texts first, so rewording a task may change that last hash.
 #[test]
 fn released_lessons_keep_their_ids_numbers_and_hashes() {
     let mut current = Vec::new();
