@@ -47,7 +47,7 @@ const wait = async (page, keys, span) => {
 
 /** Goes to the end of the run, or as far as the goal lets it; nowhere where that is reached. */
 const end = async (page) => {
-  const settled = page.locator('.tracker').getByText(/reached at/).or(page.getByText('this part of the goal is not met')).first();
+  const settled = page.locator('.tracker').getByText(/reached at/).or(page.getByText('your goal is not met')).first();
   for (let tries = 0; tries < 12 && !await settled.count(); tries++) {
     await page.locator('.time svg[role=slider]').first().press('End');
     await settled.waitFor({ timeout: 5_000 }).catch(() => undefined);
@@ -172,7 +172,7 @@ const play = async (lesson, keys) => {
     const wrong = question && await answer(panel, press, question, false);
     if (goal?.solution) {
       await end(page);
-      await panel.getByText('this part of the goal is not met').waitFor({ timeout: 60_000 });
+      await panel.getByText('your goal is not met').waitFor({ timeout: 60_000 });
       const over = await time(page);
       await press(panel.getByRole('button', { name: 'Restart step' }));
       await page.waitForFunction((over) => Number(document.querySelector('[data-time]').dataset.time) < over, over);

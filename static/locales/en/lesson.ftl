@@ -16,8 +16,8 @@ lesson-too-many = You injected { $count ->
     [one] only one
    *[other] only { $most }
 }. Restart the step to try again.
-lesson-over = The run has ended, and this part of the goal is not met: { $conditions }. Restart the step to try again.
-lesson-over-without-fault = The run has ended without a fault from you, and this part of the goal is not met: { $conditions }. Restart the step, and inject a fault before you play.
+lesson-over = The run has ended, and your goal is not met. Still missing: “{ $conditions }”. Restart the step to try again.
+lesson-over-without-fault = The run has ended without a fault from you, and your goal is not met. Still missing: “{ $conditions }”. Restart the step, and inject a fault before you play.
 lesson-in-this-step = { $condition } in this step
 lesson-value-achieved = { $condition } (this run: { $value })
 lesson-new-run = New run: this step starts over at { $time }.

@@ -193,9 +193,9 @@ fn draw_tray(painter: &mut Painter<'_>, placed: &PlacedTray<'_>, pitch: f64, per
     };
     painter.fitted(align.position(area), align, area.width, NOTE_FONT, color, &note);
     // A callout may use the empty part of a tall tray.
-    painter.taken.extend(if frame.height < TALL_TRAY_HEIGHT { Some(frame) } else { filled });
-    painter.anchor(
-        &tray.header.id,
-        filled.map_or(frame, |filled| Rect { width: filled.right() - frame.x, ..frame }),
-    );
+    let is_tall = frame.height >= TALL_TRAY_HEIGHT;
+    painter.taken.extend(if is_tall { filled } else { Some(frame) });
+    let contents =
+        |filled: Rect| if is_tall { filled } else { Rect { width: filled.right() - frame.x, ..frame } };
+    painter.anchor(&tray.header.id, filled.map_or(frame, contents));
 }

@@ -10,19 +10,19 @@ why-hash-ring-random-entry = Anfragen, die über { $awaited } in den Cluster geh
 why-hash-ring-failover = { $node } erreicht den Cluster nicht über { $awaited } und wird den nächsten Knoten versuchen.
     .rule = Ein Client wechselt sofort, wenn seine Verbindung abgelehnt wird, sonst nach einem Timeout. Jeder Knoten kann Anfragen weiterleiten.
 why-hash-ring-owner = { $awaited-count ->
-    [one] Anfragen erhalten keine Antwort von { $awaited }, wo die einzige Kopie von { $share } % der genutzten Schlüssel liegt.
-   *[other] Anfragen erhalten keine Antwort von { $awaited }, wo die einzigen Kopien von { $share } % der genutzten Schlüssel liegen.
+    [one] Anfragen erhalten keine Antwort von { $awaited }, wo die einzige Kopie von { $share } % der angefragten Schlüssel liegt.
+   *[other] Anfragen erhalten keine Antwort von { $awaited }, wo die einzigen Kopien von { $share } % der angefragten Schlüssel liegen.
  }
     .rule = Dieser Ring hat keine Replikate, daher kann kein anderer Knoten diese Schlüssel bedienen.
 why-hash-ring-all-down = Kein Knoten läuft, daher lässt sich kein Schlüssel lesen oder schreiben.
     .rule = Jeder Knoten hält seine Schlüssel auf der eigenen Platte und bedient sie wieder, sobald er läuft.
-why-hash-ring-full = Schreibvorgänge auf { $share } % der genutzten Schlüssel werden abgelehnt, weil auf { $awaited } kein Plattenplatz frei ist.
+why-hash-ring-full = Schreibvorgänge auf { $share } % der angefragten Schlüssel werden abgelehnt, weil auf { $awaited } kein Plattenplatz frei ist.
     .rule = Nur der Besitzer darf einen Schlüssel speichern, egal wie viel Platz die anderen Knoten haben. Lesen funktioniert weiter.
-why-hash-ring-stalled = Schreibvorgänge auf { $share } % der genutzten Schlüssel warten auf einen Platten-Sync auf { $awaited }.
+why-hash-ring-stalled = Schreibvorgänge auf { $share } % der angefragten Schlüssel warten auf einen Platten-Sync auf { $awaited }.
     .rule = Der Besitzer bestätigt einen Schreibvorgang erst, wenn er auf der Platte ist. Bis dahin wartet auch das Lesen dieses Schlüssels.
 why-hash-ring-slow = { $awaited-count ->
-    [one] { $awaited } ist langsam, und kein anderer Knoten kann seine { $share } % der genutzten Schlüssel bedienen.
-   *[other] { $awaited } sind langsam, und kein anderer Knoten kann ihre { $share } % der genutzten Schlüssel bedienen.
+    [one] { $awaited } ist langsam, und kein anderer Knoten kann seine { $share } % der angefragten Schlüssel bedienen.
+   *[other] { $awaited } sind langsam, und kein anderer Knoten kann ihre { $share } % der angefragten Schlüssel bedienen.
  }
     .rule = Allein der Hash bestimmt, welcher Knoten einen Schlüssel bedient, daher wandert keine Last von einem langsamen Knoten ab.
 why-hash-ring-wiped = { $awaited-count ->
@@ -30,7 +30,7 @@ why-hash-ring-wiped = { $awaited-count ->
    *[other] { $awaited } haben ihre Platten verloren, auf denen die einzigen Kopien ihrer Shards lagen.
  }
     .rule = Dieser Ring hat keine Replikate, daher kann nichts die Daten wiederherstellen. Ein Schlüssel hat keinen Wert, bis er neu geschrieben wird.
-why-hash-ring-no-keys = Fast keiner der genutzten Schlüssel fällt auf { $awaited }, daher können die anderen Knoten die Anfragen bedienen.
+why-hash-ring-no-keys = Fast keiner der angefragten Schlüssel fällt auf { $awaited }, daher können die anderen Knoten die Anfragen bedienen.
     .rule = Ein Fehler auf einem Knoten trifft nur dessen Schlüssel und die Clients, die über ihn in den Cluster gehen.
 why-hash-ring-copying = { $node } kopiert Schlüsselbereiche von { $awaited }, in Batches zu je { $value }.
     .rule = Der alte Besitzer bedient einen Bereich während des Kopierens weiter und sendet bei der Übergabe die letzten Schreibvorgänge.

@@ -10,19 +10,19 @@ why-hash-ring-random-entry = Requests that enter the cluster through { $awaited 
 why-hash-ring-failover = { $node } cannot enter the cluster through { $awaited }, and will try the next node.
     .rule = A client moves at once if its connection is refused, and otherwise when a request times out. Any node can forward a request.
 why-hash-ring-owner = { $awaited-count ->
-    [one] Requests get no answer from { $awaited }, which has the only copy of { $share }% of the keys in use.
-   *[other] Requests get no answer from { $awaited }, which have the only copies of { $share }% of the keys in use.
+    [one] Requests get no answer from { $awaited }, which has the only copy of { $share }% of the requested keys.
+   *[other] Requests get no answer from { $awaited }, which have the only copies of { $share }% of the requested keys.
  }
     .rule = This ring has no replicas, so no other node can serve those keys.
 why-hash-ring-all-down = No node is running, so no key can be read or written.
     .rule = Each node keeps its keys on its own disk, and serves them again once it runs.
-why-hash-ring-full = Writes to { $share }% of the keys in use are refused, because there is no disk space on { $awaited }.
+why-hash-ring-full = Writes to { $share }% of the requested keys are refused, because there is no disk space on { $awaited }.
     .rule = Only a key's owner may store it, however much room the other nodes have. Reads still work.
-why-hash-ring-stalled = Writes to { $share }% of the keys in use wait for a disk sync on { $awaited }.
+why-hash-ring-stalled = Writes to { $share }% of the requested keys wait for a disk sync on { $awaited }.
     .rule = The owner acknowledges a write only once it is on disk. A read of a key with an unsynced write waits too.
 why-hash-ring-slow = { $awaited-count ->
-    [one] { $awaited } is slow, and no other node can serve its { $share }% of the keys in use.
-   *[other] { $awaited } are slow, and no other node can serve their { $share }% of the keys in use.
+    [one] { $awaited } is slow, and no other node can serve its { $share }% of the requested keys.
+   *[other] { $awaited } are slow, and no other node can serve their { $share }% of the requested keys.
  }
     .rule = The hash alone decides which node serves a key, so load does not move away from a slow node.
 why-hash-ring-wiped = { $awaited-count ->
@@ -30,7 +30,7 @@ why-hash-ring-wiped = { $awaited-count ->
    *[other] { $awaited } have lost their disks, which held the only copies of their shards.
  }
     .rule = This ring has no replicas, so nothing can restore the data. A read finds no value until its key is written again.
-why-hash-ring-no-keys = Almost none of the keys in use hash to { $awaited }, so the other nodes can serve the requests.
+why-hash-ring-no-keys = Almost none of the requested keys hash to { $awaited }, so the other nodes can serve the requests.
     .rule = A fault on a node affects only the keys that it owns and the clients that enter the cluster through it.
 why-hash-ring-copying = { $node } is copying key ranges from { $awaited }, in batches of { $value }.
     .rule = The old owner keeps serving a range during the copy, and sends the latest writes when it hands the range over.

@@ -10,19 +10,19 @@ why-hash-ring-random-entry = Las peticiones que entran en el clúster por { $awa
 why-hash-ring-failover = { $node } no puede entrar en el clúster por { $awaited } y probará con el siguiente nodo.
     .rule = Un cliente cambia de nodo en cuanto se rechaza su conexión o, si no, tras un timeout. Cualquier nodo puede reenviar una petición.
 why-hash-ring-owner = { $awaited-count ->
-    [one] Las peticiones no reciben respuesta de { $awaited }, que tiene la única copia del { $share } % de las claves en uso.
-   *[other] Las peticiones no reciben respuesta de { $awaited }, que tienen las únicas copias del { $share } % de las claves en uso.
+    [one] Las peticiones no reciben respuesta de { $awaited }, que tiene la única copia del { $share } % de las claves solicitadas.
+   *[other] Las peticiones no reciben respuesta de { $awaited }, que tienen las únicas copias del { $share } % de las claves solicitadas.
  }
     .rule = Este anillo no tiene réplicas, así que ningún otro nodo puede servir esas claves.
 why-hash-ring-all-down = No hay ningún nodo en marcha, así que no se puede leer ni escribir ninguna clave.
     .rule = Cada nodo guarda sus claves en su propio disco y vuelve a servirlas cuando está en marcha.
-why-hash-ring-full = Se rechazan las escrituras en el { $share } % de las claves en uso, porque no queda espacio en disco en { $awaited }.
+why-hash-ring-full = Se rechazan las escrituras en el { $share } % de las claves solicitadas, porque no queda espacio en disco en { $awaited }.
     .rule = Solo el propietario puede guardar una clave, por mucho espacio que tengan los demás nodos. Las lecturas siguen funcionando.
-why-hash-ring-stalled = Las escrituras en el { $share } % de las claves en uso esperan a que se sincronice el disco en { $awaited }.
+why-hash-ring-stalled = Las escrituras en el { $share } % de las claves solicitadas esperan a que se sincronice el disco en { $awaited }.
     .rule = El propietario solo confirma una escritura cuando está en disco. Hasta entonces también esperan las lecturas de esa clave.
 why-hash-ring-slow = { $awaited-count ->
-    [one] { $awaited } va lento, y ningún otro nodo puede servir su { $share } % de las claves en uso.
-   *[other] { $awaited } van lentos, y ningún otro nodo puede servir su { $share } % de las claves en uso.
+    [one] { $awaited } va lento, y ningún otro nodo puede servir su { $share } % de las claves solicitadas.
+   *[other] { $awaited } van lentos, y ningún otro nodo puede servir su { $share } % de las claves solicitadas.
  }
     .rule = Solo el hash decide qué nodo sirve una clave, así que la carga no se aparta de un nodo lento.
 why-hash-ring-wiped = { $awaited-count ->
@@ -30,7 +30,7 @@ why-hash-ring-wiped = { $awaited-count ->
    *[other] { $awaited } han perdido sus discos, que contenían las únicas copias de sus shards.
  }
     .rule = Este anillo no tiene réplicas, así que nada puede restaurar los datos. Una lectura no encuentra valor hasta que la clave se reescribe.
-why-hash-ring-no-keys = Casi ninguna de las claves en uso corresponde a { $awaited }, así que los demás nodos pueden atender las peticiones.
+why-hash-ring-no-keys = Casi ninguna de las claves solicitadas corresponde a { $awaited }, así que los demás nodos pueden atender las peticiones.
     .rule = Un fallo en un nodo solo afecta a sus claves y a los clientes que entran en el clúster por él.
 why-hash-ring-copying = { $node } está copiando rangos de claves de { $awaited }, en lotes de { $value }.
     .rule = El propietario anterior sigue sirviendo el rango durante la copia y envía las últimas escrituras al traspasarlo.

@@ -22,7 +22,7 @@ mod watch;
 use std::sync::Arc;
 
 use netsplit_sim::Cluster;
-use netsplit_sim::declare::{Aspect, Condition, Promise};
+use netsplit_sim::declare::{Aspect, Condition, Promise, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -43,7 +43,7 @@ use netsplit_parts::declare::{concat_kinds, duration, switch};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, Leader, REPLICATION, Setup, TRANSACTIONS};
+use netsplit_parts::record::{Algorithm, Invariant, Leader, REPLICATION, Setup, Start, TRANSACTIONS};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// The algorithms that this crate exports.
@@ -69,6 +69,8 @@ pub static TWO_PHASE_COMMIT: Algorithm = Algorithm {
         Invariant::implied_by("linearizable", "one_outcome"),
         Invariant::equivalent_to("durable", "commit_kept"),
     ],
+    // With one transaction at a time, the map and the board show the same one.
+    start: Start { rate: 0.0, params: &[("/workload/clients", Value::Int(1))] },
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

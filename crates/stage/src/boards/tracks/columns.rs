@@ -71,11 +71,21 @@ fn agreed(painter: &Painter<'_>, tracks: &Tracks) -> u64 {
         track.spans.iter().filter(is_distinct).map(|span| span.from).fold(end, u64::min)
     };
     let logs = || tracks.rows.iter().filter(|track| track.header.node.is_some());
-    // Two leaders can each acknowledge their own entries at the same positions.
-    let conflicts = logs().flat_map(|a| logs().filter_map(move |b| first_conflict(a, b)));
     // A row of dropped entries needs its own columns.
     let lost = tracks.rows.iter().flat_map(|track| &track.spans).filter(|span| span.fill == Fill::Lost);
-    logs().map(settled).chain(conflicts).chain(lost.map(|span| span.from)).min().unwrap_or(tracks.from)
+    // Two leaders can each acknowledge their own entries at the same positions.
+    logs()
+        .map(settled)
+        .chain(conflicts(tracks))
+        .chain(lost.map(|span| span.from))
+        .min()
+        .unwrap_or(tracks.from)
+}
+
+/// Iterates over the positions at which a pair of logs begins to differ.
+pub(super) fn conflicts(tracks: &Tracks) -> impl Iterator<Item = u64> {
+    let logs = || tracks.rows.iter().filter(|track| track.header.node.is_some());
+    logs().flat_map(move |a| logs().filter_map(move |b| first_conflict(a, b)))
 }
 
 /// Returns the first position at which two logs have entries from different terms.

@@ -297,10 +297,9 @@ impl Log<'_> {
         for (track, row) in &self.rows {
             let (beside, below) =
                 (point(self.x(u64::MAX) + 6.0, row.center().y), row.bottom() + LINE_HEIGHT / 2.0);
-            // A note is usually about the entries that the row has discarded, or else about its first uncommitted ones.
-            let lost = track.spans.iter().find(|span| span.fill == Fill::Lost);
-            let subject = lost.or_else(|| track.spans.iter().find(|span| !is_committed(span)));
-            let start = self.x(subject.map_or(u64::MAX, |span| span.from));
+            // A note is usually about the entries that the row has discarded, or about those in which the logs differ.
+            let lost = track.spans.iter().find(|span| span.fill == Fill::Lost).map(|span| span.from);
+            let start = self.x(lost.or_else(|| columns::conflicts(self.tracks).min()).unwrap_or(u64::MAX));
             let places = [
                 (beside, Align::Left),
                 (point(start + 4.0, below), Align::Left),
