@@ -47,8 +47,14 @@ ring-orphans = orphans
 phrase-shards = { $number } shards
 
 # The map and the board.
-scene-hash-ring-keys = { $keys } keys
-scene-hash-ring-owner-of = owns { $key }, { $keys } keys
+scene-hash-ring-keys = { $keys ->
+        [1] 1 key
+       *[other] { $keys } keys
+    }
+scene-hash-ring-owner-of = { $keys ->
+        [1] owns { $key }, 1 key
+       *[other] owns { $key }, { $keys } keys
+    }
 scene-hash-ring-left = has left
 scene-hash-ring-leaving = leaving
 scene-hash-ring-copying = copying keys

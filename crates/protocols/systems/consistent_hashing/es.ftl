@@ -54,8 +54,14 @@ kind-leave-notice = Aviso de salida
 phrase-shards = { $number } shards
 
 # El mapa y el tablero.
-scene-hash-ring-keys = { $keys } claves
-scene-hash-ring-owner-of = tiene { $key }, { $keys } claves
+scene-hash-ring-keys = { $keys ->
+        [1] 1 clave
+       *[other] { $keys } claves
+    }
+scene-hash-ring-owner-of = { $keys ->
+        [1] tiene { $key }, 1 clave
+       *[other] tiene { $key }, { $keys } claves
+    }
 scene-hash-ring-left = ha salido
 scene-hash-ring-leaving = saliendo
 scene-hash-ring-copying = copia claves

@@ -147,13 +147,13 @@ impl Overview for Shard {
             0,
         ));
         let received: u64 = servers.iter().map(|(_, server)| server.received).sum();
-        // Going from n to n - 1 servers, hash mod N leaves only one key in n in place.
+        // Going from n to n - 1 servers, hash mod N leaves only one in n of the unmoved keys in place.
         let (mut moved, mut modulo) =
             if joined { (rings.moved_share, rings.modulo_share) } else { (0.0, 0.0) };
         let mut theory = if joined { 1.0 / f64::from(members) } else { 0.0 };
         for (before, node) in departed.iter().enumerate() {
             moved += rings.shares.get(*node as usize).copied().unwrap_or(rings.moved_share);
-            modulo += 1.0 - 1.0 / f64::from(members - before as u32);
+            modulo = 1.0 - (1.0 - modulo) / f64::from(members - before as u32);
             theory += 1.0 / f64::from(members - before as u32);
         }
         let measured = Measured { keys_moved: received as f64, moved_share: moved, modulo_share: modulo };

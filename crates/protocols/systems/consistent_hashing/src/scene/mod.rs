@@ -132,6 +132,9 @@ fn counters(
     context: &SceneContext<'_>,
 ) -> Vec<Counter> {
     let percent = |share: f64| text!("scene-hash-ring-percent", percent = decimal(share * 100.0, 0));
+    // The shares are those of the preloaded keys.
+    let has_preloaded_keys = servers.iter().any(|server| server.config.stock > 0);
+    let moved = moved.filter(|_| has_preloaded_keys);
     let busiest = servers.iter().max_by_key(|server| requests(server, context));
     let comparison = match (busiest.filter(|_| context.core.traffic.hot_permille > 0), moved) {
         (Some(server), _) => {
@@ -148,9 +151,9 @@ fn counters(
             Counter::part(text!("scene-hash-ring-nodes-up"), up as u64, servers.len() as u64)
         }
     };
-    vec![
-        Counter::new(text!("scene-hash-ring-keys-moved"), percent(moved.map_or(0.0, |moved| moved.share))),
-        comparison,
-        Counter::problem(text!("scene-requests-failed"), context.core.tally.failed, Tone::Bad),
-    ]
+    let moved_share = percent(moved.map_or(0.0, |moved| moved.share));
+    let keys_moved =
+        has_preloaded_keys.then(|| Counter::new(text!("scene-hash-ring-keys-moved"), moved_share));
+    let failed = Counter::problem(text!("scene-requests-failed"), context.core.tally.failed, Tone::Bad);
+    keys_moved.into_iter().chain([comparison, failed]).collect()
 }
