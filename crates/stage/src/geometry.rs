@@ -23,7 +23,8 @@ impl Point {
         sqrt(dx * dx + dy * dy)
     }
 
-    pub(crate) fn offset(self, dx: f64, dy: f64) -> Self {
+    /// Returns the point moved by `dx` and `dy`.
+    pub fn offset(self, dx: f64, dy: f64) -> Self {
         point(self.x + dx, self.y + dy)
     }
 
@@ -44,13 +45,13 @@ impl Point {
     }
 
     /// Returns the point on a circle around this one, a number of `turns` clockwise from the top.
-    pub(crate) fn orbit(self, radius: f64, turns: f64) -> Self {
+    pub fn orbit(self, radius: f64, turns: f64) -> Self {
         let angle = turns * std::f64::consts::TAU;
         self.offset(radius * sin(angle), -radius * cos(angle))
     }
 
     /// Approximates an arc around this point by a polyline.
-    pub(crate) fn arc(self, radius: f64, from_turns: f64, to_turns: f64) -> Vec<Self> {
+    pub fn arc(self, radius: f64, from_turns: f64, to_turns: f64) -> Vec<Self> {
         let steps = ((to_turns - from_turns) * (radius + 16.0)).ceil().max(1.0);
         let turns = |step: u32| from_turns + (to_turns - from_turns) * f64::from(step) / steps;
         (0..=steps as u32).map(|step| self.orbit(radius, turns(step))).collect()
@@ -106,7 +107,8 @@ impl Rect {
         point(at.x.max(self.x).min(self.right()), at.y.max(self.y).min(self.bottom()))
     }
 
-    pub(crate) fn trim(self, left: f64, top: f64, right: f64, bottom: f64) -> Self {
+    /// Returns the rectangle with each edge moved inward.
+    pub fn trim(self, left: f64, top: f64, right: f64, bottom: f64) -> Self {
         rect(self.x + left, self.y + top, self.width - left - right, self.height - top - bottom)
     }
 
@@ -146,13 +148,14 @@ impl Rect {
         overlap_x > 0.01 && overlap_y > 0.01
     }
 
-    pub(crate) fn encloses(self, other: Self) -> bool {
+    /// Returns whether `other` is completely inside.
+    pub fn encloses(self, other: Self) -> bool {
         let outer = self.grow(0.5);
         outer.contains(point(other.x, other.y)) && outer.contains(point(other.right(), other.bottom()))
     }
 
     /// Returns whether a line segment passes through the rectangle.
-    pub(crate) fn is_crossed_by(self, from: Point, to: Point) -> bool {
+    pub fn is_crossed_by(self, from: Point, to: Point) -> bool {
         self.clip(from, to).is_some()
     }
 

@@ -14,7 +14,8 @@ impl Color {
     pub const STAGE: Self = Self("stage");
     /// Cards and panels.
     pub const SURFACE: Self = Self("surface");
-    pub(crate) const RAISED: Self = Self("raised");
+    /// Gray boxes.
+    pub const RAISED: Self = Self("raised");
     /// Grid lines.
     pub const HAIRLINE: Self = Self("line");
     /// The borders of panels.

@@ -255,6 +255,12 @@ impl Experiment {
         &self.instances
     }
 
+    /// The engine at the cursor, for code that knows the system and reads its nodes.
+    #[doc(hidden)]
+    pub fn simulation(&self) -> &dyn Simulation {
+        self.simulation.as_ref()
+    }
+
     pub(crate) fn has_nested_instances(&self) -> bool {
         self.instances.len() > 1
     }

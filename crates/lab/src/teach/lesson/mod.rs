@@ -41,7 +41,7 @@ pub use netsplit_scenario::lesson::{
     Answer, Goal, Lesson, Question, Solution, Step, for_grading, from_scenario,
 };
 pub use saved_run::{SavedRun, earliest_goal_time};
-pub use scorm::scorm_package;
+pub use scorm::{scorm_package, scorm_package_for_page};
 pub use solve::{scenario_at_step, solve};
 pub use submission::{RESULT_PARAMETER, Submission};
 pub use validate::{StepReport, step_warnings, validate_lesson};

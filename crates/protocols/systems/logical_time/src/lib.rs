@@ -24,6 +24,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::time::{Nanos, SECOND};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
+pub use event::{StampedEvent, stamped_events};
 use peer::{Payload, Peer};
 
 /// The ids of the actions.

@@ -38,8 +38,6 @@ const MANIFEST_TEMPLATE: &str = r#"<?xml version="1.0" encoding="UTF-8"?>
 
 /// Builds a SCORM 1.2 package. `site_url` is the URL of the netsplit web app that will play the lesson.
 pub fn scorm_package(scenario: &Scenario, lesson: &Lesson, site_url: &str) -> Vec<u8> {
-    let title = escape(&scenario.title.replace(char::is_control, " "));
-    let base_url = site_url.split(['?', '#']).next().unwrap_or(site_url);
     let mut document = scenario.clone();
     // A link to one step would open that step in every sitting.
     document.view.step = None;
@@ -49,8 +47,15 @@ pub fn scorm_package(scenario: &Scenario, lesson: &Lesson, site_url: &str) -> Ve
     }
     // A fault could change the answer to a story's question.
     let options = if is_story { "&editable=0" } else { "" };
-    let lesson_url = format!("{base_url}?embed=1{options}{}", link(document));
     let question_count = lesson.steps.iter().filter(|step| step.question.is_some()).count();
+    let address = format!("?embed=1{options}{}", link(document));
+    scorm_package_for_page(&scenario.title, site_url, &address, question_count)
+}
+
+/// Builds a package for any embed that sends `progress` messages. `address` is its query and fragment.
+pub fn scorm_package_for_page(title: &str, site_url: &str, address: &str, question_count: usize) -> Vec<u8> {
+    let title = escape(&title.replace(char::is_control, " "));
+    let lesson_url = [site_url.split(['?', '#']).next().unwrap_or(site_url), address].concat();
     let page = PAGE_TEMPLATE
         .replace("__SCRIPT__", PAGE_SCRIPT)
         .replace("__QUESTIONS__", &question_count.to_string())

@@ -1,0 +1,102 @@
+//! What a student has mastered, and what to review next.
+
+use netsplit_sim::small;
+use serde_json::{Map, Value, json};
+
+use crate::kinds::{KINDS, Kind};
+
+/// The number of correct problems in a row that means mastery.
+pub const MASTERY_STREAK: u32 = 3;
+/// The number of problems in a review.
+pub const REVIEW_LENGTH: usize = 6;
+/// The number of answered seeds that a kind remembers, so that opening a problem again does not count.
+const REMEMBERED_SEEDS: usize = 50;
+
+/// A student's results in one kind.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Record {
+    /// The number of correct problems since the last wrong one, up to [`MASTERY_STREAK`]. It is 0 after a wrong answer.
+    pub streak: u32,
+    /// The message id of the misconception behind the last answer, or nothing.
+    pub mistake: String,
+    /// The time of the last answer, in seconds since 1970.
+    time: u64,
+    seeds: Vec<u64>,
+}
+
+/// A student's results, by the id of the kind. Kinds that a later version has added are kept.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Progress(Vec<(String, Record)>);
+
+impl Progress {
+    /// The inverse of [`Self::to_json`]. Anything of another shape is left out.
+    pub fn from_json(value: &Value) -> Self {
+        let record = |(kind, record): (&String, &Value)| {
+            let record = Record {
+                streak: record["streak"].as_u64()?.min(MASTERY_STREAK.into()) as u32,
+                mistake: record["mistake"].as_str()?.to_owned(),
+                time: record["time"].as_u64()?,
+                seeds: record["seeds"].as_array()?.iter().filter_map(Value::as_u64).collect(),
+            };
+            Some((kind.clone(), record))
+        };
+        Self(value.as_object().into_iter().flatten().filter_map(record).collect())
+    }
+
+    /// Returns the form in which the page stores the progress.
+    pub fn to_json(&self) -> Value {
+        let entry = |(kind, Record { streak, mistake, time, seeds }): &(String, Record)| {
+            (kind.clone(), json!({"streak": streak, "mistake": mistake, "time": time, "seeds": seeds}))
+        };
+        self.0.iter().map(entry).collect::<Map<_, _>>().into()
+    }
+
+    /// Returns the results in a kind, unless it has never been tried.
+    pub fn get(&self, kind: &Kind) -> Option<&Record> {
+        self.0.iter().find(|(id, _)| id == kind.id()).map(|(_, record)| record)
+    }
+
+    /// Counts an answer, unless this problem has been answered before. `time` is in seconds since 1970.
+    pub fn record(&mut self, kind: &Kind, seed: u64, is_right: bool, mistake: Option<&str>, time: u64) {
+        let mut record = self.get(kind).cloned().unwrap_or_default();
+        if record.seeds.contains(&seed) {
+            return;
+        }
+        record.streak = if is_right { (record.streak + 1).min(MASTERY_STREAK) } else { 0 };
+        (record.mistake, record.time) = (mistake.unwrap_or_default().to_owned(), time);
+        record.seeds.insert(0, seed);
+        record.seeds.truncate(REMEMBERED_SEEDS);
+        self.put(kind.id(), record);
+    }
+
+    fn put(&mut self, kind: &str, record: Record) {
+        self.0.retain(|(id, _)| id != kind);
+        self.0.push((kind.to_owned(), record));
+    }
+
+    /// Takes the more recent record of each kind from another browser's progress.
+    pub fn merge(&mut self, other: Self) {
+        for (kind, record) in other.0 {
+            if !self.0.iter().any(|(id, own)| *id == kind && own.time >= record.time) {
+                self.put(&kind, record);
+            }
+        }
+    }
+
+    /// Chooses the kinds of a review: those last answered wrong, then those not mastered, then the least recently
+    /// practiced. It draws on kinds that were tried or whose lesson is finished, and repeats them if they are few.
+    pub fn review(&self, is_lesson_finished: &dyn Fn(&str) -> bool) -> Vec<&'static Kind> {
+        let is_known = |kind: &&Kind| self.get(kind).is_some() || is_lesson_finished(kind.lesson());
+        let mut kinds: Vec<&Kind> = KINDS.iter().filter(is_known).collect();
+        small::sort_by_key(&mut kinds, |kind| {
+            let urgency: u64 = match self.get(kind).map(|record| record.streak) {
+                Some(0) => 0,
+                Some(MASTERY_STREAK) => 2,
+                _ => 1,
+            };
+            urgency << 60 | self.get(kind).map_or(0, |record| record.time.min(1 << 59))
+        });
+        kinds.into_iter().cycle().take(REVIEW_LENGTH).collect()
+    }
+}

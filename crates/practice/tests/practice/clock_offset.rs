@@ -1,0 +1,62 @@
+//! Estimates offsets by intersecting the two constraints that a request and its reply put on them.
+
+use netsplit_lab::Experiment;
+use netsplit_practice::{Answer, Problem};
+
+use crate::suite::{Shown, Solved, kind, suite};
+
+fn answer(offset: i64, bound: i64) -> Answer {
+    Answer::default().with("offset", [offset]).with("bound", [bound])
+}
+
+fn timestamps(shown: &Shown) -> [i64; 4] {
+    [0, 1, 2, 3].map(|row| shown.tables[0].rows[row][3].parse().unwrap())
+}
+
+fn solve(shown: &Shown) -> Solved {
+    let [t1, t2, t3, t4] = timestamps(shown);
+    // Neither message can arrive before it is sent.
+    let (lowest, highest) = (t3 - t4, t2 - t1);
+    assert_eq!((lowest + highest) % 2, 0, "the answers are integers");
+    let (offset, bound) = ((lowest + highest) / 2, (highest - lowest) / 2);
+    let valid = [0, -1, 1].iter().flat_map(|a| [0, -1, 1].map(|b| answer(offset + a, bound + b)));
+    let class = if offset < 0 { "negative" } else { "positive" };
+    Solved { valid: valid.collect(), class, mistaken: answer(offset, (t4 - t1) / 2) }
+}
+
+suite!(offsets, "clock-offset", solve, &[("negative", 0.5), ("positive", 0.5)], 0xf82d_ea62);
+
+#[test]
+fn a_mistake_is_named_only_if_it_gives_the_answer() {
+    for seed in 1..=20 {
+        let problem = Problem::new(kind("clock-offset"), seed).unwrap();
+        let [t1, t2, t3, t4] = timestamps(&Shown { question: problem.question(), tables: problem.tables() });
+        let [offset, bound] = ["offset", "bound"].map(|id| problem.solution().numbers(id).unwrap()[0]);
+        let mistake = |offset, bound| {
+            problem.explain(&answer(offset, bound), 0).mistake?.strip_prefix("practice-clock-offset-mistake-")
+        };
+        assert_eq!(mistake(offset, (t4 - t1) / 2), Some("processing"));
+        assert_eq!(mistake(t3 - (t1 + t4) / 2, (t4 - t1) / 2), Some("processing"));
+        assert_eq!(mistake(-offset, bound), Some("sign"));
+        assert_eq!(mistake(t2 - t1, bound), Some("one-way"));
+        assert_eq!(mistake(i64::MIN, 99), None);
+    }
+}
+
+#[test]
+fn the_stage_shows_the_same_estimate() {
+    for seed in 1..=10 {
+        let problem = Problem::new(kind("clock-offset"), seed).unwrap();
+        let [offset, bound] = ["offset", "bound"].map(|id| problem.solution().numbers(id).unwrap()[0]);
+        let scenario = problem.run();
+        let mut run = Experiment::open(&scenario).unwrap();
+        run.seek(run.duration());
+        let scene = run.stage_snapshot(&run.frame(), None, &scenario.spotlight(0).subjects).scene;
+        let counter = format!("{:?}", scene.counters[1]).replace('−', "-");
+        assert!(
+            counter.contains(&format!("\"{offset:+}\"")) && counter.contains(&format!("± {bound}")),
+            "{counter}"
+        );
+        assert!(run.checks().invariant_violation_marks().is_empty());
+    }
+}
