@@ -24,7 +24,8 @@ use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 
 use commands::{
     cards, check_history, compare, completions, exercise, explain, export, find, hash, import, lesson, link,
-    maelstrom, merge, patterns, pictures, review, run, schema, serve, shrink, story, sweep, validate,
+    maelstrom, merge, patterns, pictures, practice, review, run, schema, serve, shrink, story, sweep,
+    validate,
 };
 use failure::Failure;
 
@@ -68,6 +69,9 @@ enum Command {
     /// Test a lesson by playing each step's solution. Exits with 1 if a step cannot be completed, or if it completes
     /// without any action from the learner. With --grade, grade the result links that students have handed in.
     Lesson(lesson::LessonArgs),
+    /// Generate practice problems, print sheets for a class, or grade the result links of a set of problems.
+    #[command(subcommand)]
+    Practice(practice::PracticeCommand),
     /// Work on a programming exercise, or grade a folder of submissions.
     #[command(subcommand)]
     Exercise(exercise::ExerciseCommand),
@@ -132,6 +136,7 @@ fn execute(command: Command) -> Result<(), Failure> {
         Command::Story(args) => story::run(&args),
         Command::Pictures(args) => pictures::run(&args),
         Command::Lesson(args) => lesson::run(&args),
+        Command::Practice(command) => practice::run(&command),
         Command::Exercise(command) => exercise::run(&command),
         Command::Maelstrom(command) => maelstrom::run(&command),
         Command::Validate(args) => validate::run(&args),

@@ -16,6 +16,7 @@ pub(crate) mod maelstrom;
 pub(crate) mod merge;
 pub(crate) mod patterns;
 pub(crate) mod pictures;
+pub(crate) mod practice;
 pub(crate) mod review;
 pub(crate) mod run;
 pub(crate) mod schema;

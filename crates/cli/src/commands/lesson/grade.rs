@@ -47,7 +47,7 @@ pub(super) fn run(
     let mut entries = Vec::new();
     for path in paths {
         reject_lesson_as_submission(path)?;
-        entries.extend(submissions::collect(path, earlier_grades)?);
+        entries.extend(submissions::collect(path, earlier_grades, submissions::decode)?);
     }
     let out = OutputFile::claim_optional("--out", out)?;
     if entries.is_empty() {

@@ -5,7 +5,7 @@ mod duplicates;
 mod grade;
 mod scan;
 mod sheet;
-mod submissions;
+pub(super) mod submissions;
 
 use std::fmt::Write as _;
 use std::path::PathBuf;

@@ -7,7 +7,7 @@ use netsplit_history::encoding;
 use netsplit_lab::scenario::BrokenLinkKind;
 use netsplit_lab::teach::lesson::Submission;
 
-use super::scan::{FoundLink, find_result_links};
+use super::scan::find_result_links;
 use crate::grading::files_in;
 use crate::{Failure, input};
 
@@ -18,24 +18,31 @@ const MAX_FILE_BYTES: u64 = 64 << 20;
 const MAX_LABEL_CHARS: usize = 200;
 
 /// One thing that was handed in.
-pub(super) struct Entry {
+pub(crate) struct Entry<T = Submission> {
     /// The file's path, followed by the line number if the file is a list.
     pub source: String,
     /// The text beside the link on a line of a list, such as a student's ID.
     pub label: String,
     /// The content of the link, or the reason why it is unreadable.
-    pub submission: Result<Submission, String>,
+    pub submission: Result<T, String>,
 }
+
+/// Decodes the value of a result link, or says what is wrong with it.
+type Decoder<T> = fn(&str) -> Result<T, String>;
 
 /// Reads the submissions in a folder, in a file, or on standard input if `path` is `-`. `output` is the file
 /// that the grades are written to, which is not a submission.
-pub(super) fn collect(path: &Path, output: Option<&Path>) -> Result<Vec<Entry>, Failure> {
+pub(crate) fn collect<T: PartialEq>(
+    path: &Path,
+    output: Option<&Path>,
+    decode: Decoder<T>,
+) -> Result<Vec<Entry<T>>, Failure> {
     if !path.is_dir() {
         let source = path.display().to_string();
         let text = read_text(input::open(&source)?);
         return Ok(match text {
-            Ok(text) if is_list(&text) => list_entries(&source, &text),
-            text => file_entries(&source, text),
+            Ok(text) if is_list(&text) => list_entries(&source, &text, decode),
+            text => file_entries(&source, text, decode),
         });
     }
     let output = output.and_then(|output| output.canonicalize().ok());
@@ -43,7 +50,7 @@ pub(super) fn collect(path: &Path, output: Option<&Path>) -> Result<Vec<Entry>, 
     for file in files_in(path).map_err(Failure::BadInput)? {
         if output.is_none() || file.canonicalize().ok() != output {
             let text = input::open_file(&file).map_err(|error| error.to_string()).and_then(read_text);
-            entries.extend(file_entries(&file.display().to_string(), text));
+            entries.extend(file_entries(&file.display().to_string(), text, decode));
         }
     }
     Ok(entries)
@@ -69,7 +76,7 @@ fn is_list(text: &str) -> bool {
 }
 
 /// Returns an entry for each link in a list, and one for each line without a link.
-fn list_entries(source: &str, text: &str) -> Vec<Entry> {
+fn list_entries<T>(source: &str, text: &str, decode: Decoder<T>) -> Vec<Entry<T>> {
     let mut links = find_result_links(text).into_iter().peekable();
     let mut entries = Vec::new();
     let mut next_free_line = 0;
@@ -77,7 +84,7 @@ fn list_entries(source: &str, text: &str) -> Vec<Entry> {
         let entry =
             |submission| Entry { source: format!("{source}:{}", index + 1), label: label(line), submission };
         while let Some(link) = links.next_if(|link| link.line == index) {
-            let submission = decode(&link);
+            let submission = decode(&link.value);
             // A link that was cut short seems to continue on the next line, which belongs to another student.
             next_free_line = if submission.is_ok() { link.last_line } else { index } + 1;
             entries.push(entry(submission));
@@ -99,7 +106,11 @@ fn label(line: &str) -> String {
 }
 
 /// Returns an entry for each distinct result in one student's file, or else one that says what is wrong.
-fn file_entries(source: &str, text: Result<String, String>) -> Vec<Entry> {
+fn file_entries<T: PartialEq>(
+    source: &str,
+    text: Result<String, String>,
+    decode: Decoder<T>,
+) -> Vec<Entry<T>> {
     let entry = |submission| Entry { source: source.to_owned(), label: String::new(), submission };
     let text = match text {
         Ok(text) => text,
@@ -109,7 +120,7 @@ fn file_entries(source: &str, text: Result<String, String>) -> Vec<Entry> {
     let mut submissions = Vec::new();
     let mut problem = None;
     for link in find_result_links(&text) {
-        match decode(&link) {
+        match decode(&link.value) {
             Ok(submission) if submissions.contains(&submission) => {}
             Ok(submission) => submissions.push(submission),
             Err(reason) => problem = problem.or(Some(reason)),
@@ -121,8 +132,9 @@ fn file_entries(source: &str, text: Result<String, String>) -> Vec<Entry> {
     submissions.into_iter().map(Ok).map(entry).collect()
 }
 
-fn decode(link: &FoundLink) -> Result<Submission, String> {
-    Submission::decode(&link.value).map_err(|kind| {
+/// The decoder for lessons.
+pub(super) fn decode(link: &str) -> Result<Submission, String> {
+    Submission::decode(link).map_err(|kind| {
         let reason = match kind {
             BrokenLinkKind::CutShort => "the link is cut off",
             BrokenLinkKind::NewerVersion(_) => "the link was made with a newer version of netsplit",

@@ -4,6 +4,7 @@ mod designs;
 mod import;
 mod outcomes;
 mod outputs;
+mod practice;
 mod reports;
 mod review;
 mod search;

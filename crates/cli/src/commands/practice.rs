@@ -1,0 +1,244 @@
+//! `netsplit practice`: shows generated problems, prints sheets, packages a set, and grades its result links.
+
+use std::fmt::Write as _;
+use std::path::{Path, PathBuf};
+
+use clap::{Args, Subcommand};
+use netsplit_practice::{Class, KINDS, Kind, Problem, ProblemSet, Sheets, Submission, Table};
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use super::lesson::submissions::{self, Entry};
+use crate::grading::{escape_formulas, write_csv};
+use crate::output_file::{OutputFile, OutputFolder};
+use crate::{Failure, input, output};
+
+/// The files in the folder of `practice sheets`.
+const SHEETS_FILE: &str = "sheets.html";
+const KEYS_FILE: &str = "keys.html";
+
+#[derive(Subcommand)]
+pub(crate) enum PracticeCommand {
+    /// List the kinds of problem.
+    List {
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Print a problem with its answer.
+    Show {
+        /// The id of a kind, from `netsplit practice list`.
+        kind: String,
+        /// The problem's seed.
+        #[arg(long, value_name = "N", default_value = "1", allow_hyphen_values = true)]
+        seed: String,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Print the problems of a sheet or a set, with their answers.
+    Code {
+        /// The code, such as K7Q4-2MXD-9TAB.
+        code: String,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Write a different sheet for each student, and the answer keys, as HTML files to print.
+    Sheets {
+        /// A text file with one identifier on each line, or `-` for standard input.
+        students: String,
+        #[command(flatten)]
+        set: SetArgs,
+        /// Leave out the code with which a student can open the solutions. The answer keys still have it.
+        #[arg(long)]
+        credit: bool,
+        /// The folder for sheets.html and keys.html.
+        #[arg(long, value_name = "FOLDER", default_value = "sheets")]
+        out: PathBuf,
+    },
+    /// Print the code and the link of one set of problems for a whole class, or package it for a learning platform.
+    Set {
+        #[command(flatten)]
+        set: SetArgs,
+        /// The URL of the netsplit web app.
+        #[arg(long, value_name = "ADDRESS")]
+        page: Option<String>,
+        /// Write a SCORM 1.2 package to this file.
+        #[arg(long, value_name = "FILE", requires = "page")]
+        scorm: Option<PathBuf>,
+    },
+    /// Grade the answers in result links again, and print one CSV row for each.
+    Grade {
+        /// Folders of submissions, or files with one link on each line.
+        #[arg(value_name = "PATH", required = true)]
+        paths: Vec<PathBuf>,
+        /// The code of the set that was assigned. A link for any other set gets no score.
+        #[arg(long, value_name = "CODE")]
+        set: Option<String>,
+        /// Write the grades to this file instead of standard output.
+        #[arg(long, value_name = "FILE")]
+        out: Option<PathBuf>,
+    },
+}
+
+#[derive(Args)]
+pub(crate) struct SetArgs {
+    /// The ids of the kinds, separated by commas. The default is all of them.
+    #[arg(long, value_name = "IDS", value_delimiter = ',')]
+    kinds: Vec<String>,
+    /// The number of problems, up to 16. The default is one of each kind, and at least four.
+    #[arg(long, value_name = "N")]
+    count: Option<usize>,
+    /// The class's seed. Another one gives everyone other problems.
+    #[arg(long, value_name = "N", default_value = "1", allow_hyphen_values = true)]
+    seed: String,
+}
+
+impl From<netsplit_practice::Error> for Failure {
+    fn from(error: netsplit_practice::Error) -> Self {
+        Self::bad_input(output::printable(&error.to_string()))
+    }
+}
+
+impl SetArgs {
+    fn set(&self) -> Result<ProblemSet, Failure> {
+        let mut kinds: Vec<&Kind> =
+            self.kinds.iter().map(|id| Kind::find(id.trim())).collect::<Result<_, _>>()?;
+        if kinds.is_empty() {
+            kinds.extend(KINDS);
+        }
+        let count = self.count.unwrap_or(kinds.len().max(ProblemSet::DEFAULT_LENGTH));
+        Ok(ProblemSet::new(&kinds, count, Problem::parse_seed(&self.seed)?)?)
+    }
+}
+
+pub(crate) fn run(command: &PracticeCommand) -> Result<(), Failure> {
+    match command {
+        PracticeCommand::List { json: true } => {
+            let entry = |kind: &Kind| json!({"id": kind.id(), "name": kind.name(), "summary": kind.summary(), "lesson": kind.lesson()});
+            output::print_json(&Value::from_iter(KINDS.iter().map(entry)))
+        }
+        PracticeCommand::List { .. } => KINDS
+            .iter()
+            .try_for_each(|kind| output::print_line(&format!("{:<19}{}", kind.id(), kind.summary()))),
+        PracticeCommand::Show { kind, seed, json } => {
+            let problem = Problem::new(Kind::find(kind)?, Problem::parse_seed(seed)?)?;
+            if *json { output::print_json(&problem.to_json()) } else { output::print(&describe(&problem)) }
+        }
+        PracticeCommand::Code { code, json } => {
+            let problems = ProblemSet::from_code(code)?.problems()?;
+            if *json {
+                return output::print_json(&Value::from_iter(problems.iter().map(Problem::to_json)));
+            }
+            output::print(&problems.iter().map(describe).collect::<Vec<_>>().join("\n"))
+        }
+        PracticeCommand::Sheets { students, set, credit, out } => {
+            write_sheets(students, &set.set()?, *credit, out)
+        }
+        PracticeCommand::Set { set, page, scorm } => {
+            let (package, set) = (OutputFile::claim_optional("--scorm", scorm.as_deref())?, set.set()?);
+            let (code, page) = (set.code(&set.problems()?), page.as_deref().unwrap_or_default());
+            if let Some(file) = package {
+                file.write(set.scorm_package(&code, page))?;
+            }
+            let site = page.split(['?', '#']).next().unwrap_or_default();
+            output::print_line(&format!("Code: {code}\nLink: {site}{}", ProblemSet::link(&code)))
+        }
+        PracticeCommand::Grade { paths, set, out } => grade(paths, set.as_deref(), out.as_deref()),
+    }
+}
+
+fn describe(problem: &Problem) -> String {
+    let (question, solution) = (problem.question(), problem.solution());
+    let (name, seed) = (problem.kind().name(), problem.seed());
+    let mut text =
+        format!("{name}, seed {seed}: {}\n{} {}\n", question.title, question.text, question.assumption);
+    text.extend(problem.tables().iter().map(format_table));
+    text += "\nAnswer\n";
+    for field in question.fields.iter().filter(|field| field.applies_to(&solution)) {
+        let _ = writeln!(text, "  {}: {}", field.label, field.format(&solution));
+    }
+    for step in 0..question.step_count() {
+        let _ = writeln!(text, "{}", problem.explain(&solution, step).reason);
+    }
+    text
+}
+
+fn format_table(table: &Table) -> String {
+    let rows = || [&table.columns].into_iter().chain(&table.rows);
+    let width = |column: usize| rows().map(|row| row[column].chars().count()).max().unwrap_or(0);
+    let mut text = format!("\n{}\n", table.caption);
+    for row in rows() {
+        let cells: Vec<String> =
+            row.iter().enumerate().map(|(column, cell)| format!("{cell:<0$}", width(column))).collect();
+        let _ = writeln!(text, "  {}", cells.join("  ").trim_end());
+    }
+    text
+}
+
+fn write_sheets(students: &str, set: &ProblemSet, is_for_credit: bool, out: &Path) -> Result<(), Failure> {
+    let class = Class::new(&input::read_text(students)?, set);
+    let class =
+        class.map_err(|error| Failure::with_context(students, output::printable(&error.to_string())))?;
+    let folder = OutputFolder::claim("--out", out, [SHEETS_FILE, KEYS_FILE].map(str::to_owned))?;
+    let mut sheets = Sheets::new(is_for_credit);
+    for (student, set) in class.students() {
+        output::print_line(&format!("{}  {}", sheets.add(student, set)?, output::printable(student)))?;
+    }
+    folder.file(SHEETS_FILE)?.write(sheets.sheets_html())?;
+    folder.file(KEYS_FILE)?.write(sheets.keys_html())?;
+    output::print_error_line(&format!("Wrote {SHEETS_FILE} and {KEYS_FILE} to {}.", out.display()));
+    Ok(())
+}
+
+/// One submission's row of the grades. The field names are the heading.
+#[derive(Default, Serialize)]
+struct Row {
+    source: String,
+    label: String,
+    name: String,
+    set: String,
+    right: Option<usize>,
+    problems: Option<usize>,
+    /// Why there is no score.
+    reason: String,
+}
+
+fn grade(paths: &[PathBuf], assigned: Option<&str>, out: Option<&Path>) -> Result<(), Failure> {
+    let assigned = assigned.map(ProblemSet::from_code).transpose()?;
+    let decode = |link: &str| Submission::decode(link).map_err(|error| error.to_string());
+    let mut rows = Vec::new();
+    for path in paths {
+        for Entry { source, label, submission } in submissions::collect(path, out, decode)? {
+            let mut row =
+                Row { source: escape_formulas(&source), label: escape_formulas(&label), ..Row::default() };
+            if let Ok(submission) = &submission {
+                (row.name, row.set) =
+                    (escape_formulas(submission.name()), escape_formulas(submission.code()));
+            }
+            match submission.and_then(|submission| score(&submission, assigned.as_ref())) {
+                Ok((right, problems)) => (row.right, row.problems) = (Some(right), Some(problems)),
+                Err(reason) => row.reason = escape_formulas(&reason),
+            }
+            rows.push(row);
+        }
+    }
+    if rows.is_empty() {
+        return Err(Failure::bad_input("no submissions found"));
+    }
+    write_csv(&rows, OutputFile::claim_optional("--out", out)?)
+}
+
+/// Returns the numbers of solved problems and of all problems.
+fn score(submission: &Submission, assigned: Option<&ProblemSet>) -> Result<(usize, usize), String> {
+    let set = submission.set().map_err(|error| error.to_string())?;
+    if assigned.is_some_and(|assigned| *assigned != set) {
+        return Err("This link is for another set of problems.".to_owned());
+    }
+    let problems = set.problems().map_err(|error| error.to_string())?;
+    let attempts = submission.attempts(&problems);
+    let solved =
+        attempts.iter().zip(&problems).filter(|(attempt, problem)| attempt.outcome(problem) == Some(true));
+    Ok((solved.count(), problems.len()))
+}
