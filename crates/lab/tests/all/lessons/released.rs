@@ -6,16 +6,15 @@ use netsplit_lab::{gallery, link, owned_catalog};
 
 use super::lessons;
 
-/// Links and saved progress name a lesson by its id, and challenges name it by its number. Saved attempts and result
+/// Links and saved progress name a lesson by its id, so its number may change. Saved attempts and result
 /// links hold its rules hash, and a link with a copy of the lesson is recognized by its content hash. Such a link gets the
 /// current texts first, so rewording a task may change that last hash.
 #[test]
-fn released_lessons_keep_their_ids_numbers_and_hashes() {
+fn released_lessons_keep_their_ids_and_hashes() {
     let mut current = Vec::new();
     for (id, document, lesson) in lessons() {
-        let number = lesson.number.or(lesson.after).expect("a lesson or a challenge");
         let (rules, content) = (rules_hash(&document, &lesson), content_hash(&document, &lesson));
-        current.push(format!("{id} {number} {rules:08x} {content:08x}"));
+        current.push(format!("{id} {rules:08x} {content:08x}"));
     }
     for released in include_str!("../../released/lessons.txt").lines() {
         assert!(

@@ -333,6 +333,22 @@ fn a_wrong_attempt_does_not_complete_a_step() {
         ("lesson-byzantine", 6, one_fault(fault("0s", "byzantine", "n4")), ""),
         ("lesson-logical-time", 3, json!({"actions": [fault("0s", "local_event", "n2")]}), ""),
         ("lesson-logical-time", 5, json!({"actions": [fault("0s", "send", "n1")]}), ""),
+        ("lesson-paxos", 3, one_fault(fault("0s", "crash", "n2")), ""),
+        ("lesson-paxos", 4, one_fault(fault("0s", "restart", "n2")), ""),
+        ("lesson-paxos", 5, one_fault(fault("0s", "crash", "n4")), ""),
+        // The proposers are rejected long before they time out.
+        settings("lesson-paxos", 7, json!({"timeout": "1s"})),
+        ("lesson-broadcast", 1, one_fault(fault("0s", "crash", "n2")), ""),
+        // This algorithm does not relay messages.
+        settings("lesson-broadcast", 2, json!({"mode": "total_lamport"})),
+        settings("lesson-broadcast", 4, json!({"mode": "reliable"})),
+        settings("lesson-broadcast", 5, json!({"mode": "fifo"})),
+        ("lesson-broadcast", 7, json!({"actions": [fault("0s", "snapshot", "n3")]}), ""),
+        // The delayed transfer has already arrived.
+        ("lesson-broadcast", 8, json!({"actions": [fault("600ms", "snapshot", "n1")]}), ""),
+        ("lesson-voting", 2, one_fault(fault("0s", "crash", "n2")), ""),
+        ("lesson-voting", 3, one_fault(fault("0s", "restart", "n2")), ""),
+        ("lesson-voting", 4, one_fault(fault("0s", "crash", "n3")), ""),
         ("lesson-testing", 2, one_fault(fault("0s", "crash", "n1")), ""),
         // Both followers still hear from the leader.
         ("lesson-testing", 6, one_fault(cut("0s", "n1<>n3")), ""),
