@@ -208,7 +208,7 @@ test('Continue leads to the lesson and to the last run, also after the tab was c
   await page.locator('.nodes [data-name=b4][aria-label*=slow]').waitFor();
   assert.equal(await time(page), pausedAt);
   await goHome(page);
-  await strip.getByRole('link', { name: /^Lesson 6: .* Step 1 of \d/ }).click();
+  await strip.getByRole('link', { name: /^Lesson 9: .* Step 1 of \d/ }).click();
   await page.locator('.app.taught').waitFor();
   await goHome(page);
   await strip.getByRole('button', { name: 'Dismiss' }).click();

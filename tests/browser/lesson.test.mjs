@@ -299,7 +299,7 @@ slowTest('on a phone, a partition is made by tapping its nodes and Apply', async
 test('time waits for an answer, tools come one after the other, and a reload finds the step', async () => {
   const { page, errors } = await site.open('?scenario=lesson-leader-crashes');
   const panel = page.getByRole('complementary', { name: 'Lesson' });
-  await page.locator('.run-bar').getByText('Lesson 6, step 1 of 5').waitFor();
+  await page.locator('.run-bar').getByText('Lesson 9, step 1 of 5').waitFor();
   assert.deepEqual(await audit(page), []);
   await shot(page, 'lesson');
   await page.locator('.play').click();

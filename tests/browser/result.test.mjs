@@ -107,7 +107,7 @@ slowTest('progress that was saved under a title is kept, and lessons with the sa
   const { page, errors } = await site.open();
   await page.evaluate(() => localStorage.setItem('netsplit-lessons', 'einleaderstrztab 5\nfivequestions 1\n'));
   await visit(page, '#course');
-  await page.locator('.done [data-scenario=lesson-leader-crashes]').waitFor();
+  await page.locator('[data-scenario=lesson-leader-crashes] .done').waitFor();
   await visit(page, linkTo(QUIZ));
   await completeSteps(page, 2);
   const namesake = structuredClone(QUIZ);

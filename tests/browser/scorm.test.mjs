@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { linkTo } from './links.mjs';
+import { problemsOf, solve } from './practice.mjs';
 import { QUIZ_FILE, QUIZ_STORY, answer, completeSteps, stepIsOpen, totals } from './quiz.mjs';
 import { slowTest } from './slow.mjs';
 import { CLI, framed, ready, shot, suite } from './support.mjs';
@@ -26,11 +27,11 @@ function unzip(archive, wanted) {
   return assert.fail(`the package has no ${wanted}`);
 }
 
-/** Packages the quiz, and returns the package's page. */
-function packagePage() {
+/** Packages the quiz, or what another command names, and returns the package's page. */
+function packagePage(command = ['lesson', QUIZ_FILE]) {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-scorm-'));
   const file = join(folder, 'lesson.zip');
-  execFileSync(CLI, ['lesson', QUIZ_FILE, '--scorm', file, '--page', site.server.url]);
+  execFileSync(CLI, [...command, '--scorm', file, '--page', site.server.url]);
   const archive = readFileSync(file);
   rmSync(folder, { recursive: true });
   assert.match(unzip(archive, 'imsmanifest.xml'), /<schemaversion>1\.2<\/schemaversion>/);
@@ -99,6 +100,20 @@ test('five right answers over two sittings score 100, without browser storage', 
   await lesson.locator('.rail > footer button').click();
   await answer(lesson, 'No');
   assert.deepEqual(outcome(await leave()), ['completed', '100']);
+});
+
+slowTest('a set of practice problems keeps a first answer over two sittings, and reports its score', async () => {
+  const command = ['practice', 'set', '--kinds', 'raft-votes', '--count', '2'];
+  const [, code] = /Code: (\S+)/.exec(execFileSync(CLI, command, { encoding: 'utf8' }));
+  const { launch, leave } = await openBrowser(packagePage(command));
+  let set = await launch();
+  await set.getByRole('button', { name: 'Show the solution' }).click();
+  const paused = await leave();
+  assert.deepEqual(outcome(paused), ['incomplete', '']);
+  set = await launch(paused);
+  await set.getByText('Problem 2 of 2').waitFor();
+  await solve(set, problemsOf(code)[1]);
+  assert.deepEqual(outcome(await leave()), ['completed', '50']);
 });
 
 slowTest('two students share a browser, and a first answer survives a reload and a break', async () => {

@@ -31,6 +31,7 @@ const LATER_STYLES: &[&str] = &[
     "lesson",
     "lookup",
     "offline",
+    "practice",
     "report",
     "result",
     "search",

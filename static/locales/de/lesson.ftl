@@ -88,11 +88,7 @@ lesson-course = Zurück zum Kurs
 ## The course page
 
 course-title = Grundkurs verteilte Systeme
-course-about = In jeder Lektion sagst du voraus, was ein System tun wird, probierst es aus und erfährst, warum es sich so verhält.
-course-far = { $done } von { $of } geschafft, noch { $count ->
-    [one] { $count } Minute
-   *[other] { $count } Minuten
-}
+course-far = { $done } von { $of } Lektionen geschafft
 course-all-done = Du hast alle { $of } Lektionen geschafft
 course-begin = Lektion { $number } starten
 course-go-on = Weiter mit Lektion { $number }

@@ -88,11 +88,7 @@ lesson-course = Back to course
 ## The course page
 
 course-title = Distributed Systems 101
-course-about = In each lesson, you predict what a system will do, try it out, and learn why it behaves that way.
-course-far = { $done } of { $of } done, { $count ->
-    [one] { $count } minute
-   *[other] { $count } minutes
-} to go
+course-far = { $done } of { $of } lessons done
 course-all-done = You've finished all { $of } lessons
 course-begin = Start lesson { $number }
 course-go-on = Continue with lesson { $number }

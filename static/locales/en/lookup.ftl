@@ -16,7 +16,9 @@ lookup-found = { $count ->
 }
 lookup-not-covered = netsplit does not cover “{ $query }”.
 lookup-none = Nothing matches “{ $query }”. Check the spelling or try fewer words. netsplit may not cover this topic.
-lookup-near = Nothing matches all of your words. These match all but one.
+lookup-near = Nothing matches all of your words. These come closest.
+# Words under which the practice problems are found. They are never displayed.
+lookup-practice-keywords = practice problems, quiz, exam, test questions, exercises to revise
 
 ## The gallery, the glossary and the search
 

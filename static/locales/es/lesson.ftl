@@ -88,11 +88,7 @@ lesson-course = Volver al curso
 ## The course page
 
 course-title = Sistemas distribuidos desde cero
-course-about = En cada lección predices qué hará un sistema, lo pruebas y aprendes por qué se comporta así.
-course-far = { $done } de { $of } completadas, { $count ->
-    [one] falta { $count } minuto
-   *[other] faltan { $count } minutos
-}
+course-far = { $done } de { $of } lecciones completadas
 course-all-done = Has completado las { $of } lecciones
 course-begin = Empezar la lección { $number }
 course-go-on = Continuar con la lección { $number }

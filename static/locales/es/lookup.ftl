@@ -16,7 +16,9 @@ lookup-found = { $count ->
 }
 lookup-not-covered = netsplit no trata el tema «{ $query }».
 lookup-none = No hay resultados para «{ $query }». Revisa la ortografía o prueba con menos palabras. Puede que netsplit no trate este tema.
-lookup-near = Nada coincide con todas tus palabras. A estos resultados les falta una.
+lookup-near = Nada coincide con todas tus palabras. Estos resultados son los más cercanos.
+# Words under which the practice problems are found. They are never displayed.
+lookup-practice-keywords = práctica, practicar, problemas, cuestionario, examen, quiz, practice, exam
 
 gallery-all = Todos los escenarios
 gallery-any-system = Todos los sistemas

@@ -20,3 +20,32 @@ plan-topic-debugging-and-testing = Depuración y pruebas
 plan-topic-cascading-failures = Fallos en cascada
 plan-topic-deployment-and-monitoring = Despliegue y monitorización
 plan-topic-messaging-and-data-processing = Mensajería y procesamiento de datos
+
+## The course page
+
+course-next = Siguiente: { $title }
+course-sheets = Imprimir hojas de práctica
+course-code = Introducir un código de hoja
+course-practice-about = Resuelve problemas como los de un examen. Cada uno se genera a partir de una ejecución real, así que nunca se acaban.
+course-choose-kind = Elegir un tipo de problema
+course-review = Repaso: 10 minutos
+course-review-about = { $count ->
+    [0] Seis problemas nuevos sobre lo que has aprendido hasta ahora.
+    [one] Seis problemas nuevos, empezando por el tipo que fallaste la última vez.
+   *[other] Seis problemas nuevos, empezando por los { $count } tipos que fallaste la última vez.
+}
+course-review-start = Empezar el repaso
+course-review-kinds = Esta vez: { $kinds }
+course-review-then = Después: { $kinds }
+course-unit = Unidad { $number } · { $count } min
+course-unit-challenges = { $count ->
+    [one] 1 reto
+   *[other] { $count } retos
+}
+course-unit-basics = Fundamentos y tiempo
+course-unit-scaling = Escalado horizontal
+course-unit-replication = Replicación y consenso
+course-unit-consistency = Consistencia
+course-unit-production = Sistemas en producción
+course-unit-debugging = Depuración y pruebas
+course-saved = Al practicar recibes un problema nuevo cada vez. Tu progreso se guarda en este navegador.

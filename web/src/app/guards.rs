@@ -78,7 +78,11 @@ pub(crate) fn lesson_refusal(cx: &Context, msg: &Msg) -> Option<String> {
 /// controls, such as playback, the suggested action or the pattern tabs.
 pub(crate) fn leave_welcome_if_needed(cx: &mut Context, msg: &Msg) {
     let stays_on_welcome = match msg {
-        Msg::Browser(_) | Msg::LoadParts(_) | Msg::Playback(_) | Msg::Stage(StageMsg::Zoom(_)) => true,
+        Msg::Browser(_)
+        | Msg::LoadParts(_)
+        | Msg::ReportProgress(_)
+        | Msg::Playback(_)
+        | Msg::Stage(StageMsg::Zoom(_)) => true,
         Msg::Welcome(_) | Msg::Window(_) | Msg::Share(_) => true,
         // Opening another run leaves the home page by itself.
         Msg::OpenGalleryScenario(_) => true,

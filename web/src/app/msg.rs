@@ -49,6 +49,7 @@ macro_rules! root_msg {
             EditGalleryScenario(String),
             OpenSystem { pattern: &'static str, algorithm: &'static str },
             Export(ExportFormat),
+            ReportProgress(serde_json::Value),
             $($feature($payload),)*
             /// A message to one of the screens in `registry`.
             Screen(Rc<dyn FeatureMsg>),
@@ -112,6 +113,7 @@ impl From<Intent> for Msg {
             Intent::Explain(inquiry) => Self::Why(WhyMsg::Ask(inquiry)),
             Intent::Share => Self::Share(ShareMsg::Open(ShareTab::Link)),
             Intent::Export(format) => Self::Export(format),
+            Intent::ReportProgress(fields) => Self::ReportProgress(fields),
             Intent::Feature(msg) => Self::from_feature_msg(msg),
         }
     }

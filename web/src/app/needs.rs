@@ -20,7 +20,6 @@ use crate::session::intent::setup::SetupMsg;
 use crate::session::intent::ui::UiMsg;
 use crate::session::loading::{parts, systems};
 use crate::session::navigation::code::workload_parts;
-use crate::session::navigation::dialog::requested_route;
 use crate::session::navigation::request::{self, OpenRequest, parts_for_request};
 use crate::session::navigation::routing::is_home_entry;
 use crate::session::navigation::welcome_scenarios;
@@ -76,7 +75,7 @@ fn required_parts(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         Msg::Browser(BrowserMsg::HostMessage(text)) => {
             cx.ui.awaited_parts.iter().map(|(part, _)| *part).chain(parts_for_host(text)).collect()
         }
-        Msg::Welcome(WelcomeMsg::RunAction) => vec![part::WORKBENCH],
+        Msg::Welcome(WelcomeMsg::RunAction) | Msg::ReportProgress(_) => vec![part::WORKBENCH],
         _ if msg.feature_msg().is_some_and(FeatureMsg::sets_field_text) => vec![part::WORKBENCH],
         _ if !EDITING_PARTS.into_iter().all(parts::is_loaded) => EDITING_PARTS.to_vec(),
         _ => on_demand!(part::WORKBENCH, {
@@ -118,12 +117,14 @@ fn parts_to_open(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         | Msg::OpenGalleryScenario(id)
         | Msg::EditGalleryScenario(id) => parts_for_request(&request::from_gallery(id)),
         Msg::OpenSystem { pattern, algorithm } => systems::for_algorithm(pattern, algorithm),
-        Msg::Ui(UiMsg::SetDialog(Some(Dialog::Page(_)))) => vec![part::PAGES],
+        Msg::Ui(UiMsg::SetDialog(Some(Dialog::Page(route)))) => vec![route.part()],
         Msg::Ui(UiMsg::GoHome) => parts_for_request(&welcome_scenarios::first_request()),
         Msg::Browser(BrowserMsg::UrlChanged) if is_home_entry(&browser::url_suffix()) => {
             parts_for_request(&welcome_scenarios::first_request())
         }
-        Msg::Browser(BrowserMsg::UrlChanged) if requested_route(cx).is_some() => vec![part::PAGES],
+        Msg::Browser(BrowserMsg::UrlChanged) if let Some(route) = Route::requested(cx.ui.mode) => {
+            vec![route.part()]
+        }
         _ if opens_lookup(msg) => vec![part::PAGES],
         Msg::Ui(UiMsg::OpenPastedLink(text)) => parts_for_request(&request::from_link(text)),
 

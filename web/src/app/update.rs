@@ -162,6 +162,7 @@ impl App {
             (self.cx.ui.menu, self.cx.ui.lookup_typeahead) = (None, None);
         }
         match msg {
+            Msg::ReportProgress(fields) => self.cx.request(Command::NotifyHost { kind: "progress", fields }),
             // These have already been handled.
             Msg::AnimationFrame(_) | Msg::TimerFired(_) | Msg::PartsLoaded { .. } | Msg::LoadParts(_) => {}
             Msg::Browser(msg) => self.update_browser(&msg),

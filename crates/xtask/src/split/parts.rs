@@ -24,7 +24,11 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     (TWINS, &[VIEWER], &["twins"]),
     (SPEECH, &[], &["speech"]),
     (NARRATION, &[VIEWER], &["narration"]),
-    (WORKBENCH, &[COMPARE, STYLES], &["advice", "files", "lesson", "panels", "results", "work"]),
+    (
+        WORKBENCH,
+        &[COMPARE, STYLES],
+        &["advice", "files", "lesson", "panels", "practice-kinds", "results", "work"],
+    ),
     (PANELS, &[WORKBENCH, NARRATION], &[]),
     (DECLARATIONS, &[], &[]),
     // Any change to a run waits for the catalog, and from then on every scenario has to be checked.
@@ -40,6 +44,7 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
         &["counterexample", "explain", "interleavings", "report", "search"],
     ),
     (QUIZ, &[WORKBENCH], &["quiz"]),
+    (PRACTICE, &[WORKBENCH, VALIDATOR], &["practice"]),
     (STORY_EDITOR, &[QUIZ, TWINS, CATALOG], &["story-editor"]),
     (CHECKERS, &[], &[]),
     // These boards have messages of their own.
@@ -91,6 +96,7 @@ pub const OPTIONAL_PARTS: &[&str] = &[
     TRACE_IMPORT,
     IMPORT_PAGE,
     QUIZ,
+    PRACTICE,
     STORY_EDITOR,
 ];
 
@@ -129,7 +135,9 @@ impl Parts {
 
 /// Returns the part that has the messages of the shared Fluent file with this stem.
 pub fn part_of_messages(file_stem: &str) -> &'static str {
-    FEATURES.iter().find(|(_, _, files)| files.contains(&file_stem)).map_or(MAIN, |(name, ..)| name)
+    let part_of = |stem| FEATURES.iter().find(|(_, _, files)| files.contains(&stem)).map(|(name, ..)| *name);
+    // A file such as `practice-raft-votes` goes with `practice`, unless it is listed itself.
+    part_of(file_stem).or_else(|| part_of(file_stem.split('-').next()?)).unwrap_or(MAIN)
 }
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;
 
+use crate::learn::practice;
 use crate::session::context::ui::Ui;
 use crate::session::intent::Intent;
 use crate::session::intent::mode::Mode;
@@ -21,12 +22,14 @@ use crate::ui::widgets::icons::icon;
 pub fn page_frame(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> El {
     let Some(route) = visible_route(ui) else { return fragment() };
     let destination = match route {
-        Route::Course => Some(Destination::Learn),
+        Route::Course | Route::Practice(_) => Some(Destination::Learn),
         Route::Gallery => Some(Destination::Explore),
         Route::Glossary(_) | Route::Work => None,
     };
     // The home page's cluster is not the user's run, and the logo leads there.
-    let back = (ui.mode != Mode::Welcome).then(|| {
+    // Under a problem, there may be only the run that the page has started with.
+    let has_run = ui.mode != Mode::Welcome && !matches!(route, Route::Practice(_));
+    let back = has_run.then(|| {
         let button = el("button")
             .class("btn")
             .emit_on_click(dispatch, UiMsg::SetDialog(None))
@@ -38,11 +41,16 @@ pub fn page_frame(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> El {
             .child(button)
             .child(el("span").child(run_title(run).title))
     });
+    let is_embedded = ui.mode == Mode::Embed;
+    let page = match &route {
+        Route::Practice(path) => practice::page_view(path, is_embedded, dispatch),
+        _ => page_view(&route, dispatch),
+    };
     el("div")
         .class("pages")
         .attr("tabindex", "-1")
         .bool_attr("inert", !matches!(ui.dialog, Some(Dialog::Page(_))))
-        .child(top_bar(ui, destination, dispatch))
+        .child((!is_embedded).then(|| top_bar(ui, destination, dispatch)))
         .child(back)
-        .child(page_view(&route, dispatch))
+        .child(page)
 }

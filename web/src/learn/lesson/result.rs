@@ -2,10 +2,12 @@
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::teach::lesson::{Step, StepRecord};
+use netsplit_practice::{KINDS, Kind};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::model::LessonMsg;
+use crate::learn::practice::progress;
 use crate::session::course::model::ActiveLesson;
 use crate::session::course::result::{ResultCard, Suggestion};
 use crate::session::intent::Intent;
@@ -16,7 +18,7 @@ use crate::ui::widgets::dom::{El, el};
 use crate::ui::widgets::icons::icon;
 
 /// Renders the result card, or returns `None` if a step is open.
-pub fn result_card(active: &ActiveLesson, dispatch: &Callback<Intent>) -> Option<El> {
+pub fn result_card(active: &ActiveLesson, mode: Mode, dispatch: &Callback<Intent>) -> Option<El> {
     let card = active.result.as_ref()?;
     let is_own = card.shared.is_none();
     let steps = active.lesson.steps.iter().zip(&active.displayed_attempt().steps).enumerate();
@@ -40,7 +42,7 @@ pub fn result_card(active: &ActiveLesson, dispatch: &Callback<Intent>) -> Option
         dispatch,
     );
     let form = form.child(el("p").class("muted").child(translate("result-link-help", &[])));
-    Some(body.child(form).children(suggestions))
+    Some(body.children(practice_links(active, mode)).child(form).children(suggestions))
 }
 
 fn heading(active: &ActiveLesson, card: &ResultCard) -> String {
@@ -132,6 +134,16 @@ pub fn hand_in_form(
         .child(el("label").child(translate("result-name", &[])).child(name))
         .child(copy)
         .child(link)
+}
+
+/// Renders a link to each kind of problem that a lesson of the course teaches. An embed keeps its reader instead.
+fn practice_links(active: &ActiveLesson, mode: Mode) -> impl Iterator<Item = El> {
+    let link = |kind: &Kind| {
+        let text = el("span").child(el("small").child(translate("practice-title", &[]))).child(kind.name());
+        el("a").class("result-next").attr("href", progress::link(kind)).child(icon("i-edit", "")).child(text)
+    };
+    let lesson_id = active.document.view.story.as_deref().filter(|_| mode != Mode::Embed);
+    KINDS.iter().filter(move |kind| lesson_id == Some(kind.lesson())).map(link)
 }
 
 fn suggestion_link(suggestion: &Suggestion, dispatch: &Callback<Intent>) -> El {

@@ -79,7 +79,7 @@ pub fn lesson_panel(
         .child(aids)
         .child(takeaway)
         .child(browser::is_phone().then(|| operator_notices(run, ui, dispatch)));
-    let body = result_card(active, dispatch).unwrap_or(body);
+    let body = result_card(active, ui.mode, dispatch).unwrap_or(body);
     fragment().child(body).child(footer(run, ui, active, dispatch))
 }
 

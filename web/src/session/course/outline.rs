@@ -9,11 +9,34 @@ use super::result::Suggestion;
 use super::store;
 use crate::session::work::bookmark::{Bookmark, Position};
 
+/// A group of consecutive lessons.
+pub(crate) struct Unit {
+    pub title_id: &'static str,
+    first_lesson: &'static str,
+    /// The lesson whose thumbnail stands for the unit.
+    pub pictured_lesson: &'static str,
+}
+
+const fn unit(title_id: &'static str, first_lesson: &'static str, pictured_lesson: &'static str) -> Unit {
+    Unit { title_id, first_lesson, pictured_lesson }
+}
+
+pub(crate) const UNITS: [Unit; 6] = [
+    unit("course-unit-basics", "lesson-three-words", "lesson-logical-time"),
+    unit("course-unit-scaling", "lesson-latency", "lesson-load-balancing"),
+    unit("course-unit-replication", "lesson-write-vanishes", "lesson-two-leaders"),
+    unit("course-unit-consistency", "lesson-cap", "lesson-last-writer"),
+    unit("course-unit-production", "lesson-cascading-failures", "lesson-deployments"),
+    unit("course-unit-debugging", "lesson-what-happened", "lesson-testing"),
+];
+
 /// A lesson or challenge, with the learner's progress in it.
 pub(crate) struct CourseEntry {
     pub id: &'static str,
     pub title: &'static str,
-    pub topic: String,
+    pub notes: &'static str,
+    /// The index in [`UNITS`].
+    pub unit: usize,
     /// The lesson's number. For a challenge, the number of the lesson that it follows.
     pub number: u64,
     pub is_challenge: bool,
@@ -35,7 +58,8 @@ impl CourseEntry {
             Some(Self {
                 id: entry.id,
                 title: entry.title,
-                topic: lesson.get("topic").and_then(Value::as_str).unwrap_or(entry.title).to_owned(),
+                notes: entry.notes,
+                unit: 0,
                 number: number("number").or(number("after")).unwrap_or(0),
                 is_challenge: number("after").is_some(),
                 minutes: number("minutes").unwrap_or(0),
@@ -44,7 +68,15 @@ impl CourseEntry {
             })
         };
         let mut entries: Vec<Self> = lessons().iter().filter_map(parse_entry).collect();
-        netsplit_lab::small::sort_by_key(&mut entries, |entry| entry.number);
+        netsplit_lab::small::sort_by_key(&mut entries, |entry| {
+            entry.number * 2 + u64::from(entry.is_challenge)
+        });
+        let mut current_unit = 0;
+        for entry in &mut entries {
+            current_unit =
+                UNITS.iter().position(|unit| unit.first_lesson == entry.id).unwrap_or(current_unit);
+            entry.unit = current_unit;
+        }
         entries
     }
 

@@ -48,6 +48,8 @@ pub(crate) enum Intent {
     },
     /// Opens whatever the address bar names.
     OpenUrl,
+    /// Sends the host page a `progress` message with these fields.
+    ReportProgress(serde_json::Value),
     OpenFile(Rc<ChosenFile>),
     /// Explains the run up to the playhead.
     Explain(Box<Inquiry>),

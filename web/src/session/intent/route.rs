@@ -1,4 +1,9 @@
-//! Maps URL fragments to pages: `#course`, `#gallery`, `#work`, `#glossary` and `#glossary/quorum`.
+//! Maps URL fragments to pages: `#course`, `#gallery`, `#work`, `#practice/…`, `#glossary` and `#glossary/quorum`.
+
+use netsplit_on_demand::part;
+
+use super::mode::Mode;
+use crate::ui::browser;
 
 /// A page that covers the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,6 +16,8 @@ pub enum Route {
     Glossary(String),
     /// The list of the user's saved work.
     Work,
+    /// Practice problems, with the rest of the fragment's path.
+    Practice(String),
 }
 
 impl Route {
@@ -22,8 +29,20 @@ impl Route {
             ("gallery", _) => Some(Self::Gallery),
             ("work", _) => Some(Self::Work),
             ("glossary", term) => Some(Self::Glossary(term.to_owned())),
+            ("practice", path) => Some(Self::Practice(path.to_owned())),
             _ => None,
         }
+    }
+
+    /// Returns the part that has the page.
+    pub fn part(&self) -> &'static str {
+        if matches!(self, Self::Practice(_)) { part::PRACTICE } else { part::PAGES }
+    }
+
+    /// Returns the page that the URL names. An embed has no pages but practice.
+    pub fn requested(mode: Mode) -> Option<Self> {
+        let route = Self::parse(&browser::url_fragment());
+        route.filter(|route| mode != Mode::Embed || matches!(route, Self::Practice(_)))
     }
 }
 

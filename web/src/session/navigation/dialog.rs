@@ -9,11 +9,6 @@ use crate::session::intent::route::Route;
 use crate::session::run::model::Run;
 use crate::ui::browser;
 
-/// Returns the page that the URL names. Embeds have no pages.
-pub fn requested_route(cx: &Context) -> Option<Route> {
-    Route::parse(&browser::url_fragment()).filter(|_| cx.ui.mode != Mode::Embed)
-}
-
 /// Returns from a page to the run. This adds a history entry, so that Back reopens the page.
 pub fn close_route(cx: &Context) {
     if Route::parse(&browser::url_fragment()).is_some() {
@@ -32,7 +27,7 @@ pub fn show_run_title(cx: &Context) {
 pub fn visible_route(ui: &Ui) -> Option<Route> {
     match ui.dialog.as_ref()? {
         Dialog::Page(route) => Some(route.clone()),
-        Dialog::Help | Dialog::BadFile(_) if ui.mode != Mode::Embed => Route::parse(&browser::url_fragment()),
+        Dialog::Help | Dialog::BadFile(_) => Route::requested(ui.mode),
         _ => None,
     }
 }

@@ -9,7 +9,7 @@ use super::autosave::saved_key;
 use super::bookmarks;
 use super::code::is_exercise_url;
 use super::design::{BUILD_FRAGMENT, has_hidden_design, return_to_design};
-use super::dialog::{requested_route, set_dialog};
+use super::dialog::set_dialog;
 use super::history::{WELCOME_HISTORY_PREFIX, restore_cursor, save_position};
 use super::lesson::enter_lesson;
 use super::modes::{choose_story_mode, leave_welcome};
@@ -25,7 +25,7 @@ use crate::ui::browser;
 
 /// Opens the page that the URL names at startup, if any.
 pub fn open_initial_route(cx: &mut Context) {
-    let route = requested_route(cx);
+    let route = Route::requested(cx.ui.mode);
     // A page's fragment is not part of the run's URL.
     let fragment = if route.is_some() { String::new() } else { browser::url_fragment() };
     browser::set_run_url_suffix(&(browser::url_query() + &fragment));
@@ -43,7 +43,7 @@ pub(crate) fn resolve_saved_work(cx: &Context) {
 
 /// Opens or closes a page, or opens another run, to match the new URL.
 pub fn on_url_changed(cx: &mut Context) {
-    if let Some(route) = requested_route(cx) {
+    if let Some(route) = Route::requested(cx.ui.mode) {
         return set_dialog(cx, Some(Dialog::Page(route)));
     }
     // In an embed, ignore links to pages, such as glossary terms.

@@ -13,6 +13,8 @@ pub(crate) const VERSION: u64 = 1;
 
 /// The storage key of the progress through the course.
 pub(crate) const PROGRESS_KEY: &str = "lessons";
+/// The storage key of the results in practice problems.
+pub(crate) const PRACTICE_KEY: &str = "practice";
 /// The storage key of the exercise files that the user has opened, as a JSON object of texts by id.
 pub(crate) const EXERCISE_FILES_KEY: &str = "exercise-files";
 /// The starts of the storage keys of a lesson's answers, a challenge's settings, and the mark of a solved exercise.
@@ -23,7 +25,7 @@ pub(crate) const SOLVED_PREFIX: &str = "solved-";
 /// Returns whether a storage key holds work, as opposed to a preference or a bookmark.
 pub(crate) fn is_work(key: &str) -> bool {
     Kind::split(key).is_some()
-        || [PROGRESS_KEY, EXERCISE_FILES_KEY].contains(&key)
+        || [PROGRESS_KEY, PRACTICE_KEY, EXERCISE_FILES_KEY].contains(&key)
         || [ATTEMPT_PREFIX, SETTINGS_PREFIX, SOLVED_PREFIX].iter().any(|prefix| key.starts_with(prefix))
 }
 

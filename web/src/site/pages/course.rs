@@ -1,6 +1,8 @@
-//! The course page, which lists the lessons and challenges with the learner's progress. None are locked.
+//! The course page: the next lesson, a review, and the units with their lessons and practice. Nothing is locked.
 
-use netsplit_lab::i18n::text::translate;
+use netsplit_lab::i18n::text::{has_message, raw_message, translate, translate_count};
+use netsplit_on_demand::part;
+use netsplit_practice::{KINDS, Kind, MASTERY_STREAK, Progress};
 use yew::prelude::*;
 
 use super::assets::{Asset, use_asset};
@@ -8,39 +10,33 @@ use super::card::open_on_click;
 use super::gallery::parse_thumbnails;
 use super::keyboard::on_list_key;
 use super::{PageMsg, course_plan, exercises};
-use crate::session::course::outline::{CourseEntry, next_lesson};
+use crate::learn::practice::progress;
+use crate::session::course::outline::{CourseEntry, UNITS, next_lesson};
 use crate::session::course::progress::Score;
+use crate::session::loading::parts;
 use crate::session::navigation::manual::contents_url;
 use crate::ui::browser;
 use crate::ui::util::format;
 use crate::ui::widgets::controls::open_file_button;
+use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::icons::icon;
+
+const CHALLENGES_ID: &str = "challenges";
+/// The review's card gives the mistakes in this many kinds.
+const MAX_LISTED_MISTAKES: usize = 2;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     pub dispatch: Callback<PageMsg>,
 }
 
-/// Describes the progress: the best score, "done", the current step, or when to attempt a challenge.
-fn status_label(entry: &CourseEntry) -> Html {
-    let best_score = entry.progress.best_score.map(|Score { faults, time }| {
-        translate("course-best", &[("count", faults.to_string()), ("time", format::duration(time))])
-    });
-    if entry.is_complete() {
-        let text = best_score.unwrap_or_else(|| translate("course-done", &[]));
-        html! { <span>{icon("i-check", "i16").build()}{text}</span> }
-    } else if entry.is_challenge {
-        let args = [("number", entry.number.to_string())];
-        html! { <span>{translate("course-after", &args)}</span> }
-    } else if entry.progress.steps_completed > 0 {
-        let args = [
-            ("step", (entry.progress.steps_completed + 1).to_string()),
-            ("of", entry.step_count.to_string()),
-        ];
-        html! { <span>{translate("lesson-place", &args)}</span> }
-    } else {
-        html! {}
-    }
+/// What the sections of the page are made from.
+struct Page<'a> {
+    entries: &'a [CourseEntry],
+    next: Option<&'a CourseEntry>,
+    practice: &'a Progress,
+    thumbnail: &'a dyn Fn(&str) -> Option<AttrValue>,
+    dispatch: &'a Callback<PageMsg>,
 }
 
 /// The course page.
@@ -49,91 +45,234 @@ pub fn Course(props: &Props) -> Html {
     let sprite_sheet = use_asset(Asset::Thumbnails);
     let thumbnails = use_memo(sprite_sheet, |file| file.as_deref().map(parse_thumbnails).unwrap_or_default());
     let plan = use_asset(Asset::CoursePlan).and_then(|file| course_plan::shelf(&file, &props.dispatch));
-    use_effect_with((), |()| {
+    let (entries, practice, redraw) = (CourseEntry::load_all(), progress::load(), use_force_update());
+    let has_mistakes =
+        KINDS.iter().filter_map(|kind| practice.get(kind)).any(|record| !record.mistake.is_empty());
+    use_effect_with((), move |()| {
         browser::focus(".coursehead h1");
-    });
-    let entries = CourseEntry::load_all();
-    let lessons: Vec<&CourseEntry> = entries.iter().filter(|entry| !entry.is_challenge).collect();
-    let challenges = || entries.iter().filter(|entry| entry.is_challenge);
-    let suggested = next_lesson(&entries);
-    let completed_count = lessons.iter().filter(|entry| entry.is_complete()).count();
-    let minutes_left: u64 =
-        lessons.iter().filter(|entry| !entry.is_complete()).map(|entry| entry.minutes).sum();
-    let card = |entry: &CourseEntry| {
-        let is_suggested = suggested.is_some_and(|suggested| suggested.id == entry.id);
-        let minutes =
-            (entry.minutes > 0).then(|| translate("course-minutes", &[("count", entry.minutes.to_string())]));
-        let name = if entry.is_challenge {
-            entry.title.to_owned()
-        } else {
-            format!("{} {}", entry.number, entry.topic)
-        };
-        let thumbnail = thumbnails.get(entry.id).cloned();
-        html! {
-            <li key={entry.id}
-                class={classes!(entry.is_complete().then_some("done"), is_suggested.then_some("now"))}>
-                <a class="scene" href={format!("?scenario={}", entry.id)} data-scenario={entry.id}
-                    aria-current={is_suggested.then_some("step")}
-                        onclick={open_on_click(&props.dispatch, entry.id)}>
-                    <span class="frame">{for thumbnail.map(Html::from_html_unchecked)}</span>
-                    <b>{name}</b>
-                    if !entry.is_challenge { <span class="notes">{entry.title}</span> }
-                    <small>{minutes}{status_label(entry)}</small>
-                </a>
-            </li>
+        // The sentences about mistakes come with the problems.
+        if has_mistakes {
+            parts::load_in_background(part::PRACTICE, move || redraw.force_update());
         }
+    });
+    let page = Page {
+        entries: &entries,
+        next: next_lesson(&entries),
+        practice: &practice,
+        thumbnail: &|id| thumbnails.get(id).cloned(),
+        dispatch: &props.dispatch,
     };
-    let progress_segments = lessons.iter().map(|entry| {
-        let is_suggested = suggested.is_some_and(|suggested| suggested.id == entry.id);
-        html! { <i class={if entry.is_complete() { "on" } else if is_suggested { "now" } else { "" }} /> }
-    });
-    let progress_id = if suggested.is_some() { "course-far" } else { "course-all-done" };
-    let progress_args = [
-        ("done", completed_count.to_string()),
-        ("of", lessons.len().to_string()),
-        ("count", minutes_left.to_string()),
-    ];
-    let solved_count = challenges().filter(|entry| entry.is_complete()).count();
-    let challenge_args = [("done", solved_count.to_string()), ("of", challenges().count().to_string())];
-    let continue_button = suggested.map(|entry| {
-        let is_first_visit = completed_count == 0 && entry.progress.steps_completed == 0;
-        let label_id = if is_first_visit { "course-begin" } else { "course-go-on" };
-        html! {
-            <a class="btn solid" href={format!("?scenario={}", entry.id)}
-                onclick={open_on_click(&props.dispatch, entry.id)}>
-                {translate(label_id, &[("number", entry.number.to_string())])}{icon("i-right", "i16").build()}
-            </a>
-        }
-    });
-    html! {
-        <main class="shelves course" onkeydown={|event: KeyboardEvent| on_list_key(&event, ".scene")}>
-            <div class="coursehead">
-                <div>
-                    <h1 tabindex="-1">{translate("course-title", &[])}</h1>
-                    <p>
-                        {translate("course-about", &[])}
-                        if contents_url().is_some() {
-                            {" "}<a class="link" href={course_plan::PLAN_URL}>{translate("plan-title", &[])}</a>
-                        }
-                    </p>
-                </div>
-                <div class="far">
-                    <p>{translate(progress_id, &progress_args)}</p>
-                    <span class="parts" aria-hidden="true">{for progress_segments}</span>
-                </div>
-                {for continue_button}
-                {open_file_button("btn line").build()}
-            </div>
-            <ul class="scenes lessons">{for lessons.iter().copied().map(card)}</ul>
-            <section class="shelf">
-                <div>
-                    <h2>{icon("i-flag", "i22").build()}{translate("course-challenges", &[])}</h2>
-                    <p>{translate("course-challenges-about", &challenge_args)}</p>
-                </div>
-                <ul class="scenes">{for challenges().map(card)}</ul>
-            </section>
-            {exercises::shelf()}
-            {for plan}
-        </main>
+    el("main")
+        .class("shelves course")
+        .on_key_down(Callback::from(|event: KeyboardEvent| on_list_key(&event, "[data-scenario]")))
+        .child(page.header())
+        .child(
+            el("div")
+                .class("course-next")
+                .child(page.next.map(|next| page.next_card(next)))
+                .child(page.review_card()),
+        )
+        .child(el("div").class("units").children((0..UNITS.len()).map(|index| page.unit(index))))
+        .child(legend())
+        .child(page.challenges())
+        .child(exercises::shelf())
+        .child(plan.unwrap_or_default())
+        .build()
+}
+
+impl Page<'_> {
+    fn link(&self, entry: &CourseEntry) -> El {
+        el("a")
+            .attr("href", format!("?scenario={}", entry.id))
+            .on_click(open_on_click(self.dispatch, entry.id))
     }
+
+    fn picture(&self, id: &str) -> El {
+        el("span")
+            .class("frame")
+            .child((self.thumbnail)(id).map(Html::from_html_unchecked).unwrap_or_default())
+    }
+
+    fn header(&self) -> El {
+        let lessons = || self.entries.iter().filter(|entry| !entry.is_challenge);
+        let done = lessons().filter(|entry| entry.is_complete()).count();
+        let args = [("done", done.to_string()), ("of", lessons().count().to_string())];
+        let tool = |address: &'static str, icon_id: &str, label_id: &'static str| {
+            el("a")
+                .class("btn")
+                .attr("href", address)
+                .child(icon(icon_id, "i16"))
+                .child(raw_message(label_id))
+        };
+        el("div")
+            .class("coursehead")
+            .child(el("h1").attr("tabindex", "-1").child(raw_message("course-title")))
+            .child(
+                el("p").class("grow").child(translate(
+                    if self.next.is_some() { "course-far" } else { "course-all-done" },
+                    &args,
+                )),
+            )
+            .child(tool("#practice/sheets", "i-page", "course-sheets"))
+            .child(tool("#practice/code", "i-edit", "course-code"))
+            .child(contents_url().map(|_| tool(course_plan::PLAN_URL, "i-book", "plan-title")))
+            .child(open_file_button("btn"))
+    }
+
+    fn next_card(&self, next: &CourseEntry) -> El {
+        let label_id = if next.progress.steps_completed == 0 { "course-begin" } else { "course-go-on" };
+        let label = translate(label_id, &[("number", next.number.to_string())]);
+        let actions = el("p")
+            .class("actions")
+            .child(self.link(next).class("btn solid").child(label).child(icon("i-right", "i16")))
+            .child(translate_count("course-minutes", next.minutes));
+        let title = translate("course-next", &[("title", next.title.to_owned())]);
+        let text = el("div")
+            .child(el("h2").child(title))
+            .child(el("p").class("notes").child(next.notes))
+            .child(actions);
+        el("section").class("now").child(text).child(self.picture(next.id))
+    }
+
+    fn review_card(&self) -> El {
+        let mut kinds = progress::review_kinds(self.practice, self.entries);
+        let Some(first) = kinds.first().copied() else {
+            let choose =
+                el("a").class("btn line").attr("href", "#practice").child(raw_message("course-choose-kind"));
+            let text = el("div")
+                .child(el("h2").child(raw_message("practice-title")))
+                .child(el("p").child(raw_message("course-practice-about")));
+            return el("section").child(text.child(el("p").class("actions").child(choose)));
+        };
+        // A review repeats its kinds if they are few.
+        kinds.truncate(
+            kinds.iter().skip(1).position(|kind| *kind == first).map_or(kinds.len(), |index| index + 1),
+        );
+        let wrong_count = kinds.iter().filter(|kind| self.streak(kind) == Some(0)).count();
+        let (listed, rest) = kinds.split_at(wrong_count.min(MAX_LISTED_MISTAKES));
+        let mistake = |kind: &&Kind| {
+            let id = self
+                .practice
+                .get(kind)
+                .map(|record| &record.mistake)
+                .filter(|id| parts::is_loaded(part::PRACTICE) && has_message(id));
+            let text = el("span")
+                .child(el("b").child(kind.name()))
+                .child(id.map(|id| translate(id, &[])).unwrap_or_default());
+            el("li").child(icon("i-x", "i14")).child(text)
+        };
+        let names = [("kinds", rest.iter().map(|kind| kind.name()).collect::<Vec<_>>().join(", "))];
+        let rest_id = if listed.is_empty() { "course-review-kinds" } else { "course-review-then" };
+        let start = el("a")
+            .class("btn line")
+            .attr("href", "#practice/review")
+            .child(raw_message("course-review-start"));
+        let text = el("div")
+            .child(el("h2").child(raw_message("course-review")))
+            .child(el("p").child(translate_count("course-review-about", wrong_count as u64)))
+            .child(el("p").class("actions").child(start.child(icon("i-right", "i16"))));
+        let rest = (!rest.is_empty()).then(|| el("li").child(translate(rest_id, &names)));
+        el("section").child(text).child(el("ul").children(listed.iter().map(mistake)).child(rest))
+    }
+
+    fn streak(&self, kind: &Kind) -> Option<u32> {
+        self.practice.get(kind).map(|record| record.streak)
+    }
+
+    fn unit(&self, index: usize) -> El {
+        let entries = || self.entries.iter().filter(move |entry| entry.unit == index);
+        let lessons = || entries().filter(|entry| !entry.is_challenge);
+        let minutes: u64 = lessons().map(|entry| entry.minutes).sum();
+        let facts =
+            translate("course-unit", &[("number", (index + 1).to_string()), ("count", minutes.to_string())]);
+        let challenge_count = (entries().count() - lessons().count()) as u64;
+        let challenges = (challenge_count > 0).then(|| {
+            let button = el("button")
+                .class("link")
+                .on_click(Callback::from(|_| browser::scroll_into_view(CHALLENGES_ID)));
+            fragment()
+                .child(" · ")
+                .child(button.child(translate_count("course-unit-challenges", challenge_count)))
+        });
+        let kind_link = |kind: &Kind| {
+            let link = el("a").attr("href", progress::link(kind)).attr("title", kind.summary());
+            el("li").child(link.child(kind.name()).child(progress::marks(self.streak(kind))))
+        };
+        let kinds = KINDS.iter().filter(|kind| lessons().any(|lesson| lesson.id == kind.lesson()));
+        let practice = el("div").class("unit-practice").child(el("h3").child(raw_message("practice-title")));
+        el("section")
+            .child(self.picture(UNITS[index].pictured_lesson))
+            .child(el("h2").child(raw_message(UNITS[index].title_id)))
+            .child(el("p").child(facts).child(challenges))
+            .child(el("ol").children(lessons().map(|entry| self.lesson_row(entry))))
+            .child(kinds.clone().next().map(|_| practice.child(el("ul").children(kinds.map(kind_link)))))
+    }
+
+    fn lesson_row(&self, entry: &CourseEntry) -> El {
+        let is_next = self.next.is_some_and(|next| next.id == entry.id);
+        let mark = match entry.is_complete() {
+            true => el("i")
+                .class("done")
+                .attr("role", "img")
+                .attr("aria-label", raw_message("course-done"))
+                .child(icon("i-check", "i14")),
+            false => el("i").child(entry.number.to_string()),
+        };
+        let place = (entry.progress.steps_completed > 0 && !entry.is_complete()).then(|| {
+            let args = [
+                ("step", (entry.progress.steps_completed + 1).to_string()),
+                ("of", entry.step_count.to_string()),
+            ];
+            el("small").child(translate("lesson-place", &args))
+        });
+        let link = self
+            .link(entry)
+            .attr("data-scenario", entry.id)
+            .optional_attr("aria-current", is_next.then_some("step"));
+        el("li").child(link.child(mark).child(el("span").child(entry.title).child(place)))
+    }
+
+    fn challenges(&self) -> El {
+        let challenges = || self.entries.iter().filter(|entry| entry.is_challenge);
+        let card = |entry: &CourseEntry| {
+            let link =
+                self.link(entry).class("scene").attr("data-scenario", entry.id).child(self.picture(entry.id));
+            el("li").child(
+                link.child(el("b").child(entry.title)).child(el("small").child(challenge_status(entry))),
+            )
+        };
+        let solved_count = challenges().filter(|entry| entry.is_complete()).count();
+        let args = [("done", solved_count.to_string()), ("of", challenges().count().to_string())];
+        let heading = el("h2")
+            .attr("id", CHALLENGES_ID)
+            .child(icon("i-flag", "i22"))
+            .child(raw_message("course-challenges"));
+        el("section")
+            .class("shelf")
+            .child(el("div").child(heading).child(el("p").child(translate("course-challenges-about", &args))))
+            .child(el("ul").class("scenes").children(challenges().map(card)))
+    }
+}
+
+/// Gives the best score of a solved challenge, or says when to attempt it.
+fn challenge_status(entry: &CourseEntry) -> El {
+    if !entry.is_complete() {
+        return el("span").child(translate("course-after", &[("number", entry.number.to_string())]));
+    }
+    let best_score = entry.progress.best_score.map(|Score { faults, time }| {
+        translate("course-best", &[("count", faults.to_string()), ("time", format::duration(time))])
+    });
+    el("span")
+        .child(icon("i-check", "i16"))
+        .child(best_score.unwrap_or_else(|| translate("course-done", &[])))
+}
+
+fn legend() -> El {
+    let sample = |streak| {
+        el("span").attr("aria-hidden", true).child(progress::marks(streak)).child(progress::describe(streak))
+    };
+    el("p")
+        .class("course-legend")
+        .child(el("span").class("grow").child(raw_message("course-saved")))
+        .children([None, Some(0), Some(MASTERY_STREAK - 1), Some(MASTERY_STREAK)].map(sample))
 }

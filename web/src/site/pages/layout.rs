@@ -22,7 +22,7 @@ pub struct Props {
 pub fn PageLayout(props: &Props) -> Html {
     let Props { route, dispatch } = props;
     let title_id = match route {
-        Route::Course => "course-title",
+        Route::Course | Route::Practice(_) => "course-title",
         Route::Gallery => "site-explore",
         Route::Glossary(_) => "glossary-title",
         Route::Work => "work-title",
@@ -30,7 +30,8 @@ pub fn PageLayout(props: &Props) -> Html {
     let title = translate(title_id, &[]);
     use_effect_with(title, |title| browser::set_title(title));
     match route {
-        Route::Course => html! { <Course {dispatch} /> },
+        // Practice has a part of its own, and never gets here.
+        Route::Course | Route::Practice(_) => html! { <Course {dispatch} /> },
         Route::Gallery => html! { <Gallery {dispatch} /> },
         Route::Glossary(term) => html! { <Glossary {dispatch} term={term.clone()} /> },
         Route::Work => html! { <WorkPage on_close={dispatch.reform(|()| PageMsg::RefreshRun)} /> },

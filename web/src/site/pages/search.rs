@@ -20,6 +20,8 @@ const LOOSE: u32 = 2;
 const WHOLE_NAME_BONUS: u32 = 3;
 /// The number of terms from which a document may miss one, if no document matches them all.
 const MIN_TERMS_FOR_NEAR_MATCH: usize = 3;
+/// The number of terms from which a query is a question, many of whose words no single document has.
+const MIN_TERMS_FOR_QUESTION: usize = 4;
 
 /// A searchable item.
 #[derive(Clone, Debug, Default)]
@@ -72,7 +74,7 @@ pub struct Concept {
 pub enum Coverage {
     /// The results match every term.
     Full,
-    /// The results match all terms but one.
+    /// The results match all terms but one, or the rarest terms of a long question.
     Near,
     /// There are no results.
     #[default]
@@ -175,10 +177,10 @@ pub fn find(documents: &[Document], concepts: &[Concept], query: &str) -> Search
     let mentions: Vec<Mention> =
         concepts.iter().filter_map(|concept| find_mention(concept, &terms)).collect();
     let (mut full, mut near) = (Vec::new(), Vec::new());
-    let mut is_matched = vec![false; terms.len()];
-    for (index, document) in documents.iter().enumerate() {
-        let scores = term_scores(document, &terms, &mentions);
-        is_matched.iter_mut().zip(&scores).for_each(|(is_matched, score)| *is_matched |= *score > 0);
+    let all_scores: Vec<Vec<u32>> = documents.iter().map(|it| term_scores(it, &terms, &mentions)).collect();
+    let match_counts: Vec<usize> =
+        (0..terms.len()).map(|term| all_scores.iter().filter(|scores| scores[term] > 0).count()).collect();
+    for (index, (document, scores)) in documents.iter().zip(&all_scores).enumerate() {
         let is_whole_name = document.fields.first().is_some_and(|(_, name)| *name == words);
         let bonus = if is_whole_name { WHOLE_NAME_BONUS * terms.len() as u32 } else { 0 };
         let hit = Hit { index, score: scores.iter().sum::<u32>() + bonus };
@@ -189,14 +191,27 @@ pub fn find(documents: &[Document], concepts: &[Concept], query: &str) -> Search
         }
     }
     // A term that matches nothing at all is probably the topic itself, so results without it would mislead.
-    let allows_near = terms.len() >= MIN_TERMS_FOR_NEAR_MATCH && !is_matched.contains(&false);
+    let allows_near = terms.len() >= MIN_TERMS_FOR_NEAR_MATCH && !match_counts.contains(&0);
+    let known_terms = match_counts.iter().filter(|count| **count > 0).count();
+    let is_question = terms.len() >= MIN_TERMS_FOR_QUESTION && known_terms * 3 >= terms.len() * 2;
     let (mut hits, coverage) = match (full.is_empty(), near.is_empty()) {
         (false, _) => (full, Coverage::Full),
         (true, false) if allows_near => (near, Coverage::Near),
+        _ if is_question => (answers_to_question(&all_scores, &match_counts), Coverage::Near),
         _ => (Vec::new(), Coverage::NoMatch),
     };
     small::sort_by_key(&mut hits, |hit| u64::from(u32::MAX - hit.score));
     SearchResults { hits, coverage }
+}
+
+/// Ranks the documents by the terms that they match. A term counts for more if few documents match it.
+fn answers_to_question(all_scores: &[Vec<u32>], match_counts: &[usize]) -> Vec<Hit> {
+    let rarity = |count: &usize| (all_scores.len() / count.max(&1)).max(1).ilog2();
+    let score =
+        |scores: &Vec<u32>| scores.iter().zip(match_counts).map(|(score, count)| score * rarity(count)).sum();
+    let hits = all_scores.iter().map(score).enumerate().map(|(index, score)| Hit { index, score });
+    let best_score = hits.clone().map(|hit| hit.score).max().unwrap_or(0);
+    hits.filter(|hit| hit.score * 2 > best_score).collect()
 }
 
 fn query_terms(words: &[Word], documents: &[Document], concepts: &[Concept]) -> Vec<QueryTerm> {

@@ -4,8 +4,10 @@ use netsplit_lab::gallery::lessons;
 use netsplit_lab::i18n::text::{language, raw_message, translate};
 use netsplit_lab::scenario::{Catalogue, json};
 use netsplit_lab::{link, workbench_scenario};
+use netsplit_practice::KINDS;
 use serde_json::Value;
 
+use crate::learn::practice::progress;
 use crate::session::navigation::code::CODE_FRAGMENT;
 use crate::site::pages::exercises;
 use crate::site::pages::gallery_index::{GalleryIndex, add_topic, introductory_story, pattern_label};
@@ -19,6 +21,7 @@ pub enum Kind {
     System,
     Story,
     Lesson,
+    Practice,
     Exercise,
     Term,
     Manual,
@@ -31,6 +34,7 @@ impl Kind {
             Self::System => "lookup-systems",
             Self::Story => "gallery-stories",
             Self::Lesson => "lookup-lessons",
+            Self::Practice => "practice-title",
             Self::Exercise => "lookup-exercises",
             Self::Term => "glossary-title",
             Self::Manual => "site-manual",
@@ -174,6 +178,23 @@ impl Items {
             }
             document.add_field(4, &entry.detail);
             self.push(Kind::Lesson, entry, None, document);
+        }
+    }
+
+    /// Adds practice as a whole, and each kind of problem.
+    pub fn add_practice(&mut self) {
+        let (title, keywords) = (raw_message("practice-title"), raw_message("lookup-practice-keywords"));
+        let entry = Entry::new(
+            "i-edit",
+            raw_message("course-choose-kind"),
+            title,
+            Target::Url("#practice".to_owned()),
+        );
+        self.push(Kind::Practice, entry, None, Document::new("#practice", &[(9, title), (9, keywords)]));
+        for kind in KINDS {
+            let (name, link) = (kind.name(), progress::link(kind));
+            let document = Document::new(&link, &[(7, &name), (7, keywords), (2, &kind.summary())]);
+            self.push(Kind::Practice, Entry::new("i-edit", &name, title, Target::Url(link)), None, document);
         }
     }
 

@@ -63,6 +63,7 @@ impl LookupIndex {
         items.add_terms(&terms);
         if !is_standalone {
             items.add_systems(catalog());
+            items.add_practice();
             items.add_exercises(exercises);
         }
         Self { items, gallery, concepts: terms.iter().map(Term::to_concept).collect(), is_standalone }

@@ -94,6 +94,10 @@ const QUERIES: &[(&str, &str)] = &[
     ("p99", "#glossary/p99"),
     ("two generals problem", "^two-generals-introduction"),
     ("broadcast exercise", "^?exercise=broadcast"),
+    ("quiz", "^#practice"),
+    ("exam", "^#practice"),
+    ("practice", "^#practice"),
+    ("raft quiz", "#practice/raft-votes"),
     ("homework", "^#code"),
     ("jepsen", "lesson-testing"),
     ("replica", "#glossary/replica leader-fails-over"),
@@ -102,7 +106,7 @@ const QUERIES: &[(&str, &str)] = &[
     ("failure detector", "swim-detects-a-crash #glossary/failure-detector"),
     ("how does raft elect a leader", "^leader-crash"),
     ("ACID", "#glossary/transaction"),
-    ("lesson 5", "^lesson-write-vanishes"),
+    ("lesson 8", "^lesson-write-vanishes"),
     ("Byzantine faults", "lesson-byzantine #glossary/byzantine-fault"),
     ("byzantine generals problem", "pbft-three-replicas"),
     ("PBFT", "pbft-introduction"),
@@ -143,6 +147,15 @@ fn queries_find_the_right_results() {
         }
     }
     assert!(misses.is_empty(), "{}", misses.join("\n"));
+}
+
+#[test]
+fn a_long_question_finds_its_topic() {
+    let answer = index().answer(
+        "why does a proposer in Paxos have to adopt the value with the highest ballot it was told about",
+    );
+    assert_eq!(answer.coverage, Coverage::Near);
+    assert!(targets(&answer).concat()[0].contains("paxos"), "{:?}", targets(&answer));
 }
 
 #[test]

@@ -7,6 +7,7 @@ use netsplit_lab::scenario::json;
 use netsplit_lab::teach::lesson::Attempt;
 use serde_json::Value;
 
+use crate::learn::practice;
 use crate::session::context::Context;
 use crate::session::course::progress::Progress;
 use crate::session::course::record::merge_attempts;
@@ -15,7 +16,7 @@ use crate::session::intent::overlay::{Dialog, Toast};
 use crate::session::navigation::address::WORK_FRAGMENT;
 use crate::session::navigation::dialog::set_dialog;
 use crate::session::work::backup::{
-    EXERCISE_FILES_KEY, PROGRESS_KEY, VERSION, VERSION_FIELD, is_intact, is_work,
+    EXERCISE_FILES_KEY, PRACTICE_KEY, PROGRESS_KEY, VERSION, VERSION_FIELD, is_intact, is_work,
 };
 use crate::session::work::bookmark::{self, Bookmark};
 use crate::session::work::item::{Item, Kind};
@@ -89,6 +90,11 @@ fn merge(key: &str, stored: &str, imported: &str) -> Option<String> {
             let mut progress = Progress::parse(stored);
             progress.merge(&Progress::parse(imported));
             Some(progress.serialize())
+        }
+        PRACTICE_KEY => {
+            let mut progress = practice::progress::parse(stored);
+            progress.merge(practice::progress::parse(imported));
+            Some(json::compact(&progress.to_json()))
         }
         EXERCISE_FILES_KEY => {
             let mut files = json::parse(imported).ok()?;

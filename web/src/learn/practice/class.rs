@@ -1,0 +1,305 @@
+//! The pages on which a lecturer makes sheets and sets, and a student enters a sheet's code.
+
+use gloo_timers::callback::Timeout;
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_practice::{Class, Error, KINDS, Kind, Problem, ProblemSet, Sheets};
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use super::form::on_enter;
+use super::open::missing_parts;
+use super::random_seed;
+use super::view::copy_field;
+use crate::session::loading::parts;
+use crate::ui::browser;
+use crate::ui::widgets::controls::input_value;
+use crate::ui::widgets::dom::{El, el, fragment};
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct Props {
+    pub asks_for_code: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Text {
+    Code,
+    Students,
+    Count,
+    Seed,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Task {
+    OpenCode,
+    MakeSheets,
+    MakeLink,
+}
+
+#[derive(Clone, Debug)]
+pub(super) enum Msg {
+    Type(Text, String),
+    ToggleKind(&'static Kind),
+    ToggleCredit,
+    Start(Task),
+    DownloadFailed(Task),
+    /// Generates the next student's sheet.
+    AddSheet,
+    Download(Download),
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Download {
+    Sheets,
+    Keys,
+    Package,
+}
+
+/// The result of the latest task. Any change to the form discards it.
+enum Outcome {
+    Failed(Task, String),
+    /// The sheets of this many of the students are done.
+    Sheets(Class, Sheets, usize),
+    /// A set with its code.
+    Set(ProblemSet, String),
+}
+
+pub(super) struct ClassPage {
+    /// The contents of the text fields, in the order of [`Text`].
+    texts: [String; 4],
+    kinds: Vec<&'static Kind>,
+    is_for_credit: bool,
+    outcome: Option<Outcome>,
+    /// The pause between two students, in which the page stays responsive.
+    next_sheet: Option<Timeout>,
+}
+
+impl Component for ClassPage {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(_ctx: &Context<Self>) -> Self {
+        let texts =
+            [String::new(), String::new(), ProblemSet::DEFAULT_LENGTH.to_string(), random_seed().to_string()];
+        let kinds = KINDS.iter().take(ProblemSet::DEFAULT_LENGTH).collect();
+        Self { texts, kinds, is_for_credit: false, outcome: None, next_sheet: None }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        if !matches!(msg, Msg::AddSheet | Msg::Download(_)) {
+            (self.outcome, self.next_sheet) = (None, None);
+        }
+        match msg {
+            Msg::Type(field, text) => self.texts[field as usize] = text,
+            Msg::ToggleKind(kind) if self.kinds.contains(&kind) => self.kinds.retain(|other| *other != kind),
+            Msg::ToggleKind(kind) => {
+                self.kinds.push(kind);
+                self.texts[Text::Count as usize] = self.count().max(self.kinds.len()).to_string();
+            }
+            Msg::ToggleCredit => self.is_for_credit ^= true,
+            Msg::Start(task) => {
+                self.outcome = self
+                    .start(ctx, task)
+                    .unwrap_or_else(|error| Some(Outcome::Failed(task, error.to_string())));
+            }
+            Msg::DownloadFailed(task) => {
+                self.outcome = Some(Outcome::Failed(task, translate("practice-error-download", &[])))
+            }
+            Msg::AddSheet => self.add_sheet(ctx),
+            Msg::Download(download) => self.download(download),
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let dispatch = ctx.link().callback(|msg: Msg| msg);
+        let page =
+            if ctx.props().asks_for_code { self.code_form(&dispatch) } else { self.class_form(&dispatch) };
+        el("main").class("practice").child(el("div").class("practice-page").child(page)).build()
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        if is_first {
+            browser::set_title(raw_message("practice-title"));
+            browser::focus(if ctx.props().asks_for_code { ".practice input" } else { ".practice h1" });
+        }
+    }
+}
+
+impl ClassPage {
+    fn text(&self, field: Text) -> &str {
+        self.texts[field as usize].trim()
+    }
+
+    fn count(&self) -> usize {
+        self.text(Text::Count).parse().unwrap_or(0)
+    }
+
+    fn start(&mut self, ctx: &Context<Self>, task: Task) -> Result<Option<Outcome>, Error> {
+        if task == Task::OpenCode {
+            ProblemSet::from_code(self.text(Text::Code))?;
+            let code: String =
+                self.text(Text::Code).chars().filter(|it| it.is_alphanumeric() || *it == '-').collect();
+            browser::navigate_to_fragment(&ProblemSet::link(&code));
+            return Ok(None);
+        }
+        let set = ProblemSet::new(&self.kinds, self.count(), Problem::parse_seed(self.text(Text::Seed))?)?;
+        let class = (task == Task::MakeSheets)
+            .then(|| Class::new(&self.texts[Text::Students as usize], &set))
+            .transpose()?;
+        let (missing, link) = (missing_parts(&self.kinds), ctx.link().clone());
+        if !missing.is_empty() {
+            let retry = move |is_loaded| {
+                link.send_message(if is_loaded { Msg::Start(task) } else { Msg::DownloadFailed(task) })
+            };
+            parts::load_all(&missing, retry);
+            return Ok(None);
+        }
+        let Some(class) = class else {
+            let code = set.code(&set.problems()?);
+            return Ok(Some(Outcome::Set(set, code)));
+        };
+        link.send_message(Msg::AddSheet);
+        Ok(Some(Outcome::Sheets(class, Sheets::new(self.is_for_credit), 0)))
+    }
+
+    fn add_sheet(&mut self, ctx: &Context<Self>) {
+        let Some(Outcome::Sheets(class, sheets, done)) = &mut self.outcome else { return };
+        let Some((student, set)) = class.students().get(*done) else { return };
+        *done += 1;
+        if let Err(error) = sheets.add(student, set) {
+            self.outcome = Some(Outcome::Failed(Task::MakeSheets, error.to_string()));
+        }
+        let link = ctx.link().clone();
+        self.next_sheet = Some(Timeout::new(0, move || link.send_message(Msg::AddSheet)));
+    }
+
+    fn download(&self, download: Download) {
+        match (download, &self.outcome) {
+            (Download::Sheets, Some(Outcome::Sheets(_, sheets, _))) => {
+                browser::download_text(&sheets.sheets_html(), "sheets.html", "text/html")
+            }
+            (Download::Keys, Some(Outcome::Sheets(_, sheets, _))) => {
+                browser::download_text(&sheets.keys_html(), "keys.html", "text/html")
+            }
+            (Download::Package, Some(Outcome::Set(set, code))) => {
+                browser::download_bytes(&set.scorm_package(code, &browser::base_url()), "practice.zip")
+            }
+            _ => false,
+        };
+    }
+
+    fn input(&self, field: Text, label_id: &'static str, dispatch: &Callback<Msg>) -> El {
+        let on_input = dispatch.reform(move |event: InputEvent| Msg::Type(field, input_value(&event)));
+        let input = el("input").class("field").attr("autocomplete", "off").value(&self.texts[field as usize]);
+        let input = if field == Text::Code {
+            input.on_key_down(on_enter(dispatch, Msg::Start(Task::OpenCode)))
+        } else {
+            input
+        };
+        el("label").child(raw_message(label_id)).child(input.on_input(on_input))
+    }
+
+    /// Renders a task's button, and below it the reason why the task has failed.
+    fn task_button(&self, task: Task, label_id: &'static str, dispatch: &Callback<Msg>) -> El {
+        let error = match &self.outcome {
+            Some(Outcome::Failed(failed, reason)) if *failed == task => {
+                Some(el("p").class("c-bad").attr("role", "alert").child(reason))
+            }
+            _ => None,
+        };
+        fragment()
+            .child(
+                el("button")
+                    .class("btn solid")
+                    .emit_on_click(dispatch, Msg::Start(task))
+                    .child(raw_message(label_id)),
+            )
+            .child(error)
+    }
+
+    fn code_form(&self, dispatch: &Callback<Msg>) -> El {
+        fragment()
+            .child(el("h1").child(raw_message("practice-code-title")))
+            .child(el("p").child(raw_message("practice-code-about")))
+            .child(self.input(Text::Code, "practice-sheet-code", dispatch))
+            .child(self.task_button(Task::OpenCode, "practice-code-open", dispatch))
+    }
+
+    fn class_form(&self, dispatch: &Callback<Msg>) -> El {
+        let checkbox = |label: String, is_checked: bool, msg: Msg| {
+            let input = el("input").attr("type", "checkbox").checked(is_checked).emit_on_click(dispatch, msg);
+            el("label").class("practice-checkbox").child(input).child(label)
+        };
+        let kinds =
+            KINDS.iter().map(|kind| checkbox(kind.name(), self.kinds.contains(&kind), Msg::ToggleKind(kind)));
+        let on_students = dispatch.reform(|event: InputEvent| {
+            Msg::Type(Text::Students, event.target_unchecked_into::<HtmlTextAreaElement>().value())
+        });
+        let students =
+            el("textarea").class("field").attr("rows", "6").value(&self.texts[Text::Students as usize]);
+        let download = |download: Download, label_id: &'static str| {
+            el("button")
+                .class("btn line")
+                .emit_on_click(dispatch, Msg::Download(download))
+                .child(raw_message(label_id))
+        };
+        let (sheets, set) = match &self.outcome {
+            Some(Outcome::Sheets(class, _, done)) => {
+                let args = [("done", done.to_string()), ("total", class.students().len().to_string())];
+                let files = (*done == class.students().len()).then(|| {
+                    let buttons = [
+                        download(Download::Sheets, "practice-sheets-download"),
+                        download(Download::Keys, "practice-sheets-download-keys"),
+                    ];
+                    fragment()
+                        .child(el("div").class("practice-row").children(buttons))
+                        .child(el("p").announced().child(raw_message("practice-sheets-print")))
+                });
+                (
+                    Some(
+                        fragment()
+                            .child(el("p").child(translate("practice-sheets-progress", &args)))
+                            .child(files),
+                    ),
+                    None,
+                )
+            }
+            Some(Outcome::Set(_, code)) => {
+                let link = copy_field(
+                    raw_message("practice-sets-link"),
+                    browser::base_url() + &ProblemSet::link(code),
+                );
+                (None, Some(fragment().child(link).child(download(Download::Package, "practice-sets-scorm"))))
+            }
+            _ => (None, None),
+        };
+        let numbers = [
+            self.input(Text::Count, "practice-sheets-count", dispatch),
+            self.input(Text::Seed, "practice-sheets-seed", dispatch),
+        ];
+        fragment()
+            .child(el("h1").attr("tabindex", "-1").child(raw_message("practice-class-title")))
+            .child(
+                el("fieldset")
+                    .class("practice-kinds")
+                    .child(el("legend").child(raw_message("practice-sheets-kinds")))
+                    .children(kinds),
+            )
+            .child(el("div").class("practice-row").children(numbers))
+            .child(el("h2").child(raw_message("practice-sheets-title")))
+            .child(el("p").child(raw_message("practice-sheets-about")))
+            .child(
+                el("label")
+                    .child(raw_message("practice-sheets-students"))
+                    .child(students.on_input(on_students)),
+            )
+            .child(checkbox(translate("practice-sheets-credit", &[]), self.is_for_credit, Msg::ToggleCredit))
+            .child(self.is_for_credit.then(|| el("p").child(raw_message("practice-sheets-credit-note"))))
+            .child(self.task_button(Task::MakeSheets, "practice-sheets-make", dispatch))
+            .child(sheets)
+            .child(el("h2").child(raw_message("practice-sets-title")))
+            .child(el("p").child(raw_message("practice-sets-about")))
+            .child(self.task_button(Task::MakeLink, "practice-sets-make", dispatch))
+            .child(set)
+    }
+}

@@ -1,0 +1,200 @@
+//! A series of problems with the student's attempts at them.
+
+use netsplit_practice::{Attempt, Input, Problem, Question, Submission};
+use serde_json::{Value, json};
+
+/// Where a series comes from.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Origin {
+    Single,
+    Review,
+    /// The set with this code.
+    Set(String),
+    /// A student's result link, with their name. It cannot be changed.
+    Result(String),
+}
+
+/// A change to the current attempt, or a move within the series.
+#[derive(Clone, Debug)]
+pub(super) enum Action {
+    /// Picks a choice of a field.
+    Choose(String, String),
+    /// Says that none of a field's choices apply.
+    ChooseNone(String),
+    /// Replaces the text of one of the open numbers, by its index among them.
+    Type(usize, String),
+    Check,
+    GiveUp,
+    Continue,
+    /// Replaces the current problem with the one of its kind that has this seed.
+    Replace(u64),
+    /// Goes to a problem, or to the summary that follows the last one.
+    GoTo(usize),
+}
+
+/// One of the boxes into which the student types a number.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct NumberBox {
+    pub field: String,
+    pub index: usize,
+    pub text: String,
+    pub is_signed: bool,
+    digits: usize,
+}
+
+impl NumberBox {
+    pub(super) fn is_full(&self) -> bool {
+        self.text.trim_start_matches('-').len() >= self.digits
+    }
+}
+
+pub(super) struct Series {
+    pub origin: Origin,
+    pub problems: Vec<Problem>,
+    pub attempts: Vec<Attempt>,
+    /// The index of the current problem. The summary comes after the last one.
+    pub index: usize,
+}
+
+impl Series {
+    pub(super) fn new(origin: Origin, problems: Vec<Problem>) -> Self {
+        Self { origin, attempts: vec![Attempt::default(); problems.len()], problems, index: 0 }
+    }
+
+    pub(super) fn current(&self) -> Option<(&Problem, &Attempt)> {
+        self.problems.get(self.index).zip(self.attempts.get(self.index))
+    }
+
+    /// Returns whether each problem is solved, as far as that is decided.
+    pub(super) fn outcomes(&self) -> Vec<Option<bool>> {
+        self.attempts.iter().zip(&self.problems).map(|(attempt, problem)| attempt.outcome(problem)).collect()
+    }
+
+    /// Returns the open numbers of the current problem, in the order of the form.
+    pub(super) fn number_boxes(&self) -> Vec<NumberBox> {
+        let Some((problem, attempt)) = self.current() else { return Vec::new() };
+        let mut boxes = Vec::new();
+        for field in attempt.open_fields(&problem.question()) {
+            let Input::Numbers { labels, is_signed, digits } = &field.input else { continue };
+            for index in 0..labels.len() {
+                let text = attempt.answer().get(&field.id).get(index).cloned().unwrap_or_default();
+                boxes.push(NumberBox {
+                    field: field.id.clone(),
+                    index,
+                    text,
+                    is_signed: *is_signed,
+                    digits: *digits,
+                });
+            }
+        }
+        boxes
+    }
+
+    pub(super) fn apply(&mut self, action: Action) {
+        if let Action::GoTo(index) = action {
+            self.index = index.min(self.problems.len());
+            return;
+        }
+        let (Some(problem), boxes) = (self.problems.get(self.index), self.number_boxes()) else { return };
+        let (question, attempt) = (problem.question(), &mut self.attempts[self.index]);
+        match action {
+            Action::Choose(field, choice) => attempt.choose(&question, &field, &choice),
+            Action::ChooseNone(field) => attempt.fill_in(&question, &field, Vec::new()),
+            Action::Type(index, text) => type_number(attempt, &question, boxes, index, &text),
+            Action::Check if attempt.can_check(&question) => attempt.check(),
+            Action::GiveUp => attempt.give_up(&question),
+            Action::Continue => attempt.continue_with_next_step(&question),
+            Action::Replace(seed) => {
+                if let Ok(other) = Problem::new(problem.kind(), seed) {
+                    (*attempt, self.problems[self.index]) = (Attempt::default(), other);
+                }
+            }
+            Action::Check | Action::GoTo(_) => {}
+        }
+    }
+
+    /// Returns the answers to a set, to hand in.
+    pub(super) fn submission(&self, name: &str) -> Option<Submission> {
+        let Origin::Set(code) = &self.origin else { return None };
+        Some(Submission::new(name, code, &self.attempts))
+    }
+
+    /// Returns the form in which the tab remembers the series, while the student watches a run or reloads the page.
+    pub(super) fn to_json(&self) -> Value {
+        let problem = |(problem, attempt): (&Problem, &Attempt)| json!({"kind": problem.kind().id(), "seed": problem.seed(), "link": problem.link(), "attempt": attempt.to_json()});
+        json!({"index": self.index, "problems": Value::from_iter(self.problems.iter().zip(&self.attempts).map(problem))})
+    }
+
+    /// Continues from [`Self::to_json`], if that has the same problems.
+    pub(super) fn restore(&mut self, saved: &Value) {
+        let entries = saved["problems"].as_array().map_or(&[][..], Vec::as_slice);
+        if entries
+            .iter()
+            .map(|entry| entry["link"].clone())
+            .eq(self.problems.iter().map(|it| Value::from(it.link())))
+        {
+            let attempt = |(entry, problem): (&Value, &Problem)| {
+                Attempt::from_json(&entry["attempt"], &problem.question())
+            };
+            self.attempts = entries.iter().zip(&self.problems).map(attempt).collect();
+            self.apply(Action::GoTo(saved["index"].as_u64().unwrap_or(0) as usize));
+        }
+    }
+}
+
+/// Keeps the sign and the digits of what was typed. In a full box, a further digit starts the number again.
+fn type_number(
+    attempt: &mut Attempt,
+    question: &Question,
+    mut boxes: Vec<NumberBox>,
+    index: usize,
+    text: &str,
+) {
+    let Some(target) = boxes.get_mut(index) else { return };
+    let digits: String = text.chars().filter(char::is_ascii_digit).collect();
+    let digits = if digits.len() > target.digits { &digits[digits.len() - 1..] } else { &digits };
+    let sign = if target.is_signed && text.matches(['-', '−']).count() == 1 { "-" } else { "" };
+    target.text = [sign, digits].concat();
+    let field = target.field.clone();
+    attempt.fill_in(
+        question,
+        &field,
+        boxes.into_iter().filter(|it| it.field == field).map(|it| it.text).collect(),
+    );
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_practice::Kind;
+
+    use super::*;
+
+    fn series(seed: u64) -> Series {
+        Series::new(Origin::Single, vec![Problem::new(Kind::find("vector-clocks").unwrap(), seed).unwrap()])
+    }
+
+    #[test]
+    fn an_incomplete_answer_cannot_be_checked_and_a_wrong_step_decides_the_problem() {
+        let mut series = series(1);
+        for index in 0..3 {
+            series.apply(Action::Check);
+            assert_eq!(series.outcomes(), [None]);
+            series.apply(Action::Type(index, "-x19".to_owned()));
+        }
+        assert!(series.number_boxes().iter().all(|it| it.text == "9"));
+        series.apply(Action::Check);
+        assert_eq!(series.outcomes(), [Some(false)]);
+    }
+
+    #[test]
+    fn only_the_same_problems_are_restored() {
+        let mut original = series(1);
+        original.apply(Action::GiveUp);
+        let outcomes = [1, 2].map(|seed| {
+            let mut other = series(seed);
+            other.restore(&original.to_json());
+            other.outcomes()[0]
+        });
+        assert_eq!(outcomes, [Some(false), None]);
+    }
+}

@@ -1,0 +1,198 @@
+//! The practice screen's component: its state, its messages, and what it saves.
+
+use netsplit_lab::i18n::text::translate;
+use serde_json::json;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::model::{Action, Origin, Series};
+use super::open::{self, Opened, Refusal};
+use super::{progress, random_seed, view};
+use crate::session::intent::Intent;
+use crate::session::loading::parts;
+use crate::ui::browser::{self, Listener};
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct Props {
+    pub path: String,
+    pub is_embedded: bool,
+    pub dispatch: Callback<Intent>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) enum Msg {
+    /// Tries to open the address, unless a download has failed.
+    Open(bool),
+    Act(Action),
+    /// Replaces the current problem of a review with another one of its kind.
+    Replace,
+    /// Presses one of the digit keys on the page. An empty key deletes.
+    PressKey(&'static str),
+    /// Makes one of the open numbers the target of those keys.
+    FocusNumber(usize),
+    ToggleTables,
+    ToggleShare,
+    SetName(String),
+    Resized,
+}
+
+impl From<Action> for Msg {
+    fn from(action: Action) -> Self {
+        Self::Act(action)
+    }
+}
+
+/// The state that only the screen has.
+#[derive(Default)]
+pub(super) struct Ui {
+    pub is_embedded: bool,
+    pub shows_tables: bool,
+    pub shows_share: bool,
+    /// The index of the number that the student has last focused in this step.
+    pub active_number: Option<usize>,
+    pub name: String,
+    /// The seed behind "Another one".
+    pub next_seed: u64,
+    /// The element around the picture, and its width.
+    pub picture: NodeRef,
+    pub picture_width: f64,
+}
+
+pub(super) struct Practice {
+    /// It is `None` while the systems are loading.
+    content: Option<Result<Series, Refusal>>,
+    ui: Ui,
+    /// The selector of the element to focus after the next render.
+    pending_focus: Option<String>,
+    _resize: Listener,
+}
+
+impl Component for Practice {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        ctx.link().send_message(Msg::Open(true));
+        let link = ctx.link().clone();
+        Self {
+            content: None,
+            ui: Ui { is_embedded: ctx.props().is_embedded, next_seed: random_seed(), ..Ui::default() },
+            pending_focus: None,
+            _resize: Listener::new(&browser::window(), "resize", move |_| link.send_message(Msg::Resized)),
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Open(false) => self.content = Some(Err(Refusal::new("practice-error-download"))),
+            Msg::Open(true) => self.open(ctx),
+            Msg::Act(action) => self.act(ctx, action),
+            Msg::Replace => self.act(ctx, Action::Replace(random_seed())),
+            Msg::PressKey(key) => self.press_key(ctx, key),
+            Msg::FocusNumber(index) => self.ui.active_number = Some(index),
+            Msg::ToggleTables => self.ui.shows_tables ^= true,
+            Msg::ToggleShare => self.ui.shows_share ^= true,
+            Msg::SetName(name) => self.ui.name = name,
+            Msg::Resized => {}
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let dispatch = ctx.link().callback(|msg: Msg| msg);
+        view::screen(self.content.as_ref(), &self.ui, &dispatch).build()
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _is_first: bool) {
+        let width = self.ui.picture.cast::<Element>().map(|element| browser::client_size(&element).0);
+        if let Some(width) = width.filter(|width| (width - self.ui.picture_width).abs() >= 1.0) {
+            self.ui.picture_width = width;
+            ctx.link().send_message(Msg::Resized);
+        }
+        if let Some(selector) = self.pending_focus.take() {
+            browser::focus(&selector);
+        }
+    }
+}
+
+impl Practice {
+    fn open(&mut self, ctx: &Context<Self>) {
+        self.content = match open::open(&ctx.props().path) {
+            Ok(Opened::Awaits(missing)) => {
+                let link = ctx.link().clone();
+                return parts::load_all(&missing, move |is_loaded| link.send_message(Msg::Open(is_loaded)));
+            }
+            Ok(Opened::Series(series)) => Some(Ok(series)),
+            Err(refusal) => Some(Err(refusal)),
+        };
+        browser::set_title(&translate("practice-title", &[]));
+        // An embed must not take the focus from its host page.
+        self.pending_focus = (!self.ui.is_embedded).then(|| view::HEADING.to_owned());
+        self.save(ctx);
+    }
+
+    fn act(&mut self, ctx: &Context<Self>, action: Action) {
+        let Some(Ok(series)) = &mut self.content else { return };
+        let before = series.current().map(|(_, attempt)| (series.index, attempt.phase()));
+        let typed = if let Action::Type(index, _) = action { Some(index) } else { None };
+        series.apply(action);
+        let (boxes, current) = (series.number_boxes(), series.current());
+        if before != current.map(|(_, attempt)| (series.index, attempt.phase())) {
+            self.ui.active_number = None;
+            self.pending_focus = Some(match current {
+                Some((_, attempt)) if attempt.is_checked() => view::VERDICT.to_owned(),
+                Some((_, attempt)) if attempt.step() > 0 => view::number_selector(0),
+                _ => view::HEADING.to_owned(),
+            });
+        } else if let Some(index) = typed.filter(|index| index + 1 < boxes.len() && boxes[*index].is_full()) {
+            self.ui.active_number = Some(index + 1);
+            self.pending_focus = Some(view::number_selector(index + 1));
+        }
+        self.save(ctx);
+    }
+
+    fn press_key(&mut self, ctx: &Context<Self>, key: &str) {
+        let Some(Ok(series)) = &self.content else { return };
+        let (boxes, mut index) = (series.number_boxes(), self.ui.active_number.unwrap_or(0));
+        // Deleting in an empty box goes back to the previous one.
+        if key.is_empty() && boxes.get(index).is_some_and(|it| it.text.is_empty()) {
+            index = index.saturating_sub(1);
+        }
+        let Some(mut text) = boxes.get(index).map(|it| it.text.clone()) else { return };
+        if key.is_empty() {
+            text.truncate(text.len().saturating_sub(1))
+        } else {
+            text += key
+        }
+        (self.ui.active_number, self.pending_focus) = (Some(index), Some(view::number_selector(index)));
+        self.act(ctx, Action::Type(index, text));
+    }
+
+    /// Keeps the attempts, counts the current one toward mastery, and reports a set to the host page.
+    fn save(&self, ctx: &Context<Self>) {
+        let Some(Ok(series)) = &self.content else { return };
+        if let Some(submission) = series.submission("").filter(|_| open::hosted_state().is_some()) {
+            // Several students may share the browser, so the host page alone keeps their work.
+            let outcomes = series.outcomes();
+            let fields = json!({
+                "state": submission.encode(),
+                "completed": series.current().is_none() || outcomes.iter().all(Option::is_some),
+                "right": outcomes.iter().filter(|outcome| **outcome == Some(true)).count(),
+                "questions": outcomes.len(),
+            });
+            return ctx.props().dispatch.emit(Intent::ReportProgress(fields));
+        } else if matches!(series.origin, Origin::Result(_)) {
+            return;
+        }
+        open::remember(series);
+        let Some((problem, attempt)) = series.current().filter(|(_, attempt)| attempt.is_checked()) else {
+            return;
+        };
+        if let Some(is_right) = attempt.outcome(problem) {
+            let (mut progress, time) = (progress::load(), (js_sys::Date::now() / 1000.0) as u64);
+            let mistake = problem.explain(attempt.answer(), attempt.step()).mistake.filter(|_| !is_right);
+            progress.record(problem.kind(), problem.seed(), is_right, mistake, time);
+            progress::save(&progress);
+        }
+    }
+}
