@@ -402,3 +402,29 @@ slowTest('the page around an embed hears of answers and goals', async () => {
   ]);
   errors.none();
 });
+
+slowTest('counters, warnings and the board\'s events do not give away an answer', async () => {
+  const openStep = async (id, step) => {
+    const { id: _, ...scenario } = LESSONS.find((lesson) => lesson.id === id);
+    const { page } = await site.open(linkTo({ ...scenario, view: { step } }));
+    await stepIsOpen(page, step);
+    const panel = page.getByRole('complementary', { name: 'Lesson' });
+    return { page, submit: () => answer(panel, (what) => what.click(), scenario.lesson.steps[step - 1].question, true) };
+  };
+  const writes = await openStep('lesson-write-vanishes', 1);
+  await writes.page.locator('.counter-bar').waitFor({ state: 'attached' });
+  assert.equal(await writes.page.locator('.counter-bar').isVisible(), false);
+  await writes.submit();
+  await writes.page.locator('.counter-bar').waitFor();
+
+  const events = await openStep('lesson-logical-time', 2);
+  await events.page.locator('[data-target][data-id=B1]').click();
+  await events.page.getByText('Answer the question first.').first().waitFor();
+  await events.submit();
+  await events.page.locator('[data-target][data-id=B1]').click();
+  await events.page.getByRole('button', { name: 'A3, Concurrent' }).waitFor();
+
+  const breaker = await openStep('lesson-cascading-failures', 7);
+  await breaker.submit();
+  assert.equal(await breaker.page.getByText('has no effect').count(), 0);
+});

@@ -61,6 +61,10 @@ pub(crate) fn lesson_refusal(cx: &Context, msg: &Msg) -> Option<String> {
         {
             return Some(translate("lesson-answer-first", &[]));
         }
+        // Selecting an event on a board shows how it relates to the others.
+        Msg::Stage(StageMsg::Select(_)) if active.awaits_answer() => {
+            return Some(translate("lesson-answer-first", &[]));
+        }
         Msg::Stage(StageMsg::TogglePartition) => has_tool("partition"),
         Msg::Stage(StageMsg::Shortcut(kind)) => has_tool(kind),
         Msg::Run(RunMsg::InjectFault(fault)) => has_tool(&fault.kind),

@@ -10,8 +10,12 @@ use crate::session::run::model::Run;
 use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::icons::icon;
 
-/// The notices that apply at the playhead. A lesson shows no remedy, because finding it may be the task.
+/// The notices that apply at the playhead. A lesson has none, because it chooses bad settings on purpose, and finding
+/// the remedy may be the task.
 pub fn operator_notices(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> El {
+    if ui.lesson.is_some() {
+        return fragment();
+    }
     let notice = |sentence: &String| {
         el("div")
             .class("notice")
@@ -33,6 +37,6 @@ pub fn operator_notices(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> El {
         let has_ended = run.panels.now >= run.panels.duration;
         notice(&remedy.sentence).child(button.bool_attr("disabled", has_ended).child(label))
     };
-    let remedy = run.panels.remedy.as_ref().filter(|_| ui.lesson.is_none());
+    let remedy = run.panels.remedy.as_ref();
     fragment().children(run.panels.warnings.iter().map(notice)).child(remedy.map(remedy_notice))
 }

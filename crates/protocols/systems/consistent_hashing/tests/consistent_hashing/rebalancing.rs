@@ -53,6 +53,19 @@ fn ring_imbalance_matches_the_formula() {
 }
 
 #[test]
+fn several_departures_never_move_more_than_all_keys() {
+    let algorithm = &CONSISTENT_HASHING;
+    let mut sim = (algorithm.build)(&mixed::baseline(algorithm).spares(algorithm.spares).nodes(5).build());
+    for (node, at) in [(0, SECOND), (1, 5 * SECOND)] {
+        let leave = Action { id: "decommission".to_owned(), node: Some(NodeId(node)), args: Vec::new() };
+        sim.schedule_action(at, leave);
+    }
+    sim.run(14 * SECOND, u64::MAX);
+    // One key in five survives the first step, and one in four of those the second.
+    assert!((engine::metric(&*sim, "modulo_share") - 0.95).abs() < 1e-9);
+}
+
+#[test]
 fn a_join_moves_its_share_and_loses_no_acknowledged_write() {
     let algorithm = &CONSISTENT_HASHING;
     let mut total = 0.0;
