@@ -1,4 +1,4 @@
-//! What the student is told after an answer.
+//! The feedback on an answer.
 
 use serde::Serialize;
 
@@ -40,7 +40,7 @@ pub struct Explanation {
 pub struct Check {
     /// The letter that marks its evidence in the picture, if it has one.
     pub letter: Option<char>,
-    /// What is checked.
+    /// The name of the check.
     pub title: String,
     /// The outcome in a word or a number, or nothing.
     pub outcome: String,

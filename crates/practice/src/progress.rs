@@ -1,4 +1,4 @@
-//! What a student has mastered, and what to review next.
+//! A student's mastery of each kind, and the choice of kinds for a review.
 
 use netsplit_sim::small;
 use serde_json::{Map, Value, json};

@@ -1,4 +1,4 @@
-//! What a problem asks, and the answers to it.
+//! A problem's question and its answers.
 
 use netsplit_lab::i18n::numbers::normalize_input;
 use serde::Serialize;

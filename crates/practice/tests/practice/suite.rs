@@ -14,7 +14,7 @@ use netsplit_practice::{Answer, Field, Input, KINDS, Kind, Phase, Problem, Quest
 pub const SAMPLE: u64 = 20;
 pub const ALL: u64 = 1000;
 
-/// What a solver may look at: the question and the tables, in English.
+/// A solver's only input: the question and the tables, in English.
 pub struct Shown {
     pub question: Question,
     pub tables: Vec<Table>,

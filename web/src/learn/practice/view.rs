@@ -141,7 +141,7 @@ fn header(series: &Series, problem: &Problem, attempt: &Attempt, ui: &Ui, dispat
         )
 }
 
-/// Renders a read-only text with a button that copies it. Where copying is blocked, the text can be selected.
+/// Renders a read-only text with a button that copies it. If copying is blocked, the text can be selected.
 pub(super) fn copy_field(label: &'static str, text: String) -> El {
     let select_all =
         Callback::from(|event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select());

@@ -30,7 +30,7 @@ pub struct Props {
     pub dispatch: Callback<PageMsg>,
 }
 
-/// What the sections of the page are made from.
+/// The data that the sections of the page share.
 struct Page<'a> {
     entries: &'a [CourseEntry],
     next: Option<&'a CourseEntry>,

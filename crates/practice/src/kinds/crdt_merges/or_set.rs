@@ -45,7 +45,7 @@ const OTHER_HISTORIES: [&[Update]; 7] = [
     REMOVALS[1],
 ];
 
-/// What a replica knows about a tag.
+/// The state of a tag in one replica.
 #[derive(Clone, Copy, PartialEq, Serialize)]
 enum Status {
     Unseen,

@@ -33,7 +33,7 @@ impl Node {
     }
 }
 
-/// What the student is shown.
+/// The facts that the student is shown.
 #[derive(Serialize)]
 struct Ring {
     /// The nodes in clockwise order, including the one that joins or leaves.

@@ -84,7 +84,7 @@ pub(super) struct Violation {
     pub time: Nanos,
 }
 
-/// What happened in a run, up to its first violation of safety.
+/// The events of a run, up to its first violation of safety.
 #[derive(Clone, Default)]
 pub(super) struct Replay {
     pub violation: Option<Violation>,
