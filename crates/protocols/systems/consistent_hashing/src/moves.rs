@@ -28,7 +28,7 @@ impl Shard {
                 self.release_to_joiner();
             }
             self.count_orphans();
-            if !records.is_empty() || !self.ownership.is_leaving() {
+            if !records.is_empty() || self.ownership.gives_to_joiner(self.ownership.me) {
                 let count = self.dirty_items(to.0).len() as u64;
                 ctx.notable(|| Text::new("ring-hands-over").with("joiner", to).with("count", count));
             }
@@ -127,7 +127,7 @@ impl Shard {
         if me == self.ownership.joiner() && (self.config.broken != PlantedBug::Unclaimed || owner > 0) {
             self.ownership.moved.add(owner);
         }
-        if !taken_arcs.is_empty() || !self.ownership.leaving.contains(&owner) {
+        if !taken_arcs.is_empty() || me == self.ownership.joiner() && self.ownership.gives_to_joiner(owner) {
             ctx.notable(|| Text::new("ring-takes-over").with("owner", NodeId(owner)));
         }
         for request in std::mem::take(&mut self.held_requests) {

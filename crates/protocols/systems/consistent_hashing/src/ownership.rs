@@ -170,6 +170,13 @@ impl Ownership {
             && self.owner(arc) == to
     }
 
+    /// Whether the join moves any arc from an initial member. The joiner asks every member, whether it has one or not.
+    pub(super) fn gives_to_joiner(&self, member: u32) -> bool {
+        let has_not_moved =
+            |arc: u32| self.rings.initial_owner(arc) == member && !self.records.contains_key(&arc);
+        self.arcs().any(|arc| self.rings.moves_to_joiner(arc) && has_not_moved(arc))
+    }
+
     /// Whether `successor` should take over any arc from `from`.
     pub(super) fn inherits(&self, successor: u32, from: u32) -> bool {
         successor != from

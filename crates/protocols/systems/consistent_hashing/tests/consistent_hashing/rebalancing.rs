@@ -5,13 +5,15 @@ use std::collections::BTreeMap;
 use netsplit_parts::hashing::{Ring, cassandra_murmur3_token};
 use netsplit_parts::workload::{Arrivals, Workload};
 use netsplit_sim::NodeId;
+use netsplit_sim::declare::Value;
 use netsplit_sim::fault::FaultKind;
+use netsplit_sim::history::ObservationKind;
 use netsplit_sim::node::Action;
 use netsplit_sim::time::SECOND;
 use netsplit_sim::view::{Detail, Item};
 use netsplit_system_consistent_hashing::CONSISTENT_HASHING;
 use netsplit_testkit::schedules::mixed;
-use netsplit_testkit::{engine, faults, seeds};
+use netsplit_testkit::{engine, faults, seeds, with_param};
 
 #[test]
 fn tokens_match_cassandras_test_vectors() {
@@ -63,6 +65,22 @@ fn several_departures_never_move_more_than_all_keys() {
     sim.run(14 * SECOND, u64::MAX);
     // One key in five survives the first step, and one in four of those the second.
     assert!((engine::metric(&*sim, "modulo_share") - 0.95).abs() < 1e-9);
+}
+
+#[test]
+fn only_a_member_that_has_a_range_for_the_joiner_is_said_to_hand_one_over() {
+    let algorithm = &CONSISTENT_HASHING;
+    let setup = mixed::baseline(algorithm).spares(algorithm.spares).nodes(5).build();
+    let mut sim = (algorithm.build)(&with_param(setup, "virtual_nodes", Value::Int(1)));
+    sim.schedule_action(SECOND, Action { id: "add_node".to_owned(), node: None, args: Vec::new() });
+    sim.run(14 * SECOND, u64::MAX);
+    let observations = engine::observations(&mut *sim);
+    for id in ["ring-hands-over", "ring-takes-over"] {
+        let notes = observations
+            .iter()
+            .filter(|it| matches!(&it.what, ObservationKind::Note(text, _) if text.id == id));
+        assert_eq!(notes.count(), 1, "{id}");
+    }
 }
 
 #[test]
