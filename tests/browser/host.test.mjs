@@ -85,7 +85,7 @@ test('the host plays, seeks, breaks and asks, and is told what happens', async (
   errors.none();
 });
 
-test('what is not understood is named and changes nothing', async () => {
+slowTest('what is not understood is named and changes nothing', async () => {
   const { page, errors } = await open('/speaks');
   await inside(page);
   await page.waitForFunction(() => window.port);

@@ -149,12 +149,18 @@ mod tests {
 
     #[test]
     fn every_slow_test_still_exists() {
-        let sources = ["crates/cli/tests", "crates/lab/tests", "crates/protocols", "crates/scenario/tests"]
-            .map(|folder| {
-                let folder = root().join(folder);
-                let files = files_in(&folder).unwrap().into_iter().filter(|file| file.ends_with(".rs"));
-                files.map(|file| fs::read_to_string(folder.join(file)).unwrap()).collect::<String>()
-            });
+        let sources = [
+            "crates/cli/tests",
+            "crates/lab/tests",
+            "crates/practice/tests",
+            "crates/protocols",
+            "crates/scenario/tests",
+        ]
+        .map(|folder| {
+            let folder = root().join(folder);
+            let files = files_in(&folder).unwrap().into_iter().filter(|file| file.ends_with(".rs"));
+            files.map(|file| fs::read_to_string(folder.join(file)).unwrap()).collect::<String>()
+        });
         for path in slow_tests() {
             let name = path.trim_end_matches("::").rsplit("::").next().unwrap();
             let item = if path.ends_with("::") { format!("mod {name};") } else { format!("fn {name}()") };
