@@ -177,6 +177,8 @@ impl Items {
                 document.fields.iter_mut().for_each(|(weight, _)| *weight -= 1);
             }
             document.add_field(4, &entry.detail);
+            // A lesson's questions are the practice for a topic that has no kind of problem.
+            document.add_field(1, raw_message("lookup-practice-keywords"));
             self.push(Kind::Lesson, entry, None, document);
         }
     }

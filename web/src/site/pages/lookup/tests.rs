@@ -97,6 +97,7 @@ const QUERIES: &[(&str, &str)] = &[
     ("quiz", "^#practice"),
     ("exam", "^#practice"),
     ("practice", "^#practice"),
+    ("paxos exam", "lesson-paxos"),
     ("raft quiz", "#practice/raft-votes"),
     ("homework", "^#code"),
     ("jepsen", "lesson-testing"),
@@ -155,7 +156,10 @@ fn a_long_question_finds_its_topic() {
         "why does a proposer in Paxos have to adopt the value with the highest ballot it was told about",
     );
     assert_eq!(answer.coverage, Coverage::Near);
-    assert!(targets(&answer).concat()[0].contains("paxos"), "{:?}", targets(&answer));
+    let found = targets(&answer).concat();
+    // The first result is the story in which a proposer breaks that rule.
+    assert_eq!(found[0], "broken-adopts-any");
+    assert!(found.iter().any(|target| target == "lesson-paxos"), "{found:?}");
 }
 
 #[test]
