@@ -46,6 +46,16 @@ for (const [name, hands, device] of [['mouse', MOUSE, {}], ['keyboard', KEYBOARD
   });
 }
 
+slowTest('the digit keys leave the tapped number in view', async () => {
+  const { page, errors } = await site.open('#practice/raft-votes/770176', PHONE);
+  const number = page.getByRole('textbox', { name: 'New term' });
+  await number.tap();
+  const keys = await page.getByRole('group', { name: 'Digit keys' }).boundingBox();
+  const { y, height } = await number.boundingBox();
+  assert.ok(y + height <= keys.y);
+  errors.none();
+});
+
 slowTest('a review starts with the kind that was wrong', async () => {
   const siblings = problemOf('siblings', 1);
   const { page, errors } = await site.open(siblings.link);
@@ -104,12 +114,16 @@ slowTest("a sheet's code opens its problems, whose result link is graded again",
   await solve(page, problems[0]);
   await button(page, 'Next').click();
   for (let skipped = 1; skipped < problems.length; skipped++) await button(page, 'Skip').click();
+  // Another tab continues with the same first answers.
+  await page.evaluate(() => sessionStorage.clear());
+  await page.reload();
   await page.getByLabel('Your name').fill('<i>Ann</i>');
   const other = await site.page();
   await other.page.goto(await page.getByLabel('Result link').inputValue());
   await ready(other.page);
   await other.page.getByText(`1 of ${problems.length} correct`).waitFor();
   await other.page.getByText('Result of <i>Ann</i>').waitFor();
+  await other.page.getByText(code).waitFor();
   errors.none();
 });
 

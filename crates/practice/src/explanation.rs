@@ -28,6 +28,8 @@ pub struct Explanation {
     pub reason: String,
     /// The message id of the misconception that leads to exactly the student's answer, if there is one.
     pub mistake: Option<&'static str>,
+    /// Why the student's own answer fails, if the solution alone does not show that.
+    pub flaw: Option<String>,
     /// The rule, which introduces the checks.
     pub rule: String,
     /// The steps of applying the rule.

@@ -30,7 +30,7 @@ impl Class {
         let mut students: Vec<(String, ProblemSet)> = Vec::new();
         let list = list.trim_start_matches('\u{feff}').replace("\r\n", "\n");
         for (line, text) in (1..).zip(list.split(['\n', '\r'])) {
-            let student = text.split_whitespace().collect::<Vec<_>>().join(" ");
+            let student = identifier(text);
             if student.is_empty() {
                 continue;
             } else if student.chars().any(char::is_control) {
@@ -44,7 +44,7 @@ impl Class {
             } else if students.iter().any(|(other, _)| *other == student) {
                 return Err(Error(say!("practice-error-student-twice", line = line, student = student)));
             } else if students.len() == MAX_STUDENTS {
-                return Err(Error(say!("practice-error-students-many", count = MAX_STUDENTS)));
+                return Err(Error(say!("practice-error-students-many", max = MAX_STUDENTS)));
             }
             let mut set =
                 template.with_seed(draw::join(template.seed(), draw::hash_bytes(student.as_bytes())));
@@ -54,13 +54,29 @@ impl Class {
             }
             students.push((student, set));
         }
-        if students.is_empty() { Err(Error(say!("practice-error-no-students"))) } else { Ok(Self(students)) }
+        match &students[..] {
+            [] => Err(Error(say!("practice-error-no-students"))),
+            // One comma can be part of a name.
+            [(only, _)] if only.matches([',', ';']).count() > 1 => {
+                Err(Error(say!("practice-error-students-one-line")))
+            }
+            _ => Ok(Self(students)),
+        }
     }
 
     /// Returns each student's identifier and problems.
     pub fn students(&self) -> &[(String, ProblemSet)] {
         &self.0
     }
+}
+
+/// Returns a line without extra white space, and without the empty columns and the quotes that a spreadsheet adds.
+fn identifier(line: &str) -> String {
+    let line = line.trim_matches(|it: char| it.is_whitespace() || it == ',' || it == ';');
+    let quoted = line.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
+    let cell = quoted.filter(|cell| !cell.replace("\"\"", "").contains('"'));
+    let text = cell.map_or_else(|| line.to_owned(), |cell| cell.replace("\"\"", "\""));
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Two HTML documents that grow by one student at a time: the sheets and their answer keys.

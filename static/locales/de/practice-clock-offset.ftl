@@ -4,7 +4,7 @@ practice-clock-offset-assumption = Die Uhren driften nicht. Die beiden Nachricht
 practice-clock-offset-offset = Offset
 practice-clock-offset-offset-hint = Der Offset ist negativ, wenn die Uhr des Servers gegenüber der des Clients nachgeht.
 practice-clock-offset-bound = Fehlerschranke
-practice-clock-offset-bound-hint = Wie weit kann der wahre Offset höchstens von deiner Schätzung entfernt sein?
+practice-clock-offset-bound-hint = Die Fehlerschranke gibt an, wie weit der wahre Offset von deiner Schätzung entfernt sein kann.
 
 ## The picture and the table
 

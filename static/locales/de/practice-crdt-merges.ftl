@@ -21,7 +21,7 @@ practice-crdt-merges-count-of = Erhöhungen auf { $node }
 practice-crdt-merges-mistake-adding = Du hast die Stände der beiden Replikate addiert und so die Erhöhungen doppelt gezählt, die beide schon kannten.
 practice-crdt-merges-mistake-one-replica = Du hast den Zustand eines Replikats übernommen und so die Erhöhungen verloren, die nur das andere kannte.
 practice-crdt-merges-mistake-highest = Du hast den höchsten Stand als Wert genommen und so die Erhöhungen der anderen Knoten ausgelassen.
-practice-crdt-merges-counter-harm = Würde jeder Merge in diesem Lauf die Stände addieren, läse { $node } den Wert { $wrong } statt { $value }.
+practice-crdt-merges-counter-harm = Replikate führen immer wieder Merges aus, daher wächst der Fehler durch das Addieren. In diesem Lauf läse { $node } den Wert { $wrong } statt { $value }.
 
 ## The set. $first and $second are an item's live tags after the merge, or its removed tags if none is live.
 

@@ -49,8 +49,7 @@ practice-concurrent-events-future-text = { $count ->
     [0] { $name } führt zu keinem anderen Ereignis.
    *[other] Von { $name } aus erreichst du { $events }.
 }
-practice-concurrent-events-ordered = { $first } liegt kausal vor { $last }
-practice-concurrent-events-chain = Die rote Kette verbindet sie: { $chain }.
+practice-concurrent-events-ordered = { $first } liegt kausal vor { $last }, über die rote Kette { $chain }.
 practice-concurrent-events-common-mistake = Häufiger Fehler: annehmen, dass ein Ereignis kausal vor einem anderen liegt, weil es früher stattfindet.
 practice-concurrent-events-mistake-earlier = Du hast angenommen, dass jedes frühere Ereignis kausal davor liegt.
 practice-concurrent-events-mistake-process = Du hast übersehen, dass Nachrichten die Ereignisse verschiedener Prozesse ordnen.

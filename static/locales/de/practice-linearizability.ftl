@@ -19,7 +19,7 @@ practice-linearizability-rule = Jede Operation muss zu einem Zeitpunkt zwischen 
 practice-linearizability-yes = Diese Historie ist linearisierbar.
 practice-linearizability-yes-reason = Die Reihenfolge { $order } hält die Echtzeitordnung ein, und jeder Read liefert darin den neuesten Wert. Operation { $first } beginnt nach { $second }, kann aber zuerst wirksam werden, weil sich beide überlappen.
 practice-linearizability-initial = Das Register hat anfangs den Wert { $value }
-practice-linearizability-written = Write { $write } setzt es auf { $value }
+practice-linearizability-written = Operation { $write } schreibt { $value }
 practice-linearizability-unread = Kein Read liefert { $value }, und das ist erlaubt.
 practice-linearizability-reads = { $count ->
     [one] Danach wird Read { $reads } wirksam und liefert { $value }.
@@ -35,10 +35,10 @@ practice-linearizability-no-cycle-text = Die Werte { $older } und { $newer } wer
 practice-linearizability-no-initial = Der Anfangswert kann nicht zurückkehren
 practice-linearizability-no-initial-text = Keine Operation schreibt { $newer } erneut.
 
-practice-linearizability-your-order = Deine Reihenfolge ist ungültig
+practice-linearizability-your-order = Deine Reihenfolge ist ungültig.
 practice-linearizability-reversed = Du hast { $second } vor { $first } gesetzt, aber { $first } endet, bevor { $second } beginnt.
 practice-linearizability-wrong-read = In deiner Reihenfolge würde Read { $read } den Wert { $expected } liefern, er hat aber { $value } geliefert.
-practice-linearizability-your-set = Deine Menge ist kein minimaler Konflikt
+practice-linearizability-your-set = Deine Menge ist kein minimaler Konflikt.
 practice-linearizability-missing-write = Sie enthält Read { $first }, aber nicht Write { $second }, dessen Wert dieser Read liefert.
 practice-linearizability-no-conflict = Sie hat eine gültige Reihenfolge: { $order }.
 practice-linearizability-not-minimal = Die Operationen { $conflict } widersprechen sich auch ohne die übrigen.

@@ -1,11 +1,11 @@
 # $first, $second and $third are the servers in the order of their election timeouts. $faults is a list of $count letters.
 
 practice-unsafe-changes-title = Ist Raft noch sicher?
-practice-unsafe-changes-task = Falls diese Änderung unsicher ist, wähle Fehler, mit denen dieser Lauf die Sicherheit (Safety) verletzt.
+practice-unsafe-changes-task = Das Bild bietet sechs Störungen an. Falls die Änderung unsicher ist, wähle solche, mit denen der Lauf die Sicherheit (Safety) verletzt.
 practice-unsafe-changes-assumption = Sicherheit schließt aus: zwei Leader in einem Term, einen neuen Leader, dem ein committeter Eintrag fehlt, veraltete Leseergebnisse und doppelt ausgeführte Schreibvorgänge. Der Client folgt Umleitungen, wiederholt einmal und erreicht isolierte Server.
 practice-unsafe-changes-verdict = Noch sicher
-practice-unsafe-changes-faults = Fehler
-practice-unsafe-changes-faults-hint = Der Server mit dem kürzesten Timeout kandidiert zuerst.
+practice-unsafe-changes-faults = Störungen
+practice-unsafe-changes-faults-hint = Nur die gewählten Störungen treten auf. Verlorene Antworten sind die an den Client. Der Server mit dem kürzesten Timeout kandidiert zuerst.
 
 ## The picture and the tables
 
@@ -25,7 +25,7 @@ practice-unsafe-changes-request = Anfrage
 practice-unsafe-changes-write = Schreiben
 practice-unsafe-changes-read = Lesen
 practice-unsafe-changes-time = Zeit (ms)
-practice-unsafe-changes-fault = Fehler
+practice-unsafe-changes-fault = Störung
 practice-unsafe-changes-effect = Wirkung
 practice-unsafe-changes-from = Von (ms)
 practice-unsafe-changes-until = Bis (ms)
@@ -75,58 +75,59 @@ practice-unsafe-changes-check-safety = Kann sie zu einem falschen Ergebnis führ
 practice-unsafe-changes-unsafe = Diese Änderung ist unsicher.
 practice-unsafe-changes-unsafe-rule = Ein einziger Lauf, der die Sicherheit verletzt, beweist, dass eine Änderung unsicher ist
 practice-unsafe-changes-own-story = { $count ->
-    [one] Fehler { $faults } genügt, um die Sicherheit zu verletzen.
-   *[other] Die Fehler { $faults } verletzen zusammen die Sicherheit, und jeder von ihnen ist nötig.
+    [one] Störung { $faults } genügt, um die Sicherheit zu verletzen.
+   *[other] Die Störungen { $faults } verletzen zusammen die Sicherheit, und jede von ihnen ist nötig.
 }
 practice-unsafe-changes-check-purpose = Wozu braucht Raft die ursprüngliche Regel?
-practice-unsafe-changes-check-chosen = Was passiert mit deinen Fehlern?
+practice-unsafe-changes-own-run = Deine Störungen verursachen keine der Verletzungen, die die Aufgabe nennt.
+practice-unsafe-changes-other-violation = Der Lauf meldet außerdem, dass ein committeter Eintrag nicht auf einer Mehrheit der Platten liegt. Die Aufgabe zählt das erst als Verletzung, wenn einem neuen Leader der Eintrag fehlt.
 practice-unsafe-changes-harmless = Mit { $count ->
-    [one] Fehler { $faults }
-   *[other] den Fehlern { $faults }
+    [one] der Störung { $faults }
+   *[other] den Störungen { $faults }
 } verletzt der Lauf die Sicherheit nicht.
 practice-unsafe-changes-run-notes = Dieser Lauf enthält { $count ->
-    [one] Fehler { $faults }
-   *[other] die Fehler { $faults }
-}. Spiele ihn ab und beobachte die Leader und ihre Logs.
+    [one] die Störung { $faults }
+   *[other] die Störungen { $faults }
+}, und jeder Server hat sein eigenes Wahl-Timeout. Spiele den Lauf ab und beobachte die Leader und ihre Logs.
 practice-unsafe-changes-common-mistake = Häufiger Fehler: einen Cluster, der nicht vorankommt, für unsicher halten.
 practice-unsafe-changes-mistake-stall = Du hast eine Änderung für unsicher gehalten, die den Cluster nur aufhalten kann.
-practice-unsafe-changes-mistake-faults = Du hast Fehler gewählt, an denen eine Anfrage scheitert, was der Verfügbarkeit schadet, aber nicht der Sicherheit.
+practice-unsafe-changes-mistake-faults = Du hast Störungen gewählt, an denen eine Anfrage scheitert, was der Verfügbarkeit schadet, aber nicht der Sicherheit.
 
 ## Unsafe changes
 
 practice-unsafe-changes-no-log-check =
     .rule = Angenommen, Server vergeben ihre Stimme, ohne das Log des Kandidaten mit dem eigenen zu vergleichen.
     .story = { $count ->
-    [one] Fehler { $faults } zeigt
-   *[other] Die Fehler { $faults } zeigen
+    [one] Störung { $faults } zeigt
+   *[other] Die Störungen { $faults } zeigen
 }, warum. { $second } fällt aus, während { $first } und { $third } den zweiten Schreibvorgang committen. Dann stürzt { $first } ab, der Timeout von { $second } läuft zuerst ab, und { $second } erhält ohne diesen Schreibvorgang die Stimme von { $third }.
     .purpose = Zu jedem committeten Eintrag enthält jede Mehrheit einen Server, der ihn hat. Durch den Vergleich der Logs lehnt dieser einen Kandidaten ab, dem der Eintrag fehlt.
 practice-unsafe-changes-volatile-vote =
     .rule = Angenommen, Server halten currentTerm und votedFor nur im Arbeitsspeicher und schreiben nur ihr Log auf die Platte.
     .story = { $count ->
-    [one] Fehler { $faults } zeigt
-   *[other] Die Fehler { $faults } zeigen
+    [one] Störung { $faults } zeigt
+   *[other] Die Störungen { $faults } zeigen
 }, warum. { $second } und { $third } starten in Term 0 neu und haben vergessen, dass sie { $first } in Term 1 gewählt haben. Weil { $first } isoliert ist, wählen sie auch { $second } in Term 1.
     .purpose = Ein Term hat nur deshalb höchstens einen Leader, weil jeder Server darin einmal abstimmt. Ein Server, der Term und Stimme vergisst, kann erneut abstimmen.
 practice-unsafe-changes-volatile-log =
     .rule = Angenommen, Server halten ihr Log nur im Arbeitsspeicher und schreiben nur currentTerm und votedFor auf die Platte.
     .story = { $count ->
-    [one] Fehler { $faults } zeigt
-   *[other] Die Fehler { $faults } zeigen
+    [one] Störung { $faults } zeigt
+   *[other] Die Störungen { $faults } zeigen
 }, warum. { $second } und { $third } starten mit leerem Log neu, gerade als { $first } isoliert wird. Sie bilden eine Mehrheit und wählen { $second }, dem der erste Schreibvorgang fehlt, obwohl er committet war.
     .purpose = Ein Eintrag ist committet, weil eine Mehrheit ihn speichert. Löscht ein Neustart Kopien, kann eine Mehrheit ohne den Eintrag einen Leader wählen.
 practice-unsafe-changes-local-reads =
     .rule = Angenommen, ein Leader beantwortet Lesezugriffe sofort aus seinem eigenen Zustand, ohne sie ins Log zu schreiben.
     .story = { $count ->
-    [one] Fehler { $faults } zeigt
-   *[other] Die Fehler { $faults } zeigen
+    [one] Störung { $faults } zeigt
+   *[other] Die Störungen { $faults } zeigen
 }, warum. Während { $first } isoliert ist, wird { $second } gewählt und committet den zweiten Schreibvorgang. { $first } hält sich weiter für den Leader und liefert beim Lesen den alten Wert.
     .purpose = Ein Leader kann abgelöst worden sein, ohne es zu wissen. Nur Antworten einer Mehrheit beweisen, dass er beim Eintreffen der Anfrage noch Leader war.
 practice-unsafe-changes-no-sessions =
     .rule = Angenommen, Server ignorieren die laufenden Nummern der Client-Anfragen und behandeln jede Anfrage als neu.
     .story = { $count ->
-    [one] Fehler { $faults } zeigt
-   *[other] Die Fehler { $faults } zeigen
+    [one] Störung { $faults } zeigt
+   *[other] Die Störungen { $faults } zeigen
 }, warum. { $first } committet den zweiten Schreibvorgang, aber die Antwort geht verloren. Der Client wiederholt die Anfrage, und { $first } führt denselben Schreibvorgang noch einmal aus.
     .purpose = Ein Client kann eine verlorene Anfrage nicht von einer verlorenen Antwort unterscheiden und muss sie wiederholen. Ein Duplikat kann den Wert eines anderen Clients überschreiben oder einen Zähler doppelt erhöhen.
 

@@ -27,8 +27,8 @@ practice-backend-choice-arrival = Arrival time (ms)
 ## The explanation
 
 practice-backend-choice-headline = The requests go to { $backends } and { $last }.
-practice-backend-choice-reason = When request { $request } arrives at { $time } ms, b1, b2 and b3 have { $first }, { $second } and { $third } active requests. { $backend } has the fewest, so it gets the request.
-practice-backend-choice-reason-broken = When request { $request } arrives at { $time } ms, b1, b2 and b3 have { $first }, { $second } and { $third } active requests. { $backend } has the fewest, so it gets the request. A failed request is active for only { $errortime } ms, so { $broken } attracts { $errors } of the 5 requests although it is broken.
+practice-backend-choice-reason = When request { $request } arrives at { $time } ms, the number of active requests is { $first } at b1, { $second } at b2 and { $third } at b3. { $backend } has the fewest, so it gets the request.
+practice-backend-choice-reason-broken = When request { $request } arrives at { $time } ms, the number of active requests is { $first } at b1, { $second } at b2 and { $third } at b3. { $backend } has the fewest, so it gets the request. A failed request is active for only { $errortime } ms, so { $broken } attracts { $errors } of the 5 requests although it is broken.
 practice-backend-choice-rule = Each request goes to the backend with the fewest active requests
 practice-backend-choice-check = Active requests at { $time } ms
 practice-backend-choice-check-text = b1 has { $first }, b2 has { $second } and b3 has { $third }.

@@ -7,7 +7,7 @@ practice-clock-offset-assumption = The clocks do not drift. The two messages may
 practice-clock-offset-offset = Offset
 practice-clock-offset-offset-hint = The offset is negative if the server's clock is behind the client's.
 practice-clock-offset-bound = Error bound
-practice-clock-offset-bound-hint = How far can the true offset be from your estimate?
+practice-clock-offset-bound-hint = The error bound is how far the true offset can be from your estimate.
 
 ## The picture and the table
 

@@ -21,7 +21,7 @@ practice-crdt-merges-count-of = Increments at { $node }
 practice-crdt-merges-mistake-adding = You added the two replicas' counts, so the increments that both had seen were counted twice.
 practice-crdt-merges-mistake-one-replica = You kept one replica's state, which loses the increments that only the other had seen.
 practice-crdt-merges-mistake-highest = You took the highest count as the value, which leaves out the other nodes' increments.
-practice-crdt-merges-counter-harm = If every merge in this run added the counts, { $node } would read { $wrong } instead of { $value }.
+practice-crdt-merges-counter-harm = Replicas merge again and again, so adding the counts compounds the error. In this run, { $node } would read { $wrong } instead of { $value }.
 
 ## The set. $first and $second are an item's live tags after the merge, or its removed tags if none is live.
 

@@ -51,8 +51,7 @@ practice-concurrent-events-future-text = { $count ->
     [0] { $name } leads to no other event.
    *[other] From { $name }, you can reach { $events }.
 }
-practice-concurrent-events-ordered = { $first } happened before { $last }
-practice-concurrent-events-chain = The red chain connects them: { $chain }.
+practice-concurrent-events-ordered = { $first } happened before { $last }, along the red chain { $chain }.
 practice-concurrent-events-common-mistake = Common mistake: assuming that an event happened before another because it is earlier in time.
 practice-concurrent-events-mistake-earlier = You assumed that every earlier event happened before.
 practice-concurrent-events-mistake-process = You overlooked that messages order the events of different processes.
@@ -71,7 +70,7 @@ practice-consistent-cuts-yes = This cut is consistent.
 practice-consistent-cuts-yes-reason = Every message that is received inside the cut was also sent inside it. { $message } crosses the cut, but it is only in transit.
 practice-consistent-cuts-no = This cut is not consistent.
 practice-consistent-cuts-no-reason = The cut contains the receipt of { $message } at { $receive }, but not its send at { $send }. A snapshot would show a message that nobody has sent.
-practice-consistent-cuts-rule = A consistent cut contains the send of every message that it receives
+practice-consistent-cuts-rule = If a consistent cut contains the receipt of a message, it also contains its send
 practice-consistent-cuts-backward = { $message } is received but not sent
 practice-consistent-cuts-backward-text = Its receive { $receive } is inside the cut, and its send { $send } is outside.
 practice-consistent-cuts-transit = { $message } is in transit, which is allowed

@@ -31,6 +31,6 @@ practice-kind-unsafe-changes = Unsafe changes
 
 practice-title = Practice
 practice-untried = Not tried
-practice-last-wrong = Last answer wrong
+practice-last-wrong = Last one missed
 practice-streak = { $count } correct in a row
 practice-mastered = Mastered: { $count } in a row

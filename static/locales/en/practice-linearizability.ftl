@@ -25,7 +25,7 @@ practice-linearizability-rule = Each operation must take effect at one instant b
 practice-linearizability-yes = This history is linearizable.
 practice-linearizability-yes-reason = The order { $order } respects real time, and each read in it returns the latest value. Operation { $first } starts after { $second }, but it can take effect first because the two overlap.
 practice-linearizability-initial = The register starts at { $value }
-practice-linearizability-written = Write { $write } sets it to { $value }
+practice-linearizability-written = Operation { $write } writes { $value }
 practice-linearizability-unread = No read returns { $value }, which is allowed.
 practice-linearizability-reads = { $count ->
     [one] Read { $reads } takes effect next, and returns { $value }.
@@ -43,10 +43,10 @@ practice-linearizability-no-initial-text = No operation writes { $newer } again.
 
 ## The student's answer
 
-practice-linearizability-your-order = Your order is not valid
+practice-linearizability-your-order = Your order is not valid.
 practice-linearizability-reversed = You put { $second } before { $first }, but { $first } ends before { $second } starts.
 practice-linearizability-wrong-read = In your order, read { $read } would return { $expected }, but it returned { $value }.
-practice-linearizability-your-set = Your set is not a minimal conflict
+practice-linearizability-your-set = Your set is not a minimal conflict.
 practice-linearizability-missing-write = It contains read { $first } but not write { $second }, whose value that read returns.
 practice-linearizability-no-conflict = It has a valid order: { $order }.
 practice-linearizability-not-minimal = Operations { $conflict } conflict even without the others.

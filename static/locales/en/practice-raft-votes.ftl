@@ -1,7 +1,7 @@
 # $term, $length and $last are the request's term, lastLogIndex and lastLogTerm. Those that start with "own" are the voter's.
 
 practice-raft-votes-title = Do you grant this vote?
-practice-raft-votes-task = You are Raft server { $voter }, and a RequestVote from { $candidate } has just arrived. Decide it, and give your reason.
+practice-raft-votes-task = You are Raft server { $voter }, and a RequestVote from { $candidate } has just arrived. Grant or deny your vote, and give the reason.
 practice-raft-votes-assumption = This is standard Raft, without PreVote or leader stickiness.
 practice-raft-votes-vote = Vote
 practice-raft-votes-grant = Grant

@@ -41,7 +41,7 @@ practice-retry-load-reason = For each call that it gets, a caller makes a first 
 practice-retry-load-reason-fallback = The fallback response from { $fallback } counts as a success, so nothing above { $fallback } retries. From there on, each caller makes a first attempt and all of its retries, so { $failing } gets { $factors } = { $total } calls.
 practice-retry-load-rule = Multiply the calls that a caller gets by the attempts that it makes for each
 practice-retry-load-check-success = The first attempt from { $caller } succeeds because of the fallback, so there is no retry.
-practice-retry-load-check-one = Every attempt fails, so { $caller } makes the first attempt and { $retries } { $retries ->
+practice-retry-load-check-one = Every attempt from { $caller } fails, so it makes the first attempt and { $retries } { $retries ->
     [one] retry
    *[other] retries
 }: 1 + { $retries } = { $count }.

@@ -1,11 +1,11 @@
 # $first, $second and $third are the servers in the order of their election timeouts. $faults is a list of $count letters.
 
 practice-unsafe-changes-title = Is Raft still safe?
-practice-unsafe-changes-task = If this change is unsafe, choose faults that make this run violate safety.
-practice-unsafe-changes-assumption = Safety rules out two leaders in one term, a new leader that lacks a committed entry, stale reads, and writes that apply twice. The client follows redirects, retries once, and reaches isolated servers.
+practice-unsafe-changes-task = The picture offers six faults. If the change is unsafe, choose some that make the run violate safety.
+practice-unsafe-changes-assumption = Raft is safe if no run has two leaders in one term, a new leader that lacks a committed entry, a stale read, or a write that applies twice. The client follows redirects, retries once, and reaches isolated servers.
 practice-unsafe-changes-verdict = Still safe
 practice-unsafe-changes-faults = Faults
-practice-unsafe-changes-faults-hint = The server with the shortest timeout campaigns first.
+practice-unsafe-changes-faults-hint = Only the chosen faults happen. Lost replies are those to the client. The server with the shortest timeout campaigns first.
 
 ## The picture and the tables
 
@@ -79,7 +79,8 @@ practice-unsafe-changes-own-story = { $count ->
    *[other] Faults { $faults } together violate safety, and each of them is needed.
 }
 practice-unsafe-changes-check-purpose = Why does Raft need the original rule?
-practice-unsafe-changes-check-chosen = What happens with your faults?
+practice-unsafe-changes-own-run = Your faults cause none of the violations that the problem lists.
+practice-unsafe-changes-other-violation = The run also reports that a committed entry is not on a majority of disks. The problem counts that as a violation only once a new leader lacks the entry.
 practice-unsafe-changes-harmless = With { $count ->
     [one] fault { $faults }
    *[other] faults { $faults }
@@ -87,7 +88,7 @@ practice-unsafe-changes-harmless = With { $count ->
 practice-unsafe-changes-run-notes = This run has { $count ->
     [one] fault { $faults }
    *[other] faults { $faults }
-}. Press Play, and watch the leaders and their logs.
+}, and each server has its own election timeout. Press Play, and watch the leaders and their logs.
 practice-unsafe-changes-common-mistake = Common mistake: taking a cluster that makes no progress for one that violates safety.
 practice-unsafe-changes-mistake-stall = You took a change that can only delay progress for one that violates safety.
 practice-unsafe-changes-mistake-faults = You chose faults that make a request fail, which harms availability but not safety.

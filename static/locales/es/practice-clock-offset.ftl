@@ -4,7 +4,7 @@ practice-clock-offset-assumption = Los relojes no tienen deriva. Los dos mensaje
 practice-clock-offset-offset = Desfase
 practice-clock-offset-offset-hint = El desfase es negativo si el reloj del servidor va atrasado respecto al del cliente.
 practice-clock-offset-bound = Cota de error
-practice-clock-offset-bound-hint = ¿Cuánto puede alejarse el desfase real de tu estimación?
+practice-clock-offset-bound-hint = La cota de error indica cuánto puede alejarse el desfase real de tu estimación.
 
 ## The picture and the table
 

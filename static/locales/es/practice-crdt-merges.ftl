@@ -21,7 +21,7 @@ practice-crdt-merges-count-of = Incrementos en { $node }
 practice-crdt-merges-mistake-adding = Has sumado las cuentas de las dos réplicas, así que los incrementos que ambas conocían cuentan dos veces.
 practice-crdt-merges-mistake-one-replica = Has conservado el estado de una réplica, con lo que se pierden los incrementos que solo conocía la otra.
 practice-crdt-merges-mistake-highest = Has tomado la cuenta más alta como valor, lo que deja fuera los incrementos de los otros nodos.
-practice-crdt-merges-counter-harm = Si cada fusión de esta ejecución sumara las cuentas, { $node } leería { $wrong } en vez de { $value }.
+practice-crdt-merges-counter-harm = Las réplicas se fusionan una y otra vez, así que sumar las cuentas acumula el error. En esta ejecución, { $node } leería { $wrong } en vez de { $value }.
 
 ## The set. $first and $second are an item's live tags after the merge, or its removed tags if none is live.
 

@@ -49,8 +49,7 @@ practice-concurrent-events-future-text = { $count ->
     [0] { $name } no lleva a ningún otro evento.
    *[other] Desde { $name } llegas a { $events }.
 }
-practice-concurrent-events-ordered = { $first } precede causalmente a { $last }
-practice-concurrent-events-chain = La cadena roja los conecta: { $chain }.
+practice-concurrent-events-ordered = { $first } precede causalmente a { $last }, por la cadena roja { $chain }.
 practice-concurrent-events-common-mistake = Error frecuente: suponer que un evento precede causalmente a otro porque ocurre antes en el tiempo.
 practice-concurrent-events-mistake-earlier = Supusiste que todo evento anterior en el tiempo lo precede causalmente.
 practice-concurrent-events-mistake-process = Pasaste por alto que los mensajes ordenan los eventos de procesos distintos.
@@ -69,7 +68,7 @@ practice-consistent-cuts-yes = Este corte es consistente.
 practice-consistent-cuts-yes-reason = Todo mensaje que se recibe dentro del corte también se envió dentro. { $message } cruza el corte, pero solo está en tránsito.
 practice-consistent-cuts-no = Este corte no es consistente.
 practice-consistent-cuts-no-reason = El corte contiene la recepción de { $message } en { $receive }, pero no su envío en { $send }. Un snapshot mostraría un mensaje que nunca se envió.
-practice-consistent-cuts-rule = Un corte consistente contiene el envío de cada mensaje que recibe
+practice-consistent-cuts-rule = Si un corte consistente contiene la recepción de un mensaje, también contiene su envío
 practice-consistent-cuts-backward = { $message } se recibe, pero no se ha enviado
 practice-consistent-cuts-backward-text = Su recepción { $receive } está dentro del corte, y su envío { $send } está fuera.
 practice-consistent-cuts-transit = { $message } está en tránsito, lo cual se permite

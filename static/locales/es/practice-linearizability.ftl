@@ -19,7 +19,7 @@ practice-linearizability-rule = Cada operación debe surtir efecto en un instant
 practice-linearizability-yes = Este historial es linealizable.
 practice-linearizability-yes-reason = El orden { $order } respeta el tiempo real, y en él cada lectura devuelve el último valor. La operación { $first } empieza después que { $second }, pero puede surtir efecto antes porque ambas se solapan.
 practice-linearizability-initial = El registro empieza con el valor { $value }
-practice-linearizability-written = La escritura { $write } lo cambia a { $value }
+practice-linearizability-written = La operación { $write } escribe { $value }
 practice-linearizability-unread = Ninguna lectura devuelve { $value }, lo cual está permitido.
 practice-linearizability-reads = { $count ->
     [one] Después surte efecto la lectura { $reads }, que devuelve { $value }.
@@ -35,10 +35,10 @@ practice-linearizability-no-cycle-text = Los valores { $older } y { $newer } se 
 practice-linearizability-no-initial = El valor inicial no puede reaparecer
 practice-linearizability-no-initial-text = Ninguna operación vuelve a escribir { $newer }.
 
-practice-linearizability-your-order = Tu orden no es válido
+practice-linearizability-your-order = Tu orden no es válido.
 practice-linearizability-reversed = Has puesto { $second } antes que { $first }, pero { $first } acaba antes de que empiece { $second }.
 practice-linearizability-wrong-read = En tu orden, la lectura { $read } devolvería { $expected }, pero devolvió { $value }.
-practice-linearizability-your-set = Tu conjunto no es un conflicto minimal
+practice-linearizability-your-set = Tu conjunto no es un conflicto minimal.
 practice-linearizability-missing-write = Contiene la lectura { $first }, pero no la escritura { $second }, cuyo valor devuelve esa lectura.
 practice-linearizability-no-conflict = Tiene un orden válido: { $order }.
 practice-linearizability-not-minimal = Las operaciones { $conflict } están en conflicto incluso sin las demás.

@@ -1,11 +1,11 @@
 # $first, $second and $third are the servers in the order of their election timeouts. $faults is a list of $count letters.
 
 practice-unsafe-changes-title = ¿Sigue siendo seguro Raft?
-practice-unsafe-changes-task = Si este cambio no es seguro, elige fallos con los que esta ejecución viole la seguridad (safety).
+practice-unsafe-changes-task = La imagen ofrece seis fallos. Si el cambio no es seguro, elige algunos con los que la ejecución viole la seguridad (safety).
 practice-unsafe-changes-assumption = La seguridad excluye dos líderes en un mandato, un líder nuevo al que le falte una entrada comprometida, lecturas obsoletas y escrituras aplicadas dos veces. El cliente sigue redirecciones, reintenta una vez y llega a los servidores aislados.
 practice-unsafe-changes-verdict = Sigue siendo seguro
 practice-unsafe-changes-faults = Fallos
-practice-unsafe-changes-faults-hint = El servidor con el timeout más corto se presenta primero.
+practice-unsafe-changes-faults-hint = Solo ocurren los fallos elegidos. Las respuestas perdidas son las dirigidas al cliente. El servidor con el timeout más corto se presenta primero.
 
 ## The picture and the tables
 
@@ -79,7 +79,8 @@ practice-unsafe-changes-own-story = { $count ->
    *[other] Los fallos { $faults } violan juntos la seguridad, y todos son necesarios.
 }
 practice-unsafe-changes-check-purpose = ¿Por qué necesita Raft la regla original?
-practice-unsafe-changes-check-chosen = ¿Qué ocurre con tus fallos?
+practice-unsafe-changes-own-run = Tus fallos no causan ninguna de las violaciones que enumera el problema.
+practice-unsafe-changes-other-violation = La ejecución también avisa de que una entrada comprometida no está en una mayoría de los discos. El problema solo lo cuenta como violación cuando a un líder nuevo le falta esa entrada.
 practice-unsafe-changes-harmless = Con { $count ->
     [one] el fallo { $faults }
    *[other] los fallos { $faults }
@@ -87,7 +88,7 @@ practice-unsafe-changes-harmless = Con { $count ->
 practice-unsafe-changes-run-notes = Esta ejecución incluye { $count ->
     [one] el fallo { $faults }
    *[other] los fallos { $faults }
-}. Reprodúcela y observa los líderes y sus logs.
+}, y cada servidor tiene su propio timeout de elección. Reprodúcela y observa los líderes y sus logs.
 practice-unsafe-changes-common-mistake = Error frecuente: confundir un clúster que no avanza con uno que viola la seguridad.
 practice-unsafe-changes-mistake-stall = Has tomado por inseguro un cambio que solo puede retrasar el progreso.
 practice-unsafe-changes-mistake-faults = Has elegido fallos que hacen fracasar una petición, lo que afecta a la disponibilidad, pero no a la seguridad.

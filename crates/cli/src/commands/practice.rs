@@ -51,7 +51,9 @@ pub(crate) enum PracticeCommand {
         #[command(flatten)]
         set: SetArgs,
         /// Leave out the code with which a student can open the solutions. The answer keys still have it.
-        #[arg(long)]
+        ///
+        /// This needs a `--seed` that the students cannot guess.
+        #[arg(long, requires = "seed")]
         credit: bool,
         /// The folder for sheets.html and keys.html.
         #[arg(long, value_name = "FOLDER", default_value = "sheets")]
@@ -62,7 +64,7 @@ pub(crate) enum PracticeCommand {
         #[command(flatten)]
         set: SetArgs,
         /// The URL of the netsplit web app.
-        #[arg(long, value_name = "ADDRESS")]
+        #[arg(long, value_name = "ADDRESS", value_parser = parse_site_url)]
         page: Option<String>,
         /// Write a SCORM 1.2 package to this file.
         #[arg(long, value_name = "FILE", requires = "page")]
@@ -93,6 +95,11 @@ pub(crate) struct SetArgs {
     /// The class's seed. Another one gives everyone other problems.
     #[arg(long, value_name = "N", default_value = "1", allow_hyphen_values = true)]
     seed: String,
+}
+
+fn parse_site_url(text: &str) -> Result<String, &'static str> {
+    let is_absolute = ["https://", "http://"].iter().any(|scheme| text.to_lowercase().starts_with(scheme));
+    is_absolute.then(|| text.to_owned()).ok_or("the address has to start with https:// or http://")
 }
 
 impl From<netsplit_practice::Error> for Failure {

@@ -94,7 +94,7 @@ impl Case for Concurrency {
     fn explain(&self, answer: &Answer, _step: usize) -> Explanation {
         let (history, marked, concurrent) = (&self.history, self.marked, self.concurrent());
         let say = |id: &str, events: &[usize]| {
-            let names = history.names(events.iter().copied()).join(", ");
+            let names = super::list(history.names(events.iter().copied()));
             say!(
                 &format!("practice-concurrent-events-{id}"),
                 name = self.name(marked),
@@ -104,21 +104,15 @@ impl Case for Concurrency {
         };
         let past = self.events(&|event| history.precedes(event, marked));
         let future = self.events(&|event| history.precedes(marked, event));
-        let mut checks = vec![
+        let checks = vec![
             Check::new(say("past", &[]), say("past-text", &past)),
             Check::new(say("future", &[]), say("future-text", &future)),
         ];
-        if let Some(path) = self.refutation(answer) {
+        let flaw = self.refutation(answer).map(|path| {
             let (first, last) = (self.name(path[0]), self.name(path[path.len() - 1]));
             let chain = history.names(path).join(" → ");
-            checks.push(Check {
-                is_decisive: true,
-                ..Check::new(
-                    say!("practice-concurrent-events-ordered", first = first, last = last),
-                    say!("practice-concurrent-events-chain", chain = chain),
-                )
-            });
-        }
+            say!("practice-concurrent-events-ordered", first = first, last = last, chain = chain)
+        });
         let chose = |test: &dyn Fn(usize) -> bool| {
             let expected = Answer::default().with(FIELD, history.names(self.events(test)));
             self.question().fields[0].is_filled_in(answer)
@@ -134,6 +128,7 @@ impl Case for Concurrency {
             headline: say("answer", &concurrent),
             reason: say("reason", &concurrent),
             mistake,
+            flaw,
             rule: say("rule", &[]),
             checks,
         }

@@ -168,6 +168,7 @@ impl Case for Cut {
             headline: self.say(verdict, &name, ends),
             reason: self.say(&format!("{verdict}-reason"), &name, ends),
             mistake: blames_transit.then_some("practice-consistent-cuts-mistake-transit"),
+            flaw: None,
             rule: say!("practice-consistent-cuts-rule"),
             checks,
         }

@@ -19,6 +19,7 @@ mod vector_clocks;
 
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::i18n::nodes;
 use netsplit_lab::scenario::{Cursor, Duration, Scenario, design, validate};
 use netsplit_on_demand::{on_demand, part};
 use serde_json::Value;
@@ -161,6 +162,12 @@ fn paused_at(scenario: &Scenario, time: u64) -> Scenario {
     let mut scenario = scenario.clone();
     scenario.view.cursor = Some(Cursor { time: Duration::from_nanos(time), events: 0 });
     scenario
+}
+
+/// Lists things for a sentence, as in "a, b and c".
+fn list<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
+    let items = Vec::from_iter(items.into_iter().map(|item| item.to_string()));
+    nodes::list(&Vec::from_iter(items.iter().map(String::as_str)), usize::MAX)
 }
 
 /// Formats a number of milliseconds as a duration in a document.

@@ -157,6 +157,7 @@ impl Case for Timestamps {
             headline: say("answer"),
             reason: say(if sender.is_some() { "receive" } else { "local" }),
             mistake: given.and_then(|given| self.mistake(index, given)),
+            flaw: None,
             rule: String::new(),
             checks: vec![Check::new(say("count"), say("past"))],
         }

@@ -86,7 +86,7 @@ fn every_set_is_graded_and_each_wrong_answer_gets_its_own_feedback() {
         for answer in subsets(&names).skip(1).map(no).chain(orders.clone()).chain(valid.clone()) {
             let is_valid = valid.contains(&answer);
             assert_eq!(problem.is_solved_by(&answer), is_valid, "seed {seed}: {answer:?}");
-            let has_flaw = problem.explain(&answer, 0).checks.iter().any(|it| it.title.starts_with("Your"));
+            let has_flaw = problem.explain(&answer, 0).flaw.is_some();
             assert_eq!(has_flaw, !is_valid, "seed {seed}: {answer:?}");
         }
         assert_eq!(problem.explain(&orders[0], 0).mistake, Some("practice-linearizability-mistake-start"));

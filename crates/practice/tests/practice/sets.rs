@@ -38,10 +38,18 @@ fn a_students_problems_do_not_depend_on_the_rest_of_the_list() {
 }
 
 #[test]
+fn a_spreadsheets_quotes_and_empty_columns_are_no_part_of_an_identifier() {
+    let class = Class::new("s1,,\n,,\n\"Doe, \"\"J\"\"\";\n\"a\",\"b\"", &template()).unwrap();
+    let names = Vec::from_iter(class.students().iter().map(|(name, _)| name));
+    assert_eq!(names, ["s1", "Doe, \"J\"", "\"a\",\"b\""]);
+}
+
+#[test]
 fn a_bad_list_of_students_is_refused_with_its_line() {
     for (list, reason) in [
         (" \n", "empty"),
         ("a\nb\na", "Line 3"),
+        ("s1, s2, s3", "only one line"),
         ("a\nPK\u{3}", "Line 2"),
         (&"x".repeat(81), "80 characters"),
     ] {

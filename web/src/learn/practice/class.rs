@@ -246,6 +246,7 @@ impl ClassPage {
         let (sheets, set) = match &self.outcome {
             Some(Outcome::Sheets(class, _, done)) => {
                 let args = [("done", done.to_string()), ("total", class.students().len().to_string())];
+                let seed = [("seed", self.text(Text::Seed).to_owned())];
                 let files = (*done == class.students().len()).then(|| {
                     let buttons = [
                         download(Download::Sheets, "practice-sheets-download"),
@@ -253,7 +254,7 @@ impl ClassPage {
                     ];
                     fragment()
                         .child(el("div").class("practice-row").children(buttons))
-                        .child(el("p").announced().child(raw_message("practice-sheets-print")))
+                        .child(el("p").announced().child(translate("practice-sheets-print", &seed)))
                 });
                 (
                     Some(

@@ -16,13 +16,20 @@ pub(super) fn feedback(problem: &Problem, attempt: &Attempt) -> El {
     }
     let mut marks = problem.grade(attempt.answer());
     marks.retain(|mark| (0..checked_steps).any(|step| is_in(mark, step)));
-    let is_right = marks.iter().filter(|mark| is_in(mark, attempt.step())).all(|mark| mark.is_right);
+    let current = || marks.iter().filter(|mark| is_in(mark, attempt.step()));
+    let is_right = current().all(|mark| mark.is_right);
     // A student who has asked for the solution has no answer to judge.
     let has_answered =
         question.fields_of_step(attempt.step()).iter().any(|field| field.is_filled_in(attempt.answer()));
-    let explanation = attempt.is_checked().then(|| {
-        explanation(&problem.explain(attempt.answer(), attempt.step()), has_answered.then_some(is_right))
+    // The headline that follows the verdict can be the very part that the student got right.
+    let verdict = has_answered.then(|| match current().any(|mark| mark.is_right) {
+        _ if is_right => raw_message("practice-right"),
+        true => raw_message("practice-partly-right"),
+        false => raw_message("practice-wrong"),
     });
+    let explanation = attempt
+        .is_checked()
+        .then(|| explanation(&problem.explain(attempt.answer(), attempt.step()), verdict, is_right));
     fragment().child(marks_table(&marks)).child(explanation)
 }
 
@@ -55,10 +62,7 @@ fn marks_table(marks: &[Mark]) -> El {
         .child(el("tbody").children(marks.iter().map(row)))
 }
 
-fn explanation(explanation: &Explanation, outcome: Option<bool>) -> El {
-    let verdict =
-        outcome.map(|is_right| raw_message(if is_right { "practice-right" } else { "practice-wrong" }));
-    let is_right = outcome == Some(true);
+fn explanation(explanation: &Explanation, verdict: Option<&str>, is_right: bool) -> El {
     let mistake = explanation.mistake.filter(|_| !is_right).map(|id| el("p").child(translate(id, &[])));
     let check = |check: &Check| {
         el("li")
@@ -77,6 +81,7 @@ fn explanation(explanation: &Explanation, outcome: Option<bool>) -> El {
                 .child(&explanation.headline),
         )
         .child(mistake)
+        .child(explanation.flaw.as_ref().map(|flaw| el("p").child(flaw)))
         .child(el("p").child(&explanation.reason));
     fragment()
         .child(summary)

@@ -93,7 +93,10 @@ fn number(
     dispatch: &Callback<Msg>,
 ) -> El {
     let on_focus = dispatch.reform(move |event: FocusEvent| {
-        event.target_unchecked_into::<HtmlInputElement>().select();
+        // The digit keys append, so a selection would mislead.
+        if !has_digit_keys() {
+            event.target_unchecked_into::<HtmlInputElement>().select();
+        }
         Msg::FocusNumber(index)
     });
     let args = [("field", field.to_owned()), ("label", label.to_owned())];

@@ -10,8 +10,11 @@ pub(super) enum Origin {
     Review,
     /// The set with this code.
     Set(String),
-    /// A student's result link, with their name. It cannot be changed.
-    Result(String),
+    /// A student's result link, with their name and the set's code. It cannot be changed.
+    Result {
+        name: String,
+        code: String,
+    },
 }
 
 /// A change to the current attempt, or a move within the series.

@@ -129,8 +129,8 @@ fn open_result() -> Result<Opened, Refusal> {
     let set = submission.set()?;
     once_loaded(&set.kinds(), &|| {
         let problems = set.problems()?;
-        let (origin, attempts) =
-            (Origin::Result(submission.name().to_owned()), submission.attempts(&problems));
+        let origin = Origin::Result { name: submission.name().to_owned(), code: set.code(&problems) };
+        let attempts = submission.attempts(&problems);
         Ok(Series { origin, attempts, index: problems.len(), problems })
     })
 }
@@ -149,7 +149,7 @@ fn resume_from_host(series: &mut Series, state: &str) {
     }
 }
 
-fn tab_key(origin: &Origin) -> String {
+fn storage_key(origin: &Origin) -> String {
     match origin {
         Origin::Set(code) => format!("practice-set-{code}"),
         Origin::Review => "practice-review".to_owned(),
@@ -158,10 +158,12 @@ fn tab_key(origin: &Origin) -> String {
 }
 
 fn saved(origin: &Origin) -> Value {
-    storage::get_in_tab(&tab_key(origin)).and_then(|text| json::parse(&text).ok()).unwrap_or_default()
+    let read = if matches!(origin, Origin::Set(_)) { storage::get } else { storage::get_in_tab };
+    read(&storage_key(origin)).and_then(|text| json::parse(&text).ok()).unwrap_or_default()
 }
 
-/// Keeps a series until the tab closes.
+/// Keeps a series until the tab closes. A set is kept for good, because it is homework whose first answers count.
 pub(super) fn remember(series: &Series) {
-    storage::set_in_tab(&tab_key(&series.origin), &json::compact(&series.to_json()));
+    let write = if matches!(series.origin, Origin::Set(_)) { storage::set } else { storage::set_in_tab };
+    write(&storage_key(&series.origin), &json::compact(&series.to_json()));
 }

@@ -89,7 +89,11 @@ impl Component for Practice {
             Msg::Act(action) => self.act(ctx, action),
             Msg::Replace => self.act(ctx, Action::Replace(random_seed())),
             Msg::PressKey(key) => self.press_key(ctx, key),
-            Msg::FocusNumber(index) => self.ui.active_number = Some(index),
+            Msg::FocusNumber(index) => {
+                // The digit keys may appear where the number is.
+                (self.ui.active_number, self.pending_focus) =
+                    (Some(index), Some(view::number_selector(index)));
+            }
             Msg::ToggleTables => self.ui.shows_tables ^= true,
             Msg::ToggleShare => self.ui.shows_share ^= true,
             Msg::SetName(name) => self.ui.name = name,
@@ -111,6 +115,7 @@ impl Component for Practice {
         }
         if let Some(selector) = self.pending_focus.take() {
             browser::focus(&selector);
+            browser::scroll_all_into_view(view::FOCUSED_NUMBER);
         }
     }
 }
@@ -181,7 +186,7 @@ impl Practice {
                 "questions": outcomes.len(),
             });
             return ctx.props().dispatch.emit(Intent::ReportProgress(fields));
-        } else if matches!(series.origin, Origin::Result(_)) {
+        } else if matches!(series.origin, Origin::Result { .. }) {
             return;
         }
         open::remember(series);

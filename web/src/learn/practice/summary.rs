@@ -27,8 +27,11 @@ pub(super) fn summary(series: &Series, ui: &Ui, dispatch: &Callback<Msg>) -> El 
         el("li").child(el("button").emit_on_click(dispatch, Action::GoTo(index)).child(name).child(outcome))
     };
     let rest = match &series.origin {
-        Origin::Result(name) if !name.is_empty() => {
-            el("p").child(translate("practice-result-of", &[("name", name.clone())]))
+        Origin::Result { name, code } => {
+            let student =
+                (!name.is_empty()).then(|| translate("practice-result-of", &[("name", name.clone())]));
+            let set = translate("practice-set-title", &[("code", code.clone())]);
+            fragment().children(student.into_iter().chain([set]).map(|text| el("p").child(text)))
         }
         Origin::Review => el("button")
             .class("btn solid")

@@ -19,6 +19,7 @@ use crate::ui::widgets::icons::icon;
 /// The selectors of the elements that get the focus.
 pub(super) const HEADING: &str = ".practice h2";
 pub(super) const VERDICT: &str = ".practice-verdict";
+pub(super) const FOCUSED_NUMBER: &str = ".practice [data-number]:focus";
 
 pub(super) fn number_selector(index: usize) -> String {
     format!(".practice [data-number='{index}']")
@@ -93,10 +94,18 @@ fn problem_page(
         .child(el("div").class("practice-body").child(evidence).child(panel))
 }
 
+fn offers_replacement(series: &Series, problem: &Problem, attempt: &Attempt) -> bool {
+    series.origin == Origin::Review && attempt.outcome(problem) == Some(false)
+}
+
 fn header(series: &Series, problem: &Problem, attempt: &Attempt, ui: &Ui, dispatch: &Callback<Msg>) -> El {
-    let place = (series.origin != Origin::Single).then(|| {
+    let is_series = series.origin != Origin::Single;
+    let place = is_series.then(|| {
         let id = if series.origin == Origin::Review { "practice-review-place" } else { "practice-set-place" };
         let args = [("number", (series.index + 1).to_string()), ("total", series.problems.len().to_string())];
+        el("span").child(translate(id, &args))
+    });
+    let navigation = is_series.then(|| {
         let dash = |index: usize| {
             el("i").class(if index == series.index {
                 "now"
@@ -106,11 +115,15 @@ fn header(series: &Series, problem: &Problem, attempt: &Attempt, ui: &Ui, dispat
                 ""
             })
         };
-        let skip = el("button").class("btn").emit_on_click(dispatch, Action::GoTo(series.index + 1));
+        // After a mistake in a review, the footer offers another problem of the kind instead of the next one.
+        let label_id = match attempt.is_finished(&problem.question()) {
+            false => Some("practice-skip"),
+            true => offers_replacement(series, problem, attempt).then_some("practice-next"),
+        };
+        let next = el("button").class("btn").emit_on_click(dispatch, Action::GoTo(series.index + 1));
         fragment()
-            .child(el("span").child(translate(id, &args)))
             .child(el("span").class("practice-dashes").children((0..series.problems.len()).map(dash)))
-            .child((attempt.outcome(problem) != Some(true)).then(|| skip.child(raw_message("practice-skip"))))
+            .child(label_id.map(|id| next.child(raw_message(id))))
     });
     let mastery = (!ui.is_embedded).then(|| {
         let streak = progress::load().get(problem.kind()).map(|record| record.streak);
@@ -129,8 +142,8 @@ fn header(series: &Series, problem: &Problem, attempt: &Attempt, ui: &Ui, dispat
     let is_public = matches!(series.origin, Origin::Single | Origin::Review);
     let seed = translate("practice-seed", &[("seed", problem.seed().to_string())]);
     el("header")
-        .child(el("h1").child(problem.kind().name()))
-        .child(place)
+        .child(el("div").class("practice-name").child(el("h1").child(problem.kind().name())).child(place))
+        .child(navigation)
         .child(el("span").class("grow"))
         .child(mastery)
         .child(is_public.then(|| el("span").class("wide").child(seed)))
@@ -209,8 +222,9 @@ fn buttons(series: &Series, problem: &Problem, attempt: &Attempt, ui: &Ui, dispa
     if !attempt.is_checked() {
         let label_id = if question.is_stepwise { "practice-check-step" } else { "practice-check" };
         let check = button("btn solid", about_step(label_id, attempt.step()), Action::Check);
+        let give_up = button("btn", translate("practice-solution", &[]), Action::GiveUp);
         return footer
-            .child(button("btn", translate("practice-solution", &[]), Action::GiveUp))
+            .child(give_up.attr("title", raw_message("practice-solution-cost")))
             .child(check.bool_attr("disabled", !attempt.can_check(&question)));
     } else if !attempt.is_finished(&question) {
         return footer.child(button(
@@ -225,7 +239,7 @@ fn buttons(series: &Series, problem: &Problem, attempt: &Attempt, ui: &Ui, dispa
             let address = format!("{}/{}", progress::link(problem.kind()), ui.next_seed);
             el("a").class("btn solid").attr("href", address).child(raw_message("practice-another"))
         }
-        Origin::Review if attempt.outcome(problem) == Some(false) => el("button")
+        _ if offers_replacement(series, problem, attempt) => el("button")
             .class("btn solid")
             .emit_on_click(dispatch, Msg::Replace)
             .child(raw_message("practice-another")),

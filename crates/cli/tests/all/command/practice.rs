@@ -25,11 +25,13 @@ fn every_listed_kind_shows_a_problem_and_its_answer() {
 #[test]
 fn bad_input_is_refused_with_its_cause() {
     let twice = temp_file("twice.txt", "ann\nbob\nann\n");
-    let cases: [(&[&str], &str); 5] = [
+    let cases: [(&[&str], &str); 7] = [
         (&["show", "raft"], "raft-votes"),
         (&["show", "raft-votes", "--seed", "-1"], "“-1” is not a seed"),
         (&["code", "K7Q4"], "this one has 4"),
         (&["sheets", &twice], "Line 3"),
+        (&["sheets", &twice, "--credit"], "--seed"),
+        (&["set", "--page", "example.org"], "https://"),
         (&["set", "--count", "2"], "at least one for each kind"),
     ];
     for (arguments, cause) in cases {

@@ -221,6 +221,7 @@ impl Case for Routing {
             ),
             reason: self.say_about(if is_error { "reason-broken" } else { "reason" }, focus),
             mistake: self.mistake(answer),
+            flaw: None,
             rule: self.say("rule"),
             checks: (0..LETTERS.len()).map(check).collect(),
         }

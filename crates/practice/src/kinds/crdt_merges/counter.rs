@@ -147,6 +147,7 @@ impl Case for Counter {
             ),
             reason: say!("practice-crdt-merges-counter-reason", sum = format_sum(self.merged)),
             mistake: self.mistake(answer),
+            flaw: None,
             rule: say!("practice-crdt-merges-counter-rule"),
             checks: (0..NODES.len()).map(entry).chain([total]).collect(),
         }

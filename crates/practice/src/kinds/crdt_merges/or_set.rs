@@ -178,7 +178,7 @@ impl OrSet {
             count = tags.len(),
             first = tags[0],
             second = tags[tags.len() - 1],
-            removed = removed.join(", "),
+            removed = crate::kinds::list(&removed),
         )
     }
 
@@ -194,11 +194,8 @@ impl OrSet {
 
     /// Draws an item's tags in one of the three states, side by side.
     fn draw_tags(&self, canvas: &mut Canvas, view: &View<'_>, cell: Rect, item: &str, state: usize) {
-        let is_visible = |tag: &&Tag| match state {
-            MERGED => tag.is(Status::Live, state),
-            _ => !tag.is(Status::Unseen, state),
-        };
-        let tags = Vec::from_iter(self.tags.iter().filter(|tag| tag.item == item).filter(is_visible));
+        let is_visible = |tag: &&Tag| tag.item == item && !tag.is(Status::Unseen, state);
+        let tags = Vec::from_iter(self.tags.iter().filter(is_visible));
         if tags.is_empty() {
             canvas.centered(cell.center(), bold(13.0), Color::FAINT, "–");
         }
@@ -209,8 +206,8 @@ impl OrSet {
             let area = Rect::around(cell.center().offset(shift, 0.0), width * 0.92, height);
             let is_chosen = view.answer.has("tags", &tag.name);
             let emphasis = match view.is_solved() {
-                _ if state == MERGED => Emphasis::Solid,
                 _ if tag.is(Status::Removed, state) => Emphasis::Open,
+                _ if state == MERGED => Emphasis::Solid,
                 true if tag.is(Status::Live, MERGED) => Emphasis::Outlined,
                 true if is_chosen => Emphasis::Wrong,
                 false if is_chosen => Emphasis::Outlined,
@@ -282,6 +279,7 @@ impl Case for OrSet {
             headline: say!("practice-crdt-merges-set-answer", items = self.merged_items().join(", ")),
             reason: self.say("set-reason", conflict),
             mistake: self.mistake(answer),
+            flaw: None,
             rule: say!("practice-crdt-merges-set-rule"),
             checks: ITEMS.map(check).into(),
         }

@@ -11,7 +11,7 @@ use netsplit_sim::small;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::Case;
+use super::{Case, list};
 use crate::canvas::{Illustration, View};
 use crate::dice::Dice;
 use crate::explanation::{Check, Explanation};
@@ -62,10 +62,6 @@ pub(super) fn generate(dice: &mut Dice) -> Option<Handover> {
 /// Returns the number of clockwise steps between two positions.
 fn distance(from: u32, to: u32) -> u32 {
     (to + RING_SIZE - from) % RING_SIZE
-}
-
-fn list(keys: &[u32]) -> String {
-    Vec::from_iter(keys.iter().map(u32::to_string)).join(", ")
 }
 
 impl Ring {
@@ -193,6 +189,7 @@ impl Case for Handover {
             headline: self.say("headline"),
             reason: format!("{range} {}", self.say("reason")),
             mistake: self.mistake(answer),
+            flaw: None,
             rule: self.say("rule"),
             checks: vec![
                 check("range", String::new(), false),

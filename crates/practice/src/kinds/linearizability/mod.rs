@@ -64,6 +64,11 @@ pub(super) fn generate(dice: &mut Dice) -> Option<Register> {
     })
 }
 
+fn list(indices: &[usize]) -> String {
+    super::list(indices.iter().map(|index| NAMES[*index]))
+}
+
+/// Names the operations of an order.
 fn names(indices: &[usize]) -> String {
     Vec::from_iter(indices.iter().map(|index| NAMES[*index])).join(", ")
 }
@@ -147,7 +152,7 @@ impl Register {
                 count => say!(
                     "practice-linearizability-reads",
                     count = count,
-                    reads = names(reads),
+                    reads = list(reads),
                     value = first.value
                 ),
             };
@@ -180,7 +185,7 @@ impl Register {
         let (third, fourth) = contradiction[contradiction.len() - 1];
         let reason = say!(
             &format!("practice-linearizability-no-{id}-reason"),
-            conflict = names(conflict),
+            conflict = list(conflict),
             first = NAMES[pair.0],
             second = NAMES[pair.1],
             third = NAMES[third],
@@ -225,7 +230,7 @@ impl Register {
             return Some((say!("practice-linearizability-no-conflict", order = names(&order)), mistake));
         }
         let smaller = self.conflicts.iter().find(|it| it.len() < set.len() && is_subset(it, set))?;
-        Some((say!("practice-linearizability-not-minimal", conflict = names(smaller)), None))
+        Some((say!("practice-linearizability-not-minimal", conflict = list(smaller)), None))
     }
 }
 
@@ -287,7 +292,7 @@ impl Case for Register {
             Some(_) => self.explain_order(&evidence),
             None => self.explain_conflict(&evidence),
         };
-        let (title, flaw) = if self.has_full_order(answer) {
+        let (lead, flaw) = if self.has_full_order(answer) {
             ("practice-linearizability-your-order", self.order_flaw(&chosen))
         } else if answer.has(VERDICT, "no") && !chosen.is_empty() {
             ("practice-linearizability-your-set", self.set_flaw(&chosen))
@@ -295,7 +300,7 @@ impl Case for Register {
             ("", None)
         };
         if let Some((text, mistake)) = flaw {
-            explanation.checks.push(Check::new(say!(title), text));
+            explanation.flaw = Some(format!("{} {text}", say!(lead)));
             explanation.mistake = mistake;
         }
         Explanation { rule: say!("practice-linearizability-rule"), ..explanation }

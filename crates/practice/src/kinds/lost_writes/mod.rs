@@ -201,6 +201,7 @@ impl Case for Failover {
             headline: self.say_about(verdict, &writes),
             reason: self.say_about(&format!("{verdict}-reason"), &writes),
             mistake: self.mistake(answer),
+            flaw: None,
             rule: self.say("rule"),
             checks,
         }

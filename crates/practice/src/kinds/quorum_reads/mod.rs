@@ -61,7 +61,7 @@ pub(super) fn generate(dice: &mut Dice) -> Option<Read> {
 }
 
 fn names(replicas: &[&Replica]) -> String {
-    Vec::from_iter(replicas.iter().map(|replica| replica.name.as_str())).join(", ")
+    super::list(replicas.iter().map(|replica| &replica.name))
 }
 
 /// Returns the value that more replicas have than any other, if there is one.
@@ -104,7 +104,6 @@ impl Read {
     /// Translates one of the messages that explain this problem, all of which may use any of its numbers.
     fn say(&self, id: &str) -> String {
         let (responders, holders) = (self.responders(), self.holders(self.newest_version()));
-        let versions = Vec::from_iter(responders.iter().map(|it| it.version.to_string()));
         say!(
             &format!("practice-quorum-reads-{id}"),
             n = self.quorums.n,
@@ -114,7 +113,7 @@ impl Read {
             client = client_name(run::READER),
             responders = names(&responders),
             time = self.duration_ms,
-            versions = versions.join(", "),
+            versions = super::list(responders.iter().map(|it| it.version)),
             version = self.version(),
             value = self.value,
             newest = self.newest_version(),
@@ -198,6 +197,7 @@ impl Case for Read {
             headline: self.say("headline"),
             reason: self.say(&format!("{class}-reason")),
             mistake: self.mistake(answer),
+            flaw: None,
             rule: self.say("rule"),
             checks: vec![
                 check("check-first", "first", String::new()),

@@ -263,6 +263,7 @@ impl Case for Vote {
             headline: self.say(&format!("must-{}", self.vote())),
             reason: self.say(&format!("{}-reason", workings[self.decisive_check()])),
             mistake: self.mistake(answer),
+            flaw: None,
             rule: self.say("rule"),
             checks: (0..3).map(check).collect(),
         }

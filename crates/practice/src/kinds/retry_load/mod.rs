@@ -201,6 +201,7 @@ impl Case for Load {
             headline: self.say("headline"),
             reason: self.say_for_chain("reason"),
             mistake: self.mistake(answer),
+            flaw: None,
             rule: self.say("rule"),
             checks: self.layers().map(check).collect(),
         }

@@ -56,7 +56,10 @@ fn draw_part(canvas: &mut Canvas, load: &Load, view: &View<'_>, row: usize, area
     let slot = Rect::around(point(area.right() - area.height / 2.0 + 2.0, at.y), size, size);
     let (emphasis, text) = match view.is_solved() {
         true => (if is_focus { Emphasis::Solid } else { Emphasis::Quiet }, load.count(layer).to_string()),
-        false => (Emphasis::Open, "?".to_owned()),
+        false => {
+            let typed = view.answer.get(load.service(layer)).first().filter(|text| !text.is_empty());
+            (Emphasis::Open, typed.map_or("?", String::as_str).to_owned())
+        }
     };
     let ink = canvas.frame(slot, emphasis);
     canvas.centered(slot.center(), font, ink, &text);

@@ -106,7 +106,8 @@ impl Siblings {
             }
             Some(successor) => {
                 let pairs = self.versions[successor].clock.iter().zip(version.clock);
-                let comparisons = Vec::from_iter(pairs.map(|(new, old)| format!("{new} ≥ {old}"))).join(", ");
+                let comparisons =
+                    Vec::from_iter(pairs.map(|(new, old)| format!("{new}\u{a0}≥\u{a0}{old}"))).join(", ");
                 let text = say!(
                     "practice-siblings-dominated",
                     successor = LETTERS[successor],
@@ -158,6 +159,7 @@ impl Case for Siblings {
             headline: self.say_about_survivors("answer"),
             reason: self.say_about_survivors("reason"),
             mistake: compares_sums.then_some("practice-siblings-mistake-sums"),
+            flaw: None,
             rule: say!("practice-siblings-rule"),
             checks: (0..self.versions.len()).map(|index| self.check(index)).collect(),
         }

@@ -10,7 +10,6 @@ mod run;
 
 use std::cell::RefCell;
 
-use netsplit_lab::i18n::nodes;
 use netsplit_lab::scenario::Scenario;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use serde_json::{Value, json};
@@ -19,7 +18,7 @@ use self::changes::{ATTACKS, Change, SAFE_CHANGES};
 use self::run::{
     Fault, FaultKind, LETTERS, Replay, Request, Schedule, Subset, TIMEOUTS_MS, Violation, midpoint_ms,
 };
-use super::{Case, paused_at};
+use super::{Case, list, paused_at};
 use crate::canvas::{Illustration, View};
 use crate::dice::Dice;
 use crate::explanation::{Check, Explanation};
@@ -109,13 +108,12 @@ impl ChangedRaft {
     /// Translates a message that may name the servers by rank, and some `faults`.
     fn say_about(&self, id: &str, faults: &[usize]) -> String {
         let [first, second, third] = self.schedule.servers;
-        let letters = Vec::from_iter(faults.iter().map(|index| LETTERS[*index].to_string()));
         say!(
             &format!("practice-unsafe-changes-{id}"),
             first = first,
             second = second,
             third = third,
-            faults = nodes::list(&Vec::from_iter(letters.iter().map(String::as_str)), LETTERS.len()),
+            faults = list(faults.iter().map(|index| LETTERS[*index])),
             count = faults.len(),
         )
     }
@@ -161,6 +159,7 @@ impl ChangedRaft {
             headline: self.say("safe"),
             reason: self.say_of_change("proof", &[]),
             mistake: None,
+            flaw: None,
             rule: self.say("safe-rule"),
             checks: vec![check("liveness"), Check { is_decisive: true, ..check("safety") }],
         }
@@ -179,9 +178,7 @@ impl ChangedRaft {
         }));
         checks.push(Check::new(self.say("check-purpose"), self.say_of_change("purpose", &[])));
         let chosen = chosen_faults(answer);
-        if self.is_failed_attack(answer) && !chosen.is_empty() {
-            checks.push(Check::new(self.say("check-chosen"), self.say_about("harmless", &chosen)));
-        }
+        let is_harmless = self.is_failed_attack(answer) && !chosen.is_empty();
         let reason = match self.counterexample.as_ref() == Some(&evidence) {
             true => self.say_of_change("story", &evidence),
             false => self.say_about("own-story", &evidence),
@@ -190,6 +187,7 @@ impl ChangedRaft {
             headline: self.say("unsafe"),
             reason,
             mistake: None,
+            flaw: is_harmless.then(|| self.say_about("harmless", &chosen)),
             rule: self.say("unsafe-rule"),
             checks,
         }
@@ -199,7 +197,10 @@ impl ChangedRaft {
     fn run_with(&self, subset: &[usize]) -> Scenario {
         let start = subset.first().map_or(1, |index| self.schedule.faults[*index].from) as u64;
         let scenario = self.schedule.scenario(self.change, subset).unwrap_or_default();
-        let notes = [self.say_of_change("rule", &[]), self.say_about("run-notes", subset)].join(" ");
+        let mut notes = [self.say_of_change("rule", &[]), self.say_about("run-notes", subset)].join(" ");
+        if self.replay(&subset.to_vec()).has_other_violation {
+            notes = format!("{notes} {}", self.say("other-violation"));
+        }
         Scenario { notes, ..paused_at(&scenario, start * SECOND - LEAD_TIME) }
     }
 }
@@ -294,6 +295,6 @@ impl Case for ChangedRaft {
     fn mistaken_run(&self, answer: &Answer) -> Option<(String, Scenario)> {
         let chosen = chosen_faults(answer);
         let is_harmless = !chosen.is_empty() && !self.violates(&chosen);
-        is_harmless.then(|| (self.say_about("harmless", &chosen), self.run_with(&chosen)))
+        is_harmless.then(|| (self.say("own-run"), self.run_with(&chosen)))
     }
 }

@@ -91,6 +91,8 @@ pub(super) struct Replay {
     /// The servers that act as leaders in the middle of each second.
     pub leaders: Vec<Vec<&'static str>>,
     pub has_failed_request: bool,
+    /// Whether the system reports an invariant that is not in [`SAFETY`], as the student will see in the run.
+    pub has_other_violation: bool,
 }
 
 /// Returns the middle of a second, by which any election that a fault has caused is over.
@@ -216,6 +218,8 @@ impl Schedule {
                 break;
             }
         }
+        replay.has_other_violation =
+            run.checks().invariant_violations().iter().any(|it| !SAFETY.contains(&it.invariant));
         replay.has_failed_request =
             run.instance().history().records().iter().any(|it| it.succeeded() == Some(false));
         Some(replay)
