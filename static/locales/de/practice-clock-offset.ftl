@@ -51,4 +51,4 @@ practice-clock-offset-mistake-sign = Du hast das Vorzeichen vertauscht, denn der
 practice-clock-offset-mistake-whole-delay = Du hast die ganze Netzwerkverzögerung als Fehlerschranke angegeben statt der Hälfte.
 practice-clock-offset-mistake-one-way = Du hast nur die Zeitstempel einer Nachricht verglichen, als wäre sie sofort angekommen.
 practice-clock-offset-run-notes = Die Antwort von { $server } erreicht gleich { $client }. Spiele den Lauf ab oder gehe zum nächsten Ereignis, um die Schätzung von { $client } zu sehen.
-practice-clock-offset-run-moment = Als die Antwort eintrifft, schätzt { $client } den Offset der Uhr von { $server } auf { $offset } ± { $bound } ms. Der wahre Offset ist { $truth } ms.
+practice-clock-offset-run-moment = Als die Antwort eintrifft, schätzt { $client } den Offset der Uhr von { $server } auf { $offset } ± { $bound } ms. Der wahre Offset ist { $truth } ms. Ein Offset ist relativ, daher ist es egal, welche Uhr falsch geht.

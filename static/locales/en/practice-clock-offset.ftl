@@ -54,4 +54,4 @@ practice-clock-offset-mistake-sign = You reversed the sign of the offset, which 
 practice-clock-offset-mistake-whole-delay = You gave the whole network delay as the error bound, instead of half of it.
 practice-clock-offset-mistake-one-way = You compared the timestamps of only one message, as if it had arrived instantly.
 practice-clock-offset-run-notes = The reply from { $server } is about to reach { $client }. Press Play, or step to the next event, to see { $client }'s estimate.
-practice-clock-offset-run-moment = When the reply arrives, { $client } estimates the offset of { $server }'s clock as { $offset } ± { $bound } ms. The true offset is { $truth } ms.
+practice-clock-offset-run-moment = When the reply arrives, { $client } estimates the offset of { $server }'s clock as { $offset } ± { $bound } ms. The true offset is { $truth } ms. An offset is relative, so it does not matter which clock is wrong.

@@ -51,4 +51,4 @@ practice-clock-offset-mistake-sign = Has invertido el signo del desfase, que es 
 practice-clock-offset-mistake-whole-delay = Has dado como cota de error todo el retardo de red, en lugar de la mitad.
 practice-clock-offset-mistake-one-way = Has comparado las marcas de tiempo de un solo mensaje, como si hubiera llegado al instante.
 practice-clock-offset-run-notes = La respuesta de { $server } está a punto de llegar a { $client }. Reproduce la ejecución o avanza al siguiente evento para ver la estimación de { $client }.
-practice-clock-offset-run-moment = Al llegar la respuesta, { $client } estima el desfase del reloj de { $server } en { $offset } ± { $bound } ms. El desfase real es de { $truth } ms.
+practice-clock-offset-run-moment = Al llegar la respuesta, { $client } estima el desfase del reloj de { $server } en { $offset } ± { $bound } ms. El desfase real es de { $truth } ms. Un desfase es relativo, así que no importa qué reloj esté mal.

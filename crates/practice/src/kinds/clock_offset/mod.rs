@@ -66,8 +66,7 @@ fn document(dice: &mut Dice, is_server_ahead: bool) -> (Value, Nanos) {
     let reply_arrival = start + latencies[0] + processing + latencies[1];
     // The system's usual board follows a ping from the clock that is ahead. If that is the server's, only the board of
     // error bounds shows the client's estimate.
-    let subject = if is_server_ahead { "estimate" } else { "offset" };
-    let offset = ms(dice.roll(20..=120));
+    let (fast_clock, subject) = if is_server_ahead { (SERVER.1, "estimate") } else { (CLIENT.1, "offset") };
     let document = json!({
         "version": 1,
         "duration": ms(2 * start - 10),
@@ -80,7 +79,7 @@ fn document(dice: &mut Dice, is_server_ahead: bool) -> (Value, Nanos) {
         },
         "network": {"latency": ms(latencies[0])},
         "topology": {"links": [{"from": SERVER.1, "to": CLIENT.1, "one_way": true, "latency": ms(latencies[1])}]},
-        "faults": [{"at": "0s", "kind": "clock_offset", "node": SERVER.1, "offset": offset, "behind": !is_server_ahead}],
+        "faults": [{"at": "0s", "kind": "clock_offset", "node": fast_clock, "offset": ms(dice.roll(20..=120))}],
         // `Sample::run` supplies the translated text.
         "moments": [{"at": ms(reply_arrival + 1), "text": "NTP", "subjects": [subject]}],
     });
