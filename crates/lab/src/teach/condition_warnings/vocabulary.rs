@@ -1,5 +1,6 @@
 //! The states, facts and values that a node can show, in English.
 
+use netsplit_protocols::parts::names::Naming;
 use netsplit_protocols::registry;
 
 use crate::i18n::text;
@@ -33,10 +34,10 @@ impl Vocabulary {
         }
     }
 
-    /// Whether a fact could have this value, because the system declares each of its words. Numbers and names such as
-    /// `n3` are ignored.
+    /// Whether a fact could have this value, because the system declares each of its words. Numbers, names such as
+    /// `n3` and readable values are ignored.
     pub(super) fn may_contain(&self, value: &str) -> bool {
-        words(value).all(|word| {
+        words(value).filter(|word| !Naming::is_value_word(word)).all(|word| {
             self.values
                 .iter()
                 .copied()

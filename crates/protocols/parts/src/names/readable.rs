@@ -85,6 +85,11 @@ impl Naming {
         Self { keys, values, clients: clients.into() }
     }
 
+    /// Whether a word can be part of a readable value in some run.
+    pub fn is_value_word(word: &str) -> bool {
+        [CITIES, MANUAL_CITIES, GROCERIES].iter().any(|words| words.contains(&word))
+    }
+
     /// Makes this the active naming until the result is dropped.
     pub fn enter(self) -> NamingScope {
         NamingScope(ACTIVE.replace(self))
