@@ -6,6 +6,7 @@ import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
 import { slowTest } from './slow.mjs';
 import { suite } from './support.mjs';
+import { switchSystem } from './workbench.mjs';
 
 const site = suite();
 
@@ -46,6 +47,15 @@ slowTest('an outage is Down, and a phone has room for the whole caption', async 
   await page.locator('.service').getByText('Down').waitFor();
   await page.getByRole('button', { name: 'Heal all' }).waitFor();
   assert.ok(await page.locator('.live-lines').evaluate((text) => text.scrollHeight <= text.clientHeight + 1));
+  errors.none();
+});
+
+slowTest('a healthy run has no red mark for a property that was never promised', async () => {
+  const { page, errors } = await site.open('');
+  await switchSystem(page, 'broadcast');
+  const mark = page.locator('.live-text', { hasText: 'first.' }).locator('xpath=preceding-sibling::i');
+  await mark.waitFor();
+  assert.equal(await mark.locator('.c-bad').count(), 0);
   errors.none();
 });
 

@@ -11,7 +11,7 @@ const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch:
 
 // Tab, heading, button, and where the number goes.
 const SCREENS = [
-  ['Sharding', 'Four nodes split the keys', 'Add a fifth node', 'rising'],
+  ['Sharding', 'The nodes split the keys', 'Add a fifth node', 'rising'],
   ['Replication', 'One leader, two followers', 'Cut n1 off', 'rising'],
   ['Leader election', 'Five servers, one leader', 'Crash the leader', 'falling'],
   ['Eventual consistency', 'Five replicas that all accept writes', 'Cut n4 and n5 off', 'rising'],

@@ -112,7 +112,7 @@ goal-shows = { $state ->
     [crashed] { $node } ist abgestürzt
     [Leader] { $node } ist Leader
     [Follower] { $node } ist Follower
-   *[other] { $node } zeigt „{ $value }“
+   *[other] { $node }: { $value }
 }
 
 ## The same conditions for single metrics. An algorithm's id in front of the metric's limits a message to that algorithm.

@@ -113,7 +113,7 @@ goal-shows = { $state ->
     [crashed] { $node } has crashed
     [Leader] { $node } is the leader
     [Follower] { $node } is a follower
-   *[other] { $node } shows “{ $value }”
+   *[other] { $node }: { $value }
 }
 
 ## The same conditions for single metrics. An algorithm's id in front of the metric's limits a message to that algorithm.

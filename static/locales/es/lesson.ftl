@@ -112,7 +112,7 @@ goal-shows = { $state ->
     [crashed] { $node } se ha caído
     [Leader] { $node } es el líder
     [Follower] { $node } es un seguidor
-   *[other] { $node } muestra «{ $value }»
+   *[other] { $node }: { $value }
 }
 
 ## The same conditions for single metrics. An algorithm's id in front of the metric's limits a message to that algorithm.

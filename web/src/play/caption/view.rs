@@ -48,17 +48,20 @@ pub fn caption(shown: &ShownCaption, cx: &Context) -> El {
         .child(line(None, &statement.rule, second_setting));
     // Yew does not allow a keyed element beside one without a key. A tap focuses this one, which unfolds a long caption.
     let text = el("div").class("live-text").attr("tabindex", "-1").child(lines);
-    fragment().child(symbol(shown)).child(text).child(report_button(cx))
+    fragment().child(symbol(shown, cx)).child(text).child(report_button(cx))
 }
 
 /// Renders an icon for the caption's kind, or the arc of its countdown.
-fn symbol(shown: &ShownCaption) -> El {
+fn symbol(shown: &ShownCaption, cx: &Context) -> El {
     let Caption { kind, statement, .. } = &shown.caption;
     let remaining = statement.waiting.iter().filter_map(|wait| wait.remaining).reduce(f32::min);
     if let Some(remaining) = remaining.filter(|_| shown.outdated_since.is_none()) {
         return el("i").class("live-arc").attr("data-css", format!("--left:{}", (remaining * 100.0) as u32));
     }
+    let violations = || cx.run.guarantees[0].list.iter().filter(|guarantee| guarantee.is_violated());
+    let is_routine = violations().next().is_some() && violations().all(|guarantee| guarantee.is_routine);
     let (id, class) = match kind {
+        CaptionKind::Violation if is_routine => ("i-never", ""),
         CaptionKind::Violation => ("i-bad", "c-bad"),
         CaptionKind::Wait => ("i-latency", "c-warn"),
         CaptionKind::Decision => ("i-flag", ""),
