@@ -57,7 +57,7 @@ impl Class {
         match &students[..] {
             [] => Err(Error(say!("practice-error-no-students"))),
             // One comma can be part of a name.
-            [(only, _)] if only.matches([',', ';']).count() > 1 => {
+            [_] if list.trim_matches(is_padding).matches([',', ';', '\t']).count() > 1 => {
                 Err(Error(say!("practice-error-students-one-line")))
             }
             _ => Ok(Self(students)),
@@ -70,9 +70,13 @@ impl Class {
     }
 }
 
+fn is_padding(character: char) -> bool {
+    character.is_whitespace() || matches!(character, ',' | ';')
+}
+
 /// Returns a line without extra white space, and without the empty columns and the quotes that a spreadsheet adds.
 fn identifier(line: &str) -> String {
-    let line = line.trim_matches(|it: char| it.is_whitespace() || it == ',' || it == ';');
+    let line = line.trim_matches(is_padding);
     let quoted = line.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
     let cell = quoted.filter(|cell| !cell.replace("\"\"", "").contains('"'));
     let text = cell.map_or_else(|| line.to_owned(), |cell| cell.replace("\"\"", "\""));

@@ -79,7 +79,7 @@ practice-unsafe-changes-own-story = { $count ->
    *[other] Die Störungen { $faults } verletzen zusammen die Sicherheit, und jede von ihnen ist nötig.
 }
 practice-unsafe-changes-check-purpose = Wozu braucht Raft die ursprüngliche Regel?
-practice-unsafe-changes-own-run = Deine Störungen verursachen keine der Verletzungen, die die Aufgabe nennt.
+practice-unsafe-changes-own-run = Mit deinen Störungen vermeidet der Lauf jede Verletzung, die die Aufgabe nennt.
 practice-unsafe-changes-other-violation = Der Lauf meldet außerdem, dass ein committeter Eintrag nicht auf einer Mehrheit der Platten liegt. Die Aufgabe zählt das erst als Verletzung, wenn einem neuen Leader der Eintrag fehlt.
 practice-unsafe-changes-harmless = Mit { $count ->
     [one] der Störung { $faults }

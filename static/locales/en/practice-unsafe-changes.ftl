@@ -79,7 +79,7 @@ practice-unsafe-changes-own-story = { $count ->
    *[other] Faults { $faults } together violate safety, and each of them is needed.
 }
 practice-unsafe-changes-check-purpose = Why does Raft need the original rule?
-practice-unsafe-changes-own-run = Your faults cause none of the violations that the problem lists.
+practice-unsafe-changes-own-run = With your faults, the run avoids every violation that the problem lists.
 practice-unsafe-changes-other-violation = The run also reports that a committed entry is not on a majority of disks. The problem counts that as a violation only once a new leader lacks the entry.
 practice-unsafe-changes-harmless = With { $count ->
     [one] fault { $faults }

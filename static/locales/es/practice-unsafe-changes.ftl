@@ -79,7 +79,7 @@ practice-unsafe-changes-own-story = { $count ->
    *[other] Los fallos { $faults } violan juntos la seguridad, y todos son necesarios.
 }
 practice-unsafe-changes-check-purpose = ¿Por qué necesita Raft la regla original?
-practice-unsafe-changes-own-run = Tus fallos no causan ninguna de las violaciones que enumera el problema.
+practice-unsafe-changes-own-run = Con tus fallos, la ejecución evita todas las violaciones que enumera el problema.
 practice-unsafe-changes-other-violation = La ejecución también avisa de que una entrada comprometida no está en una mayoría de los discos. El problema solo lo cuenta como violación cuando a un líder nuevo le falta esa entrada.
 practice-unsafe-changes-harmless = Con { $count ->
     [one] el fallo { $faults }

@@ -50,6 +50,7 @@ fn a_bad_list_of_students_is_refused_with_its_line() {
         (" \n", "empty"),
         ("a\nb\na", "Line 3"),
         ("s1, s2, s3", "only one line"),
+        ("s1\ts2\ts3", "only one line"),
         ("a\nPK\u{3}", "Line 2"),
         (&"x".repeat(81), "80 characters"),
     ] {
