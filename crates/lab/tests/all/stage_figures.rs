@@ -104,7 +104,7 @@ fn a_crash_does_not_reset_a_count_of_past_problems() {
         ("cassandra-fast-clock", "Writes discarded"),
         ("cassandra-dead-rise", "Zombie copies"),
         ("kubernetes-singleton", "Stale writes"),
-        ("duel-with-pause", "Ballots rejected"),
+        ("duel-with-pause", "Ballots refused"),
         ("ping-before-sent", "Received before sent"),
     ]) {
         let story = story(id);
@@ -144,7 +144,7 @@ fn a_total_and_its_metric_survive_a_crash_of_every_node() {
         ("late-client-check", "versions", "Late writes accepted", Some("stale")),
         ("late-client-fencing", "versions", "Old tokens rejected", Some("fenced")),
         ("cassandra-fast-clock", "versions", "Writes discarded", Some("shadowed")),
-        ("duel-with-pause", "versions", "Ballots rejected", Some("preempted")),
+        ("duel-with-pause", "versions", "Ballots refused", Some("preempted")),
         ("ping-before-sent", "versions", "Received before sent", Some("impossible")),
     ]) {
         let (mut experiment, millis) = before_final_crash(id);
