@@ -422,7 +422,7 @@ slowTest('counters, warnings and the board\'s events do not give away an answer'
   await events.page.getByText('Answer the question first.').first().waitFor();
   await events.submit();
   await events.page.locator('[data-target][data-id=B1]').click();
-  await events.page.getByRole('button', { name: 'A3, Concurrent' }).waitFor();
+  await events.page.getByRole('button', { name: 'A3 (Concurrent)' }).waitFor();
 
   const breaker = await openStep('lesson-cascading-failures', 7);
   await breaker.submit();
