@@ -144,6 +144,8 @@ slowTest('the wheel, a finger and the keyboard scroll the page over the map', as
     await touch('touchEnd');
   };
   await page.locator('.setting-chip').first().waitFor();
+  // The caption arrives late, and moves the map.
+  await page.locator('.live-text').waitFor();
   await page.mouse.move(160, 100);
   for (const scroll of [() => page.mouse.wheel(0, 40), () => page.keyboard.press('ArrowDown'), swipe]) {
     const start = await page.locator('.stage').evaluate((stage) => {
