@@ -108,7 +108,7 @@ slowTest("a sheet's code opens its problems, whose result link is graded again",
   const [code] = /\b\w{4}-\w{4}-\w{4}\b(?=<\/bdi>)/.exec(sheets);
 
   await page.goto(`${site.server.url}#practice/code`);
-  await page.getByRole('textbox').fill(code.toLowerCase());
+  await page.getByRole('textbox', { name: 'Sheet code' }).fill(code.toLowerCase());
   await button(page, 'Open the problems').click();
   const problems = problemsOf(code);
   await solve(page, problems[0]);

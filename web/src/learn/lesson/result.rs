@@ -12,6 +12,7 @@ use crate::session::course::model::ActiveLesson;
 use crate::session::course::result::{ResultCard, Suggestion};
 use crate::session::intent::Intent;
 use crate::session::intent::mode::Mode;
+use crate::ui::browser::is_one_file;
 use crate::ui::util::format;
 use crate::ui::widgets::controls::input_value;
 use crate::ui::widgets::dom::{El, el};
@@ -136,13 +137,14 @@ pub fn hand_in_form(
         .child(link)
 }
 
-/// Renders a link to each kind of problem that a lesson of the course teaches. An embed keeps its reader instead.
+/// Renders a link to each kind of problem that a lesson of the course teaches. An embed keeps its reader instead, and a
+/// saved file has no problems.
 fn practice_links(active: &ActiveLesson, mode: Mode) -> impl Iterator<Item = El> {
     let link = |kind: &Kind| {
         let text = el("span").child(el("small").child(translate("practice-title", &[]))).child(kind.name());
         el("a").class("result-next").attr("href", progress::link(kind)).child(icon("i-edit", "")).child(text)
     };
-    let lesson_id = active.document.view.story.as_deref().filter(|_| mode != Mode::Embed);
+    let lesson_id = active.document.view.story.as_deref().filter(|_| mode != Mode::Embed && !is_one_file());
     KINDS.iter().filter(move |kind| lesson_id == Some(kind.lesson())).map(link)
 }
 

@@ -8,8 +8,8 @@
 //! | `result&result=…` | A student's answers to a set |
 
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::scenario::json;
 use netsplit_lab::scenario::url_params::parameter;
+use netsplit_lab::scenario::{design, json};
 use netsplit_lab::teach::lesson::RESULT_PARAMETER;
 use netsplit_on_demand::part;
 use netsplit_practice::{Error, Kind, Problem, ProblemSet, Submission};
@@ -50,6 +50,10 @@ pub(super) enum Opened {
 
 /// Returns the parts that are missing to generate problems of these kinds.
 pub(super) fn missing_parts(kinds: &[&Kind]) -> Vec<&'static str> {
+    // Only this part can tell which others a design needs.
+    if kinds.iter().any(|kind| kind.system().0 == design::PATTERN) && !parts::is_loaded(part::BUILD) {
+        return vec![part::BUILD];
+    }
     let required = kinds.iter().flat_map(|kind| systems::for_algorithm(kind.system().0, kind.system().1));
     parts::missing(&required.collect::<Vec<_>>())
 }
