@@ -58,7 +58,7 @@ slowTest('a lesson announces a new run, says what an attempt missed, and ends on
   await page.getByRole('radio', { name: step.question.answers.find((answer) => answer.right).text, exact: true }).check();
   await page.getByRole('button', { name: 'Submit' }).click();
   await page.locator('.rail').getByRole('button', { name: 'Play', exact: true }).click();
-  await page.getByText(/not met: 80% of requests answered within 500 ms \(this run: /).waitFor();
+  await page.getByText(/Still missing: “80% of requests answered within 500 ms \(this run: /).waitFor();
   for (const index of step.hints.keys()) await page.getByRole('button', { name: `Hint ${index + 1}` }).click();
   await page.getByRole('button', { name: 'Show solution' }).click();
   await page.locator('#app').getByText(/^Rewound to/).waitFor();
