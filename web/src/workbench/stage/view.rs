@@ -14,7 +14,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::board::takes_turns;
-use super::board::view::{board_controls, board_id, board_switch, board_text, divider};
+use super::board::view::{board_controls, board_id, board_switch, divider, paced_board_text};
 use super::boxes::box_buttons;
 use super::legend::legend;
 use super::model::{PointerInput, PointerPhase, StageMsg, StageState, ZoomStep};
@@ -75,7 +75,7 @@ pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch:
             on_demand!(part::BOARD_TARGETS, super::targets::target_buttons(run, ui, stage, dispatch))
         }))
         .child(divider(&stage.board, renderer.picture(), dispatch))
-        .child(board_text(renderer.snapshot()))
+        .child(paced_board_text(&stage.board, renderer.snapshot(), is_still))
         .child(lag_notice)
         .child(seek_notice)
         .child(open_error)

@@ -2,6 +2,8 @@
 
 pub mod view;
 
+use std::cell::RefCell;
+
 use netsplit_lab::scene::BoardKind;
 use netsplit_lab::stage::Picture;
 use netsplit_lab::{Experiment, Frame};
@@ -38,6 +40,8 @@ pub struct BoardState {
     pub fills_stage: bool,
     /// The system's boards as `(id, title)`, or `None` if they have to be listed again.
     pub available: Option<Vec<(&'static str, String)>>,
+    /// The latest sentences for screen readers, and the wall-clock time of writing them (ms).
+    sentences: RefCell<(Vec<String>, f64)>,
 }
 
 /// Returns whether the stage shows either the map or the board. That is so on a phone, if a lesson's text or a second

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::{BoardState, MAP_SHARES};
 use crate::session::intent::Intent;
 use crate::session::loading::parts::if_loaded;
+use crate::ui::browser;
 use crate::ui::widgets::dom::{El, el};
 use crate::ui::widgets::icons::icon;
 use crate::workbench::stage::counters::counters;
@@ -17,6 +18,8 @@ use crate::workbench::stage::render::Renderer;
 
 /// How far an arrow key moves the divider, as a fraction of the stage's height.
 const KEY_STEP: f64 = 0.05;
+/// During playback, the sentences for screen readers change this often (ms).
+const SENTENCE_INTERVAL_MS: f64 = 1_000.0;
 
 /// Returns the id of the board in a snapshot.
 pub fn board_id(snapshot: &Snapshot) -> Option<&'static str> {
@@ -112,7 +115,24 @@ fn board_chooser(snapshot: &Snapshot, board: &BoardState, dispatch: &Callback<In
 
 /// Renders the board as a list for screen readers. It is not a live region, because it changes all the time.
 pub fn board_text(snapshot: &Snapshot) -> Option<El> {
-    let mut lines = if_loaded!(part::SPEECH, describe_board(snapshot)).into_iter();
+    sentence_list(sentences(snapshot))
+}
+
+/// Like [`board_text`], but keeps its sentences for a while during playback. Writing those of a large board takes a frame.
+pub fn paced_board_text(board: &BoardState, snapshot: &Snapshot, is_still: bool) -> Option<El> {
+    let (lines, written_ms) = &mut *board.sentences.borrow_mut();
+    if is_still || lines.is_empty() || browser::now_ms() - *written_ms >= SENTENCE_INTERVAL_MS {
+        (*lines, *written_ms) = (sentences(snapshot), browser::now_ms());
+    }
+    sentence_list(lines.clone())
+}
+
+fn sentences(snapshot: &Snapshot) -> Vec<String> {
+    if_loaded!(part::SPEECH, describe_board(snapshot))
+}
+
+fn sentence_list(lines: Vec<String>) -> Option<El> {
+    let mut lines = lines.into_iter();
     let title = el("p").child(lines.next()?);
     let rows = el("ul").children(lines.map(|line| el("li").child(line)));
     let text =
