@@ -9,7 +9,7 @@
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::url_params::parameter;
-use netsplit_lab::scenario::{design, json};
+use netsplit_lab::scenario::{Scenario, json};
 use netsplit_lab::teach::lesson::RESULT_PARAMETER;
 use netsplit_on_demand::part;
 use netsplit_practice::{Error, Kind, Problem, ProblemSet, Submission};
@@ -50,11 +50,14 @@ pub(super) enum Opened {
 
 /// Returns the parts that are missing to generate problems of these kinds.
 pub(super) fn missing_parts(kinds: &[&Kind]) -> Vec<&'static str> {
-    // Only this part can tell which others a design needs.
-    if kinds.iter().any(|kind| kind.system().0 == design::PATTERN) && !parts::is_loaded(part::BUILD) {
+    // Only this part can tell which others its runs need.
+    let run = |kind: &Kind| Scenario::new(kind.system().0, kind.system().1);
+    if !parts::is_loaded(part::BUILD)
+        && kinds.iter().any(|kind| systems::needs_screen(&run(kind), part::BUILD))
+    {
         return vec![part::BUILD];
     }
-    let required = kinds.iter().flat_map(|kind| systems::for_algorithm(kind.system().0, kind.system().1));
+    let required = kinds.iter().flat_map(|kind| systems::for_scenario(&run(kind)));
     parts::missing(&required.collect::<Vec<_>>())
 }
 
