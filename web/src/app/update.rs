@@ -287,6 +287,8 @@ fn is_frequent_input(msg: &Msg) -> bool {
 fn closes_menu(msg: &Msg, menu: &Menu) -> bool {
     match (msg, menu) {
         (Msg::LoadParts(_) | Msg::Ui(UiMsg::SwitchMenu(_) | UiMsg::OpenFlyout(..)), _) => false,
+        // A scroll is reported a frame late, which can be after the click that has opened a menu.
+        (Msg::Browser(BrowserMsg::VisibilityChanged(_)), _) => false,
         (Msg::Setup(_), Menu::Setting(_)) | (Msg::Playback(_), Menu::Speed) => false,
         (Msg::Ui(_) | Msg::Browser(_) | Msg::OpenGalleryScenario(_) | Msg::OpenSystem { .. }, _) => true,
         (Msg::Window(_) | Msg::Share(_) | Msg::Welcome(_), _) => true,
