@@ -6,10 +6,6 @@
 //!
 //! Saved links must reproduce the same faults, so the order of the random draws must never change.
 
-mod compat;
-
-pub use compat::*;
-
 /// The kind of target that a fault has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TargetKind {

@@ -4,8 +4,6 @@
 //! Amounts are integers in a unit of the caller's choice. Reads are checked one at a time, so memory use does
 //! not grow with the history.
 
-pub use crate::compat::bank::*;
-
 /// The invariants to check.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Rules {

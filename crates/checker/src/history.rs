@@ -6,8 +6,6 @@
 
 use std::sync::Arc;
 
-pub use crate::compat::history::*;
-
 /// A call on an object that is not a register, such as a queue or a lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ObjectCall {

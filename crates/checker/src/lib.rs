@@ -52,7 +52,6 @@
 
 pub mod bank;
 pub mod brute;
-mod compat;
 mod components;
 pub mod history;
 pub mod linear;
@@ -72,5 +71,4 @@ pub mod transactions;
 pub mod versions;
 pub mod witness;
 
-pub use compat::root::*;
 pub use history::{Call, Cause, Event, History, ObjectCall, Outcome, Record};

@@ -16,8 +16,6 @@ use crate::linear::{BUDGET, Ops, Verdict, register_ops};
 use crate::model::Model;
 use crate::table::IntTable;
 
-pub use crate::compat::live::*;
-
 /// Setting up a search is charged one step for this many records of the key.
 const RECORDS_PER_SETUP_STEP: u64 = 4;
 

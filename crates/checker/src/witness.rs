@@ -11,8 +11,6 @@ use crate::linear::{End, Op, Ops, Verdict, check};
 use crate::model::{Action, Model, observed_values};
 use crate::sort;
 
-pub use crate::compat::witness::*;
-
 /// One step of a linearization.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LinearizedOp {

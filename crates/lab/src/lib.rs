@@ -28,7 +28,6 @@
 pub mod batch;
 pub mod catalog;
 pub mod check;
-mod compat;
 pub mod i18n;
 pub mod present;
 pub mod run;
@@ -53,8 +52,6 @@ pub use check::explain::{OperationBar, WitnessContext};
 pub use check::grade::Grade;
 pub use check::invariants::InvariantViolation;
 pub use check::promises::CheckResult;
-pub use compat::modules::*;
-pub use compat::root::*;
 pub use present::charts::{AmountLane, Band, Chart, Plot};
 pub use present::event_log::{LogEntry, LogPage};
 pub use present::frame::{

@@ -4,7 +4,6 @@
 //! - [`registry`] finds an algorithm by its id.
 //! - [`parts`] holds the building blocks that systems share, and explains how to write one.
 
-mod compat;
 pub mod operations;
 pub mod registry;
 pub mod systems;

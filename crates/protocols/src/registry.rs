@@ -125,5 +125,3 @@ pub static PROMISE_FUNCTIONS: [Option<PromisesFn>; ALGORITHM_COUNT + 1] = {
     }
     functions
 };
-
-pub use crate::compat::registry::*;

@@ -10,14 +10,12 @@
 //! Two units are used. [`Disc`], [`Route`] and [`OcclusionMask`] are in CSS pixels, and [`Raster`] is in
 //! image pixels. [`Scene::ratio`] converts between them.
 
-mod compat;
 mod geometry;
 mod occlusion;
 mod stamp;
 #[cfg(test)]
 mod tests;
 
-pub use compat::root::*;
 pub use geometry::{Disc, Route};
 pub use occlusion::OcclusionMask;
 

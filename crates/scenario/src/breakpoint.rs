@@ -3,8 +3,6 @@
 use crate::Duration;
 use crate::record::{FieldVisitor, Record, impl_serde};
 
-pub use crate::compat::breakpoint::*;
-
 /// The fields that select a breakpoint's type. A breakpoint has exactly one of them.
 pub const TRIGGERS: [&str; 7] = ["at", "event", "message", "metric", "fact", "promise", "answered"];
 

@@ -4,8 +4,6 @@ use crate::Duration;
 use crate::record::{self, Field, FieldVisitor, ReadError, Record, impl_serde};
 use serde_json::Value;
 
-pub use crate::compat::distribution::*;
-
 /// The values of a distribution's `kind` field. A constant has no kind: it is written as a plain duration.
 pub const KINDS: [&str; 7] =
     ["uniform", "normal", "log_normal", "exponential", "pareto", "mixture", "empirical"];

@@ -19,8 +19,6 @@ use std::str::FromStr;
 
 pub use crate::topology::{LinkSpec, MessageLatencies, Network, Topology, Transport, Zone, ZoneLatency};
 
-pub use crate::compat::document::*;
-
 /// Parameter values as raw JSON, keyed by parameter id. Use [`crate::ParamDecl::value`] to parse one.
 pub type Params = BTreeMap<String, Value>;
 

@@ -2,8 +2,6 @@
 
 use serde_json::Value;
 
-pub use crate::compat::json::*;
-
 /// Parses one JSON value, allowing `//` and `/* */` comments and trailing commas.
 ///
 /// # Errors

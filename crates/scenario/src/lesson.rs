@@ -10,8 +10,6 @@ use crate::record::{FieldVisitor, Record, field_names, from_value};
 use crate::timeline::{Action, Fault};
 use serde_json::{Map, Value};
 
-pub use crate::compat::lesson::*;
-
 /// The tools that a step can unlock besides fault and action kinds: healing all faults, changing the system's
 /// settings, and the panels (charts, inspector, event log and space-time diagram).
 pub const BUILTIN_TOOLS: [&str; 3] = ["heal", "settings", "panels"];

@@ -47,7 +47,6 @@
 pub mod breakpoint;
 pub mod catalogue;
 pub mod code;
-mod compat;
 pub mod declarations;
 pub mod design;
 pub mod distribution;
@@ -82,7 +81,6 @@ pub mod validate;
 pub use breakpoint::BreakpointSpec;
 pub use catalogue::{AlgorithmDecl, Catalogue, FaultDecl, ParamDecl, ParamKind, ParamValue, PatternDecl};
 pub use code::Code;
-pub use compat::root::*;
 pub use distribution::{Distribution, MixturePart};
 pub use document::{
     Compare, Cursor, LinkSpec, Mode, Network, Params, Scenario, Semantics, System, Topology, TraceHash,

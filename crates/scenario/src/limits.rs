@@ -2,8 +2,6 @@
 
 use crate::Duration;
 
-pub use crate::compat::limits::*;
-
 /// The size of a scenario's JSON, in a file or decompressed from a link: 8 MiB, which leaves room for a manifest.
 pub const DOCUMENT_BYTES: usize = 8 << 20;
 /// The length of a link in characters. The page also saves runs as links, so a large manifest must fit.

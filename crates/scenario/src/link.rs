@@ -18,8 +18,6 @@ use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::{DecompressorOxide, decompress, inflate_flags};
 use std::fmt;
 
-pub use crate::compat::link::*;
-
 /// The version of the wire format.
 pub const WIRE_VERSION: u32 = 1;
 

@@ -6,8 +6,6 @@ use crate::record::{impl_serde, impl_string_field};
 use std::fmt;
 use std::str::FromStr;
 
-pub use crate::compat::names::*;
-
 /// Describes the syntax of a link name in error messages.
 pub const LINK_ACCEPTED: &str = "a link such as \"n1>n2\" (one direction) or \"n1<>n2\" (both directions)";
 /// Describes the syntax of a message name in error messages.

@@ -12,8 +12,6 @@ use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 use std::fmt;
 
-pub use crate::compat::record::*;
-
 /// A value that can be converted to and from JSON.
 pub trait Field {
     /// Overwrites `self` with the value parsed from JSON.

@@ -25,11 +25,6 @@ pub const BOARD_IDS: &[&str] = &[
     "space_time",
 ];
 
-/// The first eight of [`BOARD_IDS`].
-#[deprecated(note = "use `BOARD_IDS`, which lists every board")]
-pub const BOARDS: [&str; 8] =
-    ["logs", "key_space", "placement", "queue", "clocks", "versions", "views", "dataflow"];
-
 /// The key of [`Scenario::lesson`] that holds a [`Stored`].
 const RESERVED_KEY: &str = "$story";
 

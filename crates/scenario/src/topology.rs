@@ -4,8 +4,6 @@ use crate::record::{FieldVisitor, Record, impl_enum_field, impl_serde};
 use crate::{Distribution, Scenario};
 use std::collections::BTreeMap;
 
-pub use crate::compat::topology::*;
-
 /// Latency overrides for particular kinds of message, keyed by the system's name for the kind.
 pub type MessageLatencies = BTreeMap<String, Distribution>;
 

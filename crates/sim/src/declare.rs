@@ -9,7 +9,6 @@
 use crate::distribution::Distribution;
 use crate::time::Nanos;
 
-pub use crate::compat::declare::*;
 pub use crate::condition::Condition;
 
 /// The type of a parameter, with its default and bounds.

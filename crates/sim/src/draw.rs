@@ -8,8 +8,6 @@
 //! unchanged. Convert a draw with [`unit()`], [`below`], [`chance`] or
 //! [`Distribution::sample`](crate::distribution::Distribution::sample).
 
-pub use crate::compat::draw::*;
-
 /// 2^64 divided by the golden ratio. This is the increment of SplitMix64.
 const GOLDEN_GAMMA: u64 = 0x9e37_79b9_7f4a_7c15;
 

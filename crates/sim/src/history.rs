@@ -10,7 +10,6 @@ use crate::time::{Nanos, SECOND};
 use crate::view::Text;
 use crate::watch::Violation;
 
-pub use crate::compat::history::*;
 pub use crate::operation::{Function, Operation, Step};
 
 /// The reason why an operation did not succeed.

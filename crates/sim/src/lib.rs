@@ -48,7 +48,6 @@
 pub mod chaos;
 pub mod chunked;
 pub mod cluster;
-mod compat;
 pub mod composite;
 mod condition;
 pub mod core;

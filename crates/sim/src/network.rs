@@ -21,8 +21,6 @@ use crate::draw;
 use crate::small::Map;
 use crate::time::{MILLISECOND, Nanos, SECOND};
 
-pub use crate::compat::network::*;
-
 /// Derives the draw for the link's own latency from a message's draw. `core::send` uses other numbers.
 const LINK_LATENCY_DRAW: u64 = 5;
 

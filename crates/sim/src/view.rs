@@ -18,7 +18,6 @@ mod localized;
 use crate::small::{self, Map, Set};
 use crate::time::Nanos;
 
-pub use crate::compat::view::*;
 pub use localized::{Localized, localized};
 
 /// Translatable text: the id of a message in the locale files, and its arguments.

@@ -10,8 +10,6 @@
 use crate::node::NodeId;
 use crate::view::Text;
 
-pub use crate::compat::watch::*;
-
 /// The name of a reserved argument in a violation's text.
 const EXCUSED: &str = "excused";
 

@@ -9,8 +9,6 @@ use serde_json::{Map, Value};
 
 use crate::read;
 
-pub use crate::compat::fidelity::*;
-
 /// The string fields: the system's name, and the product or paper that it follows.
 const STRING_FIELDS: [&str; 2] = ["name", "follows"];
 /// The fields that hold a list of strings.

@@ -12,7 +12,6 @@
 //! [`fidelity`] reads the sources and omissions of the models from the systems' directories.
 //! [`exercises`] compiles the programming exercises.
 
-mod compat;
 pub mod exercises;
 pub mod fidelity;
 pub mod gallery;
@@ -20,8 +19,6 @@ pub mod messages;
 
 use std::fs;
 use std::path::{Path, PathBuf};
-
-pub use compat::root::*;
 
 /// The code of the source language.
 pub const ENGLISH: &str = "en";

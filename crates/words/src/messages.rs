@@ -9,8 +9,6 @@ use fluent_syntax::ast::{Entry, Expression, InlineExpression, Message, Pattern, 
 
 use crate::{ENGLISH, Language, is_language_file, read};
 
-pub use crate::compat::messages::*;
-
 /// The id of a generated message that holds the language's code.
 pub const LANGUAGE_ID: &str = "language";
 /// The id suffix under which a translated bundle keeps the English text of a node label.

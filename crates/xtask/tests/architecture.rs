@@ -137,13 +137,13 @@ fn lab_layers_import_only_from_lower_layers() {
             // A grouped import or a root re-export would hide which layer an item comes from, so both fail too.
             for path in code.split("crate::").skip(1) {
                 let module = path.split(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap();
-                let allowed = LAB_LAYERS[..=index].contains(&module) || module == "compat";
+                let allowed = LAB_LAYERS[..=index].contains(&module);
                 assert!(allowed, "{file} imports crate::{}", path.lines().next().unwrap());
             }
         }
     }
     let mut expected: BTreeSet<String> = LAB_LAYERS.map(str::to_owned).into();
-    expected.extend(["compat", "lib.rs"].map(str::to_owned));
+    expected.insert("lib.rs".to_owned());
     assert_eq!(file_names("crates/lab/src"), expected);
 }
 
@@ -159,15 +159,6 @@ fn the_models_of_the_page_use_no_browser_types() {
             assert!(!code.contains(&format!("{module}::")), "{file} uses {module}");
         }
     }
-}
-
-#[test]
-fn only_two_compat_modules_allow_unsafe_code() {
-    assert!(read("Cargo.toml").contains("unsafe_code = \"deny\""));
-    let mut files = [rust_files("crates"), rust_files("web")].concat();
-    files.retain(|file| !file.starts_with("crates/bench") && !file.ends_with("/architecture.rs"));
-    files.retain(|file| production_code(file).contains("unsafe_code"));
-    assert_eq!(files, ["crates/protocols/parts/src/compat.rs", "crates/protocols/src/compat.rs"]);
 }
 
 #[test]

@@ -101,12 +101,12 @@ fn file_names(folder: &str) -> Vec<String> {
     entries.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect()
 }
 
-/// Lists the Rust files below a folder, without dedicated modules, tests and the aliases for former names.
+/// Lists the Rust files below a folder, without dedicated modules and tests.
 fn shared_files(folder: &str) -> Vec<String> {
     let mut files = Vec::new();
     for name in file_names(folder) {
         let (path, module) = (format!("{folder}/{name}"), name.trim_end_matches(".rs"));
-        if DEDICATED_MODULES.contains(&module) || module == "compat" || module.ends_with("tests") {
+        if DEDICATED_MODULES.contains(&module) || module.ends_with("tests") {
             continue;
         }
         if name.ends_with(".rs") {

@@ -41,8 +41,6 @@ use crate::sort;
 use crate::versions::Order;
 use propagation::Propagation;
 
-pub use crate::compat::session::*;
-
 /// A set of guarantees, with one [`Guarantee::bit`] for each.
 type GuaranteeSet = u8;
 

@@ -5,8 +5,6 @@
 
 use super::{Call, OPEN, PrefixCall, Specification, prefix};
 
-pub use crate::compat::spec_brute::*;
-
 /// Returns a linearization as indexes into `calls`, if one exists. It may omit pending operations.
 pub fn linearization<S: Specification>(spec: &S, calls: &[PrefixCall<S::Action>]) -> Option<Vec<usize>> {
     let mut order = Vec::new();

@@ -11,8 +11,6 @@ use super::{Call, Specification, check};
 use crate::linear::{End, Verdict};
 use crate::table::IntTable;
 
-pub use crate::compat::spec_live::*;
-
 /// The number of steps that a check is charged for each operation of the object.
 const STEPS_PER_CALL: u64 = 50;
 /// The budget of each check. An object that exceeds it is undecided until its next operation completes.

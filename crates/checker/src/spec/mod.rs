@@ -25,8 +25,6 @@ pub mod witness;
 
 use crate::linear::{End, Verdict};
 
-pub use crate::compat::spec::*;
-
 /// The completion position of a pending operation.
 pub const OPEN: u32 = u32::MAX;
 

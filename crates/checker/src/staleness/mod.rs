@@ -14,8 +14,6 @@ use crate::sort;
 use crate::table::IntMap;
 use crate::versions::Order;
 
-pub use crate::compat::staleness::*;
-
 /// A read that returned an outdated version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StaleRead {

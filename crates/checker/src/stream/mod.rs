@@ -23,7 +23,6 @@ use crate::model::{Action, Interner, Model};
 use crate::witness::{Witness, witness};
 use online::{OnlineChecker, OpenOp};
 
-pub use crate::compat::stream::*;
 pub use hints::Hints;
 
 /// The maximum number of pending operations that are tested one by one for whether they are required.

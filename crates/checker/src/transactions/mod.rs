@@ -41,7 +41,6 @@ mod tests;
 mod topological;
 mod witness;
 
-pub use crate::compat::transactions::*;
 pub use anomaly::{Anomaly, Kind, Order};
 pub use check::{Cases, Report, UnattributedReads, check};
 pub use history::{DuplicateAppend, MicroOp, Object, Outcome, Steps, TransactionInfo, Transactions};

@@ -11,8 +11,6 @@ use serde_json::Value;
 
 use crate::i18n::text::translate;
 
-pub use crate::compat::action_params::*;
-
 /// The id of the Kubernetes algorithm.
 pub const KUBERNETES: &str = "kubernetes";
 

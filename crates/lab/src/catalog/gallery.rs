@@ -12,7 +12,6 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::catalog::declarations::{capabilities_of, catalog};
-pub use crate::compat::gallery::*;
 use crate::i18n::bundle;
 
 /// A scenario, lesson or challenge that ships with netsplit.

@@ -5,7 +5,6 @@
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::math;
 
-pub use crate::compat::corpus::*;
 use crate::names;
 
 const TEXT: Purpose = Purpose::named("corpus.text");

@@ -7,8 +7,6 @@ use netsplit_sim::declare::{Aspect, Condition, Promise};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
-pub use crate::compat::elections::*;
-
 /// Linearizability, for a system that relies on its disks to keep their contents.
 pub const LINEARIZABLE: Promise = Promise::new("linearizable", Aspect::Consistency, &[Condition::NoDiskLost]);
 

@@ -2,8 +2,6 @@
 
 use netsplit_sim::small::sort_by_key;
 
-pub use crate::compat::hashing::*;
-
 /// Computes a key's token as Cassandra's `Murmur3Partitioner` does: the first half of Appleby's MurmurHash3
 /// x64 128, except that the trailing bytes are treated as signed.
 pub fn cassandra_murmur3_token(key: &[u8]) -> i64 {

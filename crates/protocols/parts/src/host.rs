@@ -22,7 +22,6 @@ use crate::client::{
     Client, ClientConfig, ClientCtx, ClientMessage, ClientTimer, REPLY_KIND, REQUEST_KIND, Request, Route,
     SlotRange,
 };
-pub use crate::compat::host::*;
 use crate::record::Setup;
 
 // Separate scopes give the client and the server in one node independent random draws.

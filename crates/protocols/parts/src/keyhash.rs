@@ -1,8 +1,6 @@
 //! The hash functions that real products use to place keys, reproduced bit for bit. Cassandra's is in
 //! [`crate::hashing`].
 
-pub use crate::compat::keyhash::*;
-
 /// Computes Kafka's `Utils.murmur2`, which is Appleby's MurmurHash2 with a fixed seed.
 pub fn kafka_murmur2(key: &[u8]) -> i32 {
     const M: u32 = 0x5bd1_e995;

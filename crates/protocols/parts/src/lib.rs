@@ -237,7 +237,6 @@ pub mod autoscaling;
 pub mod capabilities;
 pub mod client;
 pub mod common_params;
-mod compat;
 pub mod connector;
 pub mod corpus;
 pub mod deadlines;
@@ -272,7 +271,6 @@ pub mod store;
 pub mod truetime;
 pub mod workload;
 
-pub use compat::root::*;
 #[doc(hidden)]
 pub use netsplit_on_demand::on_demand;
 #[doc(hidden)]

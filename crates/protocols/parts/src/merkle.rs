@@ -6,8 +6,6 @@
 use netsplit_sim::digest;
 use netsplit_sim::view::TreeRow;
 
-pub use crate::compat::merkle::*;
-
 /// The number of leaves in a tree.
 pub const LEAVES: usize = 8;
 /// The number of levels below the root.

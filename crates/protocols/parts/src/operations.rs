@@ -12,8 +12,6 @@
 
 use netsplit_sim::history::Function;
 
-pub use crate::compat::operations::*;
-
 /// The expected value of a compare-and-set that expects 0, because 0 there means that the key has no value.
 pub const EXPECTS_ZERO: u64 = 1 << 63;
 

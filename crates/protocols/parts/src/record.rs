@@ -349,5 +349,3 @@ impl Setup {
         NodeMeta { zone, ..NodeMeta::new(name, role) }
     }
 }
-
-pub use crate::compat::record::*;

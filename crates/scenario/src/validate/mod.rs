@@ -52,8 +52,6 @@ use crate::catalogue::Catalogue;
 use crate::{Scenario, from_value, json, limits, migrate};
 use serde_json::Value;
 
-pub use crate::compat::validate::*;
-
 thread_local! {
     static HAS_CHECKS: Cell<fn() -> bool> = const { Cell::new(|| true) };
 }

@@ -44,7 +44,6 @@ use crate::watch::Watch;
 use lifecycle::Engine;
 use nodes::{AnyNodes, Nodes, Payload, identity};
 
-pub use crate::compat::cluster::*;
 pub use bench::{Bench, StepOutput};
 pub(crate) use twins::{StartTwin, start_twin};
 

@@ -41,7 +41,6 @@ use crate::view::Text;
 use node_state::{Endpoint, Machine};
 use stream::Stream;
 
-pub use crate::compat::core::*;
 pub use effects::LinkEffect;
 pub(crate) use event::{Event, EventKind};
 pub use node_state::{NodeMeta, NodeState};

@@ -11,7 +11,6 @@ use crate::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
 use crate::watch::Watch;
 
 pub use self::context::{Context, DiskFull, Sink, Traffic};
-pub use crate::compat::node::*;
 
 /// A node's index in the list passed to [`Cluster::new`](crate::Cluster::new).
 ///

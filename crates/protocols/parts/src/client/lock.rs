@@ -6,7 +6,6 @@
 use netsplit_sim::history::{Cause, Function, Operation, Outcome};
 use netsplit_sim::node::{Context, Message};
 
-pub use crate::compat::client_lock::*;
 use crate::names;
 
 /// A node's own belief about its lock.

@@ -30,7 +30,6 @@ use netsplit_sim::node::{Context, Message};
 use netsplit_sim::telemetry::{Exchange, status_of};
 use netsplit_sim::time::Nanos;
 
-pub use crate::compat::client::*;
 use crate::declare::message_kind;
 
 /// The name of a note's argument. A client that needs several matching replies writes a note as it accepts them, with

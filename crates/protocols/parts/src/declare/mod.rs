@@ -21,8 +21,6 @@ pub use parameters::{
 };
 pub use roles::Role;
 
-pub use crate::compat::declare::*;
-
 /// Concatenates slices at compile time.
 ///
 /// # Panics

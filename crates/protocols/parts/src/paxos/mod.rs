@@ -19,7 +19,6 @@ pub use replica::{Config, PaxosCtx, Replica, Role, Timer, nodes_in, set_of};
 pub use watch::{ChosenValues, Watch};
 
 use crate::choices;
-pub use crate::compat::paxos::*;
 
 choices! {
     /// Bugs that learners can enable in both Multi-Paxos and single-decree Paxos.

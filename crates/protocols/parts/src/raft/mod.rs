@@ -42,5 +42,3 @@ pub use members::{Members, Roster};
 pub use message::{Append, Command, Disk, Entry, LastLeader, Payload, Raft, Snapshot, Write};
 pub use replica::TICKET_GROUP_SHIFT;
 pub use replica::{Progress, RaftCtx, Replica, Role, Timer};
-
-pub use crate::compat::raft::*;

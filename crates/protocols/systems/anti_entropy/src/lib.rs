@@ -8,7 +8,6 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
-mod compat;
 mod narration;
 mod protocol;
 mod scene;
@@ -25,7 +24,6 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use protocol::{Gossip, Replica, Version, VersionedValue};
 
 use netsplit_parts::client::{REQUESTS, Route};

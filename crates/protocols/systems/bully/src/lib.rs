@@ -8,7 +8,6 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
-mod compat;
 mod message;
 mod narration;
 mod scene;
@@ -24,7 +23,6 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use message::Bully;
 pub use server::{Phase, Server};
 pub use watch::Watch;

@@ -24,7 +24,6 @@ mod aliases;
 mod capabilities;
 mod cells;
 mod commitlog;
-mod compat;
 mod gossip;
 mod halt;
 mod hints;
@@ -57,7 +56,6 @@ use netsplit_sim::view::Text;
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use cells::{Cell, Change, Hint, Store};
-pub use compat::*;
 pub use gossip::{Peer, State, Status};
 pub use lwt::{Ballot, Paxos, Round};
 pub use message::{Cassandra, Gossip, Lwt, Repair, Row, Stream};

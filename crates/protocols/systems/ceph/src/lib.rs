@@ -19,7 +19,6 @@
 
 mod aliases;
 mod capabilities;
-mod compat;
 mod crush;
 mod group;
 mod hash;
@@ -53,7 +52,6 @@ use netsplit_sim::time::SECOND;
 use netsplit_sim::view::Text;
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use crush::{Bucket, Crush, Level};
 pub use group::{Pg, PgRole};
 pub use map::{Fullness, Interval, Maps, OsdMap, OsdState};

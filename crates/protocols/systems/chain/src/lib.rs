@@ -13,7 +13,6 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
-mod compat;
 mod link;
 mod master;
 mod message;
@@ -34,7 +33,6 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use master::Master;
 pub use message::Chain;
 pub use server::Server;

@@ -20,7 +20,6 @@
 //! `fidelity.json` lists the sources, assumptions and omissions.
 
 mod capabilities;
-mod compat;
 mod message;
 mod moves;
 mod narration;
@@ -39,7 +38,6 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use message::Move;
 pub use server::Shard;
 

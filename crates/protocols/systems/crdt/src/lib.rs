@@ -17,7 +17,6 @@
 mod capabilities;
 mod cast;
 mod clock;
-mod compat;
 mod counter;
 mod deltas;
 mod history;
@@ -50,7 +49,6 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::MILLISECOND;
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use message::Gossip;
 pub use replica::Replica;
 pub use settings::{Config, Kind, PlantedBug, ReplicationMode, Rules};

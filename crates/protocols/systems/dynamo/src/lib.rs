@@ -23,7 +23,6 @@
 
 mod capabilities;
 mod cart;
-mod compat;
 mod coordinate;
 mod members;
 mod message;
@@ -45,7 +44,6 @@ use netsplit_sim::declare::{ActionKind, Layout, Value};
 use netsplit_sim::node::NodeId;
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use coordinate::{Holder, PendingRequest, RequestState};
 pub use message::{Dynamo, GetResult, ObjectRequest, PutOutcome};
 pub use params::{Config, Coordination, PlantedBug, Storage, Versioning, Writer};

@@ -26,7 +26,6 @@
 
 mod aliases;
 mod capabilities;
-mod compat;
 mod data;
 mod directory;
 mod leader;
@@ -54,7 +53,6 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{Nanos, SECOND};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use directory::Directory;
 pub use leader::LeaderState;
 pub use message::{Dynamo, Entry, Rpc};

@@ -13,7 +13,6 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
-mod compat;
 mod items;
 mod message;
 mod narration;
@@ -37,7 +36,6 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, math};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use message::{Epidemic, Version, VersionedValue};
 pub use site::Site;
 

@@ -29,7 +29,6 @@ mod aliases;
 mod block_manager;
 mod capabilities;
 mod client;
-mod compat;
 mod datanode;
 mod journal;
 mod message;
@@ -53,7 +52,6 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use client::Writer;
-pub use compat::*;
 pub use datanode::DataNode;
 pub use journal::JournalNode;
 pub use message::{Block, Call, DatanodeCommand, Edit, Hdfs, Pipeline, Return};

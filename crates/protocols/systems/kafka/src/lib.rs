@@ -29,7 +29,6 @@
 mod aliases;
 mod broker;
 mod capabilities;
-mod compat;
 mod connector;
 mod consumer;
 mod controller;

@@ -13,7 +13,6 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
-mod compat;
 mod lock;
 mod message;
 mod narration;
@@ -36,7 +35,6 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use message::{Document, Lease};
 pub use node::Node;
 pub use watch::Watch;

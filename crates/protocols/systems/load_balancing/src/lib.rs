@@ -9,7 +9,6 @@ mod aliases;
 mod average;
 pub mod bounded_hash;
 mod capabilities;
-mod compat;
 pub mod join_idle_queue;
 pub mod least_connections;
 pub mod least_response_time;

@@ -13,8 +13,6 @@ use super::system::Peer;
 use netsplit_parts::choices;
 use netsplit_parts::record::Uses;
 
-pub use crate::compat::rule::*;
-
 /// The request properties that a rule can use.
 #[derive(Clone, Copy, Debug)]
 pub struct RequestInfo {

@@ -15,7 +15,6 @@
 mod accrual;
 mod aliases;
 mod capabilities;
-mod compat;
 mod health;
 mod member;
 mod message;
@@ -36,7 +35,6 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use member::Member;
 pub use message::{Gossip, State, Update};
 

@@ -26,7 +26,6 @@
 
 mod aliases;
 mod capabilities;
-mod compat;
 mod deadline;
 mod disk;
 mod election;
@@ -57,8 +56,6 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-#[doc(hidden)]
-pub use compat::{Seat, Undone, Why};
 pub use disk::{Disk, Snapshot, Write};
 pub use election::{Candidacy, ElectionReason};
 pub use fetch::{Fetcher, Step};

@@ -24,7 +24,6 @@
 mod aliases;
 mod capabilities;
 mod channel;
-mod compat;
 mod narration;
 mod scene;
 mod site;
@@ -39,7 +38,6 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use site::{ReplicationMessage, Site, Timer};
 pub use state::{Change, SiteState};
 

@@ -6,7 +6,6 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
-mod compat;
 pub mod estimate;
 mod narration;
 mod protocol;
@@ -23,7 +22,6 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use protocol::{Machine, Peer, PingMessage, Timer};
 
 use netsplit_parts::declare::{count, duration};

@@ -13,7 +13,6 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
-mod compat;
 mod coordinator;
 mod copies;
 mod message;
@@ -34,7 +33,6 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use coordinator::PendingOperation;
 pub use copies::Copies;
 pub use message::{Quorum, Tag, TaggedValue, Update};

@@ -26,7 +26,6 @@ mod broker;
 mod capabilities;
 mod classic;
 mod command;
-mod compat;
 mod consumer;
 mod credit;
 mod detector;
@@ -55,8 +54,6 @@ pub use alarm::{Alarms, Capacity};
 pub use back_pressure::Gate;
 pub use broker::{Broker, Queue};
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-#[doc(hidden)]
-pub use compat::{Full, Line, Room, Union};
 pub use consumer::Consumer;
 pub use credit::Credit;
 pub use detector::Detector;

@@ -5,7 +5,6 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
-mod compat;
 mod narration;
 mod params;
 mod scene;
@@ -22,7 +21,6 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::SECOND;
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use netsplit_parts::store::{Applied, Store};
 pub use params::{Config, Reads};
 pub use server::{ClientStep, Server};

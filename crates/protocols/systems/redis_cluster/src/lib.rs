@@ -25,7 +25,6 @@ mod aliases;
 mod backlog;
 mod bus;
 mod capabilities;
-mod compat;
 mod disk;
 mod failover;
 mod message;

@@ -10,7 +10,6 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
-mod compat;
 mod message;
 mod narration;
 mod scene;
@@ -30,7 +29,6 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use message::Ring;
 pub use server::Server;
 pub use watch::Watch;

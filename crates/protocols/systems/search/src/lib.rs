@@ -19,7 +19,6 @@
 
 mod capabilities;
 mod choice;
-mod compat;
 mod index;
 mod leaf;
 mod message;
@@ -40,7 +39,6 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use choice::{Quantile, Rule};
-pub use compat::*;
 pub use index::{Hit, Shard};
 pub use leaf::Leaf;
 pub use message::Scatter;

@@ -20,7 +20,6 @@
 mod aliases;
 mod capabilities;
 mod classic;
-mod compat;
 mod failover;
 mod follower;
 mod leader;
@@ -41,7 +40,6 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use message::{Entry, LogStatus, ReplicationMessage};
 pub use rules::Rules;
 pub use server::{Server, Timer};

@@ -8,7 +8,6 @@
 //! Sources, assumptions and omissions are in `fidelity.json`. Section numbers refer to the TOCS paper listed there.
 
 mod capabilities;
-mod compat;
 mod leader;
 mod lease;
 mod library;
@@ -34,7 +33,6 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use library::Library;
 pub use message::{Rpc, Spanner, Txn};
 pub use replica::Replica;

@@ -9,7 +9,6 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
-mod compat;
 mod coordinator;
 mod ledger;
 mod message;
@@ -28,7 +27,6 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use compat::*;
 pub use coordinator::Coordinator;
 pub use ledger::Ledger;
 pub use message::{Task, TwoPhase, Txn};

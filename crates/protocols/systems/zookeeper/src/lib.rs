@@ -9,7 +9,6 @@
 mod aliases;
 mod broadcast;
 mod capabilities;
-mod compat;
 mod contender;
 mod disk;
 mod election;

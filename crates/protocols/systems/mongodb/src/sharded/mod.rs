@@ -53,9 +53,6 @@ pub use routing_table::{Chunk, KeyPosition, Move, RoutingTable, Version};
 pub use shard::Shard;
 pub use watch::Watch;
 
-#[doc(hidden)]
-pub use crate::compat::sharded::{Ask, Catalogue, Chart, Place, Receipt, Told};
-
 use super::disk::Disk;
 use super::params::{ReadConcern, WriteConcern};
 use super::server::{self, Server};
