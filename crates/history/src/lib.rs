@@ -8,6 +8,9 @@
 //! or HTML. If the history is incorrect, the report includes a *witness*: a small set of operations that
 //! contradict each other. `docs/histories.md` describes the input formats and the reports.
 //!
+//! The manual's page "The Rust libraries" (`docs/rust.md`) lists the supported names. Those that appear neither there nor
+//! on this page are internal, and may change.
+//!
 //! # Example
 //!
 //! Process 1 reads null although a write of 7 has already completed, so the read is stale:

@@ -1,14 +1,18 @@
 //! Runs netsplit scenarios, grades the results, and turns them into data that a frontend can display.
 //!
 //! Start with [`Experiment`], which opens a scenario, advances and rewinds it, and injects faults. Its
-//! documentation has an example. [`gallery()`] lists ready-made scenarios.
+//! documentation has an example. [`gallery()`] lists ready-made scenarios, and [`catalog()`] the systems and faults
+//! that a scenario can name.
+//!
+//! The manual's page "The Rust libraries" (`docs/rust.md`) has more examples. Names that appear neither there nor on this
+//! page are internal, and may change.
 //!
 //! # Layers
 //!
 //! Each module imports only from those listed before it:
 //!
 //! 1. [`i18n`]: messages, number formats and display names.
-//! 2. [`catalog`]: the available systems, parameters and faults, and the gallery.
+//! 2. [`catalog`](mod@catalog): the available systems, parameters and faults, and the gallery.
 //! 3. [`run`]: the experiment itself, with its timeline, recording, snapshots, breakpoints and branches.
 //! 4. [`check`]: grades for promises and invariants, and explanations of violations.
 //! 5. [`present`]: frames, charts, the event log, diagrams, reports and exports.
@@ -41,7 +45,7 @@ pub use netsplit_stage as stage;
 
 pub use batch::cap::{CapAnalysis, GivenUp, Measurement, PartitionCost};
 pub use catalog::advice::{self, advice};
-pub use catalog::declarations::{capabilities_of, owned_catalog};
+pub use catalog::declarations::{capabilities_of, catalog, owned_catalog};
 pub use catalog::defaults::{default_scenario, workbench_scenario};
 pub use catalog::gallery::{self, GalleryEntry, gallery};
 pub use catalog::ids::{FaultType, StringId};

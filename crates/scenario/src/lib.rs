@@ -5,6 +5,9 @@
 //! depends on neither the engine nor the protocols. The caller passes in a [`Catalogue`], which lists the
 //! systems and fault kinds that exist; `netsplit-lab` provides the catalog of the built-in ones.
 //!
+//! The manual's page "The Rust libraries" (`docs/rust.md`) has more examples. Names that appear neither there nor on this
+//! page are internal, and may change.
+//!
 //! # Entry points
 //!
 //! - [`read`] (from text) and [`validate()`] (from a JSON value) return a scenario, or all of its
