@@ -173,8 +173,9 @@ fn clippy_forbids_the_sources_of_nondeterminism() {
 
 #[test]
 fn every_path_in_the_guides_exists() {
-    for guide in ["ARCHITECTURE.md", "CONTRIBUTING.md"] {
-        let text = read(guide).replace("```", "");
+    let how_tos = file_names("docs/contributing").into_iter().map(|name| format!("docs/contributing/{name}"));
+    for guide in how_tos.chain(["ARCHITECTURE.md", "CONTRIBUTING.md", "docs/editing.md"].map(str::to_owned)) {
+        let text = read(&guide).replace("```", "");
         let is_path = |span: &&str| {
             ["crates/", "web/", "static/", "tests/browser/"].iter().any(|top| span.starts_with(top))
         };

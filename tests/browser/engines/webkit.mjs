@@ -1,4 +1,7 @@
 // WebKit, the engine of Safari: WebKitGTK's MiniBrowser on a display that nobody sees, spoken to by WebDriver.
+//
+// WebKitGTK 2.50 stops up to 3% of page loads with "Out of bounds memory access", probably because of its on-stack
+// replacement. To rule that out, run the test with `JSC_useWasmOSR=0 JSC_useOMGJIT=0`.
 // @ts-check
 
 import { spawn } from 'node:child_process';

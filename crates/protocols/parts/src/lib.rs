@@ -34,8 +34,8 @@
 //! 5. **Write its [texts](#texts)** in `en.ftl`, and a [narrator](narration) that explains its waits and decisions.
 //! 6. **Add [planted bugs](#planted-bugs)** for learners to find.
 //!
-//! Test a single node with [`Bench`](netsplit_sim::Bench). `CONTRIBUTING.md` covers stories and the commands
-//! that check a new system.
+//! Test a single node with [`Bench`](netsplit_sim::Bench). `docs/contributing/adding-a-system.md` covers stories
+//! and the commands that check a new system.
 //!
 //! # Example
 //!
