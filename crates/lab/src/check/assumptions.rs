@@ -110,7 +110,8 @@ pub(crate) fn backend_fails_from(experiment: &Experiment, promise: &Promise) -> 
     all_settings.map(|settings| settings.duration("error_from")).filter(|time| *time > 0).min()
 }
 
-/// Whether a crash is over before an operator starts the first migration.
+/// Whether a crash is over before an operator starts the first migration. A crash after a migration is not harmless,
+/// because the replica that takes over may have missed a part of it.
 fn precedes_migrations(experiment: &Experiment, crash: &FaultSpan) -> bool {
     let back_at = crash.end.saturating_add(experiment.scenario.system.restart_time.0);
     // A node that has been replaced needs time to learn that it no longer owns its keys.

@@ -1,4 +1,7 @@
 //! Compares a history with the current values of a system that does not keep old versions.
+//!
+//! A lost write may have been overwritten since. So durability holds only if the history is linearizable, no disk was lost, no
+//! invariant was violated, and a running server has the latest acknowledged write of every key. Otherwise it is undecided.
 
 use netsplit_checker::{Event, Record};
 use netsplit_sim::small::Map;

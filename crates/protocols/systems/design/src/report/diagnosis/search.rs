@@ -3,6 +3,12 @@
 //! A part that is saturated or failing is often only a victim. It passes the blame on to a part that it calls if its
 //! workers spend much of their time waiting for that part and that part is slow, or if its errors come from there.
 //! Calls have no cycles, so the search ends.
+//!
+//! - If the part that it waits for is healthy, the caller has too few workers.
+//! - Saturated cores or pools come before the workers that wait for them. A full pool passes the blame on to a database
+//!   that is slow, overloaded or down, or to a failed cache in front of that database.
+//! - A rate limit that is reached only while some instances are down is due to the outage, because each instance has its
+//!   own bucket.
 
 use super::limits::Limit;
 use super::outage::Outage;

@@ -1,6 +1,13 @@
 //! Follows the outages of a part over time, and picks the one that is most likely to explain its symptoms.
 //!
 //! Replicated parts are built to tolerate outages, so one that coincides with a symptom need not be its cause.
+//!
+//! - An outage of a leader or of most nodes is more likely than one of followers, or one that has had no effect so far. If
+//!   two are equally likely, the diagnosis names both, and the cause is `unclear`.
+//! - An outage of followers is passed over if the symptoms began earlier, if messages between the other nodes are late, if
+//!   a busy processor or disk accounts for the delay, or if the part has worked normally during it.
+//! - A limit or an overload that was already failing calls stays the cause when an outage of a minority begins.
+//! - If a server exits while its disk is full, the disk is the cause.
 
 use std::cmp::Reverse;
 

@@ -1,5 +1,13 @@
 //! Measures how often the diagnosis names the part that was given a problem, and the kind of that problem.
 //!
+//! Each generated design runs for 14 s at 30 to 80 requests a second, first healthy and then with one problem. In a
+//! quarter of the designs that have a suitable limit or timeout, the problem is that setting, and the cause must name it.
+//! Some problems with a clear effect run again with a *harmless* fault of another kind, in one replica and preferably in
+//! the same part. The report may name both faults, but never the harmless one alone.
+//!
+//! For a fault on a link, the right part is the end that is called. For a slow node, `slow`, `overload` and `delay` are all
+//! right, because only the load and the latency of a database or a queue are visible.
+//!
 //! `NETSPLIT_DESIGNS=1000..1500` selects the seeds. With `--nocapture`, the test prints its counts and every miss.
 
 use std::collections::BTreeMap;
