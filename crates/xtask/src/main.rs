@@ -210,8 +210,7 @@ fn serve(mut flags: Flags) -> Result {
     let listener = netsplit_serve::listen(Ipv4Addr::LOCALHOST.into(), port)?;
     let address = listener.local_addr().map_err(|error| error.to_string())?;
     log(&format!("serve: open http://{address}/ (stop with Ctrl-C)"));
-    netsplit_serve::serve(&listener, netsplit_serve::Folder(page::dist()));
-    Ok(())
+    netsplit_serve::serve(listener, netsplit_serve::Files::folder(page::dist()))
 }
 
 fn test(mut flags: Flags) -> Result {

@@ -45,6 +45,5 @@ pub(crate) fn run(args: &ServeArgs) -> Result<(), Failure> {
     if args.open && open::that_detached(&url).is_err() {
         eprintln!("could not start a browser; open the address above manually");
     }
-    netsplit_serve::serve(&listener, netsplit_serve::Packed(WEB_APP_FILES));
-    Ok(())
+    netsplit_serve::serve(listener, netsplit_serve::Files::embedded(WEB_APP_FILES)).map_err(Failure::Host)
 }
