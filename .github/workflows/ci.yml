@@ -37,7 +37,7 @@ jobs:
           - --all --only trunk
           - --quick --only native
           - --only browser
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:
       contents: read
@@ -64,7 +64,11 @@ jobs:
           tool: trunk@0.21.14
       # Without root, the check cannot install WebKit itself, and would skip it.
       - if: matrix.flags == '--all --only browser'
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb
+        # The driver's package has another name from Ubuntu 26.04 on.
+        run: |
+          sudo apt-get update
+          sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb ||
+            sudo apt-get install -y --no-install-recommends webkitgtk-webdriver xvfb
       - run: cargo xtask test ${{ matrix.flags }}
       - name: Screenshots from the browser tests
         if: failure()
@@ -92,7 +96,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        runner: [macos-latest, windows-latest]
+        runner: [macos-26, windows-2025]
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 60
     defaults:
@@ -117,7 +121,7 @@ jobs:
   publish:
     if: github.ref == 'refs/heads/main' && github.event_name == 'push'
     needs: test
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       pages: write
       id-token: write

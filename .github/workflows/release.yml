@@ -24,7 +24,7 @@ jobs:
       id-token: write
 
   page:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
@@ -56,12 +56,13 @@ jobs:
     strategy:
       matrix:
         include:
-          # The oldest there is: the command runs with its C library and every later one.
-          - { runner: ubuntu-22.04, target: x86_64-unknown-linux-gnu }
-          - { runner: macos-latest, target: aarch64-apple-darwin }
-          - { runner: macos-latest, target: x86_64-apple-darwin }
-          - { runner: windows-latest, target: x86_64-pc-windows-msvc }
+          # The container is Ubuntu 22.04 with a C compiler. The command runs with its C library and every later one.
+          - { runner: ubuntu-24.04, container: 'buildpack-deps:jammy', target: x86_64-unknown-linux-gnu }
+          - { runner: macos-26, target: aarch64-apple-darwin }
+          - { runner: macos-26, target: x86_64-apple-darwin }
+          - { runner: windows-2025, target: x86_64-pc-windows-msvc }
     runs-on: ${{ matrix.runner }}
+    container: ${{ matrix.container }}
     timeout-minutes: 60
     defaults:
       run:
@@ -74,6 +75,14 @@ jobs:
         with:
           name: page
           path: release
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - name: Install rustup in the container
+        if: matrix.container
+        run: |
+          curl --proto '=https' --tlsv1.2 -sSf https://sh.rustup.rs | sh -s -- -y --default-toolchain none
+          echo "$HOME/.cargo/bin" >> "$GITHUB_PATH"
       - name: Rust
         run: |
           rustup toolchain install "$RUST_VERSION" --profile minimal --target "$TARGET"
@@ -82,10 +91,10 @@ jobs:
         env:
           # These binaries are built once and downloaded often, so a small gain is worth a long build.
           CARGO_PROFILE_RELEASE_LTO: fat
-          NETSPLIT_DIST: ${{ github.workspace }}/dist
-          # If Cargo's own download failed, it would only warn, and leave out the JavaScript interpreter.
-          NETSPLIT_QUICKJS: ${{ github.workspace }}/crates/quickjs/npm/node_modules/quickjs-wasi/quickjs.wasm
         run: |
+          export NETSPLIT_DIST="$GITHUB_WORKSPACE/dist"
+          # If Cargo's own download failed, it would only warn, and leave out the JavaScript interpreter.
+          export NETSPLIT_QUICKJS="$GITHUB_WORKSPACE/crates/quickjs/npm/node_modules/quickjs-wasi/quickjs.wasm"
           (cd crates/quickjs/npm && npm ci --ignore-scripts)
           mkdir dist
           tar -xzf "release/netsplit-$GITHUB_REF_NAME-page.tar.gz" -C dist
@@ -110,7 +119,7 @@ jobs:
 
   publish:
     needs: [page, command]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:

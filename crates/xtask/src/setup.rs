@@ -162,7 +162,9 @@ pub fn ensure_webkit() -> Result<EnvVars> {
     let missing_program =
         || ["WebKitWebDriver", "Xvfb"].into_iter().find(|name| find_on_path(name).is_none());
     if missing_program().is_some() {
-        try_apt_install("WebKit", &["webkit2gtk-driver", "xvfb"])?;
+        // The driver's package has another name from Ubuntu 26.04 on.
+        let install = |driver| try_apt_install("WebKit", &[driver, "xvfb"]);
+        install("webkit2gtk-driver").or_else(|_| install("webkitgtk-webdriver"))?;
     }
     match missing_program() {
         Some(name) => Err(format!("{name} is not installed")),

@@ -213,7 +213,7 @@ fn every_systems_integration_tests_are_in_the_shared_program() {
 }
 
 #[test]
-fn the_workflows_pin_the_workspace_rust_version() {
+fn the_workflows_pin_their_runners_and_the_workspace_rust_version() {
     let manifest = read("Cargo.toml");
     let version =
         manifest.lines().find_map(|line| line.strip_prefix("rust-version = ")).unwrap().trim_matches('"');
@@ -221,6 +221,7 @@ fn the_workflows_pin_the_workspace_rust_version() {
         let workflow = read(&format!(".github/workflows/{name}"));
         assert!(workflow.contains(&format!("RUST_VERSION: {version}.")), "{name}");
         assert!(!workflow.contains(" stable"), "{name}");
+        assert!(!workflow.contains("-latest"), "{name} must name a runner's version, as in `ubuntu-24.04`");
     }
 }
 
