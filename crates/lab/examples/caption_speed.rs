@@ -13,6 +13,8 @@ use std::hint::black_box;
 use std::time::{Duration, Instant};
 
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::present::frame::inspect_node;
+use netsplit_lab::present::narration;
 use netsplit_lab::scenario::{self, Fault, Scenario, Target};
 use netsplit_lab::{Experiment, workbench_scenario};
 
@@ -25,7 +27,7 @@ const CRASH_DIVISOR: u64 = 8;
 fn with_crash(mut scenario: Scenario) -> Result<Scenario, Box<dyn Error>> {
     let (mut run, at) = (Experiment::open(&scenario)?, scenario.duration.0 / CRASH_DIVISOR);
     run.seek(at);
-    let target = Target::Node(run.leader().unwrap_or_else(|| run.inspect(0).name));
+    let target = Target::Node(run.leader().unwrap_or_else(|| inspect_node(&run, 0).name));
     scenario.faults.push(Fault { target, ..Fault::new(scenario::Duration(at), "crash") });
     Ok(scenario)
 }
@@ -38,7 +40,7 @@ fn frame_costs(scenario: &Scenario) -> Result<Vec<Duration>, Box<dyn Error>> {
         let call = |_| {
             let start = Instant::now();
             // The page needs the caption once for its text, and once for the countdowns on the map.
-            black_box((run.caption(), run.caption(), run.service()));
+            black_box((narration::caption(&run), narration::caption(&run), narration::service(&run)));
             start.elapsed()
         };
         (0..CALLS).map(call).min().unwrap_or_default()

@@ -19,8 +19,9 @@
 //! 6. [`batch`]: analyses that take several runs.
 //! 7. [`teach`]: first screens, stories and lessons.
 //!
-//! Later layers add methods to [`Experiment`], such as [`Experiment::checks`] and [`Experiment::frame`]. One
-//! call goes the other way: a breakpoint on a promise asks `check` for the promise's grade.
+//! [`Experiment`] has what every run needs, including its results from later layers, such as [`Experiment::checks`]
+//! and [`Experiment::frame`]. Everything else is a function that takes an experiment, in its feature's module. One
+//! call goes against the order: a breakpoint on a promise asks `check` for the promise's grade.
 //!
 //! # Features
 //!
@@ -67,7 +68,7 @@ pub use present::share::link;
 pub use run::branches::{BranchFrame, Branches};
 pub use run::checker::{Dependency, Finding, WitnessOperation};
 pub use run::experiment::pacing::SeekTarget;
-pub use run::experiment::{Advance, Experiment};
+pub use run::experiment::{Advance, Experiment, Options};
 pub use run::instance::Instance;
 pub use run::monitors::ACKED_WRITES_SURVIVE;
 pub use run::recording::WriteOutage;

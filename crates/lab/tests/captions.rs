@@ -10,7 +10,7 @@ use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::catalog::gallery::{self, gallery};
 use netsplit_lab::i18n::bundle;
 use netsplit_lab::present::breakpoint_choices::fact_choices;
-use netsplit_lab::present::frame::NodeFrame;
+use netsplit_lab::present::frame::{NodeFrame, inspect_node};
 use netsplit_lab::scenario::read;
 use netsplit_lab::teach::counterexample::explain;
 use netsplit_words::Language;
@@ -70,7 +70,7 @@ fn frames_are_translated_and_conditions_stay_english() {
             let frame = experiment.frame();
             serialized += &serde_json::to_string(&frame).expect("a frame serializes");
             for id in frame.nodes.iter().take(INSPECTED_NODES).map(|node| node.id) {
-                let node = experiment.inspect(id);
+                let node = inspect_node(&experiment, id);
                 let facts = fact_choices(&experiment, id);
                 serialized += &serde_json::to_string(&(&node, &facts)).expect("a node serializes");
                 if let Some(term) = node.caption.strip_prefix("Term ") {

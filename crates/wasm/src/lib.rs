@@ -16,7 +16,10 @@ pub mod search;
 
 use netsplit_lab::catalog::{declarations, import};
 use netsplit_lab::i18n::bundle;
-use netsplit_lab::present::{causality, export, node_diff, spacetime};
+use netsplit_lab::present::design::extend_report;
+use netsplit_lab::present::frame::inspect_node;
+use netsplit_lab::present::{causality, design, export, node_diff, spacetime};
+use netsplit_lab::run::experiment::bookmark::saved_cursor;
 use netsplit_lab::scenario::{self, Action, Decoded, Fault, Problems, Scenario};
 use netsplit_lab::{Experiment, gallery};
 use serde::Serialize;
@@ -147,7 +150,7 @@ impl Lab {
         match scenario::decode(link, declarations::catalog()) {
             Decoded::Scenario(scenario) => {
                 let mut lab = Self::open(&scenario)?;
-                if lab.experiment.saved_cursor().is_some() {
+                if saved_cursor(&lab.experiment).is_some() {
                     lab.experiment.seek_to_opening();
                 }
                 Ok(lab)
@@ -223,19 +226,20 @@ impl Lab {
     /// Removes a fault from the timeline, as if it had never happened.
     #[wasm_bindgen(js_name = removeFault)]
     pub fn remove_fault(&mut self, index: u32) {
-        self.experiment.remove_fault(index as usize);
+        self.experiment.edit().remove_fault(index as usize);
     }
 
     /// Heals a fault 1 ns after the cursor.
     #[wasm_bindgen(js_name = endFault)]
     pub fn end_fault(&mut self, index: u32) {
-        self.experiment.end_fault(index as usize);
+        self.experiment.edit().end_fault(index as usize);
     }
 
     /// Performs an action 1 ns after the cursor. Returns the action's index.
     pub fn act(&mut self, action: &JsAction) -> Result<u32, JsError> {
         let action: Action = parse_timeline_entry(action.into())?;
-        let index = self.experiment.inject_action(action).map_err(|problems| to_js_error(&problems))?;
+        let index =
+            self.experiment.edit().inject_action(action).map_err(|problems| to_js_error(&problems))?;
         Ok(index as u32)
     }
 
@@ -246,7 +250,7 @@ impl Lab {
 
     /// Returns the detailed state of one node at the cursor.
     pub fn inspect(&self, node: u32) -> Result<JsNode, JsError> {
-        to_js(&self.experiment.inspect(node))
+        to_js(&inspect_node(&self.experiment, node))
     }
 
     /// Returns the message kinds, indexed by the `kind` of a frame's messages.
@@ -326,13 +330,13 @@ impl Lab {
 
     /// Returns the report on the run up to the cursor.
     pub fn report(&self) -> Result<JsReport, JsError> {
-        to_js(&self.experiment.extend_report(self.experiment.report()))
+        to_js(&extend_report(&self.experiment, self.experiment.report()))
     }
 
     /// Returns the trace of a design's request up to the cursor, or null if it has not started. Requests are
     /// numbered from 1.
     pub fn trace(&self, request: u32) -> Result<JsWaterfall, JsError> {
-        to_js(&self.experiment.waterfall(request))
+        to_js(&design::waterfall(&self.experiment, request))
     }
 
     /// Returns the scenario, including injected faults and actions and the cursor position.

@@ -4,6 +4,7 @@ use std::hint::black_box;
 
 use netsplit_lab::batch::sweep;
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::present::report::full_report;
 use netsplit_lab::scenario::{self, Duration, Mode, Scenario};
 use netsplit_lab::{Experiment, default_scenario, gallery};
 use netsplit_protocols::registry::{self, ALL_PATTERNS};
@@ -90,7 +91,7 @@ impl System {
         let mut experiment = Experiment::open(&scenario).expect("every system accepts an open workload");
         experiment.disable_snapshots();
         while !experiment.advance(scenario.duration.0, u64::MAX).done {}
-        let report = black_box(experiment.full_report());
+        let report = black_box(full_report(&experiment));
         assert_eq!(report.ended, "duration", "the run of {} ended early", self.name);
         report.events
     }

@@ -6,6 +6,7 @@ use clap::Args;
 use netsplit_lab::batch::compare::{self, MetricComparison, Pair, SettingDifference};
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::catalog::design::designs;
+use netsplit_lab::present::design::extend_report;
 use netsplit_lab::scenario::{Compare, Scenario};
 use netsplit_lab::{Experiment, Grade};
 use serde_json::{Value, json};
@@ -83,8 +84,8 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
         let outcomes: Value =
             verdicts.iter().map(|(row, [a, b])| json!({"promise": row.promise, "a": a, "b": b})).collect();
         return output::print_json(&json!({
-            "a": { "title": title_a, "report": pair.a.extend_report(pair.a.report()) },
-            "b": { "title": title_b, "report": pair.b.extend_report(pair.b.report()) },
+            "a": { "title": title_a, "report": extend_report(&pair.a, pair.a.report()) },
+            "b": { "title": title_b, "report": extend_report(&pair.b, pair.b.report()) },
             "settings": settings,
             "notes": notes,
             "differences": metrics,

@@ -5,9 +5,10 @@ use std::path::PathBuf;
 
 use clap::Args;
 use netsplit_lab::batch::search;
+use netsplit_lab::run::timeline::expanded_scenario;
 use netsplit_lab::scenario::{Duration, Scenario};
 use netsplit_lab::teach::counterexample::report::{Example, Size};
-use netsplit_lab::{Experiment, capabilities_of};
+use netsplit_lab::{Experiment, Options, capabilities_of};
 
 use crate::args::{RunOptions, ScenarioArg};
 use crate::output_file::OutputFile;
@@ -36,9 +37,9 @@ pub(crate) fn run(args: &ShrinkArgs) -> Result<(), Failure> {
     let out = OutputFile::claim_optional("--out", args.out.as_deref())?;
     if let Some(until) = args.options.until.filter(|until| *until < scenario.duration) {
         // Random faults depend on the duration, so draw them before shortening the run.
-        let run =
-            Experiment::open_lightweight(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
-        scenario = Scenario { duration: until, ..run.expanded_scenario() };
+        let run = Experiment::open_with(&scenario, Options::LIGHTWEIGHT)
+            .map_err(|problems| args.scenario.invalid(&problems))?;
+        scenario = Scenario { duration: until, ..expanded_scenario(&run) };
     }
     let example = shrink_and_explain(&scenario, args.promise.as_deref())?;
     save(&example, out)?;

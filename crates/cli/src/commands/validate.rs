@@ -1,7 +1,7 @@
 //! `netsplit validate`: reports a scenario's errors, or its warnings if it has no errors.
 
 use clap::Args;
-use netsplit_lab::Experiment;
+use netsplit_lab::{Experiment, Options};
 use serde_json::json;
 
 use crate::args::ScenarioArg;
@@ -43,7 +43,8 @@ pub(crate) fn run(args: &ValidateArgs) -> Result<(), Failure> {
 /// Sets up the scenario's simulation, which finds errors that parsing alone does not.
 fn open_with_warnings(source: &ScenarioArg) -> Result<(Experiment, Vec<String>), Failure> {
     let LoadedScenario { scenario, mut warnings } = source.load()?;
-    let experiment = Experiment::open_lightweight(&scenario).map_err(|problems| source.invalid(&problems))?;
+    let experiment = Experiment::open_with(&scenario, Options::LIGHTWEIGHT)
+        .map_err(|problems| source.invalid(&problems))?;
     warnings.extend(experiment.diagnostics().all_warnings());
     Ok((experiment, warnings))
 }

@@ -23,7 +23,7 @@ use crate::run::experiment::Experiment;
 use crate::run::setup::system_setup;
 use crate::run::timeline::faults::FaultBlock;
 use crate::run::timeline::recovery::{assumed_timeout, recovery_time};
-use crate::run::timeline::spans::FaultSpan;
+use crate::run::timeline::spans::{FaultSpan, effective_actions};
 
 // A distribution's `sample` maps a uniform `u64` to the corresponding quantile, so a fixed draw selects a
 // percentile.
@@ -118,7 +118,7 @@ fn precedes_migrations(experiment: &Experiment, crash: &FaultSpan) -> bool {
     let may_fail_over = assumed_timeout(experiment)
         .is_some_and(|timeout| back_at - crash.fault.at > timeout / MIN_TIMEOUT_TO_DELAY_RATIO);
     let recovered_at = back_at.saturating_add(if may_fail_over { recovery_time(experiment) } else { 0 });
-    experiment.effective_actions().all(|(at, _)| recovered_at < at)
+    effective_actions(experiment).all(|(at, _)| recovered_at < at)
 }
 
 /// Whether the run has shown that a crash lost no unsynced data on the nodes with these roles.
@@ -128,7 +128,7 @@ fn lost_no_writes(experiment: &Experiment, crash: &Disruption, roles: Roles) -> 
     let first_write =
         records.find(|it| matches!(&it.what, Event::Invoke(call) if !matches!(call, Call::Read { .. })));
     let precedes_data = first_write.is_some_and(|write| at < write.time)
-        && experiment.effective_actions().all(|(action_at, _)| at < action_at);
+        && effective_actions(experiment).all(|(action_at, _)| at < action_at);
     let lost_on = |node: &NodeId| {
         let changes = experiment.recorder.lifecycle.iter().filter(|it| (it.time, it.node) == (at, node.0));
         changes.filter_map(|it| it.crash_lost_writes).max()
@@ -267,7 +267,7 @@ pub(crate) fn conditions_broken_since(experiment: &Experiment, conditions: &[Con
             }
             times.extend(clocks_wrong_from(experiment, &disruptions, *condition, roles));
         }
-        let actions = experiment.effective_actions();
+        let actions = effective_actions(experiment);
         let breaking =
             actions.filter(|(_, action)| condition.broken_by_actions().contains(&action.id.as_str()));
         times.extend(breaking.map(|(at, _)| at));

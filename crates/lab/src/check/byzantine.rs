@@ -6,6 +6,7 @@ use netsplit_sim::NodeId;
 use crate::catalog::twins;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::entry::{EntryKind, Origin};
+use crate::run::twins::has_twins;
 
 /// Each server that becomes Byzantine, with the time (ns), in order. That can be after the cursor.
 pub(super) fn onsets(experiment: &Experiment) -> impl Iterator<Item = (u64, NodeId)> {
@@ -18,7 +19,7 @@ pub(super) fn onsets(experiment: &Experiment) -> impl Iterator<Item = (u64, Node
 
 /// The time (ns) from which too many servers are Byzantine.
 pub(crate) fn exceeded_since(experiment: &Experiment) -> Option<u64> {
-    if !experiment.has_twins() {
+    if !has_twins(experiment) {
         return None;
     }
     on_demand!(part::TWINS, onsets(experiment).nth(twins::tolerated(&experiment.scenario)).map(|(at, _)| at))
@@ -26,7 +27,7 @@ pub(crate) fn exceeded_since(experiment: &Experiment) -> Option<u64> {
 
 /// The assumption's display name. A verdict mentions it only in a run with twins.
 pub(crate) fn assumption(experiment: &Experiment) -> Option<String> {
-    experiment.has_twins().then(|| on_demand!(part::TWINS, twins::assumption(&experiment.scenario)))
+    has_twins(experiment).then(|| on_demand!(part::TWINS, twins::assumption(&experiment.scenario)))
 }
 
 /// The time (ns) at which the assumption was broken and its display name, if that has happened by `time`.

@@ -1,17 +1,23 @@
 //! [`Checks`]: the questions that a frontend can ask about a run's correctness.
 
+use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::declare::Condition;
 
 use crate::check::assumptions::broken_since;
 use crate::check::consistency::Consistency;
+use crate::check::design::lost::{Effort, lost_requests};
 use crate::check::explain::context::{WitnessContext, witness_context};
 use crate::check::explain::registers::finding_kind;
 use crate::check::grade::Grade;
+use crate::check::grader::grader;
 use crate::check::invariants::{self, InvariantViolation, ViolationText};
-use crate::check::promises::{CheckResult, check_all};
+use crate::check::promises::{CheckRequest, CheckResult, Scope, check_all, run_checks};
+use crate::check::remedy::Remedy;
+use crate::check::warnings::Diagnostics;
 use crate::check::{byzantine, watched};
 use crate::run::checker::finding::Finding;
 use crate::run::checker::{OnlineChecker, ViolationMark};
+use crate::run::design::LostRequest;
 use crate::run::experiment::Experiment;
 use crate::run::recording::records::ViolationRecord;
 
@@ -29,6 +35,11 @@ impl Experiment {
     /// The grades of the promises, and the violations of consistency and of invariants.
     pub fn checks(&self) -> Checks<'_> {
         Checks { experiment: self }
+    }
+
+    /// Warnings about likely mistakes in the scenario.
+    pub fn diagnostics(&self) -> Diagnostics<'_> {
+        Diagnostics { experiment: self }
     }
 }
 
@@ -54,10 +65,37 @@ impl Checks<'_> {
         byzantine::unmet_by(self.experiment, time).map(|(_, name)| name)
     }
 
+    /// Evaluates a breakpoint on a promise. `wanted` is a grade's id, or `"violated"` for any grade that
+    /// means a violation.
+    pub(crate) fn promise_has_grade(&self, promise_id: &str, wanted: &str, step_budget: u64) -> bool {
+        let results = run_checks(
+            self.experiment,
+            CheckRequest { step_budget, scope: Scope::Declared, only_id: Some(promise_id) },
+        );
+        results.iter().find(|result| result.id == promise_id).is_some_and(|result| match wanted {
+            "violated" => result.grade.is_violation(),
+            _ => result.grade.id() == wanted,
+        })
+    }
+
+    /// The step that an operator has to take at the cursor, if the system cannot recover on its own.
+    pub fn remedy(&self) -> Option<Remedy> {
+        let _names = self.experiment.use_names();
+        grader(self.experiment).remedy(self.experiment)
+    }
+
+    /// The successful requests whose writes or messages a part has lost, ordered by the time of the loss. It covers
+    /// each part as far as that has been [advanced](Experiment::advance_part).
+    pub fn lost_requests(&self) -> Vec<LostRequest> {
+        self.experiment.design().map_or_else(Vec::new, |_| {
+            on_demand!(part::DESIGN, lost_requests(self.experiment, Effort::Quick))
+        })
+    }
+
     /// The grade that the liveness promise gets if requests are going unanswered at the cursor. Returns
     /// `None` if the system declares nothing about liveness.
     pub fn unanswered_grade(&self) -> Option<Grade> {
-        self.experiment.grader().unanswered_grade(self.experiment)
+        grader(self.experiment).unanswered_grade(self.experiment)
     }
 }
 
@@ -66,7 +104,7 @@ impl Checks<'_> {
     /// The online checker's verdict at the cursor. Returns `None` if the system declares nothing about
     /// consistency.
     pub fn consistency(&self) -> Option<Consistency> {
-        self.experiment.grader().consistency(self.experiment)
+        grader(self.experiment).consistency(self.experiment)
     }
 
     /// The consistency violations up to the frontier, as `(event number, time in ns)`.
@@ -79,7 +117,7 @@ impl Checks<'_> {
         if self.checker().violations().is_empty() {
             return Vec::new();
         }
-        self.experiment.grader().violation_grades(self.experiment)
+        grader(self.experiment).violation_grades(self.experiment)
     }
 
     /// The [`Finding::kind`] of a violation. For registers, this is much cheaper than [`Self::finding`].
@@ -87,13 +125,13 @@ impl Checks<'_> {
         let mark = self.violation_mark(index)?;
         Some(match self.checker().register_violation(mark) {
             Some(violation) => finding_kind(self.experiment.instance().history().records(), violation),
-            None => self.experiment.grader().finding(self.experiment, mark).kind,
+            None => grader(self.experiment).finding(self.experiment, mark).kind,
         })
     }
 
     /// Explains a violation.
     pub fn finding(&self, index: usize) -> Option<Finding> {
-        Some(self.experiment.grader().finding(self.experiment, self.violation_mark(index)?))
+        Some(grader(self.experiment).finding(self.experiment, self.violation_mark(index)?))
     }
 
     /// The operations surrounding a violation, laid out for a diagram.

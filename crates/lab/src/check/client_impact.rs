@@ -9,6 +9,7 @@ use netsplit_checker::{Call, Cause, Event, Outcome};
 use netsplit_sim::small;
 use serde::Serialize;
 
+use crate::check::failures;
 use crate::check::liveness::find_stalls;
 use crate::check::models::ModelChecker;
 use crate::check::period::Period;
@@ -122,7 +123,7 @@ pub(crate) fn client_impact(experiment: &Experiment, from: u64) -> ClientImpact 
             translate(message_id, &[("time", format_wait(outage.length()))])
         }
         None => {
-            let startup = experiment.startup().filter(|startup| startup.last_failure_ns < from);
+            let startup = failures::startup(experiment).filter(|startup| startup.last_failure_ns < from);
             let is_only_startup =
                 unanswered > 0 && startup.is_some_and(|startup| startup.failed == unanswered);
             let message_id = if is_only_startup { "ending-served-after-startup" } else { "ending-served" };

@@ -12,8 +12,10 @@ use netsplit_sim::small::{self, Set};
 
 use crate::check::byzantine;
 use crate::run::experiment::Experiment;
+use crate::run::timeline::faults::effective_faults;
 use crate::run::timeline::recovery::fault_model;
-use crate::run::timeline::spans::{FaultSpan, selected};
+use crate::run::timeline::spans::{FaultSpan, effective_actions, selected};
+use crate::run::twins::has_twins;
 
 /// A fault that can do harm, or the fault that an operator's action amounts to.
 pub(super) struct Disruption {
@@ -40,12 +42,12 @@ pub(super) fn disruptions(experiment: &Experiment) -> Vec<Disruption> {
         let declared = FAULTS.iter().find(|declared| declared.id == kind)?;
         Some(Disruption { kind: declared.id, span, is_orderly, target: declared.target })
     };
-    let faults = experiment.effective_faults().into_iter().filter(|(_, span)| can_harm(&span.fault.kind));
+    let faults = effective_faults(experiment).into_iter().filter(|(_, span)| can_harm(&span.fault.kind));
     let mut all: Vec<Disruption> = faults.filter_map(|(kind, span)| new(&kind, span, false)).collect();
     let fault_count = all.len();
 
     let core = experiment.simulation.core();
-    for (at, action) in experiment.effective_actions() {
+    for (at, action) in effective_actions(experiment) {
         let mut declared = fault_model(experiment).actions.iter();
         let harmful =
             declared.find(|it| it.id == action.id && (it.applies)(experiment.instance().settings()));
@@ -63,7 +65,7 @@ pub(super) fn disruptions(experiment: &Experiment) -> Vec<Disruption> {
         let fault = Fault { at, duration: None, kind, from, to: Vec::new(), message: None, directed: false };
         all.extend(new(id, FaultSpan::new(core, usize::MAX, fault), id == "crash"));
     }
-    if experiment.has_twins() {
+    if has_twins(experiment) {
         on_demand!(part::TWINS, add_byzantine_servers(experiment, &mut all));
     }
     all

@@ -16,7 +16,7 @@ use crate::check::period::Period;
 use crate::check::remedy::operator_waits;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::recovery::{aftermath, recovery_time};
-use crate::run::timeline::spans::NEVER;
+use crate::run::timeline::spans::{NEVER, effective_actions};
 
 /// A server with at least this many items of work has a backlog.
 const MIN_BACKLOG: u32 = 2;
@@ -85,7 +85,7 @@ pub(super) fn fault_excuses(
     // Any action can upset the system. For example, a failed handover deposes the leader, and the next election waits
     // for its timeout.
     let mut excuses: Vec<Excuse> =
-        experiment.effective_actions().map(|(at, _)| Excuse::new(at, at, recovery_time)).collect();
+        effective_actions(experiment).map(|(at, _)| Excuse::new(at, at, recovery_time)).collect();
     if disruptions.is_empty() {
         return excuses;
     }

@@ -42,20 +42,16 @@ pub struct FirstFailure {
     pub faults: Vec<String>,
 }
 
-impl Experiment {
-    /// The time (ns) of the latest failure that the event log has for this client, up to the cursor.
-    pub fn last_failure_of(&self, client: u32) -> Option<u64> {
-        let past = self.recorder.log.iter().take_while(|record| record.time <= self.now());
-        past.filter(|it| it.node == client && matches!(it.kind, LogEvent::Failed { .. }))
-            .map(|it| it.time)
-            .max()
-    }
+/// The time (ns) of the latest failure that the event log has for this client, up to the cursor.
+pub fn last_failure_of(experiment: &Experiment, client: u32) -> Option<u64> {
+    let past = experiment.recorder.log.iter().take_while(|record| record.time <= experiment.now());
+    past.filter(|it| it.node == client && matches!(it.kind, LogEvent::Failed { .. })).map(|it| it.time).max()
+}
 
-    /// The requests that failed during the first election, up to the frontier. It is `None` if none did, if they do not
-    /// need the leader, if the failures outlast the election, or if a fault or a failure to start could explain them.
-    pub fn startup(&self) -> Option<Startup> {
-        startup(self, self.recorder.metrics())
-    }
+/// The requests that failed during the first election, up to the frontier. It is `None` if none did, if they do not
+/// need the leader, if the failures outlast the election, or if a fault or a failure to start could explain them.
+pub fn startup(experiment: &Experiment) -> Option<Startup> {
+    startup_within(experiment, experiment.recorder.metrics())
 }
 
 /// Whether the system has a leader that takes part in answering requests. A control plane's leader may not.
@@ -68,8 +64,8 @@ fn requests_need_leader(algorithm: &Algorithm) -> bool {
         || algorithm.roles.iter().any(|role| role.id == id && Some(role.tier) == top_tier)
 }
 
-/// Like [`Experiment::startup`], but as far as `metrics` go.
-pub(crate) fn startup(experiment: &Experiment, metrics: &OperationMetrics) -> Option<Startup> {
+/// Like [`startup`], but as far as `metrics` go.
+pub(crate) fn startup_within(experiment: &Experiment, metrics: &OperationMetrics) -> Option<Startup> {
     let (early, algorithm) = (metrics.early_failures, experiment.instance().algorithm());
     let (first_sent, last_sent) = early.sent?;
     let initial_state = || experiment.time_travel.starting_point(&|position| position.events == 0).0;

@@ -88,17 +88,15 @@ pub(crate) trait Grader {
     }
 }
 
-impl Experiment {
-    pub(crate) fn grader(&self) -> &'static dyn Grader {
-        on_demand!(
-            part::VIEWER,
-            match self.definition {
-                Definition::BuiltIn => &BuiltInGrader as &dyn Grader,
-                Definition::Design => &DesignGrader,
-                Definition::UserCode => &CodeGrader,
-            }
-        )
-    }
+pub(crate) fn grader(experiment: &Experiment) -> &'static dyn Grader {
+    on_demand!(
+        part::VIEWER,
+        match experiment.definition {
+            Definition::BuiltIn => &BuiltInGrader as &dyn Grader,
+            Definition::Design => &DesignGrader,
+            Definition::UserCode => &CodeGrader,
+        }
+    )
 }
 
 struct BuiltInGrader;

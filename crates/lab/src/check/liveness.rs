@@ -18,9 +18,9 @@ use crate::check::period::Period;
 use crate::check::promises::Evidence;
 use crate::i18n::numbers::{format_duration, format_time};
 use crate::i18n::text::translate;
-use crate::run::experiment::Experiment;
-use crate::run::experiment::options::Options;
+use crate::run::experiment::{Experiment, Options};
 use crate::run::recording::stalls::{MAX_RETRY_GAP, StallTracker};
+use crate::run::timeline::faults::effective_faults;
 use crate::run::timeline::recovery::{MIN_RECOVERY_TIME, recovery_time};
 
 /// The id of the promise that every client is served, as in the CAP theorem.
@@ -185,7 +185,7 @@ fn evidence_without_history(experiment: &Experiment) -> Option<Evidence> {
 /// Describes a run whose stalls are all short. It gives the longest wait while no fault on the timeline of `experiment` was
 /// active, whether or not that fault would be an excuse.
 pub(super) fn describe_waits(stalls: &[Stall], success_count: usize, experiment: &Experiment) -> String {
-    let spans = experiment.effective_faults().into_iter().filter(|(_, span)| span.end > span.fault.at);
+    let spans = effective_faults(experiment).into_iter().filter(|(_, span)| span.end > span.fault.at);
     let active: Vec<Excuse> = spans.map(|(_, span)| Excuse::new(span.fault.at, span.end, 0)).collect();
     let parts = stalls.iter().flat_map(|stall| unexcused_parts(stall.period, &active));
     let longest = parts.map(|(part, _)| part.length()).max();

@@ -28,7 +28,7 @@ pub(crate) mod excuses;
 pub mod explain;
 pub mod failures;
 pub mod grade;
-mod grader;
+pub(crate) mod grader;
 mod hindsight;
 pub mod invariants;
 mod latest_values;

@@ -21,7 +21,7 @@ use crate::check::hindsight::withdraw_late_excuses;
 use crate::check::invariants::{evidence_for_promise, invariant_results};
 use crate::check::liveness::{find_stalls, liveness_evidence};
 use crate::check::models::{MODEL_IDS, ModelChecker};
-use crate::check::{byzantine, watched};
+use crate::check::{byzantine, grader, watched};
 use crate::i18n::labels;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::{self, translate};
@@ -134,19 +134,6 @@ pub fn check_one(experiment: &Experiment, id: &str, step_budget: u64) -> Option<
     run_checks(experiment, request).into_iter().find(|result| result.id == id)
 }
 
-impl Experiment {
-    /// Evaluates a breakpoint on a promise. `wanted` is a grade's id, or `"violated"` for any grade that
-    /// means a violation.
-    pub(crate) fn promise_has_grade(&self, promise_id: &str, wanted: &str, step_budget: u64) -> bool {
-        let results =
-            run_checks(self, CheckRequest { step_budget, scope: Scope::Declared, only_id: Some(promise_id) });
-        results.iter().find(|result| result.id == promise_id).is_some_and(|result| match wanted {
-            "violated" => result.grade.is_violation(),
-            _ => result.grade.id() == wanted,
-        })
-    }
-}
-
 /// Which consistency models to check.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Scope {
@@ -167,7 +154,7 @@ pub(crate) struct CheckRequest<'a> {
 
 /// Grades the main instance, and then the nested ones.
 pub(super) fn run_checks(experiment: &Experiment, request: CheckRequest<'_>) -> Vec<CheckResult> {
-    let grader = experiment.grader();
+    let grader = grader::grader(experiment);
     let mut results = grader.results(experiment, request);
     results.extend(grader.nested_results(experiment, request));
     results
@@ -261,7 +248,7 @@ fn promise_evidence(
     promise: &Promise,
     step_budget: u64,
 ) -> Evidence {
-    let from_grader = || experiment.grader().evidence(experiment, promise, step_budget);
+    let from_grader = || grader::grader(experiment).evidence(experiment, promise, step_budget);
     let mut violations = experiment.recorder.invariant_violations.iter();
     let has_violated_namesake =
         violations.any(|it| it.event <= experiment.events() && it.violation.invariant == promise.id);

@@ -20,17 +20,9 @@ pub struct Remedy {
 }
 
 impl Remedy {
-    /// The action, ready for [`Experiment::inject_action`].
+    /// The action, ready for [`Editor::inject_action`](crate::run::experiment::Editor::inject_action).
     pub fn to_action(&self) -> Action {
         Action { kind: self.action.clone(), node: self.node.clone(), ..Action::default() }
-    }
-}
-
-impl Experiment {
-    /// The step that an operator has to take at the cursor, if the system cannot recover on its own.
-    pub fn remedy(&self) -> Option<Remedy> {
-        let _names = self.use_names();
-        self.grader().remedy(self)
     }
 }
 

@@ -9,6 +9,7 @@ use crate::check::invariants::promised_and_conditions;
 use crate::check::models::MODEL_IDS;
 use crate::check::promises::promise_implying;
 use crate::run::checker::objects::weaker_isolation_results;
+use crate::run::design::{graded_members, part_of_check};
 use crate::run::experiment::Experiment;
 
 /// Whether a system promises a property with its current settings, and what it assumes.
@@ -25,7 +26,7 @@ impl Terms {
         if Objective::is_id(id) {
             return Self { promised: true, conditions: Vec::new(), aspect: None };
         }
-        if let Some((part, own_id)) = experiment.part_of_check(id, 0) {
+        if let Some((part, own_id)) = part_of_check(experiment, id, 0) {
             return Self::of(&part, own_id);
         }
         let promises = experiment.instance().promises();
@@ -66,7 +67,7 @@ pub(crate) fn checkable_ids(experiment: &Experiment) -> Vec<String> {
         }
     }
     ids.extend(isolation_level_ids(experiment));
-    for name in experiment.graded_members() {
+    for name in graded_members(experiment) {
         let own_ids = experiment.part(name).map(|part| checkable_ids(&part)).unwrap_or_default();
         ids.extend(own_ids.iter().map(|id| format!("{name}.{id}")));
     }

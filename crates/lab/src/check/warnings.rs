@@ -10,23 +10,19 @@ use crate::catalog::action_params::accepts_target;
 use crate::catalog::declarations::{capabilities_of, runs_as_current_engine};
 use crate::catalog::defaults::step_interval;
 use crate::check::design::ignored;
+use crate::check::grader::grader;
 use crate::i18n::text;
+use crate::run::design::{algorithm_at, member_names};
 use crate::run::experiment::Experiment;
 use crate::run::setup::system_setup;
 use crate::run::timeline::faults::names_mut;
+use crate::run::twins::has_twins;
 use crate::run::{kubernetes, monitoring};
 
 /// Warnings about an experiment's scenario. Returned by [`Experiment::diagnostics`].
 #[derive(Clone, Copy)]
 pub struct Diagnostics<'a> {
     pub(crate) experiment: &'a Experiment,
-}
-
-impl Experiment {
-    /// Warnings about likely mistakes in the scenario.
-    pub fn diagnostics(&self) -> Diagnostics<'_> {
-        Diagnostics { experiment: self }
-    }
 }
 
 impl Diagnostics<'_> {
@@ -37,8 +33,8 @@ impl Diagnostics<'_> {
         warnings.extend(semantics_warning(self.experiment));
         warnings.extend(late_entry_warnings(&self.experiment.scenario));
         warnings.extend(action_warnings(self.experiment));
-        warnings.extend(self.experiment.grader().ignored_entries(self.experiment));
-        if self.experiment.has_twins() {
+        warnings.extend(grader(self.experiment).ignored_entries(self.experiment));
+        if has_twins(self.experiment) {
             warnings.extend(on_demand!(part::TWINS, early_twin_fault_warnings(&self.experiment.scenario)));
         }
         if self.experiment.scenario.has_manifest() {
@@ -55,12 +51,12 @@ impl Diagnostics<'_> {
 
     /// The warnings that only the run so far can reveal, such as pods that use more CPU than their node has.
     pub fn run_warnings(&self) -> Vec<String> {
-        self.experiment.grader().run_warnings(self.experiment)
+        grader(self.experiment).run_warnings(self.experiment)
     }
 
     /// One sentence for each combination of settings that the system warns about, and one for a run that is too short.
     pub fn setting_warnings(&self) -> Vec<String> {
-        self.experiment.grader().setting_warnings(self.experiment)
+        grader(self.experiment).setting_warnings(self.experiment)
     }
 }
 
@@ -184,10 +180,10 @@ fn action_warnings(experiment: &Experiment) -> Vec<String> {
 /// Returns whether an action names a node whose role cannot perform it. The name of a whole part is never wrong.
 fn has_wrong_target(experiment: &Experiment, action: &Action) -> bool {
     let Some(node) = action.node.as_deref() else { return false };
-    let algorithm = experiment.algorithm_at(node);
+    let algorithm = algorithm_at(experiment, node);
     let own_name = node.split_once('.').map_or(node, |(_, name)| name);
     algorithm.actions.iter().any(|declared| declared.id == action.kind && declared.on_node)
-        && experiment.member_names().all(|part| part != node)
+        && member_names(experiment).all(|part| part != node)
         && !accepts_target(algorithm, &action.kind, own_name)
 }
 

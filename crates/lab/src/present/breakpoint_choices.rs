@@ -12,9 +12,11 @@ use crate::i18n::{labels, text};
 use crate::present::presenter::presenter;
 use crate::run::breakpoints::COMMON_METRICS;
 use crate::run::breakpoints::evaluate::fact_value;
+use crate::run::design::{graded_members, part_of_check};
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
 use crate::run::monitors::lost_writes::{DROPPED_WRITES_SERIES, LOST_WRITES_SERIES};
+use crate::run::numbering::message_kinds;
 use crate::run::setup::part_name;
 
 /// Puts the name of a nested instance in front of a label.
@@ -51,7 +53,7 @@ pub fn metric_choices(experiment: &Experiment) -> Vec<(String, String)> {
 pub fn message_choices(experiment: &Experiment) -> Vec<(usize, String)> {
     let counts = presenter(experiment).message_counts(experiment);
     let mut choices: Vec<(usize, String)> = Vec::new();
-    for (kind, listed) in experiment.message_kinds().iter().enumerate() {
+    for (kind, listed) in message_kinds(experiment).iter().enumerate() {
         let label = labels::message(listed.algorithm, listed.kind);
         let label = with_instance_name(&experiment.instances()[listed.instance], label);
         let is_new = choices.iter().all(|(_, other)| *other != label);
@@ -65,7 +67,7 @@ pub fn message_choices(experiment: &Experiment) -> Vec<(usize, String)> {
 /// Describes a promise's outcome in a sentence, such as "Clients are answered". Any grade other than "kept"
 /// or "violated" is named in the sentence too.
 pub fn promise_outcome_label(experiment: &Experiment, promise: &str, grade: &str) -> String {
-    if let Some((part, own_id)) = experiment.part_of_check(promise, 0) {
+    if let Some((part, own_id)) = part_of_check(experiment, promise, 0) {
         let label = promise_outcome_label(&part, own_id, grade);
         return on_demand!(part::DESIGN, with_part_title(experiment, part_name(promise), label));
     }
@@ -81,7 +83,7 @@ pub fn promise_outcome_label(experiment: &Experiment, promise: &str, grade: &str
 /// Returns the id of each promise that a breakpoint can watch, with a sentence that is true while it holds.
 pub fn promise_choices(experiment: &Experiment) -> Vec<(String, String)> {
     let is_graded = |instance: &&Instance| {
-        !instance.numbering.is_nested() || experiment.graded_members().any(|name| name == instance.name())
+        !instance.numbering.is_nested() || graded_members(experiment).any(|name| name == instance.name())
     };
     let mut choices = Vec::new();
     for instance in experiment.instances().iter().filter(is_graded) {

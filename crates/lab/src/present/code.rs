@@ -11,6 +11,7 @@ use netsplit_sim::Simulation;
 pub use netsplit_protocols::systems::maelstrom::interpreter::{CrashKind, Level, Location};
 
 use crate::present::frame::MessageFrame;
+use crate::run::code;
 use crate::run::experiment::Experiment;
 
 const MAX_MESSAGE_CHARS: usize = 4_096;
@@ -63,73 +64,70 @@ pub struct CodeCrash {
     pub cause: Option<String>,
 }
 
-impl Experiment {
-    fn journal(&self) -> Option<&Journal> {
-        self.testbed().map(Testbed::journal)
-    }
+fn journal(experiment: &Experiment) -> Option<&Journal> {
+    code::testbed(experiment).map(Testbed::journal)
+}
 
-    /// The last `count` lines that one node or all nodes printed, oldest first. The console keeps about a megabyte.
-    pub fn console(&self, node: Option<u32>, count: usize) -> Vec<ConsoleLine> {
-        let convert = |line: &LogLine| ConsoleLine {
-            time: line.time,
-            event: line.event,
-            node: line.node.0,
-            node_name: self.node_name(line.node.0),
-            level: line.level,
-            text: line.text.to_string(),
-            location: line.location.clone(),
-            is_crash: line.is_crash,
-        };
-        let newest_first = self.journal().into_iter().flat_map(Journal::console).rev();
-        let selected = newest_first.filter(|line| node.is_none_or(|node| node == line.node.0));
-        let mut lines: Vec<ConsoleLine> = selected.take(count).map(convert).collect();
-        lines.reverse();
-        lines
-    }
+/// The last `count` lines that one node or all nodes printed, oldest first. The console keeps about a megabyte.
+pub fn console(experiment: &Experiment, node: Option<u32>, count: usize) -> Vec<ConsoleLine> {
+    let convert = |line: &LogLine| ConsoleLine {
+        time: line.time,
+        event: line.event,
+        node: line.node.0,
+        node_name: experiment.node_name(line.node.0),
+        level: line.level,
+        text: line.text.to_string(),
+        location: line.location.clone(),
+        is_crash: line.is_crash,
+    };
+    let newest_first = journal(experiment).into_iter().flat_map(Journal::console).rev();
+    let selected = newest_first.filter(|line| node.is_none_or(|node| node == line.node.0));
+    let mut lines: Vec<ConsoleLine> = selected.take(count).map(convert).collect();
+    lines.reverse();
+    lines
+}
 
-    /// The number of lines printed, including those that the console no longer keeps.
-    pub fn console_len(&self) -> u64 {
-        self.journal().map_or(0, Journal::lines_printed)
-    }
+/// The number of lines printed, including those that the console no longer keeps.
+pub fn console_len(experiment: &Experiment) -> u64 {
+    journal(experiment).map_or(0, Journal::lines_printed)
+}
 
-    /// The messages that programs read and wrote during the last event.
-    pub fn latest_messages(&self) -> &[Transfer] {
-        self.journal().map_or(&[], |journal| journal.transfers(self.events()))
-    }
+/// The messages that programs read and wrote during the last event.
+pub fn latest_messages(experiment: &Experiment) -> &[Transfer] {
+    journal(experiment).map_or(&[], |journal| journal.transfers(experiment.events()))
+}
 
-    /// The program's failures, oldest first.
-    pub fn crashes(&self) -> Vec<CodeCrash> {
-        let convert = |NodeCrash { time, event, node, failure, .. }: &NodeCrash| CodeCrash {
-            time: *time,
-            event: *event,
-            node: node.0,
-            node_name: self.node_name(node.0),
-            id: failure.kind.id(),
-            kind: failure.crash.kind.clone(),
-            message: failure.crash.message.clone(),
-            location: failure.crash.location.clone(),
-            stack: failure.crash.stack.clone(),
-            cause: failure.cause.as_ref().map(|packet| displayable(packet.line(), MAX_MESSAGE_CHARS)),
-        };
-        self.journal().into_iter().flat_map(Journal::crashes).map(|crash| convert(crash)).collect()
-    }
+/// The program's failures, oldest first.
+pub fn crashes(experiment: &Experiment) -> Vec<CodeCrash> {
+    let convert = |NodeCrash { time, event, node, failure, .. }: &NodeCrash| CodeCrash {
+        time: *time,
+        event: *event,
+        node: node.0,
+        node_name: experiment.node_name(node.0),
+        id: failure.kind.id(),
+        kind: failure.crash.kind.clone(),
+        message: failure.crash.message.clone(),
+        location: failure.crash.location.clone(),
+        stack: failure.crash.stack.clone(),
+        cause: failure.cause.as_ref().map(|packet| displayable(packet.line(), MAX_MESSAGE_CHARS)),
+    };
+    journal(experiment).into_iter().flat_map(Journal::crashes).map(|crash| convert(crash)).collect()
+}
 
-    /// The length of [`Self::crashes`].
-    pub fn crash_count(&self) -> usize {
-        self.journal().map_or(0, |journal| journal.crashes().len())
-    }
+/// The length of [`crashes`].
+pub fn crash_count(experiment: &Experiment) -> usize {
+    journal(experiment).map_or(0, |journal| journal.crashes().len())
 }
 
 /// Returns whether faults spare a node, because it is a client or a service of the user's program.
 pub fn is_immune(experiment: &Experiment, node: u32) -> bool {
-    experiment.testbed().is_some_and(|testbed| node >= testbed.directory().server_count)
+    code::testbed(experiment).is_some_and(|testbed| node >= testbed.directory().server_count)
 }
 
 /// Returns the fields of a message's body, each with its value as JSON. The list is empty unless the message is in
 /// flight in a run of the user's code.
 pub fn message_body(experiment: &Experiment, message: &MessageFrame) -> Vec<(String, String)> {
-    experiment
-        .testbed()
+    code::testbed(experiment)
         .map_or_else(Vec::new, |testbed| on_demand!(part::MAELSTROM, body_fields(testbed, message)))
 }
 

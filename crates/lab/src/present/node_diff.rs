@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use crate::i18n::text::translate;
 use crate::present::event_log::SentenceParts;
-use crate::present::frame::NodeFrame;
+use crate::present::frame::{NodeFrame, inspect_node};
 use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
@@ -75,7 +75,7 @@ pub fn last_node_diff(experiment: &mut Experiment, node: u32) -> Option<NodeDiff
     // `inspect` reads the experiment's own simulation, so swap the replayed one in temporarily.
     let mut inspect = |mut simulation| {
         std::mem::swap(&mut experiment.simulation, &mut simulation);
-        let frame = experiment.inspect(node);
+        let frame = inspect_node(experiment, node);
         std::mem::swap(&mut experiment.simulation, &mut simulation);
         frame
     };

@@ -9,11 +9,10 @@ use netsplit_sim::scene::Scene;
 use crate::present::charts::Chart;
 use crate::present::frame::Frame;
 use crate::present::{design, export};
+use crate::run::code::testbed;
 use crate::run::experiment::Experiment;
 use crate::run::runner::Definition;
 use crate::run::timeline::FaultBlock;
-use crate::run::timeline::entry::Origin;
-use crate::run::timeline::faults::{fault_description, names_mut};
 
 /// Each method returns `None` to use what a built-in system gets.
 pub(super) trait Presenter {
@@ -64,40 +63,6 @@ pub(super) fn presenter(run: &Experiment) -> &'static dyn Presenter {
     }
 }
 
-impl Experiment {
-    /// Returns `faults` with the titles of a design's parts in their labels, as in "Crash PostgreSQL n1".
-    pub fn with_titles(&self, mut faults: Vec<FaultBlock>) -> Vec<FaultBlock> {
-        faults.iter_mut().for_each(|fault| presenter(self).relabel(self, fault));
-        faults
-    }
-
-    /// Describes each of the [faults](Self::faults) with such titles, and in words where its label has symbols.
-    pub fn fault_descriptions(&self) -> Vec<String> {
-        let generated = self.chaos_faults();
-        let written = self.scenario.faults.iter().zip((0..).map(Origin::Fault));
-        let faults = written.chain(generated.iter().zip((0..).map(Origin::Chaos)));
-        let descriptions = faults.map(|(fault, origin)| {
-            let mut fault = self.with_leader_resolved(fault, origin);
-            for name in names_mut(&mut fault.target) {
-                *name = presenter(self).title(self, name).unwrap_or_else(|| name.clone());
-            }
-            fault_description(&fault)
-        });
-        descriptions.collect()
-    }
-
-    /// Returns the [faults](Self::faults) for display, with their [descriptions](Self::fault_descriptions) as labels.
-    pub fn described_faults(&self) -> Vec<FaultBlock> {
-        let faults = self.faults().into_iter().zip(self.fault_descriptions());
-        faults.map(|(fault, label)| FaultBlock { label, ..fault }).collect()
-    }
-
-    /// Returns the frame with such titles as its nodes' names, or `None` if this kind of run has no titles.
-    pub fn titled_frame(&self) -> Option<Frame> {
-        presenter(self).titled_frame(self)
-    }
-}
-
 struct BuiltInPresenter;
 
 impl Presenter for BuiltInPresenter {}
@@ -139,6 +104,6 @@ impl Presenter for CodePresenter {
     }
 
     fn message_counts<'a>(&self, run: &'a Experiment) -> Option<&'a [u64]> {
-        Some(run.testbed()?.journal().sent_by_kind())
+        Some(testbed(run)?.journal().sent_by_kind())
     }
 }

@@ -12,11 +12,13 @@ use crate::catalog::declarations::ENGINE_SEMANTICS;
 use crate::catalog::ids::StringId;
 use crate::check::assumptions::describe_unmet_assumption;
 use crate::check::grade::Grade;
+use crate::check::grader::grader;
 use crate::check::promises::{CheckRequest, CheckResult, DEFAULT_STEP_BUDGET, Scope};
 use crate::check::remedy::Remedy;
 use crate::i18n::labels;
 use crate::present::design::part_verdicts;
 use crate::present::event_log::sentences::{LabelStyle, timeline_entry_label};
+use crate::run::design::graded_members;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::series_values;
 use crate::run::recording::latency::Latency;
@@ -175,7 +177,7 @@ pub(crate) fn build_report(experiment: &Experiment, scope: Scope) -> (Report, Ve
     };
     let faults = experiment.faults();
     let mut own_metrics = series_values(experiment);
-    own_metrics.extend(experiment.grader().metrics(experiment));
+    own_metrics.extend(grader(experiment).metrics(experiment));
     let mut outcomes = Vec::new();
     let report = Report {
         title: experiment.scenario.title.clone(),
@@ -205,7 +207,7 @@ pub(crate) fn build_report(experiment: &Experiment, scope: Scope) -> (Report, Ve
         verdicts: verdicts(experiment, DEFAULT_STEP_BUDGET, scope, &mut outcomes),
         no_effect: faults.into_iter().filter(|fault| fault.no_effect).map(|fault| fault.label).collect(),
         leader_faults: leader_faults(experiment),
-        remedy: experiment.remedy(),
+        remedy: experiment.checks().remedy(),
     };
     (report, outcomes)
 }
@@ -251,7 +253,7 @@ fn to_verdict(experiment: &Experiment, mut result: CheckResult) -> Verdict {
             .operations
             .iter()
             .take(MAX_WITNESS_OPERATIONS)
-            .map(|invoke| experiment.grader().describe_operation(experiment, *invoke))
+            .map(|invoke| grader(experiment).describe_operation(experiment, *invoke))
             .collect(),
         found: (promise_text.as_ref() != Some(&result.sentence)).then_some(result.sentence),
         promise: result.id,
@@ -271,11 +273,11 @@ pub(super) fn verdicts(
     outcomes: &mut Vec<Grade>,
 ) -> Vec<Verdict> {
     let results =
-        experiment.grader().results(experiment, CheckRequest { step_budget: steps, scope, only_id: None });
+        grader(experiment).results(experiment, CheckRequest { step_budget: steps, scope, only_id: None });
     outcomes.extend(results.iter().map(|result| result.grade));
     let mut verdicts: Vec<Verdict> =
         results.into_iter().map(|result| to_verdict(experiment, result)).collect();
-    for name in experiment.graded_members() {
+    for name in graded_members(experiment) {
         verdicts.extend(on_demand!(part::DESIGN, part_verdicts(experiment, name, steps, scope, outcomes)));
     }
     verdicts
@@ -287,22 +289,15 @@ pub fn all_verdicts(experiment: &Experiment, steps: u64) -> Vec<Verdict> {
     verdicts(experiment, steps, Scope::AllModels, &mut Vec::new())
 }
 
-impl Experiment {
-    /// Summarizes the run up to the cursor.
-    pub fn report(&self) -> Report {
-        build_report(self, Scope::Declared).0
-    }
+/// Like [`Experiment::report`], but with the verdicts of [`all_verdicts`].
+pub fn full_report(experiment: &Experiment) -> Report {
+    full_report_with_outcomes(experiment).0
+}
 
-    /// Like [`Self::report`], but with the verdicts of [`all_verdicts`].
-    pub fn full_report(&self) -> Report {
-        self.full_report_with_outcomes().0
-    }
-
-    /// Like [`Self::full_report`], and also returns the *outcome* of each verdict: the grade that its check gave.
-    ///
-    /// The two differ for a property that is not promised. Its verdict is always "never_promised", but its outcome is
-    /// [`Grade::Kept`] or [`Grade::Undecided`] unless the run violated it.
-    pub fn full_report_with_outcomes(&self) -> (Report, Vec<Grade>) {
-        build_report(self, Scope::AllModels)
-    }
+/// Like [`full_report`], and also returns the *outcome* of each verdict: the grade that its check gave.
+///
+/// The two differ for a property that is not promised. Its verdict is always "never_promised", but its outcome is
+/// [`Grade::Kept`] or [`Grade::Undecided`] unless the run violated it.
+pub fn full_report_with_outcomes(experiment: &Experiment) -> (Report, Vec<Grade>) {
+    build_report(experiment, Scope::AllModels)
 }

@@ -15,22 +15,20 @@ const ENOUGH_MESSAGES: usize = 12;
 /// The number of events to simulate in one call.
 const EVENT_BUDGET: u64 = 1 << 20;
 
-impl Experiment {
-    /// Returns the frame with the most messages in flight shortly after the first fault or action. Leaves the
-    /// cursor at the end of the searched period.
-    pub fn seek_to_thumbnail(&mut self) -> Frame {
-        let from = first_scheduled_time(&self.scenario)
-            .map_or(default_opening_time(&self.scenario), |first| first + SEARCH_DELAY);
-        let from = from.min(self.duration().saturating_sub(SEARCH_DURATION));
-        let mut best = Frame::default();
-        for candidate in 0..CANDIDATES {
-            while !self.advance(from + SEARCH_DURATION * candidate / CANDIDATES, EVENT_BUDGET).done {}
-            let frame = self.frame();
-            let score = |frame: &Frame| frame.messages.len().min(ENOUGH_MESSAGES);
-            if candidate == 0 || score(&frame) > score(&best) {
-                best = frame;
-            }
+/// Returns the frame with the most messages in flight shortly after the first fault or action. Leaves the
+/// cursor at the end of the searched period.
+pub fn seek_to_thumbnail(experiment: &mut Experiment) -> Frame {
+    let from = first_scheduled_time(&experiment.scenario)
+        .map_or(default_opening_time(&experiment.scenario), |first| first + SEARCH_DELAY);
+    let from = from.min(experiment.duration().saturating_sub(SEARCH_DURATION));
+    let mut best = Frame::default();
+    for candidate in 0..CANDIDATES {
+        while !experiment.advance(from + SEARCH_DURATION * candidate / CANDIDATES, EVENT_BUDGET).done {}
+        let frame = experiment.frame();
+        let score = |frame: &Frame| frame.messages.len().min(ENOUGH_MESSAGES);
+        if candidate == 0 || score(&frame) > score(&best) {
+            best = frame;
         }
-        best
     }
+    best
 }

@@ -9,6 +9,7 @@ use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
 use crate::present::event_log::sentences::observation_sentence;
 use crate::run::experiment::Experiment;
+use crate::run::numbering::{has_run, locate_event, message_label};
 use crate::run::time_travel::replay::Replay;
 use crate::run::trace::{NO_NODE, TraceRecord};
 
@@ -39,7 +40,7 @@ impl TraceWindow {
         let (mut records, mut observations) = (Vec::new(), Vec::new());
         let (start, scheduled) = experiment
             .time_travel
-            .start_before(&|start| !experiment.has_run(start, from) && !experiment.has_run(start, to));
+            .start_before(&|start| !has_run(experiment, start, from) && !has_run(experiment, start, to));
         let log = &experiment.time_travel.step_log;
         if let Some(steps) = log.steps(start.events() + 1, to).or_else(|| log.steps(from, to)) {
             for step in steps {
@@ -109,7 +110,7 @@ impl TraceWindow {
         if !sentences.is_empty() {
             return sentences.join("; ");
         }
-        let [instance, source] = [record.event, record.cause].map(|event| experiment.locate_event(event).0);
+        let [instance, source] = [record.event, record.cause].map(|event| locate_event(experiment, event).0);
         if record.kind == Kind::Timer && record.cause > 0 && instance.name() != source.name() {
             let (id, part) =
                 if record.is_nested() { ("step-to-part", instance) } else { ("step-from-part", source) };
@@ -128,7 +129,7 @@ impl TraceWindow {
         };
         let args = [
             ("peer", experiment.node_name(record.peer)),
-            ("message", experiment.message_label(record.label)),
+            ("message", message_label(experiment, record.label)),
             ("sent", format_time(record.sent)),
         ];
         translate(id, &args)

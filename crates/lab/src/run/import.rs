@@ -4,15 +4,14 @@ use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::{Problems, Scenario, json, limits};
 
 use crate::catalog::import;
-use crate::run::experiment::Experiment;
+use crate::run::validation::validate;
 
 /// Like [`import::read`], but also makes the checks that opening a run does, and [explains](explain) the problems.
 ///
 /// # Errors
 /// Returns every problem. Each path starts with its line in `source`, where there is one.
 pub fn read(source: &str, converted: &str) -> Result<Scenario, Problems> {
-    let checked =
-        import::read(source, converted).and_then(|scenario| Experiment::check(&scenario).map(|()| scenario));
+    let checked = import::read(source, converted).and_then(|scenario| validate(&scenario).map(|_| scenario));
     checked.map_err(|problems| explain(source, converted, problems))
 }
 

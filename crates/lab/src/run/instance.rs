@@ -10,7 +10,7 @@
 use std::ops::Range;
 
 use netsplit_checker::History;
-use netsplit_protocols::registry::{Algorithm, fault_model};
+use netsplit_protocols::registry::{Algorithm, Leader, fault_model};
 use netsplit_sim::Simulation;
 use netsplit_sim::declare::{Promise, Settings};
 
@@ -115,6 +115,11 @@ impl Instance {
     /// The algorithm that the instance runs.
     pub fn algorithm(&self) -> &'static Algorithm {
         self.algorithm
+    }
+
+    /// Whether the system has a leader when it is healthy.
+    pub fn elects_leader(&self) -> bool {
+        self.algorithm().leader != Leader::None
     }
 
     /// Whether the system serves requests. A batch job, for example, does not.

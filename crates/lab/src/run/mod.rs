@@ -28,3 +28,4 @@ pub(crate) mod time_travel;
 pub mod timeline;
 pub(crate) mod trace;
 pub(crate) mod twins;
+pub(crate) mod validation;

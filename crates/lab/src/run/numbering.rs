@@ -119,51 +119,49 @@ impl Numbering {
     }
 }
 
-impl Experiment {
-    /// The instance in which an event happens, and the event's local number. A number beyond the last instance's
-    /// range, such as `u64::MAX`, counts as a local number of the main instance.
-    pub(crate) fn locate_event(&self, event: u64) -> (&Instance, u64) {
-        let instance =
-            usize::try_from(event / EVENTS_PER_INSTANCE).ok().and_then(|index| self.instances().get(index));
-        instance.map_or((self.instance(), event), |instance| (instance, event % EVENTS_PER_INSTANCE))
-    }
+/// The instance in which an event happens, and the event's local number. A number beyond the last instance's
+/// range, such as `u64::MAX`, counts as a local number of the main instance.
+pub(crate) fn locate_event(experiment: &Experiment, event: u64) -> (&Instance, u64) {
+    let instance =
+        usize::try_from(event / EVENTS_PER_INSTANCE).ok().and_then(|index| experiment.instances().get(index));
+    instance.map_or((experiment.instance(), event), |instance| (instance, event % EVENTS_PER_INSTANCE))
+}
 
-    /// Whether `simulation`, which belongs to this run, has run an event of any instance.
-    pub(crate) fn has_run(&self, simulation: &dyn Simulation, event: u64) -> bool {
-        let (instance, local) = self.locate_event(event);
-        instance.numbering.simulation_in(simulation).events() >= local
-    }
+/// Whether `simulation`, which belongs to this run, has run an event of any instance.
+pub(crate) fn has_run(experiment: &Experiment, simulation: &dyn Simulation, event: u64) -> bool {
+    let (instance, local) = locate_event(experiment, event);
+    instance.numbering.simulation_in(simulation).events() >= local
+}
 
-    /// The state of the engine that knows a node: the main instance's, unless monitoring has added the node.
-    pub(crate) fn core_in<'a>(&self, simulation: &'a dyn Simulation, node: u32) -> &'a Core {
-        let owner = self.instances().iter().find(|instance| instance.nodes().contains(&node));
-        owner.unwrap_or(self.instance()).numbering.simulation_in(simulation).core()
-    }
+/// The state of the engine that knows a node: the main instance's, unless monitoring has added the node.
+pub(crate) fn core_in<'a>(experiment: &Experiment, simulation: &'a dyn Simulation, node: u32) -> &'a Core {
+    let owner = experiment.instances().iter().find(|instance| instance.nodes().contains(&node));
+    owner.unwrap_or(experiment.instance()).numbering.simulation_in(simulation).core()
+}
 
-    /// Like [`Self::core_in`], at the cursor.
-    pub(crate) fn core_of(&self, node: u32) -> &Core {
-        self.core_in(self.simulation.as_ref(), node)
-    }
+/// Like [`core_in`], at the cursor.
+pub(crate) fn core_of(experiment: &Experiment, node: u32) -> &Core {
+    core_in(experiment, experiment.simulation.as_ref(), node)
+}
 
-    /// The state of an engine that knows all nodes and faults.
-    pub(crate) fn whole_core(&self) -> &Core {
-        self.core_of(self.node_names.len().saturating_sub(1) as u32)
-    }
+/// The state of an engine that knows all nodes and faults.
+pub(crate) fn whole_core(experiment: &Experiment) -> &Core {
+    core_of(experiment, experiment.node_names.len().saturating_sub(1) as u32)
+}
 
-    /// The kinds of message of all instances.
-    pub(crate) fn message_kinds(&self) -> &[ListedKind] {
-        &self.instance().numbering.run_kinds
-    }
+/// The kinds of message of all instances.
+pub(crate) fn message_kinds(experiment: &Experiment) -> &[ListedKind] {
+    &experiment.instance().numbering.run_kinds
+}
 
-    /// The name by which documents refer to one of the [`Self::message_kinds`], such as `Vote` or `db.Ack`.
-    pub(crate) fn message_id(&self, kind: u8) -> Option<String> {
-        let listed = self.message_kinds().get(usize::from(kind))?;
-        Some(self.instances()[listed.instance].qualify(listed.kind.label))
-    }
+/// The name by which documents refer to one of the [`message_kinds`], such as `Vote` or `db.Ack`.
+pub(crate) fn message_id(experiment: &Experiment, kind: u8) -> Option<String> {
+    let listed = message_kinds(experiment).get(usize::from(kind))?;
+    Some(experiment.instances()[listed.instance].qualify(listed.kind.label))
+}
 
-    /// The display name of one of the [`Self::message_kinds`].
-    pub(crate) fn message_label(&self, kind: u8) -> String {
-        let listed = self.message_kinds().get(usize::from(kind));
-        listed.map_or_else(|| "message".to_owned(), |listed| labels::message(listed.algorithm, listed.kind))
-    }
+/// The display name of one of the [`message_kinds`].
+pub(crate) fn message_label(experiment: &Experiment, kind: u8) -> String {
+    let listed = message_kinds(experiment).get(usize::from(kind));
+    listed.map_or_else(|| "message".to_owned(), |listed| labels::message(listed.algorithm, listed.kind))
 }

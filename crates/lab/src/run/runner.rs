@@ -46,13 +46,6 @@ impl Definition {
     }
 }
 
-impl Experiment {
-    /// See [`Runner::is_judged_by_workload`].
-    pub(crate) fn is_judged_by_workload(&self) -> bool {
-        self.definition.runner().is_judged_by_workload()
-    }
-}
-
 /// A run at time 0.
 pub(crate) struct Assembly {
     pub simulation: Box<dyn Simulation>,

@@ -63,67 +63,65 @@ pub(crate) fn instant_end(simulation: &mut dyn Simulation, until: u64) -> u64 {
     simulation.next_nested_time().map_or(until, |time| until.min(time.saturating_add(1)))
 }
 
-impl Experiment {
-    /// Each instance with the state of its engine within `simulation`, which belongs to this run.
-    pub(crate) fn cores<'a>(
-        &'a self,
-        simulation: &'a dyn Simulation,
-    ) -> impl Iterator<Item = (&'a Instance, &'a Core)> {
-        self.instances()
-            .iter()
-            .map(move |instance| (instance, instance.numbering.simulation_in(simulation).core()))
-    }
+/// Each instance with the state of its engine within `simulation`, which belongs to this run.
+pub(crate) fn cores<'a>(
+    experiment: &'a Experiment,
+    simulation: &'a dyn Simulation,
+) -> impl Iterator<Item = (&'a Instance, &'a Core)> {
+    experiment
+        .instances()
+        .iter()
+        .map(move |instance| (instance, instance.numbering.simulation_in(simulation).core()))
+}
 
-    pub(crate) fn event_counts(&self, simulation: &dyn Simulation) -> EventCounts {
-        let nested = self.cores(simulation).skip(1).map(|(_, core)| core.events).collect();
-        EventCounts { main: simulation.events(), nested }
-    }
+pub(crate) fn event_counts(experiment: &Experiment, simulation: &dyn Simulation) -> EventCounts {
+    let nested = cores(experiment, simulation).skip(1).map(|(_, core)| core.events).collect();
+    EventCounts { main: simulation.events(), nested }
+}
 
-    /// The number of events in all instances together.
-    pub(crate) fn total_events(&self, simulation: &dyn Simulation) -> u64 {
-        self.cores(simulation).map(|(_, core)| core.events).sum()
-    }
+/// The number of events in all instances together.
+pub(crate) fn total_events(experiment: &Experiment, simulation: &dyn Simulation) -> u64 {
+    cores(experiment, simulation).map(|(_, core)| core.events).sum()
+}
 
-    /// Appends the records that `simulation` has written since it had these counts, in the order of their times.
-    pub(crate) fn read_trace(
-        &self,
-        simulation: &dyn Simulation,
-        since: &EventCounts,
-        records: &mut Vec<TraceRecord>,
-    ) {
-        let first = records.len();
-        for ((instance, core), count) in
-            self.cores(simulation).zip([&since.main].into_iter().chain(&since.nested))
-        {
-            let (start, numbering) = (records.len(), &instance.numbering);
-            let convert = |record: &Record| {
-                let source = core.source_of(record.event).filter(|_| record.kind != Kind::Lost);
-                // A part that is replayed on its own lacks the instance that its inputs came from.
-                let source = source.filter(|_| self.has_nested_instances());
-                let node =
-                    if record.kind == Kind::Schedule { acting_node(core, record) } else { record.node };
-                TraceRecord {
-                    event: numbering.event(record.event),
-                    node: numbering.node(node),
-                    peer: numbering.node(record.peer),
-                    cause: match source {
-                        Some(source) => {
-                            self.instances()[source.instance as usize].numbering.event(source.event)
-                        }
-                        None => numbering.event(record.cause()),
-                    },
-                    label: numbering.kind(record.label),
-                    ..TraceRecord::of_main_instance(record)
-                }
-            };
-            records.extend(core.trace.iter().rev().take_while(|record| record.event > *count).map(convert));
-            records[start..].reverse();
-        }
-        if !records[first..].is_sorted_by_key(|record| record.time) {
-            let mut new_records = records.split_off(first);
-            small::sort_by_key(&mut new_records, |record| record.time);
-            records.append(&mut new_records);
-        }
+/// Appends the records that `simulation` has written since it had these counts, in the order of their times.
+pub(crate) fn read_trace(
+    experiment: &Experiment,
+    simulation: &dyn Simulation,
+    since: &EventCounts,
+    records: &mut Vec<TraceRecord>,
+) {
+    let first = records.len();
+    for ((instance, core), count) in
+        cores(experiment, simulation).zip([&since.main].into_iter().chain(&since.nested))
+    {
+        let (start, numbering) = (records.len(), &instance.numbering);
+        let convert = |record: &Record| {
+            let source = core.source_of(record.event).filter(|_| record.kind != Kind::Lost);
+            // A part that is replayed on its own lacks the instance that its inputs came from.
+            let source = source.filter(|_| experiment.has_nested_instances());
+            let node = if record.kind == Kind::Schedule { acting_node(core, record) } else { record.node };
+            TraceRecord {
+                event: numbering.event(record.event),
+                node: numbering.node(node),
+                peer: numbering.node(record.peer),
+                cause: match source {
+                    Some(source) => {
+                        experiment.instances()[source.instance as usize].numbering.event(source.event)
+                    }
+                    None => numbering.event(record.cause()),
+                },
+                label: numbering.kind(record.label),
+                ..TraceRecord::of_main_instance(record)
+            }
+        };
+        records.extend(core.trace.iter().rev().take_while(|record| record.event > *count).map(convert));
+        records[start..].reverse();
+    }
+    if !records[first..].is_sorted_by_key(|record| record.time) {
+        let mut new_records = records.split_off(first);
+        small::sort_by_key(&mut new_records, |record| record.time);
+        records.append(&mut new_records);
     }
 }
 

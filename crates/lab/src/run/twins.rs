@@ -10,7 +10,7 @@ use netsplit_sim::{NodeId, Simulation, twins};
 
 use crate::catalog::declarations::is_server_role;
 use crate::run::breakpoints::{Breakpoint, StopCondition};
-use crate::run::experiment::Experiment;
+use crate::run::experiment::{Editor, Experiment};
 use crate::run::removed_nodes::forget_nodes;
 use crate::run::setup::node_index;
 use crate::run::timeline::entry::{Entry, EntryKind, Origin};
@@ -51,51 +51,54 @@ pub(crate) fn forget_missing_twins(scenario: &mut Scenario) {
     scenario.moments.retain(|moment| !moment.when.as_ref().is_some_and(awaits_missing));
 }
 
-impl Experiment {
-    /// Whether a server becomes Byzantine at some time in the run.
-    pub(crate) fn has_twins(&self) -> bool {
-        !self.simulation.core().twin_pairs().is_empty()
-    }
+/// Whether a server becomes Byzantine at some time in the run.
+pub(crate) fn has_twins(experiment: &Experiment) -> bool {
+    !experiment.simulation.core().twin_pairs().is_empty()
+}
 
-    /// Opens the edited scenario and runs it to the cursor's time, if it needs other twins than this run has.
-    pub(super) fn with_other_twins(&self) -> Option<Self> {
-        let reserved = self
-            .simulation
-            .core()
-            .twin_pairs()
-            .iter()
-            .map(|(original, _)| &self.node_names[original.index()]);
-        if reserved.eq(byzantine_servers(&self.scenario).iter()) {
-            return None;
-        }
-        let mut reopened =
-            Self::open_unchecked(self.scenario.clone(), self.instance().algorithm(), self.options);
-        reopened.recorder.records_work_requests = self.recorder.records_work_requests;
-        if self.events() > 0 {
-            reopened.seek(self.now());
-        }
-        let renumber = |mut breakpoint: Breakpoint| {
-            if let StopCondition::Event(_, Some(node)) | StopCondition::Fact(node, ..) = &mut breakpoint.at {
-                *node = node_index(reopened.simulation.as_ref(), &self.node_name(*node))?;
-            }
-            Some(breakpoint)
-        };
-        let breakpoints = self.stop_conditions.breakpoints().iter().cloned().filter_map(renumber).collect();
-        reopened.stop_conditions = self.stop_conditions.fork();
-        reopened.stop_conditions.set_breakpoints(breakpoints);
-        Some(reopened)
+/// Opens the edited scenario and runs it to the cursor's time, if it needs other twins than this run has.
+pub(super) fn with_other_twins(experiment: &Experiment) -> Option<Experiment> {
+    let reserved = experiment
+        .simulation
+        .core()
+        .twin_pairs()
+        .iter()
+        .map(|(original, _)| &experiment.node_names[original.index()]);
+    if reserved.eq(byzantine_servers(&experiment.scenario).iter()) {
+        return None;
     }
+    let mut reopened = Experiment::open_unchecked(
+        experiment.scenario.clone(),
+        experiment.instance().algorithm(),
+        experiment.options,
+    );
+    reopened.recorder.records_work_requests = experiment.recorder.records_work_requests;
+    if experiment.events() > 0 {
+        reopened.seek(experiment.now());
+    }
+    let renumber = |mut breakpoint: Breakpoint| {
+        if let StopCondition::Event(_, Some(node)) | StopCondition::Fact(node, ..) = &mut breakpoint.at {
+            *node = node_index(reopened.simulation.as_ref(), &experiment.node_name(*node))?;
+        }
+        Some(breakpoint)
+    };
+    let breakpoints = experiment.stop_conditions.breakpoints().iter().cloned().filter_map(renumber).collect();
+    reopened.stop_conditions = experiment.stop_conditions.fork();
+    reopened.stop_conditions.set_breakpoints(breakpoints);
+    Some(reopened)
+}
 
+impl Editor<'_> {
     /// Injects a partition that puts the two copies of every Byzantine server on different sides, each with half of the
     /// other servers and of the clients. It ends any active partition that names a twin. Returns the fault's index.
     ///
     /// # Errors
     /// Fails if the run has ended, or if no server is Byzantine by then.
     pub fn separate_twins(&mut self) -> Result<usize, Problems> {
-        let (now, target) = (self.now(), Target::Groups(vec![self.side_of_twins()]));
+        let (now, target) = (self.experiment.now(), Target::Groups(vec![side_of_twins(self.experiment)]));
         let index = self.inject(Fault { target, ..Fault::new(Duration::ZERO, "partition") })?;
         for earlier in 0..index {
-            let mut fault = self.scenario.faults[earlier].clone();
+            let mut fault = self.experiment.scenario.faults[earlier].clone();
             let names_twin = names_mut(&mut fault.target).iter().any(|node| identity(node) != node.as_str());
             if fault.kind == "partition" && names_twin && fault.at.0 <= now {
                 self.end_fault(earlier);
@@ -103,26 +106,26 @@ impl Experiment {
         }
         Ok(index)
     }
+}
 
-    /// The twins that exist just after the cursor, and the smaller half of the correct servers and of the clients.
-    fn side_of_twins(&self) -> Vec<String> {
-        let started = self.scenario.faults.iter().filter(|fault| fault.at.0 <= self.now() + 1);
-        let byzantine: Vec<&str> = started.filter_map(Fault::byzantine_server).collect();
-        let (core, roles) = (self.simulation.core(), self.instance().algorithm().roles);
-        let Some(first) = core.meta.iter().position(|meta| byzantine.contains(&meta.name.as_str())) else {
-            return Vec::new();
-        };
-        let (mut servers, mut clients) = (Vec::new(), Vec::new());
-        // The original keeps the servers that follow it, so that the sides are contiguous on the map.
-        for node in (first..core.meta.len()).chain(0..first) {
-            let (meta, state) = (&core.meta[node], &core.nodes[node]);
-            let is_running = state.up || (core.events == 0 && !state.absent);
-            if is_running && !byzantine.contains(&identity(&meta.name)) {
-                let is_server = is_server_role(&roles[usize::from(meta.role)]);
-                if is_server { &mut servers } else { &mut clients }.push(meta.name.clone());
-            }
+/// The twins that exist just after the cursor, and the smaller half of the correct servers and of the clients.
+fn side_of_twins(experiment: &Experiment) -> Vec<String> {
+    let started = experiment.scenario.faults.iter().filter(|fault| fault.at.0 <= experiment.now() + 1);
+    let byzantine: Vec<&str> = started.filter_map(Fault::byzantine_server).collect();
+    let (core, roles) = (experiment.simulation.core(), experiment.instance().algorithm().roles);
+    let Some(first) = core.meta.iter().position(|meta| byzantine.contains(&meta.name.as_str())) else {
+        return Vec::new();
+    };
+    let (mut servers, mut clients) = (Vec::new(), Vec::new());
+    // The original keeps the servers that follow it, so that the sides are contiguous on the map.
+    for node in (first..core.meta.len()).chain(0..first) {
+        let (meta, state) = (&core.meta[node], &core.nodes[node]);
+        let is_running = state.up || (core.events == 0 && !state.absent);
+        if is_running && !byzantine.contains(&identity(&meta.name)) {
+            let is_server = is_server_role(&roles[usize::from(meta.role)]);
+            if is_server { &mut servers } else { &mut clients }.push(meta.name.clone());
         }
-        let second_half = |mut names: Vec<String>| names.split_off(names.len().div_ceil(2));
-        byzantine.into_iter().map(twin_name).chain(second_half(servers)).chain(second_half(clients)).collect()
     }
+    let second_half = |mut names: Vec<String>| names.split_off(names.len().div_ceil(2));
+    byzantine.into_iter().map(twin_name).chain(second_half(servers)).chain(second_half(clients)).collect()
 }

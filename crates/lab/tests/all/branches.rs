@@ -2,8 +2,9 @@
 
 use netsplit_lab::catalog::declarations::{catalog, owned_catalog};
 use netsplit_lab::catalog::defaults::default_scenario;
+use netsplit_lab::run::experiment::bookmark::matches_saved_hash;
 use netsplit_lab::scenario::{Decoded, Duration, Fault, Operation, Scenario, Seed, Target};
-use netsplit_lab::{Branches, Experiment, capabilities_of, scenario};
+use netsplit_lab::{Branches, Experiment, SeekTarget, capabilities_of, scenario};
 use netsplit_scenario::Compare;
 use netsplit_testkit::{quick_or_soak, sample_size, systems};
 use proptest::prelude::*;
@@ -97,7 +98,7 @@ fn reopen(branches: &Branches) -> Branches {
     match scenario::decode(&link, &owned_catalog()) {
         Decoded::Scenario(scenario) => {
             let mut branches = Branches::open(&scenario).expect("valid");
-            branches.current_mut().seek_saved_cursor();
+            branches.current_mut().seek_toward(SeekTarget::SavedCursor, u64::MAX);
             branches
         }
         other => panic!("{other:?}"),
@@ -132,13 +133,13 @@ proptest! {
                     let index = node % faults;
                     let mut fault = experiment.document().faults[index].clone();
                     fault.at = Duration::from_millis(time_ms);
-                    branches.edit(|experiment| experiment.edit_fault(index, fault)).expect("valid");
+                    branches.edit(|experiment| experiment.edit().edit_fault(index, fault)).expect("valid");
                 }
                 5 if faults > 0 => {
-                    branches.edit(|experiment| { experiment.remove_fault(node % faults); Ok(()) }).expect("valid");
+                    branches.edit(|experiment| { experiment.edit().remove_fault(node % faults); Ok(()) }).expect("valid");
                 }
                 6 if faults > 0 => {
-                    branches.edit(|experiment| { experiment.end_fault(node % faults); Ok(()) }).expect("valid");
+                    branches.edit(|experiment| { experiment.edit().end_fault(node % faults); Ok(()) }).expect("valid");
                 }
                 7 => {
                     let list = branches.list();
@@ -146,7 +147,7 @@ proptest! {
                 }
                 8 if experiment.now() < END && accepts_operations(experiment) => {
                     let operation = operation(experiment);
-                    branches.edit(|experiment| experiment.inject_operation(operation)).expect("valid");
+                    branches.edit(|experiment| experiment.edit().inject_operation(operation)).expect("valid");
                 }
                 _ => {}
             }
@@ -156,7 +157,7 @@ proptest! {
         assert_eq!((reopened.current().now(), reopened.current().events()), now);
         assert_eq!(reopened.current().trace_hash(), branches.current().trace_hash());
         if now.1 > 0 {
-            assert_eq!(reopened.current().matches_saved_hash(), Some(true));
+            assert_eq!(matches_saved_hash(reopened.current()), Some(true));
         }
         let summary = |branches: &Branches| -> Vec<_> {
             branches.list().into_iter().map(|branch| (branch.name, branch.parent, branch.current, branch.differs)).collect()
@@ -226,7 +227,7 @@ fn every_system_with_clients_accepts_an_injected_operation() {
         let mut branches = open(algorithm_index, 1);
         let operation = operation(branches.current());
         let is_accepted = accepts_operations(branches.current());
-        let result = branches.edit(|experiment| experiment.inject_operation(operation));
+        let result = branches.edit(|experiment| experiment.edit().inject_operation(operation));
         assert_eq!(
             result.is_ok(),
             is_accepted,

@@ -1,5 +1,6 @@
 //! A run stops at its breakpoints and nowhere else, and an event's changes are shown with their old values.
 
+use netsplit_lab::present::frame::inspect_node;
 use netsplit_lab::present::node_diff;
 use netsplit_lab::run::breakpoints;
 use netsplit_lab::run::breakpoints::{Breakpoint, StopCondition};
@@ -171,7 +172,7 @@ fn a_node_diff_shows_the_old_and_new_values() {
     experiment.seek(2_000_000_000);
     experiment.inject(crash).expect("valid");
     experiment.advance(2_000_000_001, 100);
-    assert!(experiment.inspect(3).status == "crashed");
+    assert!(inspect_node(&experiment, 3).status == "crashed");
     let earlier = node_diff::last_node_diff(&mut experiment, 3).expect("it did something before");
     assert!(earlier.time <= 2_000_000_000);
     // There is no diff before the first event, or for an unknown node.

@@ -1,6 +1,7 @@
 //! A picture shows what a fault separates, and leaves out what a story is not about.
 
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::present::stage::{background_kinds, plain_legend};
 use netsplit_lab::scenario::{Scenario, read};
 use netsplit_lab::stage::{Figure, LinkState, Point, Shape};
 use netsplit_lab::teach::story::{STAGE_SIZES, Still, representative_still};
@@ -56,9 +57,9 @@ fn gossip_is_hidden_unless_the_caption_is_about_it() {
     let run = after("cassandra", json!({"at": "1s", "kind": "crash", "node": "n1"}));
     let kind =
         run.instance().legend().iter().position(|entry| entry.label == "GossipDigestAck2").expect("a kind");
-    assert!(run.background_kinds("n2 stores a hint.").contains(&(kind as u8)));
-    assert!(run.background_kinds("Gossip spreads the news.").is_empty());
-    assert_eq!(run.plain_legend()[kind].label, "Gossip");
+    assert!(background_kinds(&run, "n2 stores a hint.").contains(&(kind as u8)));
+    assert!(background_kinds(&run, "Gossip spreads the news.").is_empty());
+    assert_eq!(plain_legend(&run)[kind].label, "Gossip");
 }
 
 #[test]

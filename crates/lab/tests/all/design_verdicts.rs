@@ -3,6 +3,7 @@
 use netsplit_lab::Grade;
 use netsplit_lab::batch::search;
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::present::report::full_report;
 use netsplit_lab::scenario::{self, limits};
 use netsplit_protocols::registry;
 use netsplit_sim::time::SECOND;
@@ -31,7 +32,7 @@ fn writes_to_the_losing_side_of_a_split_brain_are_reported_lost() {
         assert!(lost_count > 100, "{lost_count}");
         assert_eq!(verdict(&experiment, "acknowledged_kept").number, lost_count);
         assert_eq!(counter(&experiment.part("db").expect("a part"), "primaries"), 2);
-        let lost = experiment.lost_requests();
+        let lost = experiment.checks().lost_requests();
         assert_eq!(lost.len() as u64, lost_count);
         assert!((6 * SECOND..8 * SECOND).contains(&lost[0].time), "{:?}", lost[0]);
     }
@@ -89,7 +90,7 @@ fn a_load_balancer_has_no_verdicts_of_its_own() {
         {"name": "lb", "system": "haproxy", "calls": "app"},
         {"name": "app", "system": "service", "steps": [{"do": "write", "to": "db"}]},
         {"name": "db", "system": "postgresql"}]});
-    let verdicts = run(&document).full_report().verdicts;
+    let verdicts = full_report(&run(&document)).verdicts;
     let has_verdicts = |prefix: &str| verdicts.iter().any(|verdict| verdict.promise.starts_with(prefix));
     assert_eq!((has_verdicts("lb."), has_verdicts("db.")), (false, true));
     document["expect"] = json!(["lb.answers"]);

@@ -4,10 +4,12 @@ use netsplit_lab::batch::compare::Pair;
 use netsplit_lab::batch::search::{Query, Search, goals, shrink};
 use netsplit_lab::batch::sweep;
 use netsplit_lab::catalog::declarations::catalog;
-use netsplit_lab::present::design::PartReport;
+use netsplit_lab::present::design::{self, PartReport, design_report, extend_report};
+use netsplit_lab::present::report::full_report;
+use netsplit_lab::run::design::part_leader;
 use netsplit_lab::scenario::{Duration, Fault, Target};
 use netsplit_lab::teach::counterexample::explain;
-use netsplit_lab::{Branches, Experiment, Grade};
+use netsplit_lab::{Branches, Experiment, Grade, Options};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_testkit::documents::{advance, open, run, run_until, validate};
 use netsplit_testkit::for_each_in_parallel;
@@ -55,7 +57,7 @@ fn writes_with_failover(duration: &str, faults: Value) -> Value {
 }
 
 fn stats(experiment: &Experiment, name: &str) -> PartReport {
-    let parts = experiment.design_report().expect("a design").parts;
+    let parts = design_report(experiment).expect("a design").parts;
     parts.into_iter().find(|part| part.name == name).expect("a part")
 }
 
@@ -77,7 +79,7 @@ fn crashed_nodes(experiment: &Experiment) -> Vec<String> {
 fn assert_parts_replay_exactly(experiment: &mut Experiment, time: u64) {
     // At any time, the parts themselves have run only the events before it.
     experiment.seek(time + 1);
-    let expected = experiment.design_report().expect("a design").parts;
+    let expected = design_report(experiment).expect("a design").parts;
     experiment.seek(time);
     for part in expected.iter().filter(|part| part.trace_hash.is_some()) {
         while !experiment.advance_part(&part.name, 500) {}
@@ -100,9 +102,9 @@ fn the_web_shop_serves_its_users_and_ships_their_orders() {
     for promise in ["charged_once", "paid_shipped", "acknowledged_kept", "db.durable", "kafka.durable"] {
         assert_eq!(verdict(&experiment, promise).number, 0, "{promise}");
     }
-    let report = experiment.design_report().expect("a design");
+    let report = design_report(&experiment).expect("a design");
     assert_eq!(report.bottleneck, None, "{}", report.summary);
-    let trace = experiment.waterfall(report.slowest_request.expect("a request")).expect("a trace");
+    let trace = design::waterfall(&experiment, report.slowest_request.expect("a request")).expect("a trace");
     assert_eq!(trace.queued_ns + trace.served_ns + trace.waiting_ns + trace.backoff_ns, trace.latency_ns);
 }
 
@@ -152,17 +154,17 @@ fn every_permitted_system_works_as_a_part() {
 fn users_feel_a_postgresql_failover_and_recover() {
     let fault = json!([{"at": "10s", "kind": "crash", "node": "db.leader"}]);
     let mut experiment = run_until(&writes_with_failover("30s", fault), 9 * SECOND);
-    let old_primary = experiment.part_leader("db").expect("a primary");
+    let old_primary = part_leader(&experiment, "db").expect("a primary");
     assert_eq!(stats(&experiment, "app").error_share, Some(0.0));
 
     advance(&mut experiment, 12 * SECOND);
     assert_eq!(stats(&experiment, "app").error_share, Some(1.0));
-    assert_eq!(experiment.design_report().expect("a design").bottleneck.as_deref(), Some("db"));
+    assert_eq!(design_report(&experiment).expect("a design").bottleneck.as_deref(), Some("db"));
     assert_eq!(experiment.report().leader_faults[0].node, old_primary);
 
     advance(&mut experiment, 30 * SECOND);
     assert_eq!(stats(&experiment, "app").error_share, Some(0.0));
-    assert!(experiment.part_leader("db").is_some_and(|primary| primary != old_primary));
+    assert!(part_leader(&experiment, "db").is_some_and(|primary| primary != old_primary));
 }
 
 #[test]
@@ -173,7 +175,7 @@ fn three_layers_that_each_try_three_times_send_27_requests_to_a_dead_database() 
             {"name": "front", "system": "service", "steps": [{"do": "call", "to": "back", "retries": 2}]},
             {"name": "back", "system": "service", "steps": [{"do": "read", "to": "db", "retries": 2, "timeout": "50ms"}]},
             {"name": "db", "system": "postgresql"}]}));
-    let trace = experiment.waterfall(1).expect("a request");
+    let trace = design::waterfall(&experiment, 1).expect("a request");
     let attempts =
         |part: &str| trace.spans.iter().filter(|span| span.kind == "attempt" && span.part == part).count();
     assert_eq!([attempts("front"), attempts("back"), attempts("db")], [3, 9, 27]);
@@ -214,7 +216,7 @@ fn parts_follow_edits_and_branches() {
     assert_ne!(reopened.trace_hash(), main_hash);
 
     let mut undone = branches.current().fork();
-    undone.remove_fault(fault);
+    undone.edit().remove_fault(fault);
     assert_parts_replay_exactly(&mut undone, 7 * SECOND);
     assert_eq!(undone.trace_hash(), main_hash);
     assert_eq!(undone.part("db").expect("a part").faults(), []);
@@ -261,9 +263,9 @@ fn actions_reach_a_whole_member_and_every_node_of_a_cache() {
     let mut document = writes_to("etcd", "12s", json!([]));
     document["actions"] = json!([{"at": "8s", "kind": "transfer_leadership", "node": "db"}]);
     let mut experiment = run_until(&document, 7 * SECOND);
-    let leader = experiment.part_leader("db").expect("a leader");
+    let leader = part_leader(&experiment, "db").expect("a leader");
     assert_parts_replay_exactly(&mut experiment, 11 * SECOND);
-    assert!(experiment.part_leader("db").is_some_and(|new| new != leader));
+    assert!(part_leader(&experiment, "db").is_some_and(|new| new != leader));
 
     let steps = json!([{"do": "look_aside", "to": "db"}]);
     let mut document = service_with(json!({"system": "cache", "nodes": 3}), steps, "4s", json!([]));
@@ -301,18 +303,18 @@ fn a_write_that_a_failover_loses_is_traced_to_its_request() {
         {"at": "4s", "kind": "crash", "node": "db.leader", "host": true}]);
     let mut experiment = run(&writes_with_failover("30s", faults));
     let lost_count = verdict(&experiment, "acknowledged_kept").number;
-    let lost = experiment.lost_requests();
+    let lost = experiment.checks().lost_requests();
     assert!(lost_count >= 10 && lost.len() as u64 == lost_count, "{lost:?}");
     assert_eq!(verdict(&experiment, "db.durable").number, lost_count);
     for request in &lost {
-        let root = &experiment.waterfall(request.request).expect("a trace").spans[0];
+        let root = &design::waterfall(&experiment, request.request).expect("a trace").spans[0];
         assert!(
             root.outcome == "ok" && (2900 * MILLISECOND..4 * SECOND).contains(&root.start_ns),
             "{root:?}"
         );
     }
     experiment.seek(4 * SECOND);
-    assert_eq!(experiment.lost_requests(), []);
+    assert_eq!(experiment.checks().lost_requests(), []);
 }
 
 fn payment_without_a_key() -> Value {
@@ -377,7 +379,7 @@ fn empty_and_unconnected_designs_run() {
         let mut experiment = open(&json!({"duration": "3s", "systems": parts}));
         advance(&mut experiment, 3 * SECOND);
         assert!(experiment.finished());
-        assert_eq!(experiment.extend_report(experiment.report()).design.expect("a design").requests, 0);
+        assert_eq!(extend_report(&experiment, experiment.report()).design.expect("a design").requests, 0);
     }
 }
 
@@ -385,12 +387,12 @@ fn empty_and_unconnected_designs_run() {
 fn a_run_without_traces_has_the_same_report() {
     let crash = json!([{"at": "3s", "kind": "crash", "node": "db.leader", "host": true}]);
     let full = open(&web_shop("9s", crash));
-    let lean = Experiment::open_for_report(full.document()).expect("the scenario is valid");
+    let lean = Experiment::open_with(full.document(), Options::REPORT).expect("the scenario is valid");
     let mut runs = [full, lean];
     for time in [2_500, 6_500, 9_000] {
         let [full, lean] = runs.each_mut().map(|run| {
             run.seek(time * MILLISECOND);
-            json!(run.extend_report(run.full_report()))
+            json!(extend_report(run, full_report(run)))
         });
         assert_eq!(full, lean, "at {time} ms");
     }

@@ -6,6 +6,7 @@ use std::process::{Command, Stdio};
 
 use netsplit_lab::Experiment;
 use netsplit_lab::present::{causality, export, spacetime};
+use netsplit_lab::run::design::member_names;
 use netsplit_lab::scenario::{Duration, Fault, Scenario, Target};
 use netsplit_testkit::{quick_or_soak, sample, systems};
 use serde_json::Value;
@@ -117,7 +118,7 @@ fn charts_are_csv() {
         let lines_of = |run: &Experiment| {
             run.time_series().charts().iter().map(|chart| chart.lines.len()).sum::<usize>()
         };
-        let parts = experiment.member_names().filter_map(|name| experiment.part(name));
+        let parts = member_names(&experiment).filter_map(|name| experiment.part(name));
         let columns = 1 + lines_of(&experiment) + parts.map(|part| lines_of(&part)).sum::<usize>();
         assert!(rows.len() > 20 && rows.iter().all(|row| row.len() == columns), "{csv}");
         if !experiment.instance().has_clients() {

@@ -1,6 +1,8 @@
 //! A system that is merely down, or still starting, is not reported as having lost data or as having an outage.
 
+use netsplit_lab::check::failures;
 use netsplit_lab::check::promises::{DEFAULT_STEP_BUDGET, check_one};
+use netsplit_lab::present::design::extend_report;
 use netsplit_lab::{Experiment, Grade};
 use netsplit_protocols::registry;
 use netsplit_testkit::stories::{open, seek_to_end};
@@ -93,19 +95,19 @@ fn no_system_reports_a_loss_that_a_restart_undoes() {
 fn failures_during_the_first_election_are_attributed_to_it() {
     for algorithm in ["raft", "etcd", "multi_paxos", "hdfs", "leases", "ring"] {
         let experiment = run(&json!({"duration": "3s", "system": algorithm}));
-        let startup = experiment.extend_report(experiment.report()).startup;
+        let startup = extend_report(&experiment, experiment.report()).startup;
         assert_eq!(startup.map(|startup| startup.failed), Some(experiment.tally().failed), "{algorithm}");
     }
     let crash = |at| json!([{"at": at, "kind": "crash", "nodes": ["n1", "n2", "n3"]}]);
     let later = run(&json!({"duration": "3s", "system": "raft", "faults": crash("1s")}));
-    assert!(later.startup().is_some_and(|startup| startup.failed < later.tally().failed));
+    assert!(failures::startup(&later).is_some_and(|startup| startup.failed < later.tally().failed));
     let early = run(&json!({"duration": "3s", "system": "raft", "faults": crash("50ms")}));
-    assert!(early.tally().failed > 0 && early.startup().is_none());
+    assert!(early.tally().failed > 0 && failures::startup(&early).is_none());
     // A load balancer holds no election.
     let failing = run(
         &json!({"duration": "1s", "system": {"algorithm": "round_robin", "params": {"error_from": "1ms"}}}),
     );
-    assert!(failing.tally().failed > 0 && failing.startup().is_none());
+    assert!(failing.tally().failed > 0 && failures::startup(&failing).is_none());
 }
 
 #[test]
@@ -113,7 +115,7 @@ fn failures_that_the_election_does_not_explain_are_not_attributed_to_it() {
     let check = |document: Value, millis: u64| {
         let mut experiment = open(&documents::validate(&document));
         experiment.seek(millis * 1_000_000);
-        assert!(experiment.tally().failed > 0 && experiment.startup().is_none(), "{document}");
+        assert!(experiment.tally().failed > 0 && failures::startup(&experiment).is_none(), "{document}");
     };
     // No pod can be scheduled, and requests do not need etcd's leader anyway.
     let manifest = "{apiVersion: v1, kind: Pod, metadata: {name: shop}, spec: {containers: \

@@ -3,11 +3,15 @@
 
 use netsplit_checker::{Call, Cause, Event, Outcome};
 use netsplit_lab::batch::compare::Pair;
+use netsplit_lab::present::design::{design_report, part_stats};
 use netsplit_lab::present::export::history::history_line;
 use netsplit_lab::present::export::metrics::prometheus;
+use netsplit_lab::present::monitoring;
+use netsplit_lab::present::stage::stage_snapshot;
+use netsplit_lab::run::experiment::statistics::latency_by_outcome;
 use netsplit_lab::run::recording::{Latency, WriteOutage};
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::{Experiment, gallery, workbench_scenario};
+use netsplit_lab::{Experiment, Options, gallery, workbench_scenario};
 use netsplit_protocols::registry;
 use netsplit_sim::scene::{Board, Chip, Scene, count, duration};
 use netsplit_sim::text;
@@ -57,7 +61,7 @@ fn requests(experiment: &Experiment) -> Vec<Request> {
 }
 
 fn scene(experiment: &Experiment) -> Scene {
-    experiment.stage_snapshot(&experiment.frame(), None, &[]).scene
+    stage_snapshot(experiment, &experiment.frame(), None, &[]).scene
 }
 
 /// The value at a quantile, by nearest rank.
@@ -107,8 +111,8 @@ fn check_moment(experiment: &Experiment, at: &str) {
 
     check_status_line(experiment, &all, at);
 
-    assert_latency(experiment.latency_by_outcome().ok, &ok, at);
-    assert_latency(experiment.latency_by_outcome().failed, &failed, at);
+    assert_latency(latency_by_outcome(experiment).ok, &ok, at);
+    assert_latency(latency_by_outcome(experiment).failed, &failed, at);
     // The oldest waiting requests count, and none is left out that has outlasted all finished ones.
     let mut counted = [ok, failed].concat();
     let longest_finished = quantile(counted.clone(), 1.0).unwrap_or(1000.0);
@@ -192,7 +196,7 @@ fn ended_between(requests: &[Request], from: u64, to: u64) -> [Vec<f64>; 2] {
 
 /// Compares the dashboard's true series with the history.
 fn check_dashboard(experiment: &Experiment, id: &str) {
-    let Some(dashboard) = experiment.monitoring() else { return };
+    let Some(dashboard) = monitoring::dashboard(experiment) else { return };
     let (all, step) = (requests(experiment), dashboard.truth_step());
     let ids = ["request_rate", "error_rate", "error_ratio", "latency_p50", "latency_mean", "latency_p99"];
     let series = ids.map(|id| dashboard.truth(id, 0));
@@ -440,7 +444,7 @@ fn the_users_card_and_the_current_truth_cover_the_last_second() {
     assert!(ratio > 0.0, "the pods are overloaded, although none is dead");
     let card = text!("scene-client-errors", percent = (100.0 * ratio).round() as u64);
     assert!(scene(&experiment).labels.iter().any(|label| label.state.text == card));
-    let dashboard = experiment.monitoring().expect("monitored");
+    let dashboard = monitoring::dashboard(&experiment).expect("monitored");
     assert_eq!(dashboard.current_truth("error_ratio"), Some(ratio));
     assert_eq!(dashboard.current_truth("request_rate"), Some(total as f64));
     let mean = ok.iter().chain(&failed).sum::<f64>() / total as f64;
@@ -457,8 +461,11 @@ fn the_board_of_prometheus_and_the_dashboard_show_one_true_p99() {
     experiment.record_calls();
     for (time, is_slow) in [(3 * SECOND + SECOND / 4, false), (6 * SECOND + SECOND / 4, true)] {
         experiment.seek(time);
-        let (_, truth) =
-            experiment.monitoring().expect("monitored").truth("latency_p99", 0).pop().expect("a point");
+        let (_, truth) = monitoring::dashboard(&experiment)
+            .expect("monitored")
+            .truth("latency_p99", 0)
+            .pop()
+            .expect("a point");
         let counter = &scene(&experiment).counters[1];
         // A scene has a placeholder for the decimal separator.
         let value = counter.value.replace('\u{fdd2}', ".");
@@ -472,7 +479,7 @@ fn the_board_of_prometheus_and_the_dashboard_show_one_true_p99() {
 #[test]
 fn a_design_has_one_p99_on_its_card_report_picture_and_chart() {
     let mut experiment = stalling_design("3s", 11);
-    assert!(experiment.monitoring().is_some());
+    assert!(monitoring::dashboard(&experiment).is_some());
     check_dashboard(&experiment, "a stalling design");
     let chart =
         experiment.time_series().charts().into_iter().find(|chart| chart.id == "latency").expect("a chart");
@@ -482,9 +489,9 @@ fn a_design_has_one_p99_on_its_card_report_picture_and_chart() {
     for (second, charted) in (1..).zip(&chart.lines[1].1) {
         experiment.seek(second * SECOND);
         check_moment(&experiment, &format!("a stalling design at {second} s"));
-        let card = experiment.part_stats()[0].p99.expect("requests");
+        let card = part_stats(&experiment)[0].p99.expect("requests");
         assert_eq!(Some(card), charted.map(|millis| (millis * 1e6).round() as u64), "at {second} s");
-        assert_eq!(experiment.design_report().expect("a design").parts[0].p99_ms, Some(card as f64 / 1e6));
+        assert_eq!(design_report(&experiment).expect("a design").parts[0].p99_ms, Some(card as f64 / 1e6));
         let picture = scene(&experiment);
         assert_eq!(picture.counters[1].label, text!("scene-requests-failed"));
         let Some(Board::Views(table)) = picture.board else { panic!("no table") };
@@ -576,7 +583,7 @@ fn a_run_in_the_workbench_starts_healthy() {
         include_str!("../../../../web/starts.txt").lines().filter_map(|line| line.split_once(' '));
     scenarios.extend(first_screens.map(|(_, id)| story(id)));
     for_each_in_parallel(scenarios, |scenario| {
-        let mut experiment = Experiment::open_lightweight(&scenario).expect("valid");
+        let mut experiment = Experiment::open_with(&scenario, Options::LIGHTWEIGHT).expect("valid");
         experiment.seek(quick_or_soak(6 * SECOND, scenario.duration.0));
         let (ok, failed, _) = experiment.operation_counts();
         let has_answers = ok > 0 || !experiment.instance().has_clients();

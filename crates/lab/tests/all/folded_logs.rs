@@ -1,5 +1,6 @@
 //! A replicated log folds the entries on which all servers agree, and shows the term of the others.
 
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::stage::{Figure, Options, Picture, Snapshot, describe_board};
 use netsplit_lab::teach::story::stills;
 use netsplit_sim::time::SECOND;
@@ -12,7 +13,7 @@ fn snapshot_after(algorithm: &str, faults: &Value) -> Snapshot {
     let mut run =
         documents::open(&json!({"duration": "5s", "system": system, "workload": workload, "faults": faults}));
     documents::advance(&mut run, 4 * SECOND);
-    run.stage_snapshot(&run.frame(), None, &[])
+    stage_snapshot(&run, &run.frame(), None, &[])
 }
 
 /// Returns the texts on a board, separated by spaces.
@@ -86,6 +87,7 @@ fn an_entry_that_replaces_another_is_shown_and_counted() {
         serde_json::from_str(netsplit_lab::gallery::document("figure-8").expect("a story")).expect("JSON");
     let mut run = documents::open(&document);
     run.seek(3355 * SECOND / 1000);
-    let text = board_of_size(&run.stage_snapshot(&run.frame(), None, &["write-x".to_owned()]), 560.0, 430.0);
+    let text =
+        board_of_size(&stage_snapshot(&run, &run.frame(), None, &["write-x".to_owned()]), 560.0, 430.0);
     assert!(text.contains("3 vs. 2") && text.matches("term 2").count() == 3, "{text}");
 }

@@ -1,6 +1,7 @@
 //! Sharded and leaderless systems follow one key: the story's, the user's, or one that the latest fault affects.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::stage::stage_snapshot_with_selection;
 use netsplit_lab::scene::{Fill, FlowKind};
 use netsplit_lab::stage::{Options, Picture, Snapshot, describe_board};
 use netsplit_protocols::parts::names::format_key;
@@ -18,7 +19,7 @@ fn document(algorithm: &str, nodes: u32, faults: Value, operations: Value) -> Va
 }
 
 fn snapshot(run: &Experiment, subjects: &[String], selected: Option<&str>) -> Snapshot {
-    run.stage_snapshot_with_selection(&run.frame(), None, subjects, selected)
+    stage_snapshot_with_selection(run, &run.frame(), None, subjects, selected)
 }
 
 fn followed(snapshot: &Snapshot) -> &str {

@@ -185,7 +185,10 @@ fn each_pattern_has_a_first_screen_whose_metric_reacts_to_its_button() {
             let Target::Node(node) = &screen.fault.target else { panic!("{}: {:?}", entry.id, screen.fault) };
             let action =
                 Action { kind: screen.fault.kind.clone(), node: Some(node.clone()), ..Action::default() };
-            experiment.inject_action(action).unwrap_or_else(|problems| panic!("{}: {problems}", entry.id));
+            experiment
+                .edit()
+                .inject_action(action)
+                .unwrap_or_else(|problems| panic!("{}: {problems}", entry.id));
         }
         experiment.seek(6_000_000_000);
         let after = experiment.time_series().recent_values(&screen.number, 30);

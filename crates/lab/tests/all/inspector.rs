@@ -1,6 +1,6 @@
 //! Checks the inspector's details of a node: timers, disk, clock and incarnations.
 
-use netsplit_lab::present::frame::{Incarnation, NodeInternals};
+use netsplit_lab::present::frame::{Incarnation, NodeInternals, inspect_node};
 use netsplit_lab::scenario::{Duration, Fault, Target};
 use netsplit_lab::{Experiment, NodeFrame, default_scenario};
 use netsplit_testkit::systems;
@@ -22,7 +22,7 @@ fn internals(experiment: &Experiment, node: &str) -> NodeInternals {
         .find(|candidate| candidate.name == node)
         .map(|candidate| candidate.id)
         .expect("a node");
-    *experiment.inspect(id).inside.expect("`inspect` includes the internals")
+    *inspect_node(experiment, id).inside.expect("`inspect` includes the internals")
 }
 
 #[test]
@@ -43,7 +43,7 @@ fn incarnations_are_listed_up_to_the_cursor() {
     experiment.seek(4 * SECOND);
     assert_eq!(incarnations(&experiment, "n2"), [expected[0], period(3, None)]);
     // Editing the past discards the later incarnations.
-    experiment.remove_fault(1);
+    experiment.edit().remove_fault(1);
     experiment.seek(8 * SECOND);
     assert_eq!(incarnations(&experiment, "n2"), [expected[0], period(3, None)]);
 }
@@ -96,11 +96,11 @@ fn a_crashed_node_shows_its_disk_contents() {
         // Skip lease holders, which store nothing, in favor of the lock servers.
         let is_server = |node: &NodeFrame| !node.client && node.status == "up" && node.role != "worker";
         let server = experiment.frame().nodes.iter().position(is_server).expect("it exists");
-        let before = experiment.inspect(server as u32);
+        let before = inspect_node(&experiment, server as u32);
         let crash = Fault { target: Target::Node(before.name.clone()), ..Fault::new(Duration(0), "crash") };
         experiment.inject(crash).expect("valid");
         experiment.advance(5_000_001_000, u64::MAX);
-        let after = experiment.inspect(server as u32);
+        let after = inspect_node(&experiment, server as u32);
         assert_eq!(after.status, "crashed");
         let rows = after.facts.len() + after.tables.len();
         if !has_disk {
@@ -128,7 +128,7 @@ fn no_disk_looks_empty_after_a_crash() {
         let servers = experiment.frame().nodes.into_iter().filter(|node| !node.client && node.status == "up");
         let has_synced_writes = |node: &NodeFrame| {
             let (writes, unsynced) =
-                experiment.inspect(node.id).inside.expect("`inspect` includes the internals").writes;
+                inspect_node(&experiment, node.id).inside.expect("`inspect` includes the internals").writes;
             writes > unsynced
         };
         let with_data: Vec<NodeFrame> = servers.filter(has_synced_writes).collect();
@@ -138,7 +138,7 @@ fn no_disk_looks_empty_after_a_crash() {
         }
         experiment.advance(5 * SECOND + 1000, u64::MAX);
         for node in with_data {
-            let after = experiment.inspect(node.id);
+            let after = inspect_node(&experiment, node.id);
             let rows = after.facts.len() + after.tables.len() + after.cells.len();
             if rows == 0 || !after.name_in_words.contains("on disk") {
                 empty

@@ -3,10 +3,11 @@
 use netsplit_lab::check::promises::check_one;
 use netsplit_lab::present::breakpoint_choices::{message_choices, metric_choices, promise_choices};
 use netsplit_lab::present::causality::{causal_chain, event_at};
+use netsplit_lab::present::design::part_evidence;
 use netsplit_lab::present::event_log::{FilteredLog, LogFilter};
 use netsplit_lab::present::export::metrics;
 use netsplit_lab::present::spacetime::{MessageArrow, SpaceTime, space_time};
-use netsplit_lab::run::breakpoints::{from_specs, to_spec};
+use netsplit_lab::run::breakpoints::{from_specs, set_goal, to_spec};
 use netsplit_lab::scenario::record::from_value;
 use netsplit_lab::scenario::{BreakpointSpec, Duration, Fault, Scenario, Target};
 use netsplit_lab::{Experiment, Instance, SeekTarget};
@@ -145,10 +146,11 @@ fn breakpoints_fire_inside_parts() {
     let (metric, _) =
         metric_choices(&whole).into_iter().find(|(id, _)| id.starts_with("kafka.")).expect("a metric");
     assert!(
-        whole
-            .fork()
-            .set_goal(&[from_value(&json!({"metric": metric, "above": -1})).expect("a condition")])
-            .is_some()
+        set_goal(
+            &mut whole.fork(),
+            &[from_value(&json!({"metric": metric, "above": -1})).expect("a condition")]
+        )
+        .is_some()
     );
 
     let alerted = run_to_breakpoint(
@@ -189,7 +191,7 @@ fn a_parts_lost_writes_are_explained_with_the_designs_names() {
     while !experiment.advance_part("db", u64::MAX) {}
     let result = check_one(&experiment.part("db").expect("a part"), "durable", u64::MAX).expect("declared");
     let steps: Vec<String> =
-        experiment.part_evidence("db", &result).into_iter().map(|(_, text)| text).collect();
+        part_evidence(&experiment, "db", &result).into_iter().map(|(_, text)| text).collect();
     let position =
         |text: &str| steps.iter().position(|step| step.contains(text)).unwrap_or_else(|| panic!("{steps:?}"));
     assert!(

@@ -1,8 +1,9 @@
 //! A fault shortly before the end of a run does not erase the violations that came before it.
 
 use netsplit_lab::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_one};
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::teach::story::Lookahead;
-use netsplit_lab::{Experiment, Grade, gallery};
+use netsplit_lab::{Experiment, Grade, Options, gallery};
 use netsplit_sim::scene::count;
 use netsplit_sim::text;
 use netsplit_testkit::stories::{open, seek_to, seek_to_end, story};
@@ -55,7 +56,7 @@ fn assert_one_number(experiment: &Experiment, context: &str) {
         [text!("scene-writes-lost"), text!("scene-writes-being-lost"), text!("scene-rabbitmq-lost-total")];
     // If writes can conflict, the counter shows those that the conflicts have overwritten.
     if report.verdicts.iter().all(|verdict| verdict.promise != "no_write_dropped") {
-        for counter in experiment.stage_snapshot(&experiment.frame(), None, &[]).scene.counters {
+        for counter in stage_snapshot(experiment, &experiment.frame(), None, &[]).scene.counters {
             if labels.contains(&counter.label) {
                 assert_eq!(counter.value, count(lost), "{context}: the counter");
             }
@@ -176,7 +177,7 @@ fn writes_lost_in_a_failover_stay_lost_when_the_next_leader_crashes() {
         assert_eq!(durability(&experiment).map_or(0, |result| result.number), 0, "{system}");
 
         // A run without monitors or samples counts the same writes, and so does a story's closing card.
-        let mut lightweight = Experiment::open_lightweight(&scenario).expect("valid");
+        let mut lightweight = Experiment::open_with(&scenario, Options::LIGHTWEIGHT).expect("valid");
         lightweight.seek(40 * SECOND);
         assert_eq!(durability(&lightweight).as_ref(), Some(&before), "{system}");
         let mut lookahead = Lookahead::new(&scenario).expect("valid");

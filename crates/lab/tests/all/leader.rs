@@ -65,7 +65,7 @@ fn rewinding_forking_injecting_and_sweeping_find_the_same_leader() {
     live.seek(6 * SECOND);
     assert_eq!((live.trace_hash(), hits(&live)), (hash, nodes.clone()));
     // Without the first crash, the second one hits the first leader.
-    live.remove_fault(0);
+    live.edit().remove_fault(0);
     assert_eq!(hits(&live), nodes[..1]);
 }
 

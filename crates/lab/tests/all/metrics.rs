@@ -4,6 +4,8 @@
 use netsplit_lab::batch::compare::Pair;
 use netsplit_lab::batch::sweep;
 use netsplit_lab::catalog::declarations;
+use netsplit_lab::present::design::{design_report, extend_report};
+use netsplit_lab::run::experiment::bookmark::matches_saved_hash;
 use netsplit_lab::run::recording::Latency;
 use netsplit_lab::scenario::{Compare, Decoded, Duration, Fault, Mode, Scenario, Target, decode};
 use netsplit_lab::{Experiment, Report, default_scenario, link};
@@ -74,7 +76,7 @@ fn one_worker(users: &Value, service: &Value, faults: &Value) -> Scenario {
 fn a_rejected_request_has_its_real_duration() {
     let service = json!({"workers": 1, "queue_limit": 1, "work": "10ms"});
     let experiment = run_to_end(&one_worker(&json!({"rate": 100, "timeout": "100ms"}), &service, &json!([])));
-    let report = experiment.extend_report(experiment.report());
+    let report = extend_report(&experiment, experiment.report());
     let by_outcome = report.latency_by_outcome_ms;
     let (ok, failed) = (by_outcome.ok.expect("successes"), by_outcome.failed.expect("failures"));
     assert!(failed.count > 20 && failed.max < 2.0 && ok.p50 > 10.0, "{by_outcome:?}");
@@ -93,7 +95,7 @@ fn a_rejected_request_has_its_real_duration() {
 fn the_card_of_the_users_counts_waiting_requests_like_the_chart() {
     let pause = json!([{"at": "1s", "kind": "pause", "node": "api"}]);
     let experiment = run_to_end(&one_worker(&json!({"rate": 20, "timeout": "30s"}), &json!({}), &pause));
-    let card = experiment.design_report().expect("a design").parts[0].p99_ms.expect("waiting requests");
+    let card = design_report(&experiment).expect("a design").parts[0].p99_ms.expect("waiting requests");
     let chart = experiment.time_series().recent_values("p99", 1)[0];
     assert!(card > 2500.0 && (card / chart - 1.0).abs() < 0.02, "{card} and {chart}");
 }
@@ -201,7 +203,7 @@ fn a_link_restores_everything_up_to_the_frontier() {
     let mut receiver = Experiment::open(&read).expect("valid");
     receiver.seek_to_opening();
     assert_eq!(
-        (receiver.now(), receiver.frontier(), receiver.matches_saved_hash()),
+        (receiver.now(), receiver.frontier(), matches_saved_hash(&receiver)),
         (4 * SECOND, 10 * SECOND, Some(true))
     );
     assert_eq!(

@@ -1,7 +1,7 @@
 //! Every system explains every fault of a node's menu, and the explanations are true of the run.
 
 use netsplit_lab::catalog::declarations::{algorithm_index, catalog};
-use netsplit_lab::present::narration::{CaptionKind, ServiceState};
+use netsplit_lab::present::narration::{self, CaptionKind, ServiceState};
 use netsplit_lab::scenario::catalogue::TargetKind;
 use netsplit_lab::scenario::{Scenario, read, to_value};
 use netsplit_lab::teach::explanation::{
@@ -130,7 +130,8 @@ fn every_system_has_a_caption_and_a_service_state_without_faults() {
         let (context, mut run) = (&scenario.system.algorithm, open_scenario(&scenario));
         for time in [0, at / 8, at] {
             advance(&mut run, time);
-            let (caption, service, hash) = (run.caption(), run.service(), run.trace_hash());
+            let (caption, service, hash) =
+                (narration::caption(&run), narration::service(&run), run.trace_hash());
             assert!(!caption.id.is_empty(), "{context} has no narrator");
             assert_is_rendered(&format!("{}{}", caption.statement.text, caption.statement.rule), context);
             assert_is_rendered(&service.detail, context);
@@ -181,20 +182,21 @@ fn a_what_if_is_measured_and_names_its_price() {
 #[test]
 fn the_caption_counts_down_and_survives_rewinding() {
     let mut run = run_to(&leader_crash("kafka"), 7 * SECOND);
-    let (caption, service) = (run.caption(), run.service());
+    let (caption, service) = (narration::caption(&run), narration::service(&run));
     assert_eq!((caption.kind, service.state), (CaptionKind::Wait, ServiceState::Down));
     advance(&mut run, 8 * SECOND);
-    assert!(run.caption().statement.waiting[0].remaining < caption.statement.waiting[0].remaining);
+    assert!(narration::caption(&run).statement.waiting[0].remaining < caption.statement.waiting[0].remaining);
     advance(&mut run, 20 * SECOND);
-    assert_eq!(run.service().state, ServiceState::Serving);
+    assert_eq!(narration::service(&run).state, ServiceState::Serving);
     run.seek(7 * SECOND);
-    assert_eq!((run.caption(), run.service()), (caption, service));
+    assert_eq!((narration::caption(&run), narration::service(&run)), (caption, service));
 }
 
 #[test]
 fn a_system_that_serves_again_still_reports_its_lost_writes() {
     let partition = json!([{"at": "3s", "for": "6s", "kind": "partition", "groups": [["n1", "c1"]]}]);
-    let service = run_to(&with_faults(&workbench("single_leader"), partition), 20 * SECOND).service();
+    let service =
+        narration::service(&run_to(&with_faults(&workbench("single_leader"), partition), 20 * SECOND));
     assert!(service.state == ServiceState::Serving && service.lost_writes > 0, "{service:?}");
     assert!(service.detail.contains("lost"), "{service:?}");
 }
@@ -221,7 +223,7 @@ fn a_users_program_gets_a_service_state_and_a_cost() {
         json!({"duration": "10s", "system": system, "faults": [{"at": "2s", "kind": "pause", "node": "n0"}]});
     let scenario = read(&document.to_string(), catalog()).expect("valid");
     assert_eq!(
-        [SECOND, 6 * SECOND].map(|time| run_to(&scenario, time).service().state),
+        [SECOND, 6 * SECOND].map(|time| narration::service(&run_to(&scenario, time)).state),
         [ServiceState::Serving, ServiceState::Down]
     );
     let report = report(&scenario, &Question::Fault(1), 8 * SECOND);
@@ -234,8 +236,8 @@ fn a_write_that_is_still_on_its_way_is_not_lost() {
     let mut run = open_scenario(&read(&document.to_string(), catalog()).expect("valid"));
     for time in (1..300).map(|step| step * 10 * MS) {
         advance(&mut run, time);
-        assert_eq!(run.service().lost_writes, 0, "at {time} ns");
-        assert_ne!(run.caption().kind, CaptionKind::Violation, "at {time} ns");
+        assert_eq!(narration::service(&run).lost_writes, 0, "at {time} ns");
+        assert_ne!(narration::caption(&run).kind, CaptionKind::Violation, "at {time} ns");
     }
 }
 

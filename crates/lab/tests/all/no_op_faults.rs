@@ -2,6 +2,7 @@
 
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::catalog::no_op_faults::no_op_reason;
+use netsplit_lab::present::frame::inspect_node;
 use netsplit_lab::present::spacetime::space_time;
 use netsplit_lab::scenario::catalogue::TargetKind;
 use netsplit_lab::scenario::document::Mode;
@@ -23,7 +24,7 @@ fn observable_behavior(scenario: &Scenario) -> String {
     let messages: Vec<_> =
         diagram.arrows.iter().map(|arrow| (arrow.from, arrow.to, arrow.sent, arrow.at, arrow.lost)).collect();
     let nodes = (0..experiment.frame().nodes.len() as u32).map(|id| {
-        let node = experiment.inspect(id);
+        let node = inspect_node(&experiment, id);
         (node.state, node.facts, node.cells, node.tables)
     });
     let nodes: Vec<_> = nodes.collect();

@@ -4,7 +4,7 @@
 use netsplit_lab::check::promises;
 use netsplit_lab::present::export::history::history_line;
 use netsplit_lab::scenario::{Duration, Mode, Operation, Scenario};
-use netsplit_lab::{Experiment, Grade};
+use netsplit_lab::{Experiment, Grade, Options};
 use netsplit_protocols::registry::Algorithm;
 use netsplit_testkit::toy_system;
 use serde_json::{Value, json};
@@ -21,7 +21,8 @@ fn scenario(algorithm: &Algorithm, buggy: bool) -> Scenario {
 }
 
 fn run(algorithm: &'static Algorithm, scenario: Scenario) -> Experiment {
-    let mut experiment = Experiment::open_with_algorithm(algorithm, scenario);
+    let mut experiment =
+        Experiment::open_unchecked(netsplit_lab::scenario::Plan::new(scenario), algorithm, Options::FULL);
     while !experiment.advance(experiment.duration(), u64::MAX).done {}
     // Check in small slices, as the page does.
     while !experiment.run_checker(20_000) {}

@@ -1,5 +1,6 @@
 //! The stage's layout: circles beside their boards, tiles for many clients, and places that do not change.
 
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::stage::{Figure, Options, Picture, Point, Snapshot};
 use netsplit_lab::teach::story::STAGE_SIZES;
 use netsplit_sim::time::MILLISECOND;
@@ -13,7 +14,7 @@ fn snapshots<const N: usize>(document: &Value, millis: [u64; N]) -> [Snapshot; N
     let mut experiment = documents::open(document);
     millis.map(|millis| {
         documents::advance(&mut experiment, millis * MILLISECOND);
-        experiment.stage_snapshot(&experiment.frame(), None, &[])
+        stage_snapshot(&experiment, &experiment.frame(), None, &[])
     })
 }
 

@@ -1,5 +1,6 @@
 //! Faults and requests are displayed in words, and keep the notation of documents in JSON.
 
+use netsplit_lab::present::titles::described_faults;
 use netsplit_testkit::documents::run;
 use serde_json::{Value, json};
 
@@ -49,7 +50,7 @@ fn faults_are_described_in_words() {
         |faults: Vec<netsplit_lab::FaultBlock>| Vec::from_iter(faults.into_iter().map(|it| it.label));
     assert_eq!(labels(run.faults()), ["Cut link n1<>n3", "Power cut n4 n5", "Partition n1 | n2 n3"]);
     assert_eq!(
-        labels(run.described_faults()),
+        labels(described_faults(&run)),
         ["Cut link between n1 and n3", "Power cut n4 and n5", "Partition (n1 is cut off from n2 and n3)"]
     );
 }

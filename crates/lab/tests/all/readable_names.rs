@@ -7,7 +7,11 @@ use netsplit_lab::catalog::declarations::{algorithm_index, catalog};
 use netsplit_lab::present::causality::causal_chain;
 use netsplit_lab::present::export::history::history_line;
 use netsplit_lab::present::export::trace::json_lines;
+use netsplit_lab::present::frame::{inspect_node, locate_key};
+use netsplit_lab::present::narration;
+use netsplit_lab::present::report::full_report;
 use netsplit_lab::present::spacetime::space_time;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scenario::link::{Decoded, decode};
 use netsplit_lab::scenario::{Operation, Scenario, to_value};
 use netsplit_lab::teach::counterexample;
@@ -48,20 +52,20 @@ fn raw_words(run: &Experiment, text: &str) -> BTreeSet<String> {
 fn displayed(run: &mut Experiment) -> String {
     while !run.run_checker(u64::MAX) {}
     let (frame, checks) = (run.frame(), run.checks());
-    let mut nodes: Vec<_> = frame.nodes.iter().map(|node| run.inspect(node.id)).collect();
+    let mut nodes: Vec<_> = frame.nodes.iter().map(|node| inspect_node(run, node.id)).collect();
     // Redis gives the stored name beside the readable one, because the slot comes from it.
     nodes.retain(|_| run.instance().algorithm().id != "redis_cluster");
     format!(
         "{frame:?} {nodes:?} {:?} {:?} {:?} {:?} {:?} {:?} {:?} {:?} {:?}",
-        run.stage_snapshot(&frame, None, &[]).scene,
-        run.caption(),
+        stage_snapshot(run, &frame, None, &[]).scene,
+        narration::caption(run),
         run.event_log().entries(0, 5_000),
         causal_chain(run, run.events(), 20),
         space_time(run, run.now() - SECOND / 2, run.now(), 500),
         (checks.finding(0), checks.witness_context(0)),
         checks.invariant_violation(0),
         checks.results(100_000),
-        run.full_report(),
+        full_report(run),
     )
 }
 
@@ -97,7 +101,7 @@ fn every_system_shows_names_and_runs_as_without_them() {
         }
         assert_eq!(named.trace_hash(), raw.trace_hash(), "{id}");
         assert_eq!(named.diagnostics().all_warnings(), raw.diagnostics().all_warnings(), "{id}");
-        let owner = |run: &Experiment| run.locate_key("k1").map(|location| (location.hash, location.owner));
+        let owner = |run: &Experiment| locate_key(run, "k1").map(|location| (location.hash, location.owner));
         assert_eq!(owner(&named), owner(&raw), "{id}");
     });
 }
@@ -110,7 +114,7 @@ fn clients_show_their_values_and_other_runs_stay_raw() {
         advance(&mut raw, time);
     }
     let states = |run: &Experiment| {
-        let snapshot = run.stage_snapshot(&run.frame(), None, &[]);
+        let snapshot = stage_snapshot(run, &run.frame(), None, &[]);
         let clients = snapshot.actors.iter().filter(|actor| actor.is_client);
         clients.map(|actor| (snapshot.translate)(&actor.state.text)).collect::<Vec<_>>()
     };
@@ -157,7 +161,7 @@ fn typed_keys_are_stored_raw() {
         let mut run = open(&readable(json!({"system": system, "workload": {"keys": 3}})));
         let (client, f, key) = ("c1".to_owned(), f.to_owned(), key.map(str::to_owned));
         let operation = Operation { at: Default::default(), client, f, key, value: Some(value), node: None };
-        run.inject_operation(operation).expect("a valid operation");
+        run.edit().inject_operation(operation).expect("a valid operation");
         let stored = &run.document().operations[0];
         json!([stored.key, stored.value])
     };
@@ -175,7 +179,7 @@ fn typed_keys_are_stored_raw() {
 fn the_lookup_says_which_name_is_hashed() {
     let mut run = open(&readable(json!({"system": "redis_cluster"})));
     advance(&mut run, SECOND / 10);
-    let [named, raw] = ["bob", "k1"].map(|key| run.locate_key(key).expect("a location"));
+    let [named, raw] = ["bob", "k1"].map(|key| locate_key(&run, key).expect("a location"));
     assert_eq!(named.hash[0], ("Stored as".to_owned(), "k1".to_owned()));
     assert_eq!((&named.hash[1..], named.owner), (&raw.hash[..], raw.owner));
 }

@@ -1,9 +1,10 @@
 //! A run with interactively injected faults equals the replay from its link, and rewinding does not change
 //! it.
 
-use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::owned_catalog;
+use netsplit_lab::run::experiment::bookmark::matches_saved_hash;
 use netsplit_lab::scenario::{Action, Duration, Fault, LinkName, Scenario, Target, catalogue::TargetKind};
+use netsplit_lab::{Experiment, Options, SeekTarget};
 use netsplit_testkit::{quick_or_soak, sample, sample_size, systems};
 use proptest::prelude::*;
 
@@ -111,12 +112,12 @@ fn perform(experiment: &mut Experiment, user_action: &UserAction, names: &[Strin
             }
             assert_eq!(experiment.events(), before);
         }
-        UserAction::End(index) => experiment.end_fault(index),
-        UserAction::Remove(index) => experiment.remove_fault(index),
+        UserAction::End(index) => experiment.edit().end_fault(index),
+        UserAction::Remove(index) => experiment.edit().remove_fault(index),
         UserAction::Edit(index, permille, lasts) => {
             let faults = experiment.scenario().faults;
             let Some(mut fault) = faults.get(index).cloned() else {
-                assert!(experiment.edit_fault(index, Fault::new(Duration(0), "crash")).is_err());
+                assert!(experiment.edit().edit_fault(index, Fault::new(Duration(0), "crash")).is_err());
                 return;
             };
             fault.at = Duration(END / 1000 * permille);
@@ -125,9 +126,9 @@ fn perform(experiment: &mut Experiment, user_action: &UserAction, names: &[Strin
             // An invalid edit is rejected and changes nothing.
             let mut invalid = fault.clone();
             invalid.kind = "no_such_fault".to_owned();
-            assert!(experiment.edit_fault(index, invalid).is_err());
+            assert!(experiment.edit().edit_fault(index, invalid).is_err());
             assert_eq!((experiment.now(), experiment.trace_hash()), before);
-            experiment.edit_fault(index, fault).expect("valid");
+            experiment.edit().edit_fault(index, fault).expect("valid");
         }
         UserAction::Act(index, node) => {
             let scenario = experiment.scenario();
@@ -143,7 +144,7 @@ fn perform(experiment: &mut Experiment, user_action: &UserAction, names: &[Strin
                 _ => None,
             };
             // The action may be rejected, for example if no spare server is left.
-            let _ = experiment.inject_action(Action {
+            let _ = experiment.edit().inject_action(Action {
                 at: Duration(0),
                 kind: action.kind.clone(),
                 node,
@@ -176,11 +177,11 @@ fn check(algorithm_index: usize, seed: u64, user_actions: &[UserAction]) {
     }
     // The link restores the cursor.
     let mut reopened = reopen(&experiment);
-    reopened.seek_saved_cursor();
+    reopened.seek_toward(SeekTarget::SavedCursor, u64::MAX);
     assert_eq!((reopened.now(), reopened.events()), (experiment.now(), experiment.events()));
     assert_eq!(reopened.trace_hash(), experiment.trace_hash());
     if experiment.events() > 0 {
-        assert_eq!(reopened.matches_saved_hash(), Some(true));
+        assert_eq!(matches_saved_hash(&reopened), Some(true));
     }
     // Continuing from the cursor matches a run from the start.
     finish(&mut experiment);
@@ -295,7 +296,7 @@ fn the_event_budget_does_not_affect_the_run() {
         let scenario = scenario(algorithm_index, 3).expect("it exists");
         let mut reference = Experiment::open(&scenario).expect("valid");
         finish(&mut reference);
-        let mut lightweight = Experiment::open_lightweight(&scenario).expect("valid");
+        let mut lightweight = Experiment::open_with(&scenario, Options::LIGHTWEIGHT).expect("valid");
         while !lightweight.advance(END, 77).done {}
         let mut framewise = Experiment::open(&scenario).expect("valid");
         let mut time = 0;

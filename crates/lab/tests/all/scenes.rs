@@ -1,6 +1,7 @@
 //! Every algorithm's map and board can be drawn from a live run, with any size of cluster and any fault.
 
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scene::BoardKind;
 use netsplit_lab::stage::{Options, Picture, describe_board};
 use netsplit_lab::teach::story::STAGE_SIZES;
@@ -20,7 +21,7 @@ fn picture_problems(mut experiment: Experiment) -> Vec<String> {
         let (frame, hash) = (experiment.frame(), experiment.report().trace_hash);
         let mut kinds = Vec::new();
         for (_, board) in BoardKind::ALL {
-            let snapshot = experiment.stage_snapshot(&frame, Some(board), &[]);
+            let snapshot = stage_snapshot(&experiment, &frame, Some(board), &[]);
             let kind = snapshot.scene.board.as_ref().map(|board| board.kind());
             if kinds.contains(&kind) {
                 continue;

@@ -2,7 +2,8 @@
 
 use netsplit_lab::catalog::declarations::algorithm_index;
 use netsplit_lab::check::promises::check_declared;
-use netsplit_lab::present::narration::ServiceState;
+use netsplit_lab::present::narration::{self, ServiceState};
+use netsplit_lab::present::stage::{clients_pinned_to, stage_snapshot};
 use netsplit_lab::scenario::{Scenario, to_value};
 use netsplit_lab::{Experiment, Grade, default_scenario, workbench_scenario};
 use netsplit_protocols::registry;
@@ -33,7 +34,7 @@ fn with_fault(scenario: &Scenario, fault: Value) -> Experiment {
 
 fn scene_at(run: &mut Experiment, time: Nanos) -> Scene {
     advance(run, time);
-    run.stage_snapshot(&run.frame(), None, &[]).scene
+    stage_snapshot(run, &run.frame(), None, &[]).scene
 }
 
 fn table(scene: &Scene) -> &Table {
@@ -58,7 +59,7 @@ fn every_setup_is_small_and_shows_no_problem_until_a_fault() {
         let mut warnings = 0;
         for look in 1..=LOOKS {
             advance(&mut run, scenario.duration.0 / LOOKS * look);
-            let snapshot = run.stage_snapshot(&run.frame(), None, &[]);
+            let snapshot = stage_snapshot(&run, &run.frame(), None, &[]);
             assert!(snapshot.actors.len() <= MAX_NODES, "{id}");
             let counters = snapshot.scene.counters.iter().map(|counter| counter.tone);
             let tones: Vec<Tone> =
@@ -66,8 +67,9 @@ fn every_setup_is_small_and_shows_no_problem_until_a_fault() {
             assert!(!tones.contains(&Tone::Bad), "{id} at {} ns", run.now());
             warnings += u64::from(tones.contains(&Tone::Warning));
             // A script may block one of its own statements.
-            let is_serving = matches!(run.service().state, ServiceState::Serving | ServiceState::Idle);
-            assert!(is_serving || !scenario.actions.is_empty(), "{id}: {:?}", run.service());
+            let is_serving =
+                matches!(narration::service(&run).state, ServiceState::Serving | ServiceState::Idle);
+            assert!(is_serving || !scenario.actions.is_empty(), "{id}: {:?}", narration::service(&run));
         }
         // A copy is marked as stale while a write is on its way to it.
         assert!(warnings < LOOKS / 2, "{id} shows a warning {warnings} of {LOOKS} times");
@@ -119,7 +121,7 @@ fn one_failing_client_among_slow_ones_is_no_outage() {
         with_fault(&workbench("anti_entropy_lww"), json!({"at": "5s", "kind": "crash", "node": "n2"}));
     for half_seconds in 24..60 {
         advance(&mut run, half_seconds * SECOND / 2);
-        assert_eq!(run.service().state, ServiceState::Degraded, "{:?}", run.service());
+        assert_eq!(narration::service(&run).state, ServiceState::Degraded, "{:?}", narration::service(&run));
     }
 }
 
@@ -185,6 +187,6 @@ fn anti_entropy_charts_its_stale_copies_and_knows_each_replicas_clients() {
     let stale_at = |time: Nanos| trend.samples.iter().find(|(at, _)| *at >= time).expect("a sample").1;
     assert!(stale_at(13 * SECOND) > stale_at(18 * SECOND), "{:?}", trend.samples);
     assert_eq!(trend.faults, [(6 * SECOND, 14 * SECOND, "Partition".to_owned())]);
-    assert_eq!(run.clients_pinned_to("n1"), ["c1"]);
-    assert!(open_scenario(&workbench("raft")).clients_pinned_to("n1").is_empty());
+    assert_eq!(clients_pinned_to(&run, "n1"), ["c1"]);
+    assert!(clients_pinned_to(&open_scenario(&workbench("raft")), "n1").is_empty());
 }

@@ -1,5 +1,7 @@
 //! Boards and partitions as a screen reader gets them.
 
+use netsplit_lab::present::stage::stage_snapshot;
+use netsplit_lab::present::titles::fault_descriptions;
 use netsplit_lab::stage::{Snapshot, describe_board};
 use netsplit_sim::scene::{Board, Chip, Fill, Header, Span, Track, Tracks};
 use netsplit_sim::text;
@@ -10,7 +12,7 @@ use serde_json::json;
 fn describe_log(mut log: Tracks, spans: Vec<Span>) -> String {
     let run = documents::open(&json!({"duration": "1s", "system": {"algorithm": "single_leader"}}));
     let mut snapshot = Snapshot::default();
-    snapshot.translate = run.stage_snapshot(&run.frame(), None, &[]).translate;
+    snapshot.translate = stage_snapshot(&run, &run.frame(), None, &[]).translate;
     log.rows.push(spans.into_iter().fold(Track::new(Header::new("n1")), Track::with));
     snapshot.scene.board = Some(Board::Logs(log));
     snapshot.scene.legend.push(Chip::new(text!("scene-sl-legend-write")).hue(1));
@@ -44,7 +46,7 @@ fn boards_use_the_terms_of_their_systems() {
         ("flink-backpressure", 5, "Source 1 has read"),
     ] {
         let run = stories::run_until(&stories::story(story), seconds);
-        let board = describe_board(&run.stage_snapshot(&run.frame(), None, &[])).join("\n");
+        let board = describe_board(&stage_snapshot(&run, &run.frame(), None, &[])).join("\n");
         assert!(board.contains(phrase), "{story}: {board}");
     }
 }
@@ -55,7 +57,7 @@ fn a_partition_is_described_in_words_and_keeps_its_short_label() {
         .map(|groups| json!({"at": "1s", "kind": "partition", "groups": groups}));
     let run = documents::open(&json!({"duration": "2s", "system": {"algorithm": "raft"}, "faults": faults}));
     assert_eq!(
-        run.fault_descriptions(),
+        fault_descriptions(&run),
         [
             "Partition (n3 is cut off from n1 and n2)",
             "Partition (n1 and n2 are cut off from the other nodes)",

@@ -2,6 +2,7 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::numbers::format_time;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scenario::to_value;
 use netsplit_lab::stage::{Options, Picture, Snapshot, describe_board};
 use netsplit_sim::scene::{self, Board, Fill, Tone};
@@ -12,7 +13,7 @@ use serde_json::{Value, json};
 
 fn snapshot_at(experiment: &mut Experiment, millis: u64, board: &str) -> Snapshot {
     documents::advance(experiment, millis * MILLISECOND);
-    experiment.stage_snapshot(&experiment.frame(), Some(board), &[])
+    stage_snapshot(experiment, &experiment.frame(), Some(board), &[])
 }
 
 /// Returns the value of a counter, with its unit.

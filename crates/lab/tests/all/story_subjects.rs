@@ -1,6 +1,7 @@
 //! The picture of a story shows the thing that the story is about.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scene::{Board, Tracks};
 use netsplit_lab::stage::{Figure, Options, Picture, describe_board};
 use netsplit_lab::teach::story::representative_still;
@@ -35,7 +36,7 @@ fn hedging_shortens_the_p99_bar_on_an_unchanged_scale() {
         document["system"]["params"]["hedge"] = json!(hedge);
         let mut run = documents::open(&document);
         documents::advance(&mut run, 7 * SECOND);
-        match run.stage_snapshot(&run.frame(), Some("clocks"), &[]).scene.board {
+        match stage_snapshot(&run, &run.frame(), Some("clocks"), &[]).scene.board {
             Some(Board::Clocks(board)) => board,
             _ => panic!("no latency board"),
         }
@@ -53,7 +54,7 @@ fn the_home_page_draws_the_queue_of_a_slow_server_without_a_board() {
     document["faults"] = json!([{"at": "0s", "kind": "slow", "node": "b4", "factor": 8}]);
     let mut run = documents::open(&document);
     documents::advance(&mut run, 400 * MILLISECOND);
-    let snapshot = run.stage_snapshot(&run.frame(), None, &[]);
+    let snapshot = stage_snapshot(&run, &run.frame(), None, &[]);
     let queued = snapshot.actors.iter().find(|actor| actor.name == "b4").expect("a backend").queued as usize;
     assert!(queued > 5);
     for (width, height) in [(576.0, 344.0), (364.0, 280.0)] {

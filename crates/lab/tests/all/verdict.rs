@@ -71,7 +71,7 @@ fn a_stale_read_is_found_and_explained() {
     assert_eq!(experiment.checks().consistency().expect("a consistency verdict").violations, 1);
 
     // Removing the partition reruns the scenario and updates the verdict.
-    experiment.remove_fault(0);
+    experiment.edit().remove_fault(0);
     experiment.seek(12_000_000_000);
     while !experiment.run_checker(7) {}
     assert_eq!(

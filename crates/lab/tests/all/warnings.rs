@@ -2,7 +2,7 @@
 
 use netsplit_lab::catalog::declarations;
 use netsplit_lab::scenario::{BreakpointSpec, Duration, read};
-use netsplit_lab::{Experiment, gallery};
+use netsplit_lab::{Experiment, Options, gallery};
 use netsplit_testkit::{documents, stories};
 use serde_json::json;
 
@@ -99,7 +99,7 @@ fn facts_that_a_system_can_show_get_no_warning() {
                 scenario.view.breakpoints =
                     vec![BreakpointSpec { fact, becomes, node, ..Default::default() }];
                 warnings.extend(
-                    Experiment::open_lightweight(&scenario)
+                    Experiment::open_with(&scenario, Options::LIGHTWEIGHT)
                         .iter()
                         .flat_map(|experiment| experiment.diagnostics().condition_warnings()),
                 );
@@ -113,9 +113,11 @@ fn facts_that_a_system_can_show_get_no_warning() {
 fn no_story_or_lesson_gets_a_warning() {
     let mut warnings = Vec::new();
     for entry in gallery::gallery().iter().chain(gallery::lessons()) {
-        let experiment =
-            Experiment::open_lightweight(&read(entry.json, declarations::catalog()).expect("valid"))
-                .expect("it runs");
+        let experiment = Experiment::open_with(
+            &read(entry.json, declarations::catalog()).expect("valid"),
+            Options::LIGHTWEIGHT,
+        )
+        .expect("it runs");
         warnings.extend(
             experiment.diagnostics().all_warnings().iter().map(|warning| format!("{}: {warning}", entry.id)),
         );

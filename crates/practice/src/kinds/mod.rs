@@ -17,10 +17,10 @@ mod siblings;
 mod unsafe_changes;
 mod vector_clocks;
 
-use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::nodes;
 use netsplit_lab::scenario::{Cursor, Duration, Scenario, design, validate};
+use netsplit_lab::{Experiment, Options};
 use netsplit_on_demand::{on_demand, part};
 use serde_json::Value;
 
@@ -154,7 +154,7 @@ pub(crate) trait Case {
 
 /// Starts the run that a kind's template describes.
 fn open(document: Value) -> Option<Experiment> {
-    Experiment::open_lightweight(&validate(document, catalog()).ok()?).ok()
+    Experiment::open_with(&validate(document, catalog()).ok()?, Options::LIGHTWEIGHT).ok()
 }
 
 /// Returns a scenario that opens paused at this time.

@@ -1,6 +1,7 @@
 //! Estimates offsets by intersecting the two constraints that a request and its reply put on them.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_practice::{Answer, Problem};
 
 use crate::suite::{Shown, Solved, kind, suite};
@@ -51,7 +52,7 @@ fn the_stage_shows_the_same_estimate() {
         let scenario = problem.run();
         let mut run = Experiment::open(&scenario).unwrap();
         run.seek(run.duration());
-        let scene = run.stage_snapshot(&run.frame(), None, &scenario.spotlight(0).subjects).scene;
+        let scene = stage_snapshot(&run, &run.frame(), None, &scenario.spotlight(0).subjects).scene;
         let counter = format!("{:?}", scene.counters[1]).replace('−', "-");
         assert!(
             counter.contains(&format!("\"{offset:+}\"")) && counter.contains(&format!("± {bound}")),

@@ -1,6 +1,7 @@
 //! Walks around the ring from each key, with and without the node that joins or leaves.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::run::experiment::bookmark::saved_cursor;
 use netsplit_practice::{Answer, Problem};
 
 use crate::suite::{Shown, Solved, kind, suite};
@@ -52,7 +53,7 @@ fn the_wrong_arc_is_named_and_the_run_copies_the_keys_in_the_answer() {
         assert_eq!(problem.explain(&mistaken, 0).mistake, Some("practice-keys-that-move-mistake-arc"));
         let mut run = Experiment::open(&problem.run()).unwrap();
         let [before, after] =
-            [run.saved_cursor().unwrap(), run.duration()].map(|time| key_counts(&mut run, time));
+            [saved_cursor(&run).unwrap(), run.duration()].map(|time| key_counts(&mut run, time));
         let gained: u64 = after.iter().zip(&before).map(|(new, old)| new.saturating_sub(*old)).sum();
         assert_eq!((before.iter().sum::<u64>(), after.iter().sum::<u64>()), (8, 8), "seed {seed}");
         assert_eq!(gained as usize, problem.solution().get("keys").len(), "seed {seed}");

@@ -1,6 +1,7 @@
 //! Takes the first R responses, and the highest version among them.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::run::experiment::bookmark::saved_cursor;
 use netsplit_practice::{Answer, Problem};
 
 use crate::suite::{Shown, Solved, kind, suite};
@@ -47,7 +48,7 @@ fn the_feedback_names_a_stale_read_and_the_majority_mistake() {
 fn the_run_opens_with_the_responses_on_their_way() {
     let problem = Problem::new(kind("quorum-reads"), 1).unwrap();
     let mut run = Experiment::open(&problem.run()).unwrap();
-    let cursor = run.saved_cursor().unwrap();
+    let cursor = saved_cursor(&run).unwrap();
     run.seek(cursor);
     let responses = run.simulation().core().in_flight().filter(|it| cursor - it.sent <= 1_000_000);
     assert_eq!(responses.count(), problem.tables()[0].rows.len());

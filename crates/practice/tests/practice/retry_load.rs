@@ -1,6 +1,7 @@
 //! Counts the calls in a chain by making them.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::design::design_report;
 use netsplit_practice::{Answer, Problem};
 
 use crate::suite::{Shown, Solved, kind, suite};
@@ -79,7 +80,7 @@ fn the_whole_run_has_the_calls_of_the_answer() {
     for problem in problems() {
         let mut run = Experiment::open(&problem.run()).unwrap();
         run.seek(run.duration());
-        let report = run.design_report().unwrap();
+        let report = design_report(&run).unwrap();
         assert_eq!(report.requests, 1);
         for part in &report.parts[1..] {
             assert_eq!(problem.solution().numbers(&part.name), Some(vec![part.calls as i64]));

@@ -6,6 +6,7 @@ use std::process::Command;
 use std::sync::Once;
 
 use netsplit_lab::i18n::bundle;
+use netsplit_lab::run::experiment::bookmark::saved_cursor;
 use netsplit_lab::stage::{Color, Figure, svg};
 use netsplit_lab::{Experiment, small};
 use netsplit_practice::{Answer, Field, Input, KINDS, Kind, Phase, Problem, Question, Table, View};
@@ -209,7 +210,7 @@ pub fn check_links(kind: &'static Kind, expected: u32) {
     assert_eq!(actual, expected, "the problems behind existing links have changed: {actual:#010x}");
     for problem in problems {
         let run = Experiment::open(&problem.run()).unwrap();
-        assert!(run.saved_cursor().is_some_and(|time| time < run.duration()));
+        assert!(saved_cursor(&run).is_some_and(|time| time < run.duration()));
     }
     assert!(netsplit_lab::gallery::document(kind.lesson()).is_some());
 }

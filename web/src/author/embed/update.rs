@@ -3,6 +3,7 @@
 //! The host page is the page that embeds the app in an iframe. The `moment` message tells it the cursor's
 //! time and whether the run is playing, and has nothing to do with a story's moments.
 
+use netsplit_lab::present::titles::with_titles;
 use netsplit_lab::scenario::Problems;
 use netsplit_lab::scenario::json::parse;
 use netsplit_on_demand::{on_demand, part};
@@ -174,7 +175,7 @@ pub fn notify_host(host: &mut Option<HostConnection>, cx: &Context) {
     started.sort_by_key(|fault| fault.from);
     for fault in started.iter().skip(host.faults) {
         // The host gets the label in the notation of documents, not the one that the page shows.
-        let labeled = session.experiment().with_titles(session.experiment().faults());
+        let labeled = with_titles(session.experiment(), session.experiment().faults());
         let text = labeled.get(fault.index).map_or(&fault.label, |labeled| &labeled.label);
         let fields = json!({ "at": to_seconds(fault.from), "text": text });
         host.channel.send(&protocol::encode_message("fault", fields));

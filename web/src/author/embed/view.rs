@@ -99,8 +99,8 @@ pub fn embed_header(run: &Run, ui: &Ui, actions: Option<El>, dispatch: &Callback
 
 /// Renders the button that crashes the current leader, if the system elects one.
 fn crash_leader_button(run: &Run, dispatch: &Callback<Intent>) -> Option<El> {
-    let experiment =
-        Some(run.session.as_ref()?.experiment()).filter(|experiment| experiment.elects_leader())?;
+    let experiment = Some(run.session.as_ref()?.experiment())
+        .filter(|experiment| experiment.instance().elects_leader())?;
     let button = el("button").class("btn sm solid").child(icon("i-bolt", "i16"));
     Some(match experiment.leader() {
         Some(leader) => {

@@ -2,6 +2,7 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::raw_message;
+use netsplit_lab::present::monitoring;
 use netsplit_lab::stage::drawing::{Drawing, LABEL_SIZE, Paragraph};
 use netsplit_lab::stage::{Color, Rect, bold, regular};
 
@@ -12,7 +13,7 @@ use crate::inspect::monitoring::plot::Plot;
 const MAX_HEADING_HEIGHT: f64 = 58.0;
 
 pub fn draw(drawing: &mut Drawing, area: Rect, experiment: &Experiment) {
-    let Some(source) = experiment.monitoring() else { return };
+    let Some(source) = monitoring::dashboard(experiment) else { return };
     let (panel, now, mut plot) = (source.config().panel, experiment.now(), Plot::default());
     plot.follow(&source, &panel, now, experiment.duration());
 

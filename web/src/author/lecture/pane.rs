@@ -1,5 +1,6 @@
 //! Draws one run on a slide: its map, its board and its dashboard.
 
+use netsplit_lab::present::stage::{background_kinds, simplify_for_story, stage_snapshot, still_messages};
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scene::Board;
 use netsplit_lab::stage::drawing::Drawing;
@@ -53,13 +54,13 @@ impl Pane {
         }
         let spotlight = moment.map(|index| story.spotlight(index)).unwrap_or_default();
         let (mut frame, board) = (experiment.frame(), spotlight.board.or_else(|| story.board()));
-        self.snapshot = experiment.stage_snapshot(&frame, board.as_deref(), &spotlight.subjects);
+        self.snapshot = stage_snapshot(experiment, &frame, board.as_deref(), &spotlight.subjects);
         if let Some(moment) = moment.and_then(|index| story.moments.get(index)) {
-            let hidden = experiment.background_kinds(&moment.text);
+            let hidden = background_kinds(experiment, &moment.text);
             frame.messages.retain(|message| !hidden.contains(&message.kind));
-            experiment.simplify_for_story(&mut self.snapshot, &frame, story, &hidden);
+            simplify_for_story(experiment, &mut self.snapshot, &frame, story, &hidden);
         }
-        self.messages = experiment.still_messages(&frame);
+        self.messages = still_messages(experiment, &frame);
         if capabilities_of(story).shows_rates {
             self.design.get_or_insert_with(design::new_picture).capture(
                 experiment,

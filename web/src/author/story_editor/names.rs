@@ -90,6 +90,7 @@ fn add_tracks<'a>(labels: &mut Vec<Label<'a>>, tracks: &'a Tracks) {
 #[cfg(test)]
 mod tests {
     use netsplit_lab::catalog::declarations::catalog;
+    use netsplit_lab::present::stage::stage_snapshot;
     use netsplit_lab::scenario::read;
     use netsplit_lab::{Experiment, gallery};
 
@@ -107,7 +108,7 @@ mod tests {
         let story = read(gallery::document("kafka-three-copies").unwrap(), catalog()).unwrap();
         let mut experiment = Experiment::open(&story).unwrap();
         experiment.seek(5_000_000_000);
-        let snapshot = experiment.stage_snapshot(&experiment.frame(), None, &[]);
+        let snapshot = stage_snapshot(&experiment, &experiment.frame(), None, &[]);
         let names = ["isr", "high-watermark", "board", "unknown"].map(|id| label_of(&snapshot, id));
         assert_eq!(
             names.map(Option::unwrap_or_default),

@@ -1,6 +1,8 @@
 //! Keeps the code screen in step with the open run.
 
+use netsplit_lab::check::code::code_results;
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::present::code;
 use netsplit_lab::scenario::Scenario;
 
 use super::draft::Draft;
@@ -152,10 +154,10 @@ impl Workspace {
         self.jumped_to =
             self.jumped_to.filter(|time| *time == session.now() || session.seek_target.is_some());
         if self.jumped_to.is_none() {
-            self.lines = experiment.console(self.layout.console_node, self.layout.console_limit);
+            self.lines = code::console(experiment, self.layout.console_node, self.layout.console_limit);
         }
         let known_crash_count = self.crashes.len();
-        self.crashes = experiment.crashes();
+        self.crashes = code::crashes(experiment);
         // Do not switch files while the user may be typing.
         let is_edited = self.draft.as_ref().is_some_and(|draft| draft.code() != draft.running());
         if self.crashes.len() > known_crash_count
@@ -166,6 +168,6 @@ impl Workspace {
             self.select_file(&location.file);
         }
         // Measuring reads the whole history, which is too slow for every refresh during playback.
-        self.results = (self.exercise.is_none() && is_at_rest).then(|| experiment.code_results()).flatten();
+        self.results = (self.exercise.is_none() && is_at_rest).then(|| code_results(experiment)).flatten();
     }
 }

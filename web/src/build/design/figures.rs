@@ -2,6 +2,7 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::run::experiment::statistics::overall_latency;
 
 use crate::ui::util::format;
 use crate::ui::widgets::dom::{El, el};
@@ -12,7 +13,7 @@ pub(super) fn figures(experiment: &Experiment) -> El {
         let (ok, failed, _) = experiment.operation_counts();
         let seconds =
             experiment.now().saturating_sub(experiment.document().workload.warm_up.0).max(1) as f64 / 1e9;
-        ("run", ok as f64 / seconds, experiment.overall_latency().map(|latency| latency.p99), ok, failed)
+        ("run", ok as f64 / seconds, overall_latency(experiment).map(|latency| latency.p99), ok, failed)
     } else {
         let second = experiment.last_second();
         ("second", second.rate(second.ok), second.p99, second.ok, second.unsuccessful())

@@ -6,6 +6,7 @@ use netsplit_lab::Experiment;
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::catalog::ids::Mark;
 use netsplit_lab::i18n::text::{render_attribute, render_text, translate, translate_count};
+use netsplit_lab::present::design::part_stats;
 use netsplit_lab::run::design::{Effect, Finding, PartStats, Run, Span, SpanKind};
 use netsplit_lab::scenario::design::{Category, Design, Part, StepKind};
 use netsplit_lab::scenario::document::System;
@@ -157,7 +158,7 @@ impl Status {
             };
         }
         let Some(run) = experiment.design() else { return has_changed };
-        self.parts = experiment.part_stats();
+        self.parts = part_stats(experiment);
         let frame = experiment.frame();
         let names = self.design.nodes(designs());
         let nodes_of = |index: usize| {
@@ -240,7 +241,7 @@ impl Status {
         let stale_reads = run.findings(Finding::StaleRead).count() as u64;
         let mut findings =
             Vec::from_iter(cache.map(|part| Harm { part, subject: Subject::StaleRead, count: stale_reads }));
-        let lost = experiment.lost_requests();
+        let lost = experiment.checks().lost_requests();
         for (index, part) in parts.iter().enumerate() {
             for (subject, finding) in [
                 (Subject::ChargedTwice, Finding::ChargedTwice),

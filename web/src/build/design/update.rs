@@ -2,6 +2,7 @@
 
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::i18n::text::{problem_sentence, translate};
+use netsplit_lab::run::design::member_names;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::design::{Design, StepPath};
 use netsplit_on_demand::{on_demand, part};
@@ -314,7 +315,7 @@ fn grade_parts(editor: &mut Editor, session: &Session, wall_ms: f64) {
     let experiment = session.experiment();
     let open = editor.interior.as_ref().map(|interior| interior.part.as_str());
     let is_wanted = |name: &&str| Some(*name) == open || Some(*name) == editor.selected.as_deref();
-    let wanted: Vec<&str> = experiment.member_names().filter(is_wanted).collect();
+    let wanted: Vec<&str> = member_names(experiment).filter(is_wanted).collect();
     let (graded_ms, graded_events) = editor.parts_graded_at;
     let is_moving = session.playback.playing || session.seek_target.is_some();
     let is_current =

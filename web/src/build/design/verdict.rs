@@ -4,6 +4,7 @@ use netsplit_lab::check::objectives::{Measurement, label, measure_all};
 use netsplit_lab::check::promises::check_declared;
 use netsplit_lab::i18n::labels::promise_outcome;
 use netsplit_lab::i18n::text::{lookup, raw_message, translate, translate_count};
+use netsplit_lab::present::design::part_evidence;
 use netsplit_lab::run::design::{CHARGED_ONCE, EXACTLY_ONCE};
 use netsplit_lab::teach::explanation::Question;
 use netsplit_lab::{CheckResult, Experiment, Grade};
@@ -150,7 +151,7 @@ pub fn grade_part(design: &Experiment, name: &str, step_budget: u64) -> Option<V
         {
             result.title = statement;
         }
-        PartVerdict { evidence: design.part_evidence(name, &result), result }
+        PartVerdict { evidence: part_evidence(design, name, &result), result }
     };
     Some(results.into_iter().map(to_verdict).collect())
 }

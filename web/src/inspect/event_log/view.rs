@@ -4,6 +4,7 @@
 //! only the rows near the viewport, and padding stands in for the rest. A `line` is an entry's number in the
 //! unfiltered log.
 
+use netsplit_lab::check::failures;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::event_log::{FilteredLog, LogKind};
 use netsplit_lab::{LogEntry, NodeFrame};
@@ -104,7 +105,7 @@ fn node_filter(run: &Run, log: &EventLog, dispatch: &Callback<Intent>) -> El {
 fn failure_button(run: &Run, log: &EventLog, dispatch: &Callback<Intent>) -> Option<El> {
     let (_, entry) = log.rows.iter().find(|(line, _)| log.selected_line == Some(*line))?;
     let experiment = run.session.as_ref().filter(|_| run.panels.now == entry.time)?.experiment();
-    experiment.last_failure_of(run.node_id(&entry.node)?).filter(|time| *time == entry.time)?;
+    failures::last_failure_of(experiment, run.node_id(&entry.node)?).filter(|time| *time == entry.time)?;
     let button = el("button").class("btn solid sm log-why");
     Some(
         button

@@ -92,6 +92,7 @@ pub fn truth_message(truth: &str) -> String {
 #[cfg(test)]
 mod tests {
     use netsplit_lab::i18n::text::has_message;
+    use netsplit_lab::present::monitoring;
     use netsplit_lab::scenario::monitoring::{Monitoring, TRUTHS};
     use netsplit_lab::{Experiment, default_scenario};
 
@@ -107,7 +108,7 @@ mod tests {
             let mut experiment = Experiment::open(&scenario).expect("a valid scenario");
             while !experiment.advance(END, u64::MAX).done {}
             let query = adapt_to_tiers(&config.panel.query, &scenario).replace("$__rate_interval", "8s");
-            let source = experiment.monitoring().expect("a monitored run");
+            let source = monitoring::dashboard(&experiment).expect("a monitored run");
             let lines = source.query_range(&query, END, END, END).expect("a valid query");
             let highest = lines.iter().map(|line| line.points[0].1).fold(0.0, f64::max);
             let true_rate = experiment.operation_counts().0 as f64 / 8.0;
@@ -133,7 +134,7 @@ mod tests {
         let mut scenario = default_scenario("leader_election", "raft");
         scenario.set_monitoring(Some(&Monitoring::default()));
         let experiment = Experiment::open(&scenario).expect("a valid scenario");
-        let source = experiment.monitoring().expect("a monitored run");
+        let source = monitoring::dashboard(&experiment).expect("a monitored run");
         for (id, query) in EXAMPLES {
             assert!(source.query_range(query, 0, 0, 1_000_000_000).is_ok(), "{query}");
             assert!(id.contains("example") || id == truth_message(matching_truth(query)), "{id}");

@@ -99,6 +99,7 @@ pub(super) struct DashboardScreen {
 #[cfg(test)]
 mod tests {
     use netsplit_lab::Experiment;
+    use netsplit_lab::present::monitoring;
     use netsplit_lab::scenario::{Duration, Fault, Scenario, Target};
 
     use super::*;
@@ -121,7 +122,7 @@ mod tests {
         let mut experiment = Experiment::open(&scenario).expect("a valid scenario");
         let now = Duration::from_secs(second).nanos();
         while !experiment.advance(now, u64::MAX).done {}
-        let source = experiment.monitoring().expect("a monitored run");
+        let source = monitoring::dashboard(&experiment).expect("a monitored run");
         let mut state = DashboardState::default();
         state.adopt(source.config());
         query.clone_into(&mut state.draft);

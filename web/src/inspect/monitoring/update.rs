@@ -1,7 +1,7 @@
 //! Handles the dashboard's messages, and keeps it in step with the run.
 
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::present::monitoring::remove_monitoring;
+use netsplit_lab::present::monitoring::{dashboard, remove_monitoring, suggested_monitoring};
 use netsplit_lab::scenario::monitoring::{self, Monitoring};
 use netsplit_lab::scenario::{Duration, Problems, limits};
 
@@ -74,7 +74,7 @@ pub fn update(screen: &mut DashboardScreen, cx: &mut Context, msg: DashboardMsg)
 
 fn add_prometheus(cx: &mut Context) {
     let Some(session) = &cx.run.session else { return };
-    let mut config = session.experiment().suggested_monitoring();
+    let mut config = suggested_monitoring(session.experiment());
     config.panel.query = adapt_to_tiers(&config.panel.query, &cx.run.scenario);
     if !cx.run.has_clients() {
         remove_request_queries(&mut config);
@@ -131,7 +131,7 @@ fn rerun(cx: &mut Context, config: Option<&Monitoring>, toast_id: &str) -> Resul
 pub fn refresh(screen: &mut DashboardScreen, stages: &Stages<'_>, cx: &mut Context) {
     let previous = screen.state.take();
     let Some(session) = cx.run.session.as_ref() else { return };
-    let Some(source) = session.experiment().monitoring() else {
+    let Some(source) = dashboard(session.experiment()) else {
         if cx.ui.dialog == Some(DASHBOARD_DIALOG) {
             set_dialog(cx, None);
         }

@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use netsplit_lab::capabilities_of;
+use netsplit_lab::check::failures;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::causality::event_at;
 use netsplit_lab::scenario::limits::LINE_CHARS;
@@ -56,7 +57,7 @@ fn find_event(cx: &Context, node: &str, time: Option<u64>) -> Option<u64> {
     // Finding it in slow code would block the page.
     let session = cx.run.session.as_ref().filter(|it| !capabilities_of(&it.scenario).has_slow_events)?;
     let (experiment, node) = (session.experiment(), cx.run.node_id(node)?);
-    event_at(experiment, node, time.or_else(|| experiment.last_failure_of(node))?)
+    event_at(experiment, node, time.or_else(|| failures::last_failure_of(experiment, node))?)
 }
 
 /// Explains the run up to the playhead, or up to `min_until` (ns) if that is later.

@@ -3,6 +3,7 @@
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::breakpoints::{self, StopCondition};
+use netsplit_lab::run::experiment::statistics::share_answered_within;
 use netsplit_lab::scenario::BreakpointSpec;
 use netsplit_lab::teach::lesson::{Solution, increasing_metric};
 use yew::prelude::*;
@@ -89,7 +90,9 @@ fn condition_texts(run: &Run, active: &ActiveLesson) -> Vec<String> {
         let value = match &condition {
             StopCondition::Metric(id, _, limit) if experiment.finished() && !active.goal_satisfied() => {
                 let total_limit = active.conditions.get(index).and_then(|it| it.above.or(it.below));
-                experiment.condition_metric(id).zip(total_limit).map(|(value, total)| value - (total - limit))
+                breakpoints::metric_value(experiment, id)
+                    .zip(total_limit)
+                    .map(|(value, total)| value - (total - limit))
             }
             _ => None,
         };
@@ -111,7 +114,7 @@ pub fn are_conditions_in_panel(ui: &Ui) -> bool {
 /// Adds the share that a finished run achieved to a condition on the share of answered requests.
 fn with_result(text: String, condition: &StopCondition, experiment: &Experiment) -> String {
     let StopCondition::Answered(_, deadline) = condition else { return text };
-    match experiment.finished().then(|| experiment.share_answered_within(*deadline)).flatten() {
+    match experiment.finished().then(|| share_answered_within(experiment, *deadline)).flatten() {
         // Rounding up could make a near miss look like a success.
         Some(share) => {
             let share = format::number((share * 1000.0).floor() / 10.0);

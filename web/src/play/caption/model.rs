@@ -62,6 +62,7 @@ impl ShownCaption {
 
 #[cfg(test)]
 mod tests {
+    use netsplit_lab::present::narration;
     use netsplit_lab::scenario::{Duration, Fault, Target};
     use netsplit_lab::{Experiment, workbench_scenario};
 
@@ -77,7 +78,11 @@ mod tests {
         let (mut run, mut shown) = (Experiment::open(&scenario).expect("valid"), None);
         for &(time, wall_ms) in moments {
             run.seek(time * MS);
-            shown = Some(next_caption(shown, run.caption(), Moment { now: run.now(), wall_ms, is_playing }));
+            shown = Some(next_caption(
+                shown,
+                narration::caption(&run),
+                Moment { now: run.now(), wall_ms, is_playing },
+            ));
         }
         let shown = shown.expect("a moment");
         let (text, time) = shown.first_line(run.now());

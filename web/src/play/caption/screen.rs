@@ -1,6 +1,7 @@
 //! Refreshes the caption and the service state, announces their changes, and loads each system's narration.
 
-use netsplit_lab::present::narration::{CaptionKind, ServiceState};
+use netsplit_lab::present::design::caption_beside_diagnosis;
+use netsplit_lab::present::narration::{self, CaptionKind, ServiceState};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
@@ -79,14 +80,14 @@ impl Screen for CaptionScreen {
         let is_playing = session.playback.playing && session.seek_target.is_none() && !cx.run.timeline_frozen;
         let previous_id = previously_spoken.as_ref().map(|spoken| spoken.caption.id);
         let moment = Moment { now: session.now(), wall_ms, is_playing };
-        let spoken = next_caption(previously_spoken, experiment.caption(), moment);
+        let spoken = next_caption(previously_spoken, narration::caption(experiment), moment);
         // A design's map has the diagnosis as its headline.
         let has_headline = cx.run.screen_layout.replaces_map;
         let shown = match has_headline {
-            true => next_caption(previous, experiment.caption_beside_diagnosis(), moment),
+            true => next_caption(previous, caption_beside_diagnosis(experiment), moment),
             false => spoken.clone(),
         };
-        let service = has_status.then(|| experiment.service());
+        let service = has_status.then(|| narration::service(experiment));
 
         let is_news =
             previous_id.is_some_and(|id| id != spoken.caption.id) && spoken.caption.kind != CaptionKind::Rule;

@@ -1,5 +1,6 @@
 //! The Guarantees menu, which also has everything that a narrow status line leaves out.
 
+use netsplit_lab::check::failures;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::design::Objective;
 use netsplit_lab::stage::Snapshot;
@@ -78,7 +79,9 @@ pub fn guarantees_menu(
     let items = fragment()
         .child(why.map(|(msg, label)| action("i-eye", label, msg)))
         .child(run_items(screen_items, 0, &run.panels.operations))
-        .child(second_run.map(|second| run_items(None, 1, &operation_counts(second, second.startup()))))
+        .child(
+            second_run.map(|second| run_items(None, 1, &operation_counts(second, failures::startup(second)))),
+        )
         .child(faults)
         .child(
             second_run

@@ -2,6 +2,7 @@
 
 use netsplit_lab::batch::compare::{MetricComparison, VerdictComparison};
 use netsplit_lab::batch::sweep::check_title;
+use netsplit_lab::check::failures;
 use netsplit_lab::i18n::labels;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::{Chart, Grade};
@@ -171,8 +172,8 @@ pub fn comparison_verdict(
 ) -> Option<El> {
     let results = comparison.results.as_deref().filter(|_| shows_two_runs(run, ui))?;
     let second = run.session.as_ref()?.second_run()?.experiment();
-    let requests =
-        [run.panels.operations, operation_counts(second, second.startup())].map(|it| availability(&it));
+    let requests = [run.panels.operations, operation_counts(second, failures::startup(second))]
+        .map(|it| availability(&it));
     let mut status = comparison_status(&run.guarantees, requests);
     let p99_row = results.rows.iter().find(|row| row.id == "latency_ms.p99" && row.a.and(row.b).is_some());
     if results.is_pending {

@@ -1,6 +1,7 @@
 //! Renders the status line: the service state, the guarantees, the active faults and the system's counters.
 
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::present::titles::titled_frame;
 use netsplit_lab::stage::Snapshot;
 use yew::prelude::*;
 
@@ -144,7 +145,7 @@ pub fn faults_part(
 /// Describes the active faults, if there are any.
 pub(super) fn active_faults(run: &Run) -> Option<String> {
     let session = run.session.as_ref().filter(|_| !run.panels.faults.is_empty());
-    let titled = session.and_then(|session| session.experiment().titled_frame());
+    let titled = session.and_then(|session| titled_frame(session.experiment()));
     let sentences =
         fault_sentences(titled.as_ref().unwrap_or(&run.frame), &run.panels.active_faults, &run.panels.bands);
     match sentences.len() {

@@ -7,6 +7,7 @@
 use std::mem::take;
 
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scenario::{BreakpointSpec, Scenario, design};
 use netsplit_lab::stage::Snapshot;
 use netsplit_lab::teach::lesson::{
@@ -419,7 +420,7 @@ impl ActiveLesson {
             Some(_) => None,
             None => self.solve().map(|experiment| {
                 let frame = experiment.frame();
-                let snapshot = experiment.stage_snapshot(&frame, None, &[]);
+                let snapshot = stage_snapshot(&experiment, &frame, None, &[]);
                 Box::new((frame, snapshot))
             }),
         };
@@ -428,6 +429,8 @@ impl ActiveLesson {
 
 #[cfg(test)]
 mod tests {
+    use netsplit_lab::run::breakpoints::set_goal;
+
     use super::*;
     use crate::session::navigation::request::{OpenRequest, from_gallery};
 
@@ -441,7 +444,7 @@ mod tests {
         let mut experiment = Experiment::open(&active.entry_scenario()).expect("valid scenario");
         experiment.seek_to_opening();
         active.step_start = Some(experiment.scenario());
-        experiment.set_goal(&active.pending_conditions(&active.base_scenario()));
+        set_goal(&mut experiment, &active.pending_conditions(&active.base_scenario()));
         experiment
     }
 

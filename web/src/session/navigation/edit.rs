@@ -1,6 +1,7 @@
 //! Applies edits to the run, and records them for undo and in the browser's history.
 
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::present::titles::fault_descriptions;
 use netsplit_lab::run::script::ScriptFormat;
 use netsplit_lab::scenario::Scenario;
 use netsplit_on_demand::{on_demand, part};
@@ -34,7 +35,7 @@ pub fn edit_run(cx: &mut Context, msg: RunMsg) -> Option<usize> {
     if let Some(session) =
         cx.run.session.as_ref().filter(|_| cx.ui.mode != Mode::Welcome && cx.ui.lesson.is_none())
         && let Some(fault) =
-            new_fault.and_then(|index| session.experiment().fault_descriptions().into_iter().nth(index))
+            new_fault.and_then(|index| fault_descriptions(session.experiment()).into_iter().nth(index))
     {
         effects.toast = Some(Toast::undoable(translate("done-fault-in", &[("fault", fault)]), 8000.0));
     }

@@ -1,6 +1,7 @@
 //! Messages that edit the run, and the [`Effects`] that an edit has on the rest of the page.
 
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::present::stage::clients_pinned_to;
 use netsplit_lab::scenario::twins::BYZANTINE;
 use netsplit_lab::scenario::{Fault, Problems};
 
@@ -118,7 +119,7 @@ impl Run {
     pub fn clients_pinned_to(&self, server: &str) -> Vec<String> {
         self.session
             .as_ref()
-            .map(|session| session.experiment().clients_pinned_to(server))
+            .map(|session| clients_pinned_to(session.experiment(), server))
             .unwrap_or_default()
     }
 

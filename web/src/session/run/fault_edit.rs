@@ -3,6 +3,7 @@
 //! The timeline draws each fault as a *block* from its start to its end. Times are in nanoseconds. In the
 //! scenario, `Fault::at` is the start and `Fault::lasts` is the duration, if the fault has one.
 
+use netsplit_lab::present::titles::fault_descriptions;
 use netsplit_lab::scenario::Duration;
 
 use super::fault_drag::{self, FaultDrag, FaultEnd};
@@ -13,7 +14,7 @@ use crate::session::simulation::panels::Panels;
 impl Run {
     /// Describes each fault in words. A block's own label is shorter, but relies on symbols.
     pub fn fault_descriptions(&self) -> Vec<String> {
-        self.session.as_ref().map_or(Vec::new(), |session| session.experiment().fault_descriptions())
+        self.session.as_ref().map_or(Vec::new(), |session| fault_descriptions(session.experiment()))
     }
 
     /// Returns whether the fault has a fixed or an open end. Returns `None` for a fault that chaos mode

@@ -245,7 +245,8 @@ mod tests {
                 let both = Scenario { compare: Some(compare), ..(*scenario).clone() };
                 let other =
                     netsplit_lab::run::branches::compared_scenario(&both).expect("it compares something");
-                other.system != scenario.system && netsplit_lab::Experiment::open_lightweight(&other).is_ok()
+                other.system != scenario.system
+                    && netsplit_lab::Experiment::open_with(&other, netsplit_lab::Options::LIGHTWEIGHT).is_ok()
             };
             assert!(suggested_comparisons(catalog(), &scenario).into_iter().any(is_valid), "{}", entry.id);
         }

@@ -1,7 +1,7 @@
 //! Finds the crashes of the user's code at which playback pauses.
 
 use netsplit_lab::Experiment;
-use netsplit_lab::present::code::CodeCrash;
+use netsplit_lab::present::code::{self, CodeCrash};
 use netsplit_on_demand::{on_demand, part};
 
 /// A crash of the user's code at which playback pauses.
@@ -23,7 +23,7 @@ pub fn crash_since(experiment: &Experiment, event: u64) -> Option<CrashStop> {
 }
 
 fn first_new_crash(experiment: &Experiment, event: u64) -> Option<CrashStop> {
-    let crashes = experiment.crashes();
+    let crashes = code::crashes(experiment);
     let is_repetition = |crash: &CodeCrash| {
         let mut earlier = crashes.iter().take_while(|other| other.event < crash.event);
         earlier.any(|other| (&other.location, &other.message) == (&crash.location, &crash.message))

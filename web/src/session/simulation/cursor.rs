@@ -3,6 +3,8 @@
 //! The *cursor* is the simulated time on display (ns). The *lookahead* is a copy of the run that simulates
 //! ahead of it, to choose the automatic speed. The *second run* is the other run of a comparison.
 
+use netsplit_lab::run::experiment::bookmark::matches_saved_hash;
+use netsplit_lab::run::experiment::pacing::position_before;
 use netsplit_lab::{SeekTarget, capabilities_of};
 
 use super::playback::Direction;
@@ -112,7 +114,7 @@ impl Session {
         (self.seek_target, self.interrupted_seek) = (!has_arrived).then_some((time, target)).unzip();
         if has_arrived {
             if target == SeekTarget::SavedCursor {
-                self.hash_mismatch = self.experiment().matches_saved_hash() == Some(false);
+                self.hash_mismatch = matches_saved_hash(self.experiment()) == Some(false);
             }
             self.sync_second_run();
         }
@@ -208,7 +210,7 @@ impl Session {
             _ => None,
         };
         let target = if direction == Direction::Backward {
-            self.experiment().position_before(pending.map_or(self.event_count(), |(event, _)| event))
+            position_before(self.experiment(), pending.map_or(self.event_count(), |(event, _)| event))
         } else {
             pending.map(|(event, time)| (event + 1, time))
         };

@@ -7,6 +7,7 @@
 //! seek brings it back over several frames.
 
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::run::experiment::Editor;
 use netsplit_lab::scenario::{Action, Fault, Problems};
 use netsplit_lab::{BranchFrame, Experiment, SeekTarget, capabilities_of};
 
@@ -18,7 +19,7 @@ impl Session {
     /// # Errors
     /// Fails if the fault is invalid.
     pub fn inject(&mut self, fault: Fault) -> Result<usize, Problems> {
-        let index = self.apply_edit(|experiment| experiment.inject(fault))?;
+        let index = self.apply_edit(|editor| editor.inject(fault))?;
         self.reveal_edit();
         Ok(index)
     }
@@ -28,9 +29,9 @@ impl Session {
     /// # Errors
     /// Fails if the fault is invalid.
     pub fn make_byzantine(&mut self, fault: Fault) -> Result<usize, Problems> {
-        let index = self.apply_edit(|experiment| {
-            let index = experiment.inject(fault)?;
-            experiment.separate_twins().map(|_| index)
+        let index = self.apply_edit(|editor| {
+            let index = editor.inject(fault)?;
+            editor.separate_twins().map(|_| index)
         })?;
         self.reveal_edit();
         Ok(index)
@@ -41,7 +42,7 @@ impl Session {
     /// # Errors
     /// Fails if the run has ended.
     pub fn separate_twins(&mut self) -> Result<usize, Problems> {
-        let index = self.apply_edit(Experiment::separate_twins)?;
+        let index = self.apply_edit(|editor| editor.separate_twins())?;
         self.reveal_edit();
         Ok(index)
     }
@@ -51,7 +52,7 @@ impl Session {
     /// # Errors
     /// Fails if the action is invalid.
     pub fn perform_action(&mut self, action: Action) -> Result<usize, Problems> {
-        let index = self.apply_edit(|experiment| experiment.inject_action(action))?;
+        let index = self.apply_edit(|editor| editor.inject_action(action))?;
         self.reveal_edit();
         Ok(index)
     }
@@ -86,7 +87,7 @@ impl Session {
             Some(problem) if problem.message.id == "problem-over" => translate("console-run-ended", &[]),
             _ => problems.to_string(),
         };
-        let index = self.apply_edit(|experiment| experiment.inject_operation(operation)).map_err(explain)?;
+        let index = self.apply_edit(|editor| editor.inject_operation(operation)).map_err(explain)?;
         self.reveal_edit();
         if is_immediate && !self.playback.playing {
             self.play_until_reply();
@@ -99,8 +100,8 @@ impl Session {
     /// # Errors
     /// Fails at the branch limit.
     pub fn heal(&mut self, index: usize) -> Result<(), Problems> {
-        self.apply_edit(|experiment| {
-            experiment.end_fault(index);
+        self.apply_edit(|editor| {
+            editor.end_fault(index);
             Ok(())
         })?;
         self.reveal_edit();
@@ -113,8 +114,8 @@ impl Session {
     /// Fails at the branch limit.
     pub fn heal_all(&mut self) -> Result<usize, Problems> {
         let active = self.active_faults();
-        self.apply_edit(|experiment| {
-            active.iter().for_each(|index| experiment.end_fault(*index));
+        self.apply_edit(|editor| {
+            active.iter().for_each(|index| editor.end_fault(*index));
             Ok(())
         })?;
         self.reveal_edit();
@@ -126,7 +127,7 @@ impl Session {
     /// # Errors
     /// Fails if the new fault is invalid.
     pub fn edit_fault(&mut self, index: usize, fault: Fault) -> Result<(), Problems> {
-        self.amend_fault(index, |experiment| experiment.edit_fault(index, fault))
+        self.amend_fault(index, |editor| editor.edit_fault(index, fault))
     }
 
     /// Deletes a fault.
@@ -134,8 +135,8 @@ impl Session {
     /// # Errors
     /// Fails at the branch limit.
     pub fn remove_fault(&mut self, index: usize) -> Result<(), Problems> {
-        self.amend_fault(index, |experiment| {
-            experiment.remove_fault(index);
+        self.amend_fault(index, |editor| {
+            editor.remove_fault(index);
             Ok(())
         })
     }
@@ -158,11 +159,11 @@ impl Session {
     fn amend_fault(
         &mut self,
         index: usize,
-        change: impl FnOnce(&mut Experiment) -> Result<(), Problems>,
+        change: impl FnOnce(&mut Editor<'_>) -> Result<(), Problems>,
     ) -> Result<(), Problems> {
         if self.fault_being_edited == Some((self.branches.current_id(), index)) {
             let time = self.edit_time();
-            self.branches.amend(|experiment| edit_at(experiment, time, change))?;
+            self.branches.amend(|experiment| change(&mut editor(experiment, time)))?;
             return self.finish_edit(time);
         }
         self.apply_edit(change)?;
@@ -179,7 +180,7 @@ impl Session {
         let time = self.edit_time();
         self.fault_being_edited = None;
         let id = if capabilities_of(&self.scenario).has_slow_events {
-            self.branches.fork_without_replay(time)?
+            self.branches.fork_at(time)?
         } else {
             self.branches.fork()?
         };
@@ -237,7 +238,7 @@ impl Session {
     /// Applies `change` to the current branch, or to a new one if it alters events that the user has seen.
     fn apply_edit<R>(
         &mut self,
-        change: impl FnOnce(&mut Experiment) -> Result<R, Problems>,
+        change: impl FnOnce(&mut Editor<'_>) -> Result<R, Problems>,
     ) -> Result<R, Problems> {
         let time = self.edit_time();
         self.fault_being_edited = None;
@@ -245,7 +246,7 @@ impl Session {
         if self.viewed_until <= time && time == self.now() {
             self.branches.discard_future();
         }
-        let (value, new_branch) = self.branches.edit(|experiment| edit_at(experiment, time, change))?;
+        let (value, new_branch) = self.branches.edit(|experiment| change(&mut editor(experiment, time)))?;
         self.new_branch_name = new_branch.and_then(|id| self.branch_info(id)).map(|branch| branch.name);
         self.viewed_until = time;
         self.finish_edit(time)?;
@@ -271,11 +272,11 @@ impl Session {
     }
 }
 
-/// Applies `change` at `time`. Unless events are slow, the cursor is already there.
-fn edit_at<R>(experiment: &mut Experiment, time: u64, change: impl FnOnce(&mut Experiment) -> R) -> R {
+/// An editor for `time`. Unless events are slow, the cursor is already there.
+fn editor(experiment: &mut Experiment, time: u64) -> Editor<'_> {
     if capabilities_of(experiment.document()).has_slow_events {
-        experiment.edit_without_replay(time, change)
+        experiment.edit_at(time)
     } else {
-        change(experiment)
+        experiment.edit()
     }
 }

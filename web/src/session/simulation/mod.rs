@@ -36,9 +36,10 @@ mod story;
 mod tests;
 
 use netsplit_lab::catalog::defaults::step_interval;
-use netsplit_lab::present::frame::FrameUpdate;
+use netsplit_lab::present::frame::{FrameUpdate, inspect_node, locate_key, update_frame};
 use netsplit_lab::present::node_diff::{NodeDiff, last_node_diff};
 use netsplit_lab::run::breakpoints::{self, Breakpoint};
+use netsplit_lab::run::experiment::bookmark::{matches_saved_hash, saved_cursor};
 use netsplit_lab::scenario::monitoring::Panel;
 use netsplit_lab::scenario::{Fault, Plan, Problems, Scenario};
 use netsplit_lab::{
@@ -147,14 +148,13 @@ impl Session {
         let experiment = branches.current_mut();
         let latency = distributions::typical_value(&scenario.network.latency);
         // User-written code can take arbitrarily long to reach the cursor.
-        let deferred_cursor =
-            experiment.saved_cursor().filter(|_| capabilities_of(&scenario).has_slow_events);
+        let deferred_cursor = saved_cursor(experiment).filter(|_| capabilities_of(&scenario).has_slow_events);
         // It also gets no warm-up, because playback must be able to pause at its first error.
         let skips_warm_up = capabilities_of(&scenario).has_slow_events && scenario.moments.is_empty();
         if deferred_cursor.is_none() && !skips_warm_up {
             experiment.seek_to_opening();
         }
-        let hash_mismatch = deferred_cursor.is_none() && experiment.matches_saved_hash() == Some(false);
+        let hash_mismatch = deferred_cursor.is_none() && matches_saved_hash(experiment) == Some(false);
         // A story sets its own pace.
         let real_time =
             (capabilities_of(&scenario).plays_in_real_time && scenario.moments.is_empty()).then_some(1.0);
@@ -280,17 +280,17 @@ impl Session {
 
     /// Updates an earlier frame to the cursor, which is cheaper than building a new one.
     pub fn update_frame(&self, frame: &mut Frame, update: FrameUpdate) {
-        self.branches.current().update_frame(frame, update);
+        update_frame(self.branches.current(), frame, update);
     }
 
     /// Returns a node's full state, for the inspector.
     pub fn inspect_node(&self, node: u32) -> netsplit_lab::NodeFrame {
-        self.branches.current().inspect(node)
+        inspect_node(self.branches.current(), node)
     }
 
     /// Locates a key in a sharded system.
     pub fn find_key(&self, key: &str) -> Option<netsplit_lab::KeyFrame> {
-        self.branches.current().locate_key(key)
+        locate_key(self.branches.current(), key)
     }
 
     /// Returns the cursor's time.

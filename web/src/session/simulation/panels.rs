@@ -1,8 +1,9 @@
 //! The snapshot of the run that the panels display.
 
-use netsplit_lab::check::failures::Startup;
+use netsplit_lab::check::failures::{self, Startup};
 use netsplit_lab::check::remedy::Remedy;
 use netsplit_lab::check::warnings::ignored_settings;
+use netsplit_lab::present::titles::{described_faults, with_titles};
 use netsplit_lab::{
     AmountLane, Band, BranchFrame, Chart, Consistency, Experiment, FaultBlock, Grade, LogPage, Plot,
 };
@@ -117,7 +118,7 @@ impl Session {
         let experiment = self.branches.current();
         let now = experiment.now();
         let landmarks = self.landmarks();
-        let startup = experiment.startup();
+        let startup = failures::startup(experiment);
         let build_charts = || {
             let series = experiment.time_series();
             let mut charts = series.charts();
@@ -143,7 +144,7 @@ impl Session {
             violations: EventMark::from_pairs(experiment.checks().violations()),
             invariant_violations: EventMark::from_pairs(experiment.checks().invariant_violation_marks()),
             grades: if_loaded!(part::VIEWER, Grades::of(experiment)),
-            remedy: if_loaded!(part::VIEWER, experiment.remedy()),
+            remedy: if_loaded!(part::VIEWER, experiment.checks().remedy()),
             warnings: if_loaded!(
                 part::VIEWER,
                 [
@@ -154,9 +155,9 @@ impl Session {
                 .concat()
             ),
             // The words for links and partitions load with the viewer.
-            faults: if_loaded!(part::VIEWER, Some(experiment.described_faults()))
-                .unwrap_or_else(|| experiment.with_titles(experiment.faults())),
-            active_faults: experiment.with_titles(experiment.active_faults()),
+            faults: if_loaded!(part::VIEWER, Some(described_faults(experiment)))
+                .unwrap_or_else(|| with_titles(experiment, experiment.faults())),
+            active_faults: with_titles(experiment, experiment.active_faults()),
             bands: experiment.time_series().bands(),
             amounts: experiment.time_series().amounts(),
             charts,

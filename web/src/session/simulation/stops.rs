@@ -5,7 +5,7 @@
 //! consistency violations from invariant violations.
 
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::run::breakpoints::Breakpoint;
+use netsplit_lab::run::breakpoints::{Breakpoint, set_goal};
 use netsplit_lab::scenario::BreakpointSpec;
 use netsplit_lab::{Experiment, Grade, capabilities_of};
 
@@ -86,7 +86,7 @@ impl StopReason {
 impl Session {
     /// Makes the run pause once all `conditions` hold at the same time. An empty list clears the goal.
     pub fn wait_for(&mut self, conditions: &[BreakpointSpec]) {
-        self.branches.current_mut().set_goal(conditions);
+        set_goal(self.branches.current_mut(), conditions);
         self.wait_condition = WaitCondition { since: self.now(), conditions: conditions.to_vec() };
         self.condition_met_at = None;
         self.refresh_lookahead();

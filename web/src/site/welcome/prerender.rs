@@ -5,6 +5,7 @@
 
 use std::fmt::Write as _;
 
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::stage::svg::escape;
 use netsplit_lab::stage::{NodePlace, Options, Picture, Snapshot};
@@ -59,7 +60,7 @@ fn welcome_page() -> El {
     let mut run = Run::default();
     run.scenario = Scenario::clone(&session.scenario).into();
     run.frame = session.frame();
-    let snapshot = session.experiment().stage_snapshot(&run.frame, session.scenario.board().as_deref(), &[]);
+    let snapshot = stage_snapshot(session.experiment(), &run.frame, session.scenario.board().as_deref(), &[]);
     run.session = Some(session);
     let mut ui = Ui::new(UrlOptions::parse("", false));
     ui.mode = Mode::Welcome;

@@ -1,6 +1,7 @@
 //! Handles comparison messages and draws run B's stage.
 
-use netsplit_lab::present::frame::FrameUpdate;
+use netsplit_lab::present::frame::{FrameUpdate, update_frame};
+use netsplit_lab::present::stage::stage_snapshot_with_selection;
 use netsplit_on_demand::{on_demand, part};
 
 use super::model::{CompareMsg, Comparison};
@@ -104,7 +105,8 @@ pub fn take_second_snapshot(
 ) {
     let Some(second_run) = cx.run.session.as_ref().and_then(Session::second_run) else { return };
     let subjects = &stage.overlay.framing.spotlight.subjects;
-    let mut snapshot = second_run.experiment().stage_snapshot_with_selection(
+    let mut snapshot = stage_snapshot_with_selection(
+        second_run.experiment(),
         &comparison.frame,
         board,
         subjects,
@@ -125,7 +127,7 @@ pub fn update_second_frame(comparison: &mut Comparison, cx: &Context, include_no
     let Some(second_run) = cx.run.session.as_ref().and_then(Session::second_run) else { return };
     let messages_only = !include_nodes && comparison.frame.nodes.len() > CROWD_THRESHOLD;
     let update = FrameUpdate { messages_only, message_ids: false };
-    second_run.experiment().update_frame(&mut comparison.frame, update);
+    update_frame(second_run.experiment(), &mut comparison.frame, update);
 }
 
 /// Recomputes the results, or clears them if there is no comparison.

@@ -1,7 +1,7 @@
 //! Handles the console's messages, and replays the run after each change to its script.
 
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::run::script::{ScriptFormat, SessionState};
+use netsplit_lab::run::script::{self, ScriptFormat, SessionState};
 use netsplit_lab::scenario::{Action, Params, Scenario};
 
 use super::editor::Editor;
@@ -300,7 +300,7 @@ impl Screen for Console {
         }
         let format = ScriptFormat::of(&cx.run.scenario).filter(|_| has_console(cx));
         let Some((format, session)) = format.zip(cx.run.session.as_ref()) else { return };
-        self.sessions = session.experiment().script_sessions();
+        self.sessions = script::sessions(session.experiment());
         self.prompts.resize(self.sessions.len().max(self.prompts.len()), Prompt::default());
         self.restore_input(cx);
         self.selected = self.selected.min(self.sessions.len().saturating_sub(1));
@@ -314,7 +314,7 @@ impl Screen for Console {
         if self.pasted.0 != cx.run.scenario.actions || self.pasted.1 != cx.run.scenario.system.params {
             self.paste_remarks.clear();
         }
-        self.remark = session.experiment().script_remark();
+        self.remark = script::remark(session.experiment());
 
         cx.run.screen_layout.accepts_statements = editable_format(cx).is_some();
         let layout = &mut cx.run.screen_layout;

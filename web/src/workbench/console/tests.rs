@@ -1,4 +1,4 @@
-use netsplit_lab::run::script::{ScriptFormat, Status};
+use netsplit_lab::run::script::{self, ScriptFormat, Status};
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::lesson::learner_edits;
 use netsplit_lab::{Experiment, default_scenario};
@@ -27,7 +27,7 @@ fn the_run_lasts_until_a_deadlock_is_resolved() {
     ]);
     let mut run = Experiment::open(&scenario).expect("valid");
     run.seek(run.duration());
-    let statuses: Vec<_> = run.script_sessions().iter().filter_map(|session| session.status).collect();
+    let statuses: Vec<_> = script::sessions(&run).iter().filter_map(|session| session.status).collect();
     assert_eq!(statuses, [Status::Done, Status::Failed]);
 }
 

@@ -1,5 +1,6 @@
 //! The menu of a node, a link, a box or a message.
 
+use netsplit_lab::check::failures;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::{Duration, Fault, Target};
 use netsplit_lab::stage::Snapshot;
@@ -131,7 +132,7 @@ impl FaultMenu<'_> {
             .as_ref()
             .filter(|_| !self.ui.presenting && (self.ui.lesson.is_none() || self.ui.offers_details()))?
             .experiment();
-        let time = format::time(experiment.last_failure_of(self.run.node_id(name)?)?);
+        let time = format::time(failures::last_failure_of(experiment, self.run.node_id(name)?)?);
         let item = item("i-warn", translate("explain-failure-at", &[("time", time)]));
         Some(
             fragment()

@@ -1,6 +1,7 @@
 //! Connects the Kubernetes controls to the rest of the app.
 
 use netsplit_lab::catalog::action_params::KUBERNETES;
+use netsplit_lab::present::kubernetes;
 use netsplit_on_demand::{on_demand, part};
 
 use super::model::{KubectlMsg, KubectlState, ManifestMsg, Panel};
@@ -24,7 +25,7 @@ pub(super) const MANIFEST_DIALOG: Dialog =
 
 /// Returns whether the run has a Kubernetes cluster.
 pub fn has_cluster(run: &Run) -> bool {
-    run.session.as_ref().is_some_and(|session| !session.experiment().kubernetes_clusters().is_empty())
+    run.session.as_ref().is_some_and(|session| !kubernetes::clusters(session.experiment()).is_empty())
 }
 
 pub fn new_screen() -> Box<dyn Screen> {

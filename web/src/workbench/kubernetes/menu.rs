@@ -1,7 +1,7 @@
 //! The `kubectl` button in the tool row, and its menu.
 
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::present::kubernetes::ACTIONS;
+use netsplit_lab::present::kubernetes::{self, ACTIONS};
 
 use super::model::{KubectlMsg, ManifestMsg, Panel};
 use super::view::Page;
@@ -51,7 +51,7 @@ pub(super) fn items(page: &Page<'_>) -> Option<El> {
         command(kind, icon_id, label_id, subcommand, KubectlMsg::Open(panel).into())
     });
     let console = item("i-right", raw_message("kubectl-console")).attr("data-command", "console");
-    let clusters = run.session.as_ref()?.experiment().kubernetes_clusters();
+    let clusters = kubernetes::clusters(run.session.as_ref()?.experiment());
     let chosen = clusters.iter().find(|name| **name == state.cluster).or(clusters.first())?;
     let cluster = state.cluster(run)?;
     let (services, called) = cluster.status.entry_choices();

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use netsplit_lab::catalog::manifest::{Manifest, Note};
-use netsplit_lab::present::kubernetes::Kubectl;
+use netsplit_lab::present::kubernetes::{self, Kubectl};
 use netsplit_lab::scenario::System;
 use netsplit_on_demand::part;
 
@@ -134,7 +134,10 @@ impl KubectlState {
     /// Returns the chosen cluster, or else the first.
     pub(super) fn cluster<'a>(&self, run: &'a Run) -> Option<Kubectl<'a>> {
         let experiment = run.session.as_ref()?.experiment();
-        let clusters = experiment.kubernetes_clusters();
-        experiment.kubectl(clusters.iter().find(|name| **name == self.cluster).or(clusters.first())?)
+        let clusters = kubernetes::clusters(experiment);
+        kubernetes::kubectl(
+            experiment,
+            clusters.iter().find(|name| **name == self.cluster).or(clusters.first())?,
+        )
     }
 }

@@ -2,6 +2,8 @@
 
 use netsplit_lab::Frame;
 use netsplit_lab::i18n::text::raw_message;
+use netsplit_lab::present::stage;
+use netsplit_lab::present::stage::{latency_counters, simplify_for_story, stage_snapshot_with_selection};
 use netsplit_lab::scene::{Board, Layout, Marker};
 use netsplit_lab::stage::{Snapshot, Spotlight};
 use netsplit_on_demand::{on_demand, part};
@@ -41,18 +43,18 @@ pub fn take_snapshot(stage: &mut StageState, cx: &Context, wall_ms: f64, lookup_
     }
     let selected = stage.board.selected.as_deref();
     let mut snapshot =
-        experiment.stage_snapshot_with_selection(frame, board.as_deref(), &spotlight.subjects, selected);
+        stage_snapshot_with_selection(experiment, frame, board.as_deref(), &spotlight.subjects, selected);
     stage.board.fills_stage = snapshot.scene.layout == Layout::BoardOnly;
     if cx.ui.narrates(&cx.run) && stage.partition.is_none() && !is_crowd(frame) && !cx.run.is_comparing() {
         on_demand!(part::VIEWER, {
-            experiment.simplify_for_story(&mut snapshot, frame, &session.scenario, &stage.hidden_kinds)
+            simplify_for_story(experiment, &mut snapshot, frame, &session.scenario, &stage.hidden_kinds)
         });
     }
     if let Some(step) = cx.ui.lesson.as_ref().map(|lesson| lesson.step()).filter(|_| !browser::is_phone()) {
         let question = step.question.as_ref().map_or("", |question| &question.text);
         snapshot.scene.counters.extend(on_demand!(
             part::VIEWER,
-            experiment.latency_counters(&[question, &step.takeaway].join(" "))
+            latency_counters(experiment, &[question, &step.takeaway].join(" "))
         ));
     }
     if cx.run.screen_layout.shows_waits {
@@ -77,7 +79,7 @@ pub fn background_kinds(cx: &Context) -> Vec<u8> {
     let session = cx.run.session.as_ref().filter(|_| cx.ui.narrates(&cx.run) && !cx.run.is_comparing());
     let kinds = |session: &Session| {
         let moment = session.scenario.moments.get(session.current_moment()?.index)?;
-        Some(on_demand!(part::VIEWER, session.experiment().background_kinds(&moment.text)))
+        Some(on_demand!(part::VIEWER, stage::background_kinds(session.experiment(), &moment.text)))
     };
     session.and_then(kinds).unwrap_or_default()
 }

@@ -4,6 +4,7 @@ use netsplit_lab::LegendEntry;
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::catalog::ids::Role;
 use netsplit_lab::i18n::text::raw_message;
+use netsplit_lab::present::stage::plain_legend;
 use netsplit_lab::stage::{LegendItem, MAX_LEGEND_ITEMS};
 
 use super::board::takes_turns;
@@ -80,7 +81,7 @@ pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
 /// Renders an item for each visible kind of message, those between servers first. Kinds with the same glyph or the same
 /// plain name share an item, whose tooltip has their real names.
 fn message_items(session: &Session, stage: &StageState) -> Vec<El> {
-    let plain = session.experiment().plain_legend();
+    let plain = plain_legend(session.experiment());
     let kind = |index: usize| plain.get(index).unwrap_or(&session.legend[index]);
     let mut visible: Vec<usize> =
         (0..session.legend.len()).filter(|index| stage.legend_shows_kind(*index)).collect();

@@ -427,6 +427,7 @@ impl StageState {
 #[cfg(test)]
 mod tests {
     use netsplit_lab::default_scenario;
+    use netsplit_lab::present::stage::stage_snapshot;
 
     use super::*;
     use crate::session::simulation::Session;
@@ -437,7 +438,7 @@ mod tests {
         let run = Run::with_session(session);
         let mut stage = StageState::default();
         let experiment = run.session.as_ref().expect("open").experiment();
-        stage.renderer.set_snapshot(experiment.stage_snapshot(&run.frame, None, &[]));
+        stage.renderer.set_snapshot(stage_snapshot(experiment, &run.frame, None, &[]));
         stage.renderer.update_layout(&run.frame, &stage.overlay, (800.0, 600.0));
         (run, stage)
     }

@@ -2,7 +2,7 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::present::narration::CaptionKind;
+use netsplit_lab::present::narration::{self, CaptionKind};
 use netsplit_lab::scene::{Note, Tone};
 use netsplit_lab::stage::{Snapshot, Status};
 
@@ -11,7 +11,7 @@ const MAX_STATE_CHARS: usize = 30;
 
 /// Gives each waiting node an arc with the time left, or its count. Other nodes then show no timer.
 pub(super) fn show_waits(experiment: &Experiment, snapshot: &mut Snapshot) {
-    let caption = experiment.caption();
+    let caption = narration::caption(experiment);
     let waits = if caption.kind == CaptionKind::Wait { &caption.statement.waiting[..] } else { &[] };
     let has_deadline = waits.iter().any(|wait| wait.remaining.is_some());
     for actor in &mut snapshot.actors {

@@ -118,7 +118,7 @@ impl Tester {
     /// Fails if not even the starter code can be opened, as in a build without the interpreter.
     pub(super) fn new(exercise: Exercise, args: &ProcessArgs) -> Result<Self, Failure> {
         let scenario = exercise.runs[0].scenario(&Code::single(&exercise.starter));
-        netsplit_lab::Experiment::open_lightweight(&scenario)
+        netsplit_lab::Experiment::open_with(&scenario, netsplit_lab::Options::LIGHTWEIGHT)
             .map_err(|problems| Failure::invalid_scenario(&exercise.id, &problems))?;
         Ok(Self { exercise, processes: Processes::new(args)?, scheduler: Scheduler::default() })
     }

@@ -13,7 +13,7 @@ use clap::Args;
 use netsplit_lab::batch::search::{Query, Search, Violation};
 use netsplit_lab::scenario::Duration;
 use netsplit_lab::teach::counterexample::report::{SearchReport, Seeds};
-use netsplit_lab::{Experiment, no_op_reason};
+use netsplit_lab::{Experiment, Options, no_op_reason};
 
 use super::shrink::{save, shrink_and_explain};
 use crate::args::{ParamOverrides, ScenarioArg, parse_seed_range};
@@ -80,8 +80,8 @@ impl FindArgs {
 
 pub(crate) fn run(args: &FindArgs) -> Result<(), Failure> {
     let scenario = args.overrides.load(&args.scenario.source)?;
-    let experiment =
-        Experiment::open_lightweight(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
+    let experiment = Experiment::open_with(&scenario, Options::LIGHTWEIGHT)
+        .map_err(|problems| args.scenario.invalid(&problems))?;
     if args.from.is_some_and(|from| from > scenario.duration) {
         return Err(Failure::BadInput(format!("--from: the run ends at {}", scenario.duration)));
     }

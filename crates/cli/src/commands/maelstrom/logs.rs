@@ -2,6 +2,7 @@
 
 use clap::Args;
 use netsplit_lab::Experiment;
+use netsplit_lab::present::code;
 
 use crate::commands::EVENTS_PER_BATCH;
 use crate::output;
@@ -33,7 +34,7 @@ pub(super) fn run_to_end(experiment: &mut Experiment, options: LogOptions) {
     }
     let mut console_len = 0;
     while experiment.step() {
-        for message in experiment.latest_messages() {
+        for message in code::latest_messages(experiment) {
             let (is_wanted, verb) = if message.is_outgoing {
                 (options.log_net_send, "send")
             } else {
@@ -45,10 +46,12 @@ pub(super) fn run_to_end(experiment: &mut Experiment, options: LogOptions) {
             }
         }
         if options.log_stderr {
-            for line in experiment.console(None, (experiment.console_len() - console_len) as usize) {
+            for line in
+                code::console(experiment, None, (code::console_len(experiment) - console_len) as usize)
+            {
                 print(line.time, &line.node_name, &line.text);
             }
         }
-        console_len = experiment.console_len();
+        console_len = code::console_len(experiment);
     }
 }

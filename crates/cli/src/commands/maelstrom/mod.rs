@@ -18,7 +18,7 @@ use std::time::Duration;
 
 use clap::{Args, Subcommand};
 use netsplit_lab::Experiment;
-use netsplit_lab::present::code::CrashKind;
+use netsplit_lab::present::code::{self, CrashKind};
 use netsplit_lab::run::code::TestPlan;
 use netsplit_lab::scenario::{Code, Scenario};
 
@@ -143,7 +143,7 @@ fn test_script(args: &TestArgs, plan: &TestPlan, code: &Code) -> Result<Report, 
     let path = create_run_folder(args, plan)?.join("scenario.json");
     OutputFile::claim("--store", &path)?.write(scenario.to_json_pretty())?;
     note_if_slow(Duration::from_nanos(scenario.duration.0), || logs::run_to_end(&mut experiment, args.logs));
-    let crashes = experiment.crashes();
+    let crashes = code::crashes(&experiment);
     if let Some(crash) = crashes.iter().find(|crash| matches!(crash.kind, CrashKind::NeedsNode(_))) {
         let place = crash.location.as_ref().map_or_else(|| code.main.clone(), ToString::to_string);
         return Err(ScriptError::NeedsProcess(format!("{place}: {}", crash.message)));

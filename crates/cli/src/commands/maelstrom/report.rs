@@ -4,9 +4,10 @@ use std::fmt::{self, Display, Formatter};
 use std::path::Path;
 
 use netsplit_lab::Experiment;
-use netsplit_lab::check::code::{CodeResults, Quantiles, Validity};
+use netsplit_lab::check::code::{CodeResults, Quantiles, Validity, code_results};
 use netsplit_lab::i18n::numbers::{format_duration, format_time};
-use netsplit_lab::present::code::{CodeCrash, CrashKind};
+use netsplit_lab::present::code::{self, CodeCrash, CrashKind};
+use netsplit_lab::present::report::full_report;
 use netsplit_lab::run::code::recording;
 use serde::Serialize;
 
@@ -60,16 +61,18 @@ impl From<CodeCrash> for NodeError {
 
 impl Report {
     pub(super) fn new(experiment: &Experiment) -> Result<Self, Failure> {
-        let results = experiment.code_results().ok_or_else(|| {
+        let results = code_results(experiment).ok_or_else(|| {
             Failure::bad_input(
                 "this scenario runs one of netsplit's own systems. Use `netsplit run` instead.",
             )
         })?;
-        if let Some(crash) = experiment.crashes().into_iter().find(|crash| crash.kind == CrashKind::Host) {
+        if let Some(crash) = code::crashes(experiment).into_iter().find(|crash| crash.kind == CrashKind::Host)
+        {
             return Err(Failure::Host(crash.message));
         }
         let scenario = experiment.document();
-        let node_errors: Vec<NodeError> = experiment.crashes().into_iter().map(NodeError::from).collect();
+        let node_errors: Vec<NodeError> =
+            code::crashes(experiment).into_iter().map(NodeError::from).collect();
         let warnings = [
             experiment.limit().map(|limit| format!("The run ended early: {limit}.")),
             recording::is_from_other_simulator(scenario).then(|| OTHER_SIMULATOR_WARNING.to_owned()),
@@ -228,7 +231,7 @@ impl Display for Report {
 fn find_witness(experiment: &Experiment, results: &CodeResults) -> Vec<String> {
     let Some(failure) = results.failures.first() else { return Vec::new() };
     let verdict =
-        experiment.full_report().verdicts.into_iter().find(|verdict| verdict.promise == failure.promise);
+        full_report(experiment).verdicts.into_iter().find(|verdict| verdict.promise == failure.promise);
     verdict.map(|verdict| verdict.witness).unwrap_or_default()
 }
 

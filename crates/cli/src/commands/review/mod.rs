@@ -101,7 +101,7 @@ pub(crate) fn run(args: &ReviewArgs) -> Result<(), Failure> {
     if let Some(stem) = path.file_stem().filter(|_| path.is_file()) {
         review.set_default_name(&stem.to_string_lossy());
     }
-    let experiment = Experiment::open_lightweight(&scenario).map_err(invalid)?;
+    let experiment = Experiment::open_with(&scenario, netsplit_lab::Options::LIGHTWEIGHT).map_err(invalid)?;
     output::print_warnings(&experiment.diagnostics().document_warnings());
     let part_writer = args.out.as_deref().map(PartWriter::create).transpose()?;
 

@@ -65,8 +65,8 @@ fn read(path: &Path) -> Result<(Header, Vec<JobResult>), String> {
         return Err("a later version of netsplit wrote this part. Merge with that version.".to_owned());
     }
     let mut header: Header = serde_json::from_value(json).map_err(|error| format!("line 1: {error}"))?;
-    let experiment =
-        Experiment::open_lightweight(&header.scenario).map_err(|problems| problems.to_string())?;
+    let experiment = Experiment::open_with(&header.scenario, netsplit_lab::Options::LIGHTWEIGHT)
+        .map_err(|problems| problems.to_string())?;
     let scenario = without_seed(&experiment.scenario());
     if (header.netsplit_review, header.analysis) != (FORMAT_VERSION, ANALYSIS_VERSION)
         || scenario.semantics != header.scenario.semantics

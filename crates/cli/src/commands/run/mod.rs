@@ -8,13 +8,14 @@ use std::path::PathBuf;
 use clap::Args;
 use netsplit_lab::i18n::labels;
 use netsplit_lab::i18n::numbers::{format_duration, format_time};
-use netsplit_lab::present::design::RunReport;
+use netsplit_lab::present::design::{RunReport, design_report, extend_report};
 use netsplit_lab::present::export::history::history_line;
-use netsplit_lab::present::monitoring::MonitoringReport;
-use netsplit_lab::present::report::{Metrics, Verdict};
+use netsplit_lab::present::monitoring::{self, MonitoringReport};
+use netsplit_lab::present::report::{Metrics, Verdict, full_report_with_outcomes};
 use netsplit_lab::run::recording::Latency;
-use netsplit_lab::run::script::StatementReport;
-use netsplit_lab::{Experiment, Grade, capabilities_of};
+use netsplit_lab::run::script::{self, StatementReport, key_choices};
+use netsplit_lab::run::timeline::expanded_scenario;
+use netsplit_lab::{Experiment, Grade, Options, capabilities_of};
 
 use crate::args::{RunOptions, ScenarioArg};
 use crate::expectations::{UnmetExpectations, warn_not_applicable};
@@ -55,17 +56,18 @@ pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
     if args.trace.is_some() && !capabilities_of(&scenario).traces_requests {
         return Err(Failure::BadInput("--trace needs a design: a scenario with a `systems` list".to_owned()));
     }
-    let open = if args.trace.is_some() { Experiment::open } else { Experiment::open_for_report };
-    let mut experiment = open(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
+    let options = if args.trace.is_some() { Options::FULL } else { Options::REPORT };
+    let mut experiment =
+        Experiment::open_with(&scenario, options).map_err(|problems| args.scenario.invalid(&problems))?;
     let mut warnings = experiment.diagnostics().all_warnings();
     if !args.json && !args.expand && args.trace.is_none() {
         // The report has these warnings below the alerts that they explain.
-        let monitoring = experiment.monitoring().map(|dashboard| dashboard.report());
+        let monitoring = monitoring::dashboard(&experiment).map(|dashboard| dashboard.report());
         warnings.retain(|warning| monitoring.iter().all(|report| !report.warnings.contains(warning)));
     }
     output::print_warnings(&warnings);
     if args.expand {
-        return output::print_line(&experiment.expanded_scenario().to_json_pretty());
+        return output::print_line(&expanded_scenario(&experiment).to_json_pretty());
     }
 
     // This run never rewinds, so snapshots would only waste memory.
@@ -90,8 +92,8 @@ pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
     if let Some(choice) = args.trace {
         return print_trace(&experiment, choice, args.json);
     }
-    let (report, outcomes) = progress::show_elapsed("Checking", || experiment.full_report_with_outcomes());
-    let run_report = experiment.extend_report(report);
+    let (report, outcomes) = progress::show_elapsed("Checking", || full_report_with_outcomes(&experiment));
+    let run_report = extend_report(&experiment, report);
     if args.json {
         output::print_json(&run_report)?;
     } else {
@@ -103,9 +105,11 @@ pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
 }
 
 fn print_trace(experiment: &Experiment, choice: RequestChoice, as_json: bool) -> Result<(), Failure> {
-    let Some(summary) = experiment.design_report() else { return Ok(()) };
+    let Some(summary) = design_report(experiment) else { return Ok(()) };
     let request = choice.find(&summary).map_err(|reason| Failure::with_context("--trace", reason))?;
-    let Some(waterfall) = experiment.waterfall(request) else { return Ok(()) };
+    let Some(waterfall) = netsplit_lab::present::design::waterfall(experiment, request) else {
+        return Ok(());
+    };
     if as_json {
         output::print_json(&waterfall)
     } else {
@@ -223,9 +227,9 @@ fn write_statements(experiment: &Experiment, statements: &[StatementReport], out
     const MAX_UNLISTED_BYTES: usize = 60;
     if !statements.is_empty() {
         // A script's file has no settings of its own, so the report names those that were chosen for it.
-        let choices = experiment.key_choices().map(|(id, option)| format!("{id}={option}"));
+        let choices = key_choices(experiment).map(|(id, option)| format!("{id}={option}"));
         let _ = writeln!(out, "  settings: {}", choices.collect::<Vec<_>>().join(", "));
-        if let Some(remark) = experiment.script_remark() {
+        if let Some(remark) = script::remark(experiment) {
             let _ = writeln!(out, "    {remark}");
         }
         let _ = writeln!(out, "  statements:");

@@ -14,7 +14,7 @@ use std::path::PathBuf;
 use clap::Args;
 use netsplit_lab::batch::sweep::{self, Rate, SeedResult, Sweep};
 use netsplit_lab::scenario::{Problems, Scenario};
-use netsplit_lab::{Experiment, Grade};
+use netsplit_lab::{Experiment, Grade, Options};
 use rayon::prelude::*;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -68,8 +68,8 @@ pub(crate) fn run(args: &SweepArgs) -> Result<(), Failure> {
     let scenario = args.overrides.load(&args.scenario.source)?;
     scenario.system.refuse_recording().map_err(|problems| args.scenario.invalid(&problems))?;
     // Errors in the scenario and an unwritable output file are reported before any seed runs.
-    let experiment =
-        Experiment::open_lightweight(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
+    let experiment = Experiment::open_with(&scenario, Options::LIGHTWEIGHT)
+        .map_err(|problems| args.scenario.invalid(&problems))?;
     let vary = args.vary.as_ref();
     let variants = vary.map_or_else(|| Ok(vec![scenario.clone()]), |vary| vary.apply(&scenario))?;
     let run_count = (args.seeds.end - args.seeds.start) * variants.len() as u64;
@@ -106,7 +106,8 @@ pub(crate) fn run(args: &SweepArgs) -> Result<(), Failure> {
 
 /// The warnings about all variants. A warning names its value unless every value has it.
 fn variant_warnings(variants: &[Scenario], vary: Option<&Variation>) -> Result<Vec<String>, Problems> {
-    let of_variant = |variant| Ok(Experiment::open_lightweight(variant)?.diagnostics().document_warnings());
+    let of_variant =
+        |variant| Ok(Experiment::open_with(variant, Options::LIGHTWEIGHT)?.diagnostics().document_warnings());
     let lists: Vec<Vec<String>> = variants.iter().map(of_variant).collect::<Result<_, Problems>>()?;
     let is_common = |warning: &&String| lists.iter().all(|list| list.contains(warning));
     let mut warnings: Vec<String> = lists[0].iter().filter(is_common).cloned().collect();

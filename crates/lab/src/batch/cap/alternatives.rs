@@ -18,6 +18,8 @@ use crate::check::liveness::AVAILABLE;
 use crate::i18n::labels;
 use crate::run::branches::compared_scenario;
 use crate::run::experiment::Experiment;
+use crate::run::timeline::expanded_scenario;
+use crate::run::validation::validate;
 
 /// The number of columns that fit in the table, including the original run.
 const MAX_RUNS: usize = 3;
@@ -75,7 +77,7 @@ pub(super) fn scenarios_to_compare(experiment: &Experiment) -> Option<Vec<Candid
         return None;
     }
     let algorithm = experiment.instance().algorithm();
-    let mut base = experiment.expanded_scenario();
+    let mut base = expanded_scenario(experiment);
     base.view.clear_cursor();
     // The recorded semantics numbers belong to the original system, not to its alternatives.
     base.semantics = None;
@@ -108,7 +110,7 @@ pub(super) fn scenarios_to_compare(experiment: &Experiment) -> Option<Vec<Candid
         } else {
             continue;
         };
-        if slot.is_none() && Experiment::is_valid(&candidate.scenario) {
+        if slot.is_none() && validate(&candidate.scenario).is_ok() {
             *slot = Some(candidate);
         }
     }

@@ -17,8 +17,8 @@ use crate::batch::cap::{FaultFreeStats, GivenUp, Impact, Measurement, PartitionC
 use crate::catalog::ids::FaultType;
 use crate::check::client_impact::client_impact;
 use crate::i18n::labels;
-use crate::run::experiment::Experiment;
 use crate::run::experiment::bookmark::default_opening_time;
+use crate::run::experiment::{Experiment, Options};
 
 /// The minimum time to keep running after a partition heals, or to observe one that never does (ns).
 const OBSERVATION_TIME: u64 = 10_000_000_000;
@@ -54,7 +54,7 @@ impl MeasuredRun {
     /// `frontier` is how far the user has run the original experiment (ns). The measurement goes at least
     /// that far, and ignores partitions that start later.
     pub(super) fn new(title: String, scenario: &Scenario, frontier: u64) -> Option<Self> {
-        let experiment = Experiment::open_lightweight(scenario).ok()?;
+        let experiment = Experiment::open_with(scenario, Options::LIGHTWEIGHT).ok()?;
         let duration = experiment.duration();
         let mut periods: Vec<(u64, u64)> = experiment
             .faults()

@@ -11,6 +11,7 @@ use crate::i18n::numbers::{format_duration, format_time};
 use crate::i18n::text::translate;
 use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
+use crate::run::numbering::message_label;
 use crate::run::time_travel::replay::Replay;
 use crate::run::trace::{NO_NODE, TraceRecord};
 
@@ -102,7 +103,7 @@ fn first_different_hash(a: &Experiment, b: &Experiment) -> Option<u64> {
 fn first_different_event(a: &Experiment, b: &Experiment) -> Option<u64> {
     // Compares names, because two systems can number their nodes and messages differently.
     let comparison_key = |experiment: &Experiment, record: &TraceRecord| {
-        let message = if record.sent > 0 { experiment.message_label(record.label) } else { String::new() };
+        let message = if record.sent > 0 { message_label(experiment, record.label) } else { String::new() };
         let node = experiment.node_name(record.node);
         let peer = experiment.node_name(record.peer);
         (record.event, record.time, record.kind as u8, node, peer, message)

@@ -22,6 +22,7 @@ use crate::present::charts::current::CurrentValues;
 use crate::present::report::{Metrics, Report, build_report};
 use crate::run::branches::compared_scenario;
 use crate::run::experiment::Experiment;
+use crate::run::experiment::statistics::latency_by_outcome;
 use crate::run::experiment::stepping::Advance;
 use crate::run::recording::LatencyByOutcome;
 
@@ -229,7 +230,7 @@ impl Comparison<'_> {
     /// that both runs have, then those of each endpoint.
     pub fn rows(&self) -> Vec<MetricComparison> {
         let (a, b) = (self.a.report(), self.b.report());
-        let by_outcome = [self.a, self.b].map(Experiment::latency_by_outcome);
+        let by_outcome = [self.a, self.b].map(latency_by_outcome);
         let mut rows = compare_metrics(self.a.instance().algorithm(), &a, &b, by_outcome);
         if !self.a.instance().has_clients() {
             rows.retain(|row| a.metrics.own.contains_key(&row.id));
@@ -251,7 +252,7 @@ impl Comparison<'_> {
         rows.map(|(row, outcomes)| (row, outcomes.map(is_violated))).collect()
     }
 
-    /// Like [`Self::verdicts`], with each run's [outcome](Experiment::full_report_with_outcomes). That is `None` if the
+    /// Like [`Self::verdicts`], with each run's [outcome](crate::present::report::full_report_with_outcomes). That is `None` if the
     /// run has no such property.
     pub fn verdicts_with_outcomes(&self) -> Vec<(VerdictComparison, [Option<Grade>; 2])> {
         let runs = [build_report(self.a, Scope::Declared), build_report(self.b, Scope::Declared)];

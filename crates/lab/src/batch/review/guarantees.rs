@@ -10,6 +10,7 @@ use crate::check::grade::Grade;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_declared};
 use crate::i18n::labels::promise_outcome;
 use crate::i18n::text::{translate, translate_count};
+use crate::run::design::algorithm_at;
 use crate::run::experiment::Experiment;
 
 pub(super) fn violated(experiment: &Experiment, run: &RunId) -> Vec<ViolatedGuarantee> {
@@ -18,7 +19,7 @@ pub(super) fn violated(experiment: &Experiment, run: &RunId) -> Vec<ViolatedGuar
         let owner = result.id.split_once('.');
         let text = match owner {
             Some((part, id)) => {
-                let outcome = promise_outcome(experiment.algorithm_at(part), id, false);
+                let outcome = promise_outcome(algorithm_at(experiment, part), id, false);
                 with_part_title(
                     experiment,
                     part,

@@ -19,9 +19,8 @@ use super::{endpoints, guarantees};
 use crate::check::grade::Grade;
 use crate::check::objectives::{format_value, label, measure, measure_all};
 use crate::i18n::text::{render_attribute, render_text, translate};
-use crate::run::design::{PAID_SHIPPED, Run, SpanKind};
-use crate::run::experiment::Experiment;
-use crate::run::experiment::options::Options;
+use crate::run::design::{PAID_SHIPPED, Run, SpanKind, member_names, part_leader};
+use crate::run::experiment::{Experiment, Options};
 
 /// The least time for which even an overloaded run is measured, so that it has figures and a diagnosis.
 const MIN_SECONDS: u64 = 4;
@@ -124,7 +123,7 @@ impl JobRunner {
         let (experiment, leaders, next_sample, shared) = match warm_ups.fork(job)? {
             Some((experiment, leaders)) => (experiment, leaders, warm_up, None),
             None => {
-                let experiment = Experiment::open_with_options(&job.scenario, options)?;
+                let experiment = Experiment::open_with(&job.scenario, options)?;
                 (experiment, Vec::new(), warm_up.saturating_sub(SECOND), shared_scenario(job))
             }
         };
@@ -168,7 +167,7 @@ impl JobRunner {
             matches!(self.key.case, Case::Failure(..)).then(|| planned.saturating_sub(RECOVERY_SECONDS));
         self.next_sample += SECOND;
         let leaders =
-            || self.experiment.member_names().map(|name| self.experiment.part_leader(name)).collect();
+            || member_names(&self.experiment).map(|name| part_leader(&self.experiment, name)).collect();
         if run.now() < run.design().warm_up {
             self.samples.leaders[0] = leaders();
             return None;
@@ -238,13 +237,13 @@ impl JobRunner {
         });
         let (lag_violation, lag_and_limit) = lag.unzip();
         let figure = |metric| measure(experiment, &Objective::new(metric, 1.0)).value.map(Fixed::new);
-        let led_parts = experiment.member_names().filter(|name| experiment.part_leader(name).is_some());
+        let led_parts = member_names(experiment).filter(|name| part_leader(experiment, name).is_some());
         let at_end = matches!(effect, Some((Outcome::NotRecovered, _)));
         let mut causes =
             causes(run, at_end, (violation.is_some() || effect.is_some()) && !is_only_lag).into_iter();
         let avoided =
             samples.last_avoided.filter(|(at, _)| at + RECOVERED_SECONDS >= samples.seconds as usize);
-        let leaders = experiment.member_names().zip(samples.leaders[0].iter().zip(&samples.leaders[1]));
+        let leaders = member_names(experiment).zip(samples.leaders[0].iter().zip(&samples.leaders[1]));
         let failed_over = leaders.filter(|(_, pair)| matches!(pair, (Some(old), Some(new)) if old != new));
         let id = RunId { key: self.key.clone(), seconds: run.now().div_ceil(SECOND) };
         JobResult {
@@ -284,7 +283,7 @@ impl JobRunner {
 }
 
 fn remedy(experiment: &Experiment) -> Option<PartRemedy> {
-    let remedy = experiment.remedy()?;
+    let remedy = experiment.checks().remedy()?;
     let part = remedy.node?.split('.').next()?.to_owned();
     Some(PartRemedy { part, action: remedy.action, text: remedy.sentence })
 }

@@ -55,7 +55,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::check::objectives;
 use crate::i18n::text::problem_sentence;
-use crate::run::experiment::Experiment;
+use crate::run::validation::validate;
 use results::{Lookup, Results, State};
 use subject::Subject;
 
@@ -145,8 +145,8 @@ impl Review {
         loop {
             let mut job = self.subject.job(self.evaluate().1.most_useful()?);
             job.max_violated_seconds = reasons::max_violated_seconds(&job.key, &self.results);
-            match Experiment::check(job.scenario()) {
-                Ok(()) => {
+            match validate(job.scenario()) {
+                Ok(_) => {
                     self.results.insert(job.key.clone(), State::Running);
                     return Some(job);
                 }

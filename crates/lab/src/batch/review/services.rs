@@ -4,7 +4,7 @@ use netsplit_scenario::design::{Design, Part};
 use netsplit_scenario::{Params, Scenario};
 
 use super::subject::{design_catalog, number_setting, setting};
-use crate::run::experiment::Experiment;
+use crate::run::validation::validate;
 
 pub(super) struct Service {
     pub name: String,
@@ -35,7 +35,7 @@ impl Service {
         let is_valid = |count: &u32| {
             let mut resized = document.clone();
             resized.system.params.extend(service.pinned(*count));
-            Experiment::is_valid(&resized)
+            validate(&resized).is_ok()
         };
         if !is_valid(&1) {
             service.fewest = (2..instances).rev().take_while(is_valid).last().unwrap_or(instances);

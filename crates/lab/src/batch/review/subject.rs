@@ -17,7 +17,8 @@ use super::violations::allowed_share;
 use crate::catalog::declarations::catalog;
 use crate::catalog::ids::{FaultType, StringId};
 use crate::check::objectives::label;
-use crate::run::experiment::Experiment;
+use crate::run::experiment::{Experiment, Options};
+use crate::run::validation::validate;
 
 pub(super) const FAULT_SECONDS: u64 = 20;
 /// The most time that a design gets to recover after a repair.
@@ -99,7 +100,7 @@ impl Subject {
         if !scenario.is_design() {
             return Err(problem("review-needs-design"));
         }
-        let experiment = Experiment::open_lightweight(scenario)?;
+        let experiment = Experiment::open_with(scenario, Options::LIGHTWEIGHT)?;
         let (document, design) = (experiment.scenario(), experiment.plan().design().clone());
         let load = Load::new(users(&design).map(|part| number_setting(part, "rate")).sum());
         if load.0 == 0 {
@@ -146,7 +147,7 @@ impl Subject {
             load,
             peak,
         };
-        Experiment::check(subject.job(Key::new(Case::Load(load), 0)).scenario())?;
+        validate(subject.job(Key::new(Case::Load(load), 0)).scenario())?;
         Ok(subject)
     }
 

@@ -10,6 +10,7 @@ use netsplit_sim::trace::Kind;
 
 use super::dice::Dice;
 use crate::run::experiment::Experiment;
+use crate::run::numbering::locate_event;
 use crate::run::recording::records::LogEvent;
 use crate::run::trace::TraceRecord;
 
@@ -148,7 +149,7 @@ fn latest_event(experiment: &Experiment, records: &[TraceRecord]) -> Option<(u64
     if !is_target(experiment, record.node) {
         return None;
     }
-    let numbering = &experiment.locate_event(last).0.numbering;
+    let numbering = &locate_event(experiment, last).0.numbering;
     let core = numbering.simulation_in(experiment.simulation.as_ref()).core();
     let (_, unsynced_writes) = core.write_counts(numbering.local_node(record.node));
     let class = (numbering.index as u64) << INSTANCE_SHIFT

@@ -14,7 +14,8 @@ use crate::catalog::twins::assumption;
 use crate::check::objectives;
 use crate::check::terms::{self, Terms};
 use crate::i18n::{labels, text};
-use crate::run::experiment::Experiment;
+use crate::run::design::{algorithm_at, graded_members};
+use crate::run::experiment::{Experiment, Options};
 
 /// Whether `id` is the promise that replicas converge. They always might later, so no finite run violates it.
 pub(super) fn is_eventual(id: &str) -> bool {
@@ -25,7 +26,7 @@ pub(super) fn is_eventual(id: &str) -> bool {
 fn declared_promises(experiment: &Experiment) -> Vec<(String, Promise)> {
     let own = experiment.instance().promises().into_iter();
     let mut promises: Vec<_> = own.map(|promise| (promise.id.to_owned(), promise)).collect();
-    for name in experiment.graded_members() {
+    for name in graded_members(experiment) {
         let of_part = experiment.part(name).map(|part| part.instance().promises()).unwrap_or_default();
         promises.extend(of_part.into_iter().map(|promise| (format!("{name}.{}", promise.id), promise)));
     }
@@ -57,7 +58,7 @@ pub struct Goal {
 /// # Errors
 /// Fails if the scenario is invalid.
 pub fn goals(scenario: &Scenario) -> Result<Vec<Goal>, SearchError> {
-    let experiment = Experiment::open_lightweight(scenario)?;
+    let experiment = Experiment::open_with(scenario, Options::LIGHTWEIGHT)?;
     let promises = declared_promises(&experiment);
     let kinds = fault_kinds(scenario);
     let byzantine_assumption = experiment.capabilities.allows_twins.then(|| assumption(scenario));
@@ -68,7 +69,7 @@ pub fn goals(scenario: &Scenario) -> Result<Vec<Goal>, SearchError> {
             id: id.to_owned(),
             title: check_title(&experiment, id),
             statement: declared
-                .map(|(id, promise)| labels::promise(experiment.algorithm_at(id), promise))
+                .map(|(id, promise)| labels::promise(algorithm_at(&experiment, id), promise))
                 .unwrap_or_default(),
             promised: terms.promised,
             declared: declared.is_some() || Objective::is_id(id),

@@ -11,8 +11,8 @@ use serde::{Deserialize, Serialize};
 
 use super::dice::Dice;
 use crate::i18n::text::translate;
-use crate::run::experiment::Experiment;
-use crate::run::script::{ScriptFormat, SessionState, Statement, Status};
+use crate::run::experiment::{Experiment, Options};
+use crate::run::script::{self, ScriptFormat, SessionState, Statement, Status};
 
 /// The largest integer that JavaScript reads exactly from a report.
 const MAX_COUNT: u64 = (1 << 53) - 1;
@@ -100,7 +100,7 @@ impl Interleaver {
             scenario.duration.0 += extension;
             let can_extend =
                 base.faults.is_empty() && extension <= MAX_EXTENSION && scenario.duration <= limits::DURATION;
-            if !can_extend || is_settled(&run.script_sessions()) {
+            if !can_extend || is_settled(&script::sessions(&run)) {
                 return run;
             }
         }
@@ -140,16 +140,16 @@ impl Interleaver {
         if self.sessions.len() < 2 {
             return vec![translate("interleavings-one-session", &[])];
         }
-        let Ok(mut run) = Experiment::open_lightweight(&self.serial_scenario(base)) else {
+        let Ok(mut run) = Experiment::open_with(&self.serial_scenario(base), Options::LIGHTWEIGHT) else {
             return Vec::new();
         };
         let statements = self.format.statements(run.document());
         let is_slow = statements.iter().skip(self.fixed.len() + 1).any(|(at, _)| {
             while !run.advance(at - 1, u64::MAX).done {}
-            has_status(&run.script_sessions(), Status::Pending)
+            has_status(&script::sessions(&run), Status::Pending)
         });
         while !run.advance(u64::MAX, u64::MAX).done {}
-        let open = run.script_sessions().into_iter().filter(is_idle_in_transaction);
+        let open = script::sessions(&run).into_iter().filter(is_idle_in_transaction);
         let notes = open.map(|it| translate("interleavings-open", &[("session", it.label)]));
         notes.chain(is_slow.then(|| translate("interleavings-slow", &[]))).collect()
     }

@@ -54,9 +54,9 @@ use crate::batch::run_inputs;
 use crate::catalog::declarations::capabilities_of;
 use crate::check::grade::Grade;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_declared, check_one};
-use crate::run::experiment::Experiment;
-use crate::run::experiment::options::Options;
+use crate::run::experiment::{Experiment, Options};
 use crate::run::monitors::unreachable_keys::EVERY_KEY_REACHED;
+use crate::run::timeline::expanded_scenario;
 use events::Census;
 use goals::Attack;
 
@@ -158,7 +158,7 @@ impl Search {
             }
         }
         let added_action = one_time_action::prepare(&mut base, query, from);
-        let experiment = Experiment::open_with_options(&base, Options::REPORT)?;
+        let experiment = Experiment::open_with(&base, Options::REPORT)?;
         let attacks = goals::attacks(&experiment, scenario, query)?;
         let interleaver = Interleaver::new(&base, from).filter(|_| query.faults.is_none());
         let mut coverage = Coverage::new(&experiment, &attacks, from);
@@ -261,13 +261,13 @@ fn scenario_as_run(experiment: &Experiment) -> Scenario {
 /// The scenario's main timeline, with its chaos entries expanded and without anything that only presents it.
 fn plain_scenario(scenario: &Scenario) -> Result<Scenario, SearchError> {
     scenario.system.refuse_recording()?;
-    let expanded = Experiment::open_lightweight(scenario)?.expanded_scenario();
+    let expanded = expanded_scenario(&Experiment::open_with(scenario, Options::LIGHTWEIGHT)?);
     Ok(Scenario { expect: expanded.expect.clone(), ..run_inputs(expanded) })
 }
 
 /// Runs a scenario to its end, with everything enabled that can affect a grade.
 fn replay(scenario: &Scenario) -> Result<Experiment, SearchError> {
-    let mut experiment = Experiment::open_with_options(scenario, Options::REPORT)?;
+    let mut experiment = Experiment::open_with(scenario, Options::REPORT)?;
     while !experiment.advance(u64::MAX, u64::MAX).done {}
     Ok(experiment)
 }

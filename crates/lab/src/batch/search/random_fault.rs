@@ -11,6 +11,7 @@ use super::fairness;
 use super::goals::Attack;
 use crate::catalog::declarations::{ADD_NODE, capabilities_of};
 use crate::catalog::defaults::step_interval;
+use crate::run::design::part_leader;
 use crate::run::experiment::Experiment;
 use crate::run::setup::part_name;
 
@@ -113,7 +114,7 @@ impl<'a> FaultMaker<'a> {
         let node = event.and_then(|event| name(event.node));
         let sender = event.and_then(|event| name(event.message?.0));
         let leader =
-            self.focus.as_ref().map_or_else(|| experiment.leader(), |part| experiment.part_leader(part));
+            self.focus.as_ref().map_or_else(|| experiment.leader(), |part| part_leader(experiment, part));
         fault.target = match kind.target {
             fault::Target::Traffic => Target::None,
             fault::Target::Message => {

@@ -6,6 +6,7 @@
 use netsplit_sim::time::SECOND;
 
 use crate::catalog::declarations::capabilities_of;
+use crate::run::design::graded_members;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::recovery::{MIN_RECOVERY_TIME, longest_recovery_time};
 
@@ -19,7 +20,7 @@ pub(super) fn window(experiment: &Experiment) -> u64 {
     if scenario.workload.start >= scenario.duration || scenario.workload.stop.is_some() {
         return 0;
     }
-    let parts = experiment.graded_members().filter_map(|name| experiment.part(name));
+    let parts = graded_members(experiment).filter_map(|name| experiment.part(name));
     let recovery =
         parts.map(|part| longest_recovery_time(&part)).fold(longest_recovery_time(experiment), u64::max);
     let room = capabilities_of(scenario).max_duration.saturating_sub(scenario.duration.0);

@@ -23,8 +23,7 @@ use super::random_fault::FaultMaker;
 use super::{Search, fairness, one_time_action, recovery, twins};
 use crate::catalog::declarations::capabilities_of;
 use crate::catalog::defaults::step_interval;
-use crate::run::experiment::Experiment;
-use crate::run::experiment::options::Options;
+use crate::run::experiment::{Experiment, Options};
 
 /// The most faults that a search adds to one run.
 pub(super) const MAX_FAULTS: usize = 24;

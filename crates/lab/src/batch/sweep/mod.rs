@@ -24,8 +24,10 @@ use crate::check::grade::Grade;
 use crate::check::promises::{DEFAULT_STEP_BUDGET, Scope, check_one};
 use crate::i18n::text::{self, translate};
 use crate::present::report::{Report, build_report};
-use crate::run::experiment::Experiment;
+use crate::run::design::part_of_check;
 use crate::run::experiment::pacing::WorkLimit;
+use crate::run::experiment::statistics::latency_by_outcome;
+use crate::run::experiment::{Experiment, Options};
 use crate::run::setup::part_name;
 
 pub use design::EndpointMetric;
@@ -60,7 +62,7 @@ pub struct SeedResult {
 }
 
 impl SeedResult {
-    /// A property's [outcome](Experiment::full_report_with_outcomes). Returns `None` if the run has no such property,
+    /// A property's [outcome](crate::present::report::full_report_with_outcomes). Returns `None` if the run has no such property,
     /// or if the result only says that it is not promised and that no violation was found.
     pub fn outcome(&self, id: &str) -> Option<Grade> {
         let grade = Grade::from_id(self.verdicts.get(id)?).unwrap_or_default();
@@ -118,7 +120,7 @@ pub fn run_seed_with_progress(
 }
 
 fn open_seed(scenario: &Scenario, seed: u64) -> Result<Experiment, Problems> {
-    Experiment::open_for_sweep(&with_seed(scenario, seed))
+    Experiment::open_with(&with_seed(scenario, seed), Options::SWEEP)
 }
 
 /// The scenario that a sweep runs for this seed. Opening it reproduces that run exactly.
@@ -147,7 +149,7 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
     let has_clients = capabilities.accepts_clients;
     if has_clients {
         record_request_metrics(&report, &mut record);
-        for (name, value) in experiment.latency_by_outcome().percentiles() {
+        for (name, value) in latency_by_outcome(experiment).percentiles() {
             if let Some(value) = value {
                 record(name, value);
             }
@@ -281,7 +283,7 @@ pub fn check_title(experiment: &Experiment, id: &str) -> String {
     if Objective::is_id(id) {
         return check_one(experiment, id, 0).map_or_else(|| id.to_owned(), |result| result.title);
     }
-    if let Some((part, own_id)) = experiment.part_of_check(id, 0) {
+    if let Some((part, own_id)) = part_of_check(experiment, id, 0) {
         return on_demand!(
             part::DESIGN,
             part_check_title(experiment, part_name(id), own_id, check_title(&part, own_id))

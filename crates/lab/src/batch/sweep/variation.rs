@@ -4,7 +4,7 @@ use netsplit_scenario::{Problems, Scenario, json, to_value, validate};
 use serde_json::{Map, Value};
 
 use crate::catalog::declarations::catalog;
-use crate::run::experiment::Experiment;
+use crate::run::validation;
 
 /// Overrides settings, which go by their names in netsplit or in the real product, or by a design's dotted names.
 ///
@@ -36,7 +36,7 @@ pub fn with_settings(scenario: &Scenario, settings: Map<String, Value>) -> Resul
 /// Fails like [`with_settings`], or if the value conflicts with the rest of the scenario.
 pub fn variant(scenario: &Scenario, name: &str, value: Value) -> Result<Scenario, Problems> {
     let variant = with_settings(scenario, Map::from_iter([(name.to_owned(), value)]))?;
-    Experiment::check(&variant).map(|()| variant)
+    validation::validate(&variant).map(|_| variant)
 }
 
 /// Splits a list of values at each `separator` outside of brackets and double quotes. Omits empty items.

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::{Report, name_list};
 use crate::i18n::text::translate;
 use crate::run::design::SpanKind;
-use crate::run::experiment::Experiment;
+use crate::run::experiment::{Experiment, Options};
 
 /// The time between two collections of spans (ns). A run without traces keeps only its last second.
 const SLICE: u64 = 500_000_000;
@@ -120,7 +120,7 @@ struct Samples {
 
 impl Simulation {
     pub(super) fn start(import: &Import) -> Result<Self, Problems> {
-        let experiment = Experiment::open_for_sweep(&import.scenario)?;
+        let experiment = Experiment::open_with(&import.scenario, Options::SWEEP)?;
         let parts = &experiment.plan().design().parts;
         let samples = import.endpoints.iter().map(|endpoint| Samples {
             part: parts.iter().position(|part| part.name == endpoint.part),

@@ -13,6 +13,7 @@ use crate::i18n::text::translate;
 use crate::run::checker::code::violation::{Kind, Violation};
 use crate::run::checker::code::{CodeChecker, Occurrences, Operation, Pace, checked};
 use crate::run::checker::{Finding, ViolationMark, WitnessOperation};
+use crate::run::code::testbed;
 use crate::run::experiment::Experiment;
 
 /// The most names or runs of values that a sentence lists.
@@ -190,7 +191,7 @@ pub(super) fn explain(experiment: &Experiment, checker: &CodeChecker, found: &Oc
 
 /// Describes the loop of errors up to the cursor, if there is one.
 pub(crate) fn error_loop(experiment: &Experiment) -> Option<String> {
-    let journal = experiment.testbed()?.journal();
+    let journal = testbed(experiment)?.journal();
     let error_loop = journal.error_loop()?;
     let args = [
         ("errors", format_count(error_loop.count)),

@@ -1,6 +1,6 @@
 //! The results of a run of the user's own code: whether it is valid, why not, and how it performed.
 //!
-//! [`Experiment::code_results`] presents them as Maelstrom does. The run's ordinary verdicts and findings come
+//! [`code_results`] presents them as Maelstrom does. The run's ordinary verdicts and findings come
 //! from the same checks.
 
 pub(crate) mod explain;
@@ -14,6 +14,7 @@ use netsplit_on_demand::{on_demand, part};
 use serde::Serialize;
 
 use crate::run::checker::code::Pace;
+use crate::run::code::testbed;
 use crate::run::experiment::Experiment;
 use verdicts::Judgment;
 
@@ -127,11 +128,9 @@ pub struct Quantiles {
     pub max: u64,
 }
 
-impl Experiment {
-    /// The results of the user's code up to the cursor. Returns `None` for any other system.
-    pub fn code_results(&self) -> Option<CodeResults> {
-        self.testbed().and_then(|_| on_demand!(part::MAELSTROM, results(self)))
-    }
+/// The results of the user's code up to the cursor. Returns `None` for any other system.
+pub fn code_results(experiment: &Experiment) -> Option<CodeResults> {
+    testbed(experiment).and_then(|_| on_demand!(part::MAELSTROM, results(experiment)))
 }
 
 /// The earliest of [`CodeResults::failures`], without the cost of the statistics.

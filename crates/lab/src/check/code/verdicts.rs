@@ -15,6 +15,7 @@ use crate::check::assumptions::{fault_breaks, is_broken_at};
 use crate::check::consistency::Consistency;
 use crate::check::explain::registers::{KeyHistory, register_finding};
 use crate::check::grade::Grade;
+use crate::check::grader::grader;
 use crate::check::invariants::InvariantViolation;
 use crate::check::promises::{CheckResult, Evidence, grade_evidence};
 use crate::i18n::labels;
@@ -24,6 +25,7 @@ use crate::run::checker::ViolationMark;
 use crate::run::checker::code::violation::Kind;
 use crate::run::checker::code::{CodeChecker, Pace, checked, unready_server};
 use crate::run::experiment::Experiment;
+use crate::run::timeline::faults::fault_in_words;
 
 /// The most search steps for the linearizability of all keys together.
 const LINEARIZABILITY_STEPS: u64 = 100_000_000;
@@ -62,7 +64,7 @@ fn excuse(experiment: &Experiment, workload: Workload, kind: Kind, time: u64) ->
     })?;
     Some(translate(
         "code-undecided.fault",
-        &[("fault", experiment.fault_in_words(&fault)), ("time", format_time(stop))],
+        &[("fault", fault_in_words(experiment, &fault)), ("time", format_time(stop))],
     ))
 }
 
@@ -287,7 +289,7 @@ pub(crate) fn consistency(experiment: &Experiment) -> Option<Consistency> {
         let mark = online.violations().iter().rfind(|mark| mark.event <= experiment.events());
         match mark
             .filter(|mark| mark.object_index.is_none())
-            .map(|mark| experiment.grader().finding(experiment, mark))
+            .map(|mark| grader(experiment).finding(experiment, mark))
         {
             Some(on_register) => (grade, on_register.title, on_register.sentence),
             None => (grade, failure.title.clone(), with_excuse(&failure.sentence, excuse.as_deref())),

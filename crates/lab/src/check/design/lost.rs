@@ -1,6 +1,5 @@
 //! Traces the writes that a part has lost back to the requests that made them.
 
-use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::small::{self, Set};
 
 use crate::check::grade::Grade;
@@ -8,14 +7,7 @@ use crate::check::promises::{DEFAULT_STEP_BUDGET, check_one};
 use crate::run::design::LostRequest;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::survivors::{acknowledged_write, written_version};
-
-impl Experiment {
-    /// The successful requests whose writes or messages a part has lost, ordered by the time of the loss. It covers
-    /// each part as far as that has been [advanced](Self::advance_part).
-    pub fn lost_requests(&self) -> Vec<LostRequest> {
-        self.design().map_or_else(Vec::new, |_| on_demand!(part::DESIGN, lost_requests(self, Effort::Quick)))
-    }
-}
+use crate::run::timeline::faults::effective_faults;
 
 /// How hard to look for lost writes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -45,7 +37,7 @@ pub(crate) fn lost_requests(design: &Experiment, effort: Effort) -> Vec<LostRequ
 /// Whether a fault may have destroyed acknowledged writes that the part's own durability check cannot identify.
 pub(super) fn may_have_lost_writes(part: &Experiment) -> bool {
     let records = part.instance().history().prefix(part.events());
-    part.effective_faults().iter().any(|(_, span)| span.fault.at <= part.now())
+    effective_faults(part).iter().any(|(_, span)| span.fault.at <= part.now())
         && records.iter().any(|record| acknowledged_write(records, record).is_some())
         && check_one(part, "durable", DEFAULT_STEP_BUDGET)
             .is_some_and(|result| result.grade == Grade::Undecided)

@@ -4,7 +4,7 @@
 //! that touch the part can excuse it.
 
 pub(super) mod ignored;
-mod lost;
+pub(super) mod lost;
 pub mod objectives;
 
 use netsplit_protocols::systems::design::spec::Step;
@@ -17,7 +17,9 @@ use crate::check::remedy::Remedy;
 use crate::i18n::labels;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::{render_text, translate};
-use crate::run::design::{ACKNOWLEDGED_KEPT, Finding};
+use crate::run::design::{
+    ACKNOWLEDGED_KEPT, Finding, algorithm_at, graded_members, member_names, part_after,
+};
 use crate::run::experiment::Experiment;
 
 /// Puts the title of the part `name` in front of the title of one of its checks, or of a sentence about it.
@@ -30,7 +32,7 @@ pub(crate) fn with_part_title(design: &Experiment, name: &str, text: String) -> 
 /// Returns the display name of a part's check. `title` is the part's own name for it, which is only the id for
 /// many guarantees. Those are named by a short statement instead.
 pub(crate) fn part_check_title(design: &Experiment, name: &str, id: &str, title: String) -> String {
-    let statement = labels::promise_outcome(design.algorithm_at(name), id, true);
+    let statement = labels::promise_outcome(algorithm_at(design, name), id, true);
     with_part_title(design, name, statement.filter(|_| title == id.replace('_', " ")).unwrap_or(title))
 }
 
@@ -42,7 +44,7 @@ pub(crate) fn part_finding(design: &Experiment, name: &str, finding: String) -> 
         return translate("design-undecided-output", &[]);
     }
     // A part's own timeline lacks the faults on the other parts.
-    if let Some(part) = design.part_after(name, 0).filter(|_| !design.scenario.faults.is_empty()) {
+    if let Some(part) = part_after(design, name, 0).filter(|_| !design.scenario.faults.is_empty()) {
         let (stalls, success_count) = find_stalls(&part);
         if finding == describe_waits(&stalls, success_count, &part) {
             return describe_waits(&stalls, success_count, design);
@@ -54,13 +56,13 @@ pub(crate) fn part_finding(design: &Experiment, name: &str, finding: String) -> 
 /// The results of each part, or only of the part that the request's id names.
 pub(super) fn part_results(design: &Experiment, request: CheckRequest<'_>) -> Vec<CheckResult> {
     let mut results = Vec::new();
-    for name in design.graded_members() {
+    for name in graded_members(design) {
         let own_id = match request.only_id.map(|id| id.split_once('.')) {
             None => None,
             Some(Some((part, own_id))) if part == name => Some(own_id),
             Some(_) => continue,
         };
-        let Some(part) = design.part_after(name, u64::MAX) else { continue };
+        let Some(part) = part_after(design, name, u64::MAX) else { continue };
         for result in run_checks(&part, CheckRequest { only_id: own_id, ..request }) {
             results.push(CheckResult {
                 id: format!("{name}.{}", result.id),
@@ -91,12 +93,12 @@ pub(super) fn end_to_end_evidence(design: &Experiment, id: &str) -> Option<Evide
 }
 
 fn lost_request_evidence(design: &Experiment) -> Evidence {
-    for name in design.graded_members() {
+    for name in graded_members(design) {
         design.advance_part(name, u64::MAX);
     }
     let lost = lost_requests(design, Effort::Thorough);
     let Some(first) = lost.first() else {
-        for name in design.graded_members() {
+        for name in graded_members(design) {
             if design.part(name).is_some_and(|part| may_have_lost_writes(&part)) {
                 let sentence = translate("design-lost-unknown", &[("part", name.to_owned())]);
                 return Evidence { undecided: true, sentence, ..Evidence::default() };
@@ -139,7 +141,7 @@ pub(super) fn part_warnings(design: &Experiment) -> Vec<String> {
     if let Some(run) = design.design() {
         warnings.extend(run.design().job_warnings().iter().map(|text| render_text(text, |_| String::new())));
     }
-    for name in design.member_names() {
+    for name in member_names(design) {
         let own = design.part(name).map(|part| part.diagnostics().setting_warnings()).unwrap_or_default();
         warnings.extend(own.into_iter().map(|warning| with_part_title(design, name, warning)));
     }

@@ -17,6 +17,7 @@ use netsplit_sim::small;
 use serde::Serialize;
 
 use crate::check::explain::registers::{KeyHistory, WITNESS_STEP_BUDGET};
+use crate::check::grader::grader;
 use crate::check::period::Period;
 use crate::run::checker::{OnlineChecker, ViolationMark};
 use crate::run::experiment::Experiment;
@@ -156,7 +157,7 @@ pub(crate) fn witness_context(
 
 /// The context of a violation on an object other than a register. It contains only the witness itself.
 fn object_context(experiment: &Experiment, mark: &ViolationMark) -> WitnessContext {
-    let witness_ops = experiment.grader().finding(experiment, mark).shown;
+    let witness_ops = grader(experiment).finding(experiment, mark).shown;
     let mut clients: Vec<String> = Vec::new();
     let mut bars = Vec::new();
     for (index, op) in witness_ops.iter().enumerate() {

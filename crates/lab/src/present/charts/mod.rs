@@ -96,14 +96,7 @@ pub struct AmountLane {
 /// An experiment's measurements over time. Returned by [`Experiment::time_series`].
 #[derive(Clone, Copy)]
 pub struct TimeSeries<'a> {
-    experiment: &'a Experiment,
-}
-
-impl Experiment {
-    /// The charts, plots and timeline lanes of the run.
-    pub fn time_series(&self) -> TimeSeries<'_> {
-        TimeSeries { experiment: self }
-    }
+    pub(super) experiment: &'a Experiment,
 }
 
 impl TimeSeries<'_> {

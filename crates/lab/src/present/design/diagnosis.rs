@@ -6,7 +6,7 @@ use netsplit_sim::view::Text;
 use serde::Serialize;
 
 use crate::i18n::text::{render_attribute, render_text, translate};
-use crate::run::design::{Incident, Run};
+use crate::run::design::{Incident, Run, algorithm_at};
 use crate::run::experiment::Experiment;
 
 const MAX_LISTED_GUESSES: usize = 6;
@@ -58,7 +58,7 @@ pub(super) fn assumptions(experiment: &Experiment, run: Run<'_>) -> Vec<String> 
     let document = experiment.plan().design();
     for (index, (part, written)) in run.design().parts.iter().zip(&document.parts).enumerate() {
         let has_failover =
-            experiment.algorithm_at(&part.name).params.iter().any(|param| param.id == "failover");
+            algorithm_at(experiment, &part.name).params.iter().any(|param| param.id == "failover");
         let is_manual = has_failover && part.settings.choice("failover") == "by_hand";
         if is_manual && run.present_nodes(index).count() > 1 && !written.params.contains_key("failover") {
             assumptions.push(translate("design-assumes-manual-failover", &[("part", part.title.clone())]));

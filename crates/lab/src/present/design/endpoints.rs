@@ -32,21 +32,23 @@ pub struct EndpointReport {
     pub ok_latency_ms: Option<Latency>,
 }
 
-impl Experiment {
-    /// Like [`Self::part_stats`], for each endpoint of the part with this index.
-    pub fn endpoint_stats(&self, part: usize) -> Vec<(&str, PartStats)> {
-        let Some(run) = self.design() else { return Vec::new() };
-        let stats_of = |name| {
-            let open = run.open_calls(part).filter(|span| run.endpoint_of(span) == Some(name));
-            let open_starts: Vec<u64> = open.map(|span| span.start).collect();
-            let p99 =
-                recent_p99(run.recent_endpoint_latencies(part, name), &open_starts, self.tally(), run.now());
-            let mut stats = run.endpoint_stats(part, name);
-            stats.p99 = p99.map(|millis| (millis * 1e6).round() as u64);
-            (name, stats)
-        };
-        run.design().endpoints_of(part).into_iter().map(stats_of).collect()
-    }
+/// Like [`part_stats`](crate::present::design::part_stats), for each endpoint of the part with this index.
+pub fn endpoint_stats(experiment: &Experiment, part: usize) -> Vec<(&str, PartStats)> {
+    let Some(run) = experiment.design() else { return Vec::new() };
+    let stats_of = |name| {
+        let open = run.open_calls(part).filter(|span| run.endpoint_of(span) == Some(name));
+        let open_starts: Vec<u64> = open.map(|span| span.start).collect();
+        let p99 = recent_p99(
+            run.recent_endpoint_latencies(part, name),
+            &open_starts,
+            experiment.tally(),
+            run.now(),
+        );
+        let mut stats = run.endpoint_stats(part, name);
+        stats.p99 = p99.map(|millis| (millis * 1e6).round() as u64);
+        (name, stats)
+    };
+    run.design().endpoints_of(part).into_iter().map(stats_of).collect()
 }
 
 pub(super) fn reports(experiment: &Experiment, run: Run<'_>, part: usize) -> Vec<EndpointReport> {
@@ -63,5 +65,5 @@ pub(super) fn reports(experiment: &Experiment, run: Run<'_>, part: usize) -> Vec
         goodput_per_s: stats.totals.succeeded as f64 / seconds,
         ok_latency_ms: Latency::of_successes(run.endpoint_latencies(part, name)),
     };
-    experiment.endpoint_stats(part).into_iter().map(report).collect()
+    endpoint_stats(experiment, part).into_iter().map(report).collect()
 }

@@ -17,21 +17,24 @@ use netsplit_on_demand::{on_demand, part};
 use serde::Serialize;
 
 use crate::check::design::part_finding;
-use crate::check::failures::{FirstFailure, Startup, first_failures, startup};
+use crate::check::failures::{FirstFailure, Startup, first_failures, startup_within};
 use crate::check::grade::Grade;
 use crate::check::promises::Scope;
 use crate::i18n::text::render_text;
 use crate::present::monitoring::{self, MonitoringReport};
-use crate::present::narration::Caption;
+use crate::present::narration::{Caption, caption_where};
 use crate::present::report::{Report, Verdict, verdicts};
-use crate::run::design::{ACKNOWLEDGED_KEPT, Finding, Resource, Run};
+use crate::run::design::{ACKNOWLEDGED_KEPT, Finding, Resource, Run, part_after};
 use crate::run::experiment::Experiment;
+use crate::run::experiment::statistics::latency_by_outcome;
 use crate::run::recording::LatencyByOutcome;
 use crate::run::script::{StatementReport, statement_reports};
 
 pub use diagnosis::IncidentReport;
-pub use endpoints::EndpointReport;
-pub use waterfall::{Waterfall, WaterfallSpan};
+pub use endpoints::{EndpointReport, endpoint_stats};
+pub use evidence::part_evidence;
+pub use stats::part_stats;
+pub use waterfall::{Waterfall, WaterfallSpan, waterfall};
 
 /// The most request numbers that a report lists for one guarantee.
 const MAX_LISTED_REQUESTS: usize = 100;
@@ -147,39 +150,36 @@ pub struct PartReport {
     pub trace_hash: Option<String>,
 }
 
-impl Experiment {
-    /// Adds the results of a design at the cursor to one of this experiment's reports.
-    pub fn extend_report(&self, report: Report) -> RunReport {
-        let monitoring =
-            self.scenario.has_monitoring().then(|| on_demand!(part::PROMETHEUS, monitoring::report(self)));
-        RunReport {
-            report,
-            latency_by_outcome_ms: self.latency_by_outcome(),
-            first_failures: first_failures(self),
-            startup: startup(self, &self.metrics()).filter(|startup| startup.failed > 0),
-            design: self.design_report(),
-            monitoring: monitoring.flatten(),
-            statements: self
-                .capabilities
-                .script
-                .map_or_else(Vec::new, |_| on_demand!(part::SCRIPT, statement_reports(self))),
-        }
-    }
-
-    /// The caption for a view that already shows a design's diagnosis, which it therefore does not repeat.
-    pub fn caption_beside_diagnosis(&self) -> Caption {
-        let diagnosis = self.design().map(|run| on_demand!(part::DESIGN, run.bottleneck().sentence.id));
-        self.caption_where(&|reason| Some(reason.id()) != diagnosis)
-    }
-
-    /// The state of a design at the cursor, or `None` for a single system. It includes the
-    /// [lost requests](Self::lost_requests) that have been found so far.
-    pub fn design_report(&self) -> Option<DesignReport> {
-        self.design().map(|run| design_report(self, run))
+/// Adds the results of a design at the cursor to one of this experiment's reports.
+pub fn extend_report(experiment: &Experiment, report: Report) -> RunReport {
+    let monitoring = experiment
+        .scenario
+        .has_monitoring()
+        .then(|| on_demand!(part::PROMETHEUS, monitoring::report(experiment)));
+    RunReport {
+        report,
+        latency_by_outcome_ms: latency_by_outcome(experiment),
+        first_failures: first_failures(experiment),
+        startup: startup_within(experiment, &experiment.metrics()).filter(|startup| startup.failed > 0),
+        design: design_report(experiment),
+        monitoring: monitoring.flatten(),
+        statements: experiment
+            .capabilities
+            .script
+            .map_or_else(Vec::new, |_| on_demand!(part::SCRIPT, statement_reports(experiment))),
     }
 }
 
-fn design_report(experiment: &Experiment, run: Run<'_>) -> DesignReport {
+/// The caption for a view that already shows a design's diagnosis, which it therefore does not repeat.
+pub fn caption_beside_diagnosis(experiment: &Experiment) -> Caption {
+    let diagnosis = experiment.design().map(|run| on_demand!(part::DESIGN, run.bottleneck().sentence.id));
+    caption_where(experiment, &|reason| Some(reason.id()) != diagnosis)
+}
+
+/// The state of a design at the cursor, or `None` for a single system. It includes the
+/// [lost requests](crate::check::checks::Checks::lost_requests) that have been found so far.
+pub fn design_report(experiment: &Experiment) -> Option<DesignReport> {
+    let run = experiment.design()?;
     let parts = &run.design().parts;
     let (bottleneck, diagnosis) = (run.bottleneck(), run.diagnosis());
     let mut affected_requests = BTreeMap::new();
@@ -194,8 +194,8 @@ fn design_report(experiment: &Experiment, run: Run<'_>) -> DesignReport {
     for finding in Finding::ALL {
         add(finding.promise(), &mut run.findings(*finding).map(|(request, _)| request));
     }
-    add(ACKNOWLEDGED_KEPT, &mut experiment.lost_requests().iter().map(|lost| lost.request));
-    DesignReport {
+    add(ACKNOWLEDGED_KEPT, &mut experiment.checks().lost_requests().iter().map(|lost| lost.request));
+    Some(DesignReport {
         parts: (0..parts.len()).map(|part| part_report(experiment, run, part)).collect(),
         bottleneck: diagnosis.part.map(|part| parts[part].name.clone()),
         summary: diagnosis::in_past_tense(&diagnosis.summary),
@@ -207,11 +207,11 @@ fn design_report(experiment: &Experiment, run: Run<'_>) -> DesignReport {
         slowest_request: run.slowest_request(),
         last_failed_request: run.last_failed_request(),
         affected_requests,
-    }
+    })
 }
 
 fn part_report(experiment: &Experiment, run: Run<'_>, index: usize) -> PartReport {
-    let (part, stats) = (&run.design().parts[index], stats::part_stats(experiment, run, index));
+    let (part, stats) = (&run.design().parts[index], stats::stats_of_part(experiment, run, index));
     let failed_messages = run.failed_messages(index);
     PartReport {
         name: part.name.clone(),
@@ -246,7 +246,7 @@ pub(super) fn part_verdicts(
     scope: Scope,
     outcomes: &mut Vec<Grade>,
 ) -> Vec<Verdict> {
-    let Some(part) = design.part_after(name, u64::MAX) else { return Vec::new() };
+    let Some(part) = part_after(design, name, u64::MAX) else { return Vec::new() };
     let rename = |verdict: Verdict| Verdict {
         promise: format!("{name}.{}", verdict.promise),
         found: verdict.found.map(|found| part_finding(design, name, found)),

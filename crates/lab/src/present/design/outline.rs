@@ -3,6 +3,7 @@
 use netsplit_sim::scene::{Flow, Tone};
 use netsplit_stage::{InFlight, Snapshot, Spotlight, Status};
 
+use crate::present::design::part_stats;
 use crate::run::experiment::Experiment;
 
 /// A part is in trouble if a larger fraction of its calls fails.
@@ -17,7 +18,7 @@ pub(crate) fn reduce_to_parts(
     messages: &mut Vec<InFlight>,
 ) {
     let Some(run) = experiment.design() else { return };
-    let (parts, stats, bottleneck) = (&run.design().parts, experiment.part_stats(), run.bottleneck().part);
+    let (parts, stats, bottleneck) = (&run.design().parts, part_stats(experiment), run.bottleneck().part);
     let tone = |part: usize| match stats[part].errors {
         Some(errors) if errors > MAX_ERRORS => Tone::Bad,
         _ if bottleneck == Some(part) => Tone::Warning,

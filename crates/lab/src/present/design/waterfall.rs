@@ -57,44 +57,38 @@ pub struct WaterfallSpan {
     pub outcome: &'static str,
 }
 
-impl Experiment {
-    /// The trace of a design's request up to the cursor. Requests are numbered from 1. Returns `None` if the request
-    /// has not started, or if the run is not a design.
-    pub fn waterfall(&self, request: u32) -> Option<Waterfall> {
-        let run = self.design()?;
-        let trace = run.trace(request)?;
-        let to_row = |(depth, span): &(usize, Span)| WaterfallSpan {
-            depth: *depth,
-            kind: match span.kind {
-                SpanKind::Request => "request",
-                SpanKind::Attempt => "attempt",
-                SpanKind::Backoff => "backoff",
-                SpanKind::PoolWait => "pool_wait",
-                _ => "serve",
-            },
-            action: span.action.id(),
-            node: self.node_name(span.node),
-            part: run.design().parts[usize::from(span.target)].name.clone(),
-            endpoint: run.endpoint_of(span).map(str::to_owned),
-            attempt: u32::from(span.attempt) + 1,
-            background: span.is_background,
-            start_ns: span.start,
-            end_ns: span.end,
-            queued_ns: if span.kind == SpanKind::Serve {
-                span.dequeued.min(span.end) - span.start
-            } else {
-                0
-            },
-            outcome: span.ending.id(),
-        };
-        Some(Waterfall {
-            request,
-            latency_ns: trace.root().end - trace.root().start,
-            queued_ns: trace.time_spent(SegmentKind::Queued),
-            served_ns: trace.time_spent(SegmentKind::Served),
-            waiting_ns: trace.time_spent(SegmentKind::Waiting),
-            backoff_ns: trace.time_spent(SegmentKind::Backoff),
-            spans: trace.spans.iter().map(to_row).collect(),
-        })
-    }
+/// The trace of a design's request up to the cursor. Requests are numbered from 1. Returns `None` if the request
+/// has not started, or if the run is not a design.
+pub fn waterfall(experiment: &Experiment, request: u32) -> Option<Waterfall> {
+    let run = experiment.design()?;
+    let trace = run.trace(request)?;
+    let to_row = |(depth, span): &(usize, Span)| WaterfallSpan {
+        depth: *depth,
+        kind: match span.kind {
+            SpanKind::Request => "request",
+            SpanKind::Attempt => "attempt",
+            SpanKind::Backoff => "backoff",
+            SpanKind::PoolWait => "pool_wait",
+            _ => "serve",
+        },
+        action: span.action.id(),
+        node: experiment.node_name(span.node),
+        part: run.design().parts[usize::from(span.target)].name.clone(),
+        endpoint: run.endpoint_of(span).map(str::to_owned),
+        attempt: u32::from(span.attempt) + 1,
+        background: span.is_background,
+        start_ns: span.start,
+        end_ns: span.end,
+        queued_ns: if span.kind == SpanKind::Serve { span.dequeued.min(span.end) - span.start } else { 0 },
+        outcome: span.ending.id(),
+    };
+    Some(Waterfall {
+        request,
+        latency_ns: trace.root().end - trace.root().start,
+        queued_ns: trace.time_spent(SegmentKind::Queued),
+        served_ns: trace.time_spent(SegmentKind::Served),
+        waiting_ns: trace.time_spent(SegmentKind::Waiting),
+        backoff_ns: trace.time_spent(SegmentKind::Backoff),
+        spans: trace.spans.iter().map(to_row).collect(),
+    })
 }

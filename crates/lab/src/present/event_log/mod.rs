@@ -174,14 +174,7 @@ pub(crate) fn landmarks(experiment: &Experiment) -> Vec<u64> {
 /// An experiment's event log, in sentences. Returned by [`Experiment::event_log`].
 #[derive(Clone, Copy)]
 pub struct EventLog<'a> {
-    experiment: &'a Experiment,
-}
-
-impl Experiment {
-    /// The log of what nodes, clients and faults did.
-    pub fn event_log(&self) -> EventLog<'_> {
-        EventLog { experiment: self }
-    }
+    pub(super) experiment: &'a Experiment,
 }
 
 impl EventLog<'_> {

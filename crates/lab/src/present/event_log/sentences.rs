@@ -14,10 +14,14 @@ use crate::i18n::labels::{self, operation};
 use crate::i18n::text;
 use crate::present::event_log::{LogEntry, log_kind, requests};
 use crate::run::checker::objects::has_special_objects;
+use crate::run::design::algorithm_at;
 use crate::run::experiment::Experiment;
+use crate::run::numbering::message_label;
 use crate::run::recording::records::{LogEvent, LogRecord, to_checker_cause};
+use crate::run::script::statement_label;
 use crate::run::timeline::entry::Origin;
-use crate::run::timeline::faults::{fault_description, fault_label};
+use crate::run::timeline::faults::{chaos_faults, fault_description, fault_label};
+use crate::run::timeline::leader::with_leader_resolved;
 
 /// Renders a log record in the current language.
 pub(crate) fn to_entry(experiment: &Experiment, log_record: &LogRecord) -> LogEntry {
@@ -38,7 +42,7 @@ fn render_record(experiment: &Experiment, log_record: &LogRecord) -> LogEntry {
         }
         LogEvent::NoOp(index) => (String::new(), timeline_sentence(experiment, *index, None)),
         LogEvent::Lost { to, kind } => {
-            let label = experiment.message_label(*kind);
+            let label = message_label(experiment, *kind);
             let args = [("from", name(log_record.node)), ("to", name(*to)), ("message", label)];
             (name(log_record.node), text::translate("entry-lost", &args))
         }
@@ -203,22 +207,22 @@ pub(crate) fn timeline_entry_label(experiment: &Experiment, index: u32, style: L
         LabelStyle::Words => fault_description,
     };
     let label = |fault: &netsplit_scenario::Fault, origin| {
-        describe_fault(&experiment.with_leader_resolved(fault, origin))
+        describe_fault(&with_leader_resolved(experiment, fault, origin))
     };
     match experiment.timeline.origin(index) {
         Some(origin @ Origin::Fault(position)) => {
             experiment.scenario.faults.get(position).map(|fault| label(fault, origin))
         }
         Some(origin @ Origin::Chaos(position)) => {
-            experiment.chaos_faults().get(position).map(|fault| label(fault, origin))
+            chaos_faults(experiment).get(position).map(|fault| label(fault, origin))
         }
         Some(Origin::Action(position)) => experiment.scenario.actions.get(position).map(|action| {
             if experiment.capabilities.script.is_some()
-                && let Some(label) = on_demand!(part::SCRIPT, experiment.statement_label(action))
+                && let Some(label) = on_demand!(part::SCRIPT, statement_label(experiment, action))
             {
                 return label;
             }
-            let algorithm = experiment.algorithm_at(action.node.as_deref().unwrap_or_default());
+            let algorithm = algorithm_at(experiment, action.node.as_deref().unwrap_or_default());
             if let Some(label) = labels::action_entry(algorithm, action) {
                 return label;
             }

@@ -6,7 +6,7 @@ use netsplit_stage::svg::group;
 use netsplit_stage::{Color, InFlight, Snapshot, Spotlight, miniature};
 
 use crate::present::frame::{Frame, LegendEntry};
-use crate::present::stage::{plain_snapshot, still_messages};
+use crate::present::stage::{messages_in_flight, plain_snapshot};
 
 /// The thumbnail's width, in SVG user units.
 pub const WIDTH: f64 = 280.0;
@@ -36,5 +36,5 @@ pub(crate) fn thumbnail_of_subjects(
 pub fn card(frame: &Frame, legend: &[LegendEntry], shards: bool) -> String {
     let mut snapshot = plain_snapshot(frame);
     snapshot.hues_are_shards = shards;
-    thumbnail(&snapshot, &still_messages(frame, legend))
+    thumbnail(&snapshot, &messages_in_flight(frame, legend))
 }

@@ -6,7 +6,9 @@ use serde_json::Value;
 
 use crate::i18n::labels;
 use crate::present::report::Queue;
+use crate::run::design::member_names;
 use crate::run::experiment::Experiment;
+use crate::run::experiment::statistics::latency_by_outcome;
 use crate::run::recording::Latency;
 
 /// Formats a number compactly, without a decimal point if it is an integer. Returns an empty string if it is
@@ -34,7 +36,7 @@ fn csv_field(text: &str) -> String {
 /// column per line. Missing values are empty. The charts of a design's parts come last, and end at the cursor.
 pub fn csv(experiment: &Experiment) -> String {
     let mut charts = experiment.time_series().charts();
-    for name in experiment.member_names() {
+    for name in member_names(experiment) {
         while !experiment.advance_part(name, u64::MAX) {}
         for mut chart in experiment.part(name).map_or_else(Vec::new, |part| part.time_series().charts()) {
             chart.label = format!("{name}: {}", chart.label);
@@ -141,7 +143,7 @@ pub fn prometheus(experiment: &Experiment) -> String {
         out.summary(name, &[], latency);
         let name = "netsplit_finished_operation_latency_seconds";
         out.family(name, "summary", "Latency of client operations that have finished, by outcome.");
-        let by_outcome = experiment.latency_by_outcome();
+        let by_outcome = latency_by_outcome(experiment);
         for (outcome, latency) in [("ok", by_outcome.ok), ("failed", by_outcome.failed)] {
             if let Some(latency) = latency {
                 out.summary(name, &[("outcome", outcome)], latency);

@@ -12,7 +12,7 @@ use crate::i18n::text::translate;
 use crate::present::frame::{Frame, LegendEntry};
 use crate::present::spacetime::SpaceTime;
 use crate::present::spacetime::drawing::{Emphasis, Plot};
-use crate::present::stage::{plain_snapshot, still_messages};
+use crate::present::stage::{messages_in_flight, plain_snapshot};
 
 const PLOT_WIDTH: f64 = 1_106.0;
 const LANE_HEIGHT: f64 = 46.0;
@@ -62,5 +62,5 @@ fn describe(diagram: &SpaceTime) -> String {
 /// Renders the nodes, cut links and messages of one frame. A frame has no board; [`poster::svg`] draws that too.
 pub fn stage(frame: &Frame, legend: &[LegendEntry], title: &str) -> String {
     let options = Options::new(poster::DEFAULT_SIZE.0, poster::DEFAULT_SIZE.1);
-    poster::svg(&plain_snapshot(frame), &options, &still_messages(frame, legend), title, "")
+    poster::svg(&plain_snapshot(frame), &options, &messages_in_flight(frame, legend), title, "")
 }

@@ -11,6 +11,7 @@ use crate::present::event_log::sentences::observation_sentence;
 use crate::present::spacetime::clocks::LogicalClocks;
 use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
+use crate::run::numbering::{locate_event, message_label};
 use crate::run::time_travel::replay::Replay;
 use crate::run::trace::{NO_NODE, TraceRecord};
 
@@ -101,7 +102,7 @@ pub fn json_lines(experiment: &Experiment, from: u64, to: u64, write: &mut dyn F
         let mut line = start(record.event, record.time, record.kind.id(), record.node);
         if record.is_nested() {
             line.push_str(",\"instance\":");
-            line.push_str(&json_string(experiment.locate_event(record.event).0.name()));
+            line.push_str(&json_string(locate_event(experiment, record.event).0.name()));
         }
         if record.cause > 0 {
             line.push_str(",\"cause\":");
@@ -114,7 +115,7 @@ pub fn json_lines(experiment: &Experiment, from: u64, to: u64, write: &mut dyn F
         // A connection reset (`Broken`) has a peer but no message.
         if record.peer != NO_NODE && record.kind != Kind::Broken {
             line.push_str(",\"message\":");
-            line.push_str(&json_string(&experiment.message_label(record.label)));
+            line.push_str(&json_string(&message_label(experiment, record.label)));
             line.push_str(",\"sent\":");
             line.push_str(&record.sent.to_string());
         }

@@ -10,16 +10,17 @@ use netsplit_sim::view::{Detail, Group, RingArc};
 
 use crate::catalog::ids::{FaultType, StringId};
 use crate::i18n::{labels, text};
-use crate::present::frame::node::{add_peer_badges, fault_badges, inspect_node, node_frame};
+use crate::present::frame::node::{add_peer_badges, fault_badges, node_frame};
 use crate::present::frame::node_cache::try_reuse;
-use crate::present::frame::sharding::{key_frame, ring_fraction, sharding_frame};
+use crate::present::frame::sharding::{ring_fraction, sharding_frame};
 use crate::present::frame::{
-    ArcFrame, Frame, GroupFrame, KeyFrame, LegendEntry, LinkFrame, MessageFrame, NodeFrame, PartitionFrame,
+    ArcFrame, Frame, GroupFrame, LegendEntry, LinkFrame, MessageFrame, PartitionFrame,
 };
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
-use crate::run::numbering::ListedKind;
+use crate::run::numbering::{ListedKind, whole_core};
 use crate::run::timeline::entry::{EntryKind, Origin};
+use crate::run::trace::cores;
 
 /// The fault index of a partition that comes from neither the scenario nor chaos.
 const UNKNOWN_FAULT: usize = usize::MAX;
@@ -42,7 +43,7 @@ impl Instance {
     }
 }
 
-/// Selects the work that [`Experiment::update_frame`] does.
+/// Selects the work that [`update_frame`] does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FrameUpdate {
     /// Update only the time and the messages, and leave nodes, links and everything else as they are.
@@ -51,17 +52,19 @@ pub struct FrameUpdate {
     pub message_ids: bool,
 }
 
-fn update_frame(experiment: &Experiment, frame: &mut Frame, update: FrameUpdate) {
+/// Updates an earlier frame to the cursor. This is cheaper than [`Experiment::frame`], for frontends that draw
+/// 60 times a second.
+pub fn update_frame(experiment: &Experiment, frame: &mut Frame, update: FrameUpdate) {
     let _names = experiment.use_names();
     (frame.time, frame.events) = (experiment.now(), experiment.events());
     frame.messages.clear();
-    for (instance, core) in experiment.cores(experiment.simulation.as_ref()) {
+    for (instance, core) in cores(experiment, experiment.simulation.as_ref()) {
         add_messages(experiment, instance, core, &mut frame.messages, update.message_ids);
     }
     if update.messages_only {
         return;
     }
-    let core = experiment.whole_core();
+    let core = whole_core(experiment);
     let overview = experiment.simulation.overview();
     let detail = if core.nodes.len() > MAX_NODES_WITH_CARDS { Detail::Dot } else { Detail::Card };
     let mut badges = fault_badges(experiment);
@@ -181,7 +184,7 @@ pub(super) fn active_faults(core: &Core) -> impl Iterator<Item = (u32, &Fault)> 
 /// Like [`active_faults`], but with the partitions that are carried out as cuts in order to spare the clients.
 fn displayed_faults(experiment: &Experiment) -> impl Iterator<Item = (u32, &Fault)> {
     let (timeline, spares_clients) = (&experiment.timeline, experiment.capabilities.has_immune_clients);
-    active_faults(experiment.whole_core()).filter_map(move |(index, fault)| {
+    active_faults(whole_core(experiment)).filter_map(move |(index, fault)| {
         match timeline.entries.get(index as usize).map(|entry| &entry.kind) {
             Some(EntryKind::Fault(fault)) if spares_clients => {
                 (!timeline.continues_fault(index)).then_some((index, fault))
@@ -192,7 +195,7 @@ fn displayed_faults(experiment: &Experiment) -> impl Iterator<Item = (u32, &Faul
 }
 
 fn faulty_links(experiment: &Experiment) -> Vec<LinkFrame> {
-    let core = experiment.whole_core();
+    let core = whole_core(experiment);
     let mut links: Vec<LinkFrame> = Vec::new();
     for (_, fault) in displayed_faults(experiment) {
         let fault_type = match &fault.kind {
@@ -229,7 +232,7 @@ fn faulty_links(experiment: &Experiment) -> Vec<LinkFrame> {
 }
 
 fn partitions(experiment: &Experiment) -> Vec<PartitionFrame> {
-    let core = experiment.whole_core();
+    let core = whole_core(experiment);
     let mut partitions = Vec::new();
     for (index, fault) in displayed_faults(experiment) {
         let FaultKind::Partition(groups) = &fault.kind else { continue };
@@ -253,30 +256,4 @@ fn partitions(experiment: &Experiment) -> Vec<PartitionFrame> {
         partitions.push(PartitionFrame { fault, sides });
     }
     partitions
-}
-
-impl Experiment {
-    /// Returns the frame at the cursor.
-    pub fn frame(&self) -> Frame {
-        let mut frame = Frame::default();
-        update_frame(self, &mut frame, FrameUpdate { messages_only: false, message_ids: true });
-        frame
-    }
-
-    /// Updates an earlier frame to the cursor. This is cheaper than [`Self::frame`], for frontends that draw
-    /// 60 times a second.
-    pub fn update_frame(&self, frame: &mut Frame, update: FrameUpdate) {
-        update_frame(self, frame, update);
-    }
-
-    /// Returns a node's state at the cursor in full detail, or a default frame if there is no such node.
-    pub fn inspect(&self, node: u32) -> NodeFrame {
-        inspect_node(self, node)
-    }
-
-    /// Looks up where the key named `key` is stored. Returns `None` if the name is blank or the system does
-    /// not shard its keys.
-    pub fn locate_key(&self, key: &str) -> Option<KeyFrame> {
-        key_frame(self, key)
-    }
 }

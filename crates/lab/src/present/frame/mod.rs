@@ -26,8 +26,10 @@ mod sharding;
 
 use serde::{Deserialize, Serialize};
 
-pub use build::FrameUpdate;
+pub use build::{FrameUpdate, update_frame};
 pub use kinds::NodeStatus;
+pub use node::inspect_node;
+pub use sharding::locate_key;
 
 /// A snapshot of the run at one point in time.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -172,7 +174,7 @@ pub struct NodeFrame {
     /// The last log entries, as `(label, hue, is committed)`.
     pub cells: Vec<(String, u32, bool)>,
     /// The title of `cells` if they are not a log, such as "copies". Only
-    /// [`Experiment::inspect`](crate::run::experiment::Experiment::inspect) sets it.
+    /// [`Experiment::inspect`](crate::present::frame::inspect_node) sets it.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub cells_are: String,
     /// Acknowledged writes that are unreplicated or lost, if there are any worth reporting.

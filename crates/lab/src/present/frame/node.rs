@@ -17,14 +17,15 @@ use crate::present::frame::build::active_faults;
 use crate::present::frame::kinds::NodeStatus;
 use crate::present::frame::{Incarnation, NodeFrame, UnsafeWritesFrame};
 use crate::run::experiment::Experiment;
+use crate::run::numbering::{core_of, whole_core};
 
 /// Up to this many unreplicated writes are normal while replication is under way, and are not reported.
 const NORMAL_REPLICATION_LAG: u64 = 3;
 
-/// Builds a node's frame in full detail, including its internals.
-pub(super) fn inspect_node(experiment: &Experiment, id: u32) -> NodeFrame {
+/// Returns a node's state at the cursor in full detail, or a default frame if there is no such node.
+pub fn inspect_node(experiment: &Experiment, id: u32) -> NodeFrame {
     let _names = experiment.use_names();
-    let core = experiment.core_of(id);
+    let core = core_of(experiment, id);
     if id as usize >= core.nodes.len() {
         return NodeFrame::default();
     }
@@ -61,7 +62,7 @@ fn incarnations(experiment: &Experiment, id: u32) -> Vec<Incarnation> {
 
 /// Returns the badges for active faults, as `(kind, amount)` per node.
 pub(super) fn fault_badges(experiment: &Experiment) -> Map<u32, Vec<(String, String)>> {
-    let core = experiment.whole_core();
+    let core = whole_core(experiment);
     let mut badges: Map<u32, Vec<(String, String)>> = Map::new();
     for (_, fault) in active_faults(core) {
         let (kind, amount) = match &fault.kind {
@@ -114,7 +115,7 @@ pub(super) fn node_frame(
     detail: Detail,
     badges: Vec<(String, String)>,
 ) -> NodeFrame {
-    let core = experiment.core_of(id);
+    let core = core_of(experiment, id);
     let (meta, state) = (&core.meta[id as usize], &core.nodes[id as usize]);
     let role = experiment.instance().algorithm().roles.get(usize::from(meta.role));
     let view = experiment.simulation.observe(NodeId(id), detail);

@@ -11,6 +11,7 @@ use crate::i18n::text;
 use crate::present::frame::NodeFrame;
 use crate::present::frame::kinds::NodeStatus;
 use crate::run::experiment::Experiment;
+use crate::run::numbering::core_of;
 
 /// Returns whether `previous` still describes node `id`, which is drawn as a dot. If so, updates its queue.
 ///
@@ -23,7 +24,7 @@ pub(super) fn try_reuse(
     badges: &[(String, String)],
     role_names: &mut Vec<(&'static str, String)>,
 ) -> bool {
-    let core = experiment.core_of(id);
+    let core = core_of(experiment, id);
     let (meta, state) = (&core.meta[id as usize], &core.nodes[id as usize]);
     let is_running = !state.absent && state.up && !state.paused();
     let has_or_had_badges = !badges.is_empty() || !previous.badges.is_empty();

@@ -54,8 +54,9 @@ fn recent_requests(experiment: &Experiment, shares: &[ServerShare]) -> Vec<u64> 
     shares.iter().map(served_since).collect()
 }
 
-/// Looks up where the key named `key` is stored.
-pub(super) fn key_frame(experiment: &Experiment, key: &str) -> Option<KeyFrame> {
+/// Looks up where the key named `key` is stored. Returns `None` if the name is blank or the system does
+/// not shard its keys.
+pub fn locate_key(experiment: &Experiment, key: &str) -> Option<KeyFrame> {
     let _names = experiment.use_names();
     let key = key.trim();
     let location = (!key.is_empty()).then(|| experiment.simulation.find(key)).flatten()?;

@@ -66,7 +66,7 @@ pub enum Response {
     NeedsManifest,
 }
 
-/// A cluster at the cursor. Returned by [`Experiment::kubectl`].
+/// A cluster at the cursor. Returned by [`kubectl`].
 pub struct Kubectl<'a> {
     /// The objects that the API server holds.
     pub status: Status<'a>,
@@ -75,19 +75,17 @@ pub struct Kubectl<'a> {
     experiment: &'a Experiment,
 }
 
-impl Experiment {
-    /// The names of a design's Kubernetes clusters, or one empty name if the system itself is Kubernetes.
-    pub fn kubernetes_clusters(&self) -> Vec<&str> {
-        let clusters = self.instances().iter().filter(|instance| instance.algorithm().id == KUBERNETES);
-        clusters.map(cluster_name).collect()
-    }
+/// The names of a design's Kubernetes clusters, or one empty name if the system itself is Kubernetes.
+pub fn clusters(experiment: &Experiment) -> Vec<&str> {
+    let clusters = experiment.instances().iter().filter(|instance| instance.algorithm().id == KUBERNETES);
+    clusters.map(cluster_name).collect()
+}
 
-    /// The console for one of the [`Self::kubernetes_clusters`].
-    pub fn kubectl<'a>(&'a self, part: &'a str) -> Option<Kubectl<'a>> {
-        let instance = self.instances().iter().find(|instance| cluster_name(instance) == part)?;
-        let simulation = instance.numbering.simulation_in(self.simulation.as_ref());
-        Some(Kubectl { status: Status::of(simulation)?, part, experiment: self })
-    }
+/// The console for one of the [`clusters`].
+pub fn kubectl<'a>(experiment: &'a Experiment, part: &'a str) -> Option<Kubectl<'a>> {
+    let instance = experiment.instances().iter().find(|instance| cluster_name(instance) == part)?;
+    let simulation = instance.numbering.simulation_in(experiment.simulation.as_ref());
+    Some(Kubectl { status: Status::of(simulation)?, part, experiment })
 }
 
 fn cluster_name(instance: &Instance) -> &str {

@@ -26,20 +26,18 @@ pub struct Dashboard<'a> {
     monitor: Monitor<'a>,
 }
 
-impl Experiment {
-    /// Returns the dashboard, or `None` if the scenario has no monitoring.
-    pub fn monitoring(&self) -> Option<Dashboard<'_>> {
-        Some(Dashboard { experiment: self, monitor: Monitor::of(self.simulation.as_ref())? })
-    }
+/// Returns the dashboard, or `None` if the scenario has no monitoring.
+pub fn dashboard(experiment: &Experiment) -> Option<Dashboard<'_>> {
+    Some(Dashboard { experiment, monitor: Monitor::of(experiment.simulation.as_ref())? })
+}
 
-    /// Returns monitoring settings that suit the run's length and its network's latency.
-    pub fn suggested_monitoring(&self) -> Monitoring {
-        let core = self.simulation.core();
-        // The first node stands in for Prometheus, which the run does not have yet.
-        let round_trip = |node| core.median_latency(NodeId(0), node) + core.median_latency(node, NodeId(0));
-        let slowest = (1..core.nodes.len() as u32).map(NodeId).map(round_trip).max();
-        Monitoring::for_network(self.scenario.duration, Duration(slowest.unwrap_or_default()))
-    }
+/// Returns monitoring settings that suit the run's length and its network's latency.
+pub fn suggested_monitoring(experiment: &Experiment) -> Monitoring {
+    let core = experiment.simulation.core();
+    // The first node stands in for Prometheus, which the run does not have yet.
+    let round_trip = |node| core.median_latency(NodeId(0), node) + core.median_latency(node, NodeId(0));
+    let slowest = (1..core.nodes.len() as u32).map(NodeId).map(round_trip).max();
+    Monitoring::for_network(experiment.scenario.duration, Duration(slowest.unwrap_or_default()))
 }
 
 impl<'a> Deref for Dashboard<'a> {

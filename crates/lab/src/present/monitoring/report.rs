@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use super::{AlertPeriod, Dashboard};
 use crate::i18n::text::translate;
+use crate::present::monitoring;
 use crate::run::experiment::Experiment;
 use crate::run::monitoring::{Inspector, RuleWarning};
 
@@ -89,7 +90,7 @@ impl Dashboard<'_> {
 }
 
 pub(crate) fn report(experiment: &Experiment) -> Option<MonitoringReport> {
-    experiment.monitoring().map(|dashboard| dashboard.report())
+    monitoring::dashboard(experiment).map(|dashboard| dashboard.report())
 }
 
 /// Returns the times at which an alert became pending, fired and ended.

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::Dashboard;
+use crate::run::experiment::statistics::ended_in_last_second;
 use crate::run::recording::metrics::Bucket;
 
 /// A point covers further buckets until it has this many requests, so that light traffic is not just noise.
@@ -44,7 +45,7 @@ impl Dashboard<'_> {
             "latency_p50" => Some(second.p50? / 1e3),
             "latency_p99" => Some(second.p99? / 1e3),
             "latency_mean" => {
-                let requests = self.experiment.ended_in_last_second();
+                let requests = ended_in_last_second(self.experiment);
                 Some(per_request(requests.iter().map(|request| request.latency).sum())? / 1e9)
             }
             "targets_up" => Some(f64::from(self.running_targets(self.experiment.now()))),

@@ -10,6 +10,8 @@ pub(crate) mod reasons;
 pub(crate) mod service;
 pub(crate) mod statement;
 
-pub use caption::{Caption, CaptionKind};
-pub use service::{Service, ServiceState};
+pub(crate) use caption::caption_where;
+pub use caption::{Caption, CaptionKind, caption};
+pub use reasons::narrated_instances;
+pub use service::{Service, ServiceState, service};
 pub use statement::{NodeWait, SettingName, Statement};

@@ -8,6 +8,7 @@ use netsplit_sim::view::{Arg, Text};
 use super::common::{clients_wait, common_waits, network_wait};
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
+use crate::run::numbering::locate_event;
 use crate::run::recording::records::{LogEvent, LogRecord};
 
 /// A system's reason, with the node numbers and the parameter ids of the whole run.
@@ -50,69 +51,61 @@ pub(crate) fn is_wait(kind: ReasonKind) -> bool {
     matches!(kind, ReasonKind::Blocking | ReasonKind::Degrading | ReasonKind::Tolerated)
 }
 
-fn narrator(instance: &Instance) -> Option<&'static Narrator> {
+pub(crate) fn narrator(instance: &Instance) -> Option<&'static Narrator> {
     let algorithm = instance.algorithm();
     registry::capabilities(algorithm.pattern.id, algorithm.id).narrator.map(|narrator| narrator())
 }
 
-impl Experiment {
-    /// The narrator of the main instance.
-    pub(crate) fn narrator(&self) -> Option<&'static Narrator> {
-        narrator(self.instance())
-    }
+/// The systems that the run is about. A Prometheus that only monitors them is not one.
+pub fn narrated_instances(experiment: &Experiment) -> &[Instance] {
+    &experiment.instances()[..experiment.instances().len().min(1 + experiment.simulation.members().len())]
+}
 
-    /// The systems that the run is about. A Prometheus that only monitors them is not one.
-    pub fn narrated_instances(&self) -> &[Instance] {
-        &self.instances()[..self.instances().len().min(1 + self.simulation.members().len())]
-    }
-
-    /// The rules and the waits at the cursor. Among those of one kind, the most important comes first.
-    pub(crate) fn reasons(&self) -> Vec<RunReason> {
-        let mut all = Vec::new();
-        // What a design's part waits for is the cause of what its callers wait for.
-        for (index, instance) in self.narrated_instances().iter().enumerate().rev() {
-            let simulation = instance.numbering.simulation_in(self.simulation.as_ref());
-            let context = NarrationContext::new(simulation, instance.settings());
-            let mut reasons = Vec::new();
-            if let Some(narrator) = narrator(instance) {
-                (narrator.narrate)(&context, &mut reasons);
-            }
-            if index > 0 {
-                reasons.retain(|it| !matches!(it.kind, ReasonKind::StandingRule | ReasonKind::Progress(_)));
-                reasons.iter_mut().for_each(|reason| renumber_nodes(instance, reason));
-            } else if !self.capabilities.traces_requests {
-                reasons.extend(common_waits(&context, instance.algorithm()));
-                if reasons.iter().all(|it| !matches!(it.kind, ReasonKind::Blocking | ReasonKind::Degrading)) {
-                    let copes = reasons.iter().any(|it| it.kind == ReasonKind::Tolerated);
-                    reasons.extend(network_wait(&context).filter(|_| !copes).or_else(|| clients_wait(self)));
-                }
-            }
-            // No node is up before its first event, but nothing is wrong yet.
-            reasons.retain(|it| self.now() > 0 || !is_wait(it.kind));
-            let locate =
-                |reason| RunReason { instance: index, reason: qualify(instance, reason), note: None };
-            all.extend(reasons.into_iter().map(locate));
+/// The rules and the waits at the cursor. Among those of one kind, the most important comes first.
+pub(crate) fn current_reasons(experiment: &Experiment) -> Vec<RunReason> {
+    let mut all = Vec::new();
+    // What a design's part waits for is the cause of what its callers wait for.
+    for (index, instance) in narrated_instances(experiment).iter().enumerate().rev() {
+        let simulation = instance.numbering.simulation_in(experiment.simulation.as_ref());
+        let context = NarrationContext::new(simulation, instance.settings());
+        let mut reasons = Vec::new();
+        if let Some(narrator) = narrator(instance) {
+            (narrator.narrate)(&context, &mut reasons);
         }
-        all
+        if index > 0 {
+            reasons.retain(|it| !matches!(it.kind, ReasonKind::StandingRule | ReasonKind::Progress(_)));
+            reasons.iter_mut().for_each(|reason| renumber_nodes(instance, reason));
+        } else if !experiment.capabilities.traces_requests {
+            reasons.extend(common_waits(&context, instance.algorithm()));
+            if reasons.iter().all(|it| !matches!(it.kind, ReasonKind::Blocking | ReasonKind::Degrading)) {
+                let copes = reasons.iter().any(|it| it.kind == ReasonKind::Tolerated);
+                reasons
+                    .extend(network_wait(&context).filter(|_| !copes).or_else(|| clients_wait(experiment)));
+            }
+        }
+        // No node is up before its first event, but nothing is wrong yet.
+        reasons.retain(|it| experiment.now() > 0 || !is_wait(it.kind));
+        let locate = |reason| RunReason { instance: index, reason: qualify(instance, reason), note: None };
+        all.extend(reasons.into_iter().map(locate));
     }
+    all
+}
 
-    /// The rules that let the instance with this index violate an aspect. A design's data is as durable as its parts.
-    pub(crate) fn risks(&self, instance: usize, aspect: Aspect) -> Vec<RunReason> {
-        let all = self.reasons().into_iter().filter(|it| it.kind() == ReasonKind::Risk(aspect));
-        let (mut risks, others): (Vec<RunReason>, Vec<RunReason>) =
-            all.partition(|it| it.instance == instance);
-        risks.extend(others.into_iter().filter(|_| instance == 0 && aspect == Aspect::Durability));
-        risks
-    }
+/// The rules that let the instance with this index violate an aspect. A design's data is as durable as its parts.
+pub(crate) fn risks(experiment: &Experiment, instance: usize, aspect: Aspect) -> Vec<RunReason> {
+    let all = current_reasons(experiment).into_iter().filter(|it| it.kind() == ReasonKind::Risk(aspect));
+    let (mut risks, others): (Vec<RunReason>, Vec<RunReason>) = all.partition(|it| it.instance == instance);
+    risks.extend(others.into_iter().filter(|_| instance == 0 && aspect == Aspect::Durability));
+    risks
+}
 
-    /// The decision that a record of the event log reports, if any.
-    pub(crate) fn decision(&self, record: &LogRecord) -> Option<RunReason> {
-        let LogEvent::Note(note, _) = &record.kind else { return None };
-        let index = self.locate_event(record.source).0.numbering.index;
-        let instance = self.narrated_instances().get(index)?;
-        let reason = (narrator(instance)?.decide)(note, instance.settings())?.by([record.node]);
-        Some(RunReason { instance: index, reason: qualify(instance, reason), note: Some(note.clone()) })
-    }
+/// The decision that a record of the event log reports, if any.
+pub(crate) fn decision_in(experiment: &Experiment, record: &LogRecord) -> Option<RunReason> {
+    let LogEvent::Note(note, _) = &record.kind else { return None };
+    let index = locate_event(experiment, record.source).0.numbering.index;
+    let instance = narrated_instances(experiment).get(index)?;
+    let reason = (narrator(instance)?.decide)(note, instance.settings())?.by([record.node]);
+    Some(RunReason { instance: index, reason: qualify(instance, reason), note: Some(note.clone()) })
 }
 
 fn renumber_nodes(instance: &Instance, reason: &mut Reason) {

@@ -7,7 +7,10 @@ use netsplit_sim::time::SECOND;
 use super::reasons::RunReason;
 use super::statement::format_digits;
 use crate::catalog::params::to_sim_distribution;
+use crate::check::failures;
 use crate::i18n::text::{translate, translate_count};
+use crate::present::narration::reasons::current_reasons;
+use crate::present::narration::statement::render_reason;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes;
 use crate::run::recording::last_second::LastSecond;
@@ -54,81 +57,81 @@ pub(crate) fn progress(reasons: &[RunReason]) -> Option<(Progress, &RunReason)> 
     })
 }
 
-impl Experiment {
-    /// The state of the service at the cursor.
-    pub fn service(&self) -> Service {
-        let _names = self.use_names();
-        let reasons = self.reasons();
-        let (state, label, mut detail) = match progress(&reasons) {
-            Some((progress, reason)) => {
-                let (state, label) = match progress {
-                    Progress::Impaired => (ServiceState::Degraded, "degraded"),
-                    Progress::Stalled => (ServiceState::Down, "stalled"),
-                    Progress::Failed => (ServiceState::Down, "failed"),
-                    Progress::Finished => (ServiceState::Serving, "finished"),
-                    _ => (ServiceState::Serving, "running"),
-                };
-                (state, label, self.statement(reason).text)
-            }
-            None => self.request_service(reasons.iter().any(|it| it.kind() == ReasonKind::Blocking)),
-        };
-        let lost_writes = lost_writes::values_for_picture(self).len() as u64;
-        if lost_writes > 0 && matches!(state, ServiceState::Serving | ServiceState::Idle) {
-            detail = translate_count("service-lost-writes", lost_writes);
+/// The state of the service at the cursor.
+pub fn service(experiment: &Experiment) -> Service {
+    let _names = experiment.use_names();
+    let reasons = current_reasons(experiment);
+    let (state, label, mut detail) = match progress(&reasons) {
+        Some((progress, reason)) => {
+            let (state, label) = match progress {
+                Progress::Impaired => (ServiceState::Degraded, "degraded"),
+                Progress::Stalled => (ServiceState::Down, "stalled"),
+                Progress::Failed => (ServiceState::Down, "failed"),
+                Progress::Finished => (ServiceState::Serving, "finished"),
+                _ => (ServiceState::Serving, "running"),
+            };
+            (state, label, render_reason(experiment, reason).text)
         }
-        Service { state, label: translate(&format!("service-{label}"), &[]), detail, lost_writes }
+        None => request_service(experiment, reasons.iter().any(|it| it.kind() == ReasonKind::Blocking)),
+    };
+    let lost_writes = lost_writes::values_for_picture(experiment).len() as u64;
+    if lost_writes > 0 && matches!(state, ServiceState::Serving | ServiceState::Idle) {
+        detail = translate_count("service-lost-writes", lost_writes);
     }
+    Service { state, label: translate(&format!("service-{label}"), &[]), detail, lost_writes }
+}
 
-    /// Returns the length of the period by which the service is judged (ns), and its requests. That is the last second, unless
-    /// the clients pause for longer: one client's failure is no outage if the others have not sent anything yet.
-    fn recent_requests(&self) -> (u64, LastSecond) {
-        let (workload, tally, now) = (&self.scenario.workload, self.tally(), self.now());
-        let think_time = to_sim_distribution(&workload.think).mean() as u64;
-        if workload.mode != Mode::Closed || !(SECOND..MAX_IDLE_TIME).contains(&think_time) {
-            return (SECOND, self.last_second());
-        }
-        let mut ended = Bucket::new();
-        for request in
-            self.recorder.requests.ended_after(tally.ok + tally.failed, now.saturating_sub(MAX_IDLE_TIME))
-        {
-            ended.add(request);
-        }
-        (MAX_IDLE_TIME, LastSecond::new(&ended, &[], tally, now))
+/// Returns the length of the period by which the service is judged (ns), and its requests. That is the last second, unless
+/// the clients pause for longer: one client's failure is no outage if the others have not sent anything yet.
+fn recent_requests(experiment: &Experiment) -> (u64, LastSecond) {
+    let (workload, tally, now) = (&experiment.scenario.workload, experiment.tally(), experiment.now());
+    let think_time = to_sim_distribution(&workload.think).mean() as u64;
+    if workload.mode != Mode::Closed || !(SECOND..MAX_IDLE_TIME).contains(&think_time) {
+        return (SECOND, experiment.last_second());
     }
+    let mut ended = Bucket::new();
+    for request in
+        experiment.recorder.requests.ended_after(tally.ok + tally.failed, now.saturating_sub(MAX_IDLE_TIME))
+    {
+        ended.add(request);
+    }
+    (MAX_IDLE_TIME, LastSecond::new(&ended, &[], tally, now))
+}
 
-    /// Returns the state, the end of its label's id, and the evidence.
-    fn request_service(&self, is_blocked: bool) -> (ServiceState, &'static str, String) {
-        let ((period, recent), tally, now) = (self.recent_requests(), self.tally(), self.now());
-        let (ok, failed, overdue) = (recent.ok, recent.unsuccessful(), tally.overdue_count(now));
-        let is_late = overdue * SUCCESSES_PER_OVERDUE > ok
-            || tally.open_start_times().any(|start| start + SECOND < now);
-        let (last_success, has_failed_since) = self.recorder.requests.last_success(tally.ok + tally.failed);
-        let silence = now - last_success.unwrap_or(0).min(now);
-        let is_starting =
-            || tally.ok == 0 && self.startup().is_some_and(|it| it.failed_with_warm_up >= tally.failed);
-        let (state, label, id) = match (ok, failed) {
-            _ if failed > 0 && is_starting() => (ServiceState::Idle, "starting", "starting"),
-            (0, _) if failed > 0 || is_late => {
-                (ServiceState::Down, "down", if last_success.is_some() { "silent" } else { "never" })
-            }
-            (_, 1..) if period > SECOND => (ServiceState::Degraded, "degraded", "failures-in-period"),
-            (_, 1..) => (ServiceState::Degraded, "degraded", "failures"),
-            _ if is_late => (ServiceState::Degraded, "degraded", "overdue"),
-            (1.., _) if recent.p50.is_none_or(|ms| ms < 1.0) => (ServiceState::Serving, "serving", "instant"),
-            (1.., _) => (ServiceState::Serving, "serving", "latency"),
-            _ if last_success.is_some() && silence < MAX_IDLE_TIME && !has_failed_since && !is_blocked => {
-                (ServiceState::Serving, "serving", "quiet")
-            }
-            _ => (ServiceState::Idle, "idle", "quiet"),
-        };
-        let args = [
-            ("time", format_digits(silence, 2)),
-            ("median", format_digits((recent.p50.unwrap_or(0.0) * 1e6) as u64, 2)),
-            ("period", format_digits(period, 2)),
-            ("lost", failed.to_string()),
-            ("all", (ok + failed).to_string()),
-            ("count", overdue.to_string()),
-        ];
-        (state, label, translate(&format!("service-detail-{id}"), &args))
-    }
+/// Returns the state, the end of its label's id, and the evidence.
+fn request_service(experiment: &Experiment, is_blocked: bool) -> (ServiceState, &'static str, String) {
+    let ((period, recent), tally, now) = (recent_requests(experiment), experiment.tally(), experiment.now());
+    let (ok, failed, overdue) = (recent.ok, recent.unsuccessful(), tally.overdue_count(now));
+    let is_late =
+        overdue * SUCCESSES_PER_OVERDUE > ok || tally.open_start_times().any(|start| start + SECOND < now);
+    let (last_success, has_failed_since) = experiment.recorder.requests.last_success(tally.ok + tally.failed);
+    let silence = now - last_success.unwrap_or(0).min(now);
+    let is_starting = || {
+        tally.ok == 0
+            && failures::startup(experiment).is_some_and(|it| it.failed_with_warm_up >= tally.failed)
+    };
+    let (state, label, id) = match (ok, failed) {
+        _ if failed > 0 && is_starting() => (ServiceState::Idle, "starting", "starting"),
+        (0, _) if failed > 0 || is_late => {
+            (ServiceState::Down, "down", if last_success.is_some() { "silent" } else { "never" })
+        }
+        (_, 1..) if period > SECOND => (ServiceState::Degraded, "degraded", "failures-in-period"),
+        (_, 1..) => (ServiceState::Degraded, "degraded", "failures"),
+        _ if is_late => (ServiceState::Degraded, "degraded", "overdue"),
+        (1.., _) if recent.p50.is_none_or(|ms| ms < 1.0) => (ServiceState::Serving, "serving", "instant"),
+        (1.., _) => (ServiceState::Serving, "serving", "latency"),
+        _ if last_success.is_some() && silence < MAX_IDLE_TIME && !has_failed_since && !is_blocked => {
+            (ServiceState::Serving, "serving", "quiet")
+        }
+        _ => (ServiceState::Idle, "idle", "quiet"),
+    };
+    let args = [
+        ("time", format_digits(silence, 2)),
+        ("median", format_digits((recent.p50.unwrap_or(0.0) * 1e6) as u64, 2)),
+        ("period", format_digits(period, 2)),
+        ("lost", failed.to_string()),
+        ("all", (ok + failed).to_string()),
+        ("count", overdue.to_string()),
+    ];
+    (state, label, translate(&format!("service-detail-{id}"), &args))
 }

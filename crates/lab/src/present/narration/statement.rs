@@ -162,140 +162,134 @@ fn with_key_names(text: &Text) -> Text {
     text
 }
 
-impl Experiment {
-    /// Renders a system's text.
-    fn render_system_text(&self, text: &Text) -> String {
-        render_text(&with_key_names(text), |node| self.node_name(node))
-    }
+/// Renders a system's text.
+fn render_system_text(experiment: &Experiment, text: &Text) -> String {
+    render_text(&with_key_names(text), |node| experiment.node_name(node))
+}
 
-    /// Renders a node's note as a sentence.
-    pub(crate) fn note_sentence(&self, node: u32, note: &Text) -> String {
-        let parts = SentenceParts::new(&self.node_name(node), &self.render_system_text(note));
-        // After a colon, the predicate is a sentence of its own about another node.
-        let sentence =
-            parts.predicate.strip_prefix(": ").map_or_else(|| parts.subject + &parts.predicate, capitalize);
-        format!("{}.", sentence.trim_end_matches('.'))
-    }
+/// Renders a node's note as a sentence.
+pub(crate) fn note_sentence(experiment: &Experiment, node: u32, note: &Text) -> String {
+    let parts = SentenceParts::new(&experiment.node_name(node), &render_system_text(experiment, note));
+    // After a colon, the predicate is a sentence of its own about another node.
+    let sentence =
+        parts.predicate.strip_prefix(": ").map_or_else(|| parts.subject + &parts.predicate, capitalize);
+    format!("{}.", sentence.trim_end_matches('.'))
+}
 
-    /// Describes a violated invariant in a sentence.
-    pub(crate) fn violation_sentence(&self, Violation { text, nodes, .. }: &Violation) -> String {
-        let rendered = self.render_system_text(text);
-        let first_word = rendered.split(' ').next();
-        let starts_with_key =
-            text.args.iter().any(|(_, arg)| matches!(arg, Arg::Word(word) if first_word == Some(word)));
-        let sentence = match nodes.first() {
-            Some(node) if TEXTS_WITHOUT_SUBJECT.contains(&text.id) => {
-                format!("{} {rendered}", self.node_name(node.0))
-            }
-            _ if starts_with_key => rendered,
-            _ => capitalize(&rendered),
-        };
-        format!("{}.", sentence.trim_end_matches('.'))
-    }
-
-    /// Finds a parameter of one of the run's systems by its id in `system.params`.
-    pub(crate) fn find_param(&self, id: &str) -> Option<(&Instance, &'static Param)> {
-        self.instances().iter().find_map(|instance| {
-            let own_id = id.strip_prefix(&instance.qualify(""))?;
-            Some((instance, instance.algorithm().params.iter().find(|param| param.id == own_id)?))
-        })
-    }
-
-    /// Names the setting with this id. That of a design's service or step has no other name than its id.
-    pub(crate) fn setting_name(&self, id: &str) -> SettingName {
-        let (label, real_name) =
-            self.find_param(id).map_or((id.to_owned(), Some(id)), |(instance, param)| {
-                (labels::param(instance.algorithm(), param), product_name(instance.algorithm(), param.id))
-            });
-        let name = real_name.unwrap_or(&label).to_owned();
-        SettingName { id: id.to_owned(), name, is_product_name: real_name.is_some(), label }
-    }
-
-    /// Says that one of the run's systems has a planted bug, if it has.
-    pub(crate) fn planted_bug_sentence(&self, instance: usize) -> Option<String> {
-        let (instance, param) = self.find_param(&self.instances()[instance].qualify(PLANTED_BUG))?;
-        let is_planted = instance.settings().get(param.id) != Some(&param.kind.default());
-        let bug = describe_value(instance, param).filter(|_| is_planted)?;
-        Some(translate("why-planted-bug", &[("bug", bug)]))
-    }
-
-    /// Renders a reason. This does not depend on the cursor.
-    pub(crate) fn statement(&self, located: &RunReason) -> Statement {
-        let RunReason { instance, reason, note } = located;
-        let id = note.as_ref().map_or_else(|| reason.text.id.to_owned(), |note| format!("why-{}", note.id));
-        let args = self.reason_args(located);
-        let attribute = |name: &str, args: &Args| render(&format!("{id}.{name}"), args);
-        let text = match (note, reason.nodes.first()) {
-            (Some(note), Some(node)) if !has_message(&id) => self.note_sentence(*node, &round_times(note)),
-            _ if !has_message(&id) => id.clone(),
-            _ => render(&id, &args),
-        };
-        let timed = |countdown: &Countdown| {
-            let args = [countdown_args(countdown), args.clone()].concat();
-            let badge = Some(attribute("badge", &args)).filter(|badge| !badge.is_empty());
-            let remaining = 1.0 - countdown.elapsed as f32 / countdown.limit.max(1) as f32;
-            let label = badge.unwrap_or_else(|| render("why-time-left", &args));
-            NodeWait { node: countdown.node, remaining: Some(remaining), label }
-        };
-        let mut waiting: Vec<NodeWait> = reason.countdowns.iter().map(timed).collect();
-        if waiting.is_empty() && reason.tally.is_some_and(|(have, need)| have < need) {
-            let label = render("why-tally", &args);
-            waiting.extend(reason.nodes.iter().map(|&node| NodeWait {
-                node,
-                remaining: None,
-                label: label.clone(),
-            }));
+/// Describes a violated invariant in a sentence.
+pub(crate) fn violation_sentence(
+    experiment: &Experiment,
+    Violation { text, nodes, .. }: &Violation,
+) -> String {
+    let rendered = render_system_text(experiment, text);
+    let first_word = rendered.split(' ').next();
+    let starts_with_key =
+        text.args.iter().any(|(_, arg)| matches!(arg, Arg::Word(word) if first_word == Some(word)));
+    let sentence = match nodes.first() {
+        Some(node) if TEXTS_WITHOUT_SUBJECT.contains(&text.id) => {
+            format!("{} {rendered}", experiment.node_name(node.0))
         }
-        Statement {
-            text,
-            rule: self.planted_bug_sentence(*instance).unwrap_or_else(|| attribute("rule", &args)),
-            past: attribute("past", &args),
-            setting: reason.setting.as_deref().map(|id| self.setting_name(id)),
-            waiting,
-        }
-    }
+        _ if starts_with_key => rendered,
+        _ => capitalize(&rendered),
+    };
+    format!("{}.", sentence.trim_end_matches('.'))
+}
 
-    /// Returns the arguments of a reason's messages. If two have the same name, the first counts.
-    fn reason_args(&self, RunReason { reason, note, .. }: &RunReason) -> Args {
-        let mut args = Args::new();
-        for text in note.iter().chain([&reason.text]).map(|text| round_times(&with_key_names(text))) {
-            args.extend(text.args.into_iter().map(|(name, arg)| {
-                let value = match arg {
-                    Arg::Node(node) => self.node_name(node),
-                    Arg::Number(number) => number.to_string(),
-                    Arg::Time(time) => format_digits(time, 3),
-                    Arg::Word(word) => word,
-                };
-                (name.to_owned(), value)
-            }));
-        }
-        let lists = reason.lists.iter().map(|(name, nodes)| (*name, nodes));
-        for (name, members) in
-            [("node", &reason.nodes), ("awaited", &reason.awaited)].into_iter().chain(lists)
-        {
-            let names: Vec<&str> = members
-                .iter()
-                .filter_map(|node| Some(self.node_names.get(*node as usize)?.as_str()))
-                .collect();
-            args.push((name.to_owned(), nodes::list(&names, MAX_NAMES)));
-            args.push((format!("{name}-count"), names.len().to_string()));
-        }
-        args.extend(
-            reason
-                .countdowns
-                .iter()
-                .min_by_key(|it| it.limit - it.elapsed)
-                .into_iter()
-                .flat_map(countdown_args),
-        );
-        if let Some((have, need)) = reason.tally {
-            args.extend([("have".to_owned(), have.to_string()), ("need".to_owned(), need.to_string())]);
-        }
-        let param = reason.setting.as_deref().and_then(|id| self.find_param(id));
-        let value = param.and_then(|(instance, param)| describe_value(instance, param));
-        args.extend(value.map(|value| ("value".to_owned(), value)));
-        args
+/// Finds a parameter of one of the run's systems by its id in `system.params`.
+pub(crate) fn find_param<'a>(experiment: &'a Experiment, id: &str) -> Option<(&'a Instance, &'static Param)> {
+    experiment.instances().iter().find_map(|instance| {
+        let own_id = id.strip_prefix(&instance.qualify(""))?;
+        Some((instance, instance.algorithm().params.iter().find(|param| param.id == own_id)?))
+    })
+}
+
+/// Names the setting with this id. That of a design's service or step has no other name than its id.
+pub(crate) fn setting_name(experiment: &Experiment, id: &str) -> SettingName {
+    let (label, real_name) =
+        find_param(experiment, id).map_or((id.to_owned(), Some(id)), |(instance, param)| {
+            (labels::param(instance.algorithm(), param), product_name(instance.algorithm(), param.id))
+        });
+    let name = real_name.unwrap_or(&label).to_owned();
+    SettingName { id: id.to_owned(), name, is_product_name: real_name.is_some(), label }
+}
+
+/// Says that one of the run's systems has a planted bug, if it has.
+pub(crate) fn planted_bug_sentence(experiment: &Experiment, instance: usize) -> Option<String> {
+    let (instance, param) = find_param(experiment, &experiment.instances()[instance].qualify(PLANTED_BUG))?;
+    let is_planted = instance.settings().get(param.id) != Some(&param.kind.default());
+    let bug = describe_value(instance, param).filter(|_| is_planted)?;
+    Some(translate("why-planted-bug", &[("bug", bug)]))
+}
+
+/// Renders a reason. This does not depend on the cursor.
+pub(crate) fn render_reason(experiment: &Experiment, located: &RunReason) -> Statement {
+    let RunReason { instance, reason, note } = located;
+    let id = note.as_ref().map_or_else(|| reason.text.id.to_owned(), |note| format!("why-{}", note.id));
+    let args = reason_args(experiment, located);
+    let attribute = |name: &str, args: &Args| render(&format!("{id}.{name}"), args);
+    let text = match (note, reason.nodes.first()) {
+        (Some(note), Some(node)) if !has_message(&id) => note_sentence(experiment, *node, &round_times(note)),
+        _ if !has_message(&id) => id.clone(),
+        _ => render(&id, &args),
+    };
+    let timed = |countdown: &Countdown| {
+        let args = [countdown_args(countdown), args.clone()].concat();
+        let badge = Some(attribute("badge", &args)).filter(|badge| !badge.is_empty());
+        let remaining = 1.0 - countdown.elapsed as f32 / countdown.limit.max(1) as f32;
+        let label = badge.unwrap_or_else(|| render("why-time-left", &args));
+        NodeWait { node: countdown.node, remaining: Some(remaining), label }
+    };
+    let mut waiting: Vec<NodeWait> = reason.countdowns.iter().map(timed).collect();
+    if waiting.is_empty() && reason.tally.is_some_and(|(have, need)| have < need) {
+        let label = render("why-tally", &args);
+        waiting.extend(reason.nodes.iter().map(|&node| NodeWait {
+            node,
+            remaining: None,
+            label: label.clone(),
+        }));
     }
+    Statement {
+        text,
+        rule: planted_bug_sentence(experiment, *instance).unwrap_or_else(|| attribute("rule", &args)),
+        past: attribute("past", &args),
+        setting: reason.setting.as_deref().map(|id| setting_name(experiment, id)),
+        waiting,
+    }
+}
+
+/// Returns the arguments of a reason's messages. If two have the same name, the first counts.
+fn reason_args(experiment: &Experiment, RunReason { reason, note, .. }: &RunReason) -> Args {
+    let mut args = Args::new();
+    for text in note.iter().chain([&reason.text]).map(|text| round_times(&with_key_names(text))) {
+        args.extend(text.args.into_iter().map(|(name, arg)| {
+            let value = match arg {
+                Arg::Node(node) => experiment.node_name(node),
+                Arg::Number(number) => number.to_string(),
+                Arg::Time(time) => format_digits(time, 3),
+                Arg::Word(word) => word,
+            };
+            (name.to_owned(), value)
+        }));
+    }
+    let lists = reason.lists.iter().map(|(name, nodes)| (*name, nodes));
+    for (name, members) in [("node", &reason.nodes), ("awaited", &reason.awaited)].into_iter().chain(lists) {
+        let names: Vec<&str> = members
+            .iter()
+            .filter_map(|node| Some(experiment.node_names.get(*node as usize)?.as_str()))
+            .collect();
+        args.push((name.to_owned(), nodes::list(&names, MAX_NAMES)));
+        args.push((format!("{name}-count"), names.len().to_string()));
+    }
+    args.extend(
+        reason.countdowns.iter().min_by_key(|it| it.limit - it.elapsed).into_iter().flat_map(countdown_args),
+    );
+    if let Some((have, need)) = reason.tally {
+        args.extend([("have".to_owned(), have.to_string()), ("need".to_owned(), need.to_string())]);
+    }
+    let param = reason.setting.as_deref().and_then(|id| find_param(experiment, id));
+    let value = param.and_then(|(instance, param)| describe_value(instance, param));
+    args.extend(value.map(|value| ("value".to_owned(), value)));
+    args
 }
 
 /// Rounds to three significant digits.

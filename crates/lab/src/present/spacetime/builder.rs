@@ -11,10 +11,10 @@ use crate::present::spacetime::intervals::IntervalTracker;
 use crate::present::spacetime::{EventDot, Lane, MessageArrow, SpaceTime};
 use crate::run::experiment::Experiment;
 use crate::run::experiment::pacing::WorkLimit;
-use crate::run::numbering::Numbering;
+use crate::run::numbering::{Numbering, core_in, locate_event, whole_core};
 use crate::run::time_travel::replay::Replay;
-use crate::run::timeline::spans::FaultSpan;
-use crate::run::trace::{NO_NODE, TraceRecord};
+use crate::run::timeline::spans::{FaultSpan, fault_spans};
+use crate::run::trace::{NO_NODE, TraceRecord, cores, total_events};
 
 /// The number of equal intervals into which the window is divided to sample each node's clock.
 const CLOCK_INTERVALS: u64 = 8;
@@ -77,7 +77,7 @@ impl SpaceTimeBuilder {
 
     /// The number of events that the replay has run in all instances.
     fn events(&self, experiment: &Experiment) -> u64 {
-        experiment.total_events(&*self.replay.simulation)
+        total_events(experiment, &*self.replay.simulation)
     }
 
     fn replay_events(&mut self, experiment: &Experiment, budget: u64) -> bool {
@@ -99,7 +99,7 @@ impl SpaceTimeBuilder {
                 return self.events(experiment) >= limit;
             }
             for (clock, node) in self.clocks.iter_mut().zip(0..) {
-                let core = experiment.core_in(&*self.replay.simulation, node);
+                let core = core_in(experiment, &*self.replay.simulation, node);
                 clock.push((core.now, core.clock(NodeId(node))));
             }
             self.clock_samples += 1;
@@ -160,7 +160,7 @@ impl SpaceTimeBuilder {
                 lost: record.kind == Kind::Lost,
                 held: None,
             };
-            let numbering = &experiment.locate_event(record.event).0.numbering;
+            let numbering = &locate_event(experiment, record.event).0.numbering;
             let held = held_period(numbering, numbering.simulation_in(simulation).core(), &cuts, &arrow);
             MessageArrow { held, ..arrow }
         };
@@ -170,7 +170,7 @@ impl SpaceTimeBuilder {
                 && record.peer != NO_NODE
         });
         let mut arrows: Vec<MessageArrow> = messages.map(arrow).collect();
-        for (instance, core) in experiment.cores(simulation) {
+        for (instance, core) in cores(experiment, simulation) {
             arrows.extend(in_flight_arrows(&instance.numbering, core, to));
         }
         let mut tracks = self.intervals.finish(from, to).into_iter();
@@ -226,10 +226,10 @@ struct LinkCut {
 /// Returns all faults of the run that cut links.
 fn link_cuts(experiment: &Experiment) -> Vec<LinkCut> {
     let to_cut = |span: &FaultSpan| {
-        let effect = experiment.whole_core().cut_effect(&span.fault)?;
+        let effect = whole_core(experiment).cut_effect(&span.fault)?;
         Some(LinkCut { start: span.fault.at, end: span.end, effect })
     };
-    experiment.fault_spans().iter().filter_map(to_cut).collect()
+    fault_spans(experiment).iter().filter_map(to_cut).collect()
 }
 
 /// Returns true if the link is cut or the receiver is down.
@@ -308,7 +308,7 @@ fn lane(experiment: &Experiment, node: u32, window: (u64, u64)) -> Lane {
 
 /// Returns the periods in which faults of some kinds stopped `node`.
 fn fault_periods(experiment: &Experiment, node: u32, is_wanted: fn(&FaultKind) -> bool) -> Vec<(u64, u64)> {
-    let spans = experiment.fault_spans().into_iter().filter(|span| is_wanted(&span.fault.kind));
+    let spans = fault_spans(experiment).into_iter().filter(|span| is_wanted(&span.fault.kind));
     let on_node = spans.filter(|span| span.node_ends.iter().any(|(stopped, _)| stopped.0 == node));
     on_node.map(|span| (span.fault.at, span.end_on(NodeId(node)))).collect()
 }

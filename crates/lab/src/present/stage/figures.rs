@@ -7,6 +7,7 @@ use netsplit_sim::scene::{Counter, Note, Scene, Tone};
 use netsplit_sim::text;
 
 use crate::run::experiment::Experiment;
+use crate::run::experiment::statistics::ended_in_last_second;
 use crate::run::monitors::lost_writes::{
     ACKED_WRITES_SURVIVE, DROPPED_WRITES_SERIES, count_if_cheap, reported_writes, series_values,
 };
@@ -52,7 +53,7 @@ pub(super) fn complete(experiment: &Experiment, scene: &mut Scene) {
 fn mark_users_with_errors(experiment: &Experiment, scene: &mut Scene) {
     let (kind, mut requests) = (text!("scene-kind-users"), None);
     for label in scene.labels.iter_mut().filter(|label| label.kind == kind) {
-        let requests = requests.get_or_insert_with(|| experiment.ended_in_last_second());
+        let requests = requests.get_or_insert_with(|| ended_in_last_second(experiment));
         let own = requests.iter().filter(|request| request.client == label.node);
         let (ended, failed) = (own.clone().count(), own.filter(|request| request.failure.is_some()).count());
         if failed > 0 {

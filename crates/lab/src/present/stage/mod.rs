@@ -1,6 +1,6 @@
 //! Prepares the stage's map and board: combines a system's scene with what the engine knows.
 //!
-//! [`Experiment::stage_snapshot`] is the input to `netsplit-stage`, which is re-exported as [`crate::stage`].
+//! [`stage_snapshot`] is the input to `netsplit-stage`, which is re-exported as [`crate::stage`].
 
 mod actors;
 mod clients;
@@ -28,97 +28,103 @@ use crate::present::presenter::presenter;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes;
 use crate::run::timeline::entry::EntryKind;
+use crate::run::twins::has_twins;
+pub use narration::{background_kinds, latency_counters, simplify_for_story};
 
 /// A still picture shows at most this many messages.
 const MAX_STILL_MESSAGES: usize = 40;
 
-impl Experiment {
-    /// Returns the map and the board at the cursor. `frame` must be up to date. `board` names one of the
-    /// system's boards, as in a story, and `subjects` are the ids in the spotlight.
-    pub fn stage_snapshot(&self, frame: &Frame, board: Option<&str>, subjects: &[String]) -> Snapshot {
-        self.stage_snapshot_with_selection(frame, board, subjects, None)
-    }
+/// Returns the map and the board at the cursor. `frame` must be up to date. `board` names one of the
+/// system's boards, as in a story, and `subjects` are the ids in the spotlight.
+pub fn stage_snapshot(
+    experiment: &Experiment,
+    frame: &Frame,
+    board: Option<&str>,
+    subjects: &[String],
+) -> Snapshot {
+    stage_snapshot_with_selection(experiment, frame, board, subjects, None)
+}
 
-    /// Like [`Self::stage_snapshot`], after the user has selected the [target](crate::stage::Target) with this id.
-    pub fn stage_snapshot_with_selection(
-        &self,
-        frame: &Frame,
-        board: Option<&str>,
-        subjects: &[String],
-        selected: Option<&str>,
-    ) -> Snapshot {
-        let _names = self.use_names();
-        let mut context = SceneContext::new(self.simulation.core());
-        context.selected = selected;
-        context.board = board.and_then(BoardKind::from_id);
-        context.subjects = subjects;
-        context.is_story = !self.scenario.moments.is_empty();
-        let upcoming_actions = self.upcoming_actions();
-        context.upcoming_actions = &upcoming_actions;
-        let lost_values = lost_writes::values_for_picture(self);
-        (context.lost_writes, context.lost_values) = (lost_values.len() as u64, &lost_values);
-        let mut scene = presenter(self).scene(self).unwrap_or_else(|| self.simulation.scene(&context));
-        figures::complete(self, &mut scene);
-        if let Some(Board::Versions(Table { trend: Some(trend), .. })) = &mut scene.board {
-            on_demand!(part::BOARD_TREND, trend::complete(self, trend));
-        }
-        if self.has_twins() {
-            on_demand!(part::TWINS, twins::complete(context.core, &mut scene));
-        }
-        let joining = groups::joining_nodes(&self.scenario, &context.core.meta);
-        let mut snapshot =
-            snapshot(frame, scene, &self.scenario.topology.zones, &joining, Some(&context.core.trace));
-        snapshot
-            .actors
-            .iter_mut()
-            .for_each(|actor| actor.identity = context.core.identity(netsplit_sim::NodeId(actor.id)).0);
-        twins::hide_partitioned_links(&mut snapshot);
-        if let Some(sides) = clients::scripted_sides(&self.scenario) {
-            clients::place_by_side(&mut snapshot, sides);
-        }
-        if snapshot.ring_overlay().is_some() {
-            // Lines for recent traffic would look like pointers.
-            snapshot.links.retain(|link| !matches!(link.state, LinkState::Busy | LinkState::Losing));
-        } else if snapshot.scene.topology.is_some() {
-            on_demand!(part::MAELSTROM, code::complete(self, frame, &mut snapshot));
-        }
-        snapshot.hues_are_shards = self.instance().algorithm().hues == Hues::Shards;
-        snapshot
+/// Like [`stage_snapshot`], after the user has selected the [target](crate::stage::Target) with this id.
+pub fn stage_snapshot_with_selection(
+    experiment: &Experiment,
+    frame: &Frame,
+    board: Option<&str>,
+    subjects: &[String],
+    selected: Option<&str>,
+) -> Snapshot {
+    let _names = experiment.use_names();
+    let mut context = SceneContext::new(experiment.simulation.core());
+    context.selected = selected;
+    context.board = board.and_then(BoardKind::from_id);
+    context.subjects = subjects;
+    context.is_story = !experiment.scenario.moments.is_empty();
+    let upcoming_actions = upcoming_actions(experiment);
+    context.upcoming_actions = &upcoming_actions;
+    let lost_values = lost_writes::values_for_picture(experiment);
+    (context.lost_writes, context.lost_values) = (lost_values.len() as u64, &lost_values);
+    let mut scene =
+        presenter(experiment).scene(experiment).unwrap_or_else(|| experiment.simulation.scene(&context));
+    figures::complete(experiment, &mut scene);
+    if let Some(Board::Versions(Table { trend: Some(trend), .. })) = &mut scene.board {
+        on_demand!(part::BOARD_TREND, trend::complete(experiment, trend));
     }
-
-    /// Returns the names of the clients that use only this server, although the system has others.
-    pub fn clients_pinned_to(&self, server: &str) -> Vec<String> {
-        let scene = self.simulation.scene(&SceneContext::new(self.simulation.core()));
-        let pinned = scene.pinned_clients.iter().filter(|(_, node)| self.node_name(*node) == server);
-        pinned.map(|(client, _)| self.node_name(*client)).collect()
+    if has_twins(experiment) {
+        on_demand!(part::TWINS, twins::complete(context.core, &mut scene));
     }
+    let joining = groups::joining_nodes(&experiment.scenario, &context.core.meta);
+    let mut snapshot =
+        snapshot(frame, scene, &experiment.scenario.topology.zones, &joining, Some(&context.core.trace));
+    snapshot
+        .actors
+        .iter_mut()
+        .for_each(|actor| actor.identity = context.core.identity(netsplit_sim::NodeId(actor.id)).0);
+    twins::hide_partitioned_links(&mut snapshot);
+    if let Some(sides) = clients::scripted_sides(&experiment.scenario) {
+        clients::place_by_side(&mut snapshot, sides);
+    }
+    if snapshot.ring_overlay().is_some() {
+        // Lines for recent traffic would look like pointers.
+        snapshot.links.retain(|link| !matches!(link.state, LinkState::Busy | LinkState::Losing));
+    } else if snapshot.scene.topology.is_some() {
+        on_demand!(part::MAELSTROM, code::complete(experiment, frame, &mut snapshot));
+    }
+    snapshot.hues_are_shards = experiment.instance().algorithm().hues == Hues::Shards;
+    snapshot
+}
 
-    /// Returns the actions that are still to come in a story, or in a script that drives the system.
-    fn upcoming_actions(&self) -> Vec<&Action> {
-        let mut actions = Vec::new();
-        if !self.scenario.moments.is_empty() || capabilities_of(&self.scenario).script.is_some() {
-            for entry in self.timeline.entries.iter().skip(self.timeline.scheduled) {
-                if let EntryKind::Action(action) = &entry.kind {
-                    actions.push(action);
-                }
+/// Returns the names of the clients that use only this server, although the system has others.
+pub fn clients_pinned_to(experiment: &Experiment, server: &str) -> Vec<String> {
+    let scene = experiment.simulation.scene(&SceneContext::new(experiment.simulation.core()));
+    let pinned = scene.pinned_clients.iter().filter(|(_, node)| experiment.node_name(*node) == server);
+    pinned.map(|(client, _)| experiment.node_name(*client)).collect()
+}
+
+/// Returns the actions that are still to come in a story, or in a script that drives the system.
+fn upcoming_actions(experiment: &Experiment) -> Vec<&Action> {
+    let mut actions = Vec::new();
+    if !experiment.scenario.moments.is_empty() || capabilities_of(&experiment.scenario).script.is_some() {
+        for entry in experiment.timeline.entries.iter().skip(experiment.timeline.scheduled) {
+            if let EntryKind::Action(action) = &entry.kind {
+                actions.push(action);
             }
         }
-        actions
     }
+    actions
+}
 
-    /// Returns the messages of a frame that a still picture shows.
-    pub fn still_messages(&self, frame: &Frame) -> Vec<InFlight> {
-        still_messages(frame, &self.plain_legend())
-    }
+/// Returns the messages of a frame that a still picture shows.
+pub fn still_messages(experiment: &Experiment, frame: &Frame) -> Vec<InFlight> {
+    messages_in_flight(frame, &plain_legend(experiment))
+}
 
-    /// Returns the legend of the main instance's messages, with plain words as labels.
-    pub fn plain_legend(&self) -> Vec<LegendEntry> {
-        let (mut legend, algorithm) = (self.instance().legend(), self.instance().algorithm());
-        for (entry, kind) in legend.iter_mut().zip(algorithm.messages) {
-            entry.label = labels::plain_message(algorithm, kind);
-        }
-        legend
+/// Returns the legend of the main instance's messages, with plain words as labels.
+pub fn plain_legend(experiment: &Experiment) -> Vec<LegendEntry> {
+    let (mut legend, algorithm) = (experiment.instance().legend(), experiment.instance().algorithm());
+    for (entry, kind) in legend.iter_mut().zip(algorithm.messages) {
+        entry.label = labels::plain_message(algorithm, kind);
     }
+    legend
 }
 
 /// Returns a map without a board, from a frame alone.
@@ -142,7 +148,7 @@ fn snapshot(frame: &Frame, scene: Scene, zones: &[Zone], joining: &[u32], trace:
     snapshot
 }
 
-pub(crate) fn still_messages(frame: &Frame, legend: &[LegendEntry]) -> Vec<InFlight> {
+pub(crate) fn messages_in_flight(frame: &Frame, legend: &[LegendEntry]) -> Vec<InFlight> {
     let moving =
         frame.messages.iter().filter(|message| !message.lost && !message.held && message.due > frame.time);
     let in_flight = moving.filter_map(|message| {

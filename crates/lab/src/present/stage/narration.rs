@@ -14,66 +14,64 @@ use crate::run::experiment::Experiment;
 /// Fewer clients than this keep their own cards.
 const MIN_STACK: usize = 4;
 
-impl Experiment {
-    /// Returns the legend indices of the messages that a story hides while it shows this caption: heartbeats, gossip and
-    /// acknowledgments between servers, unless the caption mentions them.
-    pub fn background_kinds(&self, caption: &str) -> Vec<u8> {
-        let is_mentioned = |list_id| mentions(caption, list_id);
-        let is_ack = |kind: &MessageKind| (kind.role, kind.shape) == (Role::Append, Shape::TickSquare);
-        let kinds = self.instance().algorithm().messages;
-        // If the servers send nothing else, or if the user has written them, every message matters.
-        let has_other_traffic =
-            kinds.iter().any(|kind| kind.role != Role::Client && !labels::is_periodic(kind) && !is_ack(kind));
-        if !has_other_traffic
-            || self.capabilities.has_verbatim_messages
-            || is_mentioned("scene-words-periodic")
-        {
-            return Vec::new();
-        }
-        let hides_acks = !is_mentioned("scene-words-ack");
-        let is_hidden = |kind: &MessageKind| labels::is_periodic(kind) || (hides_acks && is_ack(kind));
-        (0..=u8::MAX).zip(kinds).filter(|(_, kind)| is_hidden(kind)).map(|(index, _)| index).collect()
+/// Returns the legend indices of the messages that a story hides while it shows this caption: heartbeats, gossip and
+/// acknowledgments between servers, unless the caption mentions them.
+pub fn background_kinds(experiment: &Experiment, caption: &str) -> Vec<u8> {
+    let is_mentioned = |list_id| mentions(caption, list_id);
+    let is_ack = |kind: &MessageKind| (kind.role, kind.shape) == (Role::Append, Shape::TickSquare);
+    let kinds = experiment.instance().algorithm().messages;
+    // If the servers send nothing else, or if the user has written them, every message matters.
+    let has_other_traffic =
+        kinds.iter().any(|kind| kind.role != Role::Client && !labels::is_periodic(kind) && !is_ack(kind));
+    if !has_other_traffic
+        || experiment.capabilities.has_verbatim_messages
+        || is_mentioned("scene-words-periodic")
+    {
+        return Vec::new();
     }
+    let hides_acks = !is_mentioned("scene-words-ack");
+    let is_hidden = |kind: &MessageKind| labels::is_periodic(kind) || (hides_acks && is_ack(kind));
+    (0..=u8::MAX).zip(kinds).filter(|(_, kind)| is_hidden(kind)).map(|(index, _)| index).collect()
+}
 
-    /// Returns counters for the last second's median and p99 latency, if `text` is about latency.
-    pub fn latency_counters(&self, text: &str) -> Vec<Counter> {
-        let Some(second) = mentions(text, "scene-words-latency").then(|| self.last_second()) else {
-            return Vec::new();
-        };
-        let counter = |(id, millis): (&str, Option<f64>)| {
-            Some(Counter::count(translate(id, &[]), millis?.round() as u64).unit("ms"))
-        };
-        [("scene-latency-median", second.p50), ("scene-latency-p99", second.p99)]
-            .into_iter()
-            .filter_map(counter)
-            .collect()
-    }
+/// Returns counters for the last second's median and p99 latency, if `text` is about latency.
+pub fn latency_counters(experiment: &Experiment, text: &str) -> Vec<Counter> {
+    let Some(second) = mentions(text, "scene-words-latency").then(|| experiment.last_second()) else {
+        return Vec::new();
+    };
+    let counter = |(id, millis): (&str, Option<f64>)| {
+        Some(Counter::count(translate(id, &[]), millis?.round() as u64).unit("ms"))
+    };
+    [("scene-latency-median", second.p50), ("scene-latency-p99", second.p99)]
+        .into_iter()
+        .filter_map(counter)
+        .collect()
+}
 
-    /// Simplifies the [`Self::stage_snapshot`] of `frame` for `story`. It loses the links that only messages of the
-    /// `hidden` kinds use, and the clients that the story never names share a card.
-    pub fn simplify_for_story(
-        &self,
-        snapshot: &mut Snapshot,
-        frame: &Frame,
-        story: &Scenario,
-        hidden: &[u8],
-    ) {
-        let scene = &snapshot.scene;
-        if scene.topology.is_some() || scene.stream.is_some() || !scene.machines.is_empty() {
-            return;
-        }
-        snapshot.links =
-            links::links(frame, &frame.links, Some(&self.simulation.core().trace), hidden, snapshot);
-        twins::hide_partitioned_links(snapshot);
-        let mut texts = String::new();
-        for (index, moment) in story.moments.iter().enumerate() {
-            let spotlight = story.spotlight(index);
-            texts = [texts, moment.text.clone(), spotlight.callout, spotlight.subjects.join(" ")].join(" ");
-        }
-        let mut columns = std::mem::take(&mut snapshot.scene.columns);
-        stack_clients(snapshot, &mut columns, &texts);
-        snapshot.scene.columns = columns;
+/// Simplifies the [`stage_snapshot`](crate::present::stage::stage_snapshot) of `frame` for `story`. It loses the links that only messages of the
+/// `hidden` kinds use, and the clients that the story never names share a card.
+pub fn simplify_for_story(
+    experiment: &Experiment,
+    snapshot: &mut Snapshot,
+    frame: &Frame,
+    story: &Scenario,
+    hidden: &[u8],
+) {
+    let scene = &snapshot.scene;
+    if scene.topology.is_some() || scene.stream.is_some() || !scene.machines.is_empty() {
+        return;
     }
+    snapshot.links =
+        links::links(frame, &frame.links, Some(&experiment.simulation.core().trace), hidden, snapshot);
+    twins::hide_partitioned_links(snapshot);
+    let mut texts = String::new();
+    for (index, moment) in story.moments.iter().enumerate() {
+        let spotlight = story.spotlight(index);
+        texts = [texts, moment.text.clone(), spotlight.callout, spotlight.subjects.join(" ")].join(" ");
+    }
+    let mut columns = std::mem::take(&mut snapshot.scene.columns);
+    stack_clients(snapshot, &mut columns, &texts);
+    snapshot.scene.columns = columns;
 }
 
 /// Returns whether a word of `text` begins with one of the stems in the message `list_id`.

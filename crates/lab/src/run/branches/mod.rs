@@ -22,6 +22,7 @@ use netsplit_scenario::{Branch, Compare, Problem, Problems, Scenario, limits};
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
+use crate::run::experiment::memory::{set_memory_budget, unshared_memory_bytes};
 use crate::run::time_travel::snapshots::MEMORY_BUDGET;
 
 /// The memory that all inactive branches may use together (bytes).
@@ -263,7 +264,7 @@ impl Branches {
 
     /// Discards what was simulated beyond the cursor, so that the next edit does not preserve it as a branch.
     pub fn discard_future(&mut self) {
-        self.current_mut().discard_future();
+        self.current_mut().edit().discard_future();
     }
 
     /// Creates an unchanged branch at the cursor, makes it current, and returns its id.
@@ -273,17 +274,17 @@ impl Branches {
     pub fn fork(&mut self) -> Result<u32, Problems> {
         let now = self.current().now();
         let mut fork = self.current().fork();
-        fork.discard_future();
+        fork.edit().discard_future();
         self.add_fork(now, fork)
     }
 
-    /// Like [`Self::fork`], but at `time` (ns). See [`Experiment::edit_without_replay`].
+    /// Like [`Self::fork`], but at `time` (ns). See [`Experiment::edit_at`].
     ///
     /// # Errors
     /// Fails if there are already [`limits::BRANCHES`] branches.
-    pub fn fork_without_replay(&mut self, time: u64) -> Result<u32, Problems> {
+    pub fn fork_at(&mut self, time: u64) -> Result<u32, Problems> {
         let mut fork = self.current().fork();
-        fork.edit_without_replay(time, Experiment::discard_future);
+        fork.edit_at(time).discard_future();
         self.add_fork(time, fork)
     }
 
@@ -449,7 +450,7 @@ impl Branches {
         self.branches[index]
             .experiment
             .as_ref()
-            .map_or(0, |experiment| experiment.unshared_memory_bytes(others))
+            .map_or(0, |experiment| unshared_memory_bytes(experiment, others))
     }
 
     /// Shrinks the inactive branches to fit [`INACTIVE_BUDGET`], and gives the rest of the memory to the
@@ -464,7 +465,7 @@ impl Branches {
             let inactive_indices = (0..self.branches.len()).filter(|index| *index != current);
             let inactive_bytes: usize = inactive_indices.map(|index| self.unshared_bytes(index)).sum();
             if inactive_bytes <= INACTIVE_BUDGET {
-                return self.current_mut().set_memory_budget(MEMORY_BUDGET.saturating_sub(inactive_bytes));
+                return set_memory_budget(self.current_mut(), MEMORY_BUDGET.saturating_sub(inactive_bytes));
             }
             let inactive: Vec<&mut BranchState> = self
                 .branches
@@ -479,7 +480,7 @@ impl Branches {
             } else {
                 let budget_each = INACTIVE_BUDGET / inactive.len().max(1);
                 for experiment in inactive.into_iter().filter_map(|branch| branch.experiment.as_mut()) {
-                    experiment.set_memory_budget(budget_each);
+                    set_memory_budget(experiment, budget_each);
                 }
                 has_dropped_snapshots = true;
             }
@@ -517,6 +518,7 @@ pub fn branch_scenario(scenario: &Scenario, name: &str) -> Option<Scenario> {
 mod tests {
     use super::*;
     use crate::catalog::defaults::default_scenario;
+    use crate::run::experiment::memory::memory_bytes;
     use netsplit_scenario::{Duration, Fault, Target};
 
     #[test]
@@ -558,7 +560,7 @@ mod tests {
         tree.fork().expect("below the branch limit");
         // The fork shares most of its snapshots with its parent.
         let (parent, fork) = (tree.unshared_bytes(0), tree.unshared_bytes(1));
-        assert!(fork < tree.current().memory_bytes() / 3 * 2, "{fork} of {}", tree.current().memory_bytes());
+        assert!(fork < memory_bytes(tree.current()) / 3 * 2, "{fork} of {}", memory_bytes(tree.current()));
         assert!(
             parent <= INACTIVE_BUDGET && parent <= bytes_before_fork,
             "{parent} and {fork}, was {bytes_before_fork}"

@@ -16,7 +16,9 @@ use crate::catalog::ids::StringId;
 use crate::i18n::text;
 use crate::run::breakpoints::{Breakpoint, StopCondition};
 use crate::run::experiment::Experiment;
+use crate::run::experiment::statistics::share_answered_within;
 use crate::run::monitors::lost_writes::{DROPPED_WRITES_SERIES, LOST_WRITES_SERIES, series_values};
+use crate::run::numbering::{core_of, message_kinds};
 use crate::run::recording::recorder::SAMPLES_PER_BUCKET;
 use crate::run::trace::{NO_NODE, TraceRecord};
 
@@ -46,7 +48,7 @@ fn fact_wordings(experiment: &Experiment, node: u32, label: &str) -> Option<(Str
     if node as usize >= experiment.node_names.len() {
         return None;
     }
-    let state = &experiment.core_of(node).nodes[node as usize];
+    let state = &core_of(experiment, node).nodes[node as usize];
     if label == "state" && !state.up {
         return Some(("crashed".to_owned(), None));
     }
@@ -95,7 +97,7 @@ fn max_reachable_servers(experiment: &Experiment) -> Option<usize> {
 }
 
 /// The current value of one of the [`COMMON_METRICS`](super::COMMON_METRICS) or of an instance's series.
-fn metric_value(experiment: &Experiment, id: &str) -> Option<f64> {
+pub fn metric_value(experiment: &Experiment, id: &str) -> Option<f64> {
     let core = experiment.simulation.core();
     match id {
         "ok" => Some(experiment.operation_counts().0 as f64),
@@ -116,28 +118,18 @@ fn metric_value(experiment: &Experiment, id: &str) -> Option<f64> {
     }
 }
 
-impl Experiment {
-    /// The value at the cursor of a metric that a breakpoint or a goal can name.
-    pub fn condition_metric(&self, id: &str) -> Option<f64> {
-        metric_value(self, id)
-    }
-
-    /// Whether a condition on a state, such as a metric or a node's role, holds at the cursor.
-    pub(crate) fn meets(&self, condition: &StopCondition) -> bool {
-        condition_holds(self, condition)
-    }
-}
-
 /// Whether a state condition holds at the cursor. Always false for an occurrence.
-pub(super) fn condition_holds(experiment: &Experiment, condition: &StopCondition) -> bool {
+pub(crate) fn condition_holds(experiment: &Experiment, condition: &StopCondition) -> bool {
     match condition {
         StopCondition::Metric(id, above, threshold) => metric_value(experiment, id)
             .is_some_and(|value| if *above { value > *threshold } else { value < *threshold }),
         StopCondition::Fact(node, label, value) => fact_wordings(experiment, *node, label)
             .is_some_and(|(current, former)| current == *value || former.as_ref() == Some(value)),
-        StopCondition::Promise(id, grade) => experiment.promise_has_grade(id, grade, PROMISE_CHECK_STEPS),
+        StopCondition::Promise(id, grade) => {
+            experiment.checks().promise_has_grade(id, grade, PROMISE_CHECK_STEPS)
+        }
         StopCondition::Answered(share, within) => {
-            experiment.share_answered_within(*within).is_some_and(|actual| actual >= *share)
+            share_answered_within(experiment, *within).is_some_and(|actual| actual >= *share)
         }
         StopCondition::At(_) | StopCondition::Event(..) | StopCondition::Message(_) => false,
     }
@@ -185,8 +177,7 @@ pub(super) fn has_occurred(experiment: &Experiment, condition: &StopCondition, s
         StopCondition::Message(kind) => {
             // Kinds can share a name, such as a program's type for the clients' messages and for those between nodes.
             let name = |kind: u8| {
-                experiment
-                    .message_kinds()
+                message_kinds(experiment)
                     .get(usize::from(kind))
                     .map(|listed| (listed.instance, listed.kind.label))
             };

@@ -2,9 +2,9 @@
 
 use netsplit_scenario::BreakpointSpec;
 
-use crate::run::breakpoints::StopCondition;
 use crate::run::breakpoints::evaluate::{Step, condition_holds, due_time, has_occurred, may_have_changed};
 use crate::run::breakpoints::spec::from_specs;
+use crate::run::breakpoints::{StopCondition, metric_value};
 use crate::run::experiment::Experiment;
 
 /// Tracks progress toward a goal. An occurrence, such as the arrival of a message, counts as true once it has
@@ -87,28 +87,29 @@ pub fn increasing_metric(condition: &BreakpointSpec) -> Option<&str> {
     condition.metric.as_deref()?.strip_prefix("increase(")?.strip_suffix(')')
 }
 
-impl Experiment {
-    /// Replaces the conditions on increases since the cursor with conditions on totals.
-    pub(crate) fn counted_from_cursor(&self, conditions: &[BreakpointSpec]) -> Vec<BreakpointSpec> {
-        let to_absolute = |condition: &BreakpointSpec| {
-            let Some(id) = increasing_metric(condition) else { return condition.clone() };
-            let base = self.condition_metric(id).unwrap_or(0.0);
-            let [above, below] = [condition.above, condition.below].map(|limit| Some(limit? + base));
-            BreakpointSpec { metric: Some(id.to_owned()), above, below, ..condition.clone() }
-        };
-        conditions.iter().map(to_absolute).collect()
-    }
+/// Replaces the conditions on increases since the cursor with conditions on totals.
+pub(crate) fn counted_from_cursor(
+    experiment: &Experiment,
+    conditions: &[BreakpointSpec],
+) -> Vec<BreakpointSpec> {
+    let to_absolute = |condition: &BreakpointSpec| {
+        let Some(id) = increasing_metric(condition) else { return condition.clone() };
+        let base = metric_value(experiment, id).unwrap_or(0.0);
+        let [above, below] = [condition.above, condition.below].map(|limit| Some(limit? + base));
+        BreakpointSpec { metric: Some(id.to_owned()), above, below, ..condition.clone() }
+    };
+    conditions.iter().map(to_absolute).collect()
+}
 
-    /// Makes [`Experiment::advance`] stop the first time that all of `conditions` hold together. A metric such as
-    /// `increase(ok)` counts from the cursor.
-    ///
-    /// Clears the goal and returns `None` if the list is empty, or if it names a node or message that the run
-    /// does not have.
-    pub fn set_goal(&mut self, conditions: &[BreakpointSpec]) -> Option<()> {
-        let resolved = from_specs(self, &self.counted_from_cursor(conditions));
-        let is_valid = resolved.len() == conditions.len() && !conditions.is_empty();
-        self.stop_conditions.goal = is_valid
-            .then(|| GoalTracker::new(resolved.into_iter().map(|breakpoint| breakpoint.at).collect()));
-        is_valid.then_some(())
-    }
+/// Makes [`Experiment::advance`] stop the first time that all of `conditions` hold together. A metric such as
+/// `increase(ok)` counts from the cursor.
+///
+/// Clears the goal and returns `None` if the list is empty, or if it names a node or message that the run
+/// does not have.
+pub fn set_goal(experiment: &mut Experiment, conditions: &[BreakpointSpec]) -> Option<()> {
+    let resolved = from_specs(experiment, &counted_from_cursor(experiment, conditions));
+    let is_valid = resolved.len() == conditions.len() && !conditions.is_empty();
+    experiment.stop_conditions.goal =
+        is_valid.then(|| GoalTracker::new(resolved.into_iter().map(|breakpoint| breakpoint.at).collect()));
+    is_valid.then_some(())
 }

@@ -15,7 +15,9 @@ use netsplit_sim::history::Observation;
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::Position;
 use evaluate::Step;
+pub use evaluate::metric_value;
 use goal::GoalTracker;
+pub use goal::set_goal;
 pub use spec::{from_specs, to_spec};
 
 /// The ids of the metrics that every system has:

@@ -8,6 +8,7 @@ use netsplit_scenario::{BreakpointSpec, Duration, limits};
 use crate::catalog::declarations::capabilities_of;
 use crate::run::breakpoints::{Breakpoint, StopCondition};
 use crate::run::experiment::Experiment;
+use crate::run::numbering::message_id;
 
 /// Converts a breakpoint to its document form.
 ///
@@ -34,7 +35,7 @@ pub fn to_spec(experiment: &Experiment, breakpoint: &Breakpoint) -> Option<Break
                 spec.node = Some(node_name(*node)?);
             }
         }
-        StopCondition::Message(kind) => spec.message = Some(experiment.message_id(*kind)?),
+        StopCondition::Message(kind) => spec.message = Some(message_id(experiment, *kind)?),
         StopCondition::Metric(id, above, threshold) => {
             spec.metric = Some(checked_name(id)?);
             let threshold = Some(*threshold).filter(|value| value.abs() <= limits::BREAKPOINT_THRESHOLD)?;
@@ -84,7 +85,7 @@ fn from_spec(experiment: &Experiment, spec: &BreakpointSpec) -> Option<Breakpoin
         let renamed = algorithm.former.iter().find(|(old_name, _)| old_name == name);
         let name = renamed.map_or(name.as_str(), |(_, new_name)| new_name);
         StopCondition::Message(
-            (0..=u8::MAX).find(|kind| experiment.message_id(*kind).is_some_and(|id| id == name))?,
+            (0..=u8::MAX).find(|kind| message_id(experiment, *kind).is_some_and(|id| id == name))?,
         )
     } else if let Some(id) = &spec.metric {
         StopCondition::Metric(id.clone(), spec.above.is_some(), spec.above.or(spec.below)?)

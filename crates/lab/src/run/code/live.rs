@@ -12,7 +12,7 @@ use netsplit_sim::{NodeId, Simulation};
 
 use super::recording::{OutputKind, Recording};
 use crate::catalog::ids::{FaultType, StringId as _};
-use crate::run::experiment::Experiment;
+use crate::run::experiment::{Experiment, Options};
 
 /// A run that is being recorded. Nodes are identified by their indices, and times are in nanoseconds.
 pub struct LiveRun {
@@ -30,8 +30,10 @@ impl LiveRun {
     pub fn start(scenario: &Scenario) -> Result<Self, Problems> {
         // Opening an empty recording sets the run up exactly as its replay will be.
         let tape = Rc::new(Tape::live());
-        let experiment =
-            Experiment::open_lightweight(&Recording::of_run(scenario.clone(), tape.clone())?.load())?;
+        let experiment = Experiment::open_with(
+            &Recording::of_run(scenario.clone(), tape.clone())?.load(),
+            Options::LIGHTWEIGHT,
+        )?;
         let mut testbed =
             Testbed::of(experiment.simulation.as_ref()).expect("a recording runs in a testbed").clone();
         for entry in &experiment.timeline.entries {

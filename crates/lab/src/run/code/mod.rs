@@ -35,11 +35,9 @@ use crate::run::timeline::entry::{Entry, EntryKind};
 /// The most requests in one run. The clients keep every request and its reply.
 const MAX_OPERATIONS: f64 = 1_000_000.0;
 
-impl Experiment {
-    /// The simulation at the cursor, if the nodes run the user's program.
-    pub(crate) fn testbed(&self) -> Option<&Testbed> {
-        Testbed::of(self.simulation.as_ref())
-    }
+/// The simulation at the cursor, if the nodes run the user's program.
+pub(crate) fn testbed(experiment: &Experiment) -> Option<&Testbed> {
+    Testbed::of(experiment.simulation.as_ref())
 }
 
 /// Converts a document's code to the interpreter's type.

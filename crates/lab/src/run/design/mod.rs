@@ -95,71 +95,84 @@ impl Experiment {
         Run::of(self.simulation.as_ref())
     }
 
-    /// The names of the parts that are existing systems, which [`Self::part`] can replay.
-    pub fn member_names(&self) -> impl Iterator<Item = &str> {
-        self.instances().iter().filter(|instance| instance.standalone.is_some()).map(Instance::name)
-    }
-
     /// A part that is an existing system, as an experiment of its own. It is as far as [`Self::advance_part`] or
     /// [`Self::run_checker`] has brought it, and never past the cursor.
     ///
     /// Its nodes have their usual names, such as `n1`, and its timeline has only the faults that touch it.
     pub fn part(&self, name: &str) -> Option<Ref<'_, Self>> {
-        self.part_after(name, 0)
-    }
-
-    /// A copy of [`Self::part`] whose nodes have their names in the design, such as `checkout.n1` for its first client.
-    pub(crate) fn part_with_design_names(&self, name: &str) -> Option<Self> {
-        let mut part = self.part(name)?.fork();
-        let numbering = &self
-            .instances()
-            .iter()
-            .find(|instance| instance.name() == name && instance.standalone.is_some())?
-            .numbering;
-        part.node_names =
-            (0..part.node_names.len() as u32).map(|node| self.node_name(numbering.node(node))).collect();
-        Some(part)
+        part_after(self, name, 0)
     }
 
     /// Brings a part toward the cursor, running about `budget_events` of its events at most. Returns whether it
     /// has caught up, which is also the case if [`Self::part`] has no such part.
     pub fn advance_part(&self, name: &str, budget_events: u64) -> bool {
-        self.part_after(name, budget_events).is_none_or(|part| part::has_caught_up(&part, self))
-            || !self.keeps_inputs_of(name)
+        part_after(self, name, budget_events).is_none_or(|part| part::has_caught_up(&part, self))
+            || !keeps_inputs_of(self, name)
     }
+}
 
-    /// Whether the run records a member's inputs, without which its replay cannot advance.
-    fn keeps_inputs_of(&self, name: &str) -> bool {
-        self.options.trace_requests || self.graded_members().any(|graded| graded == name)
-    }
+/// The names of the parts that are existing systems, which [`Experiment::part`] can replay.
+pub fn member_names(experiment: &Experiment) -> impl Iterator<Item = &str> {
+    experiment.instances().iter().filter(|instance| instance.standalone.is_some()).map(Instance::name)
+}
 
-    /// The node that a fault on `NAME.leader` would hit if it began now, such as `db.n2`.
-    pub fn part_leader(&self, name: &str) -> Option<String> {
-        let leader = named_leader(&self.instances()[1..], self.simulation.as_ref(), name, self.now() + 1)?;
-        Some(self.node_name(leader.0))
-    }
+/// A copy of [`Experiment::part`] whose nodes have their names in the design, such as `checkout.n1` for its first client.
+pub(crate) fn part_with_design_names(experiment: &Experiment, name: &str) -> Option<Experiment> {
+    let mut part = experiment.part(name)?.fork();
+    let numbering = &experiment
+        .instances()
+        .iter()
+        .find(|instance| instance.name() == name && instance.standalone.is_some())?
+        .numbering;
+    part.node_names =
+        (0..part.node_names.len() as u32).map(|node| experiment.node_name(numbering.node(node))).collect();
+    Some(part)
+}
 
-    /// The members whose own guarantees the design reports.
-    pub(crate) fn graded_members(&self) -> impl Iterator<Item = &str> {
-        self.instances().iter().filter(|instance| instance.is_graded_member()).map(Instance::name)
-    }
+/// Whether the run records a member's inputs, without which its replay cannot advance.
+fn keeps_inputs_of(experiment: &Experiment, name: &str) -> bool {
+    experiment.options.trace_requests || graded_members(experiment).any(|graded| graded == name)
+}
 
-    /// Like [`Self::part`], but first runs up to `budget` of its events.
-    pub(crate) fn part_after(&self, name: &str, budget: u64) -> Option<Ref<'_, Self>> {
-        let index =
-            self.instances().iter().position(|other| other.name() == name && other.standalone.is_some())?;
-        on_demand!(netsplit_on_demand::part::DESIGN, part::follow(self, index, budget))
-    }
+/// The node that a fault on `NAME.leader` would hit if it began now, such as `db.n2`.
+pub fn part_leader(experiment: &Experiment, name: &str) -> Option<String> {
+    let leader = named_leader(
+        &experiment.instances()[1..],
+        experiment.simulation.as_ref(),
+        name,
+        experiment.now() + 1,
+    )?;
+    Some(experiment.node_name(leader.0))
+}
 
-    /// Splits an id such as `db.durable` into the part, advanced by up to `budget` events, and its own id.
-    pub(crate) fn part_of_check<'a>(&self, id: &'a str, budget: u64) -> Option<(Ref<'_, Self>, &'a str)> {
-        let (name, own_id) = id.split_once('.').filter(|_| !Objective::is_id(id))?;
-        Some((self.part_after(name, budget)?, own_id))
-    }
+/// The members whose own guarantees the design reports.
+pub(crate) fn graded_members(experiment: &Experiment) -> impl Iterator<Item = &str> {
+    experiment.instances().iter().filter(|instance| instance.is_graded_member()).map(Instance::name)
+}
 
-    /// The algorithm that runs on a node or a part.
-    pub(crate) fn algorithm_at(&self, node: &str) -> &'static Algorithm {
-        let nested = self.instances()[1..].iter().find(|instance| instance.name() == part_name(node));
-        nested.unwrap_or(self.instance()).algorithm()
-    }
+/// Like [`Experiment::part`], but first runs up to `budget` of its events.
+pub(crate) fn part_after<'a>(
+    experiment: &'a Experiment,
+    name: &str,
+    budget: u64,
+) -> Option<Ref<'a, Experiment>> {
+    let index =
+        experiment.instances().iter().position(|other| other.name() == name && other.standalone.is_some())?;
+    on_demand!(netsplit_on_demand::part::DESIGN, part::follow(experiment, index, budget))
+}
+
+/// Splits an id such as `db.durable` into the part, advanced by up to `budget` events, and its own id.
+pub(crate) fn part_of_check<'run, 'a>(
+    experiment: &'run Experiment,
+    id: &'a str,
+    budget: u64,
+) -> Option<(Ref<'run, Experiment>, &'a str)> {
+    let (name, own_id) = id.split_once('.').filter(|_| !Objective::is_id(id))?;
+    Some((part_after(experiment, name, budget)?, own_id))
+}
+
+/// The algorithm that runs on a node or a part.
+pub(crate) fn algorithm_at(experiment: &Experiment, node: &str) -> &'static Algorithm {
+    let nested = experiment.instances()[1..].iter().find(|instance| instance.name() == part_name(node));
+    nested.unwrap_or(experiment.instance()).algorithm()
 }

@@ -10,12 +10,14 @@ use netsplit_scenario::{Action, Duration, Fault, LinkName, MessageName, Plan, Sc
 use netsplit_sim::composite::{Feed, Member};
 use netsplit_sim::fault::{self, FaultKind, Selector};
 
-use crate::run::experiment::Experiment;
-use crate::run::experiment::options::Options;
+use crate::run::design::{keeps_inputs_of, member_names};
+use crate::run::experiment::memory::{memory_bytes, set_memory_budget};
+use crate::run::experiment::{Experiment, Options};
 use crate::run::runner::Assembly;
 use crate::run::setup::BuiltSystem;
 use crate::run::time_travel::snapshots::MEMORY_BUDGET;
 use crate::run::timeline::entry::{Entry, EntryKind, Origin};
+use crate::run::timeline::faults::chaos_faults;
 
 /// The memory for the snapshots and the recording of each part (bytes).
 const PART_MEMORY_BUDGET: usize = MEMORY_BUDGET / 4;
@@ -44,7 +46,7 @@ impl Standalone {
     }
 
     pub(in crate::run) fn memory_bytes(&self) -> usize {
-        self.replay.borrow().as_ref().map_or(0, |replay| replay.experiment.memory_bytes())
+        self.replay.borrow().as_ref().map_or(0, |replay| memory_bytes(&replay.experiment))
     }
 }
 
@@ -75,7 +77,7 @@ impl PartRun {
         let options = Options { take_snapshots: design.options.take_snapshots, ..Options::FORWARD_ONLY };
         let mut experiment = Experiment::start(Plan::new(scenario.clone()), run, options);
         experiment.is_part = true;
-        experiment.set_memory_budget(PART_MEMORY_BUDGET);
+        set_memory_budget(&mut experiment, PART_MEMORY_BUDGET);
         Self { experiment, feed, changed_from: None }
     }
 
@@ -117,7 +119,7 @@ pub(super) fn follow(design: &Experiment, index: usize, budget: u64) -> Option<R
     // If the caller still holds this part, it cannot move.
     if let Ok(mut slot) = replay.try_borrow_mut() {
         let part = slot.get_or_insert_with(|| Box::new(PartRun::new(design, index, scenario)));
-        let budget = if design.keeps_inputs_of(design.instances()[index].name()) { budget } else { 0 };
+        let budget = if keeps_inputs_of(design, design.instances()[index].name()) { budget } else { 0 };
         part.follow(design, member_of(design, index), budget);
     }
     Ref::filter_map(replay.borrow(), |slot| Some(&slot.as_ref()?.experiment)).ok()
@@ -129,12 +131,12 @@ pub(super) fn has_caught_up(part: &Experiment, design: &Experiment) -> bool {
 
 /// Advances each part and its checker by about `steps` steps. Returns whether all have caught up.
 pub(in crate::run) fn run_checkers(design: &Experiment, steps: u64) -> bool {
-    let steps = steps.div_ceil(design.member_names().count().max(1) as u64);
+    let steps = steps.div_ceil(member_names(design).count().max(1) as u64);
     let mut all_done = true;
     for (index, instance) in design.instances().iter().enumerate() {
         drop(follow(design, index, steps));
         if let Some(standalone) = &instance.standalone
-            && design.keeps_inputs_of(instance.name())
+            && keeps_inputs_of(design, instance.name())
             && let Some(part) = standalone.replay.borrow_mut().as_mut()
         {
             all_done &= part.experiment.run_checker(steps) && has_caught_up(&part.experiment, design);
@@ -146,7 +148,7 @@ pub(in crate::run) fn run_checkers(design: &Experiment, steps: u64) -> bool {
 /// Gives the replay the member's faults and actions, both as timeline entries and in its document. Verdicts are
 /// graded against the document, so a fault that does not touch the member cannot excuse it.
 fn copy_timeline(design: &Experiment, member: &Member, part: &mut Experiment) {
-    let generated = design.chaos_faults();
+    let generated = chaos_faults(design);
     let (mut faults, mut actions, mut entries) = (Vec::new(), Vec::new(), Vec::new());
     for entry in &member.simulation().core().entries {
         match entry {

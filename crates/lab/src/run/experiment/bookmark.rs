@@ -43,11 +43,11 @@ impl Experiment {
     /// 2. Shortly before a story's first moment, if that moment has a fixed time.
     /// 3. The end of a short warm-up, so that the user sees a working cluster.
     pub fn seek_to_opening(&mut self) {
-        if self.saved_cursor().is_some() {
+        if saved_cursor(self).is_some() {
             if let Some(frontier) = self.scenario.view.reached {
                 self.advance(frontier.0, CATCH_UP_EVENTS);
             }
-            self.seek_saved_cursor();
+            self.seek_toward(SeekTarget::SavedCursor, u64::MAX);
         } else if let Some(first_moment) = self.scenario.moments.first().and_then(|moment| moment.at) {
             let budget = if self.capabilities.has_slow_events { WARM_UP_EVENTS } else { CATCH_UP_EVENTS };
             self.advance(first_moment.0.saturating_sub(OPENING_LEAD), budget);
@@ -64,33 +64,28 @@ impl Experiment {
             Some(Semantics { engine: ENGINE_SEMANTICS, algorithm: self.instance().algorithm().semantics });
         let cursor = Cursor { time: Duration(self.now()), events: self.events_at_current_time() };
         scenario.view.cursor = (self.events() > 0).then_some(cursor);
-        scenario.view.trace_hash = scenario.view.cursor.map(|_| TraceHash(self.short_trace_hash()));
+        scenario.view.trace_hash = scenario.view.cursor.map(|_| TraceHash(short_trace_hash(self)));
         scenario.view.reached = (self.frontier() > self.now()).then_some(Duration(self.frontier()));
         scenario
     }
+}
 
-    /// The time of the cursor that was saved in the scenario, if any (ns).
-    pub fn saved_cursor(&self) -> Option<u64> {
-        self.scenario.view.cursor.map(|cursor| cursor.time.0)
-    }
+/// The time of the cursor that was saved in the scenario, if any (ns).
+pub fn saved_cursor(experiment: &Experiment) -> Option<u64> {
+    experiment.scenario.view.cursor.map(|cursor| cursor.time.0)
+}
 
-    /// Moves to the exact event of the saved cursor. Does nothing if the scenario has none.
-    pub fn seek_saved_cursor(&mut self) {
-        self.seek_toward(SeekTarget::SavedCursor, u64::MAX);
-    }
+/// Whether the trace hash saved in the scenario matches this run. Call it after
+/// [`Experiment::seek_to_opening`].
+///
+/// Returns `None` if the scenario has no hash, or if its cursor was saved at a different time.
+pub fn matches_saved_hash(experiment: &Experiment) -> Option<bool> {
+    let saved_hash = experiment.scenario.view.trace_hash?;
+    let is_comparable = saved_cursor(experiment).is_none_or(|time| time == experiment.now());
+    is_comparable.then(|| saved_hash.0 == short_trace_hash(experiment))
+}
 
-    /// Whether the trace hash saved in the scenario matches this run. Call it after
-    /// [`Self::seek_to_opening`].
-    ///
-    /// Returns `None` if the scenario has no hash, or if its cursor was saved at a different time.
-    pub fn matches_saved_hash(&self) -> Option<bool> {
-        let saved_hash = self.scenario.view.trace_hash?;
-        let is_comparable = self.saved_cursor().is_none_or(|time| time == self.now());
-        is_comparable.then(|| saved_hash.0 == self.short_trace_hash())
-    }
-
-    /// The top 32 bits of the trace hash at the cursor.
-    fn short_trace_hash(&self) -> u32 {
-        (self.simulation.trace_hash() >> 96) as u32
-    }
+/// The top 32 bits of the trace hash at the cursor.
+fn short_trace_hash(experiment: &Experiment) -> u32 {
+    (experiment.simulation.trace_hash() >> 96) as u32
 }

@@ -7,10 +7,11 @@
 use netsplit_interpreter::work_done;
 use netsplit_sim::Simulation;
 use netsplit_sim::cluster::Stop;
-use netsplit_sim::history::{Observation, ObservationKind};
+use netsplit_sim::history::ObservationKind;
 
 use crate::run::experiment::Experiment;
 use crate::run::experiment::pacing::WorkLimit;
+use crate::run::experiment::record::record_batch;
 use crate::run::experiment::stepping::MAX_EVENTS;
 use crate::run::time_travel::Position;
 use crate::run::time_travel::replay::Replay;
@@ -139,7 +140,7 @@ impl Experiment {
                         &self.observation_buffer,
                     );
                 }
-                self.record_batch(stop, nested);
+                record_batch(self, stop, nested);
             } else {
                 self.take_waypoint_if_due(work);
             }
@@ -218,96 +219,10 @@ impl Experiment {
         nested
     }
 
-    /// Records the buffered observations, moves the frontier to the cursor, and takes a sample or a snapshot
-    /// if one is due.
-    fn record_batch(&mut self, stop: Stop, nested: Vec<NestedEntry>) {
-        assert!(self.events() >= self.time_travel.frontier.events, "a replay must not be recorded");
-        let lists = &self.simulation.core().lists;
-        let history = &mut self.instances[0].history;
-        let mut observations = self.observation_buffer.drain(..);
-        for entry in nested {
-            let earlier = observations.as_slice().partition_point(|other| other.event <= entry.after);
-            for observation in observations.by_ref().take(earlier) {
-                self.recorder.observe(observation, lists, history);
-            }
-            self.recorder.log_nested(entry);
-        }
-        for observation in observations {
-            self.recorder.observe(observation, lists, history);
-        }
-        let blocked = &mut self.recorder.first_blocked_times;
-        blocked.extend(self.simulation.core().first_blocked_times().iter().skip(blocked.len()));
-        self.time_travel.frontier = self.cursor();
-        if stop == Stop::Limit {
-            self.time_travel.limit =
-                self.simulation.core().limit_reached().or(self.definition.runner().limit());
-        } else if self.events() >= MAX_EVENTS {
-            self.time_travel.limit = Some("more than 200,000,000 events");
-        }
-        // A batch that stopped at its event limit may have left events at this time, so its sample waits.
-        if self.options.take_samples && stop != Stop::Events && self.now() >= self.recorder.next_sample_time()
-        {
-            let lost_writes = self.poll_lost_writes();
-            self.poll_unreachable_keys();
-            let algorithm = self.instance().algorithm();
-            let endpoints = if self.recorder.ends_bucket() {
-                self.definition.runner().sample_endpoints(self)
-            } else {
-                Vec::new()
-            };
-            self.recorder.sample(self.simulation.as_ref(), algorithm, lost_writes, endpoints);
-        }
-        if self.options.take_snapshots {
-            self.take_snapshot_if_due();
-        }
-    }
-
-    fn take_snapshot_if_due(&mut self) {
-        self.time_travel.snapshots.preallocate(self.simulation.events());
-        if self.time_travel.snapshots.is_due(self.events()) {
-            self.rebalance_memory();
-            let checkpoint = self.recorder.checkpoint(self.instance().history());
-            self.time_travel.snapshots.capture(self.simulation.as_ref(), self.timeline.scheduled, checkpoint);
-        }
-    }
-
     fn take_waypoint_if_due(&mut self, work: u64) {
         self.time_travel.waypoints.work += work;
         if self.time_travel.waypoints.work >= self.time_travel.snapshots.work_spacing() {
             self.time_travel.waypoints.capture(self.simulation.as_ref(), self.timeline.scheduled);
-        }
-    }
-
-    /// Looks for acknowledged writes that have vanished since the last sample, and returns the number lost so
-    /// far.
-    fn poll_lost_writes(&mut self) -> Option<u64> {
-        let instance = &mut self.instances[0];
-        let algorithm = instance.algorithm();
-        let monitor = instance.lost_writes.as_mut()?;
-        let since = self.recorder.next_sample_time() - self.recorder.sample_interval;
-        let poll = monitor.poll(
-            self.simulation.as_ref(),
-            algorithm,
-            &self.recorder,
-            &instance.history,
-            &mut instance.losses,
-            since,
-        );
-        self.record_violation(poll.violation);
-        poll.lost_count
-    }
-
-    fn poll_unreachable_keys(&mut self) {
-        // The monitor reads the whole experiment, so it has to be moved out while it runs.
-        let Some(mut monitor) = self.instances[0].unreachable_keys.take() else { return };
-        let violation = monitor.poll(self);
-        self.instances[0].unreachable_keys = Some(monitor);
-        self.record_violation(violation);
-    }
-
-    fn record_violation(&mut self, violation: Option<Observation>) {
-        if let Some(violation) = violation {
-            self.recorder.observe(violation, &self.simulation.core().lists, &mut self.instances[0].history);
         }
     }
 

@@ -4,14 +4,15 @@
 //! simulated, and the recording reaches up to it. Moving the cursor back restores a snapshot and replays from
 //! there.
 
-pub(crate) mod bookmark;
+pub mod bookmark;
 mod caches;
 mod edit;
 mod event_loop;
-mod memory;
-pub(crate) mod options;
-pub(crate) mod pacing;
-mod statistics;
+pub mod memory;
+mod options;
+pub mod pacing;
+mod record;
+pub mod statistics;
 pub(crate) mod stepping;
 
 use std::rc::Rc;
@@ -33,10 +34,13 @@ use crate::run::runner::{Assembly, Definition};
 use crate::run::setup::find_algorithm;
 use crate::run::time_travel::{Position, TimeTravel};
 use crate::run::timeline::Timeline;
+use crate::run::timeline::leader::current_leader;
 use crate::run::timeline::resolve::Resolver;
+use crate::run::validation::validate;
 use crate::run::{monitoring, numbering};
 use caches::Caches;
-use options::Options;
+pub use edit::Editor;
+pub use options::Options;
 pub use stepping::{Advance, MAX_EVENTS};
 
 /// A running scenario that can be advanced, rewound, changed and inspected.
@@ -95,69 +99,32 @@ pub struct Experiment {
     pub(crate) time_travel: TimeTravel,
     pub(super) stop_conditions: StopConditions,
     pub(crate) caches: Caches,
-    /// The time that edits use in place of the cursor's, during [`Self::edit_without_replay`].
-    deferred_edit_time: Option<u64>,
     /// Reused for draining the simulation's observations. It is empty between calls.
     observation_buffer: Vec<Observation>,
 }
 
 impl Experiment {
     /// Validates a scenario and starts it. The cursor is at time 0, even if the scenario has a
-    /// [`Self::saved_cursor`].
+    /// [saved cursor](bookmark::saved_cursor).
     ///
     /// # Errors
     /// Returns every problem in the scenario, each with its path.
     pub fn open(scenario: &Scenario) -> Result<Self, Problems> {
-        Self::open_with_options(scenario, Options::FULL)
+        Self::open_with(scenario, Options::FULL)
     }
 
-    /// Like [`Self::open`], but faster: it keeps no event log, samples or snapshots, and watches no
-    /// invariants.
+    /// Like [`Self::open`], but records and watches only what `options` select.
     ///
     /// # Errors
     /// Returns every problem in the scenario, each with its path.
-    pub fn open_lightweight(scenario: &Scenario) -> Result<Self, Problems> {
-        Self::open_with_options(scenario, Options::LIGHTWEIGHT)
-    }
-
-    /// Like [`Self::open`], for a run that only has to produce its reports and verdicts. It takes no snapshots. A design
-    /// also keeps no request traces or timeline bands, and [`Self::part`] stays at time 0 for a load balancer.
-    ///
-    /// # Errors
-    /// Returns every problem in the scenario, each with its path.
-    pub fn open_for_report(scenario: &Scenario) -> Result<Self, Problems> {
-        Self::open_with_options(scenario, Options::REPORT)
-    }
-
-    /// Like [`Self::open_lightweight`], but it watches invariants and keeps no request traces.
-    pub(crate) fn open_for_sweep(scenario: &Scenario) -> Result<Self, Problems> {
-        Self::open_with_options(scenario, Options::SWEEP)
-    }
-
-    /// Starts a scenario with an algorithm that need not be registered, such as one in a test. Skips
-    /// validation.
-    pub fn open_with_algorithm(algorithm: &'static Algorithm, scenario: Scenario) -> Self {
-        Self::open_unchecked(Plan::new(scenario), algorithm, Options::FULL)
-    }
-
-    /// Whether a scenario passes validation. Builds no simulation.
-    pub(crate) fn is_valid(scenario: &Scenario) -> bool {
-        Self::check(scenario).is_ok()
-    }
-
-    /// Returns the problems that opening a scenario would report. Builds no simulation.
-    pub(crate) fn check(scenario: &Scenario) -> Result<(), Problems> {
-        edit::validate(scenario).map(drop)
-    }
-
-    pub(crate) fn open_with_options(scenario: &Scenario, options: Options) -> Result<Self, Problems> {
-        let scenario = edit::validate(scenario)?;
+    pub fn open_with(scenario: &Scenario, options: Options) -> Result<Self, Problems> {
+        let scenario = validate(scenario)?;
         let algorithm = find_algorithm(&scenario)?;
         Ok(Self::open_unchecked(scenario, algorithm, options))
     }
 
-    /// Starts a scenario that is known to be valid.
-    pub(crate) fn open_unchecked(scenario: Plan, algorithm: &'static Algorithm, options: Options) -> Self {
+    /// Starts a scenario that is known to be valid. Its algorithm need not be registered.
+    pub fn open_unchecked(scenario: Plan, algorithm: &'static Algorithm, options: Options) -> Self {
         let mut run = Definition::of(&scenario).runner().build(&scenario, algorithm);
         if scenario.has_monitoring() {
             run = on_demand!(part::PROMETHEUS, monitoring::add_to(run, &scenario));
@@ -220,7 +187,6 @@ impl Experiment {
             time_travel,
             stop_conditions: StopConditions::default(),
             caches: Caches::default(),
-            deferred_edit_time: None,
             observation_buffer: Vec::new(),
         }
     }
@@ -244,7 +210,6 @@ impl Experiment {
             time_travel: self.time_travel.clone(),
             stop_conditions: self.stop_conditions.fork(),
             caches: self.caches.fork(),
-            deferred_edit_time: None,
             observation_buffer: Vec::new(),
         }
     }
@@ -368,6 +333,17 @@ impl Experiment {
     /// A description of the resource limit that ended the run early, if any.
     pub fn limit(&self) -> Option<&'static str> {
         self.time_travel.limit
+    }
+
+    /// See [`Runner::is_judged_by_workload`](super::runner::Runner::is_judged_by_workload).
+    pub(crate) fn is_judged_by_workload(&self) -> bool {
+        self.definition.runner().is_judged_by_workload()
+    }
+
+    /// The node that a fault on `"leader"` would hit if it began now.
+    pub fn leader(&self) -> Option<String> {
+        current_leader(self.simulation.as_ref(), self.instance().algorithm())
+            .map(|node| self.node_name(node.0))
     }
 
     /// The name of the client that owns a process in the history. Empty if the process is unknown.

@@ -2,22 +2,22 @@
 
 /// Selects what an experiment records and watches. No option affects the simulation itself.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Options {
+pub struct Options {
     /// Keep the event log.
-    pub record_details: bool,
+    pub(crate) record_details: bool,
     /// Take samples of the nodes' load and of the system's series.
-    pub take_samples: bool,
+    pub(crate) take_samples: bool,
     /// Take snapshots. Without them, seeking backward replays the run from its start.
-    pub take_snapshots: bool,
+    pub(crate) take_snapshots: bool,
     /// Evaluate the system's invariants after each event.
-    pub watch_invariants: bool,
+    pub(crate) watch_invariants: bool,
     /// In a design, keep the trace of every request, and the inputs of the parts that no verdict replays.
-    pub trace_requests: bool,
+    pub(crate) trace_requests: bool,
 }
 
 impl Options {
     /// For interactive use.
-    pub(super) const FULL: Self = Self {
+    pub const FULL: Self = Self {
         record_details: true,
         take_samples: true,
         take_snapshots: true,
@@ -26,10 +26,11 @@ impl Options {
     };
     /// For runs that must get the same grades as with [`Self::FULL`], but are never rewound.
     pub(crate) const FORWARD_ONLY: Self = Self { take_snapshots: false, ..Self::FULL };
-    /// For runs that must get the same report as with [`Self::FULL`], but are neither rewound nor traced.
-    pub(crate) const REPORT: Self = Self { trace_requests: false, ..Self::FORWARD_ONLY };
-    /// For measurements.
-    pub(crate) const LIGHTWEIGHT: Self = Self {
+    /// For runs that must get the same report as with [`Self::FULL`], but are neither rewound nor traced. A
+    /// design keeps no request traces or timeline bands, and the replay of a load balancer stays at time 0.
+    pub const REPORT: Self = Self { trace_requests: false, ..Self::FORWARD_ONLY };
+    /// For measurements. It keeps no event log, samples or snapshots, and watches no invariants.
+    pub const LIGHTWEIGHT: Self = Self {
         record_details: false,
         take_samples: false,
         take_snapshots: false,

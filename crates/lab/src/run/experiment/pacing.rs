@@ -9,6 +9,7 @@ use netsplit_interpreter::work_done;
 
 use crate::run::experiment::Experiment;
 use crate::run::experiment::event_loop::RunOutcome;
+use crate::run::numbering::{has_run, locate_event};
 use crate::run::time_travel::Position;
 
 /// The work that one event of a caller's budget stands for.
@@ -52,9 +53,9 @@ impl Experiment {
         let limit = WorkLimit::for_budget(budget_events);
         match target {
             SeekTarget::Time(time) => self.seek_time_within(time.min(self.duration()), limit),
-            SeekTarget::Event(event) if self.locate_event(event).0.numbering.is_nested() => {
+            SeekTarget::Event(event) if locate_event(self, event).0.numbering.is_nested() => {
                 let start =
-                    Position::of(self.time_travel.start_before(&|start| !self.has_run(start, event)).0);
+                    Position::of(self.time_travel.start_before(&|start| !has_run(self, start, event)).0);
                 self.restore_snapshot(|snapshot| snapshot.events <= start.events);
                 self.run_to_event(event);
                 true
@@ -65,12 +66,6 @@ impl Experiment {
             }
             SeekTarget::SavedCursor => self.seek_saved_cursor_within(limit),
         }
-    }
-
-    /// The event number and time (ns) to which [`Self::step_back`] would move from `event`, so that a caller can
-    /// seek there in slices. Only runs of user-written code know this, and only for their recent events.
-    pub fn position_before(&self, event: u64) -> Option<(u64, u64)> {
-        self.time_travel.step_log.step_before(event).map(|step| (step.end.events, step.end.now))
     }
 
     fn seek_time_within(&mut self, time: u64, limit: WorkLimit) -> bool {
@@ -110,4 +105,10 @@ impl Experiment {
         }
         self.step_within(self.events().saturating_add(cursor.events - progress.unwrap_or(0)), time, limit)
     }
+}
+
+/// The event number and time (ns) to which [`Experiment::step_back`] would move from `event`, so that a caller can
+/// seek there in slices. Only runs of user-written code know this, and only for their recent events.
+pub fn position_before(experiment: &Experiment, event: u64) -> Option<(u64, u64)> {
+    experiment.time_travel.step_log.step_before(event).map(|step| (step.end.events, step.end.now))
 }

@@ -29,48 +29,14 @@ impl Experiment {
             if self.is_at_frontier() {
                 return self.recorder.metrics().clone();
             }
-            self.recount_operations(self.now()).into_metrics()
+            recount_operations(self, self.now()).into_metrics()
         })
-    }
-
-    /// Counts the operations up to the cursor again, from the latest snapshot that is no later than `from` (ns).
-    fn recount_operations(&self, from: u64) -> OperationCounter {
-        let snapshots = &self.time_travel.snapshots;
-        let snapshot = snapshots.latest(|snapshot| snapshot.events <= self.events() && snapshot.now <= from);
-        let mut counter = OperationCounter::from_checkpoint(&snapshot.checkpoint, self.now());
-        if let Some(steps) = self.time_travel.step_log.steps(snapshot.events + 1, self.events()) {
-            for observation in steps.flat_map(|step| &step.observations) {
-                counter.observe(observation, &self.simulation.core().lists);
-            }
-        } else {
-            let mut replay = Replay { simulation: snapshot.restore(), scheduled: snapshot.scheduled };
-            replay.count_operations(self, &mut counter);
-        }
-        counter
-    }
-
-    /// The requests that ended in the second up to the cursor.
-    pub(crate) fn ended_in_last_second(&self) -> Vec<EndedRequest> {
-        let (tally, now) = (self.tally(), self.now());
-        let logged = self.recorder.requests.last_second(tally.ok + tally.failed, now);
-        logged.unwrap_or_else(|| self.recount_operations(now.saturating_sub(SECOND)).last_second)
     }
 
     /// The clients' requests in the second up to the cursor.
     pub fn last_second(&self) -> LastSecond {
         let open_starts: Vec<u64> = self.tally().open_start_times().collect();
-        self.last_second_of(0..u32::MAX, &open_starts)
-    }
-
-    /// Like [`Self::last_second`], but for only some clients, whose open requests began at `open_starts`.
-    pub(crate) fn last_second_of(&self, clients: Range<u32>, open_starts: &[u64]) -> LastSecond {
-        let (tally, now, requests) = (self.tally(), self.now(), self.ended_in_last_second());
-        let mut ended = Bucket::new();
-        requests
-            .iter()
-            .filter(|request| clients.contains(&request.client))
-            .for_each(|request| ended.add(request));
-        LastSecond::new(&ended, open_starts, tally, now)
+        last_second_of(self, 0..u32::MAX, &open_starts)
     }
 
     /// The number of overdue operations at the cursor, excluding those from the warm-up.
@@ -91,22 +57,61 @@ impl Experiment {
         let counts = self.metrics().operations();
         (counts.ok, counts.failed + counts.timed_out, self.overdue_count())
     }
+}
 
-    /// The latency of all operations up to the cursor, as in the report. It is `None` if none has ended or is overdue.
-    pub fn overall_latency(&self) -> Option<Latency> {
-        self.metrics().latency(self.tally(), self.now(), self.overdue_count()).0
+/// Counts the operations up to the cursor again, from the latest snapshot that is no later than `from` (ns).
+fn recount_operations(experiment: &Experiment, from: u64) -> OperationCounter {
+    let snapshots = &experiment.time_travel.snapshots;
+    let snapshot =
+        snapshots.latest(|snapshot| snapshot.events <= experiment.events() && snapshot.now <= from);
+    let mut counter = OperationCounter::from_checkpoint(&snapshot.checkpoint, experiment.now());
+    if let Some(steps) = experiment.time_travel.step_log.steps(snapshot.events + 1, experiment.events()) {
+        for observation in steps.flat_map(|step| &step.observations) {
+            counter.observe(observation, &experiment.simulation.core().lists);
+        }
+    } else {
+        let mut replay = Replay { simulation: snapshot.restore(), scheduled: snapshot.scheduled };
+        replay.count_operations(experiment, &mut counter);
     }
+    counter
+}
 
-    /// The latency of the successful and of the unsuccessful operations up to the cursor, excluding the warm-up.
-    pub fn latency_by_outcome(&self) -> LatencyByOutcome {
-        self.metrics().latency_by_outcome()
-    }
+/// The requests that ended in the second up to the cursor.
+pub(crate) fn ended_in_last_second(experiment: &Experiment) -> Vec<EndedRequest> {
+    let (tally, now) = (experiment.tally(), experiment.now());
+    let logged = experiment.recorder.requests.last_second(tally.ok + tally.failed, now);
+    logged.unwrap_or_else(|| recount_operations(experiment, now.saturating_sub(SECOND)).last_second)
+}
 
-    /// The fraction of requests that were answered within `max_latency` (ns), or `None` if there are no
-    /// requests.
-    ///
-    /// As in the report, overdue requests count as unanswered, and requests from the warm-up are excluded.
-    pub fn share_answered_within(&self, max_latency: u64) -> Option<f64> {
-        self.metrics().share_within(max_latency, self.overdue_count())
-    }
+/// Like [`Experiment::last_second`], but for only some clients, whose open requests began at `open_starts`.
+pub(crate) fn last_second_of(
+    experiment: &Experiment,
+    clients: Range<u32>,
+    open_starts: &[u64],
+) -> LastSecond {
+    let (tally, now, requests) = (experiment.tally(), experiment.now(), ended_in_last_second(experiment));
+    let mut ended = Bucket::new();
+    requests
+        .iter()
+        .filter(|request| clients.contains(&request.client))
+        .for_each(|request| ended.add(request));
+    LastSecond::new(&ended, open_starts, tally, now)
+}
+
+/// The latency of all operations up to the cursor, as in the report. It is `None` if none has ended or is overdue.
+pub fn overall_latency(experiment: &Experiment) -> Option<Latency> {
+    experiment.metrics().latency(experiment.tally(), experiment.now(), experiment.overdue_count()).0
+}
+
+/// The latency of the successful and of the unsuccessful operations up to the cursor, excluding the warm-up.
+pub fn latency_by_outcome(experiment: &Experiment) -> LatencyByOutcome {
+    experiment.metrics().latency_by_outcome()
+}
+
+/// The fraction of requests that were answered within `max_latency` (ns), or `None` if there are no
+/// requests.
+///
+/// As in the report, overdue requests count as unanswered, and requests from the warm-up are excluded.
+pub fn share_answered_within(experiment: &Experiment, max_latency: u64) -> Option<f64> {
+    experiment.metrics().share_within(max_latency, experiment.overdue_count())
 }

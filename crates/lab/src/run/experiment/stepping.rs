@@ -6,7 +6,8 @@ use crate::run::breakpoints::evaluate::Step;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::event_loop::RunOutcome;
 use crate::run::experiment::pacing::WorkLimit;
-use crate::run::trace::{TraceRecord, instant_end};
+use crate::run::numbering::{has_run, locate_event};
+use crate::run::trace::{TraceRecord, event_counts, instant_end, read_trace};
 
 /// The maximum number of events in a run. A run that reaches it ends early.
 pub const MAX_EVENTS: u64 = 200_000_000;
@@ -72,10 +73,10 @@ impl Experiment {
 
     /// Like [`Self::step_instant`], and replaces `records` with what happened.
     pub(crate) fn step_traced(&mut self, records: &mut Vec<TraceRecord>) -> bool {
-        let counts = self.event_counts(self.simulation.as_ref());
+        let counts = event_counts(self, self.simulation.as_ref());
         let has_moved = self.step_instant();
         records.clear();
-        self.read_trace(self.simulation.as_ref(), &counts, records);
+        read_trace(self, self.simulation.as_ref(), &counts, records);
         has_moved
     }
 
@@ -92,8 +93,8 @@ impl Experiment {
 
     /// Runs to the end of the step that contains event number `event`, or until the run ends. Ignores stop conditions.
     pub fn run_to_event(&mut self, event: u64) {
-        if self.locate_event(event).0.numbering.is_nested() {
-            while !self.has_run(self.simulation.as_ref(), event) && self.step_instant() {}
+        if locate_event(self, event).0.numbering.is_nested() {
+            while !has_run(self, self.simulation.as_ref(), event) && self.step_instant() {}
             return;
         }
         // Stop if a pass runs no event, which means that the run has ended.
@@ -167,12 +168,12 @@ impl Experiment {
         let work_limit = WorkLimit::for_budget(budget);
         let mut records = Vec::new();
         while !done && self.events() < last_event && !work_limit.is_exceeded() {
-            let (start, counts) = (self.now(), self.event_counts(self.simulation.as_ref()));
+            let (start, counts) = (self.now(), event_counts(self, self.simulation.as_ref()));
             let check_time = until.min(conditions.next_check_time(self));
             let target = instant_end(self.simulation.as_mut(), check_time);
             let outcome = self.run_until(target, 1);
             records.clear();
-            self.read_trace(self.simulation.as_ref(), &counts, &mut records);
+            read_trace(self, self.simulation.as_ref(), &counts, &mut records);
             let step = Step { start, records: &records, observations: &self.stop_conditions.observations };
             let must_stop = conditions.update(self, &step);
             self.stop_conditions.observations.clear();

@@ -12,7 +12,9 @@ use netsplit_sim::view::Text;
 use netsplit_sim::watch::Violation;
 
 use crate::run::experiment::Experiment;
+use crate::run::timeline::faults::effective_faults;
 use crate::run::timeline::recovery::{aftermath, longest_recovery_time};
+use crate::run::timeline::spans::effective_actions;
 
 /// The id of the invariant that every key is reachable in a healthy cluster.
 pub(crate) const EVERY_KEY_REACHED: &str = "every_key_reached";
@@ -89,9 +91,9 @@ fn healthy_since(experiment: &Experiment) -> Option<u64> {
     let nodes_are_healthy =
         core.nodes.iter().all(|node| node.absent || (node.up && node.queued <= MAX_HEALTHY_QUEUE));
     let recovery = longest_recovery_time(experiment);
-    let faults = experiment.effective_faults().into_iter().filter(|(_, span)| span.fault.at <= core.now);
+    let faults = effective_faults(experiment).into_iter().filter(|(_, span)| span.fault.at <= core.now);
     let fault_ends = faults.map(|(_, span)| span.end.saturating_add(aftermath(experiment, &span)));
-    let action_times = experiment.effective_actions().map(|(at, _)| at).filter(|time| *time <= core.now);
+    let action_times = effective_actions(experiment).map(|(at, _)| at).filter(|time| *time <= core.now);
     // A node that waits for an operator can be running and yet out of service.
     let recorder = &experiment.recorder;
     let last_wait = recorder.samples.iter().rposition(|sample| sample.awaits_operator);

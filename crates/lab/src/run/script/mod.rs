@@ -12,8 +12,8 @@ use netsplit_scenario::{Action, Duration, Params, Problem, ProblemMessage, Probl
 use netsplit_sim::small;
 use netsplit_sim::view::Text;
 
-pub use self::report::StatementReport;
 pub(crate) use self::report::statement_reports;
+pub use self::report::{StatementReport, key_choices};
 pub use self::whole::{MAX_TEXT_BYTES, scenario_for};
 use crate::catalog::declarations::capabilities_of;
 use crate::catalog::params::resolve_settings;
@@ -95,7 +95,7 @@ impl ScriptFormat {
     pub fn remove_orphans(self, scenario: &mut Scenario) -> bool {
         let mut bare = scenario.clone();
         (bare.actions, bare.faults, bare.branches, bare.view) = Default::default();
-        let Ok(sessions) = Experiment::open(&bare).map(|run| run.script_sessions()) else { return false };
+        let Ok(sessions) = Experiment::open(&bare).map(|run| sessions(&run)) else { return false };
         let is_orphan = |action: &Action| {
             action.kind == self.script.statement_action()
                 && sessions.iter().all(|session| action.node.as_ref() != Some(&session.node))
@@ -210,50 +210,49 @@ pub struct SessionState {
     pub queued: usize,
 }
 
-impl Experiment {
-    /// Describes the sessions at the cursor. There are none unless a script drives the system.
-    pub fn script_sessions(&self) -> Vec<SessionState> {
-        let describe = |Session { node, label, in_transaction, statements, .. }: Session| {
-            let last = statements.len().saturating_sub(1);
-            let is_unfinished = |it: &Execution| matches!(it.status, Status::Pending | Status::Blocked);
-            let index = statements.iter().position(is_unfinished).unwrap_or(last);
-            let current = statements.get(index);
-            SessionState {
-                node: self.node_name(node.0),
-                label,
-                in_transaction,
-                status: current.map(|it| it.status),
-                result: self.render_result(current.and_then(|it| it.result.as_ref())),
-                queued: last - index,
-            }
-        };
-        self.raw_sessions().into_iter().map(describe).collect()
-    }
+/// Describes the sessions at the cursor. There are none unless a script drives the system.
+pub fn sessions(experiment: &Experiment) -> Vec<SessionState> {
+    let describe = |Session { node, label, in_transaction, statements, .. }: Session| {
+        let last = statements.len().saturating_sub(1);
+        let is_unfinished = |it: &Execution| matches!(it.status, Status::Pending | Status::Blocked);
+        let index = statements.iter().position(is_unfinished).unwrap_or(last);
+        let current = statements.get(index);
+        SessionState {
+            node: experiment.node_name(node.0),
+            label,
+            in_transaction,
+            status: current.map(|it| it.status),
+            result: render_result(experiment, current.and_then(|it| it.result.as_ref())),
+            queued: last - index,
+        }
+    };
+    raw_sessions(experiment).into_iter().map(describe).collect()
+}
 
-    /// Returns what the user should know about the script, such as that it overrides a setting, in the active language.
-    pub fn script_remark(&self) -> Option<String> {
-        let format = ScriptFormat::of(self.document())?;
-        let statements = format.statements(self.document());
-        statements.iter().find_map(|(_, it)| format.script.remark(&it.text)).map(|text| render(&text))
-    }
+/// Returns what the user should know about the script, such as that it overrides a setting, in the active language.
+pub fn remark(experiment: &Experiment) -> Option<String> {
+    let format = ScriptFormat::of(experiment.document())?;
+    let statements = format.statements(experiment.document());
+    statements.iter().find_map(|(_, it)| format.script.remark(&it.text)).map(|text| render(&text))
+}
 
-    /// Returns a label such as "A: BEGIN", if the action is a statement.
-    pub(crate) fn statement_label(&self, action: &Action) -> Option<String> {
-        let format =
-            ScriptFormat::of(self.document()).filter(|it| action.kind == it.script.statement_action())?;
-        let session =
-            self.raw_sessions().into_iter().find(|it| action.node == Some(self.node_name(it.node.0)))?;
-        Some(format!("{}: {}", session.label, format.text(action)))
-    }
+/// Returns a label such as "A: BEGIN", if the action is a statement.
+pub(crate) fn statement_label(experiment: &Experiment, action: &Action) -> Option<String> {
+    let format =
+        ScriptFormat::of(experiment.document()).filter(|it| action.kind == it.script.statement_action())?;
+    let session = raw_sessions(experiment)
+        .into_iter()
+        .find(|it| action.node == Some(experiment.node_name(it.node.0)))?;
+    Some(format!("{}: {}", session.label, format.text(action)))
+}
 
-    pub(crate) fn raw_sessions(&self) -> Vec<Session> {
-        let simulation = self.instance().numbering.simulation_in(self.simulation.as_ref());
-        self.capabilities.script.map(|script| script().sessions(simulation)).unwrap_or_default()
-    }
+pub(crate) fn raw_sessions(experiment: &Experiment) -> Vec<Session> {
+    let simulation = experiment.instance().numbering.simulation_in(experiment.simulation.as_ref());
+    experiment.capabilities.script.map(|script| script().sessions(simulation)).unwrap_or_default()
+}
 
-    pub(crate) fn render_result(&self, result: Option<&Text>) -> String {
-        result.map(|text| render_text(text, |node| self.node_name(node))).unwrap_or_default()
-    }
+pub(crate) fn render_result(experiment: &Experiment, result: Option<&Text>) -> String {
+    result.map(|text| render_text(text, |node| experiment.node_name(node))).unwrap_or_default()
 }
 
 /// Checks the script in every branch of a scenario.

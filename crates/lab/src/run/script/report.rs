@@ -7,6 +7,7 @@ use serde_json::Value;
 
 use super::{ScriptFormat, Status};
 use crate::run::experiment::Experiment;
+use crate::run::script::{raw_sessions, render_result};
 
 /// A statement and what has become of it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -36,22 +37,20 @@ pub struct StatementReport {
     pub result: String,
 }
 
-impl Experiment {
-    /// Returns the id and the chosen option of each key setting that is a choice.
-    pub fn key_choices(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
-        self.capabilities.key_settings.split(' ').filter_map(|id| {
-            match self.instance().settings().get(id)? {
-                declare::Value::Choice(option) => Some((id, *option)),
-                _ => None,
-            }
-        })
-    }
+/// Returns the id and the chosen option of each key setting that is a choice.
+pub fn key_choices(experiment: &Experiment) -> impl Iterator<Item = (&'static str, &'static str)> {
+    experiment.capabilities.key_settings.split(' ').filter_map(|id| {
+        match experiment.instance().settings().get(id)? {
+            declare::Value::Choice(option) => Some((id, *option)),
+            _ => None,
+        }
+    })
 }
 
 /// Describes the statements at the cursor, in the order of the script.
 pub(crate) fn statement_reports(experiment: &Experiment) -> Vec<StatementReport> {
     let Some(format) = ScriptFormat::of(experiment.document()) else { return Vec::new() };
-    let (mut sessions, mut reports) = (experiment.raw_sessions(), Vec::new());
+    let (mut sessions, mut reports) = (raw_sessions(experiment), Vec::new());
     for (at_ns, statement) in format.statements(experiment.document()) {
         let is_own = |node: u32| experiment.node_name(node) == statement.node;
         let Some(session) = sessions.iter_mut().find(|it| is_own(it.node.0)) else { continue };
@@ -76,7 +75,7 @@ pub(crate) fn statement_reports(experiment: &Experiment) -> Vec<StatementReport>
             rows: answer.rows.map(|rows| rows.iter().map(|row| row.iter().map(to_json).collect()).collect()),
             count: answer.count,
             error: answer.error,
-            result: experiment.render_result(execution.and_then(|it| it.result).as_ref()),
+            result: render_result(experiment, execution.and_then(|it| it.result).as_ref()),
         });
     }
     reports

@@ -12,8 +12,9 @@ use netsplit_sim::cluster::Stop;
 use netsplit_sim::history::Observation;
 
 use crate::run::experiment::Experiment;
+use crate::run::numbering::has_run;
 use crate::run::recording::recorder::OperationCounter;
-use crate::run::trace::{TraceRecord, drain_nested, instant_end};
+use crate::run::trace::{TraceRecord, drain_nested, event_counts, instant_end, read_trace};
 
 /// The number of events to run between two reads of the trace. Their records must fit in its ring buffer.
 const EVENTS_PER_SLICE: u64 = 1_024;
@@ -29,7 +30,7 @@ impl Replay {
     /// Starts from the latest snapshot or waypoint before an event of any instance.
     pub(crate) fn before_event(experiment: &Experiment, event: u64) -> Self {
         let (start, scheduled) =
-            experiment.time_travel.start_before(&|start| !experiment.has_run(start, event));
+            experiment.time_travel.start_before(&|start| !has_run(experiment, start, event));
         Self { simulation: start.fork(), scheduled }
     }
 
@@ -106,7 +107,7 @@ impl Replay {
         mut observations: Option<&mut Vec<Observation>>,
     ) {
         let mut done = false;
-        while !done && !experiment.has_run(self.simulation.as_ref(), event) {
+        while !done && !has_run(experiment, self.simulation.as_ref(), event) {
             let budget = event.saturating_sub(self.simulation.events());
             done = self.trace_slice(experiment, until, budget, records, observations.as_deref_mut());
         }
@@ -124,11 +125,11 @@ impl Replay {
     ) -> bool {
         // The optional observations, such as notes, are needed only if the caller collects them.
         self.simulation.listen(observations.is_some());
-        let counts = experiment.event_counts(self.simulation.as_ref());
+        let counts = event_counts(experiment, self.simulation.as_ref());
         let slice_end = instant_end(self.simulation.as_mut(), until);
         let budget = if experiment.has_nested_instances() { 1 } else { budget.min(EVENTS_PER_SLICE) };
         let has_arrived = self.run(experiment, slice_end, budget);
-        experiment.read_trace(self.simulation.as_ref(), &counts, records);
+        read_trace(experiment, self.simulation.as_ref(), &counts, records);
         if let Some(observations) = observations {
             let nested = drain_nested(self.simulation.as_mut(), experiment.instances());
             observations.extend(nested.into_iter().map(|entry| entry.observation));

@@ -15,7 +15,9 @@ use crate::i18n::{labels, nodes, text};
 use crate::run::experiment::Experiment;
 use crate::run::recording::records::LifecycleEvent;
 use crate::run::timeline::entry::Origin;
-use crate::run::timeline::spans::{FaultSpan, NEVER};
+use crate::run::timeline::leader::with_leader_resolved;
+use crate::run::timeline::resolve::resolver;
+use crate::run::timeline::spans::{FaultSpan, NEVER, fault_spans};
 
 /// A fault as a labeled interval, for drawing on the timeline.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -67,7 +69,7 @@ fn fault_blocks(experiment: &Experiment, spans: &[FaultSpan]) -> Vec<FaultBlock>
         };
         // Generated faults are numbered after the scenario's own.
         let origin = index.checked_sub(scenario.faults.len()).map_or(Origin::Fault(index), Origin::Chaos);
-        let label = fault_label(&experiment.with_leader_resolved(fault, origin));
+        let label = fault_label(&with_leader_resolved(experiment, fault, origin));
         let mut no_op_entries = experiment.recorder.no_op_entries.iter();
         let found_no_target = no_op_entries
             .any(|(_, entry)| experiment.timeline.origin(*entry) == Some(origin))
@@ -76,7 +78,7 @@ fn fault_blocks(experiment: &Experiment, spans: &[FaultSpan]) -> Vec<FaultBlock>
             || (no_op_reason(scenario, &fault.kind).is_some() && !spares_main_instance(experiment, fault));
         FaultBlock { index, kind: fault.kind.clone(), label, from, to, no_effect }
     };
-    scenario.faults.iter().chain(&experiment.chaos_faults()).enumerate().map(to_block).collect()
+    scenario.faults.iter().chain(&chaos_faults(experiment)).enumerate().map(to_block).collect()
 }
 
 /// Whether a node starts during its pause. A pause that finds its node down takes effect then.
@@ -93,19 +95,19 @@ fn pauses_later(experiment: &Experiment, span: &FaultSpan) -> bool {
 impl Experiment {
     /// The scenario's faults in document order, followed by those that its chaos entries generate.
     pub fn faults(&self) -> Vec<FaultBlock> {
-        let mut blocks = fault_blocks(self, &self.fault_spans());
-        blocks.iter_mut().for_each(|block| self.clip_to_run(block));
+        let mut blocks = fault_blocks(self, &fault_spans(self));
+        blocks.iter_mut().for_each(|block| clip_to_run(self, block));
         blocks
     }
 
     /// The [faults](Self::faults) that have an effect at the cursor. A label leaves out the nodes that have been
     /// restarted.
     pub fn active_faults(&self) -> Vec<FaultBlock> {
-        let (now, spans) = (self.now(), self.fault_spans());
+        let (now, spans) = (self.now(), fault_spans(self));
         let mut blocks = fault_blocks(self, &spans);
         blocks.retain(|block| !block.no_effect && (block.from..block.to).contains(&now));
         for block in &mut blocks {
-            self.clip_to_run(block);
+            clip_to_run(self, block);
             let Some(span) = spans.iter().find(|span| span.index == block.index) else { continue };
             let stopped = span.node_ends.iter().filter(|(_, end)| *end > now);
             if stopped.clone().count() < span.node_ends.len() {
@@ -116,43 +118,45 @@ impl Experiment {
         }
         blocks
     }
+}
 
-    /// A block's label in words, such as "Cut link between n1 and n3".
-    pub(crate) fn fault_in_words(&self, block: &FaultBlock) -> String {
-        let (fault, origin) = match block.index.checked_sub(self.scenario.faults.len()) {
-            Some(position) => (self.chaos_faults().into_iter().nth(position), Origin::Chaos(position)),
-            None => (Some(self.scenario.faults[block.index].clone()), Origin::Fault(block.index)),
-        };
-        fault.map_or_else(String::new, |fault| fault_description(&self.with_leader_resolved(&fault, origin)))
-    }
+/// A block's label in words, such as "Cut link between n1 and n3".
+pub(crate) fn fault_in_words(experiment: &Experiment, block: &FaultBlock) -> String {
+    let (fault, origin) = match block.index.checked_sub(experiment.scenario.faults.len()) {
+        Some(position) => (chaos_faults(experiment).into_iter().nth(position), Origin::Chaos(position)),
+        None => (Some(experiment.scenario.faults[block.index].clone()), Origin::Fault(block.index)),
+    };
+    fault.map_or_else(String::new, |fault| {
+        fault_description(&with_leader_resolved(experiment, &fault, origin))
+    })
+}
 
-    /// The faults that have an effect at some time, each with the id of its kind.
-    pub(crate) fn effective_faults(&self) -> Vec<(String, FaultSpan)> {
-        let spans = self.fault_spans();
-        let blocks = fault_blocks(self, &spans);
-        let with_kind = |span: FaultSpan| {
-            let block = blocks.get(span.index).filter(|block| !block.no_effect)?;
-            Some((block.kind.clone(), span))
-        };
-        spans.into_iter().filter_map(with_kind).collect()
-    }
+/// The faults that have an effect at some time, each with the id of its kind.
+pub(crate) fn effective_faults(experiment: &Experiment) -> Vec<(String, FaultSpan)> {
+    let spans = fault_spans(experiment);
+    let blocks = fault_blocks(experiment, &spans);
+    let with_kind = |span: FaultSpan| {
+        let block = blocks.get(span.index).filter(|block| !block.no_effect)?;
+        Some((block.kind.clone(), span))
+    };
+    spans.into_iter().filter_map(with_kind).collect()
+}
 
-    fn clip_to_run(&self, block: &mut FaultBlock) {
-        (block.from, block.to) = (block.from.min(self.duration()), block.to.min(self.duration()));
-    }
+fn clip_to_run(experiment: &Experiment, block: &mut FaultBlock) {
+    (block.from, block.to) = (block.from.min(experiment.duration()), block.to.min(experiment.duration()));
+}
 
-    /// The scenario with its chaos entries replaced by the faults that they generate.
-    pub fn expanded_scenario(&self) -> Scenario {
-        let mut scenario = self.document().clone();
-        scenario.faults.retain(|fault| fault.chaos().is_none());
-        scenario.faults.extend(self.chaos_faults());
-        scenario
-    }
+/// The scenario with its chaos entries replaced by the faults that they generate.
+pub fn expanded_scenario(experiment: &Experiment) -> Scenario {
+    let mut scenario = experiment.document().clone();
+    scenario.faults.retain(|fault| fault.chaos().is_none());
+    scenario.faults.extend(chaos_faults(experiment));
+    scenario
+}
 
-    /// The faults that the scenario's chaos entries generate.
-    pub(crate) fn chaos_faults(&self) -> Vec<Fault> {
-        self.resolver().expand_chaos(&self.timeline.servers)
-    }
+/// The faults that the scenario's chaos entries generate.
+pub(crate) fn chaos_faults(experiment: &Experiment) -> Vec<Fault> {
+    resolver(experiment).expand_chaos(&experiment.timeline.servers)
 }
 
 /// Whether a fault affects only nodes or links that the main instance does not have.

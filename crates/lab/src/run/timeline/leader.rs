@@ -14,6 +14,7 @@ use crate::run::instance::Instance;
 use crate::run::setup::part_name;
 use crate::run::timeline::entry::{Entry, EntryKind, Origin};
 use crate::run::timeline::faults::names_mut;
+use crate::run::timeline::resolve;
 
 /// The key whose leader is targeted if each partition has its own. It is the workload's most popular key.
 const LEADER_KEY: &str = "k0";
@@ -119,7 +120,7 @@ pub(crate) fn engine_fault(
     fault: &Fault,
     leaders: &[NodeId],
 ) -> fault::Fault {
-    let resolver = experiment.resolver();
+    let resolver = resolve::resolver(experiment);
     let resolved =
         substitute_leaders(experiment, fault, leaders).and_then(|fault| resolver.fault(&fault, entry.origin));
     match resolved.map(|entry| entry.kind) {
@@ -137,36 +138,23 @@ pub(crate) fn engine_fault(
     }
 }
 
-impl Experiment {
-    /// Whether the system has a leader when it is healthy.
-    pub fn elects_leader(&self) -> bool {
-        self.instance().algorithm().leader != Leader::None
-    }
+/// The fault with `"leader"` replaced by the node that it hit. It is unchanged if it has not hit a
+/// leader.
+pub(crate) fn with_leader_resolved(experiment: &Experiment, fault: &Fault, origin: Origin) -> Fault {
+    let mut hits = experiment.timeline.leader_hits.iter();
+    let hit = hits.find(|(index, _)| experiment.timeline.origin(*index as u32) == Some(origin));
+    hit.and_then(|(index, _)| substitute_leaders(experiment, fault, &experiment.timeline.leaders_hit(*index)))
+        .unwrap_or_else(|| fault.clone())
+}
 
-    /// The node that a fault on `"leader"` would hit if it began now.
-    pub fn leader(&self) -> Option<String> {
-        current_leader(self.simulation.as_ref(), self.instance().algorithm())
-            .map(|node| self.node_name(node.0))
-    }
-
-    /// The fault with `"leader"` replaced by the node that it hit. It is unchanged if it has not hit a
-    /// leader.
-    pub(crate) fn with_leader_resolved(&self, fault: &Fault, origin: Origin) -> Fault {
-        let mut hits = self.timeline.leader_hits.iter();
-        let hit = hits.find(|(index, _)| self.timeline.origin(*index as u32) == Some(origin));
-        hit.and_then(|(index, _)| substitute_leaders(self, fault, &self.timeline.leaders_hit(*index)))
-            .unwrap_or_else(|| fault.clone())
-    }
-
-    /// The timeline's faults in the simulator's form. A fault on the leader selects no node until the run has
-    /// reached it.
-    pub(crate) fn engine_faults(&self) -> impl Iterator<Item = fault::Fault> {
-        self.timeline.entries.iter().enumerate().filter_map(|(index, entry)| match &entry.kind {
-            EntryKind::Fault(fault) => Some(fault.clone()),
-            EntryKind::OnLeader(fault) => {
-                Some(engine_fault(self, entry, fault, &self.timeline.leaders_hit(index)))
-            }
-            EntryKind::Action(_) => None,
-        })
-    }
+/// The timeline's faults in the simulator's form. A fault on the leader selects no node until the run has
+/// reached it.
+pub(crate) fn engine_faults(experiment: &Experiment) -> impl Iterator<Item = fault::Fault> {
+    experiment.timeline.entries.iter().enumerate().filter_map(|(index, entry)| match &entry.kind {
+        EntryKind::Fault(fault) => Some(fault.clone()),
+        EntryKind::OnLeader(fault) => {
+            Some(engine_fault(experiment, entry, fault, &experiment.timeline.leaders_hit(index)))
+        }
+        EntryKind::Action(_) => None,
+    })
 }

@@ -17,7 +17,7 @@ pub(crate) mod spans;
 use netsplit_sim::NodeId;
 
 use entry::{Entry, Origin};
-pub use faults::FaultBlock;
+pub use faults::{FaultBlock, expanded_scenario};
 use resolve::{Resolver, resolve_entries};
 
 /// The scheduled inputs of a run, and how many of them the simulator has received.

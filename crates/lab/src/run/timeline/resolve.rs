@@ -42,14 +42,12 @@ pub(crate) struct Resolver<'a> {
     pub scenario: &'a Scenario,
 }
 
-impl Experiment {
-    pub(super) fn resolver(&self) -> Resolver<'_> {
-        Resolver {
-            simulation: self.simulation.as_ref(),
-            instances: self.instances(),
-            groups: &self.groups,
-            scenario: &self.scenario,
-        }
+pub(super) fn resolver(experiment: &Experiment) -> Resolver<'_> {
+    Resolver {
+        simulation: experiment.simulation.as_ref(),
+        instances: experiment.instances(),
+        groups: &experiment.groups,
+        scenario: &experiment.scenario,
     }
 }
 

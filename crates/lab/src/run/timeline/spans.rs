@@ -7,7 +7,9 @@ use netsplit_sim::fault::{Fault, FaultKind, Selector};
 use netsplit_sim::{NodeId, node};
 
 use crate::run::experiment::Experiment;
+use crate::run::numbering::whole_core;
 use crate::run::timeline::entry::{EntryKind, Origin};
+use crate::run::timeline::leader::engine_faults;
 
 /// The end of a fault that is never healed.
 pub(crate) const NEVER: u64 = u64::MAX;
@@ -71,34 +73,32 @@ fn apply_restarts(core: &Core, spans: &mut [FaultSpan]) {
     }
 }
 
-impl Experiment {
-    /// The timeline's faults in the order of their starts. A fault on the leader selects no node until the run has
-    /// reached it.
-    pub(crate) fn fault_spans(&self) -> Vec<FaultSpan> {
-        let core = self.whole_core();
-        let indices = self.timeline.entries.iter().filter_map(|entry| match entry.origin {
-            // The engine starts a twin with an action.
-            _ if matches!(entry.kind, EntryKind::Action(_)) => None,
-            Origin::Fault(index) => Some(index),
-            Origin::Chaos(index) => Some(self.scenario.faults.len() + index),
-            Origin::Action(_) | Origin::Operation(_) => None,
-        });
-        let mut spans: Vec<FaultSpan> = indices
-            .zip(self.engine_faults())
-            .map(|(index, fault)| FaultSpan::new(core, index, fault))
-            .collect();
-        apply_restarts(core, &mut spans);
-        spans
-    }
+/// The timeline's faults in the order of their starts. A fault on the leader selects no node until the run has
+/// reached it.
+pub(crate) fn fault_spans(experiment: &Experiment) -> Vec<FaultSpan> {
+    let core = whole_core(experiment);
+    let indices = experiment.timeline.entries.iter().filter_map(|entry| match entry.origin {
+        // The engine starts a twin with an action.
+        _ if matches!(entry.kind, EntryKind::Action(_)) => None,
+        Origin::Fault(index) => Some(index),
+        Origin::Chaos(index) => Some(experiment.scenario.faults.len() + index),
+        Origin::Action(_) | Origin::Operation(_) => None,
+    });
+    let mut spans: Vec<FaultSpan> = indices
+        .zip(engine_faults(experiment))
+        .map(|(index, fault)| FaultSpan::new(core, index, fault))
+        .collect();
+    apply_restarts(core, &mut spans);
+    spans
+}
 
-    /// The operator actions with their times (ns), except those that had no effect.
-    pub(crate) fn effective_actions(&self) -> impl Iterator<Item = (u64, &node::Action)> {
-        (0u32..).zip(&self.timeline.entries).filter_map(|(index, entry)| {
-            let (Origin::Action(_), EntryKind::Action(action)) = (entry.origin, &entry.kind) else {
-                return None;
-            };
-            let had_effect = self.recorder.no_op_entries.iter().all(|(_, no_op)| *no_op != index);
-            had_effect.then_some((entry.at, action))
-        })
-    }
+/// The operator actions with their times (ns), except those that had no effect.
+pub(crate) fn effective_actions(experiment: &Experiment) -> impl Iterator<Item = (u64, &node::Action)> {
+    (0u32..).zip(&experiment.timeline.entries).filter_map(|(index, entry)| {
+        let (Origin::Action(_), EntryKind::Action(action)) = (entry.origin, &entry.kind) else {
+            return None;
+        };
+        let had_effect = experiment.recorder.no_op_entries.iter().all(|(_, no_op)| *no_op != index);
+        had_effect.then_some((entry.at, action))
+    })
 }

@@ -13,8 +13,10 @@ use crate::catalog::declarations::message_labels;
 use crate::check::warnings::Diagnostics;
 use crate::i18n::text;
 use crate::present::breakpoint_choices::metric_choices;
+use crate::run::breakpoints::goal::counted_from_cursor;
+use crate::run::breakpoints::set_goal;
 use crate::run::breakpoints::spec::from_specs;
-use crate::run::experiment::Experiment;
+use crate::run::experiment::{Experiment, Options};
 use crate::teach::lesson::{self, opening_scenario, opening_step};
 use vocabulary::Vocabulary;
 
@@ -58,8 +60,8 @@ fn goal_warnings(document: &Scenario) -> Vec<String> {
         if let Some(system) = goals.filter_map(|goal| goal.solution.system.as_ref()).next_back() {
             scenario.system = system.clone();
         }
-        let Ok(experiment) = Experiment::open_lightweight(&scenario) else { continue };
-        for (index, condition) in experiment.counted_from_cursor(&goal.when).iter().enumerate() {
+        let Ok(experiment) = Experiment::open_with(&scenario, Options::LIGHTWEIGHT) else { continue };
+        for (index, condition) in counted_from_cursor(&experiment, &goal.when).iter().enumerate() {
             let path = format!("lesson.steps[{step_index}].goal.when[{index}]");
             warnings.extend(check_condition(&experiment, &path, condition));
         }
@@ -143,8 +145,8 @@ fn metric_names(experiment: &Experiment) -> Vec<String> {
 /// Whether a trial run shows that the name exists after all. For example, it may be a value that a client
 /// writes.
 fn occurs_in_run(scenario: &Scenario, condition: &BreakpointSpec) -> bool {
-    let Ok(mut experiment) = Experiment::open_lightweight(scenario) else { return false };
-    if experiment.set_goal(std::slice::from_ref(condition)).is_none() {
+    let Ok(mut experiment) = Experiment::open_with(scenario, Options::LIGHTWEIGHT) else { return false };
+    if set_goal(&mut experiment, std::slice::from_ref(condition)).is_none() {
         return false;
     }
     experiment.advance(experiment.duration(), TRIAL_EVENT_BUDGET);

@@ -4,6 +4,7 @@ use netsplit_protocols::parts::names::Naming;
 use netsplit_protocols::registry;
 
 use crate::i18n::text;
+use crate::run::design::algorithm_at;
 use crate::run::experiment::Experiment;
 
 /// The names that a node's system declares.
@@ -22,7 +23,7 @@ impl Vocabulary {
     pub(super) fn new(experiment: &Experiment, node: &str) -> Self {
         // A node of a part can also belong to the run's own system, as a worker node that runs a service does.
         let systems =
-            [experiment.instance().algorithm(), experiment.algorithm_at(node)].map(registry::vocabulary);
+            [experiment.instance().algorithm(), algorithm_at(experiment, node)].map(registry::vocabulary);
         let states = || systems.iter().flat_map(|system| system.states());
         let facts = || systems.iter().flat_map(|system| system.facts());
         let values = || systems.iter().flat_map(|system| system.values());
@@ -69,6 +70,7 @@ mod tests {
     use crate::catalog::declarations::catalog;
     use crate::catalog::gallery::gallery;
     use crate::present::breakpoint_choices::fact_choices;
+    use crate::run::experiment::Options;
 
     /// The number of times that the test looks at the nodes of each run.
     const LOOKS: u64 = 20;
@@ -80,7 +82,7 @@ mod tests {
         let mut undeclared = BTreeSet::new();
         for entry in netsplit_testkit::sample(gallery()) {
             let scenario = netsplit_scenario::read(entry.json, catalog()).expect("valid");
-            let mut experiment = Experiment::open_lightweight(&scenario).expect("it runs");
+            let mut experiment = Experiment::open_with(&scenario, Options::LIGHTWEIGHT).expect("it runs");
             // A scenario chooses its own keys, values and names.
             let script = netsplit_scenario::to_value(&scenario.operations).to_string();
             // The caption of a CRDT is the data that its clients have generated.
@@ -90,7 +92,7 @@ mod tests {
                 for node in experiment.instance().nodes().take(MAX_NODES) {
                     let name = experiment.node_name(node);
                     let vocabulary = Vocabulary::new(&experiment, &name);
-                    let system = experiment.algorithm_at(&name).id;
+                    let system = algorithm_at(&experiment, &name).id;
                     for (fact, value) in fact_choices(&experiment, node) {
                         if !vocabulary.facts.contains(&fact) {
                             undeclared.insert(format!("{system}: the fact {fact:?}"));

@@ -13,9 +13,13 @@ use crate::i18n::labels;
 use crate::i18n::numbers::{decimal_separator, format_count, format_decimal};
 use crate::i18n::text::lookup;
 use crate::present::narration::statement::capitalize;
+use crate::run::design::{algorithm_at, part_leader};
 use crate::run::experiment::Experiment;
+use crate::run::numbering::message_label;
 use crate::run::script::ScriptFormat;
 use crate::run::timeline::entry::{EntryKind, Origin};
+use crate::run::timeline::leader::engine_faults;
+use crate::run::trace::cores;
 use crate::teach::counterexample::draft::{Draft, Topic, join_list, lead_of, phrase, rough_duration};
 
 /// With more faults and actions than this, the earlier ones share one step.
@@ -106,7 +110,7 @@ pub(crate) fn effective_origins(experiment: &Experiment) -> Vec<(u64, Origin)> {
 fn effective_disturbances(experiment: &Experiment) -> Vec<(u64, Origin, Disturbance)> {
     let blocks = experiment.faults();
     let script = ScriptFormat::of(&experiment.scenario);
-    let mut faults = experiment.engine_faults();
+    let mut faults = engine_faults(experiment);
     let mut disturbances: Vec<(u64, Origin, Disturbance)> = Vec::new();
     for (index, entry) in (0u32..).zip(&experiment.timeline.entries) {
         let block = match entry.origin {
@@ -186,7 +190,7 @@ fn describe_twin(experiment: &Experiment, at: u64, twin: NodeId) -> Draft {
 }
 
 fn describe_action(experiment: &Experiment, action: &Action) -> Draft {
-    let algorithm = experiment.algorithm_at(action.node.as_deref().unwrap_or_default());
+    let algorithm = algorithm_at(experiment, action.node.as_deref().unwrap_or_default());
     let declared = algorithm.actions.iter().find(|declared| declared.id == action.kind);
     let label = declared.map_or_else(|| action.kind.clone(), |declared| labels::action(algorithm, declared));
     let mut subjects = Vec::from_iter(action.node.clone());
@@ -239,13 +243,13 @@ fn describe_fault(experiment: &Experiment, fault: &Fault, violation_time: u64) -
     }
     if let Some(name) = fault.message {
         subjects = node_names(experiment, &[name.from, name.to]);
-        let kind = experiment.cores(experiment.simulation.as_ref()).find_map(|(instance, core)| {
+        let kind = cores(experiment, experiment.simulation.as_ref()).find_map(|(instance, core)| {
             let numbering = &instance.numbering;
             let found = core.in_flight().find(|message| {
                 (numbering.node(message.from.0), numbering.node(message.to.0), message.sent, message.count)
                     == (name.from.0, name.to.0, name.sent, name.count)
             });
-            Some(experiment.message_label(numbering.kind(found?.kind)))
+            Some(message_label(experiment, numbering.kind(found?.kind)))
         });
         let id = if kind.is_some() { "message-of-kind" } else { "message" };
         let ends =
@@ -369,11 +373,11 @@ fn has_shards(algorithm: &Algorithm) -> bool {
 /// The role of a node that is a leader at the cursor, such as "the primary".
 fn leader_role(experiment: &Experiment, node: NodeId) -> Option<String> {
     let name = experiment.node_name(node.0);
-    let algorithm = experiment.algorithm_at(&name);
+    let algorithm = algorithm_at(experiment, &name);
     let is_leader = match algorithm.leader {
         // `Experiment::leader` knows only the leader of one key.
         Leader::OfKey => experiment.simulation.core().nodes[node.index()].up,
-        _ => experiment.leader().or_else(|| experiment.part_leader(&name)) == Some(name),
+        _ => experiment.leader().or_else(|| part_leader(experiment, &name)) == Some(name),
     };
     let role = is_leader.then(|| experiment.simulation.observe(node, Detail::Dot).role)?;
     lookup(&format!("counterexample-{role}{}", if has_shards(algorithm) { ".shard" } else { "" }))

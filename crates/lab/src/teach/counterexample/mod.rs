@@ -25,6 +25,7 @@ use netsplit_sim::small;
 use serde::{Deserialize, Serialize};
 
 use crate::present::narration::statement::capitalize;
+use crate::run::design::{part_of_check, part_with_design_names};
 use crate::run::experiment::Experiment;
 use crate::run::setup::part_name;
 use crate::teach::explanation::chain::add_reasons;
@@ -154,8 +155,8 @@ pub fn explain(scenario: &Scenario, promise: &str) -> Result<Counterexample, Pro
 /// For an id such as `db.durable`, returns the part and its own id. The part's nodes get their names in the design,
 /// such as `db.n1`, so that all steps use the same names.
 pub(super) fn violated_part<'a>(design: &Experiment, id: &'a str) -> (Option<Experiment>, &'a str) {
-    let Some((_, own_id)) = design.part_of_check(id, u64::MAX) else { return (None, id) };
-    (design.part_with_design_names(part_name(id)), own_id)
+    let Some((_, own_id)) = part_of_check(design, id, u64::MAX) else { return (None, id) };
+    (part_with_design_names(design, part_name(id)), own_id)
 }
 
 fn headline(disturbances: &Disturbances, violation: &Violation) -> String {

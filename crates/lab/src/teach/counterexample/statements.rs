@@ -5,7 +5,7 @@ use netsplit_sim::small;
 use super::draft::{Draft, Topic};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
-use crate::run::script::{ScriptFormat, Session, Statement, Status};
+use crate::run::script::{ScriptFormat, Session, Statement, Status, raw_sessions, render_result};
 
 /// Earlier statements share one step. Each of the others can take two, and a story's moments are limited.
 const MAX_STATEMENTS: usize = 24;
@@ -25,10 +25,10 @@ pub(crate) fn steps_until(experiment: &mut Experiment, time: u64) -> Vec<Draft> 
     experiment.seek(start);
     let end = time + format.script.interval() / REPLY_TIME_DIVISOR;
     let track = |session: &Session| Tracker::new(experiment, session, &statements);
-    let mut trackers: Vec<Tracker> = experiment.raw_sessions().iter().map(track).collect();
+    let mut trackers: Vec<Tracker> = raw_sessions(experiment).iter().map(track).collect();
     let mut steps = Vec::new();
     while experiment.step() && experiment.now() <= end {
-        for (tracker, session) in trackers.iter_mut().zip(experiment.raw_sessions()) {
+        for (tracker, session) in trackers.iter_mut().zip(raw_sessions(experiment)) {
             steps.extend(std::iter::from_fn(|| tracker.next_step(experiment, &session)));
         }
     }
@@ -91,7 +91,7 @@ impl Tracker {
             ("session", session.label.clone()),
             ("verb", text.split_whitespace().next().unwrap_or_default().to_owned()),
             ("statement", text),
-            ("result", experiment.render_result(execution.result.as_ref())),
+            ("result", render_result(experiment, execution.result.as_ref())),
         ];
         Some((started + delay, draft(experiment.now(), id, &args)))
     }

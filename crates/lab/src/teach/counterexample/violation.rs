@@ -16,7 +16,7 @@ use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_one};
 use crate::check::{byzantine, watched};
 use crate::i18n::labels;
 use crate::i18n::text::{self, lookup, translate};
-use crate::present::narration::statement::capitalize;
+use crate::present::narration::statement::{capitalize, violation_sentence};
 use crate::run::checker::{Finding, FindingKind, WitnessOperation};
 use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
@@ -297,7 +297,7 @@ fn violated_invariant(experiment: &Experiment, result: &CheckResult) -> Option<A
     let mut step = Draft::new(
         record.time,
         Topic::Violation,
-        to_sentence(&experiment.violation_sentence(&record.violation)),
+        to_sentence(&violation_sentence(experiment, &record.violation)),
         String::new(),
         nodes,
     );

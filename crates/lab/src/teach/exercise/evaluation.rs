@@ -10,10 +10,11 @@ use serde::{Deserialize, Serialize};
 use super::offsets::find_stale_offset;
 use super::{Exercise, Measure, load_failure};
 use crate::check::code::explain::error_loop;
-use crate::check::code::{CodeResults, Validity};
+use crate::check::code::{CodeResults, Validity, code_results};
 use crate::i18n::numbers::format_count;
 use crate::i18n::text::translate;
-use crate::run::experiment::Experiment;
+use crate::present::code;
+use crate::run::experiment::{Experiment, Options};
 
 /// The events that a run may take per node and simulated second, on average. This ends a message storm early. Unlike
 /// a timeout, it gives the same grade on every machine.
@@ -104,7 +105,7 @@ impl RunResult {
     }
 
     fn new(experiment: &Experiment, results: &CodeResults) -> Self {
-        let crashes = experiment.crashes();
+        let crashes = code::crashes(experiment);
         if let Some(crash) = crashes.iter().find(|crash| crash.kind == CrashKind::Host) {
             let failure = RunFailure::new(HOST_FAILURE, &[("reason", crash.message.clone())]);
             return Self { could_not_run: true, ..Self::failed(failure) };
@@ -166,7 +167,8 @@ pub struct Evaluation {
 impl Evaluation {
     /// Opens the scenario of a [`Run`](super::Run).
     pub fn new(scenario: &Scenario) -> Self {
-        let experiment = Experiment::open_for_sweep(scenario).map_err(|problems| problems.to_string());
+        let experiment =
+            Experiment::open_with(scenario, Options::SWEEP).map_err(|problems| problems.to_string());
         Self {
             experiment,
             event_limit: event_limit(scenario),
@@ -189,8 +191,8 @@ impl Evaluation {
             let has_ended = !experiment.step();
             self.work += work_done() - work_before;
             // One error in the code fails the run, so do not wait for the same endless loop on every node.
-            if has_ended || experiment.crash_count() > 0 {
-                return Some(match experiment.code_results() {
+            if has_ended || code::crash_count(experiment) > 0 {
+                return Some(match code_results(experiment) {
                     Some(results) => RunResult::new(experiment, &results),
                     None => RunResult::not_started(translate("exercise-no-code", &[])),
                 });
@@ -199,7 +201,7 @@ impl Evaluation {
             if experiment.events() >= self.next_check_event {
                 self.next_check_event += MIN_EVENTS_BETWEEN_CHECKS.max(self.next_check_event / 4);
                 experiment.run_checker(CHECKER_STEPS);
-                if let Some(results) = experiment.code_results()
+                if let Some(results) = code_results(experiment)
                     && results.validity == Validity::Invalid
                 {
                     return Some(RunResult::new(experiment, &results));

@@ -14,7 +14,7 @@ use crate::catalog::ids::{FaultType, StringId};
 use crate::check::promises::DEFAULT_STEP_BUDGET;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
-use crate::run::experiment::Experiment;
+use crate::run::experiment::{Experiment, Options};
 use crate::run::timeline::entry::Origin;
 use crate::teach::counterexample::draft::{join_list, join_sentences};
 use crate::teach::counterexample::faults::effective_origins;
@@ -162,7 +162,10 @@ impl CauseSearch {
     fn is_due_to_order(case: &mut Case) -> bool {
         let scenario = case.scenario();
         let serial = Interleaver::new(&scenario, 0).map(|interleaver| interleaver.serial_scenario(&scenario));
-        let Some(Ok(mut run)) = serial.as_ref().map(Experiment::open_for_report) else { return false };
+        let Some(Ok(mut run)) = serial.as_ref().map(|serial| Experiment::open_with(serial, Options::REPORT))
+        else {
+            return false;
+        };
         case.replays += 1;
         while !run.advance(u64::MAX, u64::MAX).done {}
         violations(&run, None, DEFAULT_STEP_BUDGET).is_empty()

@@ -18,6 +18,7 @@ use super::request::{FailedRequest, hop_steps, list, span_step, unreachable_serv
 use crate::check::period::Period;
 use crate::i18n::text::translate;
 use crate::present::narration::reasons::RunReason;
+use crate::present::narration::statement::{planted_bug_sentence, render_reason};
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::replay::Replay;
 use crate::run::timeline::entry::Origin;
@@ -109,8 +110,8 @@ pub(crate) fn add_reasons(run: &Experiment, violation: &Violation, drafts: &mut 
 
 /// States a reason with its rule. A planted bug overrides both.
 pub(super) fn rule_in_words(run: &Experiment, reason: &RunReason) -> String {
-    let statement = run.statement(reason);
-    run.planted_bug_sentence(reason.instance)
+    let statement = render_reason(run, reason);
+    planted_bug_sentence(run, reason.instance)
         .unwrap_or_else(|| join_sentences(&[&statement.text, &statement.rule]))
 }
 

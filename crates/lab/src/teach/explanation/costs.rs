@@ -7,6 +7,7 @@ use super::observed::Observed;
 use crate::i18n::labels;
 use crate::i18n::numbers::{format_count, format_decimal};
 use crate::i18n::text::translate;
+use crate::present::narration::reasons::narrator;
 use crate::present::narration::statement::format_digits;
 
 /// A figure is worth a row if it differs by this factor.
@@ -110,7 +111,7 @@ fn figures(observed: &Observed) -> Vec<Figure> {
     }
     let anomalies = run.checks().violations().iter().filter(|(_, time)| *time >= window.from).count();
     figures.push(count("anomalies", anomalies as u64));
-    let declared = run.narrator().map_or(&[][..], |narrator| narrator.costs);
+    let declared = narrator(run.instance()).map_or(&[][..], |narrator| narrator.costs);
     figures.extend(declared.iter().filter_map(|cost| series_figure(observed, *cost)));
     figures
 }

@@ -31,7 +31,7 @@ pub(super) fn violation(experiment: &Experiment, id: &str, time: u64) -> Option<
     let run = experiment.design()?;
     let findings = Finding::ALL.iter().filter(|finding| finding.promise() == id);
     let first = findings.filter_map(|finding| run.findings(*finding).next()).min_by_key(|(_, at)| *at);
-    let lost = || Some(experiment.lost_requests().first()?.request);
+    let lost = || Some(experiment.checks().lost_requests().first()?.request);
     request_steps(experiment, run, first.map(|(number, _)| number).or_else(lost)?, time, true)
 }
 

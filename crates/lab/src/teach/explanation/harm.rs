@@ -16,10 +16,10 @@ use crate::catalog::ids::FaultType;
 use crate::check::consistency::LINEARIZABLE;
 use crate::check::grade::Grade;
 use crate::check::promises::{DEFAULT_STEP_BUDGET, check_one};
-use crate::run::experiment::Experiment;
-use crate::run::experiment::options::Options;
+use crate::run::experiment::{Experiment, Options};
 use crate::run::recording::records::{LogEvent, LogRecord};
-use crate::run::timeline::faults::FaultBlock;
+use crate::run::timeline::expanded_scenario;
+use crate::run::timeline::faults::{FaultBlock, fault_in_words};
 use crate::teach::counterexample::faults::effective_origins;
 use crate::teach::counterexample::violated_part;
 use crate::teach::counterexample::violation::{Violation, grade, marks};
@@ -83,7 +83,7 @@ impl Case {
             run = Experiment::open(&Scenario {
                 branches: Vec::new(),
                 compare: None,
-                ..run.expanded_scenario()
+                ..expanded_scenario(&run)
             })?;
         }
         let _names = run.use_names();
@@ -143,7 +143,7 @@ impl Case {
             number,
             at_ns: fault.from,
             label: fault.label.clone(),
-            description: self.run.fault_in_words(fault),
+            description: fault_in_words(&self.run, fault),
             is_subject: faults.iter().any(|it| it.index == fault.index),
         };
         Explanation {
@@ -163,7 +163,7 @@ impl Case {
 
     /// Runs a changed scenario, and looks for the same kind of harm.
     pub(super) fn replay(&mut self, scenario: &Scenario) -> Trial {
-        let Ok(mut run) = Experiment::open_with_options(scenario, Options::FORWARD_ONLY) else {
+        let Ok(mut run) = Experiment::open_with(scenario, Options::FORWARD_ONLY) else {
             return Trial::Undecided;
         };
         self.replays += 1;
@@ -188,7 +188,7 @@ impl Case {
 
     /// Runs a changed scenario as far as the question looks, without grading it.
     pub(super) fn rerun(&mut self, scenario: &Scenario) -> Option<Experiment> {
-        let mut run = Experiment::open_lightweight(scenario).ok()?;
+        let mut run = Experiment::open_with(scenario, Options::LIGHTWEIGHT).ok()?;
         self.replays += 1;
         advance(&mut run, self.until, self.event_limit).map(|()| run)
     }

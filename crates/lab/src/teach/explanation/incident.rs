@@ -16,10 +16,12 @@ use super::observed::{Episode, Observed, Window};
 use crate::check::period::Period;
 use crate::i18n::text::{translate, translate_count};
 use crate::present::narration::common::is_fallback;
-use crate::present::narration::reasons::RunReason;
+use crate::present::narration::reasons::{RunReason, current_reasons, risks};
+use crate::present::narration::statement::render_reason;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::entry::Origin;
-use crate::run::twins::forget_missing_twins;
+use crate::run::trace::total_events;
+use crate::run::twins::{forget_missing_twins, has_twins};
 use crate::teach::counterexample::draft::{Draft, Topic, lead_of, phrase, shard_of, to_sentence};
 
 /// A replay is abandoned after this many times the events of the run, plus [`EXTRA_EVENTS`].
@@ -34,7 +36,7 @@ const BRIEF_WAIT_RATIO: u64 = 10;
 
 /// The number of events after which a replay of this run is abandoned.
 pub(super) fn event_limit(run: &Experiment) -> u64 {
-    run.total_events(run.simulation.as_ref()) * MAX_EVENT_RATIO + EXTRA_EVENTS
+    total_events(run, run.simulation.as_ref()) * MAX_EVENT_RATIO + EXTRA_EVENTS
 }
 
 /// The run's scenario with only the faults and actions that `keeps` accepts, and without the sections that could refer to
@@ -153,14 +155,16 @@ impl Incident {
     }
 
     pub(super) fn standing_rule(&self) -> Option<RunReason> {
-        self.observed.run.reasons().into_iter().find(|reason| reason.kind() == ReasonKind::StandingRule)
+        current_reasons(&self.observed.run)
+            .into_iter()
+            .find(|reason| reason.kind() == ReasonKind::StandingRule)
     }
 
     /// Returns the one of `episodes` that is still open and that its system considers the most important of this kind.
     pub(super) fn open_wait<'a>(&self, kind: ReasonKind, episodes: &[&'a Episode]) -> Option<&'a Episode> {
         let open =
             || episodes.iter().copied().filter(|it| it.kind() == kind && it.to == self.observed.window.until);
-        self.observed.run.reasons().iter().find_map(|reason| open().find(|it| it.is_like(reason)))
+        current_reasons(&self.observed.run).iter().find_map(|reason| open().find(|it| it.is_like(reason)))
     }
 
     /// The wait of this kind that covers most of the period.
@@ -184,11 +188,8 @@ impl Incident {
         };
         let reason = match aspect {
             // The system's rules do not bind a Byzantine server.
-            Some(_) if self.observed.run.has_twins() => wait(ReasonKind::Degrading),
-            Some(aspect) => self
-                .observed
-                .run
-                .risks(0, aspect)
+            Some(_) if has_twins(&self.observed.run) => wait(ReasonKind::Degrading),
+            Some(aspect) => risks(&self.observed.run, 0, aspect)
                 .into_iter()
                 .next()
                 .or_else(|| decision(&[Decision::Discard])),
@@ -247,7 +248,7 @@ impl Incident {
     /// Drafts the step of a wait or a decision at `at` (ns).
     pub(crate) fn draft(&self, at: u64, reason: &RunReason) -> Draft {
         let run = &self.observed.run;
-        let statement = run.statement(reason);
+        let statement = render_reason(run, reason);
         let subjects: Vec<String> = reason.subjects().into_iter().map(|node| run.node_name(node)).collect();
         let (topic, sentence) = (Topic::Reason(reason.kind()), to_sentence(&statement.text));
         let becomes_leader = reason.kind() == ReasonKind::Decision(Decision::Elect) && subjects.len() == 1;

@@ -13,7 +13,7 @@ use netsplit_sim::trace::Kind;
 use crate::run::experiment::Experiment;
 use crate::run::numbering::EVENTS_PER_INSTANCE;
 use crate::run::time_travel::replay::Replay;
-use crate::run::trace::{NO_NODE, TraceRecord};
+use crate::run::trace::{NO_NODE, TraceRecord, cores};
 
 /// A broadcast in a large cluster is not followed beyond this many messages.
 const MAX_HOPS: usize = 500;
@@ -92,7 +92,7 @@ impl Journey {
 
 fn in_flight(run: &Experiment, replay: &Replay) -> Vec<Hop> {
     let mut hops = Vec::new();
-    for (instance, core) in run.cores(replay.simulation.as_ref()) {
+    for (instance, core) in cores(run, replay.simulation.as_ref()) {
         for message in core.in_flight() {
             let [from, to] = [message.from, message.to].map(|node| instance.numbering.node(node.0));
             let fate = obstacle(core, message.from.0, message.to.0).unwrap_or(Fate::Late);

@@ -35,6 +35,9 @@ use serde::{Deserialize, Serialize};
 use crate::batch::search::SearchError;
 use crate::check::period::Period;
 use crate::i18n::text::translate;
+use crate::present::narration::reasons;
+use crate::present::narration::reasons::current_reasons;
+use crate::present::narration::statement::render_reason;
 use crate::run::timeline::entry::Origin;
 pub use answer::{Cost, Ending, Explanation, FaultSummary, Phase, SettingChange, Step, StepKind, WhatIf};
 use causes::CauseSearch;
@@ -159,7 +162,7 @@ impl Explainer {
         else {
             self.explanation.headline =
                 translate(if faults.is_empty() { "report-no-faults" } else { "explain-cause-unknown" }, &[]);
-            let deciding = run.reasons().into_iter().find(|it| it.kind() == ReasonKind::StandingRule);
+            let deciding = current_reasons(run).into_iter().find(|it| it.kind() == ReasonKind::StandingRule);
             return Account { steps: Vec::new(), incident: None, deciding };
         };
         let report = report::report(run, &incident, faults);
@@ -174,7 +177,7 @@ impl Explainer {
         let mut reasons = Vec::from_iter(deciding.as_ref());
         if let Some(reason) = &deciding {
             explanation.rule = rule_in_words(&case.run, reason);
-            explanation.setting = case.run.statement(reason).setting;
+            explanation.setting = render_reason(&case.run, reason).setting;
             explanation.is_rule_general = reason.kind() == ReasonKind::StandingRule;
         }
         let is_about_service =
@@ -198,7 +201,7 @@ impl Explainer {
         // A violation of safety has other remedies than the outage that comes with it.
         let risks = match &case.harm {
             Harm::Violation { id, violation, .. } => {
-                case.run.risks(owner(&case.run, id).numbering.index, violation.aspect)
+                reasons::risks(&case.run, owner(&case.run, id).numbering.index, violation.aspect)
             }
             _ => Vec::new(),
         };
@@ -207,7 +210,7 @@ impl Explainer {
         let has_lost_writes =
             is_about_service && explanation.costs.iter().any(|cost| cost.id == costs::LOST_WRITES);
         let durability_risks =
-            if has_lost_writes { case.run.risks(0, Aspect::Durability) } else { Vec::new() };
+            if has_lost_writes { reasons::risks(&case.run, 0, Aspect::Durability) } else { Vec::new() };
         reasons.splice(..0, durability_risks.first());
         let suggestions: Vec<_> =
             reasons.iter().filter(|_| is_costly).flat_map(|it| it.reason.what_ifs.clone()).collect();

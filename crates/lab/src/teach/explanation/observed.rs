@@ -8,10 +8,10 @@ use netsplit_sim::time::MILLISECOND;
 
 use super::harm::SAME_TIME;
 use super::impact::{Impact, Outcome};
-use crate::present::narration::reasons::{RunReason, is_wait};
+use crate::present::narration::reasons::{RunReason, current_reasons, decision_in, is_wait};
 use crate::present::narration::service::progress;
-use crate::run::experiment::Experiment;
-use crate::run::experiment::options::Options;
+use crate::run::experiment::{Experiment, Options};
+use crate::run::trace::total_events;
 use crate::teach::counterexample::faults::effective_origins;
 
 const SAMPLES: u64 = 500;
@@ -93,7 +93,7 @@ pub(crate) struct Observed {
 impl Observed {
     /// Returns `None` if the scenario is invalid, or takes too many events.
     pub(crate) fn run(scenario: &Scenario, window: &Window) -> Option<Self> {
-        let mut run = Experiment::open_with_options(scenario, Options::FORWARD_ONLY).ok()?;
+        let mut run = Experiment::open_with(scenario, Options::FORWARD_ONLY).ok()?;
         advance(&mut run, window.from.saturating_sub(1), window.event_limit)?;
         let impact = Impact::new(&run, window.from, window.slow_after);
         let window = Window { slow_after: Some(impact.slow_after), ..window.clone() };
@@ -145,7 +145,7 @@ impl Observed {
     fn add_decisions(&mut self, logged: u64) {
         let (log, new) = (&self.run.recorder.log, self.run.recorder.log_records_written() - logged);
         for record in log.range(log.len().saturating_sub(new as usize), log.len()) {
-            let Some(decision) = self.run.decision(record) else { continue };
+            let Some(decision) = decision_in(&self.run, record) else { continue };
             if self.episodes.iter().filter(|it| it.first.id() == decision.id()).count() < MAX_REPETITIONS {
                 self.episodes.push(Episode::new(record.time, decision));
             }
@@ -154,7 +154,7 @@ impl Observed {
 
     /// Adds the waits and the requests up to `time`. Returns whether a wait is blocking.
     fn add_sample(&mut self, time: u64, previous: Option<u64>) -> bool {
-        let mut reasons = self.run.reasons();
+        let mut reasons = current_reasons(&self.run);
         self.impact.sample(&self.run, time, progress(&reasons).map(|(progress, _)| progress));
         reasons.retain(|it| is_wait(it.kind()));
         let is_blocked = reasons.iter().any(|it| it.kind() == ReasonKind::Blocking);
@@ -183,7 +183,7 @@ impl Observed {
 /// Returns `None` if the run takes more than `event_limit` events.
 pub(super) fn advance(run: &mut Experiment, time: u64, event_limit: u64) -> Option<()> {
     while !run.advance(time, event_limit).done {
-        if run.total_events(run.simulation.as_ref()) >= event_limit {
+        if total_events(run, run.simulation.as_ref()) >= event_limit {
             return None;
         }
     }

@@ -12,15 +12,18 @@ use super::observed::{Episode, Observed};
 use super::{Ending, Phase, Question, Step};
 use crate::catalog::ids::FaultType;
 use crate::catalog::no_op_faults::no_op_reason;
+use crate::check::grader::grader;
 use crate::check::period::Period;
 use crate::i18n::nodes;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
 use crate::present::narration::common::is_fallback;
 use crate::present::narration::reasons::RunReason;
+use crate::present::narration::statement::render_reason;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::entry::Origin;
-use crate::run::timeline::faults::FaultBlock;
+use crate::run::timeline::faults::{FaultBlock, fault_in_words};
+use crate::run::timeline::leader::engine_faults;
 use crate::teach::counterexample::draft::{Draft, Topic};
 use crate::teach::counterexample::faults::{Disturbances, effective_origins};
 
@@ -56,7 +59,7 @@ pub(super) fn report(run: &mut Experiment, incident: &Incident, faults: &[FaultB
     small::sort_by_key(&mut reactions, |it| it.from);
     // The ending has the open wait. Its start needs another step only if it read differently, and something followed it.
     let is_open = |it: &Episode| open_wait.is_some_and(|wait| wait.first.id() == it.first.id());
-    let has_changed = |it: &Episode| run.statement(&it.first).text != run.statement(&it.last).text;
+    let has_changed = |it: &Episode| render_reason(run, &it.first).text != render_reason(run, &it.last).text;
     let latest = reactions.last().map_or(0, |it| it.from);
     reactions.retain(|it| {
         !is_open(it) || (it.kind() == ReasonKind::Blocking && it.from < latest && has_changed(it))
@@ -94,7 +97,7 @@ pub(super) fn report(run: &mut Experiment, incident: &Incident, faults: &[FaultB
 /// The step of a decision or a wait. A countdown that has ended is told in the past tense.
 fn reaction_step(incident: &Incident, episode: &Episode) -> Draft {
     let Observed { run, window, .. } = &incident.observed;
-    let (step, past) = (incident.draft(episode.from, &episode.first), run.statement(&episode.last).past);
+    let (step, past) = (incident.draft(episode.from, &episode.first), render_reason(run, &episode.last).past);
     if episode.to < window.until && !past.is_empty() { Draft { sentence: past, ..step } } else { step }
 }
 
@@ -153,7 +156,7 @@ fn fault_steps(run: &mut Experiment, faults: &[FaultBlock], period: Period) -> V
     let mut steps = Disturbances::until(run, period.to, &earlier).steps;
     for fault in faults {
         if fault.no_effect && steps.iter().all(|step| step.at != fault.from) {
-            let sentence = translate("report-fault-begins", &[("name", run.fault_in_words(fault))]);
+            let sentence = translate("report-fault-begins", &[("name", fault_in_words(run, fault))]);
             steps.push(Draft::new(fault.from, Topic::Disturbance, sentence, fault.name(), Vec::new()));
         }
         if fault.from < fault.to && fault.to < period.to && !fault.no_effect {
@@ -213,7 +216,7 @@ fn no_reaction_step(run: &Experiment, incident: &Incident, faults: &[FaultBlock]
     };
     // A node that cannot write tells nothing about whether it would.
     let core = incident.baseline.as_ref().unwrap_or(&incident.observed).run.simulation.core();
-    let targets = run.engine_faults().filter(|it| it.at == incident.observed.window.from);
+    let targets = engine_faults(run).filter(|it| it.at == incident.observed.window.from);
     let targets: Vec<NodeId> = targets.flat_map(|fault| core.selected(&fault.from)).collect();
     let is_diskless = !targets.is_empty() && targets.iter().all(|node| core.write_counts(*node).0 == 0);
     let impact = &incident.observed.impact;
@@ -263,7 +266,7 @@ pub(super) fn phases(incident: &Incident, faults: Vec<FaultBlock>) -> Vec<Phase>
     let (end, last_phase) = match outcome.recovery() {
         Some(time) => {
             let awaits_clients = matches!(outcome, Outcome::Resumed(_))
-                && incident.observed.run.grader().recovers_with_client_retries();
+                && grader(&incident.observed.run).recovers_with_client_retries();
             (time, Some(if awaits_clients { "clients" } else { "recovery" }))
         }
         None if matches!(outcome, Outcome::Down(_) | Outcome::Degraded(_)) => (window.until, Some("waiting")),

@@ -14,6 +14,7 @@ use crate::check::period::Period;
 use crate::i18n::labels;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
+use crate::run::numbering::{message_kinds, message_label};
 use crate::run::recording::records::to_checker_cause;
 use crate::run::time_travel::replay::Replay;
 use crate::run::trace::TraceRecord;
@@ -123,7 +124,7 @@ impl FailedRequest {
         }
         let mut journey = Journey::follow(run, self.client, self.first_event, self.last_event, self.ended);
         let is_background = |hop: &Hop| {
-            run.message_kinds().get(usize::from(hop.kind)).is_some_and(|it| labels::is_periodic(it.kind))
+            message_kinds(run).get(usize::from(hop.kind)).is_some_and(|it| labels::is_periodic(it.kind))
         };
         // A failure detector's requests are pings.
         if journey.hops.iter().any(|hop| hop.from == self.client && !is_background(hop)) {
@@ -218,7 +219,7 @@ impl FailedRequest {
 
 /// Whether the message carries a client's request.
 fn is_request(run: &Experiment, hop: &Hop) -> bool {
-    let listed = run.message_kinds().get(usize::from(hop.kind));
+    let listed = message_kinds(run).get(usize::from(hop.kind));
     listed.is_some_and(|it| {
         it.kind.role == Role::Client && matches!(it.kind.shape, Shape::Circle | Shape::Square)
     })
@@ -276,7 +277,7 @@ pub(super) fn hop_steps(
             ("count", receivers.len().to_string()),
             (
                 "what",
-                translate(&format!("explain-content-{content}"), &[("kind", run.message_label(hop.kind))]),
+                translate(&format!("explain-content-{content}"), &[("kind", message_label(run, hop.kind))]),
             ),
         ];
         step(

@@ -3,15 +3,15 @@
 use netsplit_scenario::lesson::Goal;
 use netsplit_scenario::{BreakpointSpec, Scenario};
 
-use crate::run::breakpoints::goal::increasing_metric;
+use crate::run::breakpoints::goal::{counted_from_cursor, increasing_metric};
 use crate::run::experiment::Experiment;
 
-/// The goal's conditions with totals in place of increases, for [`Experiment::set_goal`]. `start` is the run at the start
+/// The goal's conditions with totals in place of increases, for [`set_goal`](crate::run::breakpoints::set_goal). `start` is the run at the start
 /// of the step, and `current` is the learner's run, whose settings also apply to the time before the step.
 pub fn absolute_conditions(goal: &Goal, start: &Scenario, current: &Scenario) -> Vec<BreakpointSpec> {
     let open = || Experiment::open(&Scenario { system: current.system.clone(), ..start.clone() }).ok();
     let has_increase = goal.when.iter().any(|condition| increasing_metric(condition).is_some());
     let Some(mut experiment) = has_increase.then(open).flatten() else { return goal.when.clone() };
     experiment.seek(start.view.cursor.map_or(0, |cursor| cursor.time.0));
-    experiment.counted_from_cursor(&goal.when)
+    counted_from_cursor(&experiment, &goal.when)
 }

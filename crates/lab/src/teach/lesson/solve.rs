@@ -5,6 +5,7 @@ use netsplit_scenario::lesson::{Goal, Lesson, Solution};
 use netsplit_scenario::{Action, Fault, Problem, Problems, Scenario};
 use netsplit_sim::small;
 
+use crate::run::breakpoints::set_goal;
 use crate::run::experiment::Experiment;
 use crate::teach::lesson::{opening_scenario, opening_step};
 
@@ -35,7 +36,7 @@ pub fn solve(
         experiment.seek(start);
     }
     // From here on, the run watches for the goal.
-    if experiment.set_goal(&goal.when).is_none() {
+    if set_goal(&mut experiment, &goal.when).is_none() {
         let accepted = "one of this system's metrics, node states or message types";
         return Err(Problems::one(Problem::new("unknown_name", "goal.when", "problem-not-there", accepted)));
     }
@@ -46,7 +47,7 @@ pub fn solve(
         }
         match intervention {
             Intervention::InjectFault(fault) => _ = experiment.inject(fault.clone())?,
-            Intervention::PerformAction(action) => _ = experiment.inject_action(action.clone())?,
+            Intervention::PerformAction(action) => _ = experiment.edit().inject_action(action.clone())?,
             Intervention::HealAll => end_active_faults(&mut experiment),
         }
     }
@@ -68,7 +69,7 @@ fn interventions(solution: &Solution) -> Vec<(u64, Intervention<'_>)> {
 
 fn end_active_faults(experiment: &mut Experiment) {
     for fault in experiment.active_faults() {
-        experiment.end_fault(fault.index);
+        experiment.edit().end_fault(fault.index);
     }
 }
 

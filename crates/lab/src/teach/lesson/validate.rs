@@ -6,7 +6,9 @@ use netsplit_scenario::{Problems, Scenario, json, to_value};
 use super::increasing_metric;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
-use crate::run::breakpoints::from_specs;
+use crate::run::breakpoints::evaluate::condition_holds;
+use crate::run::breakpoints::goal::counted_from_cursor;
+use crate::run::breakpoints::{from_specs, metric_value};
 use crate::run::experiment::Experiment;
 use crate::teach::lesson::edits::learner_edits;
 use crate::teach::lesson::solve::{scenario_at_step, solve};
@@ -38,16 +40,16 @@ pub fn step_warnings(document: &Scenario, lesson: &Lesson, step_index: usize) ->
     let Some((goal, mut start)) = goal.zip(start) else { return Vec::new() };
     start.seek_to_opening();
     let mut warnings = Vec::new();
-    for (written, absolute) in goal.when.iter().zip(start.counted_from_cursor(&goal.when)) {
+    for (written, absolute) in goal.when.iter().zip(counted_from_cursor(&start, &goal.when)) {
         // These are limits by their nature.
         let is_limit = increasing_metric(written).is_some()
             || written.is.as_deref() == Some("kept")
             || written.answered.is_some();
         let holds = written.at.is_some_and(|time| time.0 <= start.now())
-            || from_specs(&start, &[absolute]).iter().any(|condition| start.meets(&condition.at));
+            || from_specs(&start, &[absolute]).iter().any(|condition| condition_holds(&start, &condition.at));
         if holds && !is_limit {
             let mut args = vec![("condition", json::compact(&to_value(written)))];
-            let id = match written.metric.as_ref().and_then(|id| Some((id, start.condition_metric(id)?))) {
+            let id = match written.metric.as_ref().and_then(|id| Some((id, metric_value(&start, id)?))) {
                 Some((id, value)) => {
                     args.extend([
                         ("metric", id.clone()),

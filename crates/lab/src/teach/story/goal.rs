@@ -2,6 +2,7 @@
 
 use netsplit_scenario::BreakpointSpec;
 
+use crate::run::breakpoints::set_goal;
 use crate::run::experiment::Experiment;
 
 /// When the learner starts waiting for a goal, and when it is met (ns).
@@ -31,7 +32,7 @@ impl GoalWatch {
     pub(super) fn arm_when_due(&mut self, experiment: &mut Experiment) -> u64 {
         if !self.is_armed && experiment.now() >= self.from {
             self.is_armed = true;
-            experiment.set_goal(&self.conditions);
+            set_goal(experiment, &self.conditions);
         }
         if self.is_armed { experiment.duration() } else { self.from }
     }

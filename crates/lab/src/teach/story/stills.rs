@@ -5,6 +5,8 @@ use netsplit_stage::{Figure, InFlight, Options, Picture, Snapshot, Spotlight};
 
 use super::moments::MomentSearch;
 use crate::present::export::poster;
+use crate::present::stage::{background_kinds, simplify_for_story, stage_snapshot, still_messages};
+use crate::present::thumbnail::seek_to_thumbnail;
 use crate::run::experiment::Experiment;
 
 const EVENT_BUDGET: u64 = 1 << 20;
@@ -64,7 +66,7 @@ pub(super) fn representative_run(scenario: &Scenario) -> Result<(Experiment, Opt
     let decisive = moment_times(scenario)?.into_iter().find(|(index, _)| scenario.spotlight(*index).decisive);
     let time = match decisive {
         Some((_, time)) => time,
-        None => open(scenario)?.seek_to_thumbnail().time,
+        None => seek_to_thumbnail(&mut open(scenario)?).time,
     };
     let mut experiment = open(scenario)?;
     while !experiment.advance(time, EVENT_BUDGET).done {}
@@ -97,18 +99,18 @@ impl Still {
         let spotlight = moment.and_then(|index| scenario.spotlight(index)).cloned().unwrap_or_default();
         let board = spotlight.board.or_else(|| scenario.board());
         let caption = moment.and_then(|index| scenario.moments.get(index)).map(|moment| moment.text.clone());
-        let mut snapshot = experiment.stage_snapshot(&frame, board.as_deref(), &spotlight.subjects);
+        let mut snapshot = stage_snapshot(experiment, &frame, board.as_deref(), &spotlight.subjects);
         if let Some(caption) = &caption {
-            let hidden = experiment.background_kinds(caption);
+            let hidden = background_kinds(experiment, caption);
             frame.messages.retain(|message| !hidden.contains(&message.kind));
-            experiment.simplify_for_story(&mut snapshot, &frame, scenario, &hidden);
+            simplify_for_story(experiment, &mut snapshot, &frame, scenario, &hidden);
         }
         Self {
             moment,
             time: frame.time,
             caption: caption.unwrap_or_default(),
             snapshot,
-            messages: experiment.still_messages(&frame),
+            messages: still_messages(experiment, &frame),
             spotlight: Spotlight { subjects: spotlight.subjects, callout: spotlight.callout },
         }
     }

@@ -2,6 +2,7 @@
 
 use netsplit_lab::batch::search::{Query, Search, shrink};
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scenario::{self, Duration, Fault, Scenario};
 use netsplit_lab::teach::counterexample;
 use netsplit_lab::teach::explanation::{self, Question};
@@ -98,7 +99,7 @@ fn an_injected_twin_keeps_the_past_and_replays_from_its_document() {
     let (past, plain_hash) = (run.last_event(), final_hash(&mut run.fork()));
     run.inject(Fault::byzantine(Duration::ZERO, &run.leader().expect("elected"))).expect("valid");
     assert_eq!((run.now(), run.last_event()), (2 * SECOND, past));
-    run.separate_twins().expect("valid");
+    run.edit().separate_twins().expect("valid");
     let hash = final_hash(&mut run);
     assert_eq!(results::verdict(&run, "state_machine_safety").verdict, "assumption_broken");
 
@@ -107,9 +108,9 @@ fn an_injected_twin_keeps_the_past_and_replays_from_its_document() {
     assert_eq!(final_hash(&mut documents::open_scenario(run.document())), hash);
 
     // The partition stays, but no longer names the twin.
-    run.remove_fault(0);
+    run.edit().remove_fault(0);
     assert_eq!(final_hash(&mut documents::open_scenario(run.document())), run.trace_hash());
-    run.remove_fault(0);
+    run.edit().remove_fault(0);
     assert_eq!(run.trace_hash(), plain_hash);
 }
 
@@ -159,7 +160,7 @@ fn the_board_shows_conflicting_entries_before_they_are_committed() {
     for (millis, remark) in [(4_030, "have different entries"), (4_200, "committed different entries")] {
         run.seek(Duration::from_millis(millis).0);
         let board =
-            netsplit_lab::stage::describe_board(&run.stage_snapshot(&run.frame(), None, &[])).join("\n");
+            netsplit_lab::stage::describe_board(&stage_snapshot(&run, &run.frame(), None, &[])).join("\n");
         assert!(board.contains(remark), "{board}");
     }
 }

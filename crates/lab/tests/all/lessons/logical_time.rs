@@ -1,5 +1,6 @@
 //! The answers of the lesson on logical time agree with its runs.
 
+use netsplit_lab::present::stage::stage_snapshot_with_selection;
 use netsplit_lab::scene::Board;
 use netsplit_lab::scene::space_time::{Event, Symbol};
 use netsplit_lab::teach::lesson::built_in;
@@ -12,7 +13,7 @@ const LESSON: &str = "lesson-logical-time";
 fn concurrent_with(step: usize, id: &str) -> Vec<Event> {
     let (document, lesson) = built_in(LESSON).expect("a lesson");
     let run = open_step(&document, &lesson, step - 1);
-    let board = run.stage_snapshot_with_selection(&run.frame(), None, &[], Some(id)).scene.board;
+    let board = stage_snapshot_with_selection(&run, &run.frame(), None, &[], Some(id)).scene.board;
     let Some(Board::SpaceTime(diagram)) = board else { panic!("{board:?}") };
     assert!(diagram.events.iter().any(|event| event.is_selected), "step {step} has no {id}");
     diagram.events.iter().filter(|event| event.symbol == Symbol::Ring).cloned().collect()

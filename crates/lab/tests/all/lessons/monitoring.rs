@@ -1,5 +1,6 @@
 //! The dashboards in the lesson on monitoring show what its answers say.
 
+use netsplit_lab::present::monitoring;
 use netsplit_lab::teach::lesson::solve;
 
 use super::{load, open_step};
@@ -19,7 +20,7 @@ fn each_dashboard_differs_from_the_truth_as_the_lesson_claims() {
         let goal = lesson.steps[step - 1].goal.as_ref().expect("a goal");
         let (run, _) =
             solve(open_step(document, lesson, step - 1), goal, &goal.solution).expect("a solution");
-        let dashboard = run.monitoring().expect("a monitored run");
+        let dashboard = monitoring::dashboard(&run).expect("a monitored run");
         let panel = dashboard.config().panel;
         let interval = panel.step.expect("a step").nanos();
         let time = run.now() - run.now() % interval;
@@ -37,7 +38,7 @@ fn each_dashboard_differs_from_the_truth_as_the_lesson_claims() {
 fn the_query_that_the_student_types_peaks_at_the_right_answer() {
     let (document, lesson) = &load("lesson-monitoring");
     let run = open_step(document, lesson, 3);
-    let dashboard = run.monitoring().expect("a monitored run");
+    let dashboard = monitoring::dashboard(&run).expect("a monitored run");
     let lines = dashboard.query_range("sum(http_requests_total)", 0, run.now(), 5_000_000_000);
     let peak = lines.expect("a valid query")[0].points.iter().fold(0.0, |peak, point| point.1.max(peak));
     assert!((1050.0..1150.0).contains(&peak), "{peak}");

@@ -1,6 +1,7 @@
 //! The runs in the lesson on consensus without a leader show what its texts say.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::stage::describe_board;
 
 use super::{assert_metrics, changed_settings, load, open_step, solve_step};
@@ -57,7 +58,7 @@ fn each_solution_confirms_the_right_answer() {
 #[test]
 fn the_smallest_miner_wins_the_fork() {
     let (document, lesson) = &load(LESSON);
-    let board = |run: Experiment| describe_board(&run.stage_snapshot(&run.frame(), None, &[])).join("\n");
+    let board = |run: Experiment| describe_board(&stage_snapshot(&run, &run.frame(), None, &[])).join("\n");
     let (before, after) = (board(open_step(document, lesson, 3)), board(solve_step(document, lesson, 3)));
     assert!(before.contains("Followed by m6") && before.contains("Followed by 7 nodes"), "{before}");
     assert!(after.contains("m4 gets no reward"), "{after}");

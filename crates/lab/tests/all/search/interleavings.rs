@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use netsplit_lab::batch::search::{Query, Search, shrink};
-use netsplit_lab::run::script::ScriptFormat;
+use netsplit_lab::run::script::{self, ScriptFormat};
 use netsplit_lab::scenario::{Duration, Scenario, limits};
 use netsplit_lab::teach::counterexample::report::{SearchReport, Seeds};
 use netsplit_lab::teach::counterexample::{self, Counterexample};
@@ -173,7 +173,7 @@ fn a_run_lasts_until_its_statements_have_finished() {
         assert_eq!(search.coverage().notes.concat().contains("may miss some orders"), is_slow);
         let mut run = Experiment::open(&search.scenario(0)).expect("valid");
         run.seek(run.duration());
-        assert!(run.script_sessions().iter().all(|session| !session.in_transaction && session.queued == 0));
+        assert!(script::sessions(&run).iter().all(|session| !session.in_transaction && session.queued == 0));
     }
 }
 

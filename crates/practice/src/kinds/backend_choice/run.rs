@@ -104,7 +104,8 @@ fn observe(dice: &mut Dice, broken: Option<usize>) -> Option<Routing> {
             continue;
         }
         let at = Duration::from_nanos(nanos(arrival));
-        run.inject_operation(Operation { at, client: "c1".into(), f: "call".into(), ..Operation::default() })
+        run.edit()
+            .inject_operation(Operation { at, client: "c1".into(), f: "call".into(), ..Operation::default() })
             .ok()?;
         let backend = *backends_chosen_at(&mut run, arrival)?.first()?;
         decisions.push(Decision {

@@ -1,7 +1,7 @@
 //! Runs replicas that exchange their full states, and finds the first merge after the link between n1 and n2 heals.
 
-use netsplit_lab::Experiment;
 use netsplit_lab::scenario::Scenario;
+use netsplit_lab::{Experiment, Options};
 use netsplit_protocols::parts::host::Hosted;
 use netsplit_protocols::systems::crdt::Replica;
 use netsplit_sim::time::{MILLISECOND, Nanos};
@@ -102,7 +102,7 @@ impl Exchange {
     pub fn with_bug(&self, bug: &str) -> Option<Self> {
         let mut scenario = self.scenario.clone();
         scenario.system.params.insert("broken".to_owned(), bug.into());
-        Self::in_run(Experiment::open_lightweight(&scenario).ok()?)
+        Self::in_run(Experiment::open_with(&scenario, Options::LIGHTWEIGHT).ok()?)
     }
 
     /// Returns the paused run, with notes that say what is about to happen.

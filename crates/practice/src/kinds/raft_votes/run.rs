@@ -1,7 +1,7 @@
 //! Runs three Raft servers through failed elections, and watches their RequestVotes.
 
-use netsplit_lab::Experiment;
 use netsplit_lab::scenario::Scenario;
+use netsplit_lab::{Experiment, Options};
 use netsplit_protocols::parts::host::{Envelope, Hosted};
 use netsplit_protocols::parts::raft::{Raft, Role};
 use netsplit_protocols::systems::raft;
@@ -161,7 +161,7 @@ fn next_vote(run: &mut Experiment, is_wanted: &dyn Fn(&Vote) -> bool) -> Option<
 pub(super) fn without_log_check(vote: &Vote) -> Option<(Scenario, u64)> {
     let mut scenario = vote.scenario.clone();
     scenario.system.params.insert("broken".to_owned(), "no_log_check".into());
-    let mut run = Experiment::open_lightweight(&scenario).ok()?;
+    let mut run = Experiment::open_with(&scenario, Options::LIGHTWEIGHT).ok()?;
     let same = next_vote(&mut run, &|other| other.arrival == vote.arrival && other.request == vote.request)?;
     run.seek(run.now() + (Nanos::from(MAX_LATENCY_MS) + 1) * MILLISECOND);
     let candidate = NodeId(NAMES.iter().position(|name| *name == vote.candidate.name)? as u32);

@@ -1,5 +1,6 @@
 //! Runs a chain of services as a design, and reads the calls from the trace of its first request.
 
+use netsplit_lab::present::design;
 use netsplit_lab::scenario::{Duration, Scenario};
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use serde_json::{Value, json};
@@ -52,10 +53,10 @@ fn document(dice: &mut Dice, chain: &Chain) -> Value {
 fn first_request(document: Value, chain: &Chain) -> Option<(Scenario, Vec<Vec<Call>>)> {
     let mut run = open(document)?;
     run.seek(run.duration());
-    let spans = run.waterfall(1)?.spans;
+    let spans = design::waterfall(&run, 1)?.spans;
     let start = spans[0].start_ns.checked_sub(MARGIN)?;
     let end = (spans[0].end_ns + MARGIN).next_multiple_of(MARGIN);
-    let next_start = run.waterfall(2).map_or(run.duration(), |next| next.spans[0].start_ns);
+    let next_start = design::waterfall(&run, 2).map_or(run.duration(), |next| next.spans[0].start_ns);
     if next_start <= end {
         return None;
     }

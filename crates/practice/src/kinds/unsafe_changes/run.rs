@@ -1,8 +1,8 @@
 //! Offers faults on a timeline of whole seconds, and replays any subset of them on three real Raft servers.
 
-use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{Scenario, validate};
+use netsplit_lab::{Experiment, Options};
 use netsplit_protocols::parts::host::Hosted;
 use netsplit_protocols::parts::raft::Role;
 use netsplit_protocols::systems::raft;
@@ -204,7 +204,7 @@ impl Schedule {
 
     pub fn replay(&self, change: &Change, subset: &[usize]) -> Option<Replay> {
         // A lightweight run would not watch the invariants.
-        let mut run = Experiment::open_for_report(&self.scenario(change, subset)?).ok()?;
+        let mut run = Experiment::open_with(&self.scenario(change, subset)?, Options::REPORT).ok()?;
         let mut replay = Replay::default();
         for second in 0..SECONDS {
             run.seek(Nanos::from(midpoint_ms(second)) * MILLISECOND);

@@ -3,6 +3,7 @@
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::present::design::endpoint_stats;
 use netsplit_lab::run::design::PartStats;
 use netsplit_lab::scenario::design::{Category, Part, StepPath, is_write_endpoint};
 use web_sys::HtmlInputElement;
@@ -29,7 +30,7 @@ pub(super) fn endpoint_list(
     index: usize,
     service: &Part,
 ) -> Option<El> {
-    let (run, stats) = (experiment.design()?, experiment.endpoint_stats(index));
+    let (run, stats) = (experiment.design()?, endpoint_stats(experiment, index));
     let whole = page.editor.runs[0].parts.get(index)?;
     let flow = |root: &StepPath| {
         Flow { page, service, waterfall: Waterfall::measure(&run, index, service, root) }.view(root)

@@ -12,7 +12,7 @@ mod zones;
 
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
-use netsplit_lab::run::design::Workers;
+use netsplit_lab::run::design::{Workers, member_names};
 use netsplit_lab::scenario::catalogue::{ParamDecl, ParamKind};
 use netsplit_lab::scenario::design::{Category, Part, StepPath};
 use netsplit_on_demand::part;
@@ -100,7 +100,7 @@ fn selected_part(page: &Page<'_>) -> Option<El> {
     };
     let params = || form.params(&decls, &part.params);
     // A product has dozens of settings, which would push its nodes out of view.
-    let is_product = experiment.member_names().any(|name| name == part.name);
+    let is_product = member_names(experiment).any(|name| name == part.name);
     let body = el("div")
         .key(part.name.clone())
         .class("ins build-inspector")

@@ -2,7 +2,9 @@
 
 use std::cell::Cell;
 
-use netsplit_lab::present::frame::FrameUpdate;
+use netsplit_lab::present::frame::{FrameUpdate, update_frame};
+use netsplit_lab::present::stage::stage_snapshot;
+use netsplit_lab::run::design::member_names;
 use netsplit_lab::{Experiment, Frame, LegendEntry, NodeFrame};
 use yew::NodeRef;
 
@@ -51,7 +53,7 @@ impl Interior {
 
     /// Takes a new picture of the part.
     pub fn refresh(&mut self, design: &Experiment, stage: &StageState) {
-        self.has_stage = design.member_names().any(|name| name == self.part);
+        self.has_stage = member_names(design).any(|name| name == self.part);
         if !self.has_stage {
             return;
         }
@@ -67,7 +69,7 @@ impl Interior {
         let Some(part) = design.part(&self.part) else { return };
         self.frame = part.frame();
         self.legend = part.instance().legend();
-        let snapshot = part.stage_snapshot(&self.frame, None, &[]);
+        let snapshot = stage_snapshot(&part, &self.frame, None, &[]);
         let is_map_large = !snapshot.scene.machines.is_empty() || snapshot.scene.stream.is_some();
         self.overlay.framing.map_share = is_map_large.then_some(LARGE_MAP_SHARE);
         self.renderer.set_snapshot(snapshot);
@@ -84,7 +86,7 @@ impl Interior {
         } else if self.frame.time != design.now() {
             design.advance_part(&self.part, EVENTS_PER_FRAME);
             if let Some(part) = design.part(&self.part) {
-                part.update_frame(&mut self.frame, FrameUpdate { messages_only: true, message_ids: false });
+                update_frame(&part, &mut self.frame, FrameUpdate { messages_only: true, message_ids: false });
             }
         } else if !self.is_stale {
             return false;

@@ -1,3 +1,4 @@
+use netsplit_lab::present::design::part_stats;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::design::{Category, Part, StepKind, StepPath};
 
@@ -149,7 +150,7 @@ fn every_step_keeps_running_when_methods_change() {
     edit(&mut moved, "shop", &[0], ServiceEdit::MoveToEndpoint(1));
     edit(&mut flipped, "shop", &[], rename("PUT /a"));
     for (name, scenario) in [("split", &*scenario), ("moved", &moved), ("flipped", &flipped)] {
-        assert!(run_for(scenario, 1).part_stats().iter().all(|part| part.totals.calls > 0), "{name}");
+        assert!(part_stats(&run_for(scenario, 1)).iter().all(|part| part.totals.calls > 0), "{name}");
     }
 }
 

@@ -109,7 +109,7 @@ impl RequestLog {
     /// Collects the end-to-end problems up to the cursor, which can take a look at each part's whole history.
     pub fn read_findings(&mut self, experiment: &Experiment) {
         let Some(run) = experiment.design() else { return };
-        self.losses = experiment.lost_requests();
+        self.losses = experiment.checks().lost_requests();
         self.found = Subject::FINDINGS.map(|subject| match subject {
             Subject::Lost => self.losses.iter().map(|loss| loss.request).collect(),
             _ => subject.requests(experiment),

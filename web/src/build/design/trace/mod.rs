@@ -20,6 +20,7 @@ mod waterfall;
 
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::translate_count;
+use netsplit_lab::present::titles::fault_descriptions;
 use netsplit_lab::run::design::{Finding, LostRequest, Trace};
 use netsplit_lab::scenario::design::Design;
 use netsplit_lab::small::sort_by_key;
@@ -69,7 +70,7 @@ impl Subject {
             Self::StaleRead => found(Finding::StaleRead),
             Self::CountedTwice => found(Finding::CountedTwice),
             Self::Missing => found(Finding::Missing),
-            Self::Lost => experiment.lost_requests().iter().map(|lost| lost.request).collect(),
+            Self::Lost => experiment.checks().lost_requests().iter().map(|lost| lost.request).collect(),
             Self::Failed | Self::Slow => {
                 // At the end of a run, the verdict is about all of it.
                 let limit = if experiment.finished() { usize::MAX } else { RECENT_REQUESTS };
@@ -199,7 +200,7 @@ impl TraceSheet {
         let case = Case { subject, rows: &rows, design, bottleneck, loss };
         let until = loss.map_or(root.end, |loss| loss.time);
         let since = root.start.saturating_sub(FAULT_AFTERMATH);
-        let faults = experiment.faults().into_iter().zip(experiment.fault_descriptions());
+        let faults = experiment.faults().into_iter().zip(fault_descriptions(experiment));
         let faults = faults.filter(|(fault, _)| !fault.no_effect && fault.from <= until && since <= fault.to);
         let faults: Vec<String> = faults.map(|(_, description)| description).collect();
         let has_question = subject != Subject::Slow || question::about_delay(experiment, &faults).is_some();

@@ -3,6 +3,7 @@
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::causality::event_at;
+use netsplit_lab::run::design::member_names;
 use netsplit_lab::scenario::Scenario;
 use netsplit_on_demand::{on_demand, part};
 
@@ -199,6 +200,6 @@ pub fn poll_fork(editor: &mut Editor, session: &Session, wall_ms: f64) -> bool {
 /// Runs up to `budget` events of each of the second run's parts. Returns whether all are at the cursor.
 fn advance_fork(session: &Session, budget: u64) -> bool {
     experiment_of(session, 1).is_none_or(|fork| {
-        !session.is_catching_up() && fork.member_names().all(|name| fork.advance_part(name, budget))
+        !session.is_catching_up() && member_names(fork).all(|name| fork.advance_part(name, budget))
     })
 }

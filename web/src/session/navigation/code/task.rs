@@ -3,12 +3,12 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::code::{TestPlan, Workload};
 use netsplit_lab::scenario::url_params::parameter;
 use netsplit_lab::scenario::{Code, Problems, Scenario, json};
 use netsplit_lab::teach::exercise::{Exercise, Library};
+use netsplit_lab::{Experiment, Options};
 use serde_json::Value;
 
 use super::CODE_FRAGMENT;
@@ -156,7 +156,7 @@ impl Task {
         let code = item.as_ref().and_then(|item| code_in(item, "code")).unwrap_or_else(|| starter.clone());
         let mut scenario = self.scenario(0, &code)?;
         // Code that cannot run, for example because it is too long, must still open in the editor.
-        if code != starter && Experiment::open_lightweight(&scenario).is_err() {
+        if code != starter && Experiment::open_with(&scenario, Options::LIGHTWEIGHT).is_err() {
             scenario.system.set_code(Some(&starter));
             set_last_run(item?, &starter);
         }

@@ -4,6 +4,7 @@ pub mod view;
 
 use std::cell::RefCell;
 
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scene::BoardKind;
 use netsplit_lab::stage::Picture;
 use netsplit_lab::{Experiment, Frame};
@@ -121,7 +122,7 @@ impl BoardState {
 /// Lists the ids and titles of a system's boards.
 pub fn available_boards(experiment: &Experiment, frame: &Frame) -> Vec<(&'static str, String)> {
     let probe = |(kind, id): &(BoardKind, &'static str)| {
-        let snapshot = experiment.stage_snapshot(frame, Some(id), &[]);
+        let snapshot = stage_snapshot(experiment, frame, Some(id), &[]);
         let board = snapshot.scene.board.as_ref().filter(|board| board.kind() == *kind)?;
         Some((*id, snapshot.text(board.heading().0)))
     };

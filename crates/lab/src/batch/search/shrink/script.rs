@@ -9,7 +9,7 @@ use netsplit_sim::small::Map;
 use netsplit_sim::trace::Kind;
 use serde_json::{Value, json};
 
-use crate::run::experiment::Experiment;
+use crate::run::experiment::{Experiment, Options};
 
 /// The number of events after which the trace is read, so that its ring buffer does not overflow in between.
 const EVENTS_PER_BATCH: u64 = 1000;
@@ -20,7 +20,7 @@ pub(super) fn sent_operations(scenario: &Scenario, pins_nodes: bool) -> Option<V
     if scenario.workload.start >= scenario.duration {
         return None;
     }
-    let mut experiment = Experiment::open_lightweight(scenario).ok()?;
+    let mut experiment = Experiment::open_with(scenario, Options::LIGHTWEIGHT).ok()?;
     let receivers = run_and_note_receivers(&mut experiment);
     let history = experiment.instance().history();
     let mut objects = experiment.instance().algorithm().operations.iter();

@@ -18,7 +18,7 @@ use crate::catalog::params::{resolve_settings, value_to_json};
 use crate::check::promises::promise_implying;
 use crate::check::terms::Terms;
 use crate::present::narration::statement::{PLANTED_BUG, round_to_digits};
-use crate::run::experiment::Experiment;
+use crate::run::experiment::{Experiment, Options};
 use crate::run::instance::Instance;
 use crate::teach::counterexample::design::suspected_parts;
 use crate::teach::counterexample::script::Fix;
@@ -233,7 +233,7 @@ fn combine(first: &[Params], second: &[Params]) -> Vec<Params> {
 fn story_fix(run: &Experiment, settings: &[ParamDecl]) -> Option<Params> {
     let replay =
         run.document().with_fix().filter(|it| it.system.algorithm == run.document().system.algorithm)?;
-    let mut fixed = current_settings(&Experiment::open_lightweight(&replay).ok()?);
+    let mut fixed = current_settings(&Experiment::open_with(&replay, Options::LIGHTWEIGHT).ok()?);
     fixed.retain(|new| settings.iter().any(|old| old.id == new.id && old.default != new.default));
     (!fixed.is_empty()).then(|| fixed.into_iter().map(|setting| (setting.id, setting.default)).collect())
 }

@@ -298,7 +298,7 @@ impl FixSearch {
         let useless = useless.into_iter().take(usize::from(has_harm));
         explanation.what_if = offers.into_iter().chain(useless).take(MAX_OFFERS).collect();
         case.run.seek(case.time());
-        let remedy = case.run.remedy().map(|remedy| remedy.sentence).unwrap_or_default();
+        let remedy = case.run.checks().remedy().map(|remedy| remedy.sentence).unwrap_or_default();
         let violation =
             if let Harm::Violation { violation, .. } = &case.harm { Some(&**violation) } else { None };
         // The wait that holds up the requests says more than the general conditions for progress.

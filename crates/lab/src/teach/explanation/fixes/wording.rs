@@ -9,6 +9,7 @@ use crate::check::promises::promise_implying;
 use crate::i18n::labels;
 use crate::i18n::numbers::{decimal_separator, format_duration};
 use crate::i18n::text::translate;
+use crate::present::narration::statement::{find_param, setting_name};
 use crate::run::experiment::Experiment;
 use crate::teach::counterexample::draft::join_list;
 use crate::teach::explanation::SettingChange;
@@ -43,12 +44,12 @@ pub(super) fn describe_changes(
 ) -> Vec<SettingChange> {
     let describe = |(setting, value): (&ParamDecl, &Value)| {
         let zero =
-            run.find_param(&setting.id).and_then(|(it, param)| labels::param_zero(it.algorithm(), param.id));
+            find_param(run, &setting.id).and_then(|(it, param)| labels::param_zero(it.algorithm(), param.id));
         let [from, to] = [&setting.default, value].map(|value| {
             let text = describe_value(setting, value);
             zero.clone().filter(|_| text == "0").unwrap_or(text)
         });
-        SettingChange { setting: run.setting_name(&setting.id), from, to }
+        SettingChange { setting: setting_name(run, &setting.id), from, to }
     };
     with_settings(settings, changes).map(describe).collect()
 }

@@ -63,7 +63,10 @@ fn batch_job_has_recovered(experiment: &Experiment, document: &Value) -> Option<
         finished_jobs(&documents::run_until(&document, experiment.duration() / 3)) == Some(0.0)
     };
     let is_last_window = experiment.now() + WINDOW > experiment.duration();
-    Some(finished_jobs(experiment)? > 0.0 || is_last_window && experiment.remedy().is_none() && is_long())
+    Some(
+        finished_jobs(experiment)? > 0.0
+            || is_last_window && experiment.checks().remedy().is_none() && is_long(),
+    )
 }
 
 /// Whether a blockchain has grown and all of its nodes are on one tip. Returns `None` for any other system.
@@ -134,7 +137,7 @@ pub(super) fn check(document: &Value) -> Result<(), String> {
         let stream_has_recovered = Progress::of(&experiment).map(|progress| {
             let usual = *usual_progress.get_or_init(|| Progress::without_faults(document, healed + MIN_CALM));
             progress.has_recovered(previous_progress.replace(progress), usual)
-                && experiment.remedy().is_none()
+                && experiment.checks().remedy().is_none()
         });
         if stream_has_recovered
             .or_else(|| batch_job_has_recovered(&experiment, document))
@@ -150,8 +153,9 @@ pub(super) fn check(document: &Value) -> Result<(), String> {
                 usual()
             ));
         }
-        if let Some(remedy) = experiment.remedy() {
+        if let Some(remedy) = experiment.checks().remedy() {
             experiment
+                .edit()
                 .inject_action(remedy.to_action())
                 .map_err(|problems| format!("{remedy:?} is refused: {problems}"))?;
         }

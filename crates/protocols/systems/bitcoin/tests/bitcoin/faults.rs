@@ -1,5 +1,6 @@
 //! Random faults that last for many blocks. The shared fault matrix uses a block a second instead.
 
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::stage::{Options, Picture};
 use netsplit_lab::teach::story::STAGE_SIZES;
 use netsplit_testkit::results::{assert_no_broken_promise, counter};
@@ -27,7 +28,7 @@ fn nodes_converge_after_hours_of_random_faults() {
         let mut experiment = documents::open(&document);
         for hour in [2, 6, 12] {
             documents::advance(&mut experiment, hour * HOUR);
-            let snapshot = experiment.stage_snapshot(&experiment.frame(), None, &[]);
+            let snapshot = stage_snapshot(&experiment, &experiment.frame(), None, &[]);
             for (_, width, height) in STAGE_SIZES {
                 assert_eq!(
                     Picture::new(&snapshot, &Options::new(width, height)).problems(),
@@ -50,7 +51,7 @@ fn nodes_converge_after_hours_of_random_faults() {
 fn two_hundred_miners_fit_on_every_screen() {
     let params = json!({"hash_split": "pools", "propagation_delay": "5m"});
     let experiment = documents::run(&document(200, "6h", params));
-    let snapshot = experiment.stage_snapshot(&experiment.frame(), None, &[]);
+    let snapshot = stage_snapshot(&experiment, &experiment.frame(), None, &[]);
     for (size, width, height) in STAGE_SIZES {
         let picture = Picture::new(&snapshot, &Options::new(width, height));
         assert_eq!((picture.nodes.len(), picture.problems()), (202, Vec::new()), "{size}");

@@ -4,6 +4,7 @@ use netsplit_lab::batch::search::{Query, Search};
 use netsplit_lab::batch::sweep;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::present::event_log::LogKind;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scenario::{to_value, validate};
 use netsplit_testkit::documents;
 use netsplit_testkit::results::counter;
@@ -87,7 +88,7 @@ fn a_branch_that_nodes_follow_does_not_count_as_stale_in_the_picture() {
     let mut document = document(2, "5h", json!({}));
     document["faults"] = json!([{"at": "0s", "kind": "partition", "groups": [["m2"]]}]);
     let experiment = run(&document);
-    let snapshot = experiment.stage_snapshot(&experiment.frame(), None, &[]);
+    let snapshot = stage_snapshot(&experiment, &experiment.frame(), None, &[]);
     assert!(counter(&experiment, "stale_blocks") > 0);
     assert_eq!(snapshot.scene.counters[1].value, "0");
 }

@@ -2,6 +2,8 @@
 
 use netsplit_checker::Outcome;
 use netsplit_lab::Experiment;
+use netsplit_lab::present::frame::locate_key;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
@@ -101,16 +103,15 @@ fn a_second_join_is_refused_until_the_operator_retries() {
         document["duration"] = json!("190s");
         let mut experiment = documents::open(&document);
         documents::advance(&mut experiment, 55 * SECOND);
-        assert_eq!(experiment.remedy(), None, "n4 is still joining");
+        assert_eq!(experiment.checks().remedy(), None, "n4 is still joining");
         documents::advance(&mut experiment, 120 * SECOND);
         assert_eq!(nodes_that_logged(&experiment, "refuses to join"), ["n5"]);
         assert_eq!(nodes_that_logged(&experiment, "is a member of the ring"), ["n4"]);
-        experiment
-            .inject_action(experiment.remedy().expect("a restart of n5").to_action())
-            .expect("a valid action");
+        let remedy = experiment.checks().remedy().expect("a restart of n5");
+        experiment.edit().inject_action(remedy.to_action()).expect("a valid action");
         documents::advance(&mut experiment, u64::MAX);
         assert_eq!(nodes_that_logged(&experiment, "is a member of the ring"), ["n4", "n5"]);
-        assert_eq!(experiment.remedy(), None);
+        assert_eq!(experiment.checks().remedy(), None);
     }
 }
 
@@ -134,7 +135,7 @@ fn restarted_nodes_remember_who_has_joined() {
     ]);
     let mut experiment = documents::open(&document);
     let owners = |experiment: &Experiment| -> Vec<_> {
-        (0..40).map(|key| experiment.locate_key(&format!("k{key}")).expect("a key").owner).collect()
+        (0..40).map(|key| locate_key(experiment, &format!("k{key}")).expect("a key").owner).collect()
     };
     let before_join = owners(&experiment);
     documents::advance(&mut experiment, 11 * SECOND);
@@ -169,18 +170,17 @@ fn a_full_disk_stops_a_node_until_it_is_restarted() {
     let full = json!([{"at": "2s", "for": "4s", "kind": "disk_full", "nodes": ["n1", "n2", "n3"]}]);
     let mut experiment = documents::open(&writing(&json!({}), &full));
     documents::advance(&mut experiment, 5 * SECOND);
-    assert_eq!(experiment.remedy(), None, "a restart would not help yet");
+    assert_eq!(experiment.checks().remedy(), None, "a restart would not help yet");
     documents::advance(&mut experiment, 12 * SECOND);
     assert_eq!(results::successes(&experiment, 3..12), 0);
     for second in 13..16 {
-        experiment
-            .inject_action(experiment.remedy().expect("a restart").to_action())
-            .expect("a valid action");
+        let remedy = experiment.checks().remedy().expect("a restart");
+        experiment.edit().inject_action(remedy.to_action()).expect("a valid action");
         documents::advance(&mut experiment, second * SECOND);
     }
     documents::advance(&mut experiment, 28 * SECOND);
     assert!(results::successes(&experiment, 26..28) > 40);
-    assert_eq!((experiment.remedy(), results::verdict(&experiment, "durable").number), (None, 0));
+    assert_eq!((experiment.checks().remedy(), results::verdict(&experiment, "durable").number), (None, 0));
 }
 
 #[test]
@@ -210,7 +210,7 @@ fn keys_are_not_expected_to_be_reachable_while_their_replicas_wait_for_an_operat
         "system": "cassandra",
         "faults": [{"at": "100ms", "for": "100ms", "kind": "disk_full", "nodes": ["n1", "n3", "n6"]}],
     }));
-    assert!(experiment.remedy().is_some() && results::errors(&experiment) > 0);
+    assert!(experiment.checks().remedy().is_some() && results::errors(&experiment) > 0);
     assert_eq!(experiment.checks().invariant_violations(), []);
 }
 
@@ -249,7 +249,7 @@ fn a_read_that_times_out_names_the_silent_replica() {
         let mut experiment = documents::run_until(&document, 12 * SECOND);
         for until in [12, 16] {
             documents::advance(&mut experiment, until * SECOND);
-            let actors = experiment.stage_snapshot(&experiment.frame(), None, &[]).actors;
+            let actors = stage_snapshot(&experiment, &experiment.frame(), None, &[]).actors;
             assert!(
                 actors.iter().any(|actor| actor.state.text.starts_with("n6 did not answer n")),
                 "{sentence}"

@@ -145,9 +145,10 @@ fn an_operator_rebuilds_a_lost_monitor_store_from_the_osds() {
     ])));
     documents::advance(&mut x, 9 * SECOND);
     assert!(results::successes_and_failures(&x, 6..9).1 > 0);
-    x.inject_action(x.remedy().expect("a rebuild").to_action()).expect("a valid action");
+    let remedy = x.checks().remedy().expect("a rebuild");
+    x.edit().inject_action(remedy.to_action()).expect("a valid action");
     documents::advance(&mut x, u64::MAX);
-    assert_eq!((x.remedy(), results::successes_and_failures(&x, 13..16).1), (None, 0));
+    assert_eq!((x.checks().remedy(), results::successes_and_failures(&x, 13..16).1), (None, 0));
     assert_eq!(results::verdict(&x, "linearizable").verdict, "kept");
 }
 

@@ -2,6 +2,7 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::Grade::{AssumptionBroken, Broken, Kept};
+use netsplit_lab::present::frame::inspect_node;
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::documents::{advance, run_seed, run_until};
 use netsplit_testkit::quick_or_soak;
@@ -19,9 +20,13 @@ fn is_one_correct_ring(run: &Experiment) -> bool {
 
 fn assert_needs_rebuilding(mut run: Experiment) {
     assert_eq!(verdict(&run, "one_ring").grade(), AssumptionBroken);
-    run.inject_action(run.remedy().expect("a remedy").to_action()).expect("valid");
+    let remedy = run.checks().remedy().expect("a remedy");
+    run.edit().inject_action(remedy.to_action()).expect("valid");
     advance(&mut run, 70 * SECOND);
-    assert_eq!((counter(&run, "rings"), counter(&run, "outdated_nodes"), run.remedy()), (1, 0, None));
+    assert_eq!(
+        (counter(&run, "rings"), counter(&run, "outdated_nodes"), run.checks().remedy()),
+        (1, 0, None)
+    );
     assert_no_broken_promise(&run);
 }
 
@@ -57,7 +62,7 @@ fn a_node_returns_after_a_restart_or_a_false_suspicion() {
     for (kind, length) in [("crash", "1ms"), ("crash", "10s"), ("pause", "10s"), ("partition", "10s")] {
         let run = a_minute_after(&json!({"at": "1s", "for": length, "kind": kind, "node": "n14"}));
         assert_eq!((verdict(&run, "one_ring").grade(), counter(&run, "outdated_nodes")), (Kept, 0), "{kind}");
-        assert_eq!(run.inspect(1).facts[0].1, "n14, n21", "{kind}");
+        assert_eq!(inspect_node(&run, 1).facts[0].1, "n14, n21", "{kind}");
     }
 }
 
@@ -86,8 +91,8 @@ fn after_any_faults_the_ring_heals_or_its_remedy_works() {
         let document = json!({"seed": seed, "duration": "100s", "system": {"algorithm": "chord", "nodes": 3 + seed % 9},
             "faults": [{"at": "1s", "for": "20s", "kind": "chaos", "kinds": kinds, "rate": 1, "each": "5s", "max_at_once": 3}]});
         let mut run = run_until(&document, 70 * SECOND);
-        if let Some(remedy) = run.remedy() {
-            run.inject_action(remedy.to_action()).expect("valid");
+        if let Some(remedy) = run.checks().remedy() {
+            run.edit().inject_action(remedy.to_action()).expect("valid");
         }
         advance(&mut run, 100 * SECOND);
         assert_no_broken_promise(&run);

@@ -1,6 +1,7 @@
 //! The contents of the ring and the boards.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::stage::describe_board;
 use netsplit_lab::teach::story::Still;
 use netsplit_testkit::documents::run;
@@ -8,7 +9,7 @@ use netsplit_testkit::stories::{run_until, story};
 use serde_json::json;
 
 fn finger_board(run: &Experiment, selected: &str) -> String {
-    describe_board(&run.stage_snapshot(&run.frame(), Some("key_space"), &[selected.to_owned()])).join("\n")
+    describe_board(&stage_snapshot(run, &run.frame(), Some("key_space"), &[selected.to_owned()])).join("\n")
 }
 
 /// Returns the board after n8 has looked up a key at 1 s, and n42 has crashed.

@@ -2,6 +2,7 @@
 
 use netsplit_lab::Grade::{AssumptionBroken, Broken, Kept};
 use netsplit_lab::batch::search::{Query, Search};
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::stage::describe_board;
 use netsplit_testkit::results::{counter, verdict};
@@ -18,7 +19,7 @@ const BUGS: [(&str, u64, &str); 3] = [
 fn the_introduction_follows_figure_4_and_then_takes_a_detour() {
     let steps = |seconds| {
         let run = run_until(&story("chord-introduction"), seconds);
-        let lines = describe_board(&run.stage_snapshot(&run.frame(), None, &[]));
+        let lines = describe_board(&stage_snapshot(&run, &run.frame(), None, &[]));
         let steps = lines.iter().filter(|line| line.starts_with('n'));
         steps.filter_map(|line| Some(line.split_once('.')?.0)).collect::<Vec<_>>().join("; ")
     };

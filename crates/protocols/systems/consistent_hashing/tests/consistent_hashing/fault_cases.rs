@@ -1,6 +1,7 @@
 //! Scenario documents that test consistent hashing under specific faults and settings.
 
 use netsplit_checker::Outcome;
+use netsplit_lab::present::frame::inspect_node;
 use netsplit_testkit::{documents, results};
 use serde_json::json;
 
@@ -36,7 +37,7 @@ fn a_full_disk_fails_a_write_at_once_even_if_it_was_forwarded() {
 fn a_lost_disk_takes_the_preloaded_keys_with_it_but_a_power_cut_does_not() {
     let keys_after = |fault| {
         let document = documents::scripted_sharding("consistent_hashing", 1, &json!([fault]), &json!([]));
-        documents::run(&document).inspect(0).caption
+        inspect_node(&documents::run(&document), 0).caption
     };
     assert_eq!(keys_after(json!({"at": "1s", "kind": "disk_lost", "node": "n1"})), "0 keys");
     assert_ne!(

@@ -2,6 +2,7 @@
 
 use netsplit_lab::catalog::gallery;
 use netsplit_lab::check::objectives::measure_all;
+use netsplit_lab::present::design::design_report;
 use netsplit_lab::{Experiment, Grade};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_system_design::report::PartStats;
@@ -314,5 +315,5 @@ fn a_saga_resumes_once_the_session_of_its_crashed_consumer_has_timed_out() {
     fix.finish(&["shipped or refunded in time"]);
     assert_eq!((problems(&fix), fix.objectives_held()), ([0, 0], vec![true; 2]));
     results::assert_no_broken_promise(&fix.run);
-    assert!(!fix.run.design_report().expect("a design").affected_requests.contains_key("paid_shipped"));
+    assert!(!design_report(&fix.run).expect("a design").affected_requests.contains_key("paid_shipped"));
 }

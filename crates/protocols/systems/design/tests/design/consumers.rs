@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::check::warnings::ignored_settings;
+use netsplit_lab::present::design::design_report;
 use netsplit_lab::scenario;
 use netsplit_sim::time::MILLISECOND;
 use netsplit_system_design::{Action, Ending, Finding, Span, SpanKind};
@@ -63,7 +64,7 @@ fn failed_messages(experiment: &Experiment) -> (u64, u64) {
 }
 
 fn summary(experiment: &Experiment) -> String {
-    experiment.design_report().expect("a design").summary
+    design_report(experiment).expect("a design").summary
 }
 
 /// Checks that every order was charged at most once, and was then either shipped or refunded.
@@ -129,7 +130,7 @@ fn without_a_dead_letter_queue_a_final_failure_drops_the_message() {
     for broker in brokers() {
         let experiment = run(&saga(&broker, &json!({"max_attempts": 2})));
         let (count, report) =
-            (poison_messages(&experiment).len() as u64, experiment.design_report().unwrap());
+            (poison_messages(&experiment).len() as u64, design_report(&experiment).unwrap());
         let consumer = &report.parts[CONSUMER];
         assert_eq!((consumer.dead_letters, consumer.dropped_messages), (None, Some(count)));
         assert!(report.summary.contains(&format!("{count} messages and dropped them")), "{}", report.summary);

@@ -2,6 +2,7 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::design::designs;
+use netsplit_lab::present::design::design_report;
 use netsplit_lab::scenario::design::{Category, Part};
 use netsplit_sim::time::{MICROSECOND, MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
@@ -146,7 +147,7 @@ fn a_failover_with_many_cores_keeps_the_guarantees_and_replays_exactly() {
         document["faults"] = json!([{"at": "3s", "kind": "crash", "node": "db.n1"}]);
         let mut experiment = documents::run_until(&document, 19 * SECOND + 1);
         assert!(latencies(&experiment, 17 * SECOND).len() > 40, "{system} does not recover");
-        let hash = experiment.design_report().expect("a design").parts[DB].trace_hash.clone();
+        let hash = design_report(&experiment).expect("a design").parts[DB].trace_hash.clone();
         experiment.seek(19 * SECOND);
         experiment.advance_part("db", u64::MAX);
         assert_eq!(experiment.part("db").map(|replay| replay.trace_hash()), hash, "{system}");

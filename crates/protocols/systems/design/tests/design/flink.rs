@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::present::design::design_report;
 use netsplit_lab::scenario::validate;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::trace::Kind;
@@ -288,7 +289,7 @@ fn the_bottleneck_is_the_part_that_makes_the_job_fall_behind() {
 fn a_crashed_sink_is_reported_from_the_time_of_the_crash() {
     for (sink, isolation) in [("transactional", "read_committed"), ("plain", "read_uncommitted")] {
         let experiment = run(&pipeline(sink, isolation, "14s", crash("flink.sink1", "7s", "3s")));
-        let report = experiment.design_report().expect("a design");
+        let report = design_report(&experiment).expect("a design");
         let [incident] = &report.incidents[..] else { panic!("{:?}", report.incidents) };
         assert_eq!(incident.from_ns, 7 * SECOND, "{incident:?}");
         assert!(
@@ -324,7 +325,7 @@ fn flink_and_its_topics_can_be_replayed_alone() {
     let mut experiment = open(&exactly_once("20s", crash("flink.sink1", "7s", "1s")));
     let time = 16 * SECOND + 500 * MILLISECOND;
     advance(&mut experiment, time + 1);
-    let parts = experiment.design_report().expect("a design").parts;
+    let parts = design_report(&experiment).expect("a design").parts;
     experiment.seek(time);
     for part in [INPUT, FLINK, OUTPUT].map(|index| &parts[index]) {
         experiment.advance_part(&part.name, u64::MAX);

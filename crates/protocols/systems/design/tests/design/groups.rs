@@ -4,6 +4,7 @@ use std::cell::Ref;
 
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scenario::validate;
 use netsplit_sim::scene::Board;
 use netsplit_sim::time::{Nanos, SECOND};
@@ -173,7 +174,7 @@ fn a_job_reads_beside_the_groups_and_each_of_its_consumers_is_checked() {
     let duplicates = run_of(&experiment).findings(Finding::CountedTwice).count() as u64;
     assert!(duplicates > 0);
     assert_eq!(received("archive"), received("dashboard") + duplicates);
-    let snapshot = experiment.stage_snapshot(&experiment.frame(), None, &[]);
+    let snapshot = stage_snapshot(&experiment, &experiment.frame(), None, &[]);
     let Some(Board::Logs(board)) = &snapshot.scene.board else { panic!("no record board") };
     let has_duplicates = board.rows.iter().map(|row| row.spans.iter().any(|span| span.id == "duplicates"));
     assert_eq!(Vec::from_iter(has_duplicates), [false, false, false, true]);
@@ -184,7 +185,7 @@ fn the_topic_has_a_box_and_rows_for_each_group() {
     let params = json!({"partitions": 2, "commits": "after"});
     let mut experiment = run(&fan_out(params, "6s", outage("email", "2s", "10s")));
     let topic = checked_topic(&mut experiment);
-    let snapshot = topic.stage_snapshot(&topic.frame(), None, &[]);
+    let snapshot = stage_snapshot(&topic, &topic.frame(), None, &[]);
     let boxes = &snapshot.scene.columns.last().expect("the consumers").groups;
     assert_eq!(
         Vec::from_iter(boxes.iter().map(|group| snapshot.text(&group.label))),

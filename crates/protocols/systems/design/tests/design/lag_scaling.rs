@@ -2,6 +2,7 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::present::design::design_report;
 use netsplit_lab::scenario;
 use netsplit_sim::time::SECOND;
 use netsplit_system_design::Action;
@@ -92,7 +93,7 @@ fn more_instances_do_not_help_a_hot_partition() {
     for (experiment, expected) in [(with_limit(false), 4), (with_limit(true), 1)] {
         assert_eq!((instances(&experiment), working_instances(&experiment)), (expected, 1));
         assert!(backlog(&experiment) > 500);
-        let summary = experiment.design_report().expect("a design").summary;
+        let summary = design_report(&experiment).expect("a design").summary;
         assert!(summary.starts_with("worker was held up by a hot partition"), "{summary}");
         assert!(summary.contains("got 100% of the messages in jobs"), "{summary}");
     }
@@ -104,7 +105,7 @@ fn an_even_backlog_is_not_a_hot_partition() {
     document["systems"][WORKER]["params"]["lag_threshold"] = 0.into();
     let experiment = run(&document);
     assert!(instances(&experiment) == 1 && backlog(&experiment) > 500);
-    assert!(!experiment.design_report().expect("a design").summary.contains("hot partition"));
+    assert!(!design_report(&experiment).expect("a design").summary.contains("hot partition"));
 }
 
 #[test]

@@ -2,6 +2,8 @@
 
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::gallery;
+use netsplit_lab::present::design::caption_beside_diagnosis;
+use netsplit_lab::present::narration;
 use netsplit_lab::teach::explanation::{Explanation, Question, explain};
 use serde_json::{Value, json};
 
@@ -134,6 +136,6 @@ fn the_session_timeout_decides_a_backlog_after_a_consumers_crash() {
 fn the_caption_beside_a_diagnosis_does_not_repeat_it() {
     let document = shop(json!({"workers": 1}), json!({"work": "100ms"}), json!([]));
     let run = netsplit_testkit::documents::run(&document);
-    assert!(run.caption().statement.text.contains("bottleneck"), "{:?}", run.caption());
-    assert!(!run.caption_beside_diagnosis().statement.text.contains("bottleneck"));
+    assert!(narration::caption(&run).statement.text.contains("bottleneck"), "{:?}", narration::caption(&run));
+    assert!(!caption_beside_diagnosis(&run).statement.text.contains("bottleneck"));
 }

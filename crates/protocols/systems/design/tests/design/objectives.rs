@@ -3,6 +3,8 @@
 use netsplit_lab::batch::search::{Query, Search, shrink};
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::check::objectives::measure_all;
+use netsplit_lab::present::design::part_stats;
+use netsplit_lab::run::experiment::statistics::latency_by_outcome;
 use netsplit_lab::scenario::{self, Scenario};
 use netsplit_lab::teach::counterexample;
 use netsplit_lab::teach::explanation::{Question, explain};
@@ -84,7 +86,7 @@ fn verdicts_use_the_reported_latency_up_to_the_cursor() {
         json!(["p99 < 100ms", "GET /:id: p50 < 20ms", "pay.Charge: p50 < 20ms", "errors < 0.1%"]);
     let mut run = documents::run(&shop(objectives, json!([])));
     assert_eq!(grades(&run), [Grade::Kept, Grade::Kept, Grade::Broken, Grade::Undecided]);
-    assert_eq!(measure_all(&run)[0].value, run.latency_by_outcome().ok.map(|latency| latency.p99));
+    assert_eq!(measure_all(&run)[0].value, latency_by_outcome(&run).ok.map(|latency| latency.p99));
     let verdict = &run.report().verdicts[2];
     assert!(verdict.is_violated() && verdict.found.as_ref().unwrap().ends_with("is 39 ms."), "{verdict:?}");
     assert!(run.diagnostics().run_warnings().concat().contains("errors < 0.1%"));
@@ -191,7 +193,7 @@ fn an_objective_can_cover_one_group_of_users() {
     let run = documents::run(&tenants(objectives));
     assert_eq!(grades(&run), [Grade::Broken, Grade::Kept, Grade::Broken]);
     assert_eq!(run.document().objectives()[1].to_string(), "errors of quiet < 5%");
-    let noisy = run.part_stats()[1].totals;
+    let noisy = part_stats(&run)[1].totals;
     let share = 100.0 * noisy.failed as f64 / (noisy.failed + noisy.succeeded) as f64;
     assert_eq!(measure_all(&run)[2].value, Some(share));
 }
@@ -214,7 +216,7 @@ fn an_objective_for_lag_limits_the_peak_after_the_warm_up() {
     let mut document = mailer(json!(["lag of jobs < 50", "Lag of jobs<=200"]), crash);
     let mut run = documents::run(&document);
     assert_eq!(grades(&run), [Grade::Broken, Grade::Kept]);
-    assert!(run.part_stats()[2].queued < 5, "the queue has drained");
+    assert!(part_stats(&run)[2].queued < 5, "the queue has drained");
     let peak = measure_all(&run)[0].value.unwrap();
     assert!((70.0..140.0).contains(&peak), "{peak}");
     assert_eq!(

@@ -1,5 +1,6 @@
 //! A global balancer's routing and failover.
 
+use netsplit_lab::run::design::part_leader;
 use netsplit_sim::time::SECOND;
 use netsplit_system_design::SpanKind;
 use netsplit_testkit::documents;
@@ -63,7 +64,7 @@ fn a_fenced_primary_that_returns_from_a_power_cut_follows_its_successor() {
         let mut experiment = documents::open(&design("15s", systems, faults));
         let [before, during, after] = [SECOND / 2, 8 * SECOND, 15 * SECOND].map(|time| {
             documents::advance(&mut experiment, time);
-            experiment.part_leader("db")
+            part_leader(&experiment, "db")
         });
         assert!(before != during && during == after, "{outage}: {before:?}, {during:?}, {after:?}");
     }

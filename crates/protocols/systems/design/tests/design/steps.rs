@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::design::design_report;
 use netsplit_sim::time::MILLISECOND;
 use netsplit_system_design::{Action, SpanKind};
 use netsplit_testkit::documents;
@@ -151,7 +152,7 @@ fn each_endpoint_has_its_own_traffic_work_and_results() {
     scenario.system.params.insert("web.POST /b.json.work".to_owned(), "8ms".into());
     let mut experiment = documents::open_scenario(&scenario);
     documents::advance(&mut experiment, scenario.duration.0);
-    let parts = experiment.design_report().expect("a design").parts;
+    let parts = design_report(&experiment).expect("a design").parts;
     let latencies = |part: usize| -> Vec<_> {
         parts[part]
             .endpoints

@@ -197,7 +197,7 @@ fn five_points_of_hit_rate_double_the_origins_load() {
 #[test]
 fn githubs_failover_across_regions_loses_writes_and_slows_every_query() {
     let runs = run_both("github-2018");
-    assert_eq!(runs.each_ref().map(|run| run.lost_requests().len()), [431, 0]);
+    assert_eq!(runs.each_ref().map(|run| run.checks().lost_requests().len()), [431, 0]);
     assert_eq!(runs.each_ref().map(|run| stats(run, "db").p99 > Some(60 * MILLISECOND)), [true, false]);
     assert_eq!(runs.each_ref().map(|run| totals(run, "users").failed > 0), [true, false]);
     assert_story_mentions("github-2018", "431 writes");

@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 
 use netsplit_lab::batch::trace_import::{Answers, Import, MAX_BYTES, Model, Reader, Report};
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::present::design::design_report;
 use netsplit_lab::present::export::otlp;
 use netsplit_lab::scenario::design::{Mark, Step, StepKind};
 use netsplit_lab::scenario::{self, ParamKind, link};
@@ -165,7 +166,7 @@ fn a_guess_stays_marked_until_it_is_replaced() {
     assert_eq!(shop.endpoints[0].marks.measured, ["work"]);
     assert_eq!(shop.endpoints[0].steps[0].marks.guessed, ["timeout"]);
     assert_eq!(experiment.document().origin().unwrap().sampling, Some(2.0));
-    let assumptions = experiment.design_report().unwrap().assumptions.concat();
+    let assumptions = design_report(&experiment).unwrap().assumptions.concat();
     assert!(assumptions.contains("stock.workers") && !assumptions.contains("price.workers"), "{assumptions}");
 }
 

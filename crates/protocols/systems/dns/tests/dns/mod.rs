@@ -54,7 +54,7 @@ fn only_an_operator_can_replace_a_deleted_plan() {
     (document["actions"], document["duration"]) = (json!([]), json!("61s"));
     let run = documents::run(&document);
     assert_eq!(plans(&run), [3, 2, 31]);
-    assert!(run.remedy().is_some());
+    assert!(run.checks().remedy().is_some());
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Restart policies, health checks and startup order, as a user observes them.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_sim::time::MILLISECOND;
 use netsplit_testkit::{documents, results, stories};
 use serde_json::{Value, json};
@@ -50,7 +51,7 @@ fn each_policy_survives_its_own_set_of_events() {
         let recovers = ["no", "on-failure", "always", "unless-stopped"].map(|policy| {
             let experiment = run(json!({"restart": policy}), 15, script);
             let serves = results::successes(&experiment, 13..15) > 0;
-            assert_eq!(experiment.remedy().is_none(), serves, "{policy}, {script:?}");
+            assert_eq!(experiment.checks().remedy().is_none(), serves, "{policy}, {script:?}");
             serves
         });
         assert_eq!(recovers, expected, "{script:?}");
@@ -84,7 +85,7 @@ fn default_checks_take_three_minutes_to_mark_a_hung_container() {
     let experiment = run(json!({"restart": "always"}), 200, &[(1, "hang_web")]);
     assert_eq!(times(&experiment, "marks web as unhealthy"), [180_000]);
     assert!(times(&experiment, "starts web").is_empty());
-    assert_eq!(experiment.remedy().expect("web is stuck").action, "restart_web");
+    assert_eq!(experiment.checks().remedy().expect("web is stuck").action, "restart_web");
 }
 
 #[test]
@@ -149,7 +150,7 @@ fn actions_leave_bands_on_the_timeline() {
 #[test]
 fn requests_to_a_hung_container_stay_on_the_map() {
     let experiment = run(json!({}), 8, &[(1, "hang_web")]);
-    let flows = experiment.stage_snapshot(&experiment.frame(), None, &[]).scene.flows;
+    let flows = stage_snapshot(&experiment, &experiment.frame(), None, &[]).scene.flows;
     assert_eq!(flows.iter().map(|flow| flow.tone).collect::<Vec<_>>(), [netsplit_sim::scene::Tone::Bad]);
 }
 

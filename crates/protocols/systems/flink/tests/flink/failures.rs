@@ -35,7 +35,7 @@ fn one_restart_attempt_is_not_enough_for_a_killed_task_manager() {
     let params = json!({"restart_strategy": "fixed_delay", "checkpoint_interval": "2s", "rate": 10});
     let experiment = run(&params, 12, &json!([fault("crash", "source1", 3000, 5000)]));
     assert_order(&experiment, &[("jobmanager1", "cannot deploy"), ("jobmanager1", "fails the job")]);
-    assert!(experiment.remedy().is_some());
+    assert!(experiment.checks().remedy().is_some());
 }
 
 #[test]
@@ -71,5 +71,5 @@ fn jitter_never_shortens_the_initial_backoff() {
 fn an_exponential_delay_can_limit_its_attempts() {
     let params = json!({"restart-strategy.exponential-delay.attempts-before-reset-backoff": 2});
     let experiment = quiet_job(params, 10, fault("crash", "counter1", 1000, 8000));
-    assert_eq!((counter(&experiment, "job_restarts"), experiment.remedy().is_some()), (2, true));
+    assert_eq!((counter(&experiment, "job_restarts"), experiment.checks().remedy().is_some()), (2, true));
 }

@@ -4,6 +4,8 @@ mod failures;
 mod settings;
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::frame::inspect_node;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::stage::{Options, Picture, describe_board};
 use netsplit_lab::teach::story::STAGE_SIZES;
 use netsplit_sim::time::{MILLISECOND, SECOND};
@@ -51,13 +53,13 @@ fn assert_order(experiment: &Experiment, steps: &[(&str, &str)]) {
 }
 
 fn store_fact(experiment: &Experiment, label: &str) -> String {
-    let store = experiment.inspect(experiment.frame().nodes.len() as u32 - 1);
+    let store = inspect_node(experiment, experiment.frame().nodes.len() as u32 - 1);
     store.facts.into_iter().find(|(name, _)| name.contains(label)).expect("the store shows it").1
 }
 
 /// Returns the latest visible count for each page.
 fn latest_counts(experiment: &Experiment) -> Vec<u64> {
-    let store = experiment.inspect(experiment.frame().nodes.len() as u32 - 1);
+    let store = inspect_node(experiment, experiment.frame().nodes.len() as u32 - 1);
     store.tables[0].1.iter().map(|(_, count, _)| count.parse().expect("a number")).collect()
 }
 
@@ -261,7 +263,7 @@ fn each_restart_strategy_has_its_own_delays_and_limit() {
         let restarts = times(&experiment, "deploys the job").into_iter().skip(1);
         let delays: Vec<u64> =
             restarts.zip(crashes).map(|(restart, crash)| (restart - crash) / 100).collect();
-        assert_eq!(experiment.remedy().is_some(), delays.len() < crashes.len(), "{changes}");
+        assert_eq!(experiment.checks().remedy().is_some(), delays.len() < crashes.len(), "{changes}");
         delays
     };
     assert_eq!(delays(json!({})), [0; 0]);
@@ -284,11 +286,11 @@ fn a_failed_job_resumes_from_its_checkpoint_when_it_is_submitted_again() {
     let params = json!({"restart_strategy": "none", "checkpoint_interval": "2s", "aggregation": "running", "sink": "transactional"});
     let faults = json!([fault("crash", "source1", 3000, 100), fault("crash", "jobmanager1", 4000, 100)]);
     let mut experiment = documents::run_until(&document(&params, 12, &faults), 6 * SECOND);
-    let remedy = experiment.remedy().expect("the job has failed");
-    experiment.inject_action(remedy.to_action()).expect("the action is valid");
+    let remedy = experiment.checks().remedy().expect("the job has failed");
+    experiment.edit().inject_action(remedy.to_action()).expect("the action is valid");
     documents::advance(&mut experiment, 12 * SECOND);
     assert_eq!(times(&experiment, "from checkpoint 1").len(), 1);
-    assert!(experiment.remedy().is_none() && counter(&experiment, "results") >= 9000);
+    assert!(experiment.checks().remedy().is_none() && counter(&experiment, "results") >= 9000);
     assert_eq!(counter(&experiment, "duplicates"), 0);
 }
 
@@ -339,7 +341,7 @@ fn the_picture_fits_any_parallelism_and_screen() {
         for milliseconds in [0, 1550, 6000, 7500, 9500, 11_500] {
             documents::advance(&mut experiment, milliseconds * MILLISECOND);
             for board in ["clocks", "logs", "dataflow"] {
-                let snapshot = experiment.stage_snapshot(&experiment.frame(), Some(board), &[]);
+                let snapshot = stage_snapshot(&experiment, &experiment.frame(), Some(board), &[]);
                 // The last size is the workbench on a phone.
                 for (size, width, height) in STAGE_SIZES.into_iter().chain([("small", 390.0, 240.0)]) {
                     let picture = Picture::new(&snapshot, &Options::new(width, height));
@@ -370,7 +372,7 @@ fn screen_readers_learn_what_holds_up_a_checkpoint() {
 }
 
 fn describe(experiment: &Experiment) -> String {
-    describe_board(&experiment.stage_snapshot(&experiment.frame(), None, &[])).join("\n")
+    describe_board(&stage_snapshot(experiment, &experiment.frame(), None, &[])).join("\n")
 }
 
 #[test]
@@ -404,7 +406,7 @@ fn a_duplicate_is_explained_by_its_failure_and_its_checkpoint() {
     let experiment = run(&params, 8, &json!([fault("crash", "counter1", 5000, 100)]));
     let found = results::verdict(&experiment, "exactly_once_output").found.expect("a violation");
     assert!(found.contains("counter1 failed, the job went back to checkpoint 2"), "{found}");
-    let actors = experiment.stage_snapshot(&experiment.frame(), None, &[]).actors;
+    let actors = stage_snapshot(&experiment, &experiment.frame(), None, &[]).actors;
     assert_eq!(actors[0].state.text, "restarted the job (Counter 1 failed at 5 s)");
 }
 

@@ -20,9 +20,9 @@ fn writers(params: &Value, faults: &Value) -> Value {
 
 /// Checks that the suggested remedy is `action` on `node`, applies it and runs for another `seconds`.
 fn take_remedy(experiment: &mut Experiment, action: &str, node: &str, seconds: u64) {
-    let remedy = experiment.remedy().expect("a remedy");
+    let remedy = experiment.checks().remedy().expect("a remedy");
     assert_eq!((remedy.action.as_str(), remedy.node.as_deref()), (action, Some(node)));
-    experiment.inject_action(remedy.to_action()).expect("the action is valid");
+    experiment.edit().inject_action(remedy.to_action()).expect("the action is valid");
     let until = experiment.now() + seconds * SECOND;
     documents::advance(experiment, until);
 }
@@ -33,13 +33,13 @@ fn a_restarted_namenode_waits_for_a_failover() {
     for seed in 38..44 {
         let experiment = documents::run_seed(&document, seed);
         assert_eq!(results::successes(&experiment, 8..45), 0);
-        assert_eq!(experiment.remedy().map(|remedy| remedy.action).as_deref(), Some("failover"));
+        assert_eq!(experiment.checks().remedy().map(|remedy| remedy.action).as_deref(), Some("failover"));
         results::assert_no_broken_promise(&experiment);
     }
-    assert!(documents::run_until(&document, 5 * SECOND).remedy().is_none());
+    assert!(documents::run_until(&document, 5 * SECOND).checks().remedy().is_none());
     let mut experiment = documents::run_until(&document, 30 * SECOND);
     take_remedy(&mut experiment, "failover", "nn2", 10);
-    assert!(experiment.remedy().is_none() && results::successes(&experiment, 32..40) > 10);
+    assert!(experiment.checks().remedy().is_none() && results::successes(&experiment, 32..40) > 10);
     results::assert_no_broken_promise(&experiment);
 }
 
@@ -60,7 +60,7 @@ fn a_lone_namenode_recovers_on_its_own_after_safe_mode() {
     document["workload"] = json!({"clients": 2, "mode": "open", "rate": 5, "read_share": 0});
     let experiment = documents::run_until(&document, 60 * SECOND);
     assert!(
-        experiment.remedy().is_none()
+        experiment.checks().remedy().is_none()
             && results::successes(&experiment, 6..36) == 0
             && results::successes(&experiment, 50..60) > 10
     );
@@ -109,7 +109,7 @@ fn a_hung_namenode_disk_blocks_writes_until_it_recovers() {
     let faults = json!([{"at": "2s", "for": "25s", "kind": "disk_stalled", "node": "nn1"}]);
     let experiment = documents::run_until(&writers(&json!({}), &faults), 40 * SECOND);
     assert!(
-        experiment.remedy().is_none()
+        experiment.checks().remedy().is_none()
             && results::successes(&experiment, 3..27) == 0
             && results::successes(&experiment, 30..40) > 10
     );
@@ -120,7 +120,7 @@ fn a_full_namenode_stays_in_safe_mode_until_an_operator_ends_it() {
     let document =
         writers(&json!({}), &json!([{"at": "2s", "for": "10s", "kind": "disk_full", "node": "nn1"}]));
     assert!(
-        documents::run_until(&document, 11 * SECOND).remedy().is_none(),
+        documents::run_until(&document, 11 * SECOND).checks().remedy().is_none(),
         "leaving safe mode does not help while the disk is full"
     );
     let mut experiment = documents::run_until(&document, 50 * SECOND);

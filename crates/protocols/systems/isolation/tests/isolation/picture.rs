@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use netsplit_lab::Experiment;
 use netsplit_lab::present::spacetime::space_time;
+use netsplit_lab::present::stage::stage_snapshot_with_selection;
 use netsplit_lab::stage::{Options, Picture, svg};
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::documents::{run, run_until};
@@ -14,7 +15,7 @@ use super::support::{assert_shows, counter_values, script};
 
 fn picture(run: &Experiment, width: f64, selected: Option<&str>) -> Picture {
     Picture::new(
-        &run.stage_snapshot_with_selection(&run.frame(), None, &[], selected),
+        &stage_snapshot_with_selection(run, &run.frame(), None, &[], selected),
         &Options::new(width, 420.0),
     )
 }

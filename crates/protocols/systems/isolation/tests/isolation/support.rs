@@ -1,6 +1,7 @@
 //! Builds scripts, and reads their results from the board.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::stage::describe_board;
 use serde_json::{Value, json};
 
@@ -16,7 +17,7 @@ pub fn script(params: &Value, statements: &str, faults: &Value) -> Value {
 }
 
 pub fn board(run: &Experiment) -> Vec<String> {
-    describe_board(&run.stage_snapshot(&run.frame(), None, &[]))
+    describe_board(&stage_snapshot(run, &run.frame(), None, &[]))
 }
 
 /// Asserts that, for each pair, the board has a line that starts with the first text and contains the second.
@@ -32,7 +33,7 @@ pub fn assert_shows(run: &Experiment, expected: &[(&str, &str)]) {
 }
 
 pub fn counter_values(run: &Experiment) -> Vec<String> {
-    run.stage_snapshot(&run.frame(), None, &[])
+    stage_snapshot(run, &run.frame(), None, &[])
         .scene
         .counters
         .into_iter()

@@ -1,6 +1,7 @@
 //! Scripts with tables of their own: results, faults, sentences and the board.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::stage::{Options, Picture, svg};
 use netsplit_testkit::documents::run;
 use netsplit_testkit::results::assert_no_broken_promise;
@@ -26,7 +27,7 @@ fn crash(at: &str) -> Value {
 }
 
 fn picture(run: &Experiment, width: f64, height: f64) -> Picture {
-    Picture::new(&run.stage_snapshot(&run.frame(), None, &[]), &Options::new(width, height))
+    Picture::new(&stage_snapshot(run, &run.frame(), None, &[]), &Options::new(width, height))
 }
 
 fn drawing(run: &Experiment) -> String {

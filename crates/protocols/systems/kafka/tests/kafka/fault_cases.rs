@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::{Experiment, gallery};
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::results::Completed;
@@ -348,7 +349,7 @@ fn the_picture_and_the_metric_count_a_crashed_broker_until_it_leaves_the_isr() {
     let mut experiment = documents::open(&story_document("kafka-failover"));
     for (second, size) in [(7, 3), (16, 2), (23, 3)] {
         documents::advance(&mut experiment, second * SECOND);
-        let counters = experiment.stage_snapshot(&experiment.frame(), None, &[]).scene.counters;
+        let counters = stage_snapshot(&experiment, &experiment.frame(), None, &[]).scene.counters;
         assert_eq!(counters[1].value, netsplit_sim::scene::count(size), "at {second} s");
         assert_eq!(results::counter(&experiment, "smallest_isr"), size, "at {second} s");
     }

@@ -1,6 +1,7 @@
 //! Tests of what the map and the counters say.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_sim::scene::{Board, Fill, Track};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_testkit::documents;
@@ -17,7 +18,7 @@ fn a_consumer_says_what_it_is_waiting_for() {
     let mut run = open_story();
     for (seconds, state) in [(4, "caught up"), (32, "waiting for a leader"), (47, "caught up")] {
         run.seek(seconds * SECOND);
-        let snapshot = run.stage_snapshot(&run.frame(), None, &[]);
+        let snapshot = stage_snapshot(&run, &run.frame(), None, &[]);
         let consumer = snapshot.actors.iter().find(|actor| actor.name == "k1").expect("a consumer");
         assert_eq!(snapshot.text(&consumer.state.text), state, "{seconds} s");
     }
@@ -29,7 +30,7 @@ fn the_count_of_lost_records_never_falls() {
     let mut counts = Vec::new();
     for millis in (30_100..42_000).step_by(100) {
         run.seek(millis * MILLISECOND);
-        let snapshot = run.stage_snapshot(&run.frame(), None, &[]);
+        let snapshot = stage_snapshot(&run, &run.frame(), None, &[]);
         counts.push(snapshot.text(&snapshot.scene.counters[2].value));
     }
     counts.dedup();
@@ -47,7 +48,7 @@ fn a_later_crash_neither_moves_the_lost_records_nor_flushes_the_page_cache() {
     let mut run = documents::open(&document);
     let rows = [29_000, 29_200, 49_000].map(|millis| {
         run.seek(millis * MILLISECOND);
-        let Some(Board::Logs(board)) = run.stage_snapshot(&run.frame(), None, &[]).scene.board else {
+        let Some(Board::Logs(board)) = stage_snapshot(&run, &run.frame(), None, &[]).scene.board else {
             panic!("no logs")
         };
         board.rows

@@ -1,6 +1,6 @@
 //! Writes small manifests, and starts clusters from them.
 
-use netsplit_lab::present::kubernetes::Response;
+use netsplit_lab::present::kubernetes::{self, Response};
 use serde_json::{Value, json};
 
 use super::support::{Run, cluster};
@@ -62,11 +62,11 @@ pub fn start(objects: &[Value], actions: Value) -> Run {
 impl Run {
     /// Runs a console command, and returns its output or its error with single spaces between the words.
     pub fn kubectl(&mut self, line: &str) -> String {
-        let text = match self.0.kubectl("").unwrap().interpret(line) {
+        let text = match kubernetes::kubectl(&self.0, "").unwrap().interpret(line) {
             Ok(Response::Output(text) | Response::Watch(text)) | Err(text) => text,
             Ok(Response::Actions(actions)) => {
                 for action in actions {
-                    self.0.inject_action(action).unwrap();
+                    self.0.edit().inject_action(action).unwrap();
                 }
                 String::new()
             }

@@ -2,7 +2,8 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
-use netsplit_lab::present::kubernetes::{REPLACED_BY_MANIFEST, Resource, Response, spec};
+use netsplit_lab::present::kubernetes::{self, REPLACED_BY_MANIFEST, Resource, Response, spec};
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scenario::{Problems, read};
 use netsplit_sim::time::SECOND;
 use serde_json::{Value, json};
@@ -19,13 +20,13 @@ fn cluster() -> Experiment {
 }
 
 fn interpret(run: &Experiment, line: &str) -> Result<Response, String> {
-    run.kubectl("").unwrap().interpret(line)
+    kubernetes::kubectl(run, "").unwrap().interpret(line)
 }
 
 fn perform(run: &mut Experiment, line: &str) {
     let Response::Actions(actions) = interpret(run, line).unwrap() else { panic!("{line} changes nothing") };
     for action in actions {
-        run.inject_action(action).unwrap();
+        run.edit().inject_action(action).unwrap();
     }
     run.advance(run.now() + 20 * SECOND, u64::MAX);
 }
@@ -157,7 +158,7 @@ fn a_replaced_stateful_pod_keeps_its_place_in_the_list() {
     let system = json!({"algorithm": "kubernetes", "params": {"kind": "stateful_set", "replicas": 3}});
     let mut run = open(system, json!([])).unwrap();
     perform(&mut run, "delete pod web-1");
-    let rows = run.kubectl("").unwrap().status.rows(Resource::Pods);
+    let rows = kubernetes::kubectl(&run, "").unwrap().status.rows(Resource::Pods);
     assert!(rows.iter().map(|row| &row.name).eq(["web-0", "web-1", "web-2"]));
 }
 
@@ -177,6 +178,6 @@ fn a_rollout_of_a_sidecar_is_named_after_the_image_that_changes() {
     assert!(run.kubectl("rollout pause deployment/shop").contains("no command “rollout pause”"));
     run.kubectl("set image deployment/shop proxy=example.org/proxy:v2");
     run.assert_prints(3, "get events", "starts shop-b1 with the images shop:v1, example.org/proxy:v2");
-    let scene = format!("{:?}", run.0.stage_snapshot(&run.0.frame(), None, &[]).scene);
+    let scene = format!("{:?}", stage_snapshot(&run.0, &run.0.frame(), None, &[]).scene);
     assert!(scene.contains("ReplicaSet v1/v1") && scene.contains("ReplicaSet v1/v2"), "{scene}");
 }

@@ -1,5 +1,6 @@
 //! The stories' pictures show what their captions claim, and their fixes work.
 
+use netsplit_lab::present::monitoring;
 use netsplit_lab::stage::describe_board;
 use netsplit_lab::teach::story::{Still, stills};
 use netsplit_sim::time::SECOND;
@@ -64,7 +65,7 @@ fn a_silent_node_gets_requests_for_50_seconds_and_keeps_its_pods_for_350() {
 #[test]
 fn the_dashboard_shows_no_errors_while_the_node_is_silent() {
     let experiment = run_until(&story("kubernetes-silent-node"), 120);
-    let dashboard = experiment.monitoring().expect("the story has a dashboard");
+    let dashboard = monitoring::dashboard(&experiment).expect("the story has a dashboard");
     let lines =
         dashboard.query_range(&dashboard.config().panel.query, 45 * SECOND, 120 * SECOND, 15 * SECOND);
     let values: Vec<f64> = lines.expect("a valid query")[0].points.iter().map(|(_, value)| *value).collect();

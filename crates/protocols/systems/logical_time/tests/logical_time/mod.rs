@@ -2,6 +2,7 @@
 
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::catalog::defaults::workbench_scenario;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scene::Tone;
 use netsplit_lab::scene::space_time::{Delivery, Symbol};
 use netsplit_lab::stage::{Options, Picture};
@@ -79,7 +80,7 @@ fn the_workbench_starts_with_ten_events() {
 #[test]
 fn every_button_fits_on_half_a_phone() {
     let run = run_to_end(&story("lamport-clocks"));
-    let (snapshot, mut options) = (run.stage_snapshot(&run.frame(), None, &[]), Options::new(360.0, 220.0));
+    let (snapshot, mut options) = (stage_snapshot(&run, &run.frame(), None, &[]), Options::new(360.0, 220.0));
     options.is_editable = true;
     let picture = Picture::new(&snapshot, &options);
     assert_eq!(picture.targets.iter().filter_map(|target| target.button(&snapshot)).count(), 9);

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_lab::Experiment;
+use netsplit_lab::check::code::code_results;
 use netsplit_lab::run::code::{TestPlan, Workload};
 use netsplit_lab::teach::exercise::{Evaluation, Exercise, Goal, GoalStatus, Library, Run, evaluate};
 use netsplit_scenario::{Code, Duration};
@@ -229,7 +230,7 @@ fn every_workload_has_a_working_starter_and_documents_its_requests() {
         let results = |source: &str| {
             let mut experiment = Experiment::open(&plan.scenario(&Code::single(source))).unwrap();
             while !experiment.advance(5_000_000_000, u64::MAX).done {}
-            experiment.code_results().unwrap()
+            code_results(&experiment).unwrap()
         };
         let examples = guide.messages.iter().map(|message| {
             format!("node.on({}.type, (message) => node.reply(message, {}));", message.request, message.reply)

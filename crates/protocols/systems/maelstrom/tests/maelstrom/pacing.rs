@@ -4,7 +4,11 @@ use netsplit_interpreter::work_done;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::present::causality::causal_past;
 use netsplit_lab::present::spacetime::SpaceTimeBuilder;
-use netsplit_lab::{Experiment, SeekTarget};
+use netsplit_lab::run::experiment::Editor;
+use netsplit_lab::run::experiment::bookmark::matches_saved_hash;
+use netsplit_lab::run::experiment::pacing::position_before;
+use netsplit_lab::scenario::Fault;
+use netsplit_lab::{Experiment, Options, SeekTarget};
 use serde_json::{Value, json};
 
 const END: u64 = 100_000_000;
@@ -62,13 +66,13 @@ fn a_link_opens_at_its_exact_event_in_slices() {
     let total = longest_slice(|| original.seek_toward(SeekTarget::Event(40), u64::MAX));
     let mut opened = Experiment::open(&original.scenario()).unwrap();
     assert!(longest_slice(|| opened.seek_toward(SeekTarget::SavedCursor, BUDGET)) < total / 10);
-    assert_eq!((opened.events(), opened.matches_saved_hash()), (40, Some(true)));
+    assert_eq!((opened.events(), matches_saved_hash(&opened)), (40, Some(true)));
 }
 
 #[test]
 fn stepping_back_after_a_long_replay_starts_from_a_waypoint() {
     // A lightweight run has no snapshot except the first.
-    let mut run = Experiment::open_lightweight(slow_run().document()).unwrap();
+    let mut run = Experiment::open_with(slow_run().document(), Options::LIGHTWEIGHT).unwrap();
     let total = longest_slice(|| run.seek_toward(SeekTarget::Event(80), u64::MAX));
     let hash = run.trace_hash();
     run.seek(END);
@@ -120,9 +124,9 @@ fn inspecting_the_past_runs_no_code_and_agrees_with_a_replay() {
     run.seek(END);
     // The edit must also remove the old future from the step log.
     run.seek(END / 4);
-    run.end_fault(0);
+    run.edit().end_fault(0);
     // A lightweight run has no step log.
-    let mut replayed = Experiment::open_lightweight(run.document()).unwrap();
+    let mut replayed = Experiment::open_with(run.document(), Options::LIGHTWEIGHT).unwrap();
     let inspect = |run: &mut Experiment| {
         run.seek(END);
         run.seek(END * 3 / 4);
@@ -140,7 +144,7 @@ fn the_previous_position_is_known_without_a_replay() {
     while run.now() < END / 2 {
         let previous = (run.events(), run.now());
         if run.step() {
-            assert_eq!(run.position_before(run.events()), Some(previous));
+            assert_eq!(position_before(&run, run.events()), Some(previous));
         }
     }
 }
@@ -150,16 +154,17 @@ fn an_edit_without_replay_runs_no_code_and_gives_the_same_run() {
     let mut original = run_with_fault(&fault_on_all("pause", "40ms"));
     original.seek(END);
     original.seek(END / 2);
-    let edits: [fn(&mut Experiment); 3] = [
-        |run| run.end_fault(0),
-        |run| run.remove_fault(0),
-        |run| assert_eq!(run.inject(run.document().faults[0].clone()).unwrap(), 1),
+    let edits: [fn(&mut Editor<'_>, Fault); 3] = [
+        |editor, _| editor.end_fault(0),
+        |editor, _| editor.remove_fault(0),
+        |editor, fault| assert_eq!(editor.inject(fault).unwrap(), 1),
     ];
+    let fault = &original.document().faults[0];
     for edit in edits {
         let (mut replayed, mut deferred) = (original.fork(), original.fork());
-        edit(&mut replayed);
+        edit(&mut replayed.edit(), fault.clone());
         let before = work_done();
-        deferred.edit_without_replay(END / 2, edit);
+        edit(&mut deferred.edit_at(END / 2), fault.clone());
         assert_eq!(work_done(), before);
         let [replayed, deferred] = [replayed, deferred].map(|mut run| {
             run.seek(END);

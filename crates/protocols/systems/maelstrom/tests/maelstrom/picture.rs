@@ -1,6 +1,8 @@
 //! Tests of the pictures of small programs, correct and faulty.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::check::code::code_results;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::run::code::TestPlan;
 use netsplit_lab::stage::{Options, Picture, Snapshot, describe_board};
 use netsplit_scenario::Code;
@@ -37,7 +39,7 @@ fn open(workload: &str, source: &str, faults: Value) -> Experiment {
 /// Returns the snapshot at a time, after checking its layout on a laptop and on a phone.
 fn snapshot_at(experiment: &mut Experiment, milliseconds: u64) -> Snapshot {
     experiment.seek((milliseconds * MILLISECOND).min(experiment.duration()));
-    let snapshot = experiment.stage_snapshot(&experiment.frame(), None, &[]);
+    let snapshot = stage_snapshot(experiment, &experiment.frame(), None, &[]);
     for options in [Options::new(850.0, 400.0), Options::new(360.0, 440.0)] {
         assert_eq!(Picture::new(&snapshot, &options).problems(), [""; 0]);
     }
@@ -94,7 +96,7 @@ fn the_picture_and_the_verdict_name_the_same_lost_value() {
     let faults = json!([{"at": "600ms", "for": "2s", "kind": "partition", "groups": [["n0"], ["n1", "n2"]]}]);
     let mut run = open("broadcast", FLOOD, faults);
     let snapshot = snapshot_at(&mut run, END);
-    let results = run.code_results().unwrap();
+    let results = code_results(&run).unwrap();
     let (value, _) = results.failures[0].sentence.split_once(" was ").unwrap();
     assert_says(&snapshot, &[&format!("{value} is missing from the final")]);
 }
@@ -140,7 +142,7 @@ fn duplicate_ids_are_named_and_a_service_appears_once_it_is_used() {
 fn a_failure_that_a_checker_finds_is_on_the_map() {
     let mut run = open("echo", "node.on('echo', (m) => node.reply(m, { echo: 'wrong' }));", json!([]));
     let snapshot = snapshot_at(&mut run, END);
-    assert_says(&snapshot, &["Please echo", &run.code_results().unwrap().failures[0].sentence]);
+    assert_says(&snapshot, &["Please echo", &code_results(&run).unwrap().failures[0].sentence]);
 }
 
 #[test]

@@ -164,12 +164,12 @@ fn an_operator_brings_back_a_set_that_cannot_recover() {
         document["duration"] = json!("50s");
         let mut experiment = documents::open(&document);
         documents::advance(&mut experiment, 20 * SECOND);
-        let remedy = experiment.remedy().expect("a remedy");
+        let remedy = experiment.checks().remedy().expect("a remedy");
         assert_eq!(remedy.action, action);
-        experiment.inject_action(remedy.to_action()).expect("the action is accepted");
+        experiment.edit().inject_action(remedy.to_action()).expect("the action is accepted");
         documents::advance(&mut experiment, u64::MAX);
         assert!(matches!(results::successes_and_failures(&experiment, 42..50), (50.., 0)), "{action}");
-        assert_eq!(experiment.remedy(), None);
+        assert_eq!(experiment.checks().remedy(), None);
         results::assert_no_broken_promise(&experiment);
     }
 }

@@ -1,5 +1,6 @@
 //! Pictures, explanations and warnings.
 
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scene::Board;
 use netsplit_lab::stage::{Link, Options, Picture, legend};
 use netsplit_lab::teach::counterexample;
@@ -13,7 +14,7 @@ use serde_json::json;
 #[test]
 fn the_replicas_that_voted_twice_are_between_the_two_quorums() {
     let run = run_to_end(&story("pbft-two-liars"));
-    let snapshot = run.stage_snapshot(&run.frame(), Some("views"), &[]);
+    let snapshot = stage_snapshot(&run, &run.frame(), Some("views"), &[]);
     let Some(Board::Views(table)) = &snapshot.scene.board else { panic!("no votes") };
     let columns: Vec<_> =
         table.columns.iter().map(|it| (it.header.node.unwrap() + 1, it.header.id.as_str())).collect();
@@ -42,7 +43,7 @@ fn a_majority_of_seven_replicas_is_not_a_quorum() {
         "workload": {"clients": 1, "think": "200ms"},
         "faults": [{"at": "100ms", "kind": "partition", "groups": [["n1", "n2", "n3"]]}],
     }));
-    let snapshot = run.stage_snapshot(&run.frame(), Some("logs"), &[]);
+    let snapshot = stage_snapshot(&run, &run.frame(), Some("logs"), &[]);
     let map = format!("{:?}", Picture::new(&snapshot, &Options::new(1200.0, 800.0)).map);
     assert!(map.contains("No quorum, 4 of 7"));
     assert!(legend(&snapshot).iter().any(|item| item.label == "Primary"));
@@ -87,7 +88,7 @@ fn a_fault_that_misses_a_later_twin_gets_a_warning() {
 fn no_lines_cross_the_partition_between_twins() {
     let mut run = documents::open_scenario(&story("pbft-two-liars"));
     run.seek(160 * MILLISECOND);
-    let snapshot = run.stage_snapshot(&run.frame(), Some("views"), &[]);
+    let snapshot = stage_snapshot(&run, &run.frame(), Some("views"), &[]);
     let crosses = |link: &Link| snapshot.partitions[0].separates(link.ends.0, link.ends.1);
     assert!(!snapshot.links.is_empty() && !snapshot.links.iter().any(crosses));
 }

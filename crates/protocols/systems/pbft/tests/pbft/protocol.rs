@@ -1,6 +1,7 @@
 //! Quorums, clients and recovery.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_sim::declare::Value as Setting;
 use netsplit_sim::scene::Tone;
 use netsplit_system_pbft::PBFT;
@@ -130,7 +131,7 @@ fn the_picture_reports_a_disagreement_after_one_side_has_run_far_ahead() {
         faults.push(json!({"at": "0s", "kind": "partition", "groups": [["n1", "n2", "n3", "c1"]]}));
         faults.push(json!({"at": "1s", "kind": "pause", "node": "n4"}));
         let run = run(4, 6, &json!(faults));
-        let scene = run.stage_snapshot(&run.frame(), None, &[]).scene;
+        let scene = stage_snapshot(&run, &run.frame(), None, &[]).scene;
         assert_eq!(scene.counters[2].tone == Tone::Bad, has_diverged, "{liars} liars");
     }
 }

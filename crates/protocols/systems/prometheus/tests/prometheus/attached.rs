@@ -1,7 +1,8 @@
 //! Monitoring that is added to other systems.
 
 use netsplit_lab::catalog::declarations::catalog;
-use netsplit_lab::present::monitoring::remove_monitoring;
+use netsplit_lab::present::monitoring::{self, remove_monitoring, suggested_monitoring};
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scenario::monitoring::Monitoring;
 use netsplit_lab::scenario::{self, Duration};
 use netsplit_lab::{Experiment, default_scenario, gallery};
@@ -39,7 +40,7 @@ fn every_system_is_scraped_without_changing_its_run() {
         let (run, id) = (stories::run_until(&scenario, 3), &scenario.system.algorithm);
         assert_eq!((run.trace_hash(), run.report().verdicts), (plain.trace_hash, plain.verdicts), "{id}");
         assert!(value(&run, "sum(up)", 2) >= Some(1.0), "{id}");
-        let snapshot = run.stage_snapshot(&run.frame(), None, &[]);
+        let snapshot = stage_snapshot(&run, &run.frame(), None, &[]);
         assert!(snapshot.actors.iter().any(|actor| actor.name == "prom1"), "{id}");
         if plain.metrics.operations.ok > 0 && value(&run, "sum(http_requests_total)", 2) == Some(0.0) {
             uncounted.push(id.clone());
@@ -51,7 +52,7 @@ fn every_system_is_scraped_without_changing_its_run() {
 #[test]
 fn the_suggested_interval_leaves_time_for_a_slow_network() {
     let mut scenario = stories::story("vector-clocks");
-    scenario.set_monitoring(Some(&Experiment::open(&scenario).unwrap().suggested_monitoring()));
+    scenario.set_monitoring(Some(&suggested_monitoring(&Experiment::open(&scenario).unwrap())));
     assert_eq!(value(&stories::run_until(&scenario, 2), "sum(up)", 2), Some(3.0));
 }
 
@@ -75,7 +76,10 @@ fn an_unreachable_target_is_down_and_only_a_crash_resets_its_counters() {
             [None, Some(started_at)]
         );
         assert_eq!(notifications(&run), [(if kind == "crash" { 6_501 } else { 7_501 }, 1)], "{kind}");
-        assert_eq!(run.monitoring().unwrap().running_targets(4 * SECOND), 2 + u32::from(kind == "partition"));
+        assert_eq!(
+            monitoring::dashboard(&run).unwrap().running_targets(4 * SECOND),
+            2 + u32::from(kind == "partition")
+        );
     }
 }
 
@@ -107,7 +111,7 @@ fn a_crash_of_prometheus_leaves_a_gap_and_a_power_cut_also_loses_samples() {
 fn an_alert_is_delivered_only_while_alertmanager_has_it() {
     let delivery = |fault: Value| {
         let run = documents::run(&raft(&json!([{"at": "2.7s", "kind": "crash", "node": "n1"}, fault])));
-        let alert = run.monitoring().unwrap().alerts().remove(0);
+        let alert = monitoring::dashboard(&run).unwrap().alerts().remove(0);
         let ends: Vec<_> = alert.delivered.iter().map(|period| period.end).collect();
         (ends, alert.notified_at.is_some())
     };
@@ -133,7 +137,7 @@ fn removing_monitoring_keeps_the_rest_of_each_fault() {
     document["system"]["pattern"] = json!("leader_election");
     let mut scenario: scenario::Scenario = serde_json::from_value(document).unwrap();
     remove_monitoring(&mut scenario);
-    assert!(Experiment::open(&scenario).unwrap().monitoring().is_none());
+    assert!(monitoring::dashboard(&Experiment::open(&scenario).unwrap()).is_none());
     let expected = json!([
         {"at": "2s", "kind": "partition", "groups": [["n1"]]},
         {"at": "3s", "kind": "crash", "nodes": ["n2"]},
@@ -164,7 +168,7 @@ fn pods_are_targets_until_they_are_deleted() {
 fn rewinding_and_links_reproduce_the_samples() {
     let mut run = documents::run(&raft(&json!([{"at": "2.7s", "for": "4s", "kind": "crash", "node": "n1"}])));
     let samples = |run: &Experiment| {
-        run.monitoring().unwrap().query_range("{job!=\"\"}", 0, run.now(), SECOND).unwrap()
+        monitoring::dashboard(run).unwrap().query_range("{job!=\"\"}", 0, run.now(), SECOND).unwrap()
     };
     let expected = samples(&run);
     run.seek(3 * SECOND);

@@ -1,5 +1,6 @@
 //! The stories' pictures show what their captions say.
 
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_sim::scene::{Board, Scene, Tone, Tracks};
 use netsplit_testkit::documents;
 use netsplit_testkit::stories::{run_until, story};
@@ -9,7 +10,7 @@ use crate::prometheus::rule_files::outage;
 
 fn scene(name: &str, second: u64) -> Scene {
     let run = run_until(&story(&format!("prometheus-{name}")), second);
-    run.stage_snapshot(&run.frame(), None, &[]).scene
+    stage_snapshot(&run, &run.frame(), None, &[]).scene
 }
 
 fn board(name: &str, second: u64) -> Tracks {
@@ -48,7 +49,7 @@ fn a_board_with_many_rules_shows_the_active_alerts_and_the_delay_of_their_page()
         json!({"alert": "Down", "expr": "up == 0"}),
     ]);
     let run = documents::run(&outage(&json!({"rules": rules})));
-    let Some(Board::Clocks(board)) = run.stage_snapshot(&run.frame(), None, &[]).scene.board else {
+    let Some(Board::Clocks(board)) = stage_snapshot(&run, &run.frame(), None, &[]).scene.board else {
         panic!("no board")
     };
     let [_, _, _, down, _, _, _, _, _, pager] = &board.rows[..] else { panic!("{} rows", board.rows.len()) };

@@ -2,6 +2,7 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::present::monitoring;
 use netsplit_lab::scenario;
 use netsplit_sim::time::MILLISECOND;
 use netsplit_testkit::documents;
@@ -27,7 +28,7 @@ fn run_group(group: &Value) -> Experiment {
 
 /// Returns when each alert became pending, fired and ended (ms).
 fn periods(run: &Experiment) -> Vec<[Option<u64>; 3]> {
-    let alerts = run.monitoring().unwrap().alerts();
+    let alerts = monitoring::dashboard(run).unwrap().alerts();
     let times = alerts.iter().map(|alert| [Some(alert.pending_at), alert.firing_at, alert.ended_at]);
     times.map(|times| times.map(|time| Some(time? / MILLISECOND))).collect()
 }
@@ -60,7 +61,7 @@ fn alerts_and_recorded_series_get_labels_and_annotations() {
             },
         ],
     }));
-    let report = json!(run.monitoring().unwrap().report());
+    let report = json!(monitoring::dashboard(&run).unwrap().report());
     let labels = json!({"job": "app", "paging": "true", "severity": "page-app", "team": "shop", "tier": "1"});
     assert_eq!(report["alerts"][0]["labels"], labels);
     assert_eq!(report["alerts"][0]["annotations"], json!({"summary": "33.33% of app is up"}));
@@ -91,7 +92,7 @@ fn a_rule_fails_if_it_exceeds_the_limit_or_its_labels_collide() {
         {"alert": "Collides", "expr": "up == 0", "labels": {"instance": "all"}},
         {"alert": "Works", "expr": "min(up) == 0"},
     ]}));
-    let dashboard = run.monitoring().unwrap();
+    let dashboard = monitoring::dashboard(&run).unwrap();
     assert!(dashboard.rule_errors().map(|(rule, _)| rule).eq(["TooMany", "copy", "Collides"]));
     assert!(dashboard.alerts().iter().map(|alert| &alert.name).eq(["Works"]));
     assert!(dashboard.warnings()[0].contains("has 2 series, but the limit of the rule group is 1"));
@@ -103,7 +104,7 @@ fn alerts_with_the_same_name_share_a_page() {
     let groups = json!([{"name": "g", "rules": [down("app2")]}]);
     let run = documents::run(&outage(&json!({"rules": [down("app1")], "groups": groups})));
     assert_eq!(notifications(&run), [(8_001, 2)]);
-    assert!(run.monitoring().unwrap().alerts().iter().all(|alert| alert.notified_at.is_some()));
+    assert!(monitoring::dashboard(&run).unwrap().alerts().iter().all(|alert| alert.notified_at.is_some()));
 }
 
 #[test]

@@ -1,6 +1,8 @@
 //! The stories produce the numbers that their captions state.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::frame::inspect_node;
+use netsplit_lab::present::monitoring;
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::stories::{run_to_end, story};
 
@@ -13,7 +15,7 @@ fn runs(name: &str) -> (Experiment, Experiment) {
 }
 
 fn panel(run: &Experiment, second: u64) -> Option<f64> {
-    value(run, &run.monitoring().unwrap().config().panel.query, second)
+    value(run, &monitoring::dashboard(run).unwrap().config().panel.query, second)
 }
 
 #[test]
@@ -40,7 +42,7 @@ fn the_rate_of_a_sum_invents_requests() {
 #[test]
 fn percentiles_cannot_be_averaged() {
     let (run, fixed) = runs("average-percentiles");
-    assert_eq!([0, 1].map(|app| run.inspect(app).facts[0].1.clone()), ["9900", "100"]);
+    assert_eq!([0, 1].map(|app| inspect_node(&run, app).facts[0].1.clone()), ["9900", "100"]);
     assert_eq!((panel(&run, 90), panel(&fixed, 90)), (Some(0.505), Some(0.01)));
 }
 
@@ -67,7 +69,7 @@ fn the_default_delays_add_up_to_seven_minutes() {
 #[test]
 fn one_good_evaluation_restarts_the_pending_period() {
     let (run, fixed) = runs("for-restarts");
-    let alerts = run.monitoring().unwrap().alerts();
+    let alerts = monitoring::dashboard(&run).unwrap().alerts();
     let periods: Vec<_> = alerts.iter().map(|alert| (alert.pending_at / SECOND, alert.firing_at)).collect();
     assert_eq!(periods, [(90, None), (390, None), (690, None)]);
     assert_eq!(notifications(&fixed), [(480_001, 1)]);

@@ -1,5 +1,6 @@
 //! A query that cannot work gets a warning that names the cause.
 
+use netsplit_lab::present::monitoring;
 use netsplit_testkit::documents;
 use serde_json::{Value, json};
 
@@ -9,7 +10,7 @@ use crate::prometheus::value;
 /// Returns the warnings of validation, and those of the run's report.
 fn warnings(monitoring: &Value) -> [Vec<String>; 2] {
     let run = documents::run(&outage(monitoring));
-    [run.diagnostics().document_warnings(), run.monitoring().unwrap().report().warnings]
+    [run.diagnostics().document_warnings(), monitoring::dashboard(&run).unwrap().report().warnings]
 }
 
 #[test]
@@ -102,7 +103,7 @@ fn a_rule_that_cannot_work_does_not_stop_the_others() {
         {"alert": "Slow", "expr": "up == 0", "for": "15m"},
         {"alert": "Down", "expr": "min(up) == 0", "annotations": {"a": "{{ oops }}", "b": "{{ first 1 }}"}},
     ]}]})));
-    let dashboard = run.monitoring().unwrap();
+    let dashboard = monitoring::dashboard(&run).unwrap();
     let expected = [
         ("Range", "Expected an instant vector"),
         ("Down", "“oops”"),
@@ -127,7 +128,7 @@ fn hundreds_of_rules_get_a_few_warnings() {
         json!({"name": group, "rules": (0..30).map(rule).collect::<Vec<_>>()})
     };
     let run = documents::run(&outage(&json!({"groups": (0..10).map(group).collect::<Vec<_>>()})));
-    let report = run.monitoring().unwrap().report();
+    let report = monitoring::dashboard(&run).unwrap().report();
     assert_eq!((report.rule_warnings.len(), report.warnings.len()), (300, 6));
     assert!(report.warnings[0].starts_with("A0_0, A1_0, A2_0 and 7 more: "), "{}", report.warnings[0]);
     assert!(report.warnings[4].starts_with("260 more rules read metrics"), "{}", report.warnings[4]);

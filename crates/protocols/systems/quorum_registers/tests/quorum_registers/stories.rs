@@ -3,7 +3,7 @@
 //! 2012.
 
 use netsplit_lab::scenario::{Distribution, Duration, Scenario};
-use netsplit_lab::{Experiment, Report};
+use netsplit_lab::{Experiment, Options, Report};
 use netsplit_testkit::stories::{alternative, run_until, story};
 use netsplit_testkit::{quick_or_soak, results};
 
@@ -13,7 +13,8 @@ fn measured(mut scenario: Scenario, seconds: u64, params: &[(&str, u32)]) -> Rep
         scenario.system.params.insert((*id).to_owned(), (*value).into());
     }
     scenario.duration = Duration::from_secs(seconds);
-    let mut x = Experiment::open_lightweight(&scenario).unwrap_or_else(|problems| panic!("{problems}"));
+    let mut x = Experiment::open_with(&scenario, Options::LIGHTWEIGHT)
+        .unwrap_or_else(|problems| panic!("{problems}"));
     while !x.advance(x.duration(), u64::MAX).done {}
     x.report()
 }

@@ -11,9 +11,9 @@ use serde_json::{Value, json};
 fn run_with_remedy(document: &Value, at: u64, action: &str) -> Experiment {
     let mut experiment = documents::open(document);
     documents::advance(&mut experiment, at * SECOND);
-    let remedy = experiment.remedy().expect("a remedy");
+    let remedy = experiment.checks().remedy().expect("a remedy");
     assert_eq!(remedy.action, action);
-    experiment.inject_action(remedy.to_action()).expect("accepted");
+    experiment.edit().inject_action(remedy.to_action()).expect("accepted");
     documents::advance(&mut experiment, u64::MAX);
     experiment
 }
@@ -252,11 +252,11 @@ fn only_mnesia_needs_an_operator_after_a_partition() {
         results::completed(experiment, 90 * SECOND..u64::MAX).iter().all(Completed::is_ok)
     };
     let khepri = documents::run(&document);
-    assert!(is_served(&khepri) && khepri.remedy().is_none());
+    assert!(is_served(&khepri) && khepri.checks().remedy().is_none());
     document["system"]["params"]["partitions"] = json!("ignore");
     assert!(!is_served(&documents::run(&document)));
     let restarted = run_with_remedy(&document, 85, "restart_broker");
-    assert!(is_served(&restarted) && restarted.remedy().is_none());
+    assert!(is_served(&restarted) && restarted.checks().remedy().is_none());
 }
 
 #[test]

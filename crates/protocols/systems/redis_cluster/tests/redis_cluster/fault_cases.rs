@@ -18,11 +18,11 @@ fn is_serving_after(experiment: &Experiment, second: u64) -> bool {
 fn run_with_remedy(document: &Value, at: u64, action: &str, node: &str) -> Experiment {
     let mut experiment = documents::open(document);
     documents::advance(&mut experiment, at * SECOND);
-    let remedy = experiment.remedy().expect("a remedy");
+    let remedy = experiment.checks().remedy().expect("a remedy");
     assert_eq!((remedy.action.as_str(), remedy.node.as_deref()), (action, Some(node)));
-    experiment.inject_action(remedy.to_action()).expect("accepted");
+    experiment.edit().inject_action(remedy.to_action()).expect("accepted");
     documents::advance(&mut experiment, u64::MAX);
-    assert_eq!(experiment.remedy(), None);
+    assert_eq!(experiment.checks().remedy(), None);
     experiment
 }
 
@@ -92,7 +92,7 @@ fn a_restarted_replica_is_promoted_if_it_has_synchronized_or_the_check_is_off() 
     synchronized["faults"][0]["at"] = json!("12s");
     for document in [unchecked, synchronized] {
         let experiment = documents::run(&document);
-        assert!(is_serving_after(&experiment, 50) && experiment.remedy().is_none(), "{document}");
+        assert!(is_serving_after(&experiment, 50) && experiment.checks().remedy().is_none(), "{document}");
     }
 }
 

@@ -1,6 +1,7 @@
 //! Checks that the stories about distributed search turn out as their notes say.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::run::experiment::statistics::share_answered_within;
 use netsplit_lab::scenario::Scenario;
 use netsplit_testkit::results;
 use netsplit_testkit::stories::{alternative, assert_story_mentions, run_to_end, story, successes_during};
@@ -9,7 +10,7 @@ const SECOND: u64 = 1_000_000_000;
 
 /// The percentage of searches that took longer than `ms` milliseconds.
 fn late(x: &Experiment, ms: u64) -> f64 {
-    100.0 * (1.0 - x.share_answered_within(ms * SECOND / 1000).expect("somebody searches"))
+    100.0 * (1.0 - share_answered_within(x, ms * SECOND / 1000).expect("somebody searches"))
 }
 
 /// The percentage of results that lacked a top hit.

@@ -131,21 +131,21 @@ fn a_dead_primary_asks_for_the_promotion_of_the_most_advanced_standby() {
         json!([{"at": "2s", "kind": "cut", "link": "n1<>n2"}, {"at": "4s", "kind": "crash", "node": "n1"}]);
     let mut experiment = documents::open(&writing(&json!({"failover": "by_hand"}), &faults, 15));
     documents::advance(&mut experiment, 3 * SECOND);
-    assert_eq!(experiment.remedy(), None);
+    assert_eq!(experiment.checks().remedy(), None);
     documents::advance(&mut experiment, 10 * SECOND);
-    let remedy = experiment.remedy().expect("no server leads");
+    let remedy = experiment.checks().remedy().expect("no server leads");
     assert_eq!((remedy.action.as_str(), remedy.node.as_deref()), ("promote", Some("n3")));
-    experiment.inject_action(remedy.to_action()).expect("a valid action");
+    experiment.edit().inject_action(remedy.to_action()).expect("a valid action");
     documents::advance(&mut experiment, u64::MAX);
     assert!(
-        experiment.remedy().is_none()
+        experiment.checks().remedy().is_none()
             && results::successes(&experiment, 5..10) == 0
             && results::successes(&experiment, 12..15) > 40
     );
 
     let mut automatic = documents::open(&writing(&json!({}), &faults, 15));
     documents::advance(&mut automatic, 5 * SECOND);
-    assert_eq!(automatic.remedy(), None);
+    assert_eq!(automatic.checks().remedy(), None);
 }
 
 #[test]
@@ -186,7 +186,7 @@ fn a_full_disk_rejects_writes_stops_postgres_and_blocks_mysql() {
         let params = json!({"failover": "by_hand", "fencing": "none", "full_disk": full_disk});
         let mut experiment = documents::open(&writing(&params, &faults, 12));
         documents::advance(&mut experiment, 5 * SECOND);
-        assert_eq!(experiment.remedy().is_none(), is_up, "{full_disk}");
+        assert_eq!(experiment.checks().remedy().is_none(), is_up, "{full_disk}");
         documents::advance(&mut experiment, u64::MAX);
         assert_eq!(
             (results::successes(&experiment, 3..resumes), lost_writes(&experiment)),
@@ -259,7 +259,11 @@ fn entries_that_arrive_during_a_poll_do_not_leave_two_primaries() {
             {"at": "4s", "kind": "crash", "node": "n1", "host": true},
         ]);
         let experiment = documents::run(&writing(&json!({"fencing": "none"}), &faults, 15));
-        assert_eq!((results::counter(&experiment, "primaries"), experiment.remedy()), (1, None), "{delay}");
+        assert_eq!(
+            (results::counter(&experiment, "primaries"), experiment.checks().remedy()),
+            (1, None),
+            "{delay}"
+        );
     }
 }
 
@@ -267,9 +271,9 @@ fn entries_that_arrive_during_a_poll_do_not_leave_two_primaries() {
 fn an_operator_is_asked_to_demote_a_leader_that_ignores_its_successor() {
     let faults = json!([{"at": "1s", "for": "5s", "kind": "partition", "groups": [["n1"]]}]);
     let mut experiment = documents::run_until(&writing(&json!({"fencing": "none"}), &faults, 12), 8 * SECOND);
-    let remedy = experiment.remedy().expect("there are two leaders");
+    let remedy = experiment.checks().remedy().expect("there are two leaders");
     assert_eq!((remedy.action.as_str(), remedy.node.as_deref()), ("demote", Some("n1")));
-    experiment.inject_action(remedy.to_action()).expect("the action is valid");
+    experiment.edit().inject_action(remedy.to_action()).expect("the action is valid");
     documents::advance(&mut experiment, 12 * SECOND);
-    assert_eq!((results::counter(&experiment, "primaries"), experiment.remedy()), (1, None));
+    assert_eq!((results::counter(&experiment, "primaries"), experiment.checks().remedy()), (1, None));
 }

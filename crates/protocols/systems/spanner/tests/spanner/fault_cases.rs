@@ -1,6 +1,7 @@
 //! Tests Spanner under disk and clock faults.
 
 use netsplit_lab::Grade;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_sim::scene::Board;
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::results::Completed;
@@ -103,7 +104,7 @@ fn the_board_never_shows_a_timestamp_before_the_arrival_of_its_write() {
     for second in 2..20 {
         documents::advance(&mut experiment, second * SECOND);
         let Some(Board::Clocks(board)) =
-            experiment.stage_snapshot(&experiment.frame(), None, &[]).scene.board
+            stage_snapshot(&experiment, &experiment.frame(), None, &[]).scene.board
         else {
             continue;
         };

@@ -1,6 +1,8 @@
 //! The counters, the inspector and the explanations of violations agree with the run.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::frame::inspect_node;
+use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::results::counter;
 use netsplit_testkit::{documents, stories};
@@ -10,7 +12,7 @@ use crate::spark::{cluster, output_fact, with};
 
 /// Returns the values of the counters above the stage: the job's time, the tasks done and the tasks redone.
 fn counters(experiment: &Experiment) -> Vec<String> {
-    let snapshot = experiment.stage_snapshot(&experiment.frame(), None, &[]);
+    let snapshot = stage_snapshot(experiment, &experiment.frame(), None, &[]);
     snapshot.scene.counters.iter().map(|counter| (snapshot.translate)(&counter.value)).collect()
 }
 
@@ -18,7 +20,7 @@ fn counters(experiment: &Experiment) -> Vec<String> {
 fn table(experiment: &Experiment, node: &str, title: &str) -> Vec<(String, String)> {
     let node = experiment.frame().nodes.into_iter().find(|other| other.name == node).expect("it exists");
     let (_, rows) =
-        experiment.inspect(node.id).tables.into_iter().find(|(name, _)| name == title).expect(title);
+        inspect_node(experiment, node.id).tables.into_iter().find(|(name, _)| name == title).expect(title);
     rows.into_iter().map(|(key, value, _)| (key, value)).collect()
 }
 

@@ -6,6 +6,7 @@ mod results;
 mod steps;
 
 use netsplit_lab::Experiment;
+use netsplit_lab::present::frame::inspect_node;
 use netsplit_testkit::documents;
 use netsplit_testkit::results::assert_no_broken_promise;
 use serde_json::{Value, json};
@@ -46,7 +47,11 @@ fn times(experiment: &Experiment, text: &str) -> Vec<f64> {
 /// Returns a fact about the output store.
 fn output_fact(experiment: &Experiment, label: &str) -> Option<String> {
     let store = experiment.frame().nodes.into_iter().find(|node| node.name == "store1").expect("a store");
-    experiment.inspect(store.id).facts.into_iter().find(|(name, _)| name == label).map(|(_, value)| value)
+    inspect_node(experiment, store.id)
+        .facts
+        .into_iter()
+        .find(|(name, _)| name == label)
+        .map(|(_, value)| value)
 }
 
 fn checksum(experiment: &Experiment) -> Option<String> {

@@ -61,8 +61,8 @@ fn random_faults_do_not_change_the_output() {
     for seed in 0..seeds {
         let (calm, faulty) = random_job(seed);
         let mut experiment = documents::run_until(&faulty, 150 * SECOND);
-        match experiment.remedy() {
-            Some(remedy) => drop(experiment.inject_action(remedy.to_action()).expect("it is valid")),
+        match experiment.checks().remedy() {
+            Some(remedy) => drop(experiment.edit().inject_action(remedy.to_action()).expect("it is valid")),
             None => first_tries += 1,
         }
         documents::advance(&mut experiment, u64::MAX);

@@ -210,9 +210,10 @@ fn four_failures_of_a_task_abort_the_job_until_it_is_submitted_again() {
         documents::run_until(&with(small_job(40, json!({})), "faults", full), 25_000_000_000);
     assert_eq!(times(&experiment, "has failed 4 times").len(), 1);
     assert_eq!((counter(&experiment, "jobs_failed"), checksum(&experiment)), (1, None));
-    experiment.inject_action(experiment.remedy().expect("a remedy").to_action()).expect("it is valid");
+    let remedy = experiment.checks().remedy().expect("a remedy");
+    experiment.edit().inject_action(remedy.to_action()).expect("it is valid");
     documents::advance(&mut experiment, u64::MAX);
-    assert_eq!((counter(&experiment, "jobs_finished"), experiment.remedy()), (1, None));
+    assert_eq!((counter(&experiment, "jobs_finished"), experiment.checks().remedy()), (1, None));
 }
 
 #[test]
@@ -247,7 +248,8 @@ fn a_job_dies_with_its_driver_and_starts_over() {
         let document = with(small_job(40, json!({"executor_startup": "2s"})), "faults", crash);
         let mut experiment = documents::run_until(&document, 20_000_000_000);
         assert_eq!(verdict(&experiment, "survives_driver_loss").number, 1);
-        experiment.inject_action(experiment.remedy().expect("a remedy").to_action()).expect("it is valid");
+        let remedy = experiment.checks().remedy().expect("a remedy");
+        experiment.edit().inject_action(remedy.to_action()).expect("it is valid");
         documents::advance(&mut experiment, u64::MAX);
         assert_eq!(times(&experiment, "attempt 1 of the stage Map with 6 tasks").len(), 2);
         assert_eq!((counter(&experiment, "jobs_failed"), counter(&experiment, "jobs_finished")), (1, 1));

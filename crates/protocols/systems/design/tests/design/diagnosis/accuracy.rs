@@ -13,8 +13,8 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use netsplit_lab::Experiment;
-use netsplit_lab::present::design::IncidentReport;
+use netsplit_lab::present::design::{IncidentReport, design_report};
+use netsplit_lab::{Experiment, Options};
 use netsplit_sim::time::SECOND;
 use netsplit_system_design::Category;
 use netsplit_testkit::documents::{advance, validate};
@@ -34,7 +34,8 @@ struct Observed {
 }
 
 fn observe(document: &Value) -> Observed {
-    let experiment = Experiment::open_lightweight(&validate(document)).expect("the design is valid");
+    let experiment =
+        Experiment::open_with(&validate(document), Options::LIGHTWEIGHT).expect("the design is valid");
     let mut observed = Observed { experiment, longest_queue: 0, live: Vec::new() };
     for second in 1..=observed.experiment.duration() / SECOND {
         advance(&mut observed.experiment, second * SECOND);
@@ -78,7 +79,7 @@ fn with_fault(document: &Value, fault: &Value) -> Value {
 /// Returns true if a fault by itself fails no further call and causes no incident.
 fn is_harmless(design: &Value, healthy: &Observed, fault: &Value) -> bool {
     let [usual, report] = [healthy, &observe(&with_fault(design, fault))]
-        .map(|run| run.experiment.design_report().expect("a design"));
+        .map(|run| design_report(&run.experiment).expect("a design"));
     report.bottleneck.is_none()
         && report.parts.iter().zip(&usual.parts).all(|(part, usual)| part.failed <= usual.failed)
 }
@@ -115,7 +116,7 @@ fn the_diagnosis_names_the_injected_problem_and_leaves_healthy_designs_alone() {
                 _ if blamed == culprit => "the right part",
                 _ => "a wrong part",
             };
-            let report = observed.experiment.design_report().expect("a design");
+            let report = design_report(&observed.experiment).expect("a design");
             let result = grade(report.bottleneck.as_ref());
             *counts.entry((group, result)).or_default() += 1;
             // The summary has the worst incident's cause, but may describe its effects differently.

@@ -1,5 +1,7 @@
 //! Which requests and messages a report counts, and toward which part.
 
+use netsplit_lab::present::design::design_report;
+
 use serde_json::{Value, json};
 
 use super::{assert_blames, part, report, with_database, with_queue};
@@ -191,7 +193,7 @@ fn the_warm_up_is_left_out_of_every_count() {
     let requests = crate::design::run_of(&experiment).ended_requests();
     let failed =
         requests.filter(|(_, span)| span.start >= 2_500_000_000 && span.ending.is_failure()).count() as u64;
-    let partial = experiment.design_report().expect("a design");
+    let partial = design_report(&experiment).expect("a design");
     assert_blames(&partial, "db", &format!("In this run, {failed} requests failed"));
     assert!(partial.parts.iter().all(|part| part.failed == failed), "{partial:?}");
     assert_eq!(partial.incidents[0].failed_requests, failed);

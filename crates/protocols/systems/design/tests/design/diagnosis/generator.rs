@@ -1,6 +1,7 @@
 //! Generates healthy designs from a seed, and injects one fault, one undersized resource or one low limit into them.
 
 use netsplit_lab::Experiment;
+use netsplit_lab::run::design::part_leader;
 use netsplit_sim::draw;
 use netsplit_system_design::Category;
 use netsplit_system_design::spec::Part;
@@ -256,7 +257,7 @@ impl Generator {
         let index = self.pick(&candidates);
         let (part, category) = (parts[index].name.clone(), parts[index].category);
         let nodes: Vec<String> = run.present_nodes(index).map(|(node, _)| healthy.node_name(node)).collect();
-        let leader = healthy.part_leader(&part).filter(|_| self.percent_chance(60));
+        let leader = part_leader(healthy, &part).filter(|_| self.percent_chance(60));
         let node = leader.unwrap_or_else(|| self.pick(&nodes));
         let target = self.pick(&[node.clone(), node.clone(), part.clone()]);
         let uses_part = |other: &&Part| {
@@ -329,7 +330,7 @@ impl Generator {
             return None;
         }
         let part = own.unwrap_or_else(|| self.pick(&replicated));
-        let leader = healthy.part_leader(&parts[part].name);
+        let leader = part_leader(healthy, &parts[part].name);
         let nodes = run.present_nodes(part).map(|(node, _)| healthy.node_name(node));
         let spares: Vec<String> =
             nodes.filter(|node| Some(node) != leader.as_ref() && problem["node"] != *node).collect();

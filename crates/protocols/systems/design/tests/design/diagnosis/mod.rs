@@ -12,7 +12,7 @@ mod resources;
 mod rivals;
 mod steady;
 
-use netsplit_lab::present::design::{DesignReport, PartReport};
+use netsplit_lab::present::design::{DesignReport, PartReport, design_report};
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::documents::{advance, open, run};
 use serde_json::{Value, json};
@@ -20,7 +20,7 @@ use serde_json::{Value, json};
 use crate::design::design;
 
 fn report(document: &Value) -> DesignReport {
-    run(document).design_report().expect("a design")
+    design_report(&run(document)).expect("a design")
 }
 
 /// Returns the reports at the end of each second.
@@ -29,7 +29,7 @@ fn reports_by_second(document: &Value) -> Vec<DesignReport> {
     let seconds = 1..=experiment.duration() / SECOND;
     let report = |second| {
         advance(&mut experiment, second * SECOND);
-        experiment.design_report().expect("a design")
+        design_report(&experiment).expect("a design")
     };
     seconds.map(report).collect()
 }
@@ -160,7 +160,7 @@ fn every_message_that_waits_for_a_consumer_is_counted_once() {
     for (system, params) in brokers {
         let systems = with_queue(60, system, params, json!({"workers": 1, "work": "50ms"}));
         let experiment = run(&design("8s", systems, json!([])));
-        let report = experiment.design_report().expect("a design");
+        let report = design_report(&experiment).expect("a design");
         let unprocessed = part(&report, "users").calls - super::totals(&experiment, "mailer").served;
         let waiting = u64::from(part(&report, "orders").queued + part(&report, "mailer").queued);
         assert!(waiting > 250 && waiting.abs_diff(unprocessed) <= 4, "{system}: {waiting} of {unprocessed}");
@@ -186,7 +186,7 @@ fn messages_that_a_broker_has_lost_are_not_waiting() {
     let mut experiment = open(&design("9s", systems, faults));
     let waiting = [3, 9].map(|second| {
         advance(&mut experiment, second * SECOND);
-        part(&experiment.design_report().expect("a design"), "orders").queued
+        part(&design_report(&experiment).expect("a design"), "orders").queued
     });
     assert!(waiting[0] > 70 && waiting[1] == 0, "{waiting:?}");
 }
@@ -212,7 +212,7 @@ fn the_diagnosis_does_not_depend_on_how_the_run_is_advanced() {
     let mut stepped = open(&document);
     (1..=60).for_each(|step| advance(&mut stepped, step * SECOND / 10));
     let [stepped, whole] =
-        [stepped, run(&document)].map(|run| run.design_report().expect("a design").incidents);
+        [stepped, run(&document)].map(|run| design_report(&run).expect("a design").incidents);
     assert!(!whole.is_empty() && stepped == whole, "{stepped:?} and {whole:?}");
 }
 
@@ -325,7 +325,7 @@ fn a_service_on_kubernetes_reports_its_pods_and_that_only_some_are_full() {
     let reports: Vec<DesignReport> = (4..=20)
         .map(|half_second| {
             advance(&mut experiment, half_second * SECOND / 2);
-            experiment.design_report().expect("a design")
+            design_report(&experiment).expect("a design")
         })
         .collect();
     assert!(reports.iter().all(|report| part(report, "shop").pods == Some(12)));
@@ -352,15 +352,15 @@ fn a_database_without_automatic_failover_has_a_remedy_that_works() {
     let mut document = design("8s", with_database("read", json!({})), fault);
     let stuck = run(&document);
     assert!(
-        stuck.design_report().expect("a design").assumptions[0].starts_with("db has no automatic failover")
+        design_report(&stuck).expect("a design").assumptions[0].starts_with("db has no automatic failover")
     );
     let remedy = stuck.report().remedy.expect("a remedy");
     assert!(remedy.sentence.contains("Promote db.n"), "{}", remedy.sentence);
 
     document["actions"] = json!([{"at": "3s", "kind": remedy.action, "node": remedy.node}]);
     let promoted = run(&document);
-    assert_eq!(part(&promoted.design_report().expect("a design"), "users").error_share, Some(0.0));
-    assert_eq!(promoted.remedy(), None);
+    assert_eq!(part(&design_report(&promoted).expect("a design"), "users").error_share, Some(0.0));
+    assert_eq!(promoted.checks().remedy(), None);
     document["systems"][2]["params"] = json!({"failover": "timeout"});
     assert_eq!(report(&document).assumptions, [""; 0]);
 }

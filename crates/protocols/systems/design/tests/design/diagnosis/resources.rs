@@ -1,5 +1,6 @@
 //! Designs with CPU limits, pools, rate limits, deadlines, endpoints, groups of steps and regions.
 
+use netsplit_lab::present::design::design_report;
 use netsplit_testkit::documents::run;
 use serde_json::{Value, json};
 
@@ -119,7 +120,7 @@ fn the_outage_of_a_region_ends_with_the_failover_unless_that_overloads_another()
             {"name": "west", "system": "service", "nodes": 1, "params": {"workers": workers, "work": "60ms"}},
         ]);
         let experiment = run(&design("40s", systems, json!([{"at": "3s", "kind": "pause", "node": victim}])));
-        let report = experiment.design_report().expect("a design");
+        let report = design_report(&experiment).expect("a design");
         let words = if workers == 1 { "led to an overload of west" } else { "lasted from 3 s to 1" };
         super::assert_blames(&report, victim, words);
         assert_eq!(run_of(&experiment).bottleneck().sentence.id == "design-region-avoided", workers > 1);

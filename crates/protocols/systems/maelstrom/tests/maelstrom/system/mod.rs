@@ -9,6 +9,7 @@ mod servers;
 
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::present::code;
 use netsplit_scenario::Scenario;
 use serde_json::{Value, json};
 
@@ -40,5 +41,5 @@ fn finish(mut experiment: Experiment) -> Experiment {
 }
 
 fn console(experiment: &Experiment, node: u32) -> Vec<String> {
-    experiment.console(Some(node), usize::MAX).into_iter().map(|line| line.text).collect()
+    code::console(experiment, Some(node), usize::MAX).into_iter().map(|line| line.text).collect()
 }

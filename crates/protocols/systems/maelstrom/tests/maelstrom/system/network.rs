@@ -1,5 +1,5 @@
 use netsplit_lab::Experiment;
-use netsplit_lab::check::code::Validity;
+use netsplit_lab::check::code::{Validity, code_results};
 use netsplit_sim::time::SECOND;
 use serde_json::{Value, json};
 
@@ -14,7 +14,7 @@ fn probe(faults: Value) -> Value {
 }
 
 fn reachable(run: &Experiment) -> [String; 3] {
-    let results = run.code_results().unwrap();
+    let results = code_results(run).unwrap();
     assert_eq!(results.operations.ok, results.operations.invoked);
     assert_eq!(results.latency.unwrap().max, 0);
     [0, 1, 2].map(|node| console(run, node).join(" "))
@@ -50,7 +50,7 @@ fn a_partition_into_three_groups_is_shown_and_healed_as_one_fault() {
     assert_eq!((frame.partitions.len(), frame.links.len()), (1, 0));
     assert_eq!(frame.partitions[0].sides, [[0], [1], [2]]);
     assert_eq!(run.event_log().entries(0, 1000).iter().filter(|entry| entry.kind == "fault").count(), 1);
-    run.end_fault(0);
+    run.edit().end_fault(0);
     run.seek(3 * SECOND);
     assert!(run.frame().partitions.is_empty());
 }
@@ -61,7 +61,7 @@ fn a_run_ends_when_too_many_bytes_are_in_flight() {
       for (let i = 0; i < 300; i++) node.send('lin-kv', { type: 'read', key: 1 });";
     let mut run = finish(open(document("code_echo", &format!("{ECHO}{code}"), json!([]))));
     assert_eq!(run.limit(), Some("more than 64 MiB of messages in flight"));
-    assert_ne!(run.code_results().unwrap().validity, Validity::Valid);
+    assert_ne!(code_results(&run).unwrap().validity, Validity::Valid);
     let hash = run.trace_hash();
     run.seek(0);
     assert_eq!(finish(run).trace_hash(), hash);

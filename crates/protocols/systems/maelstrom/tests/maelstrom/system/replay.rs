@@ -1,6 +1,6 @@
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
-use netsplit_lab::present::share;
+use netsplit_lab::present::{code, share};
 use netsplit_scenario::{Decoded, Duration, Fault, Target, decode};
 use netsplit_sim::time::SECOND;
 use serde_json::json;
@@ -17,7 +17,7 @@ fn eventful_run() -> Experiment {
 
 fn assert_same(a: &Experiment, b: &Experiment) {
     assert_eq!(a.trace_hash(), b.trace_hash());
-    assert_eq!(a.console(None, usize::MAX), b.console(None, usize::MAX));
+    assert_eq!(code::console(a, None, usize::MAX), code::console(b, None, usize::MAX));
 }
 
 /// If this fails, links with code play differently. Raise `semantics` in `src/records.rs`, then update the hash.
@@ -32,7 +32,7 @@ fn rewinding_and_forking_repeat_the_run() {
     run.seek(SECOND);
     let halfway = run.fork();
     let end = finish(run);
-    assert!(end.console_len() > halfway.console_len());
+    assert!(code::console_len(&end) > code::console_len(&halfway));
 
     let mut rewound = end.fork();
     rewound.seek(SECOND);
@@ -49,10 +49,10 @@ fn a_fault_injected_in_the_past_replays_from_a_link() {
     let crash = Fault { target: Target::Node("n0".to_owned()), ..Fault::new(Duration::ZERO, "crash") };
     let index = edited.inject(crash).unwrap();
     let mut edited = finish(edited);
-    assert_ne!(edited.console_len(), original.console_len());
+    assert_ne!(code::console_len(&edited), code::console_len(&original));
 
     let Decoded::Scenario(shared) = decode(&share::link(edited.scenario()), catalog()) else { panic!() };
     assert_same(&finish(Experiment::open(&shared).unwrap()), &edited);
-    edited.remove_fault(index);
+    edited.edit().remove_fault(index);
     assert_same(&edited, &original);
 }

@@ -1,6 +1,6 @@
 use netsplit_lab::Experiment;
 use netsplit_lab::batch::search::{Query, Search, shrink};
-use netsplit_lab::check::code::Validity;
+use netsplit_lab::check::code::{Validity, code_results};
 use netsplit_lab::teach::counterexample::explain;
 use netsplit_scenario::{Code, Scenario};
 use netsplit_sim::time::SECOND;
@@ -33,12 +33,12 @@ fn the_search_catches_a_broadcast_without_retries() {
     assert_leaves_time_to_converge(&shrunk);
     let story = explain(&shrunk, &violation.promise).unwrap().story;
     assert_eq!(
-        finish(Experiment::open(&story).unwrap()).code_results().unwrap().failures[0].id,
+        code_results(&finish(Experiment::open(&story).unwrap())).unwrap().failures[0].id,
         "lost_value"
     );
 
     shrunk.system.set_code(Some(&Code::single(RELAY)));
-    assert_eq!(finish(Experiment::open(&shrunk).unwrap()).code_results().unwrap().validity, Validity::Valid);
+    assert_eq!(code_results(&finish(Experiment::open(&shrunk).unwrap())).unwrap().validity, Validity::Valid);
 }
 
 #[test]

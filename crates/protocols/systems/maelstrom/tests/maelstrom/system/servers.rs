@@ -1,4 +1,6 @@
-use netsplit_lab::present::code::message_body;
+use netsplit_lab::check::code::code_results;
+use netsplit_lab::present::code::{self, message_body};
+use netsplit_lab::present::frame::inspect_node;
 use netsplit_lab::teach::explanation::{Question, explain};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use serde_json::json;
@@ -17,20 +19,20 @@ fn an_exception_halts_the_node_until_a_fault_restarts_it() {
       node.onInit(() => console.log('init'));";
     let mut run = open(document("code_echo", code, json!([{"at": "9s", "kind": "restart", "node": "n0"}])));
     run.seek(8 * SECOND);
-    let [crash] = &run.crashes()[..] else { panic!("{:?}", run.crashes()) };
+    let [crash] = &code::crashes(&run)[..] else { panic!("{:?}", code::crashes(&run)) };
     assert_eq!((crash.node_name.as_str(), crash.location.as_ref().unwrap().line), ("n0", 4));
     assert!(crash.message.contains("TypeError"), "{crash:?}");
     assert!(crash.cause.as_ref().unwrap().starts_with(r#"{"src":"c1","dest":"n0""#), "{crash:?}");
-    assert_eq!(run.inspect(0).status, "crashed");
+    assert_eq!(inspect_node(&run, 0).status, "crashed");
 
     run.seek(10 * SECOND);
-    assert_eq!(run.inspect(0).status, "up");
+    assert_eq!(inspect_node(&run, 0).status, "up");
     assert_eq!(console(&run, 0), ["init", &crash.message, "init"]);
 
     run.seek(crash.time - 1);
-    assert_eq!(run.crash_count(), 0);
+    assert_eq!(code::crash_count(&run), 0);
     run.run_to_event(crash.event);
-    assert_eq!((run.crash_count(), run.now()), (1, crash.time));
+    assert_eq!((code::crash_count(&run), run.now()), (1, crash.time));
 }
 
 #[test]
@@ -50,7 +52,7 @@ fn an_rpc_timeout_blames_the_handler_only_if_it_received_the_request_and_did_not
         );
         let run = finish(open(document("code_echo", &code, faults)));
         let explanation = explain(run.document(), &Question::Worst).unwrap().to_string();
-        for text in [&run.crashes()[0].message, &explanation] {
+        for text in [&code::crashes(&run)[0].message, &explanation] {
             assert_eq!(text.contains("n1 received the request and did not reply"), is_blamed, "{text}");
             assert_eq!(text.contains("try/catch"), !is_blamed, "{text}");
         }
@@ -70,7 +72,7 @@ fn invalid_output_is_quoted_with_the_reason() {
     ] {
         let code = format!("process.stdin.on('data', () => console.log('{line}'));");
         let run = finish(open(document("code_echo", &code, json!([]))));
-        let failure = &run.code_results().unwrap().failures[0];
+        let failure = &code_results(&run).unwrap().failures[0];
         assert_eq!(failure.id, id);
         assert!(
             ["n0 ", reason, line].iter().all(|part| failure.sentence.contains(part)),
@@ -84,7 +86,7 @@ fn invalid_output_is_quoted_with_the_reason() {
 fn a_program_gets_no_requests_until_it_answers_init() {
     let code = "process.stdin.on('data', (line) => console.error(JSON.parse(line).body.type));";
     let run = finish(open(document("code_echo", code, json!([]))));
-    let crash = &run.crashes()[0];
+    let crash = &code::crashes(&run)[0];
     assert_eq!((crash.id, crash.time), ("no_init", 10 * SECOND));
     assert_eq!(console(&run, 0), ["init", &crash.message]);
 }
@@ -123,7 +125,7 @@ fn a_program_can_talk_to_services_and_other_nodes_before_it_answers_init() {
     );
     let run = finish(open(document("code_echo", &code, json!([]))));
     assert_eq!(console(&run, 1), ["init", "ts_ok", "ping", "pong", "ready"]);
-    assert_eq!(run.crash_count(), 0);
+    assert_eq!(code::crash_count(&run), 0);
 }
 
 #[test]
@@ -137,21 +139,21 @@ fn a_loop_of_errors_is_named_but_refused_requests_are_not() {
         "node.onMessage((message) => node.reply(message, { type: 'error', code: 10 }));
         if (node.id === 'n0') node.send('n2', { type: 'hello' });",
     );
-    let [hint] = &run.code_results().unwrap().hints[..] else { panic!("expected one hint") };
+    let [hint] = &code_results(&run).unwrap().hints[..] else { panic!("expected one hint") };
     assert!(hint.contains(r#"n0 answered an error from n2 with {"code":10,"type":"error"}"#), "{hint}");
-    assert!(run.console(None, 9).iter().any(|line| line.text.contains("errors with errors")));
+    assert!(code::console(&run, None, 9).iter().any(|line| line.text.contains("errors with errors")));
 
     let run = with_script(
         "setInterval(() => node.peers.forEach((peer) => node.rpc(peer, { type: 'vote' }).catch(() => {})), 15);",
     );
-    assert_eq!(run.code_results().unwrap().hints, [""; 0]);
+    assert_eq!(code_results(&run).unwrap().hints, [""; 0]);
 }
 
 #[test]
 fn open_requests_are_part_of_the_total() {
     let mut run = open(document("code_echo", "node.on('echo', () => {});", json!([])));
     run.seek(SECOND);
-    let counts = run.code_results().unwrap().operations;
+    let counts = code_results(&run).unwrap().operations;
     assert!(counts.open > 0 && counts.invoked == counts.open + counts.ok + counts.failed + counts.unknown);
 }
 
@@ -173,7 +175,7 @@ fn unsynced_writes_survive_a_killed_process_but_not_a_power_failure() {
 fn the_inspector_and_the_console_show_a_programs_text_as_text() {
     let code = r"node.show({ role: '\ufdd0role-leader' }); node.disk.set('term', 3); console.log('\x1b[2J');";
     let run = finish(open(document("code_echo", &format!("{ECHO}{code}"), json!([]))));
-    let rows = run.inspect(0).tables.into_iter().flat_map(|(_, rows)| rows);
+    let rows = inspect_node(&run, 0).tables.into_iter().flat_map(|(_, rows)| rows);
     let rows: Vec<String> = rows.map(|(name, value, _)| format!("{name}={value}")).collect();
     assert_eq!(rows, ["role=\u{fffd}role-leader", "term=3"]);
     assert!(!console(&run, 0)[0].contains('\x1b'));
@@ -183,10 +185,10 @@ fn the_inspector_and_the_console_show_a_programs_text_as_text() {
 fn the_console_keeps_only_its_latest_lines() {
     let code = "const text = 'x'.repeat(1500); setInterval(() => console.log(text), 50);";
     let run = finish(open(document("code_echo", &format!("{ECHO}{code}"), json!([]))));
-    let lines = run.console(None, usize::MAX);
-    assert!((500..run.console_len() as usize).contains(&lines.len()), "{}", lines.len());
+    let lines = code::console(&run, None, usize::MAX);
+    assert!((500..code::console_len(&run) as usize).contains(&lines.len()), "{}", lines.len());
     assert_eq!(lines.last().unwrap().time, run.duration());
-    assert_eq!(run.console(None, 2), lines[lines.len() - 2..]);
+    assert_eq!(code::console(&run, None, 2), lines[lines.len() - 2..]);
 }
 
 #[test]

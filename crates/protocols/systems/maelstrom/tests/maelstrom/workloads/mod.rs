@@ -5,9 +5,9 @@ mod figures;
 mod services;
 mod verdicts;
 
-use netsplit_lab::Experiment;
-use netsplit_lab::check::code::{CodeResults, Failure, Validity};
+use netsplit_lab::check::code::{CodeResults, Failure, Validity, code_results};
 use netsplit_lab::run::code::TestPlan;
+use netsplit_lab::{Experiment, Options};
 use netsplit_scenario::{Code, Scenario};
 use serde_json::{Value, json};
 
@@ -55,7 +55,7 @@ fn with_bug(workload: &str, bug: &str) -> Code {
 
 fn run(scenario: &Scenario) -> Experiment {
     let mut experiment =
-        Experiment::open_lightweight(scenario).unwrap_or_else(|problems| panic!("{problems}"));
+        Experiment::open_with(scenario, Options::LIGHTWEIGHT).unwrap_or_else(|problems| panic!("{problems}"));
     experiment.seek(experiment.duration());
     while !experiment.run_checker(u64::MAX) {}
     experiment
@@ -67,7 +67,7 @@ fn run_with_bug(workload: &str, options: Value, bug: &str) -> Experiment {
 
 #[track_caller]
 fn assert_valid(experiment: &Experiment) -> CodeResults {
-    let results = experiment.code_results().unwrap();
+    let results = code_results(experiment).unwrap();
     assert_eq!(results.validity, Validity::Valid, "{results:#?}");
     assert!(experiment.report().verdicts.iter().all(|verdict| verdict.verdict == "kept"));
     results
@@ -76,7 +76,7 @@ fn assert_valid(experiment: &Experiment) -> CodeResults {
 /// Asserts that the run has this failure, with a broken verdict and a witness.
 #[track_caller]
 fn assert_fails(experiment: &Experiment, id: &str) -> Failure {
-    let results = experiment.code_results().unwrap();
+    let results = code_results(experiment).unwrap();
     let failure = results.failures.iter().find(|failure| failure.id == id);
     let failure = failure.unwrap_or_else(|| panic!("expected {id} in {results:#?}"));
     assert_eq!(results.validity, Validity::Invalid);

@@ -1,5 +1,6 @@
 //! The services, as a program sees them.
 
+use netsplit_lab::present::code;
 use netsplit_scenario::Code;
 use serde_json::{Value, json};
 
@@ -15,7 +16,7 @@ fn emitted(service: &str, script: &str) -> Vec<Value> {
         node.onInit(async () => {{ {script} }});"
     ));
     let experiment = run(&scenario("echo", json!({"rate": 1, "latency": 1}), &code));
-    let lines = experiment.console(Some(0), usize::MAX);
+    let lines = code::console(&experiment, Some(0), usize::MAX);
     lines.iter().map(|line| serde_json::from_str(&line.text).expect(&line.text)).collect()
 }
 

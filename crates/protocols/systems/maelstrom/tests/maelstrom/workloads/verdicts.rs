@@ -2,7 +2,7 @@
 
 use netsplit_lab::Grade;
 use netsplit_lab::batch::sweep::run_seed;
-use netsplit_lab::check::code::Validity;
+use netsplit_lab::check::code::{Validity, code_results};
 use netsplit_scenario::{Duration, Fault, Scenario, Target};
 use serde_json::json;
 
@@ -21,17 +21,17 @@ fn results_follow_the_cursor() {
     assert!(failure.sentence.starts_with("Value 3 was acknowledged by n"), "{}", failure.sentence);
     assert!(failure.sentence.ends_with("but the final reads of n1 and n2 lack it."), "{}", failure.sentence);
     assert_eq!(experiment.checks().consistency().unwrap().grade, Grade::Broken);
-    let at_end = experiment.code_results().unwrap();
+    let at_end = code_results(&experiment).unwrap();
 
     experiment.seek(failure.time - 1);
-    let before = experiment.code_results().unwrap();
+    let before = code_results(&experiment).unwrap();
     assert_eq!((before.validity, before.operations.ok), (Validity::Unknown, at_end.operations.ok - 3));
     assert_eq!(experiment.checks().consistency().unwrap().grade, Grade::Kept);
     assert_eq!(experiment.checks().violations().len(), 1, "the timeline keeps its mark");
 
     let mut fork = experiment.fork();
     fork.seek(fork.duration());
-    assert_eq!(fork.code_results().unwrap(), at_end);
+    assert_eq!(code_results(&fork).unwrap(), at_end);
 }
 
 #[test]
@@ -41,12 +41,12 @@ fn a_fault_during_the_recovery_time_leaves_the_run_undecided() {
     partition.target = Target::Groups(vec![vec!["n0".into()], vec!["n1".into()]]);
     scenario.faults.push(partition);
     let mut experiment = run(&scenario);
-    let results = experiment.code_results().unwrap();
+    let results = code_results(&experiment).unwrap();
     assert_eq!(results.validity, Validity::Unknown);
     assert!(results.undecided.unwrap().contains("during the recovery time"));
     assert_eq!(experiment.checks().violation_grades(), [Grade::AssumptionBroken]);
 
-    experiment.remove_fault(0);
+    experiment.edit().remove_fault(0);
     experiment.seek(experiment.duration());
     assert_valid(&experiment);
 }
@@ -54,7 +54,7 @@ fn a_fault_during_the_recovery_time_leaves_the_run_undecided() {
 #[test]
 fn a_node_cannot_pass_by_refusing_its_final_read() {
     let bug = "if (body.value && peer.id == 'n1') return reject(dest, body, 11)";
-    let results = run_with_bug("g-set", json!({}), bug).code_results().unwrap();
+    let results = code_results(&run_with_bug("g-set", json!({}), bug)).unwrap();
     assert_eq!(results.validity, Validity::Unknown);
     assert!(results.undecided.unwrap().starts_with("No final read succeeded on n1"));
 }
@@ -67,7 +67,7 @@ fn a_failed_node_makes_the_run_invalid() {
         ("no_init", "if (peer.id == 'n1') return"),
     ] {
         let experiment = run_with_bug("echo", json!({"rate": 10}), bug);
-        let results = experiment.code_results().unwrap();
+        let results = code_results(&experiment).unwrap();
         assert_eq!(results.validity, Validity::Invalid, "{id}");
         assert_eq!((results.failures[0].id, &results.failures[0].nodes[..]), (id, &["n1".to_owned()][..]));
         assert!(
@@ -80,7 +80,7 @@ fn a_failed_node_makes_the_run_invalid() {
 fn a_node_that_is_still_starting_at_the_end_has_a_witness() {
     let experiment = run_with_bug("echo", json!({"rate": 10}), "if (peer.id == 'n1') return");
     assert_fails(&experiment, "no_init");
-    assert_eq!(experiment.code_results().unwrap().failures.len(), 1);
+    assert_eq!(code_results(&experiment).unwrap().failures.len(), 1);
 }
 
 #[test]
