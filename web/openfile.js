@@ -1,6 +1,6 @@
 // Lets the user pick or drop a scenario file, decodes it, and passes its text to the app (web/src/site/open_file).
-// It accepts the same encodings as the command line: UTF-8 or UTF-16, with or without a BOM, optionally gzipped.
-// Trace files go to the app unread, which streams them (web/src/build/trace_import).
+// It accepts the same encodings as the command line: UTF-8, or UTF-16 with a byte order mark (BOM), optionally gzipped.
+// Trace files in UTF-8 go to the app unread, which streams them (web/src/build/trace_import).
 // `cargo xtask build` prepends this script to boot.js, which saves a request.
 
 /** The size of the largest valid scenario (8 MiB in UTF-8) when it is saved as UTF-16 with a BOM. */
@@ -15,7 +15,6 @@ const RETRY_MS = 100;
 /** The magic numbers of zip, bzip2, xz and zstd. */
 const ARCHIVE_SIGNATURES = [[0x50, 0x4b, 3, 4], [0x42, 0x5a, 0x68], [0xfd, 0x37, 0x7a], [0x28, 0xb5, 0x2f, 0xfd]];
 const GZIP_SIGNATURE = [0x1f, 0x8b];
-const UTF32_BOMS = [[0xff, 0xfe, 0, 0], [0, 0, 0xfe, 0xff]];
 
 /** @typedef {{ text?: string, error?: string, traces?: File[] }} Content `error` is the id of a message in files.ftl. */
 
@@ -44,14 +43,12 @@ async function readLimited(stream, maxBytes = MAX_FILE_BYTES, maxRecordingBytes 
 }
 
 /**
- * Recognizes UTF-16 by its BOM, or by the zero bytes of the ASCII characters that a scenario starts with.
+ * Returns the encoding that a file's BOM names. `TextDecoder` drops a BOM, but does not choose the encoding by it.
  * @param {Uint8Array} bytes
  */
-function detectEncoding(bytes) {
-  const [first, second, third, fourth] = bytes;
-  if (startsWith(bytes, [0xff, 0xfe]) || (first && second === 0 && third && fourth === 0)) return 'utf-16le';
-  if (startsWith(bytes, [0xfe, 0xff]) || (first === 0 && second && third === 0 && fourth)) return 'utf-16be';
-  return 'utf-8';
+function encodingOf(bytes) {
+  if (startsWith(bytes, [0xff, 0xfe])) return 'utf-16le';
+  return startsWith(bytes, [0xfe, 0xff]) ? 'utf-16be' : 'utf-8';
 }
 
 /**
@@ -59,16 +56,13 @@ function detectEncoding(bytes) {
  * @returns {Content}
  */
 function decodeText(bytes) {
-  if (startsWith(bytes, RECORDING_SIGNATURE)) {
-    return bytes.length > MAX_RECORDING_BYTES ? { error: 'file-recording-too-large' } : { text: new TextDecoder().decode(bytes) };
-  }
   if (ARCHIVE_SIGNATURES.some((signature) => startsWith(bytes, signature))) return { error: 'file-archive' };
-  if (UTF32_BOMS.some((bom) => startsWith(bytes, bom))) return { error: 'file-encoding' };
-  const encoding = detectEncoding(bytes);
-  if (new TextDecoder(encoding).decode(bytes).includes('\0')) return { error: 'file-binary' };
-  if (bytes.length > MAX_FILE_BYTES) return { error: 'file-too-large' };
+  if (bytes.length > MAX_FILE_BYTES && !startsWith(bytes, RECORDING_SIGNATURE)) return { error: 'file-too-large' };
+  if (bytes.length > MAX_RECORDING_BYTES) return { error: 'file-recording-too-large' };
   try {
-    const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    const text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
+    // UTF-16 without a BOM can be valid UTF-8, but is full of NULs.
+    if (text.includes('\0')) return { error: 'file-encoding' };
     // A `//` comment must also end at a bare carriage return.
     return text.trim() ? { text: text.replace(/\r\n?/g, '\n') } : { error: 'file-empty' };
   } catch {
@@ -76,33 +70,54 @@ function decodeText(bytes) {
   }
 }
 
+/** @param {File} file */
+const isGzipped = async (file) => startsWith(await readLimited(file.stream(), SNIFF_BYTES, 0), GZIP_SIGNATURE);
+
+/** @param {File} file */
+async function decompress(file) {
+  return await isGzipped(file) ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream();
+}
+
 /**
  * @param {File} file
  * @returns {Promise<Content>}
  */
 async function readContent(file) {
-  const bytes = await readLimited(file.stream()).catch(() => undefined);
-  if (!bytes) return { error: 'file-unreadable' };
-  if (!startsWith(bytes, GZIP_SIGNATURE)) return decodeText(bytes);
-  const decompressed = readLimited(file.stream().pipeThrough(new DecompressionStream('gzip')));
-  return decompressed.then(decodeText, () => ({ error: 'file-bad-gzip' }));
+  try {
+    return decodeText(await readLimited(await decompress(file)));
+  } catch {
+    return { error: await isGzipped(file).catch(() => false) ? 'file-bad-gzip' : 'file-unreadable' };
+  }
 }
 
 /** @param {File} file */
 async function hasTraces(file) {
-  let bytes = await readLimited(file.stream(), SNIFF_BYTES, 0);
-  if (startsWith(bytes, GZIP_SIGNATURE)) bytes = await readLimited(file.stream().pipeThrough(new DecompressionStream('gzip')), SNIFF_BYTES, 0);
-  const start = new TextDecoder(detectEncoding(bytes)).decode(bytes.subarray(0, SNIFF_BYTES));
+  const bytes = await readLimited(await decompress(file), SNIFF_BYTES, 0);
+  const start = new TextDecoder(encodingOf(bytes)).decode(bytes.subarray(0, SNIFF_BYTES));
   // A scenario or a recording can have a trace id in its messages.
   return /^\s*(\[|\{(?![^]*"(systems?|netsplit_recording)"\s*:))[^]*"(resourceSpans|trace_?id)"\s*:/i.test(start);
 }
+
+/** @param {File} file */
+async function toUtf8(file) {
+  const encoding = encodingOf(await readLimited(await decompress(file), SNIFF_BYTES, 0));
+  if (encoding === 'utf-8') return file;
+  const text = (await decompress(file)).pipeThrough(new TextDecoderStream(encoding, { fatal: true }));
+  return new File([await new Response(text.pipeThrough(new TextEncoderStream())).blob()], file.name);
+}
+
+/**
+ * A file that cannot be converted is passed on as it is, and the app says what is wrong with it.
+ * @param {File[]} files
+ */
+const readTraces = async (files) => ({ traces: await Promise.all(files.map((file) => toUtf8(file).catch(() => file))) });
 
 /**
  * @param {File[]} files
  * @returns {Promise<Content>}
  */
 async function readFiles(files) {
-  for (const file of files) if (await hasTraces(file).catch(() => false)) return { traces: files };
+  for (const file of files) if (await hasTraces(file).catch(() => false)) return readTraces(files);
   return files.length > 1 ? { error: 'file-several' } : readContent(files[0]);
 }
 
@@ -115,7 +130,7 @@ async function openFiles(files, areTraces = false) {
   const choice = ++latestChoice;
   const name = files.slice(0, 3).map((file) => file.name).join(', ') + (files.length > 3 ? ', …' : '');
   /** @type {Content} */
-  const { text, error, traces } = areTraces ? { traces: files } : await readFiles(files);
+  const { text, error, traces } = await (areTraces ? readTraces(files) : readFiles(files));
   const deliver = () => {
     const event = new CustomEvent('netsplit-file', { detail: [name, text, error, traces], cancelable: true });
     // The app cancels the event to acknowledge it.

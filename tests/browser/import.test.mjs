@@ -34,11 +34,11 @@ test('traces become a design with marked guesses, and the open design survives',
   await click('Import traces');
   const chooser = await fileChooser(page, () => click('Choose files'));
   await chooser.setFiles({ name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('hello') });
-  await sees('.import [role=alert]', 'start with JSON');
+  await sees('.import [role=alert]', 'is not JSON');
   await page.keyboard.press('Escape');
   await sees('.run-bar', 'My draft');
 
-  await drop(page, [gzipSync(traces(100)), traces(150)]);
+  await drop(page, [gzipSync(traces(100)), Buffer.from(`\ufeff${traces(150)}`, 'utf16le')]);
   await sees('.import-verdict', 'The endpoint matches');
   assert.match(await page.locator('.import-latency tbody').innerText(), /<i>shop\s+GET \/cart\s+100\s+5\sms\s+5\sms/);
   await sees('.import-map svg text', '<i>shop');

@@ -94,8 +94,7 @@ test('files open in every form that the command line accepts', async () => {
     'CR': (title) => commented(title).replaceAll('\n', '\r'),
     'UTF-16LE': (title) => utf16(`\ufeff${json(title)}`),
     'UTF-16BE': (title) => utf16(`\ufeff${json(title)}`).swap16(),
-    'UTF-16 without a BOM': (title) => utf16(json(title)),
-    'gzip': (title) => gzipSync(utf16(json(title))),
+    'gzip': (title) => gzipSync(utf16(`\ufeff${json(title)}`)),
     'link': (title) => `https://example.org/${linkTo(scenario(title))}\r\n`,
     'shortcut': (title) => `[InternetShortcut]\r\nURL=https://example.org/${linkTo(scenario(title))}\r\n`,
   };
@@ -149,6 +148,7 @@ slowTest('an error names the file and the cause, and keeps the open lesson', asy
     ['photo.png', Buffer.from('89504e470d0a1a0a0000000d', 'hex'), /binary/],
     ['lesson.zip', 'PK\x03\x04', /archive/],
     ['ansi.json', Buffer.from(json('Größe'), 'latin1'), /UTF-8/],
+    ['no-bom.json', utf16(json('x')), /UTF-8/],
     ['link.txt', 'https://example.org/', /no scenario/],
     ['<b>.json', 'Some notes', /not a scenario/],
     ['compose.yaml', 'services:\n  web:\n    image: nginx\n', /Docker Compose/],

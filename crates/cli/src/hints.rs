@@ -83,13 +83,11 @@ pub(crate) fn for_name(name: &str) -> String {
 }
 
 /// Names the command for a file that could not be read as a scenario.
-pub(crate) fn for_contents(source: &str, contents: &[u8]) -> Option<Failure> {
+pub(crate) fn for_contents(source: &str, contents: &str) -> Option<Failure> {
     let path = Path::new(source);
-    let hint = if has_spans(contents) {
+    let hint = if has_spans(contents.as_bytes()) {
         format!("This file contains traces. Turn them into a design with `netsplit import {source}`.")
-    } else if input::import_text(&String::from_utf8_lossy(contents), source)
-        .is_ok_and(|json| is_exercise(&json))
-    {
+    } else if input::import_text(contents, source).is_ok_and(|json| is_exercise(&json)) {
         format!("This is an exercise. Test a solution with `netsplit exercise check {source} FILE`.")
     } else if path.is_file() && is_part(path) {
         "This is a part file of a review. Read it with `netsplit merge`.".to_owned()

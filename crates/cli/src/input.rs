@@ -45,7 +45,7 @@ pub(crate) fn load_scenario(source: &str) -> Result<LoadedScenario, Failure> {
             decode_link(text.trim())?
         } else {
             return load_document(&text, source)
-                .map_err(|failure| hints::for_contents(source, text.as_bytes()).unwrap_or(failure));
+                .map_err(|failure| hints::for_contents(source, &text).unwrap_or(failure));
         }
     };
     Ok(LoadedScenario { scenario, warnings: Vec::new() })
@@ -113,28 +113,20 @@ pub(crate) fn open(path: &str) -> Result<Box<dyn Read>, Failure> {
     Ok(Box::new(file))
 }
 
-/// Reads a scenario or an exercise, which may be gzipped or in UTF-16. Reading stops as soon as it exceeds the size limit.
+/// Reads a text file, such as a scenario or an exercise. Reading stops as soon as it exceeds the size limit.
 pub(crate) fn read_text(path: &str) -> Result<String, Failure> {
     let decoded = encoding::decode(open(path)?).map_err(|error| Failure::with_context(path, error))?;
-    let mut bytes = Vec::new();
-    let mut reader = decoded.into_reader();
-    let mut read_up_to = |length: usize, bytes: &mut Vec<u8>| {
-        let result = reader.by_ref().take((length - bytes.len()) as u64).read_to_end(bytes);
-        result.map_err(|error| Failure::with_context(path, encoding::describe_read_error(&error)))
-    };
-    read_up_to(recording::SIGNATURE.len(), &mut bytes)?;
-    let (kind, max_bytes) = if bytes == recording::SIGNATURE.as_bytes() {
+    let (kind, max_bytes) = if decoded.preview().starts_with(recording::SIGNATURE) {
         ("recording", recording::MAX_BYTES)
     } else {
         ("scenario", limits::DOCUMENT_BYTES)
     };
-    read_up_to(max_bytes + 1, &mut bytes)?;
-    if bytes.len() > max_bytes {
+    let text = decoded.read_up_to(max_bytes).map_err(|error| Failure::with_context(path, error))?;
+    if text.len() > max_bytes {
         let reason = format!("the file exceeds the size limit for a {kind} ({max_bytes} bytes)");
-        return Err(hints::for_contents(path, &bytes).unwrap_or_else(|| Failure::with_context(path, reason)));
+        return Err(hints::for_contents(path, &text).unwrap_or_else(|| Failure::with_context(path, reason)));
     }
-    String::from_utf8(bytes)
-        .map_err(|_| Failure::with_context(path, "the file is not valid text. Save it as UTF-8."))
+    Ok(text)
 }
 
 /// Converts YAML, a Kubernetes manifest or a Prometheus rule file to a JSON document.

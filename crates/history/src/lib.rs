@@ -76,15 +76,16 @@ use transactions::TransactionCollector;
 
 /// Reads a history from `input` and checks it against `options.model`.
 ///
-/// The input may be UTF-8 or UTF-16, and may be compressed with gzip. It is buffered internally and parsed one
-/// record at a time. The same history and options give the same report on every machine.
+/// The input may be UTF-8, or UTF-16 with a byte order mark, and may be compressed with gzip. It is buffered
+/// internally and parsed one record at a time. The same history and options give the same report on every machine.
 ///
 /// # Errors
 ///
 /// Fails if the input cannot be read, if a record is malformed or does not fit the model, or if the history has
 /// no client operations. A well-formed history that violates the model is not an error: see [`Report::verdict`].
 pub fn check(input: impl Read, options: &Options) -> Result<Report, Error> {
-    let records = RecordReader::new(encoding::decode(input)?, options.format);
+    let text = encoding::decode(input).map_err(|error| Error::new(error.to_string()))?;
+    let records = RecordReader::new(text, options.format);
     match options.model {
         Model::Register => check_with(RegisterCollector::new(Kind::Register, options), records, options),
         Model::Kv => check_with(RegisterCollector::new(Kind::Kv, options), records, options),

@@ -68,6 +68,7 @@ impl Format {
 
 /// Returns a file as JavaScript that is valid inside a function, keeping its lines and columns.
 pub(crate) fn code(path: &str, source: &str) -> String {
+    // Node.js ignores a byte order mark, which a scenario's code can contain.
     let source = source.strip_prefix('\u{feff}').unwrap_or(source);
     if path.ends_with(".json") {
         return format!("module.exports = JSON.parse({});", quote(source));

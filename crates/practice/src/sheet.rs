@@ -28,7 +28,7 @@ impl Class {
     /// Fails if the list is empty or too long, or names the line that is not a usable identifier.
     pub fn new(list: &str, template: &ProblemSet) -> Result<Self, Error> {
         let mut students: Vec<(String, ProblemSet)> = Vec::new();
-        let list = list.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+        let list = list.replace("\r\n", "\n");
         for (line, text) in (1..).zip(list.split(['\n', '\r'])) {
             let student = identifier(text);
             if student.is_empty() {

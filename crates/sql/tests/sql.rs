@@ -66,7 +66,7 @@ fn the_replay_compares_every_field() {
 #[test]
 fn a_malformed_line_fails_without_hiding_the_others() {
     let case = SCRIPTED.lines().next().unwrap();
-    let text = format!("\u{feff}{case}\r\n\r\n{{\r\n{}\r\n{case}", case.replace("\"sql\"", "\"query\""));
+    let text = format!("{case}\r\n\r\n{{\r\n{}\r\n{case}", case.replace("\"sql\"", "\"query\""));
     let report = recording::replay(&text).unwrap();
     assert_eq!(report.passed, 2);
     assert!(
@@ -82,15 +82,8 @@ fn recordings_are_read_as_other_tools_save_them() {
     let case = SCRIPTED.lines().find(|line| line.contains("\"count\":1}")).unwrap();
     let explicit = case.replace("\"count\":1}", r#""count":1,"changed":1,"rows":null,"rolled_back":false}"#);
     let explicit = explicit.replace("postgresql", "PostgreSQL");
-    let text = format!("\u{feff}{case}\r\u{feff}{explicit}\r\n");
-    for bytes in [
-        text.clone().into_bytes(),
-        text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
-        text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
-    ] {
-        let report = recording::replay(&recording::decode(&bytes)).unwrap();
-        assert_eq!((report.passed, report.failures), (2, vec![]));
-    }
+    let report = recording::replay(&format!("{case}\r{explicit}\r\n")).unwrap();
+    assert_eq!((report.passed, report.failures), (2, vec![]));
 }
 
 #[test]

@@ -14,7 +14,7 @@ pub enum Error {
     RecordTooLarge,
     /// A gzip file is corrupt.
     CorruptGzip,
-    /// A file is not JSON in UTF-8 or UTF-16.
+    /// A file is not JSON, or not valid text.
     NotJson,
     /// The files have no spans in a known format.
     NoSpans,

@@ -122,7 +122,11 @@ fn to_u64(number: f64) -> u64 {
 fn read_scenario(input: &JsScenarioInput) -> Result<Scenario, JsError> {
     let document: serde_json::Value = serde_wasm_bindgen::from_value(input.into())?;
     let scenario = match document {
-        serde_json::Value::String(text) => import::read(&text, &import::to_json(&text, "")?),
+        serde_json::Value::String(text) => {
+            // Node.js's `readFileSync(path, 'utf8')` keeps a byte order mark.
+            let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
+            import::read(text, &import::to_json(text, "")?)
+        }
         document => scenario::validate(document, declarations::catalog()),
     };
     scenario.map_err(|problems| to_js_error(&problems))

@@ -1,9 +1,9 @@
 //! Collects the result links from a learning platform's download, or from a list.
 
-use std::io::Read as _;
+use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use netsplit_history::encoding;
+use netsplit_history::encoding::{self, InvalidText};
 
 use super::scan::find_result_links;
 use super::submissions::{self, ReadOptions, Submission, names};
@@ -11,7 +11,7 @@ use super::{Outputs, Platform, Student, group_by_student};
 use crate::{Failure, input};
 
 /// The most text that is read from one file.
-const MAX_FILE_BYTES: u64 = 64 << 20;
+const MAX_FILE_BYTES: usize = 64 << 20;
 
 /// The most characters of a list's line that are kept as its label.
 const MAX_LABEL_CHARS: usize = 200;
@@ -98,15 +98,18 @@ fn submission_entries<T: PartialEq>(
     Ok(entries.collect())
 }
 
-fn read_text(file: impl std::io::Read) -> Result<String, String> {
-    let decoded = encoding::decode(file).map_err(|error| error.to_string())?;
-    let mut bytes = Vec::new();
-    let result = decoded.into_reader().take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes);
-    result.map_err(|error| encoding::describe_read_error(&error))?;
-    if bytes.len() as u64 > MAX_FILE_BYTES {
+fn read_text(file: impl Read) -> Result<String, String> {
+    let text = encoding::decode(file).and_then(|text| text.read_up_to(MAX_FILE_BYTES)).map_err(|error| {
+        if InvalidText::is_cause_of(&error) {
+            format!("only text and HTML files are supported, and {error}")
+        } else {
+            error.to_string()
+        }
+    })?;
+    if text.len() > MAX_FILE_BYTES {
         return Err(format!("the file is larger than {} MiB", MAX_FILE_BYTES >> 20));
     }
-    Ok(String::from_utf8_lossy(&bytes).into_owned())
+    Ok(text)
 }
 
 /// Whether `text` has result links on several lines, and is not an HTML page.

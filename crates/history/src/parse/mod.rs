@@ -6,6 +6,13 @@
 //! - [`comments`] skips comments and Markdown code fences.
 //! - [`splitter`] cuts the stream into records, so that the whole history is never in memory as text.
 //! - [`parser`] and [`edn`] parse a JSON or EDN record, and [`jepsen_log`] parses a log line.
+//!
+//! # Why not `serde_json`
+//!
+//! EDN needs a parser in any case, and the same one reads JSON and keeps every digit of an integer. `serde_json`
+//! reads 2⁶⁴ and 2⁶⁴ + 1 as the same float, which could hide a violation, and the feature that prevents this would
+//! change how every crate in the workspace reads numbers. It would also gain little: in a release build, parsing a
+//! million records (69 MB) into values takes 0.36 s of CPU time with `serde_json` and 0.40 s here (medians of five).
 
 mod comments;
 mod edn;
@@ -42,7 +49,7 @@ pub(crate) struct RecordReader<'a> {
 impl<'a> RecordReader<'a> {
     /// Creates a reader. If `format` is `None`, it is detected from the start of the text.
     pub(crate) fn new(text: DecodedText<'a>, format: Option<Format>) -> Self {
-        let format = format.or_else(|| Format::detect(&text.preview));
+        let format = format.or_else(|| Format::detect(text.preview()));
         let splitter = match format {
             Some(Format::Json | Format::Jsonl) => {
                 Splitter::new(BufReader::new(WithoutComments::new(text.into_reader())))

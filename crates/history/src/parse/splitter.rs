@@ -9,7 +9,6 @@ use std::io::{self, BufRead, Read as _};
 use super::Syntax;
 use super::comments::LINE_MARKERS;
 use crate::Error;
-use crate::encoding::describe_read_error;
 
 /// The maximum size of a record, and of the gap between two records.
 const MAX_RECORD_BYTES: usize = 1 << 20;
@@ -172,24 +171,15 @@ impl<'a> Splitter<'a> {
         }
     }
 
-    /// Validates the buffer as UTF-8 and returns it as a record that starts on `line`.
+    /// Returns the buffer as a record that starts on `line`.
     fn current_record(&self, line: u64) -> Result<RawRecord<'_>, Error> {
-        match std::str::from_utf8(&self.buffer) {
-            // Some editors put a byte order mark at the start of a file.
-            Ok(text) => Ok(RawRecord { line, text: text.trim_start_matches('\u{feff}') }),
-            Err(error) => {
-                let byte_number = error.valid_up_to() + 1;
-                Err(Error::at_line(
-                    line,
-                    format!("invalid UTF-8 at byte {byte_number}; save the file as UTF-8"),
-                ))
-            }
-        }
+        let text = str::from_utf8(&self.buffer).map_err(|error| Error::at_line(line, error.to_string()))?;
+        Ok(RawRecord { line, text })
     }
 }
 
 fn read_error(line: u64, error: &io::Error) -> Error {
-    Error::at_line(line, describe_read_error(error))
+    Error::at_line(line, error.to_string())
 }
 
 fn gap_too_long(line: u64) -> Error {
@@ -301,16 +291,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_invalid_utf8() {
-        let mut splitter = Splitter::new(&b"{}\n\n\xff{}\n"[..]);
-        assert_eq!(splitter.next_line(), Ok(Some(RawRecord { line: 1, text: "{}" })));
-        assert_eq!(splitter.next_line().expect_err("0xff is not UTF-8").line(), Some(3));
-    }
-
-    #[test]
-    fn skips_a_byte_order_mark_and_blank_lines() {
-        let mut splitter = Splitter::new("\u{feff}{}\r\n".as_bytes());
-        assert_eq!(splitter.next_line(), Ok(Some(RawRecord { line: 1, text: "{}\r" })));
+    fn skips_blank_lines() {
         let mut splitter = Splitter::new(&b"\n  \n1"[..]);
         assert_eq!(splitter.next_line(), Ok(Some(RawRecord { line: 3, text: "1" })));
         assert_eq!(splitter.next_line(), Ok(None));

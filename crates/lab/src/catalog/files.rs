@@ -32,7 +32,7 @@ pub fn is_link(text: &str) -> bool {
 
 /// Returns whether the text is anything but one of netsplit's own JSON documents.
 pub fn needs_import(text: &str) -> bool {
-    let document = json::parse(text.trim_start_matches('\u{feff}'));
+    let document = json::parse(text);
     !document.is_ok_and(|document| OWN_FIELDS.iter().any(|field| document.get(field).is_some()))
 }
 

@@ -31,7 +31,7 @@ fn a_code_for_other_problems_is_refused() {
 
 #[test]
 fn a_students_problems_do_not_depend_on_the_rest_of_the_list() {
-    let class = Class::new("\u{feff}007\r\n\r\n 7 \r\nDoe, Jane\r\n", &template()).unwrap();
+    let class = Class::new("007\r\n\r\n 7 \r\nDoe, Jane\r\n", &template()).unwrap();
     assert_eq!(Vec::from_iter(class.students().iter().map(|(name, _)| name)), ["007", "7", "Doe, Jane"]);
     assert_ne!(links(&class.students()[0].1), links(&class.students()[1].1));
     assert_eq!(Class::new("7", &template()).unwrap().students()[0], class.students()[1]);

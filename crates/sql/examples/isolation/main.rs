@@ -2,6 +2,8 @@
 
 mod recording;
 
+use std::fs::File;
+use std::io;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -31,8 +33,11 @@ fn main() -> ExitCode {
 }
 
 fn replay_file(path: &Path) -> Result<recording::Report, String> {
-    let bytes = std::fs::read(path).map_err(|error| error.to_string())?;
-    let report = recording::replay(&recording::decode(&bytes))?;
+    let text = File::open(path)
+        .and_then(netsplit_history::encoding::decode)
+        .and_then(|text| io::read_to_string(text.into_reader()))
+        .map_err(|error| error.to_string())?;
+    let report = recording::replay(&text)?;
     for failure in &report.failures {
         println!("FAILED {}:{failure}", path.display());
     }

@@ -12,25 +12,12 @@ pub struct Report {
     pub failures: Vec<String>,
 }
 
-/// Reads UTF-8, or the UTF-16 that Windows PowerShell writes. Other encodings can garble only names and comments.
-pub fn decode(bytes: &[u8]) -> String {
-    let unit = match bytes {
-        [0xff, 0xfe, ..] => u16::from_le_bytes,
-        [0xfe, 0xff, ..] => u16::from_be_bytes,
-        _ => return String::from_utf8_lossy(bytes).into_owned(),
-    };
-    let units: Vec<_> = bytes.as_chunks().0.iter().copied().map(unit).collect();
-    String::from_utf16_lossy(&units)
-}
-
 pub fn replay(text: &str) -> Result<Report, String> {
-    if serde_json::from_str::<Vec<Value>>(text.trim_start_matches('\u{feff}')).is_ok() {
+    if serde_json::from_str::<Vec<Value>>(text).is_ok() {
         return Err("the file is a JSON array, but must have one case per line (try jq -c '.[]')".to_owned());
     }
     let mut report = Report::default();
-    // Concatenated files can have a byte order mark on any line.
-    let lines = text.lines().flat_map(|line| line.split('\r'));
-    let lines = lines.map(|line| line.trim_start_matches('\u{feff}')).zip(1..);
+    let lines = text.lines().flat_map(|line| line.split('\r')).zip(1..);
     for (line, number) in lines.filter(|(line, _)| !line.trim().is_empty()) {
         match Case::parse(line).map_err(|reason| format!("malformed case: {reason}")).and_then(Case::check) {
             Ok(()) => report.passed += 1,

@@ -108,8 +108,8 @@ impl Collector {
     }
 
     /// Reads a span, or a record that contained the spans from `first_span` on.
-    pub fn add_record(&mut self, json: &[u8], first_span: usize) {
-        let Ok(record) = serde_json::from_str::<Value>(&String::from_utf8_lossy(json)) else {
+    pub fn add_record(&mut self, json: &str, first_span: usize) {
+        let Ok(record) = serde_json::from_str::<Value>(json) else {
             return self.summary.count(Repair::Unreadable);
         };
         let has = |key: &str| record.get(key).is_some();

@@ -5,25 +5,24 @@ mod command;
 mod formats;
 mod operation;
 mod splitter;
-mod utf16;
 
 use crate::{Error, Model, Repair};
 use flate2::write::GzDecoder;
 use formats::Collector;
 use splitter::Splitter;
 use std::io::Write;
-use utf16::Transcoder;
 
 /// The first byte of a gzip file, with which no JSON starts.
 const GZIP_MAGIC: u8 = 0x1f;
 
+type Decoder = Box<dyn FnMut(&[u8], &mut String) -> bool + Send>;
+
 /// Reads trace files in chunks of any size. It keeps under 100 bytes per span, and each distinct name once.
-#[derive(Debug)]
 pub struct Reader {
     limit: u64,
     bytes: u64,
     encoding: Option<Encoding>,
-    transcoder: Transcoder,
+    decoder: Option<Decoder>,
     splitter: Splitter,
     collector: Collector,
 }
@@ -43,10 +42,18 @@ impl Reader {
             limit,
             bytes: 0,
             encoding: None,
-            transcoder: Transcoder::default(),
+            decoder: None,
             splitter: Splitter::default(),
             collector: Collector::default(),
         }
+    }
+
+    /// Sets the decoder for the current file, which otherwise must be UTF-8. It gets each chunk after decompression,
+    /// appends the chunk's text to a string, and returns whether the chunk was valid.
+    ///
+    /// The caller supplies it so that the page, which has the browser's decoder, does not download another.
+    pub fn decode_file_with(&mut self, decoder: impl FnMut(&[u8], &mut String) -> bool + Send + 'static) {
+        self.decoder = Some(Box::new(decoder));
     }
 
     /// Reads the next bytes of the current file.
@@ -85,12 +92,16 @@ impl Reader {
         Ok(())
     }
 
-    fn push_text(&mut self, text: &[u8]) -> Result<(), Error> {
-        self.bytes += text.len() as u64;
+    fn push_text(&mut self, bytes: &[u8]) -> Result<(), Error> {
+        self.bytes += bytes.len() as u64;
         if self.bytes > self.limit {
             return Err(Error::TooLarge(self.limit));
         }
-        self.splitter.push(&self.transcoder.decode(text), &mut self.collector)
+        let Some(decode) = &mut self.decoder else { return self.splitter.push(bytes, &mut self.collector) };
+        let mut text = String::new();
+        let is_valid = decode(bytes, &mut text);
+        self.splitter.push(text.as_bytes(), &mut self.collector)?;
+        if is_valid { Ok(()) } else { Err(Error::NotJson) }
     }
 
     /// Ends the current file. A trace may continue in the next one, which may have another format.
@@ -103,7 +114,7 @@ impl Reader {
             is_intact = decoder.flush().and_then(|()| decoder.try_finish()).is_ok();
             self.push_text(decoder.get_ref())?;
         }
-        self.transcoder = Transcoder::default();
+        self.decoder = None;
         std::mem::take(&mut self.splitter).finish(is_intact, &mut self.collector)
     }
 

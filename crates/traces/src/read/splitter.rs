@@ -17,6 +17,7 @@ const LISTS: [&[u8]; 7] = [
 ];
 const MAX_RECORD_BYTES: usize = 4 << 20;
 const MAX_DEPTH: usize = 120;
+/// The page passes UTF-8 files on as they are, and joined files can have this mark before any document.
 const BYTE_ORDER_MARK: [u8; 3] = [0xef, 0xbb, 0xbf];
 
 /// An open object or array.
@@ -49,11 +50,17 @@ pub(super) struct Splitter {
     /// The number of spans in earlier files, if this one starts with other text, such as the rest of a line.
     spans_before_preamble: Option<usize>,
     is_skipping_line: bool,
+    has_invalid_text: bool,
 }
 
 impl Splitter {
     fn is_in_document(&self) -> bool {
         !self.open.is_empty()
+    }
+
+    /// Whether the file has had no JSON yet, apart from an opening bracket.
+    fn is_before_first_value(&self) -> bool {
+        !self.has_ended_document && (self.open.is_empty() || self.buffer == [self.last_byte])
     }
 
     pub fn push(&mut self, text: &[u8], collector: &mut Collector) -> Result<(), Error> {
@@ -69,7 +76,7 @@ impl Splitter {
                     self.buffer.push(byte);
                 }
                 // Binary files, such as archives and Protobuf, can have JSON inside.
-                0..=8 if !self.has_ended_document && self.open.is_empty() => return Err(Error::NotJson),
+                0..=8 if self.is_before_first_value() => return Err(Error::NotJson),
                 _ if self.is_skipping_line || byte.is_ascii_whitespace() => {}
                 b'{' | b'[' => self.begin(byte, collector),
                 b',' if self.is_between_records() => {}
@@ -95,7 +102,7 @@ impl Splitter {
         if self.is_in_document() || !is_intact {
             self.break_off(collector);
         }
-        if self.spans_before_preamble == Some(collector.span_count()) {
+        if self.has_invalid_text || self.spans_before_preamble == Some(collector.span_count()) {
             return Err(Error::NotJson);
         }
         Ok(())
@@ -156,7 +163,10 @@ impl Splitter {
         let Some(container) = self.open.pop() else { return };
         self.buffer.push(container.closer);
         if self.open.last().is_none_or(|parent| parent.has_records) {
-            collector.add_record(&self.buffer[container.offset..], container.first_span);
+            match str::from_utf8(&self.buffer[container.offset..]) {
+                Ok(record) => collector.add_record(record, container.first_span),
+                Err(_) => self.has_invalid_text = true,
+            }
             self.buffer.truncate(container.offset);
         }
         match self.open.last_mut() {

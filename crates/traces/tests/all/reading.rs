@@ -107,14 +107,13 @@ fn bad_input_is_refused_with_its_reason() {
 }
 
 #[test]
-fn utf_16_is_read_across_chunks() {
-    let span = r#"{"traceId": "a", "id": "1", "kind": "SERVER", "name": "größe🛒", "timestamp": 1, "duration": 5,
-        "localEndpoint": {"serviceName": "shop"}}"#;
-    for encode in [u16::to_le_bytes, u16::to_be_bytes] {
-        for mark in ["\u{feff}", ""] {
-            let file: Vec<u8> = format!("{mark}[{span}]").encode_utf16().flat_map(encode).collect();
-            assert_eq!(part(&read(&[&file], 1).unwrap(), "shop").endpoints[0].name, "größe🛒");
-        }
+fn a_file_without_a_decoder_must_be_utf_8() {
+    let file = zipkin().to_string().replace("shop", "größe");
+    assert_eq!(read(&[file.as_bytes()], 1).unwrap().summary().spans, 2);
+    let latin1: Vec<u8> = file.chars().map(|c| c as u8).collect();
+    let utf16 = |to_bytes: fn(u16) -> [u8; 2]| file.encode_utf16().flat_map(to_bytes).collect();
+    for bytes in [latin1, utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
+        assert_eq!(read(&[&bytes], 7).unwrap_err(), Error::NotJson);
     }
 }
 

@@ -6,7 +6,9 @@ use std::path::Path;
 use netsplit_lab::teach::exercise::{Exercise, GoalResult};
 
 use super::submissions::{Submission, Unpacked, names};
-use super::tester::{Outcome, Rejection, Replay, Status, Tester, explain_unsupported, original_name};
+use super::tester::{
+    Outcome, Rejection, Replay, Status, Tester, encoding_error, explain_unsupported, original_name,
+};
 use super::{go, online_text, reasons};
 use crate::Failure;
 use crate::commands::maelstrom::program::has_extension;
@@ -180,7 +182,10 @@ pub(super) fn grade<'a>(
     } else if candidates.iter().all(|candidate| has_file && candidate.is_comment) {
         let reason = match (problems.next(), document, main) {
             (Some(problem), ..) => reasons::shorten(&reasons::for_problem(&problem), &unpacked),
-            (None, Some(file), _) => reasons::for_document(file, &submission.path_in_download(file)),
+            (None, Some(file), _) => match encoding_error(&root.join(file)) {
+                Some(error) => reasons::for_problem(&format!("{file}: {error}")),
+                None => reasons::for_document(file, &submission.path_in_download(file)),
+            },
             (None, None, Some(main)) => format!("The submission has no file named {main}."),
             (None, None, None) => "The submission has no files.".to_owned(),
         };

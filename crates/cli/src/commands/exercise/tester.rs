@@ -1,8 +1,9 @@
 //! Tests one program against an exercise's goals, in the embedded interpreter or as real processes.
 
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
+use netsplit_history::encoding::InvalidText;
 use netsplit_lab::scenario::Code;
 use netsplit_lab::teach::exercise::{Exercise, GoalResult, GoalStatus, Run, RunFailure, RunResult, evaluate};
 use rayon::prelude::*;
@@ -316,6 +317,14 @@ fn has_code(file: &Path) -> bool {
     program::read_source(file, None).is_ok_and(|text| language::recognize(&text).is_some())
 }
 
+/// Returns the error for a file that counts as a program only by its text, if that text is not valid.
+pub(super) fn encoding_error(file: &Path) -> Option<io::Error> {
+    if !program::has_extension(file, &["txt", "go", "html", "htm"]) {
+        return None;
+    }
+    program::read_source(file, None).err().filter(InvalidText::is_cause_of)
+}
+
 /// `predicate` completes a sentence about the file, as in "is empty".
 fn unreadable(file: &Path, predicate: &str) -> Rejection {
     Rejection { status: Status::Unreadable, reason: format!("The file {} {predicate}.", file.display()) }
@@ -323,6 +332,9 @@ fn unreadable(file: &Path, predicate: &str) -> Rejection {
 
 /// Says why a [`Tester`] does not accept a file, and how to run it if it is code.
 pub(super) fn explain_unsupported(file: &Path) -> Rejection {
+    if let Some(error) = encoding_error(file) {
+        return unreadable(file, &format!("could not be read: {error}"));
+    }
     let predicate = if languages::is_typescript(file) {
         "contains TypeScript code, which must be compiled to JavaScript first".to_owned()
     } else if is_program(file) {

@@ -1,5 +1,6 @@
 //! Combines the output of `netsplit find --json` from several machines, for `netsplit merge`.
 
+use std::io;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
@@ -9,11 +10,13 @@ use netsplit_lab::teach::counterexample::report::{SearchReport, Seeds};
 use crate::commands::merge::different_releases;
 use crate::{Failure, input};
 
-/// Reads the result of a search. The file may be in UTF-16, which is what PowerShell's `>` writes.
+/// Reads the result of a search.
 pub(crate) fn read(path: &Path) -> Result<SearchReport, Failure> {
-    let file = input::open_file(path).map_err(|error| Failure::with_context(path.display(), error))?;
-    let text = encoding::decode(file).map_err(|error| Failure::with_context(path.display(), error))?;
-    serde_json::from_reader(text.into_reader()).map_err(|_| {
+    let text = input::open_file(path)
+        .and_then(encoding::decode)
+        .and_then(|text| io::read_to_string(text.into_reader()))
+        .map_err(|error| Failure::with_context(path.display(), error))?;
+    serde_json::from_str(&text).map_err(|_| {
         Failure::with_context(path.display(), "this is not the complete output of `netsplit find --json`")
     })
 }

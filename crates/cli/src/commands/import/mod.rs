@@ -6,6 +6,7 @@ use std::io::{self, IsTerminal as _, Read as _};
 use std::path::PathBuf;
 
 use clap::Args;
+use netsplit_history::encoding::Decoder;
 use netsplit_lab::batch::trace_import::{self, Answers, Error, Import, MAX_BYTES, Model, Reader};
 use serde_json::Value;
 
@@ -73,6 +74,7 @@ pub(crate) fn run(args: &ImportArgs) -> Result<(), Failure> {
 /// Recognizes a trace file by its first bytes.
 pub(crate) fn has_spans(start: &[u8]) -> bool {
     let mut reader = Reader::new(CHUNK_BYTES);
+    begin_file(&mut reader);
     // Spans before an error count too.
     let _ = reader.push(&start[..start.len().min(CHUNK_BYTES as usize)]).and_then(|()| reader.end_file());
     reader.span_count() > 0
@@ -82,6 +84,7 @@ fn read(args: &ImportArgs) -> Result<Model, Failure> {
     let (mut reader, mut warnings) = (Reader::new(args.max_size << 20), Vec::new());
     for path in &args.traces {
         let (mut file, spans_before, mut chunk) = (input::open(path)?, reader.span_count(), Vec::new());
+        begin_file(&mut reader);
         while file
             .by_ref()
             .take(CHUNK_BYTES)
@@ -98,6 +101,12 @@ fn read(args: &ImportArgs) -> Result<Model, Failure> {
     let model = reader.finish().map_err(|error| read_failure(&args.traces.join(", "), error))?;
     output::print_warnings(&warnings);
     Ok(model)
+}
+
+fn begin_file(reader: &mut Reader) {
+    let mut decoder = Decoder::default();
+    // No chunk counts as the last, because a trace file may break off anywhere.
+    reader.decode_file_with(move |chunk, text| decoder.push(chunk, false, text).is_ok());
 }
 
 fn read_failure(path: &str, error: Error) -> Failure {

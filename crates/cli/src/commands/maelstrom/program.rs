@@ -2,7 +2,7 @@
 
 use std::ffi::OsString;
 use std::fs;
-use std::io::{self, ErrorKind, Read as _};
+use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -54,15 +54,11 @@ pub(crate) fn read_source(path: &Path, root: Option<&Path>) -> io::Result<String
     {
         return Err(io::Error::other("a submission cannot use files outside its own file or folder"));
     }
-    let decoded =
-        encoding::decode(input::open_file(path)?).map_err(|error| io::Error::other(error.to_string()))?;
-    let mut bytes = Vec::new();
-    decoded.into_reader().take(limits::DOCUMENT_BYTES as u64 + 1).read_to_end(&mut bytes)?;
-    if bytes.len() > limits::DOCUMENT_BYTES {
+    let source = encoding::decode(input::open_file(path)?)?.read_up_to(limits::DOCUMENT_BYTES)?;
+    if source.len() > limits::DOCUMENT_BYTES {
         return Err(io::Error::other(format!("the file is larger than {} bytes", limits::DOCUMENT_BYTES)));
     }
-    // Node.js also replaces invalid bytes, so a comment in a legacy encoding does no harm.
-    Ok(String::from_utf8_lossy(&bytes).into_owned())
+    Ok(source)
 }
 
 /// A program and its arguments.

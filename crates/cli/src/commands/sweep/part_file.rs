@@ -106,7 +106,7 @@ impl PartWriter {
 pub(crate) fn read_lines(path: &Path) -> Result<impl Iterator<Item = Result<String, String>>, String> {
     let file = input::open_file(path).map_err(|error| error.to_string())?;
     let lines = encoding::decode(file).map_err(|error| error.to_string())?.into_reader().lines();
-    Ok(lines.map(|line| line.map_err(|error| encoding::describe_read_error(&error))))
+    Ok(lines.map(|line| line.map_err(|error| error.to_string())))
 }
 
 /// Reads a part file, and checks that it is complete. Any version of netsplit may have written it. Returns one

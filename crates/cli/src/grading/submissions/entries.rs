@@ -6,6 +6,7 @@ use std::io::{self, BufReader, Read, Seek as _, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
+use netsplit_history::encoding;
 use zip::ZipArchive;
 use zip::result::ZipError;
 
@@ -62,13 +63,15 @@ impl Entry {
         list_archive(copy, scratch, max_tar_bytes)
     }
 
-    /// Returns the text of a small file. Unpacking reports a file that cannot be read.
+    /// Returns the text of a small file. A file that cannot be read is reported later, when it is graded.
     pub(super) fn preview(&self) -> String {
         let mut bytes = Vec::new();
         if self.size <= MAX_PREVIEW_BYTES {
             let _ = self.copy_to(&mut bytes);
         }
-        String::from_utf8_lossy(&bytes).into_owned()
+        encoding::decode(&bytes[..])
+            .and_then(|text| text.read_up_to(MAX_PREVIEW_BYTES as usize))
+            .unwrap_or_default()
     }
 
     /// Copies the contents, up to the size that the entry claims to have.

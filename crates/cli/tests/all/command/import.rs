@@ -28,10 +28,21 @@ fn mistakes_are_explained() {
         (["--set", "shop.workers=0"], "a whole number from 1 to"),
         (["--out", traces.as_str()], "overwrite"),
         (["--out", other.as_str()], "overwrite"),
-        (["--json", page.as_str()], "page.html: The file does not start with JSON"),
+        (["--json", page.as_str()], "page.html: The file is not JSON"),
     ] {
         let output = netsplit(&["import", &traces, arguments[0], arguments[1]]);
         assert_eq!(output.status.code(), Some(2));
         assert!(stderr(&output).contains(message), "{}", stderr(&output));
+    }
+}
+
+#[test]
+fn traces_in_utf_16_need_a_byte_order_mark() {
+    let utf16: Vec<u8> = format!("\u{feff}{TRACE}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let path = temp_file("utf16-traces.json", "");
+    for (bytes, expected) in [(&utf16[..], "workers=4?"), (&utf16[2..], "save the file as UTF-8")] {
+        std::fs::write(&path, bytes).expect("the file is writable");
+        let message = stderr(&netsplit(&["import", &path, "--set", "users.rate=1"]));
+        assert!(message.contains(expected), "{message}");
     }
 }

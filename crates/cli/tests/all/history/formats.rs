@@ -162,10 +162,11 @@ fn reads_gzip_utf16_and_any_line_ending() {
         let utf16 = |bom: &str, bytes: fn(u16) -> [u8; 2]| {
             format!("{bom}{text}").encode_utf16().flat_map(bytes).collect::<Vec<u8>>()
         };
-        for bom in ["", "\u{feff}"] {
-            assert_eq!(status(format!("{bom}{text}").as_bytes()), expected);
-            assert_eq!(status(&utf16(bom, u16::to_le_bytes)), expected);
-            assert_eq!(status(&utf16(bom, u16::to_be_bytes)), expected);
+        assert_eq!(status(format!("\u{feff}{text}").as_bytes()), expected);
+        for bytes in [u16::to_le_bytes, u16::to_be_bytes] {
+            assert_eq!(status(&utf16("\u{feff}", bytes)), expected);
+            let (code, message) = status_and_stderr(&utf16("", bytes), &[]);
+            assert!(code == Some(2) && message.contains("save the file as UTF-8"), "{message}");
         }
         // All common line endings work, and so does a trailing comma.
         for end in ["\r\n", "\r", ",\n"] {

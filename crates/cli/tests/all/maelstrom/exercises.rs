@@ -121,7 +121,7 @@ fn errors_in_an_exercise_name_their_field() {
 fn every_submission_gets_a_row() {
     let folder = &temp_dir("exercise-grade");
     let utf16: Vec<u8> = format!("\u{feff}{ECHO}").encode_utf16().flat_map(u16::to_le_bytes).collect();
-    let cases: [(&str, &[u8], &str, &str); 18] = [
+    let cases: [(&str, &[u8], &str, &str); 19] = [
         ("ada.js", ECHO.as_bytes(), "passed", ""),
         ("=1+1.js", ECHO.as_bytes(), "passed", ""),
         ("utf16.JS", &utf16, "passed", ""),
@@ -134,7 +134,8 @@ fn every_submission_gets_a_row() {
         ("formula.js", b"throw new Error('a;=1+1\\x1b[2J');", "could_not_run", "a;'=1+1"),
         ("silent.js", b"process.stdin.on('data', () => {});", "could_not_run", "init_ok"),
         ("empty.js", b"\n", "unreadable", "empty"),
-        ("latin1.js", &[b"// Zo\xeb\n", ECHO.as_bytes()].concat(), "passed", ""),
+        ("latin1.js", &[b"// Zo\xeb\n", ECHO.as_bytes()].concat(), "unreadable", "as UTF-8"),
+        ("no-bom.txt", &utf16[2..], "unreadable", "as UTF-8"),
         ("essay.pdf", b"%PDF", "unreadable", "No program was found"),
         ("packed/work.zip", b"PK", "unreadable", "damaged"),
         ("two/a.js", ECHO.as_bytes(), "passed", ""),
@@ -152,7 +153,7 @@ fn every_submission_gets_a_row() {
     assert_output(
         &run(folder, "exercise grade echo . --out grades.csv"),
         0,
-        &["7 passed, 1 failed, 3 unreadable, 7 could not be run"],
+        &["6 passed, 1 failed, 5 unreadable, 7 could not be run"],
     );
 
     let csv = fs::read_to_string(folder.join("grades.csv")).unwrap();

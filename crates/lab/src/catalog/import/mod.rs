@@ -109,7 +109,6 @@ enum SyntaxError {
 
 /// Parses one JSON value, or any number of YAML documents.
 fn parse(text: &str) -> Result<Vec<Value>, SyntaxError> {
-    let text = text.trim_start_matches('\u{feff}');
     // JSON is also YAML, but YAML would accept some mistakes in it, such as a missing quote, and change the meaning.
     let is_json = text.trim_start().starts_with(['{', '[', '/']) && !text.trim_start().starts_with("{{");
     if is_json {

@@ -190,7 +190,7 @@ fn quoted_length(text: &str) -> Option<usize> {
 /// Rewrites what JSON allows but YAML does not: a character that is escaped as two UTF-16 surrogates, and objects that
 /// follow each other without a separator. Any other text is returned as it is.
 fn json_as_yaml(text: &str) -> Cow<'_, str> {
-    let start = text.trim_start_matches('\u{feff}').trim_start().strip_prefix('{');
+    let start = text.trim_start().strip_prefix('{');
     if !start.is_some_and(|fields| fields.trim_start().starts_with('"')) {
         return text.into();
     }

@@ -22,7 +22,7 @@ pub fn is_exercise(text: &str) -> bool {
 }
 
 pub(super) fn parse_json(text: &str) -> Result<Value, Problems> {
-    match json::parse(text.strip_prefix('\u{feff}').unwrap_or(text)) {
+    match json::parse(text) {
         Ok(document) if text.len() <= limits::DOCUMENT_BYTES => Ok(document),
         // The reader of scenarios rejects the same texts, and explains common causes such as curly quotes.
         _ => Err(netsplit_scenario::read(text, catalog()).err().unwrap_or_default()),

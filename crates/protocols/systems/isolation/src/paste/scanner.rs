@@ -60,7 +60,7 @@ pub(super) struct Scanner {
 
 impl Scanner {
     pub fn scan(text: &str) -> Self {
-        let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+        let text = text.replace("\r\n", "\n");
         let mut scanner = Self { in_prose: text.lines().any(is_fence), ..Self::default() };
         scanner.read_lines(&text);
         scanner

@@ -111,7 +111,7 @@ fn prose_never_moves_a_statement_silently() {
 
 #[test]
 fn transcripts_lose_their_prompts_and_output() {
-    let mysql = "\u{feff}mysql> use shop\r\nDatabase changed\r\nmysql> CREATE TABLE pots (\r\n    -> id int PRIMARY KEY);\r\n\
+    let mysql = "mysql> use shop\r\nDatabase changed\r\nmysql> CREATE TABLE pots (\r\n    -> id int PRIMARY KEY);\r\n\
         Query OK, 0 rows affected (0.01 sec)\r\n\r\nClient A:\r\nmysql> SELECT * FROM pots WHERE\r\nid > 0\\G\r\n\
         *** 1. row ***\r\nid: 1\r\n+----+\r\n| T1 | T2 |\r\n1 row in set (0.00 sec)\r\nClient B:\r\nmysql> COMMIT;\r\n\
         ERROR 1213 (40001): Deadlock; try again;\r\nmysql>";
