@@ -1,4 +1,9 @@
 //! A recursive-descent parser that also checks types.
+//!
+//! The page downloads this parser, and the `promql-parser` crate is six times as large. A WebAssembly module that
+//! only parses a query (opt-level `z`, fat LTO, `gzip -9`) has 491 kB with `promql-parser` 0.11, and 80 kB with this
+//! crate. The library also needs about 45 more crates, and its errors are English sentences, which the page could not
+//! translate.
 
 mod binary;
 mod regex;
