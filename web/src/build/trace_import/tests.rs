@@ -140,7 +140,7 @@ fn answers_return_with_other_traces_of_the_same_service() {
 fn a_bad_file_is_named() {
     let import = Harness::read(&[trace("a"), "hello".into(), trace("b")]).import;
     assert_eq!(import.current_file().unwrap().name, "2.json");
-    assert!(import.error.unwrap().contains("start with JSON"));
+    assert!(import.error.unwrap().contains("is not JSON"));
 }
 
 #[test]
