@@ -79,7 +79,7 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
     let (title_a, title_b) = &pair.titles;
     let metrics = pair.comparison().rows();
     let divergence = pair.comparison().divergence();
-    let verdicts = pair.comparison().verdicts_with_outcomes();
+    let verdicts = pair.comparison().verdicts();
     if args.json {
         let outcomes: Value =
             verdicts.iter().map(|(row, [a, b])| json!({"promise": row.promise, "a": a, "b": b})).collect();

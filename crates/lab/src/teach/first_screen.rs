@@ -69,7 +69,6 @@ impl FirstScreen {
 /// The explanation and the next steps that follow a first screen's action. A scenario defines them in
 /// `lesson.first.outcome`.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Outcome {
     /// The simulated time from the button press until [`Outcome::text`] is true (`at` in JSON).
     pub delay: Duration,
@@ -83,7 +82,6 @@ pub struct Outcome {
 
 /// A change to a first screen's system, which the visitor can apply to the same run.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Fix {
     /// The button's text.
     pub button: String,

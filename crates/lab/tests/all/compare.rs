@@ -203,6 +203,7 @@ fn runs_diverge_at_a_fault_that_only_one_has() {
         .comparison()
         .verdicts()
         .into_iter()
+        .map(|(row, _)| row)
         .find(|row| row.promise == "linearizable")
         .expect("Raft promises it");
     assert_eq!((linearizable.a.as_deref(), linearizable.b.as_deref()), (Some("kept"), Some("kept")));
@@ -236,6 +237,11 @@ fn runs_that_differ_only_in_message_contents_diverge() {
     while !pair.advance(story.duration.0, 1000).done {}
     let divergence = pair.comparison().divergence().expect("their hashes differ");
     assert!(divergence.contents && pair.a.trace_hash() != pair.b.trace_hash(), "{divergence:?}");
-    let linearizable = pair.comparison().verdicts().into_iter().find(|row| row.promise == "linearizable");
+    let linearizable = pair
+        .comparison()
+        .verdicts()
+        .into_iter()
+        .map(|(row, _)| row)
+        .find(|row| row.promise == "linearizable");
     assert_eq!(linearizable.and_then(|row| row.a).as_deref(), Some("broken"));
 }

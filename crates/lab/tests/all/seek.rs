@@ -1,7 +1,7 @@
 //! Seeking back and forth does not change a run, and is fast.
 
 use netsplit_lab::catalog::declarations::owned_catalog;
-use netsplit_lab::run::experiment::memory::{memory_bytes, snapshot_bytes};
+use netsplit_lab::run::experiment::memory::memory_bytes;
 use netsplit_lab::scenario::{Duration, Fault, Mode, Scenario, Seed};
 use netsplit_lab::{Experiment, default_scenario};
 use netsplit_testkit::{quick_or_soak, sample_size, systems};
@@ -130,7 +130,7 @@ fn anywhere_in_a_million_events() {
             times[190],
             times[199],
             memory_bytes(&experiment) as f64 / f64::from(1 << 20),
-            snapshot_bytes(&experiment) as f64 / f64::from(1 << 20)
+            experiment.simulation().footprint() as f64 / f64::from(1 << 20)
         );
         assert!(times[100] < 50.0 && memory_bytes(&experiment) < 64 << 20);
     }

@@ -18,7 +18,7 @@ pub fn new_runner() -> Box<dyn Runner> {
 impl Runner for ReviewRunner {
     fn begin(&mut self, request: &str) -> bool {
         let warm_ups = std::mem::take(&mut self.warm_ups);
-        self.run = decode::<Job>(request).and_then(|job| job.start_with(warm_ups).ok());
+        self.run = decode::<Job>(request).and_then(|job| job.start(warm_ups).ok());
         self.run.is_some()
     }
 

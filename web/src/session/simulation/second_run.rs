@@ -319,7 +319,7 @@ impl Session {
             charts,
             latency_curves: both.curves().into(),
             rows: both.rows(),
-            verdicts: both.verdicts_with_outcomes(),
+            verdicts: both.verdicts(),
             consistency: Pair { a: both.a.checks().consistency(), b: both.b.checks().consistency() },
             violations: EventMark::from_pairs(both.b.checks().violations()),
             invariant_violations: EventMark::from_pairs(both.b.checks().invariant_violation_marks()),

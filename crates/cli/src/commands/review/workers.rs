@@ -32,9 +32,7 @@ pub(super) fn complete(review: &mut Review, threads: Option<usize>) -> Result<us
             && let Some(job) = review.next_job()
         {
             let sender = sender.clone();
-            pool.spawn(move || {
-                drop(sender.send(WARM_UPS.with_borrow_mut(|warm_ups| job.run_with(warm_ups))))
-            });
+            pool.spawn(move || drop(sender.send(WARM_UPS.with_borrow_mut(|warm_ups| job.run(warm_ups)))));
             started += 1;
         }
         if started == finished {

@@ -12,7 +12,6 @@ const CONTAINERS: [&str; 4] = ["systems", "params", "endpoints", "steps"];
 
 /// A setting, a part or a step that is not the same in two scenarios.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct SettingDifference {
     /// Its dotted name, such as `seed`, `faults.1.at` or `shop.workers`. Lists count from 1.
     pub name: String,

@@ -115,12 +115,6 @@ impl Pair {
         Advance { reached_ns: self.now(), done: is_done(&self.a) && is_done(&self.b) }
     }
 
-    /// Moves both cursors to the given time.
-    pub fn seek(&mut self, time_ns: u64) {
-        self.a.seek(time_ns);
-        self.b.seek(time_ns);
-    }
-
     /// The time that both runs have reached (ns).
     pub fn now(&self) -> u64 {
         self.a.now().min(self.b.now())
@@ -239,22 +233,9 @@ impl Comparison<'_> {
         rows
     }
 
-    /// The grades of every promise that either run has.
-    pub fn verdicts(&self) -> Vec<VerdictComparison> {
-        compare_verdicts(&self.a.report(), &self.b.report())
-    }
-
-    /// Like [`Self::verdicts`], but also says whether each run violated the property. The grade of a property that is
-    /// not promised is the same either way.
-    pub fn verdicts_with_violations(&self) -> Vec<(VerdictComparison, [bool; 2])> {
-        let is_violated = |outcome: Option<Grade>| outcome.is_some_and(Grade::is_violation);
-        let rows = self.verdicts_with_outcomes().into_iter();
-        rows.map(|(row, outcomes)| (row, outcomes.map(is_violated))).collect()
-    }
-
-    /// Like [`Self::verdicts`], with each run's [outcome](crate::present::report::full_report_with_outcomes). That is `None` if the
-    /// run has no such property.
-    pub fn verdicts_with_outcomes(&self) -> Vec<(VerdictComparison, [Option<Grade>; 2])> {
+    /// The grades of every promise that either run has, with each run's
+    /// [outcome](crate::present::report::full_report_with_outcomes). That is `None` if the run has no such property.
+    pub fn verdicts(&self) -> Vec<(VerdictComparison, [Option<Grade>; 2])> {
         let runs = [build_report(self.a, Scope::Declared), build_report(self.b, Scope::Declared)];
         let with_outcomes = |row: VerdictComparison| {
             let outcomes = runs.each_ref().map(|(report, outcomes)| {

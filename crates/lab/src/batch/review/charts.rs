@@ -20,7 +20,6 @@ const LABEL_PLACES: u32 = 50;
 
 /// A chart of a review.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Chart {
     /// The heading, such as "p99 latency".
     pub title: String,

@@ -108,35 +108,21 @@ impl Job {
 
     /// Starts the run, for a caller that must not block. Call [`JobRunner::advance`] until it returns the result.
     ///
-    /// # Errors
-    /// Fails if the scenario is invalid, which is never the case for a job from a review.
-    pub fn start(&self) -> Result<JobRunner, Problems> {
-        self.start_with(WarmUps::default())
-    }
-
-    /// Like [`Self::start`], but it skips a warm-up that an earlier job has simulated. [`JobRunner::into_warm_ups`]
-    /// returns the warm-ups for the next job.
+    /// It skips a warm-up that an earlier job has simulated. [`JobRunner::into_warm_ups`] returns the warm-ups for the
+    /// next job.
     ///
     /// # Errors
-    /// See [`Self::start`].
-    pub fn start_with(&self, warm_ups: WarmUps) -> Result<JobRunner, Problems> {
+    /// Fails if the scenario is invalid, which is never the case for a job from a review.
+    pub fn start(&self, warm_ups: WarmUps) -> Result<JobRunner, Problems> {
         JobRunner::new(self, warm_ups)
     }
 
-    /// Performs the whole run.
+    /// Performs the whole run, sharing `warm_ups` with other jobs.
     ///
     /// # Errors
     /// See [`Self::start`].
-    pub fn run(&self) -> Result<JobResult, Problems> {
-        self.run_with(&mut WarmUps::default())
-    }
-
-    /// Like [`Self::run`], but it shares warm-ups with other jobs.
-    ///
-    /// # Errors
-    /// See [`Self::start`].
-    pub fn run_with(&self, warm_ups: &mut WarmUps) -> Result<JobResult, Problems> {
-        let mut runner = self.start_with(std::mem::take(warm_ups))?;
+    pub fn run(&self, warm_ups: &mut WarmUps) -> Result<JobResult, Problems> {
+        let mut runner = self.start(std::mem::take(warm_ups))?;
         loop {
             if let Some(result) = runner.advance(u64::MAX) {
                 *warm_ups = runner.into_warm_ups();

@@ -142,7 +142,7 @@ impl JobRunner {
         })
     }
 
-    /// Frees the run, and returns the warm-ups for [`Job::start_with`].
+    /// Frees the run, and returns the warm-ups for [`Job::start`].
     pub fn into_warm_ups(self) -> WarmUps {
         self.warm_ups
     }

@@ -69,7 +69,6 @@ pub use warm_ups::WarmUps;
 
 /// The settings of a review. Today's load and the objectives are the scenario's.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Options {
     /// The seeds to run at each load. Failures run with every fifth one.
     pub seeds: Range<u64>,

@@ -14,7 +14,6 @@ pub(super) const PART_FAILURES: [&str; 4] =
 
 /// The findings of a review so far.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Report {
     /// The design's title.
     pub title: String,
@@ -47,7 +46,6 @@ pub struct Report {
 
 /// A main finding.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Headline {
     /// Whether it is good news.
     pub tone: Tone,
@@ -58,7 +56,6 @@ pub struct Headline {
 /// How good a result is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Tone {
     /// There is no result, or none yet.
     Neutral,
@@ -72,7 +69,6 @@ pub enum Tone {
 
 /// Latency and goodput against load. [`Review::charts`](super::Review::charts) draws them.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Capacity {
     /// The highest load so far at which every seed meets the objectives.
     pub highest_load: Option<f64>,
@@ -93,7 +89,6 @@ pub struct Capacity {
 
 /// The users' requests to one endpoint at one load. Each figure is the median over the seeds.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct EndpointPoint {
     /// The endpoint's name.
     pub name: String,
@@ -111,7 +106,6 @@ pub struct EndpointPoint {
 
 /// The results of all seeds at one load.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct LoadPoint {
     /// The offered load.
     pub load: f64,
@@ -133,7 +127,6 @@ pub struct LoadPoint {
 
 /// A figure's distribution over the seeds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Spread {
     /// The lowest value.
     pub min: f64,
@@ -145,7 +138,6 @@ pub struct Spread {
 
 /// The utilization of a part, a connection pool or a rate limit.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Saturation {
     /// The name of the part, or of the service that has the pool or the limit.
     pub part: String,
@@ -163,7 +155,6 @@ pub struct Saturation {
 
 /// The fewest instances for a target load.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Sizing {
     /// The target load.
     pub target_load: f64,
@@ -183,7 +174,6 @@ pub struct Sizing {
 
 /// One service's size at the target load.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct ServiceSize {
     /// The service's name.
     pub part: String,
@@ -207,7 +197,6 @@ pub struct ServiceSize {
 
 /// The table of single failures. It has no rows until the design has met its objectives without a failure.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Failures {
     /// The sentence beside the heading.
     pub summary: String,
@@ -242,7 +231,6 @@ impl Failures {
 
 /// The failures of one part, or one failure of the whole system.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct FailureRow {
     /// The name of the part or the zone. It is empty for a change in traffic.
     pub subject: String,
@@ -260,7 +248,6 @@ pub struct FailureRow {
 
 /// The result of one failure, with its worst seed.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct FailureCell {
     /// The failure.
     pub kind: FailureKind,
@@ -314,7 +301,6 @@ impl FailureCell {
 
 /// The effect of a failure on the users' requests to one endpoint.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct EndpointImpact {
     /// The endpoint's name.
     pub name: String,
@@ -328,7 +314,6 @@ pub struct EndpointImpact {
 
 /// A guarantee of the design or of one of its parts that a run violated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, serde::Deserialize)]
-#[non_exhaustive]
 pub struct ViolatedGuarantee {
     /// Its id in a run's verdicts, such as `charged_once` or `db.durable`.
     pub id: String,
@@ -346,7 +331,6 @@ pub struct ViolatedGuarantee {
 /// A failure that a review injects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, serde::Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum FailureKind {
     /// One instance's process is killed.
     Killed,
@@ -369,7 +353,6 @@ pub enum FailureKind {
 /// The effect of a failure, from the least to the most serious.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, serde::Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Outcome {
     /// It repeats another failure, or its run would exceed a limit.
     Skipped,
@@ -399,7 +382,6 @@ impl Outcome {
 
 /// The settings that the results depend on, by their origin.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Assumptions {
     /// How the review's runs differ from the document.
     pub notes: Vec<String>,
@@ -413,7 +395,6 @@ pub struct Assumptions {
 
 /// One setting, for all the parts in which it has the same origin.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Assumption {
     /// The setting's name.
     pub label: String,

@@ -19,7 +19,6 @@ use crate::run::experiment::Experiment;
 /// The limits of a search. Finding nothing says nothing about runs outside them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct Coverage {
     /// The ids of the promises under attack. An attack on all promises also covers the system's invariants.
     pub promises: Vec<String>,

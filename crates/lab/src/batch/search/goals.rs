@@ -35,7 +35,6 @@ fn declared_promises(experiment: &Experiment) -> Vec<(String, Promise)> {
 
 /// A property that a search can attack: a promise, an objective, a consistency model or an invariant.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
-#[non_exhaustive]
 pub struct Goal {
     /// The value for [`Query::promise`].
     pub id: String,

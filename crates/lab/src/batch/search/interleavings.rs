@@ -21,7 +21,6 @@ const MAX_EXTENSION: u64 = 3600 * SECOND;
 
 /// The interleavings of a script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Interleavings {
     /// The number of statements whose order varies.
     pub statements: u64,

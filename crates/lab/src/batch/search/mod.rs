@@ -85,7 +85,6 @@ const RUNS_PER_MONITORED_RUN: u64 = 7;
 /// The target of a search, and the faults that it may use.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Query {
     /// The id of a promise, objective, consistency model or invariant. `None` attacks everything that is promised,
     /// and in a search of interleavings also what the settings allow.
@@ -102,7 +101,6 @@ pub struct Query {
 
 /// A failing run, before shrinking.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Violation {
     /// The id of the promise, consistency model or invariant that the run violates.
     pub promise: String,

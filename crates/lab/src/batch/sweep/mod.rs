@@ -34,8 +34,7 @@ pub use design::EndpointMetric;
 pub(crate) use design::measure_endpoints;
 pub use rates::{Rate, is_sample_count, rate_of};
 pub use statistics::{
-    Histogram, Spread, histogram, metric_names, round_histogram, seeds_by_outcome, seeds_by_verdict,
-    spread_of,
+    Histogram, Spread, histogram, metric_names, round_histogram, seeds_by_outcome, spread_of,
 };
 pub use variation::{parse_value, split_values, variant, with_settings};
 

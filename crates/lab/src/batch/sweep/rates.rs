@@ -11,7 +11,6 @@ const SAMPLES_SUFFIX: &str = "_samples";
 
 /// A rate over all trials of all seeds.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Rate {
     /// The sum of the outcomes, divided by the number of trials.
     pub mean: f64,

@@ -129,27 +129,14 @@ pub fn spread_of(results: &[SeedResult], metric: &str) -> Option<Spread> {
     Some(Spread { mean: rate_of(results, metric).map_or(spread.mean, |rate| rate.mean), ..spread })
 }
 
-/// Groups the seeds by the grade of one promise, as `(grade id, seeds)` in order of first appearance.
-pub fn seeds_by_verdict(results: &[SeedResult], promise: &str) -> Vec<(String, Vec<u64>)> {
-    group_seeds(results, |result| result.verdicts.get(promise).cloned())
-}
-
-/// Like [`seeds_by_verdict`], but groups by [`SeedResult::outcome`], which sets apart the runs that violated a property
-/// that is not promised.
+/// Groups the seeds by their [`SeedResult::outcome`] for one promise, in order of first appearance.
 pub fn seeds_by_outcome(results: &[SeedResult], promise: &str) -> Vec<(Option<Grade>, Vec<u64>)> {
-    group_seeds(results, |result| result.verdicts.contains_key(promise).then(|| result.outcome(promise)))
-}
-
-fn group_seeds<T: PartialEq>(
-    results: &[SeedResult],
-    grade_of: impl Fn(&SeedResult) -> Option<T>,
-) -> Vec<(T, Vec<u64>)> {
-    let mut groups: Vec<(T, Vec<u64>)> = Vec::new();
-    for result in results {
-        let Some(grade) = grade_of(result) else { continue };
-        match groups.iter_mut().find(|(group_grade, _)| *group_grade == grade) {
+    let mut groups: Vec<(Option<Grade>, Vec<u64>)> = Vec::new();
+    for result in results.iter().filter(|result| result.verdicts.contains_key(promise)) {
+        let outcome = result.outcome(promise);
+        match groups.iter_mut().find(|(grade, _)| *grade == outcome) {
             Some((_, seeds)) => seeds.push(result.seed),
-            None => groups.push((grade, vec![result.seed])),
+            None => groups.push((outcome, vec![result.seed])),
         }
     }
     groups
@@ -283,7 +270,7 @@ mod tests {
         let seed_result = expected.iter().find(|result| result.seed == seed).expect("the seed was run");
         assert_eq!(experiment.trace_hash(), seed_result.trace_hash);
 
-        assert_eq!(seeds_by_verdict(&expected, "linearizable"), [("kept".to_owned(), (5..12).collect())]);
+        assert_eq!(seeds_by_outcome(&expected, "linearizable"), [(Some(Grade::Kept), (5..12).collect())]);
         assert!(metric_names(&expected).contains(&"latency_ms.p99".to_owned()));
         assert!(SweepRunner::new(&scenario, 3, 3).expect("the scenario is valid").advance(1));
     }

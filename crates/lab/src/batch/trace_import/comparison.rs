@@ -20,7 +20,6 @@ const SPARSE_RUN_CALLS: usize = 300;
 
 /// The latency of one endpoint.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct EndpointRow {
     /// The service's name in the design.
     pub part: String,
@@ -38,7 +37,6 @@ pub struct EndpointRow {
 
 /// The latency of successful calls.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Percentiles {
     /// The median.
     pub p50_ms: f64,
@@ -48,7 +46,6 @@ pub struct Percentiles {
 
 /// How well the simulation matches the traces.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Verdict {
     /// Whether every endpoint matches.
     pub is_match: bool,

@@ -10,7 +10,6 @@ use crate::i18n::text::{problem_sentence, translate, translate_count};
 
 /// A failed import. Convert a reader's [`Error`] with `into`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Failure {
     /// The explanation, in the active language.
     pub message: String,

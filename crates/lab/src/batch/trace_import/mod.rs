@@ -39,7 +39,6 @@ pub const MAX_BYTES: u64 = 200 << 20;
 
 /// Everything that a frontend shows of an import.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Report {
     /// The design, which is valid.
     pub scenario: Scenario,

@@ -8,7 +8,6 @@ use crate::i18n::text::translate;
 
 /// A value that the user should check.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Question {
     /// The key of its answer, such as `pricing.timeout` or `sampling`.
     pub id: String,
@@ -33,7 +32,6 @@ pub struct Question {
 /// The origin of a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Source {
     /// A rule of thumb.
     Guessed,

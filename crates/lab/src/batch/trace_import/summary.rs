@@ -12,7 +12,6 @@ use crate::i18n::text::{translate, translate_count};
 
 /// A headline number, as in "5 services, and 3 other parts".
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Figure {
     /// `services`, `endpoints`, `requests`, `skipped`, or the period's unit: `seconds`, `minutes` or `hours`.
     pub id: String,
@@ -26,7 +25,6 @@ pub struct Figure {
 
 /// One reason for skipping traces, one kind of repair, one caveat or one assumption.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Note {
     /// Its kind, such as `missing-parent` or `under-load`.
     pub id: String,
@@ -40,7 +38,6 @@ pub struct Note {
 
 /// The traffic of one part.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PartRow {
     /// Its name in the design.
     pub name: String,

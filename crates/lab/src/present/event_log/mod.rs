@@ -49,21 +49,6 @@ impl LogEntry {
         let node = if self.kind() == LogKind::Lost { "" } else { self.node.as_str() };
         SentenceParts::new(node, &self.sentence)
     }
-
-    /// Returns whether both entries come from the same node and have the same long text before their first
-    /// digit. A frontend can collapse such entries into one line.
-    pub fn is_similar_to(&self, other: &Self) -> bool {
-        /// Shorter prefixes, such as a node's letter, are shared by unrelated sentences.
-        const MIN_PREFIX_BYTES: usize = 13;
-        let prefix = self.text_before_first_digit();
-        self.node == other.node
-            && prefix.len() >= MIN_PREFIX_BYTES
-            && prefix == other.text_before_first_digit()
-    }
-
-    fn text_before_first_digit(&self) -> &str {
-        self.sentence.split(|c: char| c.is_ascii_digit()).next().unwrap_or_default()
-    }
 }
 
 /// The entries of the event log around the cursor.

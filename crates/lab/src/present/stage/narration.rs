@@ -48,8 +48,8 @@ pub fn latency_counters(experiment: &Experiment, text: &str) -> Vec<Counter> {
         .collect()
 }
 
-/// Simplifies the [`stage_snapshot`](crate::present::stage::stage_snapshot) of `frame` for `story`. It loses the links that only messages of the
-/// `hidden` kinds use, and the clients that the story never names share a card.
+/// Simplifies the [`stage_snapshot`](super::stage_snapshot) of `frame` for `story`. It loses the links that only
+/// messages of the `hidden` kinds use, and the clients that the story never names share a card.
 pub fn simplify_for_story(
     experiment: &Experiment,
     snapshot: &mut Snapshot,

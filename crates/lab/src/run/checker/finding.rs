@@ -84,7 +84,6 @@ pub struct WitnessOperation {
 
 string_id_enum! {
     /// The kind of a consistency violation.
-    #[non_exhaustive]
     FindingKind {
         /// A read returned a value that had already been overwritten.
         StaleRead = "stale_read",

@@ -27,7 +27,6 @@ const MAX_NEMESIS_INTERVALS: f64 = 600.0;
 /// The options of one test. In JSON, only `workload` is required.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct TestPlan {
     /// The workload that the clients run.
     #[serde(with = "options::workload")]
@@ -106,7 +105,6 @@ fn default_seed() -> u64 {
 
 /// An option of a [`TestPlan`] that cannot be used.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PlanError {
     /// The name of the field, such as `node_count`.
     pub field: &'static str,

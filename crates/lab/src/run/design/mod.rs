@@ -78,7 +78,6 @@ fn assemble(
 
 /// A request that succeeded for its user, although a part has since lost its write or its message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LostRequest {
     /// The request's number, for [`Run::trace`].
     pub request: u32,

@@ -13,11 +13,6 @@ pub fn memory_bytes(experiment: &Experiment) -> usize {
     experiment.time_travel.snapshots.bytes() + recording_bytes(experiment, [].into_iter()) + parts
 }
 
-/// The approximate size of a snapshot taken at the cursor.
-pub fn snapshot_bytes(experiment: &Experiment) -> usize {
-    experiment.simulation.footprint()
-}
-
 /// The part of [`memory_bytes`] that is not shared with any of `others`.
 pub(crate) fn unshared_memory_bytes<'a>(
     experiment: &'a Experiment,

@@ -34,7 +34,6 @@ impl WorkLimit {
 
 /// A position for [`Experiment::seek_toward`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SeekTarget {
     /// Just after all events at this time (ns).
     Time(u64),

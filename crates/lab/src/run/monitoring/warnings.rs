@@ -43,7 +43,6 @@ enum Cause {
 
 /// A reason why one rule may not work as intended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct RuleWarning {
     /// The name of the alert, or of the recorded metric.
     pub rule: String,

@@ -15,7 +15,6 @@ const MAX_LOGGED_REQUESTS: usize = 1 << 16;
 
 /// The clients' requests in the second up to the cursor. Unlike the totals, they include the warm-up.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct LastSecond {
     /// The length of the period (ns), which is less than a second at the start of a run.
     pub length: u64,

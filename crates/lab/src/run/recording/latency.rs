@@ -46,7 +46,6 @@ impl Latency {
 
 /// The latency of finished requests, separately for successes and failures.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct LatencyByOutcome {
     /// The requests that succeeded, or `None` if there are none.
     pub ok: Option<Latency>,

@@ -23,7 +23,6 @@ use crate::run::experiment::Experiment;
 
 /// One statement of a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Statement {
     /// The name of the session's node.
     pub node: String,
@@ -194,7 +193,6 @@ fn render(text: &Text) -> String {
 
 /// A session at the cursor, in the active language.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SessionState {
     /// The name of its node.
     pub node: String,

@@ -11,7 +11,6 @@ use crate::run::script::{raw_sessions, render_result};
 
 /// A statement and what has become of it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct StatementReport {
     /// The time at which the script gives it to its session.
     pub at_ns: u64,

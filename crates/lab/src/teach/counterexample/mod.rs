@@ -38,7 +38,6 @@ pub const STORY_TOPIC: &str = "counterexample";
 
 /// The explanation of a run that violates a guarantee. All times are in ns.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Counterexample {
     /// A summary, such as "Two faults are enough to cause a stale read".
     pub headline: String,
@@ -54,7 +53,6 @@ pub struct Counterexample {
 
 /// One numbered step of a [`Counterexample`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Step {
     /// The time of the step (ns).
     pub at: u64,
@@ -68,7 +66,6 @@ pub struct Step {
 
 /// One lane of a [`Counterexample`]'s diagram.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Lane {
     /// The lane's name, such as "Faults".
     pub title: String,
@@ -78,7 +75,6 @@ pub struct Lane {
 
 /// A labeled period in a [`Lane`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Bar {
     /// The start time (ns).
     pub from: u64,
@@ -97,7 +93,6 @@ pub struct Bar {
 /// The kind of thing that a [`Bar`] shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum BarStyle {
     /// A fault or an operator action.
     Fault,

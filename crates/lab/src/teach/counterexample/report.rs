@@ -22,7 +22,6 @@ const SEARCH_VERSION: &str = "0.1.0";
 
 /// The result of a search.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SearchReport {
     /// Whether the search found a violation.
     pub found: bool,
@@ -102,7 +101,6 @@ impl Seeds {
 
 /// A shrunk scenario and its explanation.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Example {
     /// The id of the violated guarantee or invariant.
     pub promise: Option<String>,
@@ -152,7 +150,6 @@ impl Example {
 
 /// One step of an [`Example`], as plain text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ExampleStep {
     /// The time of the step (ns).
     pub at_ns: u64,
@@ -162,7 +159,6 @@ pub struct ExampleStep {
 
 /// The size of a scenario.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Size {
     /// The number of faults.
     pub faults: u64,

@@ -30,7 +30,6 @@ const HOST_FAILURE: &str = "host";
 
 /// The reason why a run does not meet a goal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct RunFailure {
     /// One of [`FAILURE_IDS`](crate::check::code::FAILURE_IDS), or `missed_mark`, `not_measured`,
     /// `forbidden_service`, `stale_offset`, `too_many_events`, `too_slow`, `undecided`, `not_started` or `host`.

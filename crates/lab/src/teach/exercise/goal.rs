@@ -10,7 +10,6 @@ use crate::run::code::Workload;
 
 /// A requirement on some of an exercise's runs. Each of them must be valid, and must meet the mark if there is one.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Goal {
     /// A name that is unique within the exercise.
     pub id: String,
@@ -26,7 +25,6 @@ pub struct Goal {
 
 /// A limit on a measure. Availability must reach the limit, and the other measures must stay under it.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Mark {
     /// The quantity that is limited.
     pub measure: Measure,
@@ -36,7 +34,6 @@ pub struct Mark {
 
 /// A quantity that is measured in each run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Measure {
     /// The fraction of requests that succeeded.
     Availability,
@@ -66,7 +63,6 @@ pub enum GoalStatus {
 
 /// The outcome of a goal.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct GoalResult {
     /// Whether the goal is met.
     pub status: GoalStatus,

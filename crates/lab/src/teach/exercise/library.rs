@@ -10,7 +10,6 @@ use super::parse::{MAX_ITEMS, parse_json, read_exercise};
 
 /// The material that ships with netsplit for writing nodes.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Library {
     /// The exercises, in teaching order.
     pub exercises: Vec<Exercise>,
@@ -24,7 +23,6 @@ pub struct Library {
 
 /// The reference for a workload or a service.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Guide {
     /// Maelstrom's name, such as `g-set`.
     pub name: String,
@@ -38,7 +36,6 @@ pub struct Guide {
 
 /// An example of a request and its reply.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct MessageFormat {
     /// The purpose of the request.
     pub description: String,

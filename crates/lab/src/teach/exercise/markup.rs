@@ -10,7 +10,6 @@ const MAX_SPAN_CHARS: usize = 2000;
 
 /// A part of a paragraph.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Span<'a> {
     /// How to display the span.
     pub kind: SpanKind<'a>,
@@ -22,7 +21,6 @@ pub struct Span<'a> {
 
 /// The meaning of a [`Span`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SpanKind<'a> {
     /// Plain text, which is never HTML.
     Text,

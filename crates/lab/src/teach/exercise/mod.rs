@@ -27,7 +27,6 @@ pub use parse::is_exercise;
 
 /// A programming task, and the tests that a solution must pass.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Exercise {
     /// A name that is safe to use in file names and URLs.
     pub id: String,
@@ -64,7 +63,6 @@ impl Exercise {
 
 /// One test of the student's code.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Run {
     /// The name by which goals refer to the run. Runs that differ only in their seed share it.
     pub id: String,

@@ -16,7 +16,6 @@ use crate::teach::counterexample::draft::{Draft, Topic, join_sentences};
 /// The answer to a [`Question`](super::Question), in the active language.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct Explanation {
     /// A summary of the harm, such as "Acknowledged writes are lost". For a fault, it is the `outcome`.
     pub headline: String,
@@ -62,7 +61,6 @@ pub struct Explanation {
 
 /// One of a run's faults.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FaultSummary {
     /// The number for [`Question::Fault`](super::Question::Fault).
     pub number: u64,
@@ -79,7 +77,6 @@ pub struct FaultSummary {
 
 /// One step of an [`Explanation`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Step {
     /// The time of the step (ns).
     pub at_ns: u64,
@@ -101,7 +98,6 @@ pub struct Step {
 /// The part that a [`Step`] plays.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum StepKind {
     /// A fault begins, or an operator acts.
     Fault,
@@ -129,7 +125,6 @@ pub enum StepKind {
 /// How the chain of a fault ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Ending {
     /// The system has reacted or has been affected, and waits for nothing any more.
     Recovered,
@@ -145,7 +140,6 @@ pub enum Ending {
 
 /// A part of the time from a fault to the recovery.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Phase {
     /// One of `detection`, `election`, `reaction`, `repair`, `fault`, `clients`, `recovery` and `waiting`.
     pub id: String,
@@ -159,7 +153,6 @@ pub struct Phase {
 
 /// One figure of the run, beside the same figure of a replay without the fault.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Cost {
     /// The id of one of the system's series, or of a common figure such as `failed` or `slowest`.
     pub id: String,
@@ -177,7 +170,6 @@ pub struct Cost {
 
 /// A change of settings, with the result of its replay.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct WhatIf {
     /// The new values, as overrides of `system.params`.
     pub params: Params,
@@ -195,7 +187,6 @@ pub struct WhatIf {
 
 /// One setting of a [`WhatIf`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SettingChange {
     /// The setting.
     pub setting: SettingName,

@@ -50,7 +50,6 @@ pub use report::key_moments;
 
 /// The thing to explain.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Question {
     /// The run's worst violation or, if it has none, a typical failed request, or else its last fault. If the run has
     /// faults, an allowed violation counts only if it occurs after one, and failed requests only if there are several.

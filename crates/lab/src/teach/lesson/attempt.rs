@@ -9,7 +9,6 @@ use crate::teach::lesson::{SavedRun, rules_hash};
 
 /// A learner's work on one step.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct StepRecord {
     /// The zero-based index of the first answer that the learner submitted.
     pub first_answer: Option<u32>,
@@ -48,7 +47,6 @@ impl StepRecord {
 
 /// A learner's work on a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Attempt {
     /// The [`rules_hash`] of the lesson.
     pub rules: u32,

@@ -16,7 +16,6 @@ use crate::teach::lesson::{
 
 /// The outcome of replaying one step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum StepGrade {
     /// The step has no goal to replay, and the student reports it as completed.
     Completed,

@@ -17,7 +17,6 @@ pub const RESULT_PARAMETER: &str = "result";
 /// A student's attempt, with their name and the lesson that it belongs to. Anyone can edit these values, so
 /// only the outcome of [`grade`](super::grade()) can be trusted.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Submission {
     /// The name that the student entered, which may be empty.
     pub name: String,

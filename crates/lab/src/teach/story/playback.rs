@@ -215,18 +215,6 @@ impl PlaybackPlan {
         total
     }
 
-    /// The simulated time from which playback takes `seconds` to reach `to`, accurate to 1 µs. Returns 0 if
-    /// playback from the start takes less than that.
-    pub fn time_before(&self, to: u64, seconds: f64) -> u64 {
-        let mut low = 0;
-        let mut high = to;
-        while high - low > 1_000 {
-            let middle = u64::midpoint(low, high);
-            if self.viewing_seconds(middle, to) > seconds { low = middle } else { high = middle }
-        }
-        if low == 0 && self.viewing_seconds(0, to) <= seconds { 0 } else { high }
-    }
-
     /// The simulated time that playback reaches `seconds` after `from`. It stops at the end of the plan.
     pub fn time_after(&self, from: u64, seconds: f64) -> u64 {
         let mut time = from;
@@ -320,7 +308,5 @@ mod tests {
         assert_eq!(plan.time_after(1_000_000_000, 1.5), 4_000_000_000);
         assert_eq!(plan.time_after(9_000_000_000, 1.5), 10_000_000_000);
         assert_eq!((plan.speed(10_000_000_000), PlaybackPlan::default().speed(3)), (None, None));
-        assert!(plan.time_before(6_000_000_000, 1.0).abs_diff(4_000_000_000) < 10_000);
-        assert_eq!(plan.time_before(6_000_000_000, 9.0), 0);
     }
 }

@@ -22,7 +22,6 @@ pub const STAGE_SIZES: [(&str, f64, f64); 4] = [
 
 /// The stage at one instant, usually a moment of a story.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Still {
     /// The moment's index in the scenario, if the picture shows one.
     pub moment: Option<usize>,

@@ -21,7 +21,6 @@ const MAX_FIGURE_WIDTH: usize = 30;
 
 /// The format of an exported review.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Format {
     /// Plain text for a terminal, without links.
     Text,

@@ -26,7 +26,6 @@ use passes::{
 
 /// The result of shrinking.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Shrunk {
     /// The id of the promise, consistency model or invariant that both scenarios violate.
     pub promise: String,

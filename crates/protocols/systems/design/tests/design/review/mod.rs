@@ -65,7 +65,7 @@ fn plan(document: &Value, seeds: u64) -> Review {
 fn complete(document: &Value, seeds: u64) -> (Review, Report) {
     let (mut review, mut warm_ups) = (plan(document, seeds), WarmUps::default());
     while let Some(job) = review.next_job() {
-        review.accept(job.run_with(&mut warm_ups).unwrap());
+        review.accept(job.run(&mut warm_ups).unwrap());
     }
     let report = review.report();
     assert!(report.is_complete);
@@ -105,7 +105,7 @@ fn replays_agree_with_the_report_and_sizing_follows_the_utilization_law() {
     (options.seeds, options.target_load) = (0..2, Some(70.0));
     review.set_options(&options).unwrap();
     while let Some(job) = review.next_job() {
-        review.accept(job.run().unwrap());
+        review.accept(job.run(&mut WarmUps::default()).unwrap());
     }
     let sizing = review.report().sizing;
     assert_eq!(json!(sizing.overrides), json!({"shop.nodes": 5}));
@@ -125,7 +125,7 @@ fn the_report_does_not_depend_on_the_order_of_results() {
         let Some(job) = running.pop() else { break };
         assert!(!review.report().is_complete);
         let job: Job = serde_json::from_str(&json!(job).to_string()).unwrap();
-        let mut runner = job.start().unwrap();
+        let mut runner = job.start(WarmUps::default()).unwrap();
         let result = std::iter::repeat_with(|| runner.advance(20)).flatten().next();
         review.accept(serde_json::from_str(&json!(result).to_string()).unwrap());
     }
@@ -270,7 +270,7 @@ fn caches_start_in_their_steady_state() {
         );
         let mut review = plan(&document, 1);
         let today = review.next_job().unwrap();
-        review.accept(today.run().unwrap());
+        review.accept(today.run(&mut WarmUps::default()).unwrap());
         let origin = review.report().saturation.into_iter().find(|row| row.part == "origin").unwrap();
         assert!((origin.utilization - misses).abs() < 0.035, "{origin:?}");
     }
@@ -299,7 +299,7 @@ fn a_busy_disk_with_group_commit_does_not_saturate_first() {
     );
     let mut review = plan(&document, 1);
     let today = review.next_job().unwrap();
-    review.accept(today.run().unwrap());
+    review.accept(today.run(&mut WarmUps::default()).unwrap());
     let rows = review.report().saturation;
     assert_eq!(rows.iter().map(|row| row.resource.as_str()).collect::<Vec<_>>(), ["workers", "cpu"]);
 }
@@ -316,7 +316,7 @@ fn rate_limits_are_ranked_by_their_busiest_bucket() {
         document["systems"][1]["endpoints"] = json!([{"name": "a"}, {"name": "b", "rate_limit": 50}]);
         let mut review = plan(&document, 1);
         let today = review.next_job().unwrap();
-        review.accept(today.run().unwrap());
+        review.accept(today.run(&mut WarmUps::default()).unwrap());
         let rows = review.report().saturation;
         assert_eq!([&rows[0].label, &rows[1].label], ["Rate limit: shop b", "Rate limit: shop"]);
         for (row, load) in rows.iter().zip(expected) {
@@ -350,7 +350,7 @@ fn size_for(document: &Value, load: f64) -> Sizing {
     review.set_options(&options).unwrap();
     while review.report().sizing.run.is_none() {
         let job = review.next_job().unwrap();
-        review.accept(job.run().unwrap());
+        review.accept(job.run(&mut WarmUps::default()).unwrap());
     }
     review.report().sizing
 }

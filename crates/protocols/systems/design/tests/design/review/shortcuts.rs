@@ -17,7 +17,7 @@ fn a_failure_that_is_forked_from_a_warm_up_equals_a_run_from_zero() {
     let (mut review, mut warm_ups) = (plan(&document, 1), WarmUps::default());
     let mut forks = 0;
     while let Some(job) = review.next_job() {
-        let mut runner = job.start_with(warm_ups).unwrap();
+        let mut runner = job.start(warm_ups).unwrap();
         // Without a budget, each call ends at a sample, and a fork lacks those of the warm-up.
         let mut calls = 0;
         let result =
@@ -27,7 +27,7 @@ fn a_failure_that_is_forked_from_a_warm_up_equals_a_run_from_zero() {
             stored["run"]["seconds"].as_u64().unwrap() - job.scenario().workload.warm_up.as_secs_f64() as u64;
         if calls == measured + 1 {
             forks += 1;
-            assert_eq!(result, job.run().unwrap());
+            assert_eq!(result, job.run(&mut WarmUps::default()).unwrap());
             let link = review.scenario(&serde_json::from_value(stored["run"].clone()).unwrap());
             assert_eq!(stored["trace_hash"], documents::run(&scenario::to_value(&link)).trace_hash());
         }
