@@ -18,7 +18,10 @@ const CROSSING_COST: f64 = 25.0;
 /// within a distance of about `max_cost`.
 pub(crate) fn draw(painter: &mut Painter<'_>, picture: &Picture, max_cost: f64) -> Option<Rect> {
     let spotlight = painter.spotlight;
-    let subject = spotlight.subjects.first().filter(|_| !spotlight.callout.is_empty())?;
+    if spotlight.callout.is_empty() {
+        return None;
+    }
+    let subject = spotlight.subjects.first()?;
     // If several elements have the id, the target is the first one together with its immediate neighbors.
     let areas = painter.anchors.iter().filter(|(id, _)| id == subject).map(|(_, area)| *area);
     let target =
@@ -72,10 +75,9 @@ fn visible_parts(picture: &Picture, from: Point, to: Point) -> Vec<Vec<Point>> {
 
 /// Returns the ends of the shortest line from the callout to its target, avoiding the callout's corners.
 fn pointer(area: Rect, target: Rect) -> (Point, Point) {
-    let tip = target.nearest(area.trim(PADDING, 0.0, PADDING, 0.0).nearest(target.center()));
+    let tip = target.nearest(area.inset(PADDING, 0.0).nearest(target.center()));
     let is_above_or_below = tip.y < area.y || tip.y > area.bottom();
-    let edge =
-        if is_above_or_below { area.trim(PADDING, 0.0, PADDING, 0.0) } else { area.trim(0.0, 9.0, 0.0, 9.0) };
+    let edge = if is_above_or_below { area.inset(PADDING, 0.0) } else { area.inset(0.0, 9.0) };
     (edge.nearest(tip), tip)
 }
 

@@ -3,7 +3,7 @@
 use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::scene::{Board, Layout};
 
-use crate::geometry::{Rect, rect};
+use crate::geometry::{Rect, rect, shortfall};
 use crate::painter::Painter;
 use crate::picture::{Options, Picture};
 use crate::snapshot::Snapshot;
@@ -32,7 +32,6 @@ const SWITCHING_COST: f64 = 1.5;
 /// A map that has lost this much detail no longer shows its nodes' states.
 const ILLEGIBLE_MAP: f64 = 6.0;
 
-/// The areas of the map and of the board.
 #[derive(Clone, Copy)]
 struct Split {
     map: Rect,
@@ -41,40 +40,44 @@ struct Split {
 
 pub(crate) fn compose(snapshot: &Snapshot, options: &Options, bounds: Rect) -> Picture {
     let margin = if bounds.width < 600.0 { 6.0 } else { 12.0 };
-    let area = bounds.trim(margin, 2.0, margin, 2.0);
-    let one_part = options.follows_subjects.then(|| part_with_subjects(snapshot, options, area)).flatten();
+    let area = bounds.inset(margin, 2.0);
+    let one_part = if options.follows_subjects { part_with_subjects(snapshot, options, area) } else { None };
     let options = one_part.as_ref().unwrap_or(options);
-    let moved = (!snapshot.partitions.is_empty() && !options.blank_map && !is_board_only(snapshot, options))
-        .then(|| {
-            // The previous areas may be those of a map whose nodes had already moved.
-            let options = Options { previous_areas: None, ..options.clone() };
-            map::sides::moved_apart(snapshot, &options, choose_split(snapshot, &options, area).map)
-        });
-    let snapshot = moved.as_ref().and_then(Option::as_ref).unwrap_or(snapshot);
-    let picture = draw(
-        snapshot,
-        options,
-        bounds,
-        choose_split(snapshot, options, area),
-        (bounds.width * CALLOUT_REACH).max(80.0),
-    );
+    let moved = with_sides_apart(snapshot, options, area);
+    let snapshot = moved.as_ref().unwrap_or(snapshot);
+    let max_callout_distance = (bounds.width * CALLOUT_REACH).max(80.0);
+    let picture =
+        draw(snapshot, options, bounds, choose_split(snapshot, options, area), max_callout_distance);
     let first_subject = options.spotlight.subjects.first();
     let has_target = picture.anchors.iter().any(|(id, _)| Some(id) == first_subject);
     if picture.callout_area.is_some() || options.spotlight.callout.is_empty() || !has_target {
         return picture;
     }
     // Open a strip for the callout between the map and a board below it, or else at the bottom.
-    let mut split = choose_split(snapshot, options, area.trim(0.0, 0.0, 0.0, CALLOUT_STRIP));
+    let mut split = choose_split(snapshot, options, area.trim_bottom(CALLOUT_STRIP));
     if let Some(board) = split.board.as_mut().filter(|board| board.x <= area.x && !picture.is_board_only) {
         board.y += CALLOUT_STRIP;
     }
     draw(snapshot, options, bounds, split, f64::MAX)
 }
 
+/// Returns a copy in which the sides of a partition stand apart, if the map needs that.
+fn with_sides_apart(snapshot: &Snapshot, options: &Options, area: Rect) -> Option<Snapshot> {
+    if snapshot.partitions.is_empty() || options.blank_map || is_board_only(snapshot, options) {
+        return None;
+    }
+    // The previous areas may be those of a map whose nodes had already moved.
+    let options = Options { previous_areas: None, ..options.clone() };
+    map::sides::moved_apart(snapshot, &options, choose_split(snapshot, &options, area).map)
+}
+
 /// Returns options that hide the map or the board, if the other holds the subjects and the two do not fit together.
 fn part_with_subjects(snapshot: &Snapshot, options: &Options, area: Rect) -> Option<Options> {
     let is_decided = options.hides_map || options.hides_board || options.blank_map;
-    let board = snapshot.scene.board.as_ref().filter(|_| !is_decided && !is_board_only(snapshot, options))?;
+    if is_decided || is_board_only(snapshot, options) {
+        return None;
+    }
+    let board = snapshot.scene.board.as_ref()?;
     let split = choose_split(snapshot, options, area);
     let is_map_legible = map::lost_detail(snapshot, split.map) < ILLEGIBLE_MAP;
     // A board that lacks a little of its height hides only rows that are not subjects.
@@ -135,14 +138,14 @@ fn draw(
 fn below(area: Rect, board_height: f64) -> Split {
     let board_height = board_height.min(area.height - MIN_MAP_HEIGHT - GAP);
     let board = rect(area.x, area.bottom() - board_height, area.width, board_height);
-    Split { map: area.trim(0.0, 0.0, 0.0, board_height + GAP), board: Some(board) }
+    Split { map: area.trim_bottom(board_height + GAP), board: Some(board) }
 }
 
 fn beside(area: Rect, board_share: f64, max_height: f64) -> Split {
     let width = (area.width * board_share).round();
     let height = area.height.min(max_height);
     let board = rect(area.right() - width, area.center().y - height / 2.0, width, height);
-    Split { map: area.trim(0.0, 0.0, width + GAP * 2.0, 0.0), board: Some(board) }
+    Split { map: area.trim_right(width + GAP * 2.0), board: Some(board) }
 }
 
 /// A ring's pointers make little sense without its tables, so both shrink before the board is left out.
@@ -155,7 +158,7 @@ fn split_for_ring(roomy: impl Iterator<Item = Split>, options: &Options, area: R
     })
 }
 
-/// Returns the split in which the map and the board together lose the least detail.
+/// Returns the split that the options or the kind of scene require, or else the [`cheapest_split`].
 fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
     if is_board_only(snapshot, options) {
         let area = Rect { width: options.panel.map_or(area.width, |panel| panel.x - GAP - area.x), ..area };
@@ -170,11 +173,14 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
     if let Some(panel) = options.panel {
         let has_board = snapshot.scene.board.is_some() && !options.hides_board && panel.y > area.y + GAP;
         let board = has_board.then(|| rect(panel.x, area.y, panel.width, panel.y - GAP - area.y));
-        return Split { map: area.trim(0.0, 0.0, area.right() - panel.x + GAP * 2.0, 0.0), board };
+        return Split { map: area.trim_right(area.right() - panel.x + GAP * 2.0), board };
     }
     let whole = Split { map: area, board: None };
+    let Some(board) = &snapshot.scene.board else { return whole };
     let has_room = !options.hides_board && area.height >= MIN_HEIGHT_FOR_BOARD;
-    let Some(board) = snapshot.scene.board.as_ref().filter(|_| has_room) else { return whole };
+    if !has_room {
+        return whole;
+    }
     if let Some(share) = options.map_share {
         return below(area, area.height * (1.0 - share.clamp(0.1, 0.85)));
     }
@@ -198,6 +204,17 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
         }
         return splits.find(|split| map::lost_detail(snapshot, split.map) <= 0.0).unwrap_or(whole);
     }
+    cheapest_split(snapshot, options, board, &needs, area)
+}
+
+/// Returns the split in which the map and the board together lose the least detail.
+fn cheapest_split(
+    snapshot: &Snapshot,
+    options: &Options,
+    board: &Board,
+    needs: &boards::Needs,
+    area: Rect,
+) -> Split {
     let heights = [needs.roomy_height, (needs.roomy_height + needs.min_height) / 2.0, needs.min_height];
     // A frontend that stacks lets the user work on the map, which therefore keeps about half of the height.
     let max_share = if options.stacks { 0.52 } else { 0.62 };
@@ -224,10 +241,9 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
     );
     let cost = |split: &Split| {
         let board = split.board.unwrap_or_default();
-        let shortfall = |needed: f64, actual: f64| (1.0 - actual / needed).max(0.0);
         // Each step of the map's detail costs 1. Squeezing the board is cheap until it must hide something.
         let map_cost = if options.blank_map {
-            shortfall(area.height, split.map.height) + shortfall(area.width, split.map.width)
+            shortfall(split.map.height, area.height) + shortfall(split.map.width, area.width)
         } else {
             map::lost_detail(snapshot, split.map)
         };
@@ -235,21 +251,23 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
         // A table that fills less than half of a wide board is better off beside the map.
         let is_beside = board.x > area.x;
         map_cost
-            + 2.0 * shortfall(needs.roomy_height, board.height)
-            + 24.0 * shortfall(needs.min_height, board.height)
-            + 6.0 * shortfall(needs.width, board.width)
+            + 2.0 * shortfall(board.height, needs.roomy_height)
+            + 24.0 * shortfall(board.height, needs.min_height)
+            + 6.0 * shortfall(board.width, needs.width)
             + if is_beside && is_wide && need_for_height < 1.0 { 1.2 } else { 0.0 }
             + 10.0 * need_for_height * (board.width / area.width).min(0.8)
             + if !is_wide && needs.width * 2.0 < board.width { 1.5 } else { 0.0 }
     };
     let previous = options.previous_areas.filter(|(map, board)| area.encloses(map.union(*board)));
     let previous = previous.map(|(map, board)| Split { map, board: Some(board) });
-    let mut best = previous.map_or((f64::MAX, whole), |split| (cost(&split) - SWITCHING_COST, split));
+    let whole = Split { map: area, board: None };
+    let (mut best, mut best_cost) =
+        previous.map_or((whole, f64::MAX), |split| (split, cost(&split) - SWITCHING_COST));
     for candidate in candidates {
         let cost = cost(&candidate);
-        if cost < best.0 {
-            best = (cost, candidate);
+        if cost < best_cost {
+            (best, best_cost) = (candidate, cost);
         }
     }
-    best.1
+    best
 }

@@ -5,25 +5,20 @@ use netsplit_sim::math::{cos, sin, sqrt};
 /// A position, or the difference between two.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
-    /// The distance from the left edge.
     pub x: f64,
-    /// The distance from the top edge.
     pub y: f64,
 }
 
-/// Creates a point.
 pub const fn point(x: f64, y: f64) -> Point {
     Point { x, y }
 }
 
 impl Point {
-    /// Returns the distance to another point.
     pub fn distance(self, other: Self) -> f64 {
         let (dx, dy) = (other.x - self.x, other.y - self.y);
         sqrt(dx * dx + dy * dy)
     }
 
-    /// Returns the point moved by `dx` and `dy`.
     pub fn offset(self, dx: f64, dy: f64) -> Self {
         point(self.x + dx, self.y + dy)
     }
@@ -58,16 +53,22 @@ impl Point {
     }
 }
 
+/// Eases a fraction from 0 to 1, so that a curve starts and ends flat.
+pub(crate) fn smoothstep(fraction: f64) -> f64 {
+    fraction * fraction * (3.0 - 2.0 * fraction)
+}
+
+/// Returns the fraction of a `needed` length that is missing, or 0 if `actual` is enough.
+pub(crate) fn shortfall(actual: f64, needed: f64) -> f64 {
+    (1.0 - actual / needed).max(0.0)
+}
+
 /// An axis-aligned rectangle.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Rect {
-    /// The left edge.
     pub x: f64,
-    /// The top edge.
     pub y: f64,
-    /// The width.
     pub width: f64,
-    /// The height.
     pub height: f64,
 }
 
@@ -77,22 +78,18 @@ pub const fn rect(x: f64, y: f64, width: f64, height: f64) -> Rect {
 }
 
 impl Rect {
-    /// Creates a rectangle with this center.
     pub fn around(center: Point, width: f64, height: f64) -> Self {
         rect(center.x - width / 2.0, center.y - height / 2.0, width, height)
     }
 
-    /// Returns the right edge.
     pub fn right(self) -> f64 {
         self.x + self.width
     }
 
-    /// Returns the bottom edge.
     pub fn bottom(self) -> f64 {
         self.y + self.height
     }
 
-    /// Returns the center.
     pub fn center(self) -> Point {
         point(self.x + self.width / 2.0, self.y + self.height / 2.0)
     }
@@ -107,9 +104,25 @@ impl Rect {
         point(at.x.max(self.x).min(self.right()), at.y.max(self.y).min(self.bottom()))
     }
 
-    /// Returns the rectangle with each edge moved inward.
+    /// Returns the rectangle with each edge moved inward. A negative amount moves it outward.
     pub fn trim(self, left: f64, top: f64, right: f64, bottom: f64) -> Self {
         rect(self.x + left, self.y + top, self.width - left - right, self.height - top - bottom)
+    }
+
+    pub(crate) fn trim_left(self, amount: f64) -> Self {
+        self.trim(amount, 0.0, 0.0, 0.0)
+    }
+
+    pub(crate) fn trim_top(self, amount: f64) -> Self {
+        self.trim(0.0, amount, 0.0, 0.0)
+    }
+
+    pub(crate) fn trim_right(self, amount: f64) -> Self {
+        self.trim(0.0, 0.0, amount, 0.0)
+    }
+
+    pub(crate) fn trim_bottom(self, amount: f64) -> Self {
+        self.trim(0.0, 0.0, 0.0, amount)
     }
 
     /// Shrinks the rectangle by `x` on the left and the right, and by `y` at the top and the bottom.
@@ -148,7 +161,6 @@ impl Rect {
         overlap_x > 0.01 && overlap_y > 0.01
     }
 
-    /// Returns whether `other` is completely inside.
     pub fn encloses(self, other: Self) -> bool {
         let outer = self.grow(0.5);
         outer.contains(point(other.x, other.y)) && outer.contains(point(other.right(), other.bottom()))

@@ -5,7 +5,7 @@ use netsplit_sim::scene::{Chip, Fill, Note, Tone};
 
 use crate::geometry::{Point, Rect, point, rect};
 use crate::metrics::{Font, bold, regular};
-use crate::painter::{Align, Painter, tone_color};
+use crate::painter::{Align, Painter, is_alarming, tone_color};
 use crate::shape::{Color, Figure};
 
 /// The corners of a crown of width 23, as offsets from its center.
@@ -76,11 +76,8 @@ impl Painter<'_> {
                 self.line(offsets(center, 1.0, &[(0.0, -3.0), (0.0, 0.3), (2.4, 1.5)]), stroke);
             }
             Tone::Warning => {
-                self.polygon(
-                    offsets(center, 1.0, &[(0.0, -5.2), (5.6, 4.6), (-5.6, 4.6)]),
-                    None,
-                    Some(stroke),
-                );
+                let triangle = offsets(center, 1.0, &[(0.0, -5.2), (5.6, 4.6), (-5.6, 4.6)]);
+                self.polygon(triangle, None, Some(stroke));
                 self.line(offsets(center, 1.0, &[(0.0, -1.2), (0.0, 2.4)]), stroke);
             }
             Tone::Bad => self.cross(center, 3.8, color),
@@ -96,8 +93,7 @@ impl Painter<'_> {
             self.tone_icon(at.offset(5.5, 0.0), note.tone);
             self.taken.push(icon);
         }
-        let is_alarming = matches!(note.tone, Tone::Warning | Tone::Bad);
-        let color = if is_alarming { tone_color(note.tone, Color::MUTED) } else { Color::MUTED };
+        let color = if is_alarming(note.tone) { tone_color(note.tone, Color::MUTED) } else { Color::MUTED };
         let text = self.fitted(at.offset(indent, 0.0), Align::Left, width - indent, font, color, &note.text);
         text.map_or(icon, |text| text.union(icon))
     }
@@ -173,10 +169,10 @@ impl Painter<'_> {
         let (center, room) = (area.center(), area.width - 3.0);
         let smallest = bold(11.0);
         let font = if font.width(&label) <= room && font.size + 2.0 <= area.height { font } else { smallest };
-        let shown = font.shorten(&label, room).filter(|_| area.height >= smallest.size);
+        let fitting_label = font.shorten(&label, room).filter(|_| area.height >= smallest.size);
         let (label_width, detail_width) = (font.width(&label), CHIP_DETAIL_FONT.width(&detail));
-        let has_detail = shown == Some(&label) && !detail.is_empty();
-        if shown.unwrap_or_default() != label {
+        let has_detail = fitting_label == Some(&label) && !detail.is_empty();
+        if fitting_label.unwrap_or_default() != label {
             self.omitted.push(label.clone());
         }
         let can_stack = detail_width <= room && area.height >= font.size + 18.0;
@@ -191,7 +187,7 @@ impl Painter<'_> {
             self.cell_text(center.offset(0.0, -7.0), font, color, chip.fill, &label);
             let at = center.offset(0.0, font.size / 2.0 + 1.0);
             self.cell_text(at, CHIP_DETAIL_FONT, detail_color, chip.fill, &detail);
-        } else if let Some(text) = shown {
+        } else if let Some(text) = fitting_label {
             self.cell_text(center, font, color, chip.fill, text);
         } else if chip.fill == Fill::Lost {
             self.cross(center, (area.height.min(area.width) * 0.2).min(4.5), Color::BAD);
@@ -204,7 +200,7 @@ impl Painter<'_> {
 
     /// Draws a chip whose warning or bad tone is a ring around it, unless the chip is solid.
     pub fn ringed_chip(&mut self, area: Rect, font: Font, chip: &Chip) {
-        if chip.fill == Fill::Solid || !matches!(chip.tone, Tone::Warning | Tone::Bad) {
+        if chip.fill == Fill::Solid || !is_alarming(chip.tone) {
             return self.chip(area, font, chip);
         }
         self.chip(area, font, &chip.clone().tone(Tone::Normal));

@@ -17,7 +17,6 @@ pub const SWATCH_SIZE: f64 = 18.0;
 /// The most entries that a legend has, including those for messages.
 pub const MAX_LEGEND_ITEMS: usize = 6;
 
-/// One entry of the legend.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct LegendItem {
@@ -111,23 +110,16 @@ pub fn legend(snapshot: &Snapshot) -> Vec<LegendItem> {
     });
     let has_dead_link =
         snapshot.links.iter().any(|link| matches!(link.state, LinkState::Cut | LinkState::Losing));
-    add(
-        has_map && (has_dead_link || has_flow(FlowKind::Stopped)),
-        &text!("scene-legend-stopped"),
-        &|painter| {
-            painter.line(across.clone(), Color::STRONG_LINE.stroke(1.4).dotted());
-        },
-    );
+    let has_stopped_line = has_dead_link || has_flow(FlowKind::Stopped);
+    add(has_map && has_stopped_line, &text!("scene-legend-stopped"), &|painter| {
+        painter.line(across.clone(), Color::STRONG_LINE.stroke(1.4).dotted());
+    });
     let timed = snapshot.actors.iter().find(|actor| actor.timer.is_some() && actor.status == Status::Up);
-    add(
-        has_map && timed.is_some() && snapshot.scene.machines.is_empty(),
-        &text!("scene-legend-timer"),
-        &|painter| {
-            if let Some(actor) = timed {
-                painter.line(center.arc(7.0, 0.0, 0.7), actor.timer_stroke());
-            }
-        },
-    );
+    if let Some(actor) = timed {
+        add(has_map && snapshot.scene.machines.is_empty(), &text!("scene-legend-timer"), &|painter| {
+            painter.line(center.arc(7.0, 0.0, 0.7), actor.timer_stroke());
+        });
+    }
     items.truncate(MAX_LEGEND_ITEMS);
     items
 }

@@ -28,18 +28,15 @@ pub struct Font {
     pub bold: bool,
 }
 
-/// Returns the regular font of this size.
 pub const fn regular(size: f64) -> Font {
     Font { size, bold: false }
 }
 
-/// Returns the bold font of this size.
 pub const fn bold(size: f64) -> Font {
     Font { size, bold: true }
 }
 
 impl Font {
-    /// Estimates the width of a line of text.
     pub fn width(self, text: &str) -> f64 {
         let width_of = |character: char| match character {
             '→' | '←' | '…' | '—' => 1000,

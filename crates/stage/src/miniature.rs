@@ -49,7 +49,7 @@ pub fn thumbnail(snapshot: &Snapshot, spotlight: &Spotlight, messages: &[InFligh
         Picture::new(snapshot, &Options { hides_map: is_board, hides_board: !is_board, ..options })
     };
     let map = lay_out(map_size(snapshot), false);
-    let room = BOUNDS.trim(MARGIN.0, MARGIN.1, MARGIN.0, MARGIN.1);
+    let room = BOUNDS.inset(MARGIN.0, MARGIN.1);
     let Some(board) = &snapshot.scene.board else { return simplify(draw_map(painter, &map, messages, room)) };
     let mut layouts = board_sizes(board).iter().map(|size| {
         let picture = lay_out(*size, true);
@@ -74,8 +74,8 @@ pub fn thumbnail(snapshot: &Snapshot, spotlight: &Spotlight, messages: &[InFligh
         return simplify(whole.apply(&marks));
     }
     let width = room.width * SMALL_BOARD_SHARE;
-    let beside = Projection::fitting(&marks, room.trim(room.width - width, 0.0, 0.0, 0.0), max_stretch);
-    let map = nodes::draw(painter, &map, messages, room.trim(0.0, 0.0, width + MARGIN.0 * 2.0, 0.0));
+    let beside = Projection::fitting(&marks, room.trim_left(room.width - width), max_stretch);
+    let map = nodes::draw(painter, &map, messages, room.trim_right(width + MARGIN.0 * 2.0));
     let x = room.right() - width - MARGIN.0;
     let divider = Figure::Paths(vec![vec![point(x, 0.0), point(x, BOUNDS.height)]]);
     let divider = Shape::new(divider, None, Some(Color::HAIRLINE.stroke(2.0)));

@@ -1,17 +1,20 @@
 //! Collects a picture's shapes, and remembers which areas they cover.
+//!
+//! A *subject* is an element that the spotlight names, and the other elements may be dimmed. An *anchor* is the area of
+//! an element with an id, at which a callout can point. A *hue* is an index into the palette, where 0 is neutral. A
+//! *tone* says whether something is good or bad news.
 
 use netsplit_sim::scene::Tone;
 
 use crate::bidi::isolate;
 use crate::geometry::{Point, Rect, rect};
 use crate::metrics::Font;
-use crate::picture::{NodePlace, Picture, Ports, Segment, Spotlight, Target};
+use crate::picture::{NodePlace, Picture, Segment, Spotlight, Target};
 use crate::route::has_detours;
 pub(crate) use crate::shape::Align;
 use crate::shape::{Color, Figure, Paint, Shape, Stroke};
 use crate::snapshot::Snapshot;
 
-/// The opacity of shapes outside the spotlight.
 pub(crate) const DIMMED_OPACITY: f64 = 0.5;
 /// The horizontal space that optional text keeps from its neighbors.
 const TEXT_CLEARANCE: f64 = 3.0;
@@ -30,7 +33,6 @@ pub(crate) struct Painter<'a> {
     pub segments: Vec<Segment>,
     /// The places that are kept free for states and crowns, each with the node whose own lines may cross it.
     pub reserved: Vec<(Rect, Option<u32>)>,
-    /// The bounds of the crowns above nodes.
     pub crowns: Vec<Rect>,
     /// The elements that have an id, and where they are.
     pub anchors: Vec<(String, Rect)>,
@@ -56,6 +58,10 @@ pub(crate) fn text_bounds(at: Point, align: Align, font: Font, text: &str) -> Re
         Align::Right => at.x - width,
     };
     rect(left, at.y - font.size / 2.0, width, font.size)
+}
+
+pub(crate) fn is_alarming(tone: Tone) -> bool {
+    matches!(tone, Tone::Warning | Tone::Bad)
 }
 
 /// Returns the color of a tone, or `normal` if it has none.
@@ -124,10 +130,12 @@ impl<'a> Painter<'a> {
     }
 
     /// Makes an element stand for a node, on a board that takes the place of the map.
-    pub fn place_node(&mut self, id: u32, body: Rect, is_round: bool) {
-        if let Some(actor) = self.snapshot.actor(id).filter(|_| self.nodes.iter().all(|node| node.id != id)) {
+    pub fn place_node(&mut self, id: u32, body: Rect) {
+        if let Some(actor) = self.snapshot.actor(id)
+            && self.nodes.iter().all(|node| node.id != id)
+        {
             self.anchor(&actor.name, body);
-            self.nodes.push(NodePlace { id, body, is_round, cell: body, ports: Ports::Any });
+            self.nodes.push(NodePlace::card(id, body));
         }
     }
 
@@ -189,7 +197,7 @@ impl<'a> Painter<'a> {
         let bounds = text_bounds(at, align, font, text);
         if !text.is_empty() {
             if self.hatched.iter().any(|area| area.contains(bounds.center())) {
-                let figure = Figure::Rects(vec![bounds.trim(-2.0, 0.0, -2.0, 0.0)], 3.0);
+                let figure = Figure::Rects(vec![bounds.inset(-2.0, 0.0)], 3.0);
                 self.shapes.push(Shape::new(figure, Some(Color::STAGE.at(0.85)), None));
             }
             // Dimmed text stays opaque, so that it remains readable.
@@ -229,9 +237,8 @@ impl<'a> Painter<'a> {
         let mut candidate = font.shorten(text, f64::MAX)?;
         loop {
             let areas = places.iter().map(|(at, align)| text_bounds(*at, *align, font, candidate));
-            let has_clearance = |area: Rect| {
-                self.is_free(area.trim(-TEXT_CLEARANCE, 0.0, -TEXT_CLEARANCE, 0.0)) && !self.is_crossed(area)
-            };
+            let has_clearance =
+                |area: Rect| self.is_free(area.inset(-TEXT_CLEARANCE, 0.0)) && !self.is_crossed(area);
             if let Some(area) = areas.into_iter().find(|area| bounds.encloses(*area) && has_clearance(*area))
             {
                 return Some((area, candidate));

@@ -21,11 +21,8 @@ pub struct Spotlight {
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Options {
-    /// The width.
     pub width: f64,
-    /// The height.
     pub height: f64,
-    /// The spotlight.
     pub spotlight: Spotlight,
     /// Whether the callout is left out. It keeps its space, so that nothing moves when it appears.
     pub hides_callout: bool,
@@ -59,21 +56,17 @@ pub struct Options {
 }
 
 impl Options {
-    /// Creates the default options for a picture of this size.
     pub fn new(width: f64, height: f64) -> Self {
         Self { width, height, ..Self::default() }
     }
 }
 
-/// Where a node is drawn.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct NodePlace {
-    /// The node.
     pub id: u32,
     /// The bounds of its circle or card.
     pub body: Rect,
-    /// Whether it is a circle.
     pub is_round: bool,
     /// The space that it may use, including its crown and its state.
     pub cell: Rect,
@@ -81,6 +74,15 @@ pub struct NodePlace {
 }
 
 impl NodePlace {
+    /// Creates the place of a card that has no space around it.
+    pub(crate) fn card(id: u32, body: Rect) -> Self {
+        Self { id, body, is_round: false, cell: body, ports: Ports::Any }
+    }
+
+    pub(crate) fn circle(id: u32, body: Rect) -> Self {
+        Self { is_round: true, ..Self::card(id, body) }
+    }
+
     /// Returns whether the state is beside the node. The cell is then only as high as the node and its crown.
     pub(crate) fn has_state_beside(&self) -> bool {
         let (left, right) = (self.body.x - self.cell.x, self.cell.right() - self.body.right());
@@ -113,15 +115,12 @@ pub(crate) struct Segment {
     pub to: Point,
 }
 
-/// Where a labeled box is drawn.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct BoxPlace {
-    /// The group's id.
     pub id: String,
     /// The translated title.
     pub label: String,
-    /// The bounds.
     pub area: Rect,
     /// The strip at the top that holds the title.
     pub header: Rect,
@@ -137,7 +136,6 @@ pub struct Target {
     pub id: String,
     /// The translated name, for screen readers.
     pub name: String,
-    /// The bounds.
     pub area: Rect,
     /// For a button, the index of its lane and its index there.
     pub(crate) button: Option<(usize, usize)>,
@@ -157,21 +155,13 @@ impl Target {
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Picture {
-    /// The bounds of the whole picture.
     pub bounds: Rect,
-    /// The bounds of the map.
     pub map_area: Rect,
-    /// The shapes of the map.
     pub map: Vec<Shape>,
-    /// The bounds of the board, if one is shown.
     pub board_area: Option<Rect>,
-    /// The shapes of the board.
     pub board: Vec<Shape>,
-    /// The bounds of the callout, if there is one.
     pub callout_area: Option<Rect>,
-    /// The shapes of the callout.
     pub callout: Vec<Shape>,
-    /// The nodes.
     pub nodes: Vec<NodePlace>,
     /// The boxes, each before those inside it.
     pub boxes: Vec<BoxPlace>,
@@ -196,7 +186,6 @@ pub struct Picture {
 }
 
 impl Picture {
-    /// Lays out a snapshot.
     pub fn new(snapshot: &Snapshot, options: &Options) -> Self {
         let mut picture =
             crate::compose::compose(snapshot, options, rect(0.0, 0.0, options.width, options.height));

@@ -80,13 +80,8 @@ impl Poster {
                 at = point(MARGIN, at.y + LEGEND_ROW_HEIGHT);
             }
             painter.shapes = swatch;
-            painter.text(
-                point(SWATCH_SIZE + 5.0, SWATCH_SIZE / 2.0),
-                Align::Left,
-                font,
-                Color::MUTED,
-                &label,
-            );
+            let label_at = point(SWATCH_SIZE + 5.0, SWATCH_SIZE / 2.0);
+            painter.text(label_at, Align::Left, font, Color::MUTED, &label);
             layers.push((at, std::mem::take(&mut painter.shapes)));
             at.x += width + 16.0;
         }
@@ -107,12 +102,8 @@ fn draw_header(painter: &mut Painter<'_>, width: f64, caption: &str) -> f64 {
         painter.text(point(MARGIN + indent, y + font.size * 0.65), align, font, Color::INK, &line);
         y += font.size * 1.3;
     }
-    let counters = rect(
-        width - MARGIN - counters_width,
-        if is_wide { 10.0 } else { y + 2.0 },
-        counters_width,
-        COUNTER_HEIGHT,
-    );
+    let top = if is_wide { 10.0 } else { y + 2.0 };
+    let counters = rect(width - MARGIN - counters_width, top, counters_width, COUNTER_HEIGHT);
     draw_counters(painter, counters);
     y.max(counters.bottom()) + 6.0
 }
@@ -125,19 +116,9 @@ fn draw_counters(painter: &mut Painter<'_>, area: Rect) {
         let [label, value, unit] =
             [&counter.label, &counter.value, &counter.unit].map(|text| painter.translate(text));
         painter.fitted(at, Align::Left, width - 4.0, regular(11.5), Color::MUTED, &label);
-        let value = painter.text(
-            at.offset(0.0, 23.0),
-            Align::Left,
-            bold(21.0),
-            tone_color(counter.tone, Color::INK),
-            &value,
-        );
-        painter.text(
-            point(value.right() + 4.0, at.y + 26.0),
-            Align::Left,
-            regular(11.5),
-            Color::MUTED,
-            &unit,
-        );
+        let color = tone_color(counter.tone, Color::INK);
+        let value = painter.text(at.offset(0.0, 23.0), Align::Left, bold(21.0), color, &value);
+        let unit_at = point(value.right() + 4.0, at.y + 26.0);
+        painter.text(unit_at, Align::Left, regular(11.5), Color::MUTED, &unit);
     }
 }

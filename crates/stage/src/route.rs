@@ -60,6 +60,7 @@ impl Route {
         route.count = points.len().min(MAX_POINTS);
         route.points[..route.count].copy_from_slice(&points[..route.count]);
         if let Some(distance) = branch_middle {
+            // A negative distance counts from the end.
             route.middle = (distance / route.length.max(1.0)).rem_euclid(1.0);
         }
         route
@@ -94,7 +95,6 @@ impl Route {
         self.count > 2 && picture.nodes.iter().any(|node| Obstacle::node(node).is_crossed_by(start, end, 0.0))
     }
 
-    /// Returns the length along the curve.
     pub fn length(&self) -> f64 {
         self.length
     }

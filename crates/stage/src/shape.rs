@@ -30,7 +30,6 @@ impl Color {
     pub const FAINT: Self = Self("ink-3");
     /// Text on [`Self::INK`].
     pub const INVERSE: Self = Self("ink-inv");
-    /// Success.
     pub const GOOD: Self = Self("ok");
     /// Waiting and overload.
     pub const WARNING: Self = Self("warn");
@@ -96,17 +95,14 @@ impl Color {
         Paint { color: self, opacity }
     }
 
-    /// Returns a solid line in this color.
     pub const fn stroke(self, width: f64) -> Stroke {
         Stroke { paint: self.at(1.0), width, dash: None }
     }
 }
 
-/// A color with an opacity.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Paint {
-    /// The color.
     pub color: Color,
     /// The opacity, from 0 to 1.
     pub opacity: f64,
@@ -122,21 +118,17 @@ impl From<Color> for Paint {
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Stroke {
-    /// The color.
     pub paint: Paint,
-    /// The width.
     pub width: f64,
     /// The lengths of a dash and of a gap, or `None` for a solid line.
     pub dash: Option<[f64; 2]>,
 }
 
 impl Stroke {
-    /// Returns the same line with dashes.
     pub fn dashed(self) -> Self {
         Self { dash: Some([4.0, 3.0]), ..self }
     }
 
-    /// Returns the same line with dots.
     pub fn dotted(self) -> Self {
         Self { dash: Some([2.0, 4.0]), ..self }
     }
@@ -159,14 +151,10 @@ pub enum Figure {
     Text(Rect, Font, Align, String),
 }
 
-/// The horizontal alignment of text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Align {
-    /// The text starts at its position.
     Left,
-    /// The text is centered on its position.
     Center,
-    /// The text ends at its position.
     Right,
 }
 
@@ -186,11 +174,9 @@ impl Align {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Shape {
-    /// The geometry.
     pub figure: Figure,
     /// The color of the interior, or of the text.
     pub fill: Option<Paint>,
-    /// The outline.
     pub stroke: Option<Stroke>,
     /// The CSS font family of a text that does not use the page's font.
     pub font_family: Option<&'static str>,

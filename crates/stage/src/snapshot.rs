@@ -18,7 +18,6 @@ pub struct Snapshot {
     pub actors: Vec<Actor>,
     /// The links that are in use or affected by a fault.
     pub links: Vec<Link>,
-    /// The active network partitions.
     pub partitions: Vec<Partition>,
     /// Whether hues identify shards instead of terms.
     pub hues_are_shards: bool,
@@ -102,6 +101,14 @@ impl Snapshot {
         self.scene.topology.as_ref()?.ring.as_deref()
     }
 
+    pub(crate) fn is_crashed(&self, node: u32) -> bool {
+        self.actor(node).is_some_and(|actor| actor.status == Status::Crashed)
+    }
+
+    pub(crate) fn is_client(&self, node: u32) -> bool {
+        self.actor(node).is_some_and(|actor| actor.is_client)
+    }
+
     pub(crate) fn machine(&self, node: u32) -> Option<&Machine> {
         self.scene.machines.iter().find(|machine| machine.node == node)
     }
@@ -124,16 +131,13 @@ impl Snapshot {
     }
 }
 
-/// Whether a node's process is running.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Status {
-    /// Running.
     #[default]
     Up,
     /// Frozen, with its memory intact.
     Paused,
-    /// Stopped.
     Crashed,
 }
 
@@ -141,7 +145,6 @@ pub enum Status {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Actor {
-    /// The node's number.
     pub id: u32,
     /// The same as `id`, except that a twin has the number of its original.
     pub identity: u32,
@@ -149,19 +152,15 @@ pub struct Actor {
     pub name: String,
     /// The kind, such as "Broker".
     pub kind: String,
-    /// The current state.
     pub state: Note,
-    /// Whether the process is running.
     pub status: Status,
     /// Whether a fault other than a crash or a pause affects the node. The state names it.
     pub is_impaired: bool,
     /// The marker, such as a leader's crown.
     pub mark: Mark,
-    /// The color.
     pub hue: u32,
     /// The remaining fraction of a timer.
     pub timer: Option<f32>,
-    /// Whether the node is a client.
     pub is_client: bool,
     /// Whether the node is drawn as a card instead of a circle.
     pub is_card: bool,
@@ -230,7 +229,6 @@ pub enum LinkState {
     Busy,
     /// It has recently lost a message, because its receiver is down or cut off.
     Losing,
-    /// A fault has cut it.
     Cut,
     /// A fault with this translated name slows it down or damages its traffic.
     Degraded(String),
@@ -238,12 +236,16 @@ pub enum LinkState {
     OneWayCut,
 }
 
+impl LinkState {
+    pub(crate) fn is_fault(&self) -> bool {
+        matches!(self, Self::Cut | Self::OneWayCut | Self::Degraded(_))
+    }
+}
+
 /// A link between two nodes, in either direction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
-    /// The nodes at its ends.
     pub ends: (u32, u32),
-    /// Why it is drawn.
     pub state: LinkState,
 }
 
@@ -254,12 +256,10 @@ impl Link {
     }
 }
 
-/// An active network partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Partition {
     /// The fault's index in the scenario.
     pub fault: usize,
-    /// The nodes on each side.
     pub sides: Vec<Vec<u32>>,
 }
 
@@ -281,7 +281,6 @@ pub struct InFlight {
     pub ends: (u32, u32),
     /// How far it has traveled, from 0 to 1.
     pub progress: f64,
-    /// Its appearance.
     pub kind: MessageKind,
     /// The translated name of its kind.
     pub name: String,

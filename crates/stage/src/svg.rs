@@ -63,15 +63,18 @@ pub fn path_data(figure: &Figure) -> String {
 pub fn attributes(shape: &Shape, css_color: &dyn Fn(Color) -> String) -> Vec<(&'static str, String)> {
     let mut attributes = vec![("fill", shape.fill.map_or("none".to_owned(), |fill| css_color(fill.color)))];
     let percent = |opacity: f64| format!("{}%", coordinate(opacity * 100.0));
-    attributes.extend(
-        shape.fill.filter(|fill| fill.opacity < 1.0).map(|fill| ("fill-opacity", percent(fill.opacity))),
-    );
+    if let Some(fill) = shape.fill
+        && fill.opacity < 1.0
+    {
+        attributes.push(("fill-opacity", percent(fill.opacity)));
+    }
     attributes.extend(shape.font_family.map(|family| ("font-family", family.to_owned())));
     if let Some(stroke) = shape.stroke {
         attributes
             .extend([("stroke", css_color(stroke.paint.color)), ("stroke-width", coordinate(stroke.width))]);
-        attributes
-            .extend((stroke.paint.opacity < 1.0).then(|| ("stroke-opacity", percent(stroke.paint.opacity))));
+        if stroke.paint.opacity < 1.0 {
+            attributes.push(("stroke-opacity", percent(stroke.paint.opacity)));
+        }
         attributes.extend(stroke.dash.map(|dash| ("stroke-dasharray", dash.map(coordinate).join(" "))));
     }
     attributes

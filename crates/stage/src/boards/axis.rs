@@ -11,7 +11,6 @@ use crate::shape::Color;
 
 const MIN_TICK_SPACING: f64 = 74.0;
 
-/// The unit of an axis.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Unit {
     Entries,
@@ -66,7 +65,11 @@ impl Axis {
         }
     }
 
+    /// Returns ticks at round positions, for a system that has no labels of its own. A key space gets none.
     fn round_ticks(&self) -> Vec<(u64, String)> {
+        if self.unit == Unit::Keys {
+            return Vec::new();
+        }
         let step = round_step(MIN_TICK_SPACING / self.unit_width());
         let label = |position: u64| match self.unit {
             Unit::Nanoseconds => {
@@ -76,7 +79,7 @@ impl Axis {
             Unit::Entries | Unit::Keys => count(position),
         };
         let positions = (self.from.div_ceil(step)..=self.to / step).map(|index| index * step);
-        positions.filter(|_| self.unit != Unit::Keys).map(|position| (position, label(position))).collect()
+        positions.map(|position| (position, label(position))).collect()
     }
 
     /// Draws a marker. Its label goes into the strip above the rows, or else into the one below.
@@ -88,10 +91,8 @@ impl Axis {
             if is_neutral { tone_color(marker.tone, normal) } else { painter.color(marker.hue, marker.tone) };
         let (x, y) = (self.x(marker.at), above.y + 7.0);
         if marker.has_line {
-            painter.line(
-                vec![point(x, above.y.min(self.plot.y)), point(x, self.plot.bottom() + 2.0)],
-                color.stroke(1.8),
-            );
+            let ends = vec![point(x, above.y.min(self.plot.y)), point(x, self.plot.bottom() + 2.0)];
+            painter.line(ends, color.stroke(1.8));
         } else {
             painter.arrowhead(point(x, self.plot.y - 9.0), point(x, self.plot.y - 1.0), 8.0, color);
         }
@@ -101,10 +102,8 @@ impl Axis {
         let label = painter.translate(&marker.label);
         let label = painter.placed(above.union(below), places.as_flattened(), font, color, &label);
         let top = rect(x - 4.0, self.plot.y - 10.0, 8.0, 10.0);
-        painter.anchor(
-            &marker.id,
-            label.filter(|label| label.y < self.plot.y).map_or(top, |label| label.union(top)),
-        );
+        let bounds = label.filter(|label| label.y < self.plot.y).map_or(top, |label| label.union(top));
+        painter.anchor(&marker.id, bounds);
     }
 
     pub fn draw_bracket(&self, painter: &mut Painter<'_>, bracket: &Bracket, above: Rect) {

@@ -33,8 +33,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
         let heading = Rect { y: column.y, height: HEADING_HEIGHT - 3.0, ..area };
         let before_column = (point(column.x - 12.0, heading.center().y), Align::Right);
         painter.placed(heading, &[before_column], regular(11.0), Color::FAINT, &label);
-        let body =
-            Rect { width: column.width.min(MAX_TASK_SIZE.0), ..column.trim(0.0, HEADING_HEIGHT, 0.0, 0.0) };
+        let body = Rect { width: column.width.min(MAX_TASK_SIZE.0), ..column.trim_top(HEADING_HEIGHT) };
         let is_important = |index: usize| {
             painter.is_subject(&phase.items[index].id) || phase.items[index].tone != Tone::Normal
         };
@@ -44,10 +43,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
         let pitch = body.height / visible.len().max(1) as f64;
         for (order, index) in visible.into_iter().enumerate() {
             let center = point(body.center().x, body.y + pitch * (order as f64 + 0.5));
-            tasks.push((
-                (phase_index, index),
-                Rect::around(center, body.width, (pitch * 0.85).min(MAX_TASK_SIZE.1)),
-            ));
+            let bounds = Rect::around(center, body.width, (pitch * 0.85).min(MAX_TASK_SIZE.1));
+            tasks.push(((phase_index, index), bounds));
         }
         painter.anchor(&phase.header.id, body);
     }

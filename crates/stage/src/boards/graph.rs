@@ -12,7 +12,6 @@ use crate::shape::Color;
 
 /// A line with more points than this is drawn without dots.
 const MAX_DOTS: usize = 30;
-/// The space between two graphs.
 const GAP: f64 = 6.0;
 
 /// Returns a curve's color. The first two match the dashboard panel's true series and its query.
@@ -28,12 +27,8 @@ fn color(curve: &Curve) -> Color {
 pub(super) fn draw(painter: &mut Painter<'_>, graphs: &[Graph], axis: &Axis, area: Rect) {
     let step = (area.height + GAP) / graphs.len() as f64;
     for (index, graph) in graphs.iter().enumerate() {
-        draw_graph(
-            painter,
-            graph,
-            axis,
-            Rect { y: area.y + step * index as f64, height: step - GAP, ..area },
-        );
+        let slot = Rect { y: area.y + step * index as f64, height: step - GAP, ..area };
+        draw_graph(painter, graph, axis, slot);
     }
 }
 

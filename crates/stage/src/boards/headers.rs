@@ -22,10 +22,10 @@ fn actor<'a>(snapshot: &'a Snapshot, header: &Header) -> Option<&'a Actor> {
 
 /// Returns a header's translated name. For a node, `with_kind` selects "Broker b1" instead of "b1".
 pub(crate) fn name(snapshot: &Snapshot, header: &Header, with_kind: bool) -> String {
-    match actor(snapshot, header).filter(|_| header.label.is_empty()) {
-        Some(actor) if with_kind => actor.title(),
-        Some(actor) => actor.name.clone(),
-        None => snapshot.text(&header.label),
+    match actor(snapshot, header) {
+        Some(actor) if header.label.is_empty() && with_kind => actor.title(),
+        Some(actor) if header.label.is_empty() => actor.name.clone(),
+        _ => snapshot.text(&header.label),
     }
 }
 
@@ -64,11 +64,11 @@ pub(super) fn draw_tall_row(painter: &mut Painter<'_>, header: &Header, area: Re
 fn draw_name_and_note(painter: &mut Painter<'_>, header: &Header, area: Rect, is_tall: bool) {
     let (snapshot, y) = (painter.snapshot, area.center().y - if is_tall { 7.0 } else { 0.0 });
     let actor = actor(snapshot, header);
-    let mut room = area.trim(0.0, 0.0, 4.0, 0.0);
+    let mut room = area.trim_right(4.0);
     if header.hue > 0 {
         let color = painter.color(header.hue, Tone::Normal);
         painter.circle(point(room.x + 4.5, y), 4.5, Some(color.into()), None);
-        room = room.trim(14.0, 0.0, 0.0, 0.0);
+        room = room.trim_left(14.0);
     }
     let full_name = name(snapshot, header, true);
     let note_width = if is_tall { 0.0 } else { NOTE_WIDTH * 0.8 };
@@ -81,8 +81,13 @@ fn draw_name_and_note(painter: &mut Painter<'_>, header: &Header, area: Rect, is
     };
     let mut x = name.right() + 5.0;
 
-    let mut note = actor.filter(|_| is_tall).map_or(&header.note, |actor| &actor.state).clone();
-    if let Some(actor) = actor.filter(|_| x + 12.0 <= area.right()) {
+    let mut note = match actor {
+        Some(actor) if is_tall => actor.state.clone(),
+        _ => header.note.clone(),
+    };
+    if let Some(actor) = actor
+        && x + 12.0 <= area.right()
+    {
         let symbol = point(x + 6.0, y);
         match actor.status {
             Status::Crashed => painter.cross(symbol, 3.8, Color::BAD),

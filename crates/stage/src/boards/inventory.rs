@@ -1,12 +1,12 @@
 //! Draws lists of items below each other, each row with its totals or its note.
 
-use netsplit_sim::scene::{Board, Chip, Fill, Inventory, InventoryRow, Tone, count};
+use netsplit_sim::scene::{Board, Chip, Fill, Inventory, InventoryRow, count};
 use netsplit_sim::text;
 
 use super::{Needs, Remarks, headers, select};
 use crate::geometry::{Rect, point, rect};
 use crate::metrics::{Font, bold, regular};
-use crate::painter::{Align, Painter, tone_color};
+use crate::painter::{Align, Painter, is_alarming, tone_color};
 use crate::shape::Color;
 
 const SMALL_FONT: Font = regular(11.0);
@@ -120,10 +120,6 @@ fn draw_footer(painter: &mut Painter<'_>, omitted: &[Inventory], area: Rect) {
     painter.fitted(point(area.x, area.center().y), Align::Left, area.width, SMALL_FONT, Color::MUTED, &text);
 }
 
-fn is_alarming(tone: Tone) -> bool {
-    matches!(tone, Tone::Warning | Tone::Bad)
-}
-
 fn draw_title(painter: &mut Painter<'_>, list: &Inventory, hidden: usize, area: Rect) {
     let y = area.y + area.height * 0.15;
     painter.line(vec![point(area.x, y), point(area.right(), y)], Color::HAIRLINE.stroke(1.0));
@@ -179,7 +175,7 @@ fn draw_row(painter: &mut Painter<'_>, row: &InventoryRow, columns: &Columns, ar
     let Columns { name_width, item_step, .. } = *columns;
     let y = area.center().y;
     if painter.is_subject(&row.header.id) {
-        painter.fill(area.trim(-5.0, 0.0, -5.0, 0.0), 6.0, Color::INK.at(0.07));
+        painter.fill(area.inset(-5.0, 0.0), 6.0, Color::INK.at(0.07));
     }
     let mut header = row.header.clone();
     let (name, room) = (painter.translate(&header.label), name_width - 4.0);
@@ -209,7 +205,7 @@ fn draw_row(painter: &mut Painter<'_>, row: &InventoryRow, columns: &Columns, ar
         let width = area.right() - items.right();
         painter.fitted(point(area.right(), y), Align::Right, width, regular(11.5), color, &note);
     }
-    let covered = items.trim(-name_width, 0.0, 0.0, 0.0);
+    let covered = items.trim_left(-name_width);
     painter.anchor(&row.header.id, covered);
     covered
 }

@@ -19,8 +19,8 @@ const CHOICE_GAP: f64 = 5.0;
 pub(super) const CHOICES_HEIGHT: f64 = CHOICE_HEIGHT + CHOICE_GAP;
 /// A shorter board keeps all of its height for the data.
 const MIN_HEIGHT_FOR_CHOICES: f64 = 96.0;
-/// The smallest and the best height of a table's row.
-const ROW_HEIGHTS: (f64, f64) = (22.0, 44.0);
+const MIN_ROW_HEIGHT: f64 = 22.0;
+const ROOMY_ROW_HEIGHT: f64 = 44.0;
 /// How far a tall board stretches its rows and sections, where 0 is their smallest height and 1 their best.
 const MAX_GROWTH: f64 = 1.4;
 /// The width of a write in a backlog that has no label, with the gap after it.
@@ -57,7 +57,7 @@ pub(super) fn draw_choices(painter: &mut Painter<'_>, choices: &[Chip], area: Re
             x += width(chip);
         }
     }
-    area.trim(0.0, CHOICES_HEIGHT, 0.0, 0.0)
+    area.trim_top(CHOICES_HEIGHT)
 }
 
 /// Returns the smallest and the best height of a section.
@@ -74,10 +74,11 @@ pub(super) fn draw_sections(
     area: Rect,
 ) -> (Rect, f64) {
     let row_count = table.rows.len() as f64;
-    let rows = (heading + row_count * ROW_HEIGHTS.0 + 4.0, heading + row_count * ROW_HEIGHTS.1 + 12.0);
+    let rows = (heading + row_count * MIN_ROW_HEIGHT + 4.0, heading + row_count * ROOMY_ROW_HEIGHT + 12.0);
     let total = |sections: &[&Section]| {
         sections.iter().map(|section| heights(section)).fold(rows, |a, b| (a.0 + b.0, a.1 + b.1))
     };
+    // Sections are dropped until the rest fit: first the empty ones, and then those outside the spotlight.
     let mut sections: Vec<&Section> = table.sections.iter().collect();
     while total(&sections).0 > area.height && !sections.is_empty() {
         let is_optional = |section: &&Section| {
@@ -106,7 +107,7 @@ pub(super) fn draw_sections(
         draw_section(painter, section, strip, name_width);
     }
     let margin = 2.0 + 4.0 * growth;
-    (rows.trim(0.0, margin, 0.0, margin), name_width)
+    (rows.inset(0.0, margin), name_width)
 }
 
 fn draw_section(painter: &mut Painter<'_>, section: &Section, area: Rect, name_width: f64) {
@@ -116,15 +117,9 @@ fn draw_section(painter: &mut Painter<'_>, section: &Section, area: Rect, name_w
     // A long name such as LOCAL_QUORUM pushes the chips aside.
     let name_width = name_width.max(NAME_FONT.width(&name) + 6.0).min(area.width / 2.0);
     painter.fitted(at, Align::Left, name_width - 4.0, NAME_FONT, Color::INK, &name);
-    painter.fitted(
-        at.offset(0.0, LINE_HEIGHT),
-        Align::Left,
-        name_width - 4.0,
-        SMALL_FONT,
-        Color::FAINT,
-        &note,
-    );
-    let content = area.trim(name_width, 0.0, 0.0, 0.0);
+    let below = at.offset(0.0, LINE_HEIGHT);
+    painter.fitted(below, Align::Left, name_width - 4.0, SMALL_FONT, Color::FAINT, &note);
+    let content = area.trim_left(name_width);
     let is_bright = headers::is_subject(painter, &section.header);
     let right = match section.form {
         SectionForm::RingWalk(key) => draw_walk(painter, &section.chips, key, content),
@@ -134,7 +129,7 @@ fn draw_section(painter: &mut Painter<'_>, section: &Section, area: Rect, name_w
     painter.dimmed = false;
     painter.anchor(&section.header.id, Rect { width: right - content.x, ..content.grow(-3.0) });
     let gap = if right > content.x { 10.0 } else { 0.0 };
-    draw_texts(painter, section, content.trim(right - content.x + gap, 0.0, 0.0, 0.0));
+    draw_texts(painter, section, content.trim_left(right - content.x + gap));
 }
 
 /// Draws the headline, wrapped or shortened, and the remark if all of it fits below.
@@ -232,7 +227,9 @@ fn draw_backlog(painter: &mut Painter<'_>, chips: &[Chip], area: Rect, is_bright
     let (mut x, mut room) = (area.x, area.width * 0.6 - labeled);
     for chip in chips {
         let width = if chip.label.is_empty() { TICK_WIDTH - TICK_GAP } else { width(painter, chip) };
-        room -= if chip.label.is_empty() { TICK_WIDTH } else { 0.0 };
+        if chip.label.is_empty() {
+            room -= TICK_WIDTH;
+        }
         if room >= 0.0 || !chip.label.is_empty() {
             let body = rect(x, area.center().y - height / 2.0, width, height);
             painter.focus(is_bright || painter.is_subject(&chip.id));

@@ -35,7 +35,6 @@ use crate::shape::Color;
 const TITLE_HEIGHT: f64 = 28.0;
 const BOTTOM_MARGIN: f64 = 6.0;
 
-/// The space that a board needs.
 pub(crate) struct Needs {
     /// The height at which it looks best.
     pub roomy_height: f64,

@@ -6,7 +6,7 @@ use super::{Needs, Remarks, headers, round_step, select};
 use crate::comparison::item_count;
 use crate::geometry::{Rect, point, rect};
 use crate::metrics::{Font, regular};
-use crate::painter::{Align, Painter, tone_color};
+use crate::painter::{Align, Painter, is_alarming, tone_color};
 use crate::shape::Color;
 
 pub(super) const HEADING_HEIGHT: f64 = 18.0;
@@ -15,6 +15,8 @@ const TALL_TRAY_HEIGHT: f64 = 100.0;
 const NOTE_FONT: Font = regular(11.5);
 /// The distances between neighboring squares that are tried, in order. Below the last, squares are merged.
 const PITCHES: [f64; 6] = [17.0, 13.0, 10.0, 8.0, 6.5, 5.0];
+/// The distance at which merged squares have to fit.
+const MERGED_PITCH: f64 = 8.0;
 const MAX_SQUARES_PER_TRAY: f64 = 1200.0;
 
 pub(super) fn needs(queue: &Queue) -> Needs {
@@ -57,27 +59,20 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
     let (mut trays, mut hidden) = (Vec::new(), 0);
     for (index, (phase, column)) in queue.phases.iter().zip(phase_areas(&queue.phases, area, gap)).enumerate()
     {
-        let body = column.trim(0.0, HEADING_HEIGHT, 0.0, 0.0);
+        let body = column.trim_top(HEADING_HEIGHT);
         let placed = place_trays(painter, phase, index, body);
         hidden += phase.items.len() - placed.len();
         painter.dimmed = false;
+        let heading_width = (column.width + gap - 5.0).min(area.right() - column.x);
         headers::draw_phase(
             painter,
             &phase.header,
-            rect(
-                column.x,
-                column.y,
-                (column.width + gap - 5.0).min(area.right() - column.x),
-                HEADING_HEIGHT - 3.0,
-            ),
+            rect(column.x, column.y, heading_width, HEADING_HEIGHT - 3.0),
         );
         if index > 0 {
             let y = body.center().y;
-            painter.arrow(
-                vec![point(body.x - gap + 3.0, y), point(body.x - 3.0, y)],
-                1.2,
-                Color::STRONG_LINE,
-            );
+            let ends = vec![point(body.x - gap + 3.0, y), point(body.x - 3.0, y)];
+            painter.arrow(ends, 1.2, Color::STRONG_LINE);
         }
         painter.anchor(&phase.header.id, body);
         trays.extend(placed);
@@ -96,8 +91,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
     let largest_pitch = |per_square: u64| {
         PITCHES.into_iter().find(|pitch| fits_every_tray(*pitch) && fullness(*pitch) <= per_square as f64)
     };
-    let per_square = if largest_pitch(1).is_some() { 1 } else { round_step(fullness(PITCHES[3])) };
-    let pitch = largest_pitch(per_square).unwrap_or(PITCHES[3]);
+    let per_square = if largest_pitch(1).is_some() { 1 } else { round_step(fullness(MERGED_PITCH)) };
+    let pitch = largest_pitch(per_square).unwrap_or(MERGED_PITCH);
     for placed in &trays {
         draw_tray(painter, placed, pitch, per_square);
     }
@@ -120,16 +115,16 @@ fn place_trays<'a>(
     let has_notes = phase.items.iter().any(|tray| !tray.note.text.is_empty());
     let place = |(order, index): (usize, usize)| {
         let row = rect(area.x, area.y + height * order as f64, area.width, height - gap);
-        let frame = row.trim(name_width, 0.0, 0.0, 0.0);
+        let frame = row.trim_left(name_width);
         let inner = frame.grow(-(frame.height * 0.12).min(6.0));
         // The note goes below the squares in a tall tray, and beside them in a flat one.
         let (squares, note) = if !has_notes {
             (inner, inner)
         } else if inner.height >= 44.0 {
-            (inner.trim(0.0, 0.0, 0.0, 15.0), inner.trim(0.0, inner.height - 13.0, 0.0, 0.0))
+            (inner.trim_bottom(15.0), inner.trim_top(inner.height - 13.0))
         } else {
             let width = (inner.width * 0.45).min(190.0);
-            (inner.trim(0.0, 0.0, width, 0.0), inner.trim(inner.width - width, 0.0, 0.0, 0.0))
+            (inner.trim_right(width), inner.trim_left(inner.width - width))
         };
         let is_bright = is_important(index) || painter.is_subject(&phase.header.id);
         PlacedTray {
@@ -150,8 +145,7 @@ fn draw_tray(painter: &mut Painter<'_>, placed: &PlacedTray<'_>, pitch: f64, per
     painter.dimmed = false;
     headers::draw_row(painter, &tray.header, placed.name);
     painter.focus(placed.is_bright);
-    let is_alarming = matches!(tray.note.tone, Tone::Warning | Tone::Bad);
-    let border = if is_alarming {
+    let border = if is_alarming(tray.note.tone) {
         tone_color(tray.note.tone, Color::LINE).stroke(1.4)
     } else {
         Color::LINE.stroke(1.0)
@@ -165,12 +159,8 @@ fn draw_tray(painter: &mut Painter<'_>, placed: &PlacedTray<'_>, pitch: f64, per
     let square = |slot: u64| {
         let (column, row) =
             if columns > rows * 2 { (slot / rows, slot % rows) } else { (slot % columns, slot / columns) };
-        rect(
-            squares.x + column as f64 * pitch + 1.0,
-            top + row as f64 * pitch + (pitch - side) / 2.0,
-            side,
-            side,
-        )
+        let x = squares.x + column as f64 * pitch + 1.0;
+        rect(x, top + row as f64 * pitch + (pitch - side) / 2.0, side, side)
     };
     let mut used = 0;
     for (count, hue, fill) in &tray.contents {
@@ -187,8 +177,8 @@ fn draw_tray(painter: &mut Painter<'_>, placed: &PlacedTray<'_>, pitch: f64, per
     let (color, note) = (tone_color(tray.note.tone, Color::MUTED), painter.translate(&tray.note.text));
     let filled = (0..used).map(square).reduce(Rect::union);
     let (area, align) = match filled {
-        None => (frame.trim(3.0, 0.0, 3.0, 0.0), Align::Center),
-        Some(_) if placed.note.x > squares.x => (placed.note.trim(6.0, 0.0, 0.0, 0.0), Align::Right),
+        None => (frame.inset(3.0, 0.0), Align::Center),
+        Some(_) if placed.note.x > squares.x => (placed.note.trim_left(6.0), Align::Right),
         Some(_) => (placed.note, Align::Left),
     };
     painter.fitted(align.position(area), align, area.width, NOTE_FONT, color, &note);

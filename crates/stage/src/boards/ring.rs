@@ -15,11 +15,14 @@ pub(super) fn draw(painter: &mut Painter<'_>, tracks: &Tracks, area: Rect) -> Re
     let rows_height = super::tracks::needs(tracks).roomy_height;
     let (beside, above) = (area.height.min(area.width * 0.3), area.height - rows_height);
     let diameter = beside.max(above).min(MAX_DIAMETER).min(area.width);
-    let Some(track) = tracks.rows.first().filter(|_| diameter >= MIN_DIAMETER) else { return area };
+    let track = match tracks.rows.first() {
+        Some(track) if diameter >= MIN_DIAMETER => track,
+        _ => return area,
+    };
     let (slot, rest) = if above > beside {
-        (Rect { height: diameter, ..area }, area.trim(0.0, diameter, 0.0, 0.0))
+        (Rect { height: diameter, ..area }, area.trim_top(diameter))
     } else {
-        (rect(area.x, area.y, diameter, area.height), area.trim(diameter + 16.0, 0.0, 0.0, 0.0))
+        (rect(area.x, area.y, diameter, area.height), area.trim_left(diameter + 16.0))
     };
     let (center, band) = (slot.center(), (diameter * 0.085).max(8.0));
     let radius = diameter / 2.0 - band / 2.0 - 8.0;
@@ -42,9 +45,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, tracks: &Tracks, area: Rect) -> Re
         let (font, label) = (bold(11.0), painter.translate(&span.label));
         let at = center.orbit(radius - band / 2.0 - 11.0, (from + to) / 2.0);
         let fits = font.width(&label) <= 26.0 && (to - from) * radius >= 3.0;
-        if let Some((area, text)) =
-            painter.find_place(slot, &[(at, Align::Center)], font, &label).filter(|_| fits)
-        {
+        if fits && let Some((area, text)) = painter.find_place(slot, &[(at, Align::Center)], font, &label) {
             painter.text(area.center(), Align::Center, font, Color::INK, text);
         }
     }

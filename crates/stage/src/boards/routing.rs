@@ -23,7 +23,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
     } else {
         let (height, margin) = if area.height > 200.0 { (46.0, 10.0) } else { (36.0, 2.0) };
         draw_entries(painter, &routing.entries, Rect { y: area.y + margin, height, ..area })
-            + draw_steps(painter, &routing.steps, area.trim(0.0, height + margin * 2.0, 0.0, 0.0))
+            + draw_steps(painter, &routing.steps, area.trim_top(height + margin * 2.0))
     };
     Remarks { hidden, ..Remarks::default() }
 }
@@ -46,11 +46,11 @@ fn draw_entries(painter: &mut Painter<'_>, entries: &[Chip], area: Rect) -> usiz
     let is_used = |entry: &Chip| entry.hue != 0 || entry.tone != Tone::Normal;
     let widest = entries.iter().map(|entry| font.width(&entry.detail)).fold(30.0, f64::max);
     let from_last: Vec<&Chip> = entries.iter().rev().collect();
-    let shown = select(entries.len(), (area.width / (widest + GAP * 2.0)) as usize, &|index| {
+    let visible = select(entries.len(), (area.width / (widest + GAP * 2.0)) as usize, &|index| {
         is_used(from_last[index])
     });
-    let pitch = (area.width + GAP) / shown.len() as f64;
-    for (column, entry) in shown.iter().rev().map(|index| from_last[*index]).enumerate() {
+    let pitch = (area.width + GAP) / visible.len() as f64;
+    for (column, entry) in visible.iter().rev().map(|index| from_last[*index]).enumerate() {
         let cell = rect(area.x + column as f64 * pitch, area.y + 16.0, pitch - GAP, area.height - 16.0);
         let ink = if is_used(entry) { Color::INK } else { Color::MUTED };
         painter.fitted(point(cell.center().x, area.y + 6.0), Align::Center, pitch, font, ink, &entry.detail);
@@ -63,16 +63,16 @@ fn draw_entries(painter: &mut Painter<'_>, entries: &[Chip], area: Rect) -> usiz
         }
     }
     painter.taken.push(area);
-    entries.len() - shown.len()
+    entries.len() - visible.len()
 }
 
 /// Returns the number of steps that did not fit. The result and the numbered hops are the last to go.
 fn draw_steps(painter: &mut Painter<'_>, steps: &[Step], area: Rect) -> usize {
     let from_last: Vec<&Step> = steps.iter().rev().collect();
     let is_important = |index: usize| index == 0 || !from_last[index].badge.label.is_empty();
-    let shown = select(steps.len(), (area.height / MIN_ROW_HEIGHT) as usize, &is_important);
-    let height = (area.height / shown.len() as f64).min(50.0);
-    for (row, step) in shown.iter().rev().map(|index| from_last[*index]).enumerate() {
+    let visible = select(steps.len(), (area.height / MIN_ROW_HEIGHT) as usize, &is_important);
+    let height = (area.height / visible.len() as f64).min(50.0);
+    for (row, step) in visible.iter().rev().map(|index| from_last[*index]).enumerate() {
         let has_reason = height >= FULL_STEP_HEIGHT && !step.reason.is_empty();
         let leading = if has_reason { (height * 0.45).min(17.0) } else { 0.0 };
         let at = point(area.x + 25.0, area.y + (row as f64 + 0.5) * height - leading / 2.0);
@@ -85,17 +85,11 @@ fn draw_steps(painter: &mut Painter<'_>, steps: &[Step], area: Rect) -> usize {
         painter.anchor(&badge.id, text.unwrap_or(area));
         if has_reason {
             let reason = painter.translate(&step.reason);
-            painter.fitted(
-                at.offset(0.0, leading),
-                Align::Left,
-                width,
-                regular(size - 0.5),
-                Color::MUTED,
-                &reason,
-            );
+            let below = at.offset(0.0, leading);
+            painter.fitted(below, Align::Left, width, regular(size - 0.5), Color::MUTED, &reason);
         }
     }
-    steps.len() - shown.len()
+    steps.len() - visible.len()
 }
 
 /// Returns the number of rows that did not fit.
@@ -107,16 +101,16 @@ fn draw_neighbors(painter: &mut Painter<'_>, rows: &[Row], area: Rect) -> usize 
         Tone::Normal => 3,
         _ => 2,
     };
-    let mut shown: Vec<usize> = (0..rows.len()).collect();
-    netsplit_sim::small::sort_by_key(&mut shown, |index| rank(&rows[*index]));
-    shown.truncate((area.height / MIN_ROW_HEIGHT) as usize);
-    netsplit_sim::small::sort(&mut shown);
-    let height = (area.height / shown.len() as f64).min(36.0);
+    let mut visible: Vec<usize> = (0..rows.len()).collect();
+    netsplit_sim::small::sort_by_key(&mut visible, |index| rank(&rows[*index]));
+    visible.truncate((area.height / MIN_ROW_HEIGHT) as usize);
+    netsplit_sim::small::sort(&mut visible);
+    let height = (area.height / visible.len() as f64).min(36.0);
     let pitch = rows.iter().map(|row| font.width(&row.header.label)).fold(26.0, f64::max) + 11.0;
-    for (line, row) in shown.iter().map(|index| &rows[*index]).enumerate() {
+    for (line, row) in visible.iter().map(|index| &rows[*index]).enumerate() {
         let bounds = rect(area.x, area.y + line as f64 * height, area.width, height);
         if painter.is_subject(&row.header.id) {
-            painter.fill(bounds.trim(-GAP, 0.5, -GAP, 0.5), 5.0, Color::INK.at(0.09));
+            painter.fill(bounds.inset(-GAP, 0.5), 5.0, Color::INK.at(0.09));
         }
         let mut at = point(area.x, bounds.center().y);
         painter.text(at, Align::Left, font, Color::INK, &row.header.label);
@@ -133,7 +127,7 @@ fn draw_neighbors(painter: &mut Painter<'_>, rows: &[Row], area: Rect) -> usize 
         painter.note(at.offset(GAP, 0.0), area.right() - at.x - GAP, regular(11.5), &note);
         painter.anchor(&row.header.id, Rect { width: at.x - area.x, ..bounds });
     }
-    rows.len() - shown.len()
+    rows.len() - visible.len()
 }
 
 /// Adds a line for each entry, step and node.

@@ -6,7 +6,7 @@ use netsplit_sim::text;
 
 use super::table_cells::{self, CellStyle};
 use super::{Needs, Remarks, headers, key, select, trend};
-use crate::geometry::{Point, Rect, point, rect};
+use crate::geometry::{Point, Rect, point, rect, smoothstep};
 use crate::metrics::{bold, regular};
 use crate::painter::{Align, Painter, tone_color};
 use crate::shape::Color;
@@ -85,7 +85,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
     } else {
         on_demand!(part::BOARD_KEY, key::draw_sections(painter, table, heading_height(table), area))
     };
-    let body = area.trim(0.0, heading_height(table), 0.0, 0.0);
+    let body = area.trim_top(heading_height(table));
     let rows = place_rows(painter, table, style, body);
     let names: Vec<_> = rows.iter().map(|(index, _)| &table.rows[*index].header).collect();
     let name_width = if section_name_width > 0.0 {
@@ -94,12 +94,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
         headers::column_width(painter, &names, area.width)
     };
     let bottom = rows.last().map_or(body.y, |(_, row)| row.bottom());
-    let room = rect(
-        area.x + name_width,
-        area.y,
-        area.width - name_width - note_width(painter, table, area),
-        bottom - area.y,
-    );
+    let columns_width = area.width - name_width - note_width(painter, table, area);
+    let room = rect(area.x + name_width, area.y, columns_width, bottom - area.y);
     let grid = Grid { columns: place_columns(painter, table, style, room), rows };
     let notes_x = grid.columns.last().map_or(room.x, |(_, column)| column.right()) + 10.0;
 
@@ -113,7 +109,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
         let row = &table.rows[*index];
         painter.dimmed = false;
         if painter.is_subject(&row.header.id) {
-            painter.outline(row_area.trim(-5.0, 0.0, -5.0, 0.0), 7.0, Color::INK.stroke(1.2));
+            painter.outline(row_area.inset(-5.0, 0.0), 7.0, Color::INK.stroke(1.2));
         }
         headers::draw_row(painter, &row.header, Rect { width: name_width, ..*row_area });
         for (column, chips) in row.cells.iter().enumerate() {
@@ -128,7 +124,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
             contents.iter().filter(|((row, _), _)| row == index).map(|(_, area)| *area).reduce(Rect::union);
         painter.anchor(&row.header.id, drawn.unwrap_or(*row_area));
         painter.dimmed = false;
-        draw_row_end(painter, table, row, row_area.trim(notes_x - area.x, 0.0, 0.0, 0.0));
+        draw_row_end(painter, table, row, row_area.trim_left(notes_x - area.x));
     }
     draw_arrows(painter, table, &grid, &contents, area);
     let hidden_columns = if table.over_time { 0 } else { table.columns.len() - grid.columns.len() };
@@ -171,6 +167,8 @@ fn place_rows(painter: &Painter<'_>, table: &Table, style: CellStyle, area: Rect
 fn place_columns(painter: &Painter<'_>, table: &Table, style: CellStyle, area: Rect) -> Vec<(usize, Rect)> {
     let count = table.columns.len();
     let cells = |column: usize| table.rows.iter().filter_map(move |row| row.cells.get(column));
+    // Each column has a smallest and a largest useful width. Columns are hidden until the smallest widths fit, and the
+    // rest then grow toward their largest.
     let range = |column: usize| {
         let heading =
             regular(11.0).width(&headers::name(painter.snapshot, &table.columns[column].header, false)) + 4.0;
@@ -222,14 +220,8 @@ fn draw_headings(painter: &mut Painter<'_>, table: &Table, grid: &Grid, corner: 
     painter.dimmed = false;
     let (y, text) = (corner.bottom() - HEADING_HEIGHT / 2.0, painter.translate(&table.corner));
     if corner.height > 0.0 {
-        painter.fitted(
-            point(corner.x, y),
-            Align::Left,
-            corner.width - 2.0,
-            regular(11.0),
-            Color::FAINT,
-            &text,
-        );
+        let at = point(corner.x, y);
+        painter.fitted(at, Align::Left, corner.width - 2.0, regular(11.0), Color::FAINT, &text);
     }
     let column = |(index, _): &(usize, Rect)| -> &Column { &table.columns[*index] };
     for run in grid.columns.chunk_by(|a, b| column(a).group == column(b).group) {
@@ -239,19 +231,12 @@ fn draw_headings(painter: &mut Painter<'_>, table: &Table, grid: &Grid, corner: 
         }
         let has_failed = group.tone == Tone::Bad
             || run.iter().all(|place| headers::is_crashed(painter, &column(place).header));
-        let backdrop =
-            if table.over_time { area.trim(-8.0, 0.0, -4.0, 0.0) } else { area.trim(1.5, 0.0, 1.5, 0.0) };
+        let backdrop = if table.over_time { area.trim(-8.0, 0.0, -4.0, 0.0) } else { area.inset(1.5, 0.0) };
         painter.fill(backdrop, 6.0, if has_failed { Color::BAD.at(0.1) } else { Color::INK.at(0.045) });
         let (color, text) =
             (if has_failed { Color::BAD } else { Color::INK }, painter.translate(&group.text));
-        painter.fitted(
-            point(area.center().x, area.y + 10.0),
-            Align::Center,
-            area.width - 2.0,
-            bold(11.5),
-            color,
-            &text,
-        );
+        let at = point(area.center().x, area.y + 10.0);
+        painter.fitted(at, Align::Center, area.width - 2.0, bold(11.5), color, &text);
     }
     for place in &grid.columns {
         let (header, area) = (&column(place).header, place.1);
@@ -307,6 +292,8 @@ fn draw_row_end(painter: &mut Painter<'_>, table: &Table, row: &Row, area: Rect)
     painter.fitted(at, Align::Left, area.right() - at.x, font, color, &text);
 }
 
+/// Draws the arrows from each point in time to the next, and the table's own. `contents` has the area that the chips
+/// cover in each `(row, column)`.
 fn draw_arrows(
     painter: &mut Painter<'_>,
     table: &Table,
@@ -315,14 +302,13 @@ fn draw_arrows(
     bounds: Rect,
 ) {
     painter.dimmed = false;
-    let is_next = |pair: &&[((usize, usize), Rect)]| table.over_time && pair[0].0.0 == pair[1].0.0;
-    for pair in contents.windows(2).filter(is_next) {
-        let y = pair[0].1.center().y;
-        painter.arrow(
-            vec![point(pair[0].1.right() + 3.0, y), point(pair[1].1.x - 3.0, y)],
-            1.2,
-            Color::STRONG_LINE,
-        );
+    for ((before_cell, before), (after_cell, after)) in contents.iter().zip(contents.iter().skip(1)) {
+        let is_same_row = before_cell.0 == after_cell.0;
+        if table.over_time && is_same_row {
+            let y = before.center().y;
+            let ends = vec![point(before.right() + 3.0, y), point(after.x - 3.0, y)];
+            painter.arrow(ends, 1.2, Color::STRONG_LINE);
+        }
     }
     let area_of = |cell: (usize, usize)| {
         let drawn = contents.iter().find(|(other, _)| *other == cell).map(|(_, area)| *area);
@@ -357,7 +343,7 @@ fn curve(source: Rect, target: Rect) -> Vec<Point> {
     );
     let at = |step: u32| {
         let t = f64::from(step) / f64::from(STEPS);
-        point(start.mix(end, t).x, start.mix(end, t * t * (3.0 - 2.0 * t)).y)
+        point(start.mix(end, t).x, start.mix(end, smoothstep(t)).y)
     };
     (0..=STEPS).map(at).collect()
 }

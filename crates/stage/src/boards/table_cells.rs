@@ -9,8 +9,8 @@ use crate::shape::Color;
 
 const FONT: Font = bold(12.0);
 const CHIP_GAP: f64 = 3.0;
-/// The smallest and the largest width of a chip that holds one character.
-const TILE_WIDTHS: (f64, f64) = (13.0, 40.0);
+const MIN_TILE_WIDTH: f64 = 13.0;
+const MAX_TILE_WIDTH: f64 = 40.0;
 
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum CellStyle {
@@ -56,7 +56,7 @@ fn is_tile(painter: &Painter<'_>, chip: &Chip) -> bool {
 fn chip_width_range(painter: &Painter<'_>, chip: &Chip) -> (f64, f64) {
     if is_tile(painter, chip) {
         let detail_width = regular(11.0).width(&painter.translate(&chip.detail)) + 4.0;
-        return (TILE_WIDTHS.0.max(detail_width), TILE_WIDTHS.1);
+        return (MIN_TILE_WIDTH.max(detail_width), MAX_TILE_WIDTH);
     }
     (bold(11.0).width(&painter.translate(&chip.label)).max(12.0) + 6.0, painter.chip_width(chip, FONT) + 8.0)
 }
@@ -84,7 +84,7 @@ pub(super) fn draw(
         let area = if style == CellStyle::Square {
             Rect::around(cell.center(), side, side)
         } else {
-            cell.trim(1.5, padding * 0.6, 1.5, padding * 0.6)
+            cell.inset(1.5, padding * 0.6)
         };
         focus(painter, first);
         painter.chip(area, FONT, first);
@@ -109,22 +109,13 @@ pub(super) fn draw(
         let area =
             Rect { x: covered.right() + if covered.width > 0.0 { CHIP_GAP } else { 0.0 }, width, ..covered };
         focus(painter, chip);
-        painter.chip(
-            area,
-            if is_tile(painter, chip) {
-                bold((height * 0.42).min(width * 0.7).clamp(11.0, 20.0))
-            } else {
-                FONT
-            },
-            chip,
-        );
+        let tile_font = bold((height * 0.42).min(width * 0.7).clamp(11.0, 20.0));
+        painter.chip(area, if is_tile(painter, chip) { tile_font } else { FONT }, chip);
         covered = covered.union(area);
     }
     if count < chips.len() {
-        let (at, more) = (
-            crate::geometry::point(covered.right() + 3.0, cell.center().y),
-            format!("+{}", chips.len() - count),
-        );
+        let at = crate::geometry::point(covered.right() + 3.0, cell.center().y);
+        let more = format!("+{}", chips.len() - count);
         painter.fitted(at, Align::Left, cell.right() - at.x, bold(11.0), Color::MUTED, &more);
     }
     Some(covered)

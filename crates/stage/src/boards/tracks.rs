@@ -67,12 +67,13 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
     if matches!(board, Board::Ring(_)) {
         area = ring::draw(painter, tracks, area);
     }
-    let graph_area = (!tracks.graphs.is_empty()).then(|| {
+    let mut graph_area = None;
+    if !tracks.graphs.is_empty() {
         let spare = area.height - (needs(tracks).roomy_height - ROOMY_GRAPH_HEIGHT);
-        let graph_area = Rect { height: spare.max(area.height * 0.4), ..area };
-        area = area.trim(0.0, graph_area.height, 0.0, 0.0);
-        graph_area
-    });
+        let height = spare.max(area.height * 0.4);
+        graph_area = Some(Rect { height, ..area });
+        area = area.trim_top(height);
+    }
     let has_axis = unit != Unit::Keys || !tracks.ticks.is_empty();
     let axis_height =
         if has_axis && (area.height >= 70.0 || graph_area.is_some()) { AXIS_STRIP } else { 0.0 };
@@ -102,13 +103,13 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
     let gap = if unit == Unit::Keys { (row_height * 0.4).min(row_height - 14.0) } else { row_height * 0.16 };
     let bar_height = (row_height - gap).min(MAX_BAR_HEIGHT);
     let row_area = |index: usize| {
-        let order = visible.iter().position(|visible| *visible == index).filter(|_| !has_lanes)?;
-        Some(rect(
-            area.x,
-            plot.y + row_height * (order as f64 + 0.5) - bar_height / 2.0,
-            area.width,
-            bar_height,
-        ))
+        // The module `lanes` has already drawn rows with lanes.
+        if has_lanes {
+            return None;
+        }
+        let order = visible.iter().position(|visible| *visible == index)?;
+        let top = plot.y + row_height * (order as f64 + 0.5) - bar_height / 2.0;
+        Some(rect(area.x, top, area.width, bar_height))
     };
     let rows = Rows { tracks, axis, per_cell: round_step(MIN_CELL_WIDTH / axis.unit_width()), name_width };
     for (index, area) in visible.iter().filter_map(|index| Some((*index, row_area(*index)?))) {
@@ -171,7 +172,6 @@ fn is_bright(painter: &Painter<'_>, tracks: &Tracks, track: &Track, span: &Span)
         || brackets.any(|bracket| span.from < bracket.to && bracket.from < span.to)
 }
 
-/// The data that all rows share.
 struct Rows<'a> {
     tracks: &'a Tracks,
     axis: Axis,
@@ -210,7 +210,7 @@ impl Rows<'_> {
                 SpanForm::Point => painter.circle(bounds.center(), 4.5, Some(color.into()), None),
                 _ => {
                     let inset = (bounds.width * 0.15).min(1.0);
-                    painter.cells(vec![bounds.trim(inset, 0.0, inset, 0.0)], color, span.fill);
+                    painter.cells(vec![bounds.inset(inset, 0.0)], color, span.fill);
                 }
             }
             painter.anchor(&span.id, bounds);
@@ -258,16 +258,13 @@ impl Rows<'_> {
                 (point(bounds.right() - 6.0, y), Align::Right),
             ];
             let is_box = matches!(span.form, SpanForm::Bar | SpanForm::Cells);
-            match painter
-                .find_place(bounds.trim(3.0, -1.0, 3.0, -1.0), &places, font, &label)
-                .filter(|_| is_box)
-            {
-                Some((area, text)) => {
+            match painter.find_place(bounds.inset(3.0, -1.0), &places, font, &label) {
+                Some((area, text)) if is_box => {
                     self.focus(painter, track, span);
                     let color = crate::glyphs::text_color(painter.color(span.hue, span.tone), span.fill);
                     painter.cell_text(area.center(), font, color, span.fill, text);
                 }
-                None => outside.push((span, bounds, label)),
+                _ => outside.push((span, bounds, label)),
             }
             painter.taken.push(bounds);
         }
@@ -295,7 +292,7 @@ impl Rows<'_> {
 
 fn draw_interval(painter: &mut Painter<'_>, bounds: Rect, actual_x: f64, color: Color) {
     let (y, stroke) = (bounds.center().y, color.stroke(1.6));
-    painter.fill(bounds.trim(0.0, bounds.height * 0.18, 0.0, bounds.height * 0.18), 0.0, color.at(0.2));
+    painter.fill(bounds.inset(0.0, bounds.height * 0.18), 0.0, color.at(0.2));
     painter.line(vec![point(bounds.x, y), point(bounds.right(), y)], stroke);
     for x in [bounds.x, bounds.right()] {
         painter.line(vec![point(x, bounds.y + 1.0), point(x, bounds.bottom() - 1.0)], stroke);

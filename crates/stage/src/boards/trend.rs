@@ -10,20 +10,21 @@ use crate::metrics::bold;
 use crate::painter::{Align, Painter};
 use crate::shape::Color;
 
-/// The smallest and the best height of the chart with its labels.
-const HEIGHTS: (f64, f64) = (68.0, 112.0);
+/// These heights include the chart's labels.
+const MIN_HEIGHT: f64 = 68.0;
+const MAX_HEIGHT: f64 = 112.0;
 const NAME_WIDTH: f64 = 96.0;
 /// The number of parts into which the labels divide the time axis.
 const TICK_STEPS: u64 = 4;
 
 /// Draws the chart at the bottom of `area`, if that leaves `table_height` above it. Returns what is left of the area.
 pub(super) fn draw(painter: &mut Painter<'_>, trend: &Trend, table_height: f64, area: Rect) -> Rect {
-    let height = (area.height - table_height).min(HEIGHTS.1);
+    let height = (area.height - table_height).min(MAX_HEIGHT);
     let (start, end) = trend.period;
-    if height < HEIGHTS.0 || start == end {
+    if height < MIN_HEIGHT || start == end {
         return area;
     }
-    let strip = area.trim(0.0, area.height - height + 4.0, 0.0, 0.0);
+    let strip = area.trim_top(area.height - height + 4.0);
     painter.dimmed = false;
     painter.line(vec![point(strip.x, strip.y), point(strip.right(), strip.y)], Color::HAIRLINE.stroke(1.0));
     let (name, value) = (painter.translate(&trend.header.label), painter.translate(&trend.header.note.text));
@@ -54,7 +55,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, trend: &Trend, table_height: f64, 
     }
     painter.shapes.extend_from_slice(drawing.shapes());
     painter.taken.push(strip);
-    area.trim(0.0, 0.0, 0.0, height)
+    area.trim_bottom(height)
 }
 
 /// Returns the corners of a line that stays level between the samples.

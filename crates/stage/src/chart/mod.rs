@@ -13,10 +13,10 @@ use crate::geometry::{Point, Rect, point};
 use crate::metrics::{Font, regular};
 use crate::shape::{Align, Color, Paint, Stroke};
 
-/// The font of the labels along an axis.
 pub const TICK_FONT: Font = regular(11.0);
 /// The distance from the plot to the labels of its vertical axis, and to the middle of those of its horizontal axis.
-const TICK_GAPS: (f64, f64) = (7.0, 11.0);
+const Y_TICK_GAP: f64 = 7.0;
+const X_TICK_GAP: f64 = 11.0;
 /// The height that a label of the vertical axis needs.
 const TICK_HEIGHT: f64 = 14.0;
 
@@ -34,7 +34,6 @@ impl Axes {
         Self { area, x, y }
     }
 
-    /// Returns the area of the plot.
     pub fn area(&self) -> Rect {
         self.area
     }
@@ -49,7 +48,6 @@ impl Axes {
         self.area.bottom() - self.area.height * self.y.share(value).clamp(0.0, 1.0)
     }
 
-    /// Returns the position of a sample.
     pub fn point(&self, (x, y): (f64, f64)) -> Point {
         point(self.x(x), self.y(y))
     }
@@ -61,20 +59,19 @@ impl Axes {
         for &tick in ticks.iter().step_by(ticks.len().div_ceil(capacity).max(1)) {
             let left = point(self.area.x, self.y(tick).floor() + 0.5);
             lines.push(vec![left, left.offset(self.area.width, 0.0)]);
-            drawing.text(left.offset(-TICK_GAPS.0, 0.0), Align::Right, TICK_FONT, Color::FAINT, &label(tick));
+            drawing.text(left.offset(-Y_TICK_GAP, 0.0), Align::Right, TICK_FONT, Color::FAINT, &label(tick));
         }
         drawing.lines(lines, Color::HAIRLINE.stroke(1.0));
     }
 
-    /// Labels a value of the horizontal axis.
     pub fn draw_x_label(&self, drawing: &mut Drawing, value: f64, align: Align, label: &str) {
-        let at = point(self.x(value), self.area.bottom() + TICK_GAPS.1);
+        let at = point(self.x(value), self.area.bottom() + X_TICK_GAP);
         drawing.text(at, align, TICK_FONT, Color::FAINT, label);
     }
 
     /// Writes the name of the horizontal axis below its labels.
     pub fn draw_x_title(&self, drawing: &mut Drawing, title: &str) {
-        let at = point(self.area.center().x, self.area.bottom() + TICK_GAPS.1 + 16.0);
+        let at = point(self.area.center().x, self.area.bottom() + X_TICK_GAP + 16.0);
         drawing.text(at, Align::Center, TICK_FONT, Color::FAINT, title);
     }
 
@@ -107,7 +104,6 @@ impl Axes {
         }
     }
 
-    /// Fills the area between two curves.
     pub fn fill_between(
         &self,
         drawing: &mut Drawing,

@@ -11,7 +11,6 @@ pub struct Scale {
 }
 
 impl Scale {
-    /// Creates a linear scale.
     pub fn linear(min: f64, max: f64) -> Self {
         Self { min, max, is_logarithmic: false }
     }

@@ -8,7 +8,9 @@ use super::words::{MAX_ROWS, Words};
 /// Adds a line for each row, and for the title of each list except the first.
 pub(super) fn inventory(words: &Words<'_>, lists: &[Inventory], lines: &mut Vec<String>) {
     for (index, list) in lists.iter().enumerate() {
-        lines.extend((index > 0).then(|| words.sentence(&list.title, &[&list.subtitle])));
+        if index > 0 {
+            lines.push(words.sentence(&list.title, &[&list.subtitle]));
+        }
         for row in &list.rows {
             let words = words.about(&[&row.header.label]);
             let total = |(heading, total): (&String, &u64)| {
@@ -53,8 +55,8 @@ pub(super) fn queue(words: &Words<'_>, queue: &Queue, lines: &mut Vec<String>) {
             let who = who.unwrap_or_else(|| words.text(&text!("speech-stage-name", name = stage)));
             let what = words.list(&Vec::from_iter(amounts));
             let message = text!("speech-tray", who = who, what = what, total = phase.header.note.text);
-            let contents = (!what.is_empty()).then(|| words.text(&message));
-            lines.push(words.row(&who, Vec::from_iter(contents), &tray.note));
+            let contents = if what.is_empty() { Vec::new() } else { vec![words.text(&message)] };
+            lines.push(words.row(&who, contents, &tray.note));
         }
         lines.extend(words.omitted_rows(phase.items.len()));
     }
@@ -64,10 +66,7 @@ pub(super) fn queue(words: &Words<'_>, queue: &Queue, lines: &mut Vec<String>) {
 pub(super) fn dataflow(words: &Words<'_>, dataflow: &Dataflow, lines: &mut Vec<String>) {
     for phase in &dataflow.phases {
         let words = words.about(&[&phase.header.label]);
-        lines.push(words.fact(
-            "speech-stage",
-            &words.name(&phase.header),
-            &words.chips(&mut phase.items.iter()),
-        ));
+        let tasks = words.chips(&mut phase.items.iter());
+        lines.push(words.fact("speech-stage", &words.name(&phase.header), &tasks));
     }
 }

@@ -1,9 +1,10 @@
 //! Describes logs, key spaces and clocks.
 
-use netsplit_sim::scene::{BoardKind, Chip, Fill, Span, SpanForm, Tone, Track, Tracks, count, decimal, time};
+use netsplit_sim::scene::{BoardKind, Chip, Fill, Span, SpanForm, Track, Tracks, count, decimal, time};
 use netsplit_sim::text;
 
 use super::words::{MAX_ROWS, Words, add_to_group};
+use crate::painter::is_alarming;
 use crate::snapshot::Status;
 
 /// The earlier spans of a log or a clock are only counted.
@@ -46,7 +47,7 @@ pub(super) fn describe(words: &Words<'_>, kind: BoardKind, tracks: &Tracks, line
     }
 }
 
-/// Words positions in the unit of a board.
+/// Describes positions in the unit of a board.
 struct Axis<'a> {
     words: &'a Words<'a>,
     kind: BoardKind,
@@ -74,8 +75,9 @@ impl Axis<'_> {
         let words = self.words.about(&[&track.header.label]);
         let (who, mut sentences, mut groups) = (words.name(&track.header), Vec::new(), Vec::new());
         let actor = track.header.node.and_then(|node| words.snapshot.actor(node));
-        let leader = actor.filter(|actor| actor.status == Status::Up && actor.has_crown());
-        sentences.extend(leader.map(|_| words.text(&text!("speech-leader", who = who))));
+        if actor.is_some_and(|actor| actor.status == Status::Up && actor.has_crown()) {
+            sentences.push(words.text(&text!("speech-leader", who = who)));
+        }
         let skipped =
             if self.kind == BoardKind::KeySpace { 0 } else { track.spans.len().saturating_sub(MAX_SPANS) };
         let mut spans = Vec::from_iter(&track.spans[skipped..]);
@@ -86,7 +88,7 @@ impl Axis<'_> {
             let state = match span.fill {
                 Fill::Missing => "missing",
                 Fill::Lost => "lost",
-                _ if matches!(span.tone, Tone::Warning | Tone::Bad) => "wrong",
+                _ if is_alarming(span.tone) => "wrong",
                 Fill::Hatched => "waiting",
                 _ => "present",
             };
@@ -121,7 +123,9 @@ impl Axis<'_> {
             sentences.push(words.about(&[cause]).sentence(&message, &[label, meaning]));
         }
         let omitted = skipped + groups.len().saturating_sub(MAX_SPANS);
-        sentences.extend((omitted > 0).then(|| words.text(&text!("speech-omitted", count = omitted))));
+        if omitted > 0 {
+            sentences.push(words.text(&text!("speech-omitted", count = omitted)));
+        }
         sentences.extend(commands.map(|commands| words.fact("speech-latest-entries", &who, commands)));
         words.row(&who, sentences, &track.note)
     }
@@ -156,7 +160,7 @@ impl Axis<'_> {
         self.words.list(&Vec::from_iter(spans.map(|span| self.words.text(&span.label))))
     }
 
-    /// Words one or more ranges. Those of a key space are added up, because a node can have hundreds.
+    /// Describes one or more ranges. Those of a key space are added up, because a node can have hundreds.
     fn place(&self, ranges: &[(u64, u64)]) -> String {
         let adjacent = ranges.chunk_by(|a, b| a.1 == b.0 && self.kind != BoardKind::Clocks);
         let ranges = &Vec::from_iter(adjacent.map(|run| (run[0].0, run[run.len() - 1].1)));

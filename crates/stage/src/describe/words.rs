@@ -1,4 +1,7 @@
 //! Renders the sentences of a description, in the wording of the system that the board belongs to.
+//!
+//! A *general message* is one of the `speech-*` messages in `speech.ftl`. A *topic* is a text of the scene, such as a
+//! board's title. If a topic's own message has the attribute `.items`, that replaces `speech-items`, and so on.
 
 use std::fmt::Display;
 
@@ -58,15 +61,16 @@ impl<'a> Words<'a> {
     /// Renders a text without a final period, followed in parentheses by those details that add something to it.
     pub fn phrase(&self, text: &str, details: &[&str]) -> String {
         let mut phrase = self.about(details).text(text).trim_end_matches('.').to_owned();
-        let mut separator = " (";
+        let mut has_details = false;
         for detail in details.iter().filter(|detail| self.replacement(detail, text).is_none()) {
             let detail = self.text(detail);
             if !phrase.is_empty() && !normalize(&phrase).contains(&normalize(&detail)) {
-                phrase += std::mem::replace(&mut separator, ", ");
+                phrase += if has_details { ", " } else { " (" };
+                has_details = true;
                 phrase += detail.trim_end_matches('.');
             }
         }
-        if separator == ", " { phrase + ")" } else { phrase }
+        if has_details { phrase + ")" } else { phrase }
     }
 
     /// Renders a [phrase](Self::phrase) as a sentence. An empty text gives an empty one.
@@ -101,6 +105,7 @@ impl<'a> Words<'a> {
 
     /// Joins rendered [phrases](Self::phrase). Three or more in a row that have the same details state them once.
     pub fn list_phrases(&self, phrases: &[String]) -> String {
+        // Each phrase is split into its name and its details in parentheses.
         let split = Vec::from_iter(phrases.iter().map(|it| it.split_at(it.find(" (").unwrap_or(it.len()))));
         let mut parts = Vec::new();
         for run in split.chunk_by(|a, b| a.1 == b.1) {

@@ -12,14 +12,12 @@ use crate::metrics::Font;
 use crate::painter::text_bounds;
 use crate::shape::{Align, Color, Figure, Paint, Shape, Stroke};
 
-/// A list of shapes in drawing order.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Drawing {
     shapes: Vec<Shape>,
 }
 
 impl Drawing {
-    /// Returns the shapes.
     pub fn shapes(&self) -> &[Shape] {
         &self.shapes
     }
@@ -56,7 +54,6 @@ impl Drawing {
         }
     }
 
-    /// Draws a straight line.
     pub fn line(&mut self, from: Point, to: Point, stroke: Stroke) {
         self.lines(vec![vec![from, to]], stroke);
     }
@@ -87,24 +84,17 @@ impl Drawing {
         }
     }
 
-    /// Fills rectangles as one shape.
     pub fn rects(&mut self, areas: Vec<Rect>, fill: Paint) {
         self.boxes(&areas, 0.0, Some(fill), None);
     }
 
-    /// Draws the outline of a rectangle.
     pub fn outline(&mut self, area: Rect, stroke: Stroke) {
         self.boxes(&[area], 0.0, None, Some(stroke));
     }
 
-    /// Draws a filled circle with an outline.
     pub fn circle(&mut self, center: Point, radius: f64, fill: Color, stroke: Stroke) {
-        self.boxes(
-            &[Rect::around(center, radius * 2.0, radius * 2.0)],
-            radius,
-            Some(fill.into()),
-            Some(stroke),
-        );
+        let square = Rect::around(center, radius * 2.0, radius * 2.0);
+        self.boxes(&[square], radius, Some(fill.into()), Some(stroke));
     }
 
     /// Fills a circle at each of the `centers`.
@@ -138,10 +128,7 @@ impl Drawing {
 
     /// Like [`Self::text`], but on a nearly opaque background that keeps lines from crossing the text.
     pub fn backed_text(&mut self, at: Point, align: Align, font: Font, color: Color, text: &str) {
-        self.rects(
-            vec![text_bounds(at, align, font, text).trim(-3.0, -1.0, -3.0, -1.0)],
-            Color::STAGE.at(0.9),
-        );
+        self.rects(vec![text_bounds(at, align, font, text).inset(-3.0, -1.0)], Color::STAGE.at(0.9));
         self.text(at, align, font, color, text);
     }
 }

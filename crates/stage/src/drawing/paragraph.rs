@@ -61,13 +61,11 @@ impl Paragraph {
         Self { text: text.to_owned(), font, color, space_above: 0.0 }
     }
 
-    /// Sets the space above it.
     #[must_use]
     pub fn after(self, space_above: f64) -> Self {
         Self { space_above, ..self }
     }
 
-    /// Returns its text.
     pub fn text(&self) -> &str {
         &self.text
     }

@@ -7,7 +7,7 @@ use super::nodes::{draw_badge, draw_body};
 use crate::geometry::{Rect, point, rect};
 use crate::metrics::{Font, bold, regular};
 use crate::painter::{Align, Painter, tone_color};
-use crate::picture::{NodePlace, Ports};
+use crate::picture::NodePlace;
 use crate::shape::Color;
 use crate::snapshot::{Actor, Snapshot};
 
@@ -25,7 +25,7 @@ pub(super) fn split(snapshot: &Snapshot, area: Rect) -> (Option<Rect>, Rect) {
     if snapshot.scene.control.is_empty() {
         return (None, area);
     }
-    (Some(Rect { height, ..area }), area.trim(0.0, height + gap, 0.0, 0.0))
+    (Some(Rect { height, ..area }), area.trim_top(height + gap))
 }
 
 pub(super) struct Band<'a> {
@@ -102,11 +102,8 @@ impl<'a> Band<'a> {
 
     pub fn places(&self) -> impl Iterator<Item = NodePlace> {
         self.nodes.iter().map(|BandNode { actor, cell, .. }| NodePlace {
-            id: actor.id,
-            body: Self::body(*cell),
-            is_round: true,
             cell: *cell,
-            ports: Ports::Any,
+            ..NodePlace::circle(actor.id, Self::body(*cell))
         })
     }
 
@@ -129,7 +126,9 @@ impl<'a> Band<'a> {
             } else if actor.has_crown() {
                 painter.crown(body.center(), 0.45, color, actor.mark == Mark::LeaderInDoubt);
             }
-            if let Some(remaining) = actor.timer.filter(|_| actor.is_counting_down()) {
+            if let Some(remaining) = actor.timer
+                && actor.is_counting_down()
+            {
                 let arc =
                     body.center().arc(body.width / 2.0 + 1.0, 0.0, f64::from(remaining).clamp(0.0, 1.0));
                 painter.line(arc, actor.timer_stroke());
@@ -144,14 +143,8 @@ impl<'a> Band<'a> {
                 continue;
             };
             let (x, color) = (name.right() + 6.0, tone_color(actor.state.tone, Color::FAINT));
-            painter.fitted(
-                point(x, y),
-                Align::Left,
-                cell.right() - x - 5.0,
-                STATE_FONT,
-                color,
-                &actor.state.text,
-            );
+            let width = cell.right() - x - 5.0;
+            painter.fitted(point(x, y), Align::Left, width, STATE_FONT, color, &actor.state.text);
         }
     }
 }

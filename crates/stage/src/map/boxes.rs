@@ -10,7 +10,6 @@ use crate::metrics::{bold, regular};
 use crate::painter::{Align, Painter, tone_color};
 use crate::picture::{BoxPlace, NodePlace};
 use crate::shape::Color;
-use crate::snapshot::Status;
 
 /// Returns whether a box is marked as failed. A box with a single server leaves that to the node.
 fn has_failed(painter: &Painter<'_>, nodes: &[u32]) -> bool {
@@ -69,14 +68,8 @@ pub(super) fn draw_titles(
             (title.right() + 7.0, tone_color(note.tone, Color::FAINT), painter.translate(&note.text));
         // Lines that come from above pass between the title and the note.
         let (start, align) = if flows_down { (room.right(), Align::Right) } else { (x, Align::Left) };
-        painter.fitted(
-            point(start, at.y),
-            align,
-            room.right() - x,
-            regular((font.size - 1.0).max(11.0)),
-            color,
-            &text,
-        );
+        let note_font = regular((font.size - 1.0).max(11.0));
+        painter.fitted(point(start, at.y), align, room.right() - x, note_font, color, &text);
     }
 }
 
@@ -90,14 +83,8 @@ pub(super) fn draw_stripes(painter: &mut Painter<'_>, placed: &PlacedStripes<'_>
         let color = painter.color(stripe.hue, Tone::Normal);
         painter.panel(strip, 6.0, color.at(0.14), color.stroke(1.0).faded(0.5));
         let label = painter.translate(&stripe.label);
-        painter.fitted(
-            point(strip.x + 6.0, strip.center().y),
-            Align::Left,
-            label_width - 8.0,
-            bold(11.5),
-            Color::INK,
-            &label,
-        );
+        let at = point(strip.x + 6.0, strip.center().y);
+        painter.fitted(at, Align::Left, label_width - 8.0, bold(11.5), Color::INK, &label);
         for cell in &stripe.cells {
             if let Some(node) = nodes.iter().find(|node| node.id == cell.node) {
                 let width = node.cell.width.min((strip.right() - node.cell.center().x) * 2.0);
@@ -113,15 +100,14 @@ pub(super) fn draw_stripes(painter: &mut Painter<'_>, placed: &PlacedStripes<'_>
 
 fn draw_stripe_cell(painter: &mut Painter<'_>, cell: &StripeCell, mut area: Rect, color: Color) {
     let symbol = point(area.x + 9.0, area.center().y);
-    let is_crashed = painter.snapshot.actor(cell.node).is_some_and(|actor| actor.status == Status::Crashed);
-    if is_crashed {
+    if painter.snapshot.is_crashed(cell.node) {
         return painter.cross(symbol, 4.0, Color::BAD);
     } else if cell.leads {
         painter.crown(symbol, 0.55, color, false);
     } else {
         painter.circle(symbol, 4.5, None, Some(color.stroke(1.5)));
     }
-    area = area.trim(20.0, 0.0, 0.0, 0.0);
+    area = area.trim_left(20.0);
     if let Some(chip) = &cell.chip {
         let width = painter.chip_width(chip, bold(11.0)).min(area.width);
         painter.chip(rect(area.right() - width, area.y + 1.5, width, area.height - 3.0), bold(11.0), chip);
@@ -129,12 +115,6 @@ fn draw_stripe_cell(painter: &mut Painter<'_>, cell: &StripeCell, mut area: Rect
     }
     let (font, ink) = if cell.leads { (bold(11.0), Color::INK) } else { (regular(11.0), Color::MUTED) };
     let text = painter.translate(&cell.state.text);
-    painter.fitted(
-        point(area.x, symbol.y),
-        Align::Left,
-        area.width,
-        font,
-        tone_color(cell.state.tone, ink),
-        &text,
-    );
+    let ink = tone_color(cell.state.tone, ink);
+    painter.fitted(point(area.x, symbol.y), Align::Left, area.width, font, ink, &text);
 }

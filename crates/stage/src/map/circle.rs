@@ -55,8 +55,11 @@ impl Circle {
         density: Density,
     ) -> Self {
         let mut seats = if is_flat { flat_seats(count) } else { round_seats(count, facing == Facing::Up) };
-        for (at, side) in seats.iter_mut().filter(|_| facing == Facing::Right) {
-            (at.x, *side) = (-at.x, if *side == Side::Right { Side::Left } else { *side });
+        // The seats face left, so they are mirrored to face right.
+        if facing == Facing::Right {
+            for (at, side) in &mut seats {
+                (at.x, *side) = (-at.x, if *side == Side::Right { Side::Left } else { *side });
+            }
         }
         let dot = |at: Point| Rect::around(at, 0.0, 0.0);
         let extent = seats.iter().fold(dot(seats[0].0), |extent, (at, _)| extent.union(dot(*at)));
@@ -133,12 +136,11 @@ impl Circle {
         let (cell, max_reach) = (self.cell(side), (radius * MAX_STATE_REACH).max(110.0));
         let mut left = if side == Side::Right { radius } else { (at.x - area.x).min(max_reach) };
         let mut right = if side == Side::Left { radius } else { (area.right() - at.x).min(max_reach) };
-        for neighbor in
-            neighbors(seats, index).into_iter().filter(|_| matches!(side, Side::Above | Side::Below))
-        {
+        let is_above_or_below = matches!(side, Side::Above | Side::Below);
+        for neighbor in neighbors(seats, index) {
             // How far the neighbor stands toward the side of the state.
             let rise = if side == Side::Above { at.y - neighbor.y } else { neighbor.y - at.y };
-            if rise > -self.density.state_height - self.density.crown_height {
+            if is_above_or_below && rise > -self.density.state_height - self.density.crown_height {
                 let reach = if neighbor.x < at.x { &mut left } else { &mut right };
                 *reach = reach.min((neighbor.x - at.x).abs() * (radius / rise.max(1.0)).min(0.5));
             }

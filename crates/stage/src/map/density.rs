@@ -3,13 +3,11 @@
 use crate::metrics::{Font, regular};
 use crate::snapshot::Actor;
 
-/// The font of the kind inside a circle.
 pub(super) const KIND_FONT: Font = regular(11.0);
 
 /// The sizes of nodes and boxes at one level of detail. Pairs are `(width, height)`.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Density {
-    /// The radius of a round node.
     pub radius: f64,
     /// The space above a round node, for its crown.
     pub crown_height: f64,
@@ -25,7 +23,6 @@ pub(super) struct Density {
     pub column_gap: f64,
     /// The height of a box's title, or 0 if titles are not shown.
     pub header: f64,
-    /// The height of a stripe.
     pub stripe: f64,
 }
 

@@ -40,13 +40,12 @@ pub(super) fn draw_links(
 ) -> Vec<Line> {
     let snapshot = painter.snapshot;
     let mut lines = Vec::new();
-    let is_client = |node: u32| snapshot.actor(node).is_some_and(|actor| actor.is_client);
-    let joins_servers = |link: &&Link| !is_client(link.ends.0) && !is_client(link.ends.1);
+    let joins_servers = |link: &&Link| !snapshot.is_client(link.ends.0) && !snapshot.is_client(link.ends.1);
     let server_count = snapshot.actors.iter().filter(|actor| !actor.is_client).count();
     let is_mesh = snapshot.links.iter().filter(joins_servers).count() > server_count;
     for link in &snapshot.links {
         let (from, to) = link.ends;
-        let is_fault = matches!(link.state, LinkState::Cut | LinkState::OneWayCut | LinkState::Degraded(_));
+        let is_fault = link.state.is_fault();
         let is_declared = snapshot.scene.flows.iter().any(|flow| link.joins(flow.from, flow.to));
         let is_unrelated = !bright_nodes.contains(&from) && !bright_nodes.contains(&to);
         let joins_subjects = bright_nodes.contains(&from) && bright_nodes.contains(&to);
@@ -76,9 +75,9 @@ pub(super) fn draw_links(
         };
         if link.state == LinkState::OneWayCut {
             draw_one_way_cut(painter, &route, picture);
-        } else if stroke.dash.is_none() && is_client(from) != is_client(to) {
+        } else if stroke.dash.is_none() && snapshot.is_client(from) != snapshot.is_client(to) {
             let mut points = route.points();
-            if is_client(to) {
+            if snapshot.is_client(to) {
                 points.reverse();
             }
             painter.arrow(points, 1.1, Color::STRONG_LINE);
@@ -100,14 +99,14 @@ pub(super) fn draw_links(
     lines
 }
 
-/// Draws the links and the scene's flows.
 pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_nodes: &[u32]) -> Vec<Line> {
     let snapshot = painter.snapshot;
     let mut lines = draw_links(painter, picture, bright_nodes);
     for flow in &snapshot.scene.flows {
-        let Some(route) = picture.route(flow.from, flow.to).filter(|_| flow.from != flow.to) else {
+        if flow.from == flow.to {
             continue;
-        };
+        }
+        let Some(route) = picture.route(flow.from, flow.to) else { continue };
         let touches_subject = bright_nodes.contains(&flow.from) || bright_nodes.contains(&flow.to);
         painter.focus(touches_subject || painter.is_subject(&flow.id));
         draw_flow(painter, flow, &route);
@@ -118,13 +117,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, picture: &mut Picture, bright_node
         painter.anchor(&flow.id, Rect::around(route.point_at(route.middle), 10.0, 10.0));
         let color =
             tone_color(flow.tone, if flow.kind == FlowKind::Pipe { Color::INK } else { Color::FAINT });
-        lines.push(Line {
-            route,
-            label: painter.translate(&flow.label),
-            color,
-            dimmed: painter.dimmed,
-            ends_at_machine: snapshot.machine(flow.to).is_some(),
-        });
+        let (label, ends_at_machine) = (painter.translate(&flow.label), snapshot.machine(flow.to).is_some());
+        lines.push(Line { route, label, color, dimmed: painter.dimmed, ends_at_machine });
         picture.lines.push((flow.from, flow.to));
     }
     lines
@@ -174,17 +168,11 @@ fn draw_flow(painter: &mut Painter<'_>, flow: &Flow, route: &Route) {
             let pills = (route.length() / PILL_SPACING) as u32;
             for fraction in (0..pills).map(|index| (f64::from(index) + 0.4) / f64::from(pills)) {
                 let (at, direction) = (route.point_at(fraction), route.direction_at(fraction));
-                painter.line(
-                    vec![at.step(direction, -6.0, 0.0), at.step(direction, 6.0, 0.0)],
-                    color.stroke(6.0),
-                );
+                let pill = vec![at.step(direction, -6.0, 0.0), at.step(direction, 6.0, 0.0)];
+                painter.line(pill, color.stroke(6.0));
             }
-            painter.arrowhead(
-                route.point_at(1.0 - 14.0 / route.length().max(14.0)),
-                route.point_at(1.0),
-                14.0,
-                color,
-            );
+            let base = route.point_at(1.0 - 14.0 / route.length().max(14.0));
+            painter.arrowhead(base, route.point_at(1.0), 14.0, color);
         }
         _ => painter.arrow(route.points(), 1.4, color),
     }
@@ -202,7 +190,9 @@ pub(super) fn draw_labels(painter: &mut Painter<'_>, lines: &[Line], bounds: Rec
                 for place in [distance, -distance].map(|across| at.step(direction, 0.0, across)) {
                     // Beside a slope, only a text that extends away from the line is clear of it.
                     let away = if place.x < at.x { Align::Right } else { Align::Left };
-                    places.extend((direction.x.abs() > direction.y.abs()).then_some((place, Align::Center)));
+                    if direction.x.abs() > direction.y.abs() {
+                        places.push((place, Align::Center));
+                    }
                     places.push((place, away));
                 }
             }

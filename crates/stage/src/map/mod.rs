@@ -5,6 +5,9 @@
 //! they are while their states change. Only a partition moves them (`sides`).
 //! Scenes with machines, a streaming job or a topology have their own
 //! layouts, in `machines`, `stream` and `topology`.
+//!
+//! *Lost detail* is the cost by which layouts are compared. It is 0 if everything fits at full size, and grows as nodes
+//! shrink and texts are left out.
 
 mod band;
 mod boxes;

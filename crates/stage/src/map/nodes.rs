@@ -7,7 +7,7 @@ use super::density::{Density, KIND_FONT};
 use crate::geometry::{Point, Rect, point, rect};
 use crate::glyphs::{ICON_WIDTH, text_color};
 use crate::metrics::{bold, regular};
-use crate::painter::{Align, Painter, tone_color};
+use crate::painter::{Align, Painter, is_alarming, tone_color};
 use crate::picture::{NodePlace, Ports};
 use crate::shape::Color;
 use crate::snapshot::{Actor, Status};
@@ -47,12 +47,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, 
 /// Draws the edges of further cards, for a card that stands for several nodes.
 pub(super) fn draw_cards_behind(painter: &mut Painter<'_>, body: Rect) {
     for shift in [body.height * 0.12, body.height * 0.06] {
-        painter.panel(
-            body.trim(shift, shift, -shift, -shift),
-            8.0,
-            Color::STAGE,
-            Color::STRONG_LINE.stroke(1.0),
-        );
+        let card = body.trim(shift, shift, -shift, -shift);
+        painter.panel(card, 8.0, Color::STAGE, Color::STRONG_LINE.stroke(1.0));
     }
     // A dimmed card is translucent.
     let dimmed = std::mem::take(&mut painter.dimmed);
@@ -86,7 +82,7 @@ pub(super) fn draw_body(painter: &mut Painter<'_>, actor: &Actor, body: Rect, is
         return Color::FAINT;
     }
     let color = if actor.hue == 0 { Color::STRONG_LINE } else { painter.color(actor.hue, Tone::Normal) };
-    let is_alarming = !is_round && matches!(actor.state.tone, Tone::Warning | Tone::Bad);
+    let is_alarming = !is_round && is_alarming(actor.state.tone);
     painter.fill(body, corner, if actor.hue == 0 { Color::RAISED } else { Color::STAGE });
     let stroke = if is_alarming { tone_color(actor.state.tone, color) } else { color }.stroke(width);
     let stroke = if actor.status == Status::Paused { Color::BAD.stroke(width) } else { stroke };
@@ -122,7 +118,10 @@ fn draw_circle(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, dens
         _ => actor.timer.map(|remaining| (f64::from(remaining), actor.timer_stroke())),
     };
     let has_room = density.state_height > 0.0 || actor.is_counting_down();
-    if let Some((fraction, stroke)) = arc.filter(|_| is_up && has_room) {
+    if let Some((fraction, stroke)) = arc
+        && is_up
+        && has_room
+    {
         painter.line(center.arc(radius + 3.5, 0.0, fraction.clamp(0.0, 1.0)), stroke);
     }
     let scale = (density.crown_height / 18.0).max(0.35);
@@ -139,33 +138,14 @@ fn draw_circle(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, dens
     let ink = if is_up { Color::INK } else { Color::MUTED };
     if !actor.quantity.is_empty() && radius >= MIN_RADIUS_FOR_QUANTITY {
         let font = bold((radius * 0.2 + 8.0).min(15.0));
-        painter.fitted(
-            center.offset(0.0, font.size / -2.0),
-            Align::Center,
-            radius * 1.8,
-            font,
-            ink,
-            &actor.name,
-        );
-        painter.fitted(
-            center.offset(0.0, 7.0),
-            Align::Center,
-            radius * 1.8,
-            KIND_FONT,
-            Color::MUTED,
-            &actor.quantity,
-        );
+        let (above, below) = (center.offset(0.0, font.size / -2.0), center.offset(0.0, 7.0));
+        painter.fitted(above, Align::Center, radius * 1.8, font, ink, &actor.name);
+        painter.fitted(below, Align::Center, radius * 1.8, KIND_FONT, Color::MUTED, &actor.quantity);
     } else if density.shows_kinds() && !actor.kind.is_empty() && KIND_FONT.width(&actor.kind) <= radius * 1.85
     {
         painter.text(center.offset(0.0, -8.0), Align::Center, KIND_FONT, Color::MUTED, &actor.kind);
-        painter.fitted(
-            center.offset(0.0, 7.5),
-            Align::Center,
-            radius * 1.8,
-            bold(radius * 0.2 + 9.5),
-            ink,
-            &actor.name,
-        );
+        let font = bold(radius * 0.2 + 9.5);
+        painter.fitted(center.offset(0.0, 7.5), Align::Center, radius * 1.8, font, ink, &actor.name);
     } else {
         let font = bold((radius * 0.7).clamp(11.0, 15.0));
         let font = if font.width(&actor.name) <= radius * 1.8 { font } else { regular(11.0) };
@@ -250,25 +230,15 @@ fn draw_tile(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
     let (ink, has_second_line) = (text_color(color, fill), body.height >= MIN_HEIGHT_FOR_TWO_LINES);
     let font = bold(if body.height >= 40.0 { 13.0 } else { 11.0 });
     if let Some(name) = font.shorten(&actor.name, body.width) {
-        painter.cell_text(
-            center.offset(0.0, if has_second_line { -7.0 } else { 0.0 }),
-            font,
-            ink,
-            fill,
-            name,
-        );
+        let at = center.offset(0.0, if has_second_line { -7.0 } else { 0.0 });
+        painter.cell_text(at, font, ink, fill, name);
     }
     let (at, text) = (center.offset(0.0, 7.5), &actor.state.text);
-    let state = KIND_FONT.shorten(text, body.width - 4.0).filter(|_| has_second_line);
+    let state = if has_second_line { KIND_FONT.shorten(text, body.width - 4.0) } else { None };
+    let state_ink = if fill == Fill::Solid { ink } else { Color::MUTED };
     match state {
         _ if actor.has_fault() && has_second_line => draw_badge(painter, actor, at, 6.0),
-        Some(state) => painter.cell_text(
-            at,
-            KIND_FONT,
-            if fill == Fill::Solid { ink } else { Color::MUTED },
-            fill,
-            state,
-        ),
+        Some(state) => painter.cell_text(at, KIND_FONT, state_ink, fill, state),
         None if has_second_line && fill != Fill::Solid => painter.tone_icon(at, tone),
         None => {}
     }
@@ -305,27 +275,26 @@ fn draw_card(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
         }
         room.width -= ICON_WIDTH;
     }
-    if let Some(percent) = actor.size.filter(|_| room.width >= MIN_WIDTH_FOR_BUFFER) {
+    if let Some(percent) = actor.size
+        && room.width >= MIN_WIDTH_FOR_BUFFER
+    {
         room.width -= draw_buffer(painter, point(room.right(), title_y), percent, actor);
     }
     let title = Some(actor.title()).filter(|title| font.width(title) <= room.width);
     let ink = if actor.status == Status::Crashed { Color::MUTED } else { Color::INK };
-    painter.fitted(
-        point(room.x, title_y),
-        Align::Left,
-        room.width,
-        font,
-        ink,
-        title.as_ref().unwrap_or(&actor.name),
-    );
+    let title = title.as_ref().unwrap_or(&actor.name);
+    painter.fitted(point(room.x, title_y), Align::Left, room.width, font, ink, title);
     if !has_second_line {
         return;
     }
 
     let at = point(room.x, body.y + body.height * 0.71);
     if fills_line && actor.chips.is_empty() {
-        let is_alarming = matches!(actor.state.tone, Tone::Warning | Tone::Bad);
-        let color = if is_alarming { tone_color(actor.state.tone, Color::MUTED) } else { Color::MUTED };
+        let color = if is_alarming(actor.state.tone) {
+            tone_color(actor.state.tone, Color::MUTED)
+        } else {
+            Color::MUTED
+        };
         painter.fitted(at, Align::Left, width, state_font, color, &actor.state.text);
         return;
     }

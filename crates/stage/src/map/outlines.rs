@@ -17,7 +17,7 @@ pub(super) fn draw<'a>(painter: &mut Painter<'a>, nodes: &[NodePlace]) -> Vec<(&
         // Later outlines are wider, so that shared edges stay visible.
         let margin = 1.0 + 3.0 * index as f64;
         let area = |node: &NodePlace| {
-            node.footprint().trim(0.0, 0.0, 0.0, -2.0).grow(margin + if node.is_round { 0.0 } else { 2.0 })
+            node.footprint().trim_bottom(-2.0).grow(margin + if node.is_round { 0.0 } else { 2.0 })
         };
         let (members, others): (Vec<&NodePlace>, Vec<_>) =
             nodes.iter().partition(|node| outline.nodes.contains(&node.id));
@@ -64,11 +64,9 @@ pub(super) fn draw_labels(painter: &mut Painter<'_>, drawn: &[(&Outline, Vec<Poi
         let mut places: Vec<(Point, Align)> = Vec::new();
         places.extend(spots.first().map(|top| (top.offset(0.0, -8.0), Align::Center)));
         places.extend(spots.iter().map(|spot| (*spot, Align::Center)));
-        places.extend(
-            spots.iter().flat_map(|spot| {
-                [(spot.offset(6.0, 0.0), Align::Left), (spot.offset(-6.0, 0.0), Align::Right)]
-            }),
-        );
+        for spot in &spots {
+            places.extend([(spot.offset(6.0, 0.0), Align::Left), (spot.offset(-6.0, 0.0), Align::Right)]);
+        }
         let outline = parts[0].0;
         let (color, label) = (painter.color(outline.hue, outline.tone), painter.translate(&outline.label));
         places.retain(|(at, align)| painter.is_free(text_bounds(*at, *align, bold(11.5), &label).grow(2.0)));

@@ -20,14 +20,12 @@ const TOOTH_LENGTH: f64 = 8.0;
 /// The gap between two sides in which a line is clearly between them, and the one in which it just fits.
 pub(super) const ROOMY_GAP: f64 = 16.0;
 const TIGHT_GAP: f64 = 2.0;
-/// The width of the shade around a node.
 const SHADE_WIDTH: f64 = 7.0;
 
 type Segment = [Point; 2];
 
 /// A line that has one side of a partition to itself.
 pub(super) struct Cut {
-    /// The index of the fault.
     fault: usize,
     pub line: Segment,
 }
@@ -80,9 +78,9 @@ pub(super) fn draw(
     };
     for &Cut { fault, line } in &cuts {
         // A user can drag only the line of a partition into two sides.
-        picture
-            .partition_lines
-            .extend((cuts.iter().filter(|cut| cut.fault == fault).count() == 1).then_some((fault, line)));
+        if cuts.iter().filter(|cut| cut.fault == fault).count() == 1 {
+            picture.partition_lines.push((fault, line));
+        }
         painter.line(zigzag(line, TOOTH_HEIGHT), Color::BAD.stroke(2.0));
         painter.anchor("partition", Rect::around(line[0].mix(line[1], 0.5), 10.0, 10.0));
     }
@@ -137,6 +135,7 @@ fn intersect(a: Segment, b: Segment) -> bool {
     is_left_of(a, b[0]) != is_left_of(a, b[1]) && is_left_of(b, a[0]) != is_left_of(b, a[1])
 }
 
+/// Returns whether a line misses all nodes, and has the marked ones on one side and the rest on the other.
 fn separates(line: Segment, nodes: &[(&NodePlace, bool)]) -> bool {
     let is_left = |node: &NodePlace| is_left_of(line, node.body.center());
     let is_hit = |node: &NodePlace| node.body.grow(node.body.height * -0.15).is_crossed_by(line[0], line[1]);

@@ -115,12 +115,7 @@ impl<'a> Placer<'a> {
         let (left, top, right, bottom) = insets(group, &self.density, !title.is_empty(), has_stripes);
         if !title.is_empty() {
             let header = Rect { height: self.density.header, ..area };
-            self.layout.boxes.push(PlacedBox {
-                group,
-                title,
-                area: area.trim(0.0, 0.0, 0.0, -overhang),
-                header,
-            });
+            self.layout.boxes.push(PlacedBox { group, title, area: area.trim_bottom(-overhang), header });
         }
         let inner = area.trim(left, top, right, bottom);
         if has_stripes {
@@ -184,13 +179,7 @@ impl<'a> Placer<'a> {
         for (index, &id) in nodes.iter().enumerate() {
             let (column, row) = ((index % per_row) as f64, (index / per_row) as f64);
             let body = rect(grid.x + column * width, grid.y + row * height, width - gap, height - gap);
-            self.layout.nodes.push(NodePlace {
-                id,
-                body,
-                is_round: false,
-                cell: body,
-                ports: Ports::Tile(exit),
-            });
+            self.layout.nodes.push(NodePlace { ports: Ports::Tile(exit), ..NodePlace::card(id, body) });
         }
     }
 
@@ -214,7 +203,7 @@ impl<'a> Placer<'a> {
         // A card with a single line of text gains nothing from more width.
         let stretch = if self.density.state_height > 0.0 { 1.9 } else { 1.2 };
         let body = Rect::around(area.center(), area.width.min(min_width * stretch).min(220.0), min_height);
-        self.layout.nodes.push(NodePlace { id, body, is_round: false, cell: body, ports: Ports::Any });
+        self.layout.nodes.push(NodePlace::card(id, body));
     }
 
     fn round_node(&mut self, id: u32, center: Point, cell: Rect) {

@@ -94,8 +94,7 @@ pub(super) fn has_tiles(snapshot: &Snapshot, group: &Group) -> bool {
 }
 
 fn has_only_clients(snapshot: &Snapshot, group: &Group) -> bool {
-    group.groups.is_empty()
-        && group.nodes.iter().all(|id| snapshot.actor(*id).is_some_and(|actor| actor.is_client))
+    group.groups.is_empty() && group.nodes.iter().all(|id| snapshot.is_client(*id))
 }
 
 /// Returns the untranslated title of a group's box, which is empty if it has no box. Tiles always have one.
@@ -122,6 +121,7 @@ pub(super) fn insets(
 }
 
 pub(super) fn choose(snapshot: &Snapshot, area: Rect) -> Plan<'_> {
+    // The values of `flows_down` to try, in order.
     let directions: &[bool] = match area.width {
         ..PHONE_WIDTH => &[true, false],
         ..MAX_WIDTH_FOR_DOWNWARD_FLOW => &[false, true],

@@ -3,7 +3,7 @@
 use netsplit_sim::scene::{Fill, Tone};
 
 use crate::geometry::{Rect, point};
-use crate::painter::Painter;
+use crate::painter::{Painter, is_alarming};
 use crate::picture::NodePlace;
 use crate::snapshot::Status;
 
@@ -52,7 +52,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, nodes: &[NodePlace], bounds: Rect)
             squares = (0..edge_length).map(square).collect();
         }
         let Some(extent) = squares.iter().copied().reduce(Rect::union) else { continue };
-        let is_alarming = matches!(actor.state.tone, Tone::Warning | Tone::Bad);
+        let is_alarming = is_alarming(actor.state.tone);
         painter.focus(is_alarming || painter.is_subject(&actor.name));
         let color = painter.color(actor.hue, if is_alarming { Tone::Warning } else { Tone::Normal });
         painter.cells(squares, color, Fill::Solid);

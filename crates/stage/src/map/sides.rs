@@ -12,7 +12,7 @@ use crate::snapshot::Snapshot;
 /// A node that reaches everyone is in none of them.
 pub(super) fn sides(snapshot: &Snapshot) -> Vec<Vec<u32>> {
     let mut nodes: Vec<u32> = snapshot.scene.columns.iter().flat_map(Group::all_nodes).collect();
-    small::sort_by_key(&mut nodes, |id| u64::from(snapshot.actor(*id).is_some_and(|actor| actor.is_client)));
+    small::sort_by_key(&mut nodes, |id| u64::from(snapshot.is_client(*id)));
     nodes.extend(&snapshot.scene.control);
     nodes.retain(|node| snapshot.partitions.iter().any(|partition| partition.side_of(*node).is_some()));
     let mut sides: Vec<Vec<u32>> = Vec::new();
@@ -39,8 +39,7 @@ pub(crate) fn moved_apart(snapshot: &Snapshot, options: &Options, area: Rect) ->
         return None;
     }
     // Clients are usually at the left, so a side without any goes to the right.
-    let has_clients =
-        |side: &[u32]| side.iter().any(|id| snapshot.actor(*id).is_some_and(|actor| actor.is_client));
+    let has_clients = |side: &[u32]| side.iter().any(|id| snapshot.is_client(*id));
     // A twin follows its original, as it does on the boards.
     let is_twin = |id: u32| snapshot.actor(id).is_some_and(|actor| actor.identity != id);
     small::sort_by_key(&mut sides, |side| {

@@ -5,17 +5,19 @@ use crate::geometry::{Point, Rect, point};
 use crate::shape::Shape;
 
 /// The widest empty column and the tallest empty row that remain (px on the stage).
-const MAX_GAP: (f64, f64) = (12.0, 7.0);
+const MAX_COLUMN_GAP: f64 = 12.0;
+const MAX_ROW_GAP: f64 = 7.0;
 const MAX_ZOOM: f64 = 6.0;
 /// Symbols up to this size (px on the stage) are enlarged more than the rest, but no further than the second size.
-const SMALL_SYMBOL_SIZES: (f64, f64) = (16.0, 38.0);
+const SMALL_SYMBOL_SIZE: f64 = 16.0;
+const MAX_BOOSTED_SIZE: f64 = 38.0;
 const SYMBOL_BOOST: f64 = 1.4;
 /// The least and the greatest diameter of a ring, relative to the height of the room for it.
 const RING_DIAMETERS: (f64, f64) = (1.0, 1.8);
 
 /// Maps one coordinate from the stage to the card.
 pub(super) struct Axis {
-    /// The empty intervals, each with the length that it loses.
+    /// The empty intervals, as `(from, to, the length that is removed)`.
     gaps: Vec<(f64, f64, f64)>,
     start: f64,
     /// The length of the content, after the gaps have been closed up.
@@ -85,7 +87,7 @@ impl Projection {
                 }
             }
         }
-        let (x, y) = (Axis::new(columns, MAX_GAP.0), Axis::new(rows, MAX_GAP.1));
+        let (x, y) = (Axis::new(columns, MAX_COLUMN_GAP), Axis::new(rows, MAX_ROW_GAP));
         let (scale_x, scale_y) = (room.width / x.length.max(1.0), room.height / y.length.max(1.0));
         let limit = (scale_x.min(scale_y) * max_stretch).min(MAX_ZOOM);
         let (x, y) = (x.fit(scale_x.min(limit), room.center().x), y.fit(scale_y.min(limit), room.center().y));
@@ -111,7 +113,6 @@ impl Projection {
         point(self.x.map(at.x), self.y.map(at.y))
     }
 
-    /// Returns the width of the content on the card.
     pub fn width(&self) -> f64 {
         self.x.length * self.x.scale
     }
@@ -121,10 +122,9 @@ impl Projection {
         self.x.scale.min(self.y.scale)
     }
 
-    /// Returns the scale of a symbol of this size.
     pub fn symbol_zoom(&self, size: f64) -> f64 {
-        let boost = if size <= SMALL_SYMBOL_SIZES.0 { self.symbol_boost } else { 1.0 };
-        (self.zoom() * boost).min(SMALL_SYMBOL_SIZES.1 / size).max(self.zoom())
+        let boost = if size <= SMALL_SYMBOL_SIZE { self.symbol_boost } else { 1.0 };
+        (self.zoom() * boost).min(MAX_BOOSTED_SIZE / size).max(self.zoom())
     }
 
     /// Returns the marks as bold shapes on the card.

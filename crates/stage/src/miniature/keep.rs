@@ -82,7 +82,9 @@ pub(super) fn shorten_queue(painter: &Painter<'_>, queue: &mut Queue) {
             trays.retain(matters);
         }
         let shortest = |trays: &[Tray]| (0..trays.len()).rev().min_by_key(|index| length(&trays[*index]));
-        while let Some(index) = shortest(trays).filter(|_| trays.len() > MAX_TRAYS) {
+        while trays.len() > MAX_TRAYS
+            && let Some(index) = shortest(trays)
+        {
             trays.remove(index);
         }
     }

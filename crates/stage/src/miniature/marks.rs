@@ -99,7 +99,9 @@ fn classify(shape: &Shape, bounds: Rect) -> Option<Kind> {
     let is_small = size <= MAX_SYMBOL_SIZE;
     match &shape.figure {
         _ if size < 4.5 => None,
+        // A pause symbol.
         Figure::Rects(bars, _) if bars.len() > 1 => Some(Kind::Symbol),
+        // A circle. A small hollow one is a part of an icon.
         Figure::Rects(_, radius) if radius * 2.0 >= size - 0.1 => {
             (shape.fill.is_some() || !is_small).then_some(Kind::Symbol)
         }
@@ -107,14 +109,17 @@ fn classify(shape: &Shape, bounds: Rect) -> Option<Kind> {
             Some(Kind::Backdrop)
         }
         Figure::Rects(..) => Some(Kind::Cell),
+        // A polygon, whose path repeats its first corner, so a triangle has four points.
         Figure::Paths(paths) if shape.fill.is_some() => Some(match paths[0].len() {
             4 if is_small && stroke.is_none() => Kind::Arrowhead,
             _ if size <= MAX_SYMBOL_SIZE * 1.6 => Kind::Symbol,
             _ => Kind::Backdrop,
         }),
+        // A cross.
         Figure::Paths(paths) if is_small && paths.len() == 2 && stroke?.paint.opacity >= 1.0 => {
             Some(Kind::Symbol)
         }
+        // Hatching, and then the thin lines of an icon.
         Figure::Paths(paths) if paths.len() > 1 && stroke?.paint.opacity < 1.0 => None,
         Figure::Paths(paths) if size < 12.0 && paths[0].len() > 2 && stroke?.width < 1.5 => None,
         _ if color == Color::LINE => None,
@@ -224,12 +229,11 @@ impl Mark {
                 let corner = |side: f64| tip.step(direction, -ARROWHEAD_SIZE, ARROWHEAD_SIZE * side);
                 Figure::Paths(vec![vec![tip, corner(0.55), corner(-0.55), tip]])
             }
-            Figure::Paths(paths) => Figure::Paths(
-                paths
-                    .iter()
-                    .map(|path| without_bends(&Vec::from_iter(path.iter().copied().map(place))))
-                    .collect(),
-            ),
+            Figure::Paths(paths) => {
+                let project =
+                    |path: &Vec<Point>| without_bends(&Vec::from_iter(path.iter().copied().map(place)));
+                Figure::Paths(paths.iter().map(project).collect())
+            }
             Figure::Text(..) => self.shape.figure.clone(),
         }
     }

@@ -169,10 +169,8 @@ fn place(snapshot: &Snapshot, nodes: &[(NodePlace, f64)], area: Rect) -> Vec<Nod
                 // The slant lets a crowded row or column give way to the sides.
                 _ => {
                     let slant = if to.x + to.y > from.x + from.y { 0.5 } else { -0.5 };
-                    (
-                        from.distance(to),
-                        from.direction(to.offset(slant, if a % 2 == 0 { slant } else { -slant })),
-                    )
+                    let aim = to.offset(slant, if a % 2 == 0 { slant } else { -slant });
+                    (from.distance(to), from.direction(aim))
                 }
             };
             let shortfall = (nodes[a].1 + nodes[b].1) * radius * SPACING - distance;

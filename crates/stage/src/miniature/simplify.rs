@@ -14,13 +14,22 @@ pub fn simplify(shapes: impl IntoIterator<Item = Shape>) -> Vec<Shape> {
     for shape in shapes {
         let fill = shape.fill.filter(|fill| fill.opacity > 0.0);
         let shape = Shape { figure: rounded(shape.figure), fill, ..shape };
-        let reach = if is_dot(&shape) { usize::MAX } else { 1 };
-        let mut earlier = merged.iter_mut().rev().enumerate().take(reach);
-        if !earlier.any(|(age, other)| (age == 0 || is_dot(other)) && absorb(other, &shape)) {
+        if !merge_into_earlier(&mut merged, &shape) {
             merged.push(shape);
         }
     }
     merged
+}
+
+/// Merges a shape into the latest one, or a dot into any earlier dot, and returns whether it did.
+fn merge_into_earlier(earlier: &mut [Shape], shape: &Shape) -> bool {
+    let reach = if is_dot(shape) { earlier.len() } else { 1 };
+    for (age, other) in earlier.iter_mut().rev().take(reach).enumerate() {
+        if (age == 0 || is_dot(other)) && absorb(other, shape) {
+            return true;
+        }
+    }
+    false
 }
 
 fn is_dot(shape: &Shape) -> bool {
@@ -33,12 +42,8 @@ fn rounded(figure: Figure) -> Figure {
         Figure::Rects(areas, radius) => {
             let is_plain = areas.iter().all(|area| area.width.min(area.height) <= MAX_PLAIN_SIZE);
             let round = |area: &Rect| {
-                rect(
-                    area.x.round(),
-                    area.y.round(),
-                    area.width.round().max(1.0),
-                    area.height.round().max(1.0),
-                )
+                let width = area.width.round().max(1.0);
+                rect(area.x.round(), area.y.round(), width, area.height.round().max(1.0))
             };
             Figure::Rects(areas.iter().map(round).collect(), if is_plain { 0.0 } else { radius.round() })
         }

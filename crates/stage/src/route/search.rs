@@ -56,7 +56,7 @@ impl<'a> Search<'a> {
     pub fn new(picture: &'a Picture, ends: [u32; 2]) -> Self {
         let is_in_the_way = |obstacle: &&Obstacle| obstacle.owner.is_none_or(|owner| !ends.contains(&owner));
         // Cards may fill the map's width, so lines can use the margins beside it.
-        let bounds = picture.map_area.trim(-5.0, 0.0, -5.0, 0.0);
+        let bounds = picture.map_area.inset(-5.0, 0.0);
         Self { obstacles: picture.obstacles.iter().filter(is_in_the_way).collect(), bounds }
     }
 
@@ -68,8 +68,10 @@ impl<'a> Search<'a> {
             let mut curves = ROUNDINGS.into_iter().map(|(part, swing)| rounded(&path, part, swing));
             Some(curves.find(|curve| self.is_clear(curve, clearance)).unwrap_or(path))
         };
-        let detour = self.blocker(from, to, NORMAL).and_then(|_| ATTEMPTS.into_iter().find_map(attempt));
-        detour.unwrap_or_else(|| vec![from, to])
+        if self.blocker(from, to, NORMAL).is_none() {
+            return vec![from, to];
+        }
+        ATTEMPTS.into_iter().find_map(attempt).unwrap_or_else(|| vec![from, to])
     }
 
     pub fn is_clear(&self, points: &[Point], clearance: Clearance) -> bool {
@@ -79,18 +81,18 @@ impl<'a> Search<'a> {
 
     /// Returns the index of the nearest obstacle that a segment crosses.
     fn blocker(&self, from: Point, to: Point, clearance: Clearance) -> Option<usize> {
-        let mut nearest = (f64::MAX, None);
+        let (mut nearest, mut nearest_distance) = (None, f64::MAX);
         for (index, obstacle) in self.obstacles.iter().enumerate() {
             if (clearance.avoids_reserved || !obstacle.is_reserved)
                 && obstacle.is_crossed_by(from, to, clearance.margin)
             {
                 let distance = from.distance(obstacle.area.nearest(from));
-                if distance < nearest.0 {
-                    nearest = (distance, Some(index));
+                if distance < nearest_distance {
+                    (nearest, nearest_distance) = (Some(index), distance);
                 }
             }
         }
-        nearest.1
+        nearest
     }
 
     /// Searches with A* among the corners of the obstacles. It considers only those obstacles that turn out to be in

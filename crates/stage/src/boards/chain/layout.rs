@@ -30,9 +30,8 @@ impl Layout {
         let mut heights: Set<u64> = Set::new();
         for index in by_importance(painter, chain) {
             let height = chain.blocks[index].height;
-            if heights.add(height)
-                && columns(&heights, trunk_end).last().is_some_and(|(_, at)| at + 1.0 > capacity)
-            {
+            let is_new = heights.add(height);
+            if is_new && columns(&heights, trunk_end).last().is_some_and(|(_, at)| at + 1.0 > capacity) {
                 heights.remove(&height);
             }
         }
@@ -91,6 +90,7 @@ fn by_importance(painter: &Painter<'_>, chain: &Chain) -> Vec<usize> {
         }
     };
     let count = chain.blocks.len();
+    // Each key packs the rank and the reversed index into one number, so that the sort needs no comparator.
     let mut keys: Vec<usize> = (0..count).map(|index| rank(index) * count + (count - 1 - index)).collect();
     small::sort(&mut keys);
     keys.into_iter().map(|key| count - 1 - key % count).collect()

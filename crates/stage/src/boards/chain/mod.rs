@@ -8,7 +8,7 @@ mod remarks;
 use netsplit_sim::scene::{Board, Chain, Fill, Reorganization, Tone};
 
 use super::Remarks;
-use crate::geometry::{Point, Rect, point, rect};
+use crate::geometry::{Point, Rect, point, rect, smoothstep};
 use crate::metrics::bold;
 use crate::painter::{Align, Painter};
 use crate::shape::Color;
@@ -59,7 +59,7 @@ fn draw_links(painter: &mut Painter<'_>, chain: &Chain, layout: &Layout) -> Vec<
             (point(parent_place.right(), parent_place.center().y), point(place.x, place.center().y));
         let curve = |step: u32| {
             let along = f64::from(step) / f64::from(CURVE_STEPS);
-            point(from.mix(to, along).x, from.mix(to, along * along * (3.0 - 2.0 * along)).y)
+            point(from.mix(to, along).x, from.mix(to, smoothstep(along)).y)
         };
         let points: Vec<Point> = (0..=CURVE_STEPS).map(curve).collect();
         let stroke = painter.color(block.chip.hue, Tone::Normal).stroke(1.7);

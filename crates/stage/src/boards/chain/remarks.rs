@@ -52,10 +52,10 @@ pub(super) fn draw(
             anchoring: Anchoring::Edge,
         })
     });
-    let of_arrow = arrow.map(|(switch, target)| Remark {
+    let of_arrow = arrow.map(|(reorganization, target)| Remark {
         target,
-        headline: &switch.label,
-        explanation: &switch.explanation,
+        headline: &reorganization.label,
+        explanation: &reorganization.explanation,
         tone: Tone::Normal,
         prefers_above: target.y < area.center().y,
         anchoring: if target.width > target.height { Anchoring::Center } else { Anchoring::Beside },
@@ -70,7 +70,9 @@ pub(super) fn draw(
         if !try_draw(painter, remark, "", area) {
             painter.omitted.push(painter.translate(remark.headline));
         }
-        painter.omitted.extend(Some(explanation).filter(|text| !text.is_empty()));
+        if !explanation.is_empty() {
+            painter.omitted.push(explanation);
+        }
     }
 }
 
@@ -94,9 +96,9 @@ fn try_draw(painter: &mut Painter<'_>, remark: &Remark<'_>, explanation: &str, a
     let beside = (rect(target.right() + 12.0, target.center().y - height / 2.0, width, height), Align::Left);
     let inside = tops[1].iter().flat_map(|y| lefts.map(|(x, align)| (rect(x, *y, width, height), align)));
     let is_free = |(place, _): &(Rect, Align)| {
-        area.grow(2.0).encloses(*place) && painter.is_free(place.trim(-5.0, 0.0, -5.0, 0.0))
+        area.grow(2.0).encloses(*place) && painter.is_free(place.inset(-5.0, 0.0))
     };
-    let first = Some(beside).filter(|_| remark.anchoring == Anchoring::Beside);
+    let first = (remark.anchoring == Anchoring::Beside).then_some(beside);
     let Some((place, align)) = first.into_iter().chain(outside).chain([beside]).chain(inside).find(is_free)
     else {
         return false;

@@ -37,14 +37,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, rows: &[Bar], time: &EventTime, ar
     if windows.height < TEXT_HEIGHT {
         return;
     }
-    painter.fitted(
-        point(area.x, windows.center().y),
-        Align::Left,
-        names - 3.0,
-        ROW_FONT,
-        Color::MUTED,
-        &label,
-    );
+    let label_at = point(area.x, windows.center().y);
+    painter.fitted(label_at, Align::Left, names - 3.0, ROW_FONT, Color::MUTED, &label);
     for (index, window) in (0..).zip(&time.windows) {
         let [left, right] = [index, index + 1].map(|index| x_of(time.from + index * time.size));
         draw_window(painter, window, rect(left + 1.0, windows.y, right - left - 2.0, windows.height), &x_of);
@@ -69,7 +63,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, rows: &[Bar], time: &EventTime, ar
         let position = point(x_of(at), windows.bottom() + AXIS_HEIGHT / 2.0 + 2.0);
         let places = [(position, Align::Center), (position, Align::Right)];
         let text = if at == 0 { "0".to_owned() } else { painter.translate(&duration(at)) };
-        painter.placed(area.trim(0.0, 0.0, 0.0, -3.0), &places, regular(11.0), Color::FAINT, &text);
+        painter.placed(area.trim_bottom(-3.0), &places, regular(11.0), Color::FAINT, &text);
     }
 }
 
@@ -92,7 +86,10 @@ fn draw_watermark(painter: &mut Painter<'_>, row: &Bar, line: Rect, tip: f64) {
     } else {
         painter.fitted(point(tip - 14.0, y), Align::Right, room_before, font, ink, &note)
     };
-    let end = text.filter(|_| !is_after).map_or(tip - 6.0, |text| text.x - 3.0);
+    let end = match text {
+        Some(text) if !is_after => text.x - 3.0,
+        _ => tip - 6.0,
+    };
     painter.line(vec![point(line.x, y), point(end.max(line.x), y)], stroke);
     let tip = point(tip, y);
     painter.arrowhead(tip.offset(-1.0, 0.0), tip, 10.0, color);
@@ -120,7 +117,8 @@ fn draw_window(painter: &mut Painter<'_>, window: &TimeWindow, area: Rect, x_of:
     let cloud = area.trim(3.0, 5.0, 3.0, TEXT_HEIGHT * lines + 4.0);
     let is_sparse = window.events.len() <= MAX_SPARSE_EVENTS;
     let (mut dots, radius) = (Vec::new(), if is_sparse { 2.6 } else { 1.6 });
-    for (at, tone) in window.events.iter().filter(|_| cloud.height > 0.0) {
+    let events = if cloud.height > 0.0 { &window.events[..] } else { &[] };
+    for (at, tone) in events {
         // The height means nothing. It only keeps the dots apart.
         let height = if is_sparse { 0.9 } else { draw::unit(draw::mix(*at)) };
         let center = cloud.nearest(point(x_of(*at), cloud.y + cloud.height * height));
@@ -143,7 +141,9 @@ fn draw_window_text(painter: &mut Painter<'_>, window: &TimeWindow, area: Rect) 
     let is_too_wide = painter.chip_width(&window.chip, bold(11.0)) - 12.0 > area.width;
     let label_at = at.offset(0.0, (1.0 - lines) * (TEXT_HEIGHT - 1.0));
     let label = painter.fitted(label_at, Align::Left, area.width, bold(11.0), color, &label);
-    if let Some(label) = label.filter(|_| lines < 2.0) {
+    if let Some(label) = label
+        && lines < 2.0
+    {
         at.x = if is_too_wide { area.right() } else { label.right() + 4.0 };
     }
     // Without its noun, the number still says how much the window holds.

@@ -28,8 +28,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, panels: &[Panel], area: Rect) {
             let (left, right) =
                 if first.kind == BoardKind::Dataflow { (second, first) } else { (first, second) };
             let width = (area.width * 0.34).max(270.0);
-            draw_panel(painter, left, area.trim(0.0, 0.0, width + GAP, 0.0));
-            draw_panel(painter, right, area.trim(area.width - width, 0.0, 0.0, 0.0));
+            draw_panel(painter, left, area.trim_right(width + GAP));
+            draw_panel(painter, right, area.trim_left(area.width - width));
         }
         [first, ..] => draw_panel(painter, first, area),
         [] => {}
@@ -56,7 +56,6 @@ fn draw_panel(painter: &mut Painter<'_>, panel: &Panel, area: Rect) {
     }
 }
 
-/// Returns the width of the column of row names.
 fn name_width(painter: &Painter<'_>, rows: &[Bar], area: Rect) -> f64 {
     let width = |row: &Bar| bold(ROW_FONT.size).width(&painter.translate(&row.header.label));
     (rows.iter().map(width).fold(0.0, f64::max) + 6.0).min(area.width * 0.3)
@@ -96,7 +95,7 @@ fn draw_names<'a>(
         let color = if headers::is_crashed(painter, &row.header) { Color::BAD } else { color };
         let name = painter.translate(&row.header.label);
         painter.fitted(point(line.x, line.center().y), Align::Left, name_width - 3.0, font, color, &name);
-        placed.push((row, line.trim(name_width, 0.0, 0.0, 0.0)));
+        placed.push((row, line.trim_left(name_width)));
     }
     placed
 }
@@ -105,7 +104,9 @@ fn draw_names<'a>(
 pub(crate) fn describe(snapshot: &Snapshot, panels: &[Panel], lines: &mut Vec<String>) {
     for (index, panel) in panels.iter().enumerate() {
         let words = Words::new(snapshot).about(&[&panel.title]);
-        lines.extend((index > 0).then(|| words.sentence(&panel.title, &[&panel.subtitle])));
+        if index > 0 {
+            lines.push(words.sentence(&panel.title, &[&panel.subtitle]));
+        }
         for row in &panel.bars {
             let segments = row.segments.iter().map(|(_, chip)| chip).filter(|chip| !chip.label.is_empty());
             let segments = segments.map(|chip| {

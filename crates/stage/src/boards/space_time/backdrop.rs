@@ -42,15 +42,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, plot: &Plot<'_>, whole: Rect) {
             [(from, to), .., last] if from >= to => (last, area.bottom() - LINE_HEIGHT * 0.75),
             _ => (region.spans.first().copied().unwrap_or_default(), plot.heading_y()),
         };
-        draw_heading(
-            painter,
-            plot,
-            span,
-            y,
-            painter.color(region.hue, Tone::Normal),
-            &region.label,
-            &region.id,
-        );
+        let color = painter.color(region.hue, Tone::Normal);
+        draw_heading(painter, plot, span, y, color, &region.label, &region.id);
     }
 }
 
@@ -70,7 +63,6 @@ fn draw_region(painter: &mut Painter<'_>, plot: &Plot<'_>, region: &Region) {
     }
 }
 
-/// Returns the lines of the cuts.
 pub(super) fn cuts(plot: &Plot<'_>) -> impl Iterator<Item = Vec<Point>> {
     plot.diagram.regions.iter().filter(|region| region.is_cut).map(|region| edge(plot, region, |span| span.1))
 }

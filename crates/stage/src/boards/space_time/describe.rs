@@ -17,17 +17,15 @@ pub(crate) fn describe(words: &Words<'_>, diagram: &SpaceTime, lines: &mut Vec<S
             timeline.push((event.at, event_name(words.snapshot, diagram, event)));
         }
         for wait in diagram.waits.iter().filter(|wait| wait.lane == index) {
-            timeline.push((
-                wait.from,
-                words.item(&[&wait.label, meaning(diagram, Sample::Wait(wait.hue, wait.tone))]),
-            ));
+            let name = words.item(&[&wait.label, meaning(diagram, Sample::Wait(wait.hue, wait.tone))]);
+            timeline.push((wait.from, name));
         }
         netsplit_sim::small::sort_by_key(&mut timeline, |(at, _)| *at);
         let who = words.name(&lane.header);
         let events: Vec<String> =
             timeline.into_iter().map(|(_, text)| text).filter(|text| !text.is_empty()).collect();
         let message = text!("speech-events", who = who, what = events.join("; "), count = events.len());
-        let mut sentences = Vec::from_iter((!events.is_empty()).then(|| words.sentence(&message, &[])));
+        let mut sentences = if events.is_empty() { Vec::new() } else { vec![words.sentence(&message, &[])] };
         for outline in
             diagram.outlines.iter().filter(|outline| (outline.first..=outline.last).contains(&index))
         {

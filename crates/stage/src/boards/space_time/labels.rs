@@ -33,7 +33,6 @@ pub(super) struct Label {
     pub color: Color,
     /// The points that it may be next to, best first.
     pub places: Vec<Point>,
-    /// The radius of its element.
     pub radius: f64,
     pub prefers_below: bool,
     pub is_bold: bool,
@@ -84,15 +83,15 @@ impl Label {
     fn find_area(&self, painter: &Painter<'_>, plot: &Plot<'_>, lines: &[Vec<Point>]) -> Option<Rect> {
         let (width, height) = self.size(plot);
         let (gap, side) = (self.radius + CLEARANCE, if self.prefers_below { 1.0 } else { -1.0 });
-        let mut best = (usize::MAX, None);
+        let (mut best, mut best_cost) = (None, usize::MAX);
         for (place_rank, place) in self.places.iter().enumerate() {
             for (rank, (dx, dy)) in DIRECTIONS.into_iter().enumerate() {
                 let center = place.offset(dx * (width / 2.0 + CLEARANCE), dy * side * (height / 2.0 + gap));
                 let area = Rect::around(center, width, height);
                 let cost = rank + place_rank * 3;
-                if cost >= best.0
+                if cost >= best_cost
                     || !plot.area.grow(CLEARANCE).encloses(area)
-                    || !painter.is_free(area.trim(-3.0, -1.0, -3.0, -1.0))
+                    || !painter.is_free(area.inset(-3.0, -1.0))
                 {
                     continue;
                 }
@@ -101,12 +100,12 @@ impl Label {
                 let lanes = (0..plot.diagram.lanes.len())
                     .filter(|lane| area.contains(point(center.x, plot.y(*lane))));
                 let cost = cost + (arrows + lanes.count()) * CROSSING_COST;
-                if cost < best.0 {
-                    best = (cost, Some(area));
+                if cost < best_cost {
+                    (best, best_cost) = (Some(area), cost);
                 }
             }
         }
-        best.1
+        best
     }
 
     fn draw(&self, painter: &mut Painter<'_>, plot: &Plot<'_>, area: Rect) {
@@ -114,13 +113,9 @@ impl Label {
         let (font, detail_font) = self.fonts(plot);
         let (mut color, mut detail_color) = (self.color, Color::MUTED);
         if self.is_bubble {
-            let base = area.trim(8.0, 0.0, 8.0, 0.0).nearest(self.places[0]);
-            painter.arrowhead(
-                base,
-                base.step(base.direction(self.places[0]), CLEARANCE, 0.0),
-                10.0,
-                Color::INK,
-            );
+            let base = area.inset(8.0, 0.0).nearest(self.places[0]);
+            let tip = base.step(base.direction(self.places[0]), CLEARANCE, 0.0);
+            painter.arrowhead(base, tip, 10.0, Color::INK);
             painter.fill(area, 5.0, Color::INK);
             (color, detail_color) = (Color::INVERSE, Color::INVERSE);
         }
@@ -143,9 +138,12 @@ pub(super) fn draw(painter: &mut Painter<'_>, plot: &Plot<'_>, mut labels: Vec<L
         match label.find_area(painter, plot, lines) {
             Some(area) => {
                 label.draw(painter, plot, area);
-                bubbles.extend(label.is_bubble.then_some(area));
+                if label.is_bubble {
+                    bubbles.push(area);
+                }
             }
             None if label.detail.is_empty() => painter.omitted.push(label.text),
+            // The label gets another try without its detail.
             None => {
                 painter.omitted.push(std::mem::take(&mut label.detail));
                 labels.push(label);

@@ -43,7 +43,7 @@ fn draw_wait(painter: &mut Painter<'_>, plot: &Plot<'_>, wait: &Wait) -> Label {
     let (left, half) = (plot.x(wait.from), plot.radius());
     let area = rect(left, plot.y(wait.lane) - half, (plot.x(wait.to) - left).max(2.0), half * 2.0);
     let color = painter.color(wait.hue, wait.tone);
-    painter.focus(painter.is_subject(&wait.id) || plot.is_lit(painter, (wait.lane, wait.from)));
+    painter.focus(painter.is_subject(&wait.id) || plot.is_in_spotlight(painter, (wait.lane, wait.from)));
     draw_bar(painter, area, color);
     painter.taken.push(area);
     painter.anchor(&wait.id, area);
@@ -105,7 +105,9 @@ fn draw_arrow(
 ) -> (Label, Vec<Point>) {
     let color = painter.color(arrow.hue, arrow.tone);
     painter.focus(
-        painter.is_subject(&arrow.id) || plot.is_lit(painter, arrow.from) || plot.is_lit(painter, arrow.to),
+        painter.is_subject(&arrow.id)
+            || plot.is_in_spotlight(painter, arrow.from)
+            || plot.is_in_spotlight(painter, arrow.to),
     );
     let mut anchor = point_on(&path, 1.0);
     match arrow.delivery {
@@ -162,8 +164,9 @@ fn outer_radius(plot: &Plot<'_>, event: &Event) -> f64 {
 fn draw_event(painter: &mut Painter<'_>, plot: &Plot<'_>, event: &Event) -> Label {
     let (center, radius) = (plot.point((event.lane, event.at)), outer_radius(plot, event));
     let color = if event.is_selected { Color::INK } else { painter.color(event.hue, event.tone) };
-    let is_lit = painter.is_subject(&event.id) || plot.is_lit(painter, (event.lane, event.at));
-    painter.focus(is_lit || event.tone == Tone::Bad);
+    let is_in_spotlight =
+        painter.is_subject(&event.id) || plot.is_in_spotlight(painter, (event.lane, event.at));
+    painter.focus(is_in_spotlight || event.tone == Tone::Bad);
     if event.is_selected {
         painter.circle(center, radius, Some(Color::SURFACE.into()), Some(color.stroke(2.0)));
     }

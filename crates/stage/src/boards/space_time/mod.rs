@@ -28,7 +28,6 @@ use crate::shape::Color;
 
 /// A narrower board has its trailers and its table below the plot.
 const MIN_WIDE_WIDTH: f64 = 560.0;
-/// The height of a line of text.
 const LINE_HEIGHT: f64 = 16.0;
 /// Optional content must leave this much height to each lane.
 const MIN_LANE_HEIGHT: f64 = 34.0;
@@ -79,5 +78,5 @@ fn draw_explanation(painter: &mut Painter<'_>, diagram: &SpaceTime, area: &mut R
         let at = point(area.x, area.y + (index as f64 + 0.5) * LINE_HEIGHT);
         painter.fitted(at, Align::Left, area.width, font, Color::MUTED, line);
     }
-    *area = area.trim(0.0, height, 0.0, 0.0);
+    *area = area.trim_top(height);
 }

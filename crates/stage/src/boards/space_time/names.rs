@@ -24,7 +24,6 @@ fn card_width(name: &str) -> f64 {
     (NAME_FONT.width(name) + 10.0).max(CARD_HEIGHT)
 }
 
-/// Returns the width of the column of names.
 pub(super) fn width(painter: &Painter<'_>, diagram: &SpaceTime, board_width: f64, is_wide: bool) -> f64 {
     let width = |header: &Header| {
         let card = card_width(&headers::name(painter.snapshot, header, false));
@@ -71,13 +70,8 @@ fn draw_header(painter: &mut Painter<'_>, header: &Header, cell: Rect) -> Rect {
     let places = [point(card.right() + GAP, card.center().y), point(card.x, card.bottom() + 7.5)];
     painter.taken.push(card);
     let color = tone_color(note.tone, Color::FAINT);
-    painter.placed(
-        cell.trim(0.0, 0.0, -GUTTER, 0.0),
-        &places.map(|at| (at, Align::Left)),
-        NOTE_FONT,
-        color,
-        &note.text,
-    );
+    let bounds = cell.trim_right(-GUTTER);
+    painter.placed(bounds, &places.map(|at| (at, Align::Left)), NOTE_FONT, color, &note.text);
     card
 }
 
@@ -87,17 +81,12 @@ fn draw_card(painter: &mut Painter<'_>, card: Rect, name: &str, actor: Option<&A
         let color = if hue == 0 { Color::STRONG_LINE } else { painter.color(hue, Tone::Normal) };
         let stroke = if has_fault { Color::BAD.stroke(1.5).dashed() } else { color.stroke(1.2) };
         painter.panel(card, card.height / 2.0, Color::RAISED, stroke);
-        painter.place_node(actor.id, card, false);
+        painter.place_node(actor.id, card);
     }
     let fits = |font: &Font| font.size <= card.height && font.width(name) <= card.width;
     if let Some(font) = [NAME_FONT, NOTE_FONT].into_iter().find(fits) {
-        painter.text(
-            card.center(),
-            Align::Center,
-            font,
-            if has_fault { Color::BAD } else { Color::INK },
-            name,
-        );
+        let ink = if has_fault { Color::BAD } else { Color::INK };
+        painter.text(card.center(), Align::Center, font, ink, name);
     }
 }
 
@@ -144,7 +133,9 @@ fn draw_network_faults(painter: &mut Painter<'_>, plot: &Plot<'_>, left: f64) {
             LinkState::Degraded(_) => Color::WARNING,
             _ => continue,
         };
-        if let Some((from, to)) = y_of(link.ends.0).zip(y_of(link.ends.1)).filter(|_| painter.is_editable) {
+        if painter.is_editable
+            && let Some((from, to)) = y_of(link.ends.0).zip(y_of(link.ends.1))
+        {
             let (inner, outer) = (plot.area.x, plot.area.x - GAP);
             let corners = vec![point(inner, from), point(outer, from), point(outer, to), point(inner, to)];
             painter.line(corners, color.stroke(1.4).dashed());

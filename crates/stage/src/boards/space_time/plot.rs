@@ -18,7 +18,6 @@ pub(super) struct Plot<'a> {
     pub area: Rect,
     /// The number of lines of headings. The names of narrow phases are staggered.
     pub heading_rows: usize,
-    /// The font size of labels.
     pub font_size: f64,
     /// The positions that are spaced evenly, in ascending order. There are at least two.
     ticks: Vec<u64>,
@@ -90,7 +89,6 @@ impl<'a> Plot<'a> {
         point(self.unclipped_x(at), self.y(lane))
     }
 
-    /// Returns the radius of an event.
     pub fn radius(&self) -> f64 {
         (self.font_size / 2.0).min(self.pitch() / 4.0)
     }
@@ -102,7 +100,7 @@ impl<'a> Plot<'a> {
     }
 
     /// Returns whether the spotlight is on the board, or on a lane, phase or region with this point.
-    pub fn is_lit(&self, painter: &Painter<'_>, (lane, at): (usize, u64)) -> bool {
+    pub fn is_in_spotlight(&self, painter: &Painter<'_>, (lane, at): (usize, u64)) -> bool {
         let SpaceTime { phases, regions, .. } = self.diagram;
         let contains = |(from, to): &(u64, u64)| (*from..=*to).contains(&at);
         painter.is_subject("board")

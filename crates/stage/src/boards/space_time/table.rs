@@ -21,7 +21,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, table: &SideTable, area: &mut Rect
     let panel = take_space(area, wanted_lines, is_wide);
     painter.fill(panel, 8.0, Color::INK.at(0.045));
     painter.anchor(&table.id, panel);
-    let inner = panel.trim(PADDING, 4.0, PADDING, 4.0);
+    let inner = panel.inset(PADDING, 4.0);
     let lines = wanted_lines.min((inner.height / MIN_ROW_HEIGHT) as usize);
     let Some(body_lines) = lines.checked_sub(fixed_lines) else { return };
     let height = (inner.height / lines as f64).min(MAX_ROW_HEIGHT);
@@ -35,12 +35,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, table: &SideTable, area: &mut Rect
         let row = if index + 1 == capacity && table.rows.len() > capacity { &more } else { row };
         let step = (inner.width + PADDING * 2.0) / columns as f64;
         let x = inner.x + (index / body_lines) as f64 * step;
-        draw_row(
-            painter,
-            row,
-            Rect { x, width: step - PADDING * 2.0, ..line(1 + index % body_lines) },
-            regular(size),
-        );
+        let cell = Rect { x, width: step - PADDING * 2.0, ..line(1 + index % body_lines) };
+        draw_row(painter, row, cell, regular(size));
     }
     if let Some(total) = &table.total {
         let cell = line(1 + body_lines);

@@ -26,10 +26,14 @@ const WIDTH_STEP: f64 = 55.0;
 enum Piece<'a> {
     /// A caption, and the latest chips that fit after it.
     Chips(String, &'a [Chip]),
-    /// A line of the note.
-    NoteLine { text: String, is_first: bool },
-    /// One of the lane's buttons.
-    Button { label: String, index: usize },
+    NoteLine {
+        text: String,
+        is_first: bool,
+    },
+    Button {
+        label: String,
+        index: usize,
+    },
 }
 
 /// A trailer's pieces, which are placed like words in a paragraph.
@@ -55,13 +59,16 @@ impl<'a> Flow<'a> {
             flow.add_chips(painter, chips);
         }
         let note = painter.translate(&lane.note.text);
-        let lines = FONT.wrap(&note, width - note_indent(lane));
-        for (index, line) in lines.into_iter().enumerate().filter(|_| !lane.note.text.is_empty()) {
-            flow.add(width, LINE_HEIGHT - 1.0, Piece::NoteLine { text: line, is_first: index == 0 });
+        if !lane.note.text.is_empty() {
+            for (index, line) in FONT.wrap(&note, width - note_indent(lane)).into_iter().enumerate() {
+                flow.add(width, LINE_HEIGHT - 1.0, Piece::NoteLine { text: line, is_first: index == 0 });
+            }
         }
-        for (index, button) in lane.buttons.iter().enumerate().filter(|_| painter.is_editable) {
-            let label = painter.translate(&button.label);
-            flow.add(FONT.width(&label) + 16.0, BUTTON_ROW_HEIGHT, Piece::Button { label, index });
+        if painter.is_editable {
+            for (index, button) in lane.buttons.iter().enumerate() {
+                let label = painter.translate(&button.label);
+                flow.add(FONT.width(&label) + 16.0, BUTTON_ROW_HEIGHT, Piece::Button { label, index });
+            }
         }
         flow
     }
@@ -126,12 +133,7 @@ impl<'a> Flow<'a> {
                 Piece::Chips(caption, chips) => draw_chips(painter, start, caption, chips),
                 Piece::NoteLine { text, is_first } => draw_note_line(painter, lane, area, text, *is_first),
                 Piece::Button { label, index: button } => {
-                    painter.panel(
-                        area.trim(0.0, 2.0, 0.0, 2.0),
-                        6.0,
-                        Color::RAISED,
-                        Color::STRONG_LINE.stroke(1.0),
-                    );
+                    painter.panel(area.inset(0.0, 2.0), 6.0, Color::RAISED, Color::STRONG_LINE.stroke(1.0));
                     painter.fitted(area.center(), Align::Center, area.width, FONT, Color::INK, label);
                     painter.taken.push(area);
                     let name = painter.translate(&lane.buttons[*button].description);

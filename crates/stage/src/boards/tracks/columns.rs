@@ -63,7 +63,7 @@ pub(super) fn is_committed(span: &Span) -> bool {
 
 /// Returns the position up to which all nodes have the same committed entries. A bar in the spotlight, such as a
 /// snapshot, ends that stretch, because a block would hide it.
-fn agreed(painter: &Painter<'_>, tracks: &Tracks) -> u64 {
+fn agreed_end(painter: &Painter<'_>, tracks: &Tracks) -> u64 {
     let is_distinct =
         |span: &&Span| !is_committed(span) || span.form == SpanForm::Bar && painter.is_subject(&span.id);
     let settled = |track: &Track| {
@@ -100,7 +100,7 @@ fn first_conflict(one: &Track, other: &Track) -> Option<u64> {
 }
 
 /// Returns the positions at which a column must end, in order.
-fn boundaries(tracks: &Tracks, rows: &[&Track], agreed: u64, pinned: &[u64]) -> Vec<u64> {
+fn boundaries(tracks: &Tracks, rows: &[&Track], agreed_end: u64, pinned: &[u64]) -> Vec<u64> {
     let mut boundaries = vec![tracks.from, tracks.to];
     for track in rows {
         let continues = |a: &Span, b: &Span| {
@@ -108,7 +108,7 @@ fn boundaries(tracks: &Tracks, rows: &[&Track], agreed: u64, pinned: &[u64]) -> 
                 == (b.from, b.form, b.hue, b.fill, b.tone, &b.detail)
         };
         let ends = track.spans.chunk_by(continues).flat_map(|run| [run[0].from, run[run.len() - 1].to]);
-        boundaries.extend(ends.filter(|position| *position >= agreed));
+        boundaries.extend(ends.filter(|position| *position >= agreed_end));
     }
     boundaries.extend(tracks.markers.iter().map(|marker| marker.at));
     boundaries.extend(tracks.brackets.iter().flat_map(|bracket| [bracket.from, bracket.to]));
@@ -116,7 +116,7 @@ fn boundaries(tracks: &Tracks, rows: &[&Track], agreed: u64, pinned: &[u64]) -> 
         tracks.brackets.iter().filter(|bracket| bracket.to <= bracket.from + MAX_BRACKETED_CELLS);
     boundaries.extend(short_brackets.flat_map(|bracket| bracket.from..bracket.to));
     boundaries.extend(pinned.iter().flat_map(|position| [*position, position + 1]));
-    boundaries.push(agreed);
+    boundaries.push(agreed_end);
     boundaries.retain(|position| *position >= tracks.from);
     small::sort(&mut boundaries);
     boundaries.dedup();
@@ -131,14 +131,14 @@ pub(super) fn choose(
     width: f64,
     cell: CellWidths,
 ) -> Vec<Column> {
-    let agreed = agreed(painter, tracks);
+    let agreed_end = agreed_end(painter, tracks);
     let first_subject = |track: &&Track| {
         let span = track.spans.iter().find(|span| painter.is_subject(&span.id))?;
         (span.form == SpanForm::Cells && span.to == span.from + 1).then_some(span.from)
     };
     let pinned: Vec<u64> = rows.iter().filter_map(first_subject).collect();
     let column = |from: u64, to: u64| {
-        let (is_block, is_pinned) = (to <= agreed && to - from > 1, pinned.contains(&from));
+        let (is_block, is_pinned) = (to <= agreed_end && to - from > 1, pinned.contains(&from));
         let width = match to - from {
             _ if is_pinned => cell.pinned,
             1 => cell.normal,
@@ -146,7 +146,7 @@ pub(super) fn choose(
         };
         Column { from, to, is_block, is_pinned, x: 0.0, width }
     };
-    let boundaries = boundaries(tracks, rows, agreed, &pinned);
+    let boundaries = boundaries(tracks, rows, agreed_end, &pinned);
     let mut columns: Vec<Column> = boundaries.windows(2).map(|pair| column(pair[0], pair[1])).collect();
 
     // Unfold the latest entries for as long as there is room.

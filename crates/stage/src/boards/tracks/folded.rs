@@ -58,7 +58,7 @@ struct Log<'a> {
 pub(super) fn draw(painter: &mut Painter<'_>, tracks: &Tracks, folding: &Folding, area: Rect) -> Remarks {
     let spare =
         |row_height: f64| area.height - MARKER_STRIP - INDEX_STRIP - tracks.rows.len() as f64 * row_height;
-    let quorum = folding.quorum.filter(|_| spare(MIN_ROW_HEIGHT + 2.0) >= COPIES_STRIP);
+    let quorum = if spare(MIN_ROW_HEIGHT + 2.0) >= COPIES_STRIP { folding.quorum } else { None };
     let copies_height = if quorum.is_some() { COPIES_STRIP } else { 0.0 };
     // If there is room, markers and brackets each have their own strip.
     let has_two_strips = spare(NOTED_ROW_HEIGHT) >= copies_height + MARKER_STRIP;
@@ -98,7 +98,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, tracks: &Tracks, folding: &Folding
         let draw_name = if has_tall_names { headers::draw_tall_row } else { headers::draw_row };
         draw_name(painter, &track.header, name);
         log.draw_cells(painter, track, *row);
-        painter.anchor(&track.header.id, Rect { width: log.x(u64::MAX) - row.x, ..*row });
+        painter.anchor(&track.header.id, Rect { width: log.right() - row.x, ..*row });
     }
     log.draw_indices(painter, rect(area.x, plot.y - INDEX_STRIP, area.width, INDEX_STRIP));
     if let Some(quorum) = quorum {
@@ -125,6 +125,10 @@ impl Log<'_> {
         self.plot.x + before.map_or(0.0, |column| column.x + column.width)
     }
 
+    fn right(&self) -> f64 {
+        self.plot.x + self.columns.last().map_or(0.0, |column| column.x + column.width)
+    }
+
     /// Returns the part of a row or a strip that a column takes.
     fn cell(&self, column: &Column, row: Rect) -> Rect {
         let inset = (column.width * 0.06).min(3.0);
@@ -140,10 +144,12 @@ impl Log<'_> {
         let Some(area) = rows().map(|(_, row)| self.cell(column, *row)).reduce(Rect::union) else { return };
         let spans = || rows().flat_map(|(track, _)| &track.spans).filter(|span| column.overlaps(span));
         let Some(last) = spans().max_by_key(|span| span.to) else { return };
-        let terms = match spans().all(|span| span.detail == last.detail) {
-            _ if last.detail.is_empty() => "none",
-            true => "single",
-            false => "several",
+        let terms = if last.detail.is_empty() {
+            "none"
+        } else if spans().all(|span| span.detail == last.detail) {
+            "single"
+        } else {
+            "several"
         };
         painter.dimmed = false;
         let hue = if terms == "several" { 0 } else { last.hue };
@@ -186,12 +192,12 @@ impl Log<'_> {
             };
             let spans = || track.spans.iter().filter(|span| column.overlaps(span));
             painter.focus(spans().any(|span| is_bright(painter, self.tracks, track, span)));
-            match column.held_span(track).filter(|_| span.fill == Fill::Lost) {
+            match column.held_span(track) {
                 // The discarded entries are above those that have replaced them.
-                Some(replacement) if area.height >= LINE_HEIGHT * 2.0 => {
+                Some(replacement) if span.fill == Fill::Lost && area.height >= LINE_HEIGHT * 2.0 => {
                     let half = area.height / 2.0 + 1.0;
-                    self.draw_cell(painter, column, span, area.trim(0.0, 0.0, 0.0, half), true);
-                    self.draw_cell(painter, column, replacement, area.trim(0.0, half, 0.0, 0.0), false);
+                    self.draw_cell(painter, column, span, area.trim_bottom(half), true);
+                    self.draw_cell(painter, column, replacement, area.trim_top(half), false);
                 }
                 _ => self.draw_cell(painter, column, span, area, column.is_pinned),
             }
@@ -233,7 +239,7 @@ impl Log<'_> {
                 1 => first,
                 _ => painter.translate(&text!("scene-log-range", first = first, last = last)),
             };
-            let cell = self.cell(column, strip.trim(0.0, 0.0, 0.0, 2.0));
+            let cell = self.cell(column, strip.trim_bottom(2.0));
             painter.fitted(cell.center(), Align::Center, cell.width + 2.0, SMALL_FONT, Color::FAINT, &text);
         }
     }
@@ -267,7 +273,7 @@ impl Log<'_> {
             };
             let (font, color) =
                 if is_short || others > 0 { (bold(11.0), Color::INK) } else { (SMALL_FONT, Color::MUTED) };
-            let (cell, text) = (self.cell(column, strip.trim(0.0, 0.0, 0.0, 2.0)), painter.translate(&text));
+            let (cell, text) = (self.cell(column, strip.trim_bottom(2.0)), painter.translate(&text));
             painter.fitted(cell.center(), Align::Center, cell.width, font, color, &text);
         }
     }
@@ -282,7 +288,7 @@ impl Log<'_> {
         for bracket in self.tracks.brackets.iter().filter(|bracket| bracket.from < bracket.to) {
             let mut bracket = bracket.clone();
             (bracket.from, bracket.to) = (pixel(bracket.from), pixel(bracket.to));
-            axis.draw_bracket(painter, &bracket, strip.trim(0.0, strip.height - MARKER_STRIP, 0.0, 0.0));
+            axis.draw_bracket(painter, &bracket, strip.trim_top(strip.height - MARKER_STRIP));
         }
         // The brackets choose their places first, but they go on top of the lines.
         let brackets = painter.shapes.split_off(first_label);
@@ -296,22 +302,19 @@ impl Log<'_> {
         painter.shapes.extend(brackets);
         for (track, row) in &self.rows {
             let (beside, below) =
-                (point(self.x(u64::MAX) + 6.0, row.center().y), row.bottom() + LINE_HEIGHT / 2.0);
+                (point(self.right() + 6.0, row.center().y), row.bottom() + LINE_HEIGHT / 2.0);
             // A note is usually about the entries that the row has discarded, or about those in which the logs differ.
             let lost = track.spans.iter().find(|span| span.fill == Fill::Lost).map(|span| span.from);
-            let start = self.x(lost.or_else(|| columns::conflicts(self.tracks).min()).unwrap_or(u64::MAX));
+            let topic = lost.or_else(|| columns::conflicts(self.tracks).min());
+            let start = topic.map_or(self.right(), |position| self.x(position));
             let places = [
                 (beside, Align::Left),
                 (point(start + 4.0, below), Align::Left),
-                (point(self.x(u64::MAX) - 4.0, below), Align::Right),
+                (point(self.right() - 4.0, below), Align::Right),
                 (point(row.x + 4.0, below), Align::Left),
             ];
-            let bounds = rect(
-                row.x,
-                row.y,
-                right - row.x,
-                row.height + if has_notes_below { LINE_HEIGHT } else { 0.0 },
-            );
+            let height = row.height + if has_notes_below { LINE_HEIGHT } else { 0.0 };
+            let bounds = rect(row.x, row.y, right - row.x, height);
             let (color, note) =
                 (tone_color(track.note.tone, Color::MUTED), painter.translate(&track.note.text));
             painter.placed(bounds, &places, SMALL_FONT, color, &note);
@@ -324,9 +327,10 @@ impl Log<'_> {
 fn anchor_all(painter: &mut Painter<'_>, spans: &mut dyn Iterator<Item = &Span>, area: Rect) {
     let mut previous = "";
     for span in spans {
-        if std::mem::replace(&mut previous, &span.id) != span.id {
+        if span.id != previous {
             painter.anchor(&span.id, area);
         }
+        previous = &span.id;
     }
 }
 

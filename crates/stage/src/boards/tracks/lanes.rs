@@ -18,8 +18,13 @@ const MIN_CROSS_SIZE: f64 = 7.0;
 /// In a smaller bar, an outline would hide the fill.
 const MIN_OUTLINED_SIZE: f64 = 4.0;
 
-/// Everything that decides how a bar is painted, including whether it is in the spotlight.
-type Style = (Color, Fill, bool);
+/// Everything that decides how a bar is painted.
+#[derive(Clone, Copy, PartialEq)]
+struct Style {
+    color: Color,
+    fill: Fill,
+    is_bright: bool,
+}
 
 /// Draws all rows into `axis.plot`, with their names from `left` up to the plot.
 pub(super) fn draw(painter: &mut Painter<'_>, tracks: &Tracks, axis: &Axis, left: f64) {
@@ -42,11 +47,9 @@ pub(super) fn draw(painter: &mut Painter<'_>, tracks: &Tracks, axis: &Axis, left
             let gap = if tracks.lanes > 1 { (lane_height * 0.1).min(1.0) } else { 0.0 };
             let y = row.y + lane_height * f64::from(span.lane);
             let bar = rect(x, y, (width - (width * 0.12).min(1.5)).max(2.0), lane_height - gap);
-            bars.push((
-                span,
-                bar,
-                (painter.color(span.hue, span.tone), span.fill, is_bright(painter, tracks, track, span)),
-            ));
+            let (color, is_bright) =
+                (painter.color(span.hue, span.tone), is_bright(painter, tracks, track, span));
+            bars.push((span, bar, Style { color, fill: span.fill, is_bright }));
             painter.anchor(&span.id, bar);
             extent = Some(extent.map_or(bar, |extent| extent.union(bar)));
         }
@@ -91,19 +94,17 @@ fn draw_names(painter: &mut Painter<'_>, tracks: &Tracks, left: f64, row_area: &
 /// Paints all bars of one style as one shape.
 fn draw_bars(painter: &mut Painter<'_>, bars: &[(&Span, Rect, Style)]) {
     let mut batches: Vec<(Style, Vec<Rect>)> = Vec::new();
-    for &(_, bar, (color, fill, is_bright)) in bars {
-        let style = match fill {
-            Fill::Tinted | Fill::Hatched | Fill::Partial(_) if bar.height < MIN_OUTLINED_SIZE => {
-                (color, Fill::Faded, is_bright)
-            }
-            _ => (color, fill, is_bright),
-        };
+    for &(_, bar, mut style) in bars {
+        let has_outline = matches!(style.fill, Fill::Tinted | Fill::Hatched | Fill::Partial(_));
+        if has_outline && bar.height < MIN_OUTLINED_SIZE {
+            style.fill = Fill::Faded;
+        }
         match batches.iter_mut().find(|(other, _)| *other == style) {
             Some((_, batch)) => batch.push(bar),
             None => batches.push((style, vec![bar])),
         }
     }
-    for ((color, fill, is_bright), batch) in batches {
+    for (Style { color, fill, is_bright }, batch) in batches {
         painter.focus(is_bright);
         painter.cells(batch, color, fill);
     }
@@ -112,7 +113,7 @@ fn draw_bars(painter: &mut Painter<'_>, bars: &[(&Span, Rect, Style)]) {
 /// Writes each label inside its bar. One that marks something unusual may also go behind the bar.
 fn draw_labels(painter: &mut Painter<'_>, bars: &[(&Span, Rect, Style)], plot: Rect) {
     let mut outside = Vec::new();
-    for &(span, bar, (color, fill, is_bright)) in bars {
+    for &(span, bar, Style { color, fill, is_bright }) in bars {
         painter.focus(is_bright);
         let label = if span.label.is_empty() { String::new() } else { painter.translate(&span.label) };
         let text = LABEL_FONT.shorten(&label, bar.width - 3.0);

@@ -16,12 +16,11 @@ const TAG_MARGIN: f64 = 4.0;
 /// A higher card also has room for its version's detail.
 pub(super) const MAX_ONE_LINE_CARD: f64 = 30.0;
 const MIN_CARD_WIDTH: f64 = 110.0;
-/// The space between a value and its meaning.
 const MEANING_GAP: f64 = 7.0;
 
 /// The heights of a version's card, of the strip for its tag, and of the space below. Without a strip, the tag is on the card.
 #[derive(Clone, Copy)]
-pub(super) struct Density {
+pub(super) struct RowHeights {
     pub card: f64,
     pub tag: f64,
     pub gap: f64,
@@ -45,7 +44,7 @@ pub(super) fn arrange<'a>(
     painter: &Painter<'_>,
     row: &'a VersionRow,
     area: Rect,
-    density: Density,
+    heights: RowHeights,
     scale: Scale,
 ) -> Vec<Card<'a>> {
     let arrow = scale.margin * 2.0;
@@ -56,7 +55,7 @@ pub(super) fn arrange<'a>(
     }
     let pitch = (area.width + arrow) / slots as f64;
     let tag_room = |text: &str| {
-        let is_on_card = density.tag == 0.0 && !text.is_empty();
+        let is_on_card = heights.tag == 0.0 && !text.is_empty();
         if is_on_card { tag_width(&painter.translate(text)) + TAG_MARGIN * 2.0 } else { 2.0 }
     };
     let mut cards = Vec::new();
@@ -71,7 +70,7 @@ pub(super) fn arrange<'a>(
         let wanted_width = padding(scale) + text_width + tag_room(&readers.label) + TAG_MARGIN;
         let width = wanted_width.max(pitch - arrow).min(max_width);
         let text_room = width - padding(scale) - tag_room(&readers.detail);
-        let area = rect(area.x + slot as f64 * pitch, area.y, width, density.card);
+        let area = rect(area.x + slot as f64 * pitch, area.y, width, heights.card);
         cards.push(Card { area, version, readers, label, meaning, text_width, text_room });
     }
     cards
@@ -92,16 +91,16 @@ impl Card<'_> {
         unquoted.filter_map(|it| Some(it.split_once(" = ")?.0)).collect::<Vec<_>>().join(", ")
     }
 
-    pub fn draw(&self, painter: &mut Painter<'_>, has_names: bool, density: Density, scale: Scale) {
+    pub fn draw(&self, painter: &mut Painter<'_>, has_names: bool, heights: RowHeights, scale: Scale) {
         let (area, readers) = (self.area, self.readers);
         let text_end = self.draw_version(painter, has_names, scale);
-        if density.tag == 0.0 {
+        if heights.tag == 0.0 {
             let corner = point(text_end + TAG_MARGIN, area.y + 2.5);
             // The half pixel keeps a rounding error from dropping the tag.
             draw_tag(painter, readers, corner, area.right() - TAG_MARGIN - corner.x + 0.5);
             return;
         }
-        let corner = point(area.x, area.bottom() + density.tag - TAG_HEIGHT);
+        let corner = point(area.x, area.bottom() + heights.tag - TAG_HEIGHT);
         if let Some(tag) = draw_tag(painter, readers, corner, area.width + scale.margin) {
             let tip = point(tag.x + 10.0, area.bottom());
             painter.arrowhead(tip.offset(0.0, 8.0), tip, 8.0, painter.color(readers.hue, readers.tone));
@@ -128,7 +127,9 @@ impl Card<'_> {
         let value = painter
             .fitted(point(x, at.y), Align::Left, inner.right() - x, scale.small_font, ink, &self.meaning)
             .or(value);
-        if let Some(value) = value.filter(|_| version.fill == Fill::Missing) {
+        if let Some(value) = value
+            && version.fill == Fill::Missing
+        {
             painter.line(vec![at, point(value.right(), at.y)], ink.stroke(1.0));
         }
         if rise > 0.0 {

@@ -43,7 +43,6 @@ impl CodeFont {
         lines
     }
 
-    /// Draws one line that starts at `at`.
     pub fn draw(self, painter: &mut Painter<'_>, at: Point, color: Color, text: &str) {
         let bounds = rect(at.x, at.y - self.size / 2.0, self.width(text), self.size);
         let figure = Figure::Text(bounds, regular(self.size), Align::Left, text.to_owned());

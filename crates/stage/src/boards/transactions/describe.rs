@@ -22,7 +22,8 @@ pub(crate) fn describe(words: &Words<'_>, board: &Transactions, lines: &mut Vec<
     lines.push(words.sentence(&versions.title, &[&versions.subtitle]));
     let mut section = "";
     for row in &versions.rows {
-        if std::mem::replace(&mut section, &row.section) != row.section {
+        if row.section != section {
+            section = &row.section;
             lines.push(words.text(&text!("speech-table-section", what = section)));
         }
         let who = words.phrase(&row.header.label, &[&row.description]);

@@ -26,11 +26,11 @@ pub(super) fn height(graph: &DependencyGraph, spare: f64, scale: Scale) -> f64 {
 }
 
 pub(super) fn draw(painter: &mut Painter<'_>, graph: &DependencyGraph, area: Rect, scale: Scale) {
-    let mut body = area.trim(0.0, scale.heading_height, 0.0, 0.0);
+    let mut body = area.trim_top(scale.heading_height);
     let (mut hidden, mut footer) = (0, body);
     if !graph.vertices.is_empty() {
         body.height -= scale.line_height + scale.margin;
-        footer = footer.trim(0.0, body.height, 0.0, 0.0);
+        footer = footer.trim_top(body.height);
         hidden = draw_edges(painter, graph, body, scale);
         painter.taken.push(body);
     }
@@ -57,17 +57,14 @@ fn draw_edges(painter: &mut Painter<'_>, graph: &DependencyGraph, area: Rect, sc
     };
     let bend = if count > 2 { 4.0 } else { area.height * 0.17 };
     for (from, to, _) in &graph.edges {
-        painter.arrow(
-            curve(center(*from), center(*to), radius, bend),
-            1.7,
-            tone_color(graph.tone, Color::MUTED),
-        );
+        let points = curve(center(*from), center(*to), radius, bend);
+        painter.arrow(points, 1.7, tone_color(graph.tone, Color::MUTED));
     }
     for (index, vertex) in graph.vertices.iter().enumerate() {
         draw_vertex(painter, vertex, center(index), radius);
     }
     if count > 2 {
-        return draw_list(painter, graph, area.trim(ring.width + scale.margin, 0.0, 0.0, 0.0), scale);
+        return draw_list(painter, graph, area.trim_left(ring.width + scale.margin), scale);
     }
     for (from, to, label) in &graph.edges {
         // A long label has to clear the circles as well as its arrow.
@@ -108,13 +105,8 @@ fn draw_list(painter: &mut Painter<'_>, graph: &DependencyGraph, area: Rect, sca
     }
     let top = area.center().y - (lines.len() as f64 - 1.0) * line_height / 2.0;
     for (index, line) in lines.iter().enumerate() {
-        painter.text(
-            point(area.x, top + index as f64 * line_height),
-            Align::Left,
-            scale.small_font,
-            Color::INK,
-            line,
-        );
+        let at = point(area.x, top + index as f64 * line_height);
+        painter.text(at, Align::Left, scale.small_font, Color::INK, line);
     }
     graph.edges.len().saturating_sub(capacity)
 }

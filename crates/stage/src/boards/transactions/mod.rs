@@ -26,7 +26,8 @@ const MIN_WIDTH_FOR_SIDE_BY_SIDE: f64 = 590.0;
 const DATA_WIDTH: f64 = 330.0;
 const MIN_TRANSCRIPT_HEIGHT: f64 = 170.0;
 /// The fraction of the width that the transcript gets beside the data, and of the height above it.
-const TRANSCRIPT_SHARE: (f64, f64) = (0.57, 0.44);
+const TRANSCRIPT_WIDTH_SHARE: f64 = 0.57;
+const TRANSCRIPT_HEIGHT_SHARE: f64 = 0.44;
 
 /// The sizes that depend on the available space.
 #[derive(Clone, Copy)]
@@ -75,19 +76,19 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Transactions, area: Rect) 
 fn split(painter: &Painter<'_>, board: &Transactions, area: Rect, scale: Scale) -> (Rect, Rect) {
     if area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE {
         let width =
-            (area.width * TRANSCRIPT_SHARE.0).min(area.width - DATA_WIDTH).max(area.width / 2.0).round();
-        return (Rect { width, ..area }, area.trim(width + scale.margin, 0.0, 0.0, 0.0));
+            (area.width * TRANSCRIPT_WIDTH_SHARE).min(area.width - DATA_WIDTH).max(area.width / 2.0).round();
+        return (Rect { width, ..area }, area.trim_left(width + scale.margin));
     }
     let (frame, graph) = (scale.margin * 2.0, graph::height(&board.graph, 0.0, scale));
     let one_row = versions::min_height(painter, &board.versions, area.width - frame, scale);
     let has_data = area.height >= MIN_TRANSCRIPT_HEIGHT + one_row + frame;
-    let least = (area.height * TRANSCRIPT_SHARE.1).max(MIN_TRANSCRIPT_HEIGHT);
+    let least = (area.height * TRANSCRIPT_HEIGHT_SHARE).max(MIN_TRANSCRIPT_HEIGHT);
     let has_graph = area.height >= least + frame + graph + one_row;
     let data_height = frame
         + versions::height(painter, &board.versions, area.width - frame, COMPACT)
         + if has_graph { graph } else { 0.0 };
     let height = if has_data { least.max(area.height - data_height) } else { area.height };
-    (Rect { height, ..area }, area.trim(0.0, height + scale.margin, 0.0, 0.0))
+    (Rect { height, ..area }, area.trim_top(height + scale.margin))
 }
 
 /// Draws a panel, and returns the area for its contents.
@@ -120,7 +121,7 @@ fn draw_heading(
     let at = point(area.x, area.y + scale.heading_height / 2.0 + 1.0);
     let remark = painter.translate(more.as_deref().unwrap_or(subtitle));
     // A long title must not hide that there are more items, but it may displace the hint in parentheses.
-    let count = remark.split(" (").next().filter(|_| more.is_some());
+    let count = if more.is_some() { remark.split(" (").next() } else { None };
     let width = area.width - count.map_or(0.0, |count| scale.small_font.width(count) + 9.0);
     let font = bold(scale.font.size + 0.5);
     let title = elide(font, &painter.translate(title), width);

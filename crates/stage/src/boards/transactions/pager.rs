@@ -44,10 +44,8 @@ pub(super) fn draw(
             painter.panel(button, 6.0, Color::RAISED, Color::LINE.stroke(1.0));
             let (at, drop) =
                 (point(button.x + 11.0, button.center().y), if page.is_forward { 2.0 } else { -2.0 });
-            painter.line(
-                vec![at.offset(-4.0, -drop), at.offset(0.0, drop), at.offset(4.0, -drop)],
-                Color::INK.stroke(1.5),
-            );
+            let chevron = vec![at.offset(-4.0, -drop), at.offset(0.0, drop), at.offset(4.0, -drop)];
+            painter.line(chevron, Color::INK.stroke(1.5));
             painter.text(at.offset(9.0, 0.0), Align::Left, scale.small_font, Color::INK, &label);
             painter.taken.push(button);
             painter.selectable(&page.id(transcript), button, painter.translate(&text!(name_id)));

@@ -18,20 +18,16 @@ pub(super) fn draw(painter: &mut Painter<'_>, transcript: &Transcript, area: Rec
     let server = &transcript.server;
     let (label, note) = texts(painter, server, server);
     let width = line_width(&label, &note, scale).min(area.width - pager::MIN_WIDTH);
-    let card = rect(
-        area.right() - width,
-        area.y + scale.margin / 2.0,
-        width,
-        scale.heading_height - scale.margin + 1.0,
-    );
+    let height = scale.heading_height - scale.margin + 1.0;
+    let card = rect(area.right() - width, area.y + scale.margin / 2.0, width, height);
     draw_card(painter, server, server, card, scale);
 
-    let body = area.trim(0.0, scale.heading_height, 0.0, 0.0);
+    let body = area.trim_top(scale.heading_height);
     let columns = steps::Columns::new(body, transcript.sessions.len());
     for (index, session) in transcript.sessions.iter().enumerate() {
         draw_card(painter, session, server, Rect { height: CARD_HEIGHT, ..columns.header(index) }, scale);
     }
-    let body = body.trim(0.0, CARD_HEIGHT + scale.margin / 2.0, 0.0, 0.0);
+    let body = body.trim_top(CARD_HEIGHT + scale.margin / 2.0);
     let visible = steps::draw(painter, transcript, body, scale);
     let width =
         pager::draw(painter, transcript, &visible, Rect { x: area.x, width: card.x - area.x, ..card }, scale);
@@ -51,9 +47,9 @@ fn texts(painter: &Painter<'_>, header: &Header, server: &Header) -> (String, No
     };
     let label = painter.translate(&header.label);
     // Menus and the event log use the node's name.
-    match actor.filter(|_| painter.is_editable) {
-        Some(actor) => (format!("{label} ({})", actor.name), note),
-        None => (label, note),
+    match actor {
+        Some(actor) if painter.is_editable => (format!("{label} ({})", actor.name), note),
+        _ => (label, note),
     }
 }
 
@@ -80,6 +76,6 @@ fn draw_card(painter: &mut Painter<'_>, header: &Header, server: &Header, card: 
     painter.note(at, inner.right() - at.x, scale.small_font, &note);
     painter.taken.push(card);
     if let Some(node) = header.node {
-        painter.place_node(node, card, false);
+        painter.place_node(node, card);
     }
 }

@@ -33,7 +33,7 @@ pub(super) struct Columns {
 
 impl Columns {
     pub fn new(area: Rect, count: usize) -> Self {
-        Self { area: area.trim(GUTTER, 0.0, 0.0, 0.0), count: count.max(1) as f64 }
+        Self { area: area.trim_left(GUTTER), count: count.max(1) as f64 }
     }
 
     pub fn header(&self, session: usize) -> Rect {
@@ -118,7 +118,7 @@ impl<'a> Card<'a> {
     }
 
     fn draw_text(&self, painter: &mut Painter<'_>, scale: Scale) {
-        let (step, inner) = (self.step, self.area.trim(PADDING, 0.0, PADDING, 0.0));
+        let (step, inner) = (self.step, self.area.inset(PADDING, 0.0));
         let first = point(inner.x, inner.y + scale.line_height * 0.725);
         let mut at = first;
         for line in &self.statement {
@@ -226,11 +226,6 @@ fn window(
     mut room: f64,
     height: &dyn Fn(usize) -> f64,
 ) -> Range<usize> {
-    let mut take = |index: usize| {
-        let fits = height(index) <= room;
-        room -= if fits { height(index) } else { 0.0 };
-        fits
-    };
     let mut range = focus..focus;
     let preferred = match page {
         Some(page) if page.is_forward => (focus, count),
@@ -238,11 +233,13 @@ fn window(
         None => (focus.saturating_sub(3), past.max(focus + 1)),
     };
     for (start, end) in [preferred, (0, past + 1), (0, count)] {
-        while range.end < end.min(count) && take(range.end) {
+        while range.end < end.min(count) && height(range.end) <= room {
+            room -= height(range.end);
             range.end += 1;
         }
-        while !range.is_empty() && range.start > start && take(range.start - 1) {
+        while !range.is_empty() && range.start > start && height(range.start - 1) <= room {
             range.start -= 1;
+            room -= height(range.start);
         }
     }
     range

@@ -5,7 +5,7 @@ use netsplit_sim::scene::transactions::{VersionRow, VersionTable};
 use netsplit_sim::scene::{Chip, Fill};
 use netsplit_sim::text;
 
-use super::cards::{self, Card, Density, MAX_ONE_LINE_CARD, draw_tag, tag_width};
+use super::cards::{self, Card, MAX_ONE_LINE_CARD, RowHeights, draw_tag, tag_width};
 use super::{Scale, draw_heading, elide};
 use crate::geometry::{Rect, point, rect};
 use crate::metrics::bold;
@@ -14,7 +14,6 @@ use crate::shape::Color;
 
 /// The height of a row's name, and of each lock below it.
 const LINE_HEIGHT: f64 = 18.0;
-/// The height of a table's name.
 const SECTION_HEIGHT: f64 = 21.0;
 /// The height of the list of tables that do not fit, with the space below it.
 const HIDDEN_LIST_HEIGHT: f64 = LINE_HEIGHT + 3.0;
@@ -23,16 +22,14 @@ const MIN_BODY_HEIGHT: f64 = 41.0;
 /// A description is dropped instead of being cut to fewer characters.
 const MIN_DESCRIPTION_CHARS: usize = 12;
 
-const DENSITIES: [Density; 4] = [
-    Density { card: 52.0, tag: 22.0, gap: 20.0 },
-    Density { card: 36.0, tag: 21.0, gap: 6.0 },
-    Density { card: 21.0, tag: 20.0, gap: 4.0 },
-    Density { card: 21.0, tag: 0.0, gap: 3.0 },
-];
+const TALL: RowHeights = RowHeights { card: 52.0, tag: 22.0, gap: 20.0 };
+const MEDIUM: RowHeights = RowHeights { card: 36.0, tag: 21.0, gap: 6.0 };
+const LOW: RowHeights = RowHeights { card: 21.0, tag: 20.0, gap: 4.0 };
+const LOWEST: RowHeights = RowHeights { card: 21.0, tag: 0.0, gap: 3.0 };
 
 /// The arrangement that all rows share.
 struct Layout<'a> {
-    density: Density,
+    heights: RowHeights,
     /// Whether a row's name is above its versions, and not beside them.
     is_stacked: bool,
     /// The sections in which some card is too narrow for its columns' names, each with those names. They are
@@ -44,7 +41,7 @@ impl<'a> Layout<'a> {
     fn new(
         painter: &Painter<'_>,
         table: &'a VersionTable,
-        density: Density,
+        heights: RowHeights,
         width: f64,
         scale: Scale,
     ) -> Self {
@@ -54,12 +51,12 @@ impl<'a> Layout<'a> {
         let is_stacked = rows.any(|row| !row.description.is_empty() || is_long(&row.header.label));
         let area = rect(0.0, 0.0, if is_stacked { width } else { width - name_width(width) }, 0.0);
         let legend = |rows: &'a [VersionRow]| {
-            let cards = rows.iter().flat_map(|row| cards::arrange(painter, row, area, density, scale));
+            let cards = rows.iter().flat_map(|row| cards::arrange(painter, row, area, heights, scale));
             let names =
                 cards.filter(Card::is_crowded).map(|card| card.column_names()).find(|it| !it.is_empty())?;
             Some((rows[0].section.as_str(), names))
         };
-        Self { density, is_stacked, legends: sections(table).filter_map(legend).collect() }
+        Self { heights, is_stacked, legends: sections(table).filter_map(legend).collect() }
     }
 
     fn legend(&self, row: &VersionRow) -> Option<&str> {
@@ -71,7 +68,7 @@ impl<'a> Layout<'a> {
     }
 
     fn row_height(&self, row: &VersionRow) -> f64 {
-        let Density { card, tag, gap } = self.density;
+        let RowHeights { card, tag, gap } = self.heights;
         match row.versions.len() {
             0 => LINE_HEIGHT + gap,
             _ if self.is_stacked => LINE_HEIGHT + 2.0 + card + tag + gap.min(10.0),
@@ -91,15 +88,15 @@ fn sections(table: &VersionTable) -> impl Iterator<Item = &[VersionRow]> {
 
 /// Returns the height at which all rows fit comfortably.
 pub(super) fn height(painter: &Painter<'_>, table: &VersionTable, width: f64, scale: Scale) -> f64 {
-    let density = DENSITIES[if scale.is_roomy { 1 } else { 2 }];
-    scale.heading_height + Layout::new(painter, table, density, width, scale).height(table)
+    let heights = if scale.is_roomy { MEDIUM } else { LOW };
+    scale.heading_height + Layout::new(painter, table, heights, width, scale).height(table)
 }
 
 /// Returns the height of the heading and of any one row, with its table's name.
 pub(super) fn min_height(painter: &Painter<'_>, table: &VersionTable, width: f64, scale: Scale) -> f64 {
-    let layout = Layout::new(painter, table, DENSITIES[3], width, scale);
-    let heights = table.rows.iter().map(|row| layout.section_height(row) + layout.row_height(row));
-    scale.heading_height + heights.fold(MIN_BODY_HEIGHT, f64::max)
+    let layout = Layout::new(painter, table, LOWEST, width, scale);
+    let needed = table.rows.iter().map(|row| layout.section_height(row) + layout.row_height(row));
+    scale.heading_height + needed.fold(MIN_BODY_HEIGHT, f64::max)
 }
 
 /// Draws the rows that fit. The inspector of the node `server` lists the others.
@@ -110,11 +107,11 @@ pub(super) fn draw(
     area: Rect,
     scale: Scale,
 ) {
-    let body = area.trim(0.0, scale.heading_height, 0.0, 0.0);
-    let layout_at = |index: usize| Layout::new(painter, table, DENSITIES[index], area.width, scale);
-    let mut candidates = (usize::from(!scale.is_roomy)..3).map(layout_at);
-    let layout =
-        candidates.find(|layout| layout.height(table) <= body.height).unwrap_or_else(|| layout_at(3));
+    let body = area.trim_top(scale.heading_height);
+    let layout_with = |heights| Layout::new(painter, table, heights, area.width, scale);
+    let choices: &[RowHeights] = if scale.is_roomy { &[TALL, MEDIUM, LOW] } else { &[MEDIUM, LOW] };
+    let fitting = choices.iter().copied().map(layout_with).find(|layout| layout.height(table) <= body.height);
+    let layout = fitting.unwrap_or_else(|| layout_with(LOWEST));
     let mut rows = visible_rows(painter, table, &layout, body.height);
     if !hidden_sections(table, &rows).is_empty() {
         let fewer = visible_rows(painter, table, &layout, body.height - HIDDEN_LIST_HEIGHT);
@@ -127,7 +124,9 @@ pub(super) fn draw(
     }
     let (mut y, mut section) = (body.y, None);
     for row in &rows {
-        if section.replace(&row.section) != Some(&row.section) && layout.section_height(row) > 0.0 {
+        let starts_section = section != Some(&row.section);
+        section = Some(&row.section);
+        if starts_section && layout.section_height(row) > 0.0 {
             let place = Rect { y, height: SECTION_HEIGHT - 3.0, ..body };
             draw_section(painter, &row.section, layout.legend(row), place, scale);
             y += SECTION_HEIGHT;
@@ -141,14 +140,14 @@ pub(super) fn draw(
         y += layout.row_height(row);
     }
     // The subtitle explains the versions' details.
-    let subtitle = if layout.density.card > MAX_ONE_LINE_CARD { &table.subtitle } else { "" };
+    let subtitle = if layout.heights.card > MAX_ONE_LINE_CARD { &table.subtitle } else { "" };
     // A locked range is not a row, so ranges are counted only if no row is hidden.
     let is_row = |row: &&VersionRow| !row.versions.is_empty();
     let hidden_rows = table.rows.iter().filter(is_row).count() - rows.iter().copied().filter(is_row).count();
     let count = if hidden_rows > 0 { hidden_rows } else { table.rows.len() - rows.len() };
-    let more = match server.and_then(|node| painter.snapshot.actor(node)).filter(|_| painter.is_editable) {
-        Some(actor) => text!("scene-more-rows", count = count, node = actor.name),
-        None => text!("scene-more", count = count),
+    let more = match server.and_then(|node| painter.snapshot.actor(node)) {
+        Some(actor) if painter.is_editable => text!("scene-more-rows", count = count, node = actor.name),
+        _ => text!("scene-more", count = count),
     };
     draw_heading(painter, [&table.title, subtitle], (count > 0).then_some(more), area, scale);
 }
@@ -205,6 +204,7 @@ fn visible_rows<'a>(
     mut room: f64,
 ) -> Vec<&'a VersionRow> {
     let mut chosen: Vec<Option<&VersionRow>> = vec![None; table.rows.len()];
+    // Each round adds the rows that meet the next criterion in `is_wanted`.
     for round in 0..6 {
         for (index, row) in table.rows.iter().enumerate() {
             let is_first = !chosen.iter().flatten().any(|other| other.section == row.section);
@@ -288,7 +288,7 @@ fn draw_name_column(painter: &mut Painter<'_>, row: &VersionRow, place: Rect, sc
     for (line, lock) in (1..).zip(&row.locks) {
         draw_tag(painter, lock, point(place.x, place.y + f64::from(line) * LINE_HEIGHT + 2.0), width - 4.0);
     }
-    place.trim(width, 0.0, 0.0, 0.0)
+    place.trim_left(width)
 }
 
 /// Draws a row, whose first line is `place`.
@@ -299,19 +299,16 @@ fn draw_row(painter: &mut Painter<'_>, row: &VersionRow, place: Rect, layout: &L
     } else {
         draw_name_column(painter, row, place, scale)
     };
-    let cards = cards::arrange(painter, row, area, layout.density, scale);
+    let cards = cards::arrange(painter, row, area, layout.heights, scale);
     for pair in cards.windows(2) {
         let y = pair[0].area.center().y;
-        painter.arrow(
-            vec![point(pair[0].area.right() + 2.0, y), point(pair[1].area.x - 2.0, y)],
-            1.1,
-            Color::FAINT,
-        );
+        let ends = vec![point(pair[0].area.right() + 2.0, y), point(pair[1].area.x - 2.0, y)];
+        painter.arrow(ends, 1.1, Color::FAINT);
     }
     if let Some(newest) = cards.last() {
         painter.anchor(&row.header.id, newest.area);
     }
     for card in &cards {
-        card.draw(painter, layout.legend(row).is_none(), layout.density, scale);
+        card.draw(painter, layout.legend(row).is_none(), layout.heights, scale);
     }
 }

@@ -1,12 +1,11 @@
 //! Draws the nodes around the machines, as cards with centered text.
 
-use netsplit_sim::scene::Tone;
 use netsplit_sim::view::Mark;
 
 use crate::geometry::{Rect, point};
 use crate::map::nodes::draw_body;
 use crate::metrics::{Font, bold, regular};
-use crate::painter::{Align, Painter, tone_color};
+use crate::painter::{Align, Painter, is_alarming, tone_color};
 use crate::shape::Color;
 use crate::snapshot::{Actor, Snapshot};
 
@@ -22,16 +21,12 @@ pub(super) fn title<'a>(snapshot: &Snapshot, actor: &'a Actor) -> &'a str {
 /// Draws a card without its text.
 pub(super) fn draw_frame(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
     draw_body(painter, actor, body, false);
-    if painter.is_subject(&actor.name) && !matches!(actor.state.tone, Tone::Warning | Tone::Bad) {
+    if painter.is_subject(&actor.name) && !is_alarming(actor.state.tone) {
         painter.outline(body, (body.height / 5.0).min(8.0), Color::INK.stroke(1.4));
     }
     if actor.has_crown() {
-        painter.crown(
-            point(body.center().x, body.y + 1.0),
-            0.45,
-            Color::MUTED,
-            actor.mark == Mark::LeaderInDoubt,
-        );
+        let at = point(body.center().x, body.y + 1.0);
+        painter.crown(at, 0.45, Color::MUTED, actor.mark == Mark::LeaderInDoubt);
     }
     painter.taken.push(body);
     painter.anchor(&actor.name, body);

@@ -1,13 +1,12 @@
 //! The control plane above the machines: a box with one row of cards.
 
-use netsplit_sim::scene::Tone;
 use netsplit_sim::text;
 
 use super::cards::{self, STATE_FONT};
 use crate::geometry::{Rect, point, rect};
 use crate::metrics::{Font, bold};
-use crate::painter::{Align, Painter, tone_color};
-use crate::picture::{BoxPlace, NodePlace, Ports};
+use crate::painter::{Align, Painter, is_alarming, tone_color};
+use crate::picture::{BoxPlace, NodePlace};
 use crate::shape::Color;
 use crate::snapshot::{Actor, Snapshot, Status};
 
@@ -28,7 +27,7 @@ pub(super) fn split(snapshot: &Snapshot, area: Rect) -> (Option<Rect>, Rect) {
         230.0.. => 41.0,
         _ => (area.height * 0.3).min(26.0),
     };
-    (Some(Rect { height, ..area }), area.trim(0.0, height * 1.22, 0.0, 0.0))
+    (Some(Rect { height, ..area }), area.trim_top(height * 1.22))
 }
 
 fn countdown(snapshot: &Snapshot, actor: &Actor) -> Option<u8> {
@@ -66,13 +65,7 @@ impl<'a> ControlPlane<'a> {
     }
 
     pub fn places(&self) -> impl Iterator<Item = NodePlace> {
-        self.cards.iter().map(|&(actor, body)| NodePlace {
-            id: actor.id,
-            body,
-            is_round: false,
-            cell: body,
-            ports: Ports::Any,
-        })
+        self.cards.iter().map(|&(actor, body)| NodePlace::card(actor.id, body))
     }
 
     pub fn draw_box(&self, painter: &mut Painter<'_>) -> BoxPlace {
@@ -95,8 +88,10 @@ impl<'a> ControlPlane<'a> {
 
     pub fn draw_nodes(&self, painter: &mut Painter<'_>) {
         for &(actor, body) in &self.cards {
-            match countdown(painter.snapshot, actor).filter(|_| actor.status == Status::Up) {
-                Some(percent @ 1..) => draw_with_countdown(painter, actor, body, percent),
+            match countdown(painter.snapshot, actor) {
+                Some(percent @ 1..) if actor.status == Status::Up => {
+                    draw_with_countdown(painter, actor, body, percent)
+                }
                 _ => cards::draw(painter, actor, body),
             }
         }
@@ -105,14 +100,14 @@ impl<'a> ControlPlane<'a> {
 
 /// Draws a card with a bar beside its title, or along its bottom edge if it is small.
 fn draw_with_countdown(painter: &mut Painter<'_>, actor: &Actor, body: Rect, percent: u8) {
-    let (title, room) = (cards::title(painter.snapshot, actor), body.trim(10.0, 0.0, 10.0, 0.0));
+    let (title, room) = (cards::title(painter.snapshot, actor), body.inset(10.0, 0.0));
     let bar_width = room.width - TITLE_FONT.width(title) - 10.0;
     let bar = if bar_width >= 40.0 && body.height >= 30.0 {
         cards::draw_frame(painter, actor, body);
         let at = point(room.x, body.center().y - 7.0);
         painter.text(at, Align::Left, TITLE_FONT, Color::INK, title);
-        let is_alarming = matches!(actor.state.tone, Tone::Warning | Tone::Bad);
-        let color = if is_alarming { tone_color(actor.state.tone, Color::INK) } else { Color::INK };
+        let color =
+            if is_alarming(actor.state.tone) { tone_color(actor.state.tone, Color::INK) } else { Color::INK };
         painter.fitted(at.offset(0.0, 15.0), Align::Left, room.width, STATE_FONT, color, &actor.state.text);
         rect(room.right() - bar_width, at.y - 3.0, bar_width, 6.0)
     } else {

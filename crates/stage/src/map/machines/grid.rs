@@ -2,7 +2,6 @@
 
 use crate::geometry::{Rect, rect};
 
-/// The largest size of a tile.
 const MAX_TILE: (f64, f64) = (150.0, 56.0);
 /// A taller tile is no easier to read.
 const AMPLE_TILE_HEIGHT: f64 = 40.0;
@@ -24,7 +23,6 @@ pub(super) enum TileForm {
     TwoLines,
     /// The name and the state.
     OneLine,
-    /// The name.
     Name,
     /// Only the color and the fill.
     #[default]

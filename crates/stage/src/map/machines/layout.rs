@@ -4,7 +4,7 @@ use netsplit_sim::scene::Arrangement;
 
 use super::grid::{Cells, Grid};
 use crate::geometry::{Rect, rect};
-use crate::picture::{NodePlace, Ports};
+use crate::picture::NodePlace;
 use crate::snapshot::Snapshot;
 
 const MAX_CARD_WIDTH: f64 = 190.0;
@@ -79,9 +79,9 @@ fn flow_right(tiers: &Tiers, area: Rect) -> Layout {
     for (index, nodes) in tiers.front.iter().enumerate() {
         let column = rect(area.x + step * 0.82 * index as f64, area.y, card.0, area.height);
         let margin = aside_height * 1.1;
-        layout.add_cards(nodes, column.trim(0.0, margin, 0.0, margin), card);
+        layout.add_cards(nodes, column.inset(0.0, margin), card);
     }
-    layout.add_cards(&tiers.back, area.trim(area.width - card.0, 0.0, 0.0, 0.0), card);
+    layout.add_cards(&tiers.back, area.trim_left(area.width - card.0), card);
     layout.add_machines(tiers, area.trim(front.width, 0.0, step * back_count, 0.0), false);
     layout
 }
@@ -105,7 +105,7 @@ fn flow_down(tiers: &Tiers, area: Rect) -> Layout {
         layout.add_cards(nodes, rect(x, area.y, width - gap, height), (MAX_CARD_WIDTH, height));
         x += width;
     }
-    let last_row = area.trim(0.0, area.height - height, 0.0, 0.0);
+    let last_row = area.trim_top(area.height - height);
     layout.add_cards(&tiers.back, last_row, (MAX_CARD_WIDTH, height));
     let [top, bottom] = [groups.len(), tiers.back.len()].map(|count| if count == 0 { 0.0 } else { step });
     layout.add_machines(tiers, area.trim(0.0, top, 0.0, bottom), true);
@@ -135,7 +135,7 @@ impl Layout {
     fn add(&mut self, nodes: &[u32], cells: &Cells, area: Rect) {
         for (index, id) in nodes.iter().enumerate() {
             let body = cells.centered_cell(area, index);
-            self.nodes.push(NodePlace { id: *id, body, is_round: false, cell: body, ports: Ports::Any });
+            self.nodes.push(NodePlace::card(*id, body));
         }
     }
 }

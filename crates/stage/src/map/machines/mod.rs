@@ -12,7 +12,7 @@ mod tests;
 mod tiles;
 
 use super::{lines, move_nodes, partition};
-use crate::geometry::Rect;
+use crate::geometry::{Rect, shortfall};
 use crate::painter::Painter;
 use crate::picture::{Options, Picture};
 use crate::snapshot::Snapshot;
@@ -21,7 +21,6 @@ use crate::snapshot::Snapshot;
 const ROOMY_SIZE: (f64, f64) = (640.0, 260.0);
 
 pub(super) fn lost_detail(snapshot: &Snapshot, area: Rect) -> f64 {
-    let shortfall = |actual: f64, roomy: f64| (1.0 - actual / roomy).max(0.0);
     layout::choose(snapshot, control::split(snapshot, area).1).lost_detail
         + 2.0 * shortfall(area.width, ROOMY_SIZE.0)
         + 4.0 * shortfall(area.height, ROOMY_SIZE.1)

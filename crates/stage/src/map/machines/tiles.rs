@@ -5,7 +5,7 @@ use netsplit_sim::scene::{Fill, Machine, Process, Tone};
 use super::grid::{Grid, TileForm};
 use crate::geometry::{Rect, point};
 use crate::metrics::{Font, bold, regular};
-use crate::painter::{Align, Painter, tone_color};
+use crate::painter::{Align, Painter, is_alarming, tone_color};
 use crate::shape::Color;
 use crate::snapshot::{Actor, Status};
 
@@ -76,7 +76,7 @@ fn abbreviate(name: String, font: Font, width: f64) -> String {
 fn draw_tile(painter: &mut Painter<'_>, process: &Process, area: Rect, form: TileForm) {
     let Process { chip, state, .. } = process;
     let (color, corner) = (painter.color(chip.hue, chip.tone), (area.width.min(area.height) / 4.0).min(4.0));
-    let is_alarming = matches!(state.tone, Tone::Warning | Tone::Bad);
+    let is_alarming = is_alarming(state.tone);
     painter.anchor(&chip.id, area);
     if form == TileForm::Dot {
         let color = if is_alarming { tone_color(state.tone, color) } else { color };
@@ -99,7 +99,7 @@ fn draw_tile(painter: &mut Painter<'_>, process: &Process, area: Rect, form: Til
     }
     let is_large = area.height >= 44.0 && area.width >= 100.0;
     let (padding, name_font) = if is_large { (9.0, bold(13.5)) } else { (4.0, bold(11.5)) };
-    let room = area.trim(padding, 0.0, padding, 0.0);
+    let room = area.inset(padding, 0.0);
     let half_spacing = if form == TileForm::TwoLines { (area.height * 0.19).max(6.5) } else { 0.0 };
     let at = point(room.x, area.center().y - half_spacing);
     let name = abbreviate(name, name_font, room.width);

@@ -18,7 +18,6 @@ pub(super) struct Layout<'a> {
     pub center: Point,
     pub radius: f64,
     pub node_radius: f64,
-    /// The angle of each node.
     pub turns: Vec<f64>,
     ring: &'a RingOverlay,
 }

@@ -6,7 +6,7 @@ use netsplit_sim::scene::overlay::{Link, LinkKind, RingOverlay};
 
 use super::layout::{Layout, clockwise};
 use crate::boards::routing::{BADGE_RADIUS, draw_badge};
-use crate::geometry::{Point, Rect};
+use crate::geometry::{Point, Rect, smoothstep};
 use crate::painter::Painter;
 use crate::picture::Picture;
 use crate::shape::Color;
@@ -94,7 +94,7 @@ fn path(layout: &Layout<'_>, kind: LinkKind, from: usize, to: usize) -> Vec<Poin
 /// Returns a point of a curve that spans `angle` and rises `height` outside the ring. The curve leaves the ring steeply,
 /// to clear the neighbors of its ends.
 fn arch(layout: &Layout<'_>, start: f64, angle: f64, height: f64, part: f64) -> Point {
-    let along = part * part * (3.0 - 2.0 * part);
+    let along = smoothstep(part);
     let rise = height * 2.0 * sqrt(along * (1.0 - along).max(0.0));
     layout.center.orbit(layout.radius + rise, start + angle * along)
 }

@@ -12,7 +12,7 @@ use super::{lines, nodes, partition};
 use crate::geometry::{Point, Rect, point};
 use crate::metrics::{Font, bold, regular};
 use crate::painter::{Align, Painter, tone_color};
-use crate::picture::{NodePlace, Options, Picture, Ports};
+use crate::picture::{NodePlace, Options, Picture};
 use crate::shape::Color;
 use crate::snapshot::Status;
 
@@ -35,7 +35,7 @@ pub(super) fn draw(
     // A node's place is its identifier, so the user cannot move it.
     for (index, id) in topology.servers.iter().enumerate() {
         let body = Rect::around(layout.node(index), layout.node_radius * 2.0, layout.node_radius * 2.0);
-        picture.nodes.push(NodePlace { id: *id, body, is_round: true, cell: body, ports: Ports::Any });
+        picture.nodes.push(NodePlace::circle(*id, body));
     }
     let has_successors = ring.links.iter().any(|link| link.kind == LinkKind::Successor);
     // Next to successor arrows, a solid circle would hide the gaps in the ring.
@@ -69,13 +69,8 @@ pub(super) fn draw(
     partition::draw_labels(painter, &cuts, picture, area);
     lines::draw_labels(painter, &faults, area);
     let corner = point((layout.center.x - layout.radius * 1.8).max(area.x), area.y + 9.0);
-    painter.placed(
-        area,
-        &[(corner, Align::Left)],
-        regular(11.5),
-        Color::MUTED,
-        &painter.translate(&topology.title),
-    );
+    let title = painter.translate(&topology.title);
+    painter.placed(area, &[(corner, Align::Left)], regular(11.5), Color::MUTED, &title);
 }
 
 fn draw_diamond(painter: &mut Painter<'_>, center: Point) {
@@ -111,7 +106,7 @@ fn label_at(
         let shift = (outward.x * 2.5).clamp(-1.0, 1.0) * font.width(text) / 2.0;
         let at = edge.offset(shift * side, outward.y * side * font.size / 2.0);
         let margin = font.width(text) / 2.0 + 1.0;
-        (layout.area.trim(margin, 7.0, margin, 7.0).nearest(at), Align::Center)
+        (layout.area.inset(margin, 7.0).nearest(at), Align::Center)
     };
     let places = [4.0, 9.0, 16.0, 26.0, -6.0, -14.0, -28.0].map(place);
     let count = match color {

@@ -8,7 +8,7 @@ use crate::geometry::{Point, Rect, point, rect};
 use crate::glyphs::ICON_WIDTH;
 use crate::map::nodes::{draw_badge, draw_body};
 use crate::metrics::{Font, bold, regular};
-use crate::painter::{Align, Painter, tone_color};
+use crate::painter::{Align, Painter, is_alarming, tone_color};
 use crate::shape::Color;
 use crate::snapshot::{Actor, Status};
 
@@ -22,7 +22,7 @@ const PADDED_HEIGHT: f64 = 40.0;
 
 fn draw_frame(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
     draw_body(painter, actor, body, false);
-    if painter.is_subject(&actor.name) && !matches!(actor.state.tone, Tone::Warning | Tone::Bad) {
+    if painter.is_subject(&actor.name) && !is_alarming(actor.state.tone) {
         painter.outline(body, (body.height / 5.0).min(8.0), Color::INK.stroke(1.8));
     }
     if actor.has_fault() && body.height >= TITLE_HEIGHT {
@@ -55,7 +55,7 @@ pub(super) fn draw_other(painter: &mut Painter<'_>, actor: &Actor, body: Rect) {
         return;
     }
     let is_unique = painter.snapshot.actors.iter().filter(|other| other.kind == actor.kind).count() == 1;
-    let (font, room) = (bold(if body.width > 250.0 { 12.0 } else { 11.0 }), body.trim(7.0, 0.0, 7.0, 0.0));
+    let (font, room) = (bold(if body.width > 250.0 { 12.0 } else { 11.0 }), body.inset(7.0, 0.0));
     let shows_kind = is_unique && !actor.kind.is_empty() && font.width(&actor.kind) <= room.width;
     let (at, title) = (point(room.x, room.center().y), if shows_kind { &actor.kind } else { &actor.name });
     if let Some(title) = painter.fitted(at, Align::Left, room.width, font, Color::INK, title) {
@@ -71,7 +71,7 @@ pub(super) fn draw_task(painter: &mut Painter<'_>, actor: &Actor, task: &StreamT
     }
     let is_tall = body.height >= LOAD_HEIGHT;
     let padding = if is_tall && body.width > 150.0 { 10.0 } else { (body.width * 0.05).min(6.0) };
-    let room = body.trim(padding, 0.0, padding, 0.0);
+    let room = body.inset(padding, 0.0);
     let (title_y, state_y, bar) = match body.height {
         LOAD_HEIGHT.. => (0.18, 0.42, rect(room.x, body.y + body.height * 0.6, room.width, 4.0)),
         PADDED_HEIGHT.. => (0.24, 0.56, rect(room.x, body.bottom() - 8.0, room.width, 3.0)),
@@ -88,21 +88,11 @@ pub(super) fn draw_task(painter: &mut Painter<'_>, actor: &Actor, task: &StreamT
     let title_end = title.map_or(room.x, Rect::right) + 4.0;
     if body.height >= STATE_HEIGHT {
         let is_wide = is_tall && regular(12.0).width(&actor.state.text) + ICON_WIDTH <= room.width;
-        draw_state(
-            painter,
-            actor,
-            line(state_y),
-            room.width,
-            if is_wide { regular(12.0) } else { SMALL_FONT },
-        );
+        let font = if is_wide { regular(12.0) } else { SMALL_FONT };
+        draw_state(painter, actor, line(state_y), room.width, font);
     } else {
-        draw_state(
-            painter,
-            actor,
-            point(title_end + 2.0, line(title_y).y),
-            room.right() - title_end,
-            SMALL_FONT,
-        );
+        let at = point(title_end + 2.0, line(title_y).y);
+        draw_state(painter, actor, at, room.right() - title_end, SMALL_FONT);
     }
     if task.load.text.is_empty() || actor.status == Status::Crashed {
         return;

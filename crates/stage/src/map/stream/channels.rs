@@ -10,7 +10,7 @@ use crate::geometry::{Rect, point, rect};
 use crate::metrics::{Font, regular};
 use crate::painter::{Align, Painter, tone_color};
 use crate::shape::Color;
-use crate::snapshot::{LinkState, Status};
+use crate::snapshot::LinkState;
 
 const LABEL_FONT: Font = regular(11.5);
 
@@ -21,13 +21,12 @@ impl Lane<'_> {
 
     fn draw_line(&self, painter: &mut Painter<'_>) {
         let (snapshot, Channel { from, to, .. }) = (painter.snapshot, self.channel);
-        let is_down = |node: &u32| snapshot.actor(*node).is_some_and(|actor| actor.status == Status::Crashed);
         let is_degraded = |state: &LinkState| matches!(state, LinkState::Degraded(_));
         let stroke = if snapshot.is_cut(*from, *to) || snapshot.is_cut(*to, *from) {
             painter.focus(true);
             painter.cross(self.entry[self.entry.len() * 3 / 4], 4.0, Color::BAD);
             Color::BAD.stroke(1.3).dotted()
-        } else if is_down(from) || is_down(to) {
+        } else if snapshot.is_crashed(*from) || snapshot.is_crashed(*to) {
             Color::STRONG_LINE.stroke(1.2).dotted()
         } else if snapshot.links.iter().any(|link| link.joins(*from, *to) && is_degraded(&link.state)) {
             Color::BAD.stroke(1.2).dashed()
@@ -66,13 +65,8 @@ impl Lane<'_> {
         let distance = if flows_down { 8.0 } else { 10.0 };
         let places = [area.bottom() + distance, area.y - distance]
             .map(|y| (point(area.right() - 2.0, y), Align::Right));
-        painter.placed(
-            rect(area.x - 12.0, room.y, area.width + 12.0, room.height),
-            &places,
-            LABEL_FONT,
-            color,
-            &text,
-        );
+        let bounds = rect(area.x - 12.0, room.y, area.width + 12.0, room.height);
+        painter.placed(bounds, &places, LABEL_FONT, color, &text);
         let arrow = rect(area.x, area.y - 11.0, area.width, 8.0);
         if note.tone == Tone::Warning && !flows_down && painter.is_free(arrow) {
             let [tail, tip] = [arrow.right(), arrow.x].map(|x| point(x, arrow.center().y));

@@ -44,8 +44,9 @@ fn symbols(items: &[ChannelItem], per_square: u64, max_squares: u64) -> Vec<Chan
     for item in items {
         match *item {
             ChannelItem::Ahead(records) | ChannelItem::Behind(records) | ChannelItem::Overtaken(records) => {
-                if kind.replace(std::mem::discriminant(item)) != kind {
-                    room = 0;
+                let item_kind = Some(std::mem::discriminant(item));
+                if item_kind != kind {
+                    (room, kind) = (0, item_kind);
                 }
                 let squares = records.saturating_sub(room).div_ceil(per_square);
                 room = room + squares * per_square - records;
@@ -85,7 +86,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, lane: &Lane<'_>, per_square: u64, 
         }
     }
     if !painter.dimmed && !symbols.is_empty() {
-        painter.taken.push(lane.trim(x - lane.x, 0.0, 0.0, 0.0));
+        painter.taken.push(lane.trim_left(x - lane.x));
     }
 }
 

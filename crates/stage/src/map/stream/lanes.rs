@@ -5,7 +5,7 @@
 use netsplit_sim::scene::{Channel, StreamGraph};
 
 use super::layout::{Gap, Layout, runs_on};
-use crate::geometry::{Point, Rect, point, rect};
+use crate::geometry::{Point, Rect, point, rect, smoothstep};
 
 const MAX_PITCH: f64 = 30.0;
 const MAX_THICKNESS: f64 = 21.0;
@@ -51,8 +51,7 @@ impl Order {
 fn curve(from: Point, to: Point, flows_down: bool) -> Vec<Point> {
     let at = |step: u32| {
         let fraction = f64::from(step) / f64::from(CURVE_STEPS);
-        let (straight, eased) =
-            (from.mix(to, fraction), from.mix(to, fraction * fraction * (3.0 - 2.0 * fraction)));
+        let (straight, eased) = (from.mix(to, fraction), from.mix(to, smoothstep(fraction)));
         if flows_down { point(eased.x, straight.y) } else { point(straight.x, eased.y) }
     };
     (0..=CURVE_STEPS).map(at).collect()

@@ -6,7 +6,7 @@
 use netsplit_sim::scene::{Operator, StreamGraph};
 
 use crate::geometry::{Rect, rect};
-use crate::picture::{NodePlace, Ports};
+use crate::picture::NodePlace;
 use crate::snapshot::Snapshot;
 
 const MIN_WIDTH_TO_FLOW_RIGHT: f64 = 560.0;
@@ -23,7 +23,6 @@ pub(super) fn flows_down(area: Rect) -> bool {
 pub(super) struct Layout {
     pub flows_down: bool,
     pub nodes: Vec<NodePlace>,
-    /// The box of each operator.
     pub boxes: Vec<Rect>,
     /// The height of the boxes' titles, or 0 if they have none.
     pub header_height: f64,
@@ -47,11 +46,11 @@ impl Layout {
         let mut top: Vec<u32> = graph.input.into_iter().chain(others).collect();
         let height = (area.height * if layout.flows_down { 0.07 } else { 0.13 }).min(26.0);
         let step = height * 1.45;
-        let mut body = area.trim(0.0, step, 0.0, 0.0);
+        let mut body = area.trim_top(step);
         match graph.output {
             Some(output) if layout.flows_down => {
-                layout.add_row(&[output], area.trim(0.0, area.height - height, 0.0, 0.0));
-                body = body.trim(0.0, 0.0, 0.0, step);
+                layout.add_row(&[output], area.trim_top(area.height - height));
+                body = body.trim_bottom(step);
             }
             output => top.extend(output),
         }
@@ -76,7 +75,7 @@ impl Layout {
         for (index, id) in nodes.iter().enumerate() {
             let fraction = if count > 1.0 { index as f64 / (count - 1.0) } else { 0.5 };
             let body = rect(strip.x + (strip.width - width) * fraction, strip.y, width, strip.height);
-            self.nodes.push(NodePlace { id: *id, body, is_round: false, cell: body, ports: Ports::Any });
+            self.nodes.push(NodePlace::card(*id, body));
         }
     }
 
@@ -114,13 +113,7 @@ impl Layout {
         for (index, task) in operator.tasks.iter().enumerate() {
             let cell = rect(area.x, area.y + pitch * index as f64, area.width, pitch);
             let body = self.orient(Rect::around(cell.center(), cell.width, height));
-            self.nodes.push(NodePlace {
-                id: task.node,
-                body,
-                is_round: false,
-                cell: body,
-                ports: Ports::Any,
-            });
+            self.nodes.push(NodePlace::card(task.node, body));
         }
     }
 }

@@ -15,7 +15,7 @@ use netsplit_sim::scene::{Operator, StreamGraph};
 pub(crate) use self::describe::describe;
 use self::layout::Layout;
 use super::{move_nodes, partition};
-use crate::geometry::{Rect, point};
+use crate::geometry::{Rect, point, shortfall};
 use crate::metrics::{bold, regular};
 use crate::painter::{Align, Painter};
 use crate::picture::{BoxPlace, Options, Picture};
@@ -25,7 +25,6 @@ use crate::snapshot::LinkState;
 
 pub(super) fn lost_detail(area: Rect) -> f64 {
     let (roomy_height, weight) = if layout::flows_down(area) { (340.0, 6.0) } else { (270.0, 3.0) };
-    let shortfall = |actual: f64, roomy: f64| (1.0 - actual / roomy).max(0.0);
     6.0 * shortfall(area.width, 1100.0) + weight * shortfall(area.height, roomy_height)
 }
 
@@ -88,7 +87,7 @@ fn draw_box(painter: &mut Painter<'_>, operator: &Operator, area: Rect, header_h
 fn draw_input_and_output(painter: &mut Painter<'_>, graph: &StreamGraph, layout: &Layout) {
     for (node, frame) in [(graph.input, layout.boxes.first()), (graph.output, layout.boxes.last())] {
         let (Some(card), Some(frame)) = (node.and_then(|node| layout.body(node)), frame) else { continue };
-        let on_card = card.trim(30.0, 0.0, 30.0, 0.0).nearest(frame.center());
+        let on_card = card.inset(30.0, 0.0).nearest(frame.center());
         let mut ends = vec![on_card, frame.nearest(on_card)];
         if node == graph.output {
             ends.reverse();
@@ -100,7 +99,7 @@ fn draw_input_and_output(painter: &mut Painter<'_>, graph: &StreamGraph, layout:
 /// Draws the links that a fault affects, except those that have a channel.
 fn draw_faulty_links(painter: &mut Painter<'_>, graph: &StreamGraph, picture: &mut Picture) {
     for link in &painter.snapshot.links {
-        let is_faulty = matches!(link.state, LinkState::Cut | LinkState::OneWayCut | LinkState::Degraded(_));
+        let is_faulty = link.state.is_fault();
         if !is_faulty || graph.channels.iter().any(|channel| link.joins(channel.from, channel.to)) {
             continue;
         }

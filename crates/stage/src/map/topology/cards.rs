@@ -16,7 +16,7 @@ const REQUEST_WIDTH: f64 = 104.0;
 const SERVICE_STEPS: u32 = 17;
 
 fn card(id: u32, body: Rect) -> NodePlace {
-    let cell = body.trim(0.0, 0.0, 0.0, -STATE_HEIGHT);
+    let cell = body.trim_bottom(-STATE_HEIGHT);
     NodePlace { id, body, is_round: false, cell, ports: Ports::Any }
 }
 

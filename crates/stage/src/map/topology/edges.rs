@@ -7,7 +7,6 @@ use crate::metrics::bold;
 use crate::painter::{Align, Painter};
 use crate::picture::Picture;
 use crate::shape::{Color, Figure};
-use crate::snapshot::Status;
 
 /// More edges per server than this would hide the messages, so none are drawn.
 const MAX_EDGES_PER_SERVER: usize = 3;
@@ -20,13 +19,19 @@ pub(super) fn declared(topology: &Topology) -> &[(u32, u32)] {
 /// Draws the edges, and a line from each visible client to its server, unless the picture has that line.
 pub(super) fn draw(painter: &mut Painter<'_>, topology: &Topology, picture: &mut Picture) {
     let snapshot = painter.snapshot;
-    let is_crashed = |node: u32| snapshot.actor(node).is_some_and(|actor| actor.status == Status::Crashed);
     let (mut open, mut blocked) = (Vec::new(), Vec::new());
     for &(a, b) in declared(topology).iter().chain(&topology.clients) {
         let has_own_line = picture.lines.contains(&(a, b)) || picture.lines.contains(&(b, a));
-        let Some(route) = picture.route(a, b).filter(|_| !has_own_line) else { continue };
-        let is_blocked = is_crashed(a) || is_crashed(b) || snapshot.is_cut(a, b) || snapshot.is_cut(b, a);
-        if is_blocked { &mut blocked } else { &mut open }.push(route.points());
+        if has_own_line {
+            continue;
+        }
+        let Some(route) = picture.route(a, b) else { continue };
+        let is_blocked = snapshot.is_crashed(a)
+            || snapshot.is_crashed(b)
+            || snapshot.is_cut(a, b)
+            || snapshot.is_cut(b, a);
+        let paths = if is_blocked { &mut blocked } else { &mut open };
+        paths.push(route.points());
         painter.record_link(picture, [a, b], &route.points());
         picture.lines.push((a, b));
     }
@@ -41,7 +46,9 @@ pub(super) fn draw(painter: &mut Painter<'_>, topology: &Topology, picture: &mut
 /// Draws the flows as arrows. They stand for messages that have arrived, so a later fault does not stop them.
 pub(super) fn draw_flows(painter: &mut Painter<'_>, picture: &Picture) {
     for flow in &painter.snapshot.scene.flows {
-        if let Some(route) = picture.route(flow.from, flow.to).filter(|_| flow.from != flow.to) {
+        if flow.from != flow.to
+            && let Some(route) = picture.route(flow.from, flow.to)
+        {
             let width = if flow.tone == Tone::Normal { 1.2 } else { 2.0 };
             painter.arrow(route.points(), width, painter.color(flow.hue, flow.tone));
             painter.record_link(picture, [flow.from, flow.to], &route.points());

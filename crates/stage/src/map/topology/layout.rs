@@ -19,11 +19,9 @@ const MIN_LEAF_PITCH: f64 = 32.0;
 pub(super) struct Layout {
     /// The area of the title and the legend. A very low map has none.
     pub heading: Rect,
-    /// The area of the nodes.
     pub body: Rect,
     /// The area that is kept free for the annotation.
     pub footer: Rect,
-    /// The center of each of the topology's servers.
     pub centers: Vec<Point>,
     pub radius: f64,
 }
@@ -52,7 +50,7 @@ impl Layout {
             _ if count <= 2 => grid(count, count.max(1), field, false),
             TopologyShape::Grid(columns) => {
                 let margin = if is_small { 0.0 } else { field.width * 0.07 };
-                grid(count, columns.max(1) as usize, field.trim(margin, 0.0, margin, 0.0), false)
+                grid(count, columns.max(1) as usize, field.inset(margin, 0.0), false)
             }
             TopologyShape::Line => grid(count, line_columns(count, field), field, true),
             TopologyShape::Tree(fanout) => tree(count, fanout.max(2) as usize, field),

@@ -48,7 +48,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     let mut layout = Layout::new(topology, picture.map_area);
     for (id, center) in topology.servers.iter().zip(&layout.centers) {
         let body = Rect::around(*center, layout.radius * 2.0, layout.radius * 2.0);
-        let cell = body.trim(0.0, 0.0, 0.0, if layout.radius > 19.0 { -STATE_HEIGHT } else { 0.0 });
+        let cell = body.trim_bottom(if layout.radius > 19.0 { -STATE_HEIGHT } else { 0.0 });
         picture.nodes.push(NodePlace { id: *id, body, is_round: true, cell, ports: Ports::Any });
     }
     super::move_nodes(&mut picture.nodes, options, picture.map_area);
@@ -94,14 +94,8 @@ fn draw_nodes(painter: &mut Painter<'_>, topology: &Topology, picture: &Picture,
             nodes::draw(painter, actor, place, density);
         } else {
             nodes::draw_body(painter, actor, place.body, false);
-            painter.fitted(
-                place.body.center(),
-                Align::Center,
-                place.body.width,
-                bold(11.0),
-                Color::INK,
-                &actor.name,
-            );
+            let center = place.body.center();
+            painter.fitted(center, Align::Center, place.body.width, bold(11.0), Color::INK, &actor.name);
             painter.taken.push(place.body);
             painter.anchor(&actor.name, place.body);
         }
@@ -137,7 +131,8 @@ fn draw_state(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, pictu
             && (other.body.bottom() - body.bottom()).abs() < 12.0
             && has_state
     };
-    let rivals = picture.nodes.iter().filter(|_| place.is_round && !actor.has_fault()).filter(competes);
+    let shares_room = place.is_round && !actor.has_fault();
+    let rivals = picture.nodes.iter().filter(|other| shares_room && competes(other));
     let room = rivals.map(|other| (other.body.x - body.x).abs() - 4.0).fold(190.0, f64::min);
     let text = font.shorten(&actor.state.text, room).unwrap_or(&actor.state.text);
     let text = captions::truncate(text, font, room);
@@ -151,6 +146,7 @@ fn draw_state(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, pictu
     ];
     let has_clear_place =
         painter.find_place(bounds, &places, font, &text).is_some_and(|place| place.1 == text);
+    // If every place has an edge through it, the edges are ignored while the state is placed.
     let edges = if has_clear_place { Vec::new() } else { std::mem::take(&mut painter.segments) };
     painter.placed(bounds, &places, font, tone_color(actor.state.tone, Color::MUTED), &text);
     painter.segments.extend(edges);
