@@ -58,10 +58,8 @@ impl StoredTable {
     pub fn set_newest(&mut self, id: i32, version: Option<VersionId>) {
         self.rows.retain(|row| row.key.id != id);
         if let Some((key, newest)) = self.key(0, id).cloned().zip(version) {
-            self.rows.insert(
-                self.rows.partition_point(|row| row.key.ranks < key.ranks),
-                StoredRow { key, newest },
-            );
+            let position = self.rows.partition_point(|row| row.key.ranks < key.ranks);
+            self.rows.insert(position, StoredRow { key, newest });
         }
     }
 
@@ -89,6 +87,7 @@ impl Catalog {
         (0..self.tables.len()).filter(|&table| !self.tables[table].is_dropped)
     }
 
+    /// The tables that exist. Beside other tables, the example table is listed only once a query has used it.
     pub fn listed(&self) -> Vec<TableId> {
         let is_shown = |&table: &TableId| {
             !self.tables[table].definition.is_example
@@ -114,7 +113,9 @@ impl Catalog {
     pub fn note_use(&mut self, query: &Query) {
         self.tables[query.table_id].is_used = true;
         let has_timestamp = query.table.columns.iter().any(|column| column.kind == Type::Timestamp);
-        self.clock += u32::from(has_timestamp && !query.is_select());
+        if has_timestamp && !query.is_select() {
+            self.clock += 1;
+        }
     }
 
     pub fn save_counters(&mut self) {
@@ -130,7 +131,11 @@ impl Catalog {
         let ranks: Vec<_> = values.iter().map(|value| value.rank(self.product)).collect();
         let keys = &mut table.keys[index.number];
         let place = keys.binary_search_by(|key| key.ranks.cmp(&ranks)).unwrap_or_else(|place| {
-            let id = row[0].as_int().filter(|_| table.definition.is_example).unwrap_or(keys.len() as i32 + 1);
+            // The example table uses its `id` column. Other tables number their keys as they appear.
+            let id = match row[0].as_int() {
+                Some(id) if table.definition.is_example => id,
+                _ => keys.len() as i32 + 1,
+            };
             keys.insert(place, Arc::new(Key { id, values, ranks }));
             place
         });

@@ -88,7 +88,7 @@ impl Condition {
 
     /// The truth of a condition that uses no column.
     pub fn constant(&self, product: Product) -> Option<bool> {
-        (self.columns() == 0).then(|| self.matches(&[], Arithmetic::of(product, false)))?.ok()
+        if self.columns() == 0 { self.matches(&[], Arithmetic::for_reads(product)).ok() } else { None }
     }
 
     /// The column, the operator and the constant, if the condition can be written as `column OPERATOR constant`.
@@ -106,11 +106,13 @@ impl Condition {
 
     /// The operator and the constant, if the condition compares this column with one.
     pub fn bound_of(&self, column: usize, product: Product) -> Option<(Comparison, Value)> {
-        self.bound(product).filter(|bound| bound.0 == column).map(|bound| (bound.1, bound.2))
+        let (bound_column, comparison, value) = self.bound(product)?;
+        (bound_column == column).then_some((comparison, value))
     }
 
     pub fn equality(&self, column: usize, product: Product) -> Option<Value> {
-        self.bound_of(column, product).filter(|bound| bound.0 == Comparison::EQUAL).map(|bound| bound.1)
+        let (comparison, value) = self.bound_of(column, product)?;
+        (comparison == Comparison::EQUAL).then_some(value)
     }
 
     /// The constant that the first of the conjuncts `column = constant` requires.
@@ -125,11 +127,12 @@ impl Condition {
         let known = (0..required.len()).filter(|&it| required[it].is_some()).fold(0, |all, it| all | 1 << it);
         let row: Vec<_> = required.into_iter().map(|value| value.unwrap_or(Value::Null)).collect();
         self.conjuncts().iter().any(|term| {
-            term.columns() & !known == 0 && term.matches(&row, Arithmetic::of(product, false)) == Ok(false)
+            term.columns() & !known == 0 && term.matches(&row, Arithmetic::for_reads(product)) == Ok(false)
         })
     }
 
     pub fn matches(&self, row: &[Value], arithmetic: Arithmetic) -> Result<bool, Error> {
+        // One false term decides an `AND`, and one true term decides an `OR`.
         let (terms, decisive) = match self {
             Self::Compare(comparison, [left, right]) => {
                 let operands = [left.evaluate(row, arithmetic)?, right.evaluate(row, arithmetic)?];

@@ -112,7 +112,7 @@ impl Database {
         {
             self.end_wait(session, Err(error));
         }
-        self.settle()
+        self.resume_waiters()
     }
 
     /// Runs PostgreSQL's pending deadlock checks, oldest first, for callers without timers. MySQL has none.
@@ -131,13 +131,13 @@ impl Database {
         if session < MAX_SESSIONS {
             self.close(session);
         }
-        self.settle()
+        self.resume_waiters()
     }
 
     /// Crashes and recovers. All sessions are disconnected at once, and only committed changes survive.
     pub fn crash(&mut self) -> Vec<Event> {
         (0..MAX_SESSIONS).for_each(|session| self.close(session));
-        self.settle()
+        self.resume_waiters()
     }
 
     fn close(&mut self, session: SessionId) {
@@ -151,7 +151,7 @@ impl Database {
             self.events.push(Event::Finished { session, result });
         }
         self.statement_count += 1;
-        self.settle()
+        self.resume_waiters()
     }
 
     /// Returns no reply for a query, which reports its own progress.
@@ -180,6 +180,7 @@ impl Database {
             Command::SetAutocommit(is_on) => self.set_autocommit(session, is_on)?,
             Command::ShowLevel => return Ok(Some(self.show_level(session))),
             Command::Constants(outputs) => return self.select_constants(session, &outputs).map(Some),
+            // A sleep is a `SELECT` without a table, so it may take a snapshot.
             Command::Sleep(_) => drop(self.select_constants(session, &[])?),
             Command::Schema(change) => self.change_schema(session, &change)?,
             Command::Query(syntax) => {
@@ -194,6 +195,7 @@ impl Database {
         Ok(Some(Reply::Done))
     }
 
+    /// Refuses an `INSERT` whose new keys, with those of the waiting statements, would exceed [`MAX_ROWS`].
     fn check_capacity(&self, query: &Query) -> Result<(), Error> {
         let table = &self.store.catalog.tables[query.table_id];
         let waiting = self.sessions.iter().filter_map(|session| Some(&*session.waiting.as_ref()?.query));
@@ -205,7 +207,9 @@ impl Database {
             let key: Option<Vec<_>> = query.table.indexes[0].iter().map(rank).collect();
             let is_known =
                 |key: &Vec<_>| keys.contains(key) || table.rows.iter().any(|row| row.key.ranks == *key);
-            count += usize::from(!key.as_ref().is_some_and(is_known));
+            if !key.as_ref().is_some_and(is_known) {
+                count += 1;
+            }
             keys.extend(key);
         }
         if count > MAX_ROWS { Err(Error::TableFull) } else { Ok(()) }
@@ -263,7 +267,9 @@ impl Database {
             }
             if let Some(txn) = self.sessions[session].txn {
                 self.store.take_snapshot(txn);
-                result.as_ref().map_err(Clone::clone).inspect_err(|_| self.fail_transaction(session))?;
+                if result.is_err() {
+                    self.fail_transaction(session);
+                }
             }
         }
         Ok(Reply::of_rows(vec![result?]))
@@ -354,7 +360,9 @@ impl Database {
             Ok(_) if autocommit => result = self.commit(session).and(result),
             Ok(_) => {}
             Err(error) => {
-                if autocommit || !self.server.engine_mut().undo_query(&mut self.store, execution, error) {
+                let is_undone =
+                    !autocommit && self.server.engine_mut().undo_query(&mut self.store, execution, error);
+                if !is_undone {
                     self.fail_transaction(session);
                 }
             }
@@ -371,7 +379,7 @@ impl Database {
     }
 
     /// Resumes statements until each has finished or is blocked, and returns the events of the current call.
-    fn settle(&mut self) -> Vec<Event> {
+    fn resume_waiters(&mut self) -> Vec<Event> {
         while let Some((txn, outcome)) = self.server.engine_mut().wake(&self.store) {
             self.end_wait(self.store.txn(txn).session, outcome);
         }

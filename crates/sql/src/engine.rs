@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use crate::condition::Condition;
-use crate::query::{Action, Query, compare};
+use crate::query::{Action, Order, Query, compare};
 use crate::store::Store;
 use crate::{Error, Lock, Product, Reply, Row, SessionId, TxnId, Value, VersionId, Wait, reads};
 
@@ -14,7 +14,6 @@ pub trait Engine {
     fn load(&mut self, store: &mut Store, first: VersionId);
     /// Refuses a query that is supported only on the other product.
     fn check_support(&self, query: &Query) -> Result<(), Error>;
-    /// Plans a query.
     fn start(&mut self, store: &mut Store, execution: &mut Execution) -> Result<(), Error>;
     /// Runs a query until it finishes, fails or has to wait.
     fn advance(&mut self, store: &mut Store, execution: &mut Execution) -> Result<Reply, Stop>;
@@ -140,19 +139,19 @@ impl Execution {
     /// On MySQL, an inserted id moves the counter past it, and the id of a row that was not inserted goes to the next row.
     pub fn finish_new_row(&mut self, store: &mut Store, is_inserted: bool) {
         let (row, columns) = (self.new_row.take().unwrap_or_default(), &self.query.table.columns);
-        let id = columns
-            .iter()
-            .zip(&*row)
-            .find(|(it, _)| it.generation.is_some())
-            .and_then(|it| it.1.as_integer());
+        let generated = columns.iter().zip(&*row).find(|(column, _)| column.generation.is_some());
+        let id = generated.and_then(|(_, value)| value.as_integer());
         if self.query.product == Product::Postgres {
             self.reserved_ids = 0..0;
-        } else if let Some(following) = id.filter(|_| is_inserted).map(|id| id.saturating_add(1)) {
+        } else if is_inserted && let Some(id) = id {
+            let following = id.saturating_add(1);
             let next_id = &mut store.catalog.tables[self.query.table_id].next_id;
             *next_id = following.max(*next_id);
             self.reserved_ids.start = following.max(self.reserved_ids.start);
         }
-        self.results.extend(is_inserted.then_some(row));
+        if is_inserted {
+            self.results.push(row);
+        }
         self.finished_rows += 1;
     }
 
@@ -166,10 +165,11 @@ impl Execution {
             store.txn(self.txn).writes.iter().filter(|&&version| version >= self.first_version).count();
         let reply = if query.is_aggregate() {
             let result: Result<_, _> = project(&rows[..]);
-            Reply::of_rows(Vec::from_iter((query.limit != Some(0)).then_some(result?)))
+            let row = result?;
+            Reply::of_rows(if query.limit == Some(0) { Vec::new() } else { vec![row] })
         } else if !query.outputs.is_empty() {
             Reply::of_rows(rows.chunks(1).map(project).collect::<Result<_, _>>()?)
-        } else if query.conflict().is_some_and(|conflict| conflict.update.is_some()) {
+        } else if query.is_upsert() {
             let inserted = rows.len() - self.matched.len();
             Reply::Upserted { inserted, updated: writes - inserted, unchanged: rows.len() - writes }
         } else {
@@ -184,8 +184,19 @@ impl Execution {
 
 /// Sorts the versions of rows by `ORDER BY`, and keeps the order of equal ones.
 pub fn sort(store: &Store, versions: &mut [VersionId], query: &Query) {
+    sort_by(store, versions, &query.order, query.product);
+}
+
+/// Sorts the versions of rows into the order of one of the table's indexes.
+pub fn sort_by_index(store: &Store, versions: &mut [VersionId], query: &Query, index: usize) {
+    let ascending = |&column: &usize| Order { expr: query.table.column_expr(column), descending: false };
+    let order: Vec<_> = query.table.indexes[index].iter().map(ascending).collect();
+    sort_by(store, versions, &order, query.product);
+}
+
+fn sort_by(store: &Store, versions: &mut [VersionId], order: &[Order], product: Product) {
     let row = |version: &VersionId| store.row(*version).map_or(&[][..], |row| row);
-    insertion_sort(versions, |left, right| compare(&query.order, [row(left), row(right)], query.product));
+    insertion_sort(versions, |left, right| compare(order, [row(left), row(right)], product));
 }
 
 /// A stable sort for short lists. Each use of the standard library's would add kilobytes to the page.

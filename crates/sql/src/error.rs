@@ -6,11 +6,8 @@ use crate::Product;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum Error {
-    /// The text has no statement.
     Empty,
-    /// The text has more than one statement.
     MultipleStatements,
-    /// The text could not be parsed.
     Syntax {
         /// The unexpected token, which is empty if the text ended too early.
         near: String,
@@ -40,7 +37,6 @@ pub enum Error {
     ConcurrentDelete,
     /// Serializable snapshot isolation found a dangerous structure.
     ReadWriteDependencies,
-    /// The transaction was the victim of a deadlock.
     Deadlock,
     /// The statement waited for longer than `innodb_lock_wait_timeout`.
     LockWaitTimeout,
@@ -48,11 +44,9 @@ pub enum Error {
     TransactionAborted,
     /// It is too late to change the transaction's isolation level.
     TransactionInProgress,
-    /// A number does not fit in its column.
     OutOfRange,
     /// An intermediate result does not fit in its type.
     ArithmeticOverflow,
-    /// A divisor was zero.
     DivisionByZero,
     /// The session was disconnected while its statement waited.
     ConnectionLost,
@@ -92,7 +86,6 @@ pub enum Error {
         /// The number that it has.
         values: usize,
     },
-    /// A value has the wrong type.
     TypeMismatch {
         /// The literal, the column or the type.
         found: String,
@@ -133,7 +126,7 @@ impl Error {
 
     /// The error number, which only MySQL has.
     pub fn code(&self, product: Product) -> Option<u16> {
-        self.mysql_codes().filter(|_| product == Product::MySql).map(|(code, _)| code)
+        if product == Product::MySql { self.mysql_codes().map(|(code, _)| code) } else { None }
     }
 
     fn postgres_sqlstate(&self) -> Option<&'static str> {

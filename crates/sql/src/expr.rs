@@ -16,12 +16,12 @@ pub enum Arithmetic {
 }
 
 impl Arithmetic {
-    pub fn of(product: Product, is_write: bool) -> Self {
-        match product {
-            Product::Postgres => Self::Postgres,
-            Product::MySql if is_write => Self::MySqlWrite,
-            Product::MySql => Self::MySqlRead,
-        }
+    pub fn for_reads(product: Product) -> Self {
+        if product == Product::Postgres { Self::Postgres } else { Self::MySqlRead }
+    }
+
+    pub fn for_writes(product: Product) -> Self {
+        if product == Product::Postgres { Self::Postgres } else { Self::MySqlWrite }
     }
 
     pub fn product(self) -> Product {
@@ -118,7 +118,7 @@ impl Expr {
     }
 
     pub fn constant(&self, product: Product) -> Option<Value> {
-        self.is_constant().then(|| self.evaluate(&[], Arithmetic::of(product, false)))?.ok()
+        if self.is_constant() { self.evaluate(&[], Arithmetic::for_reads(product)).ok() } else { None }
     }
 
     /// The type of the result, which `NULL` does not have.

@@ -7,36 +7,27 @@ use crate::expr::Arithmetic;
 use crate::query::Query;
 use crate::{Row, SessionId, StatementKind, TableId, TxnId, Value, VersionId};
 
-/// One operation in the history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Entry {
-    /// The transaction.
     pub txn: TxnId,
-    /// Its session.
     pub session: SessionId,
     /// The session's latest statement, as an index into all calls of `execute` and `run`.
     pub statement: usize,
-    /// The transaction's operation.
     pub op: Op,
 }
 
-/// An operation of a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Op {
-    /// The transaction began.
     Begin,
-    /// It took a snapshot.
     Snapshot,
     /// A `SELECT`, `UPDATE` or `DELETE` succeeded, or an upsert updated a row. This entry follows the statement's own writes.
     #[non_exhaustive]
     Read {
-        /// The statement's condition.
         predicate: Predicate,
         /// The version set. An id that is missing did not exist for the statement, or can never match.
         rows: Vec<RowRead>,
-        /// The statement's verb.
         kind: StatementKind,
         /// Whether it is a `SELECT` with a locking clause, such as `FOR UPDATE`.
         is_locking: bool,
@@ -45,9 +36,7 @@ pub enum Op {
     },
     /// It wrote a version. If the statement later fails, the version is marked as undone.
     Write(VersionId),
-    /// It committed.
     Commit,
-    /// It was rolled back.
     Abort,
 }
 
@@ -55,7 +44,6 @@ pub enum Op {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RowRead {
-    /// The row's id.
     pub id: i32,
     /// The version, which may be a tombstone.
     pub version: VersionId,
@@ -71,7 +59,6 @@ pub struct Predicate {
 }
 
 impl Predicate {
-    /// The table that it applies to.
     pub fn table(&self) -> TableId {
         self.query.table_id
     }
@@ -87,7 +74,7 @@ impl Predicate {
     }
 
     pub(crate) fn holds(&self, row: Option<&Row>) -> bool {
-        let arithmetic = Arithmetic::of(self.query.product, false);
+        let arithmetic = Arithmetic::for_reads(self.query.product);
         row.is_some_and(|row| self.condition.matches(row, arithmetic) == Ok(true))
     }
 

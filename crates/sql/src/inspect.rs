@@ -9,7 +9,6 @@ use crate::{
 };
 
 impl Database {
-    /// The simulated server.
     pub fn product(&self) -> Product {
         match self.server {
             Server::Postgres(_) => Product::Postgres,

@@ -58,17 +58,13 @@ pub use store::{Status, Transaction, Version};
 pub use table::{IndexId, Table};
 pub use value::{Row, Value};
 
-/// The number of sessions.
 pub const MAX_SESSIONS: usize = 3;
 /// The limit on tables, apart from the example table.
 pub const MAX_TABLES: usize = 4;
-/// The limit on a table's columns.
 pub const MAX_COLUMNS: usize = 24;
-/// The limit on a table's `UNIQUE` constraints.
 pub const MAX_UNIQUE_CONSTRAINTS: usize = 4;
 /// The limit on a table's rows, including deleted ones. The model assumes that a table fits on one page.
 pub const MAX_ROWS: usize = 64;
-/// The limit on a statement's length.
 pub const MAX_STATEMENT_CHARS: usize = 8000;
 /// The transaction that wrote the initial rows.
 pub const INITIAL_TXN: TxnId = 100;

@@ -2,13 +2,11 @@
 
 use crate::{IndexId, SessionId, TxnId};
 
-/// The strength or purpose of a lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum LockMode {
     /// A read lock, which several transactions can hold together.
     Shared,
-    /// A write lock.
     Exclusive,
     /// InnoDB's request to insert into a gap.
     InsertIntention,
@@ -40,36 +38,29 @@ pub enum LockTarget {
     NextKey {
         /// The record below the gap, if there is one.
         after: Option<i32>,
-        /// The locked record.
         id: i32,
     },
     /// The table's only heap page, which covers all updates and deletes.
     Page,
     /// The index's only page, which covers all new keys.
     IndexPage,
-    /// The whole table.
     Table,
 }
 
-/// A lock that is held or requested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub struct Lock {
     /// The owner. A SIREAD lock can outlive its transaction.
     pub txn: TxnId,
-    /// The owner's session.
     pub session: SessionId,
     /// The table and the index that the target belongs to.
     pub index: IndexId,
-    /// The locked object.
     pub target: LockTarget,
-    /// Its strength.
     pub mode: LockMode,
     /// False while the owner waits for it.
     pub granted: bool,
 }
 
-/// One wait for one lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub struct Wait {
@@ -79,8 +70,6 @@ pub struct Wait {
     pub blocker: SessionId,
     /// The table and the index that the target belongs to.
     pub index: IndexId,
-    /// The object of the requested lock.
     pub target: LockTarget,
-    /// The requested mode.
     pub mode: LockMode,
 }

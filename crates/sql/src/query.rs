@@ -53,7 +53,6 @@ pub enum OnLocked {
     Skip,
 }
 
-/// One column of a result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Output {
     pub heading: String,
@@ -66,10 +65,16 @@ pub struct Order {
     pub descending: bool,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Direction {
+    Forward,
+    Backward,
+}
+
 /// Compares two rows by `ORDER BY`.
 pub fn compare(order: &[Order], rows: [&[Value]; 2], product: Product) -> Ordering {
     let compare = |Order { expr, descending }: &Order| {
-        let rank = |row| expr.evaluate(row, Arithmetic::of(product, false)).ok().map(|it| it.rank(product));
+        let rank = |row| expr.evaluate(row, Arithmetic::for_reads(product)).ok().map(|it| it.rank(product));
         let ordering = rank(rows[0]).cmp(&rank(rows[1]));
         if *descending { ordering.reverse() } else { ordering }
     };
@@ -92,7 +97,11 @@ impl Query {
     }
 
     pub fn arithmetic(&self) -> Arithmetic {
-        Arithmetic::of(self.product, !self.is_select())
+        if self.is_select() {
+            Arithmetic::for_reads(self.product)
+        } else {
+            Arithmetic::for_writes(self.product)
+        }
     }
 
     pub fn new_rows(&self) -> &[Vec<Expr>] {
@@ -122,6 +131,16 @@ impl Query {
 
     pub fn conflict(&self) -> Option<&Conflict> {
         if let Action::Insert(_, conflict) = &self.action { conflict.as_ref() } else { None }
+    }
+
+    /// Whether it is an `INSERT` that updates the rows that it conflicts with.
+    pub fn is_upsert(&self) -> bool {
+        self.conflict().is_some_and(|conflict| conflict.update.is_some())
+    }
+
+    /// Whether it is an `INSERT IGNORE`, or has `ON CONFLICT DO NOTHING`.
+    pub fn skips_conflicts(&self) -> bool {
+        self.conflict().is_some_and(|conflict| conflict.update.is_none())
     }
 
     /// The `SET` list of an `UPDATE` or an upsert.
@@ -165,9 +184,9 @@ impl Query {
         (!orders.is_empty()).then_some(orders)
     }
 
-    /// Whether an index on these columns gives the order if it is read backward (true) or forward (false). Columns that
-    /// the condition fixes do not count.
-    pub fn direction(&self, columns: &[usize], order: &[Order]) -> Option<bool> {
+    /// The direction in which an index on these columns has to be read to give the order, if it can. Columns that the
+    /// condition fixes do not count.
+    pub fn direction(&self, columns: &[usize], order: &[Order]) -> Option<Direction> {
         let is_free = |column: usize| self.condition.required(column, self.product).is_none();
         let order: Vec<_> = order.iter().filter(|order| order.expr.column().is_none_or(is_free)).collect();
         let descending = order.first().is_some_and(|order| order.descending);
@@ -175,6 +194,7 @@ impl Query {
         let follows = |order: &&Order| {
             order.descending == descending && columns.next().is_some_and(|it| order.expr.column() == Some(it))
         };
-        order.iter().all(follows).then_some(descending)
+        let direction = if descending { Direction::Backward } else { Direction::Forward };
+        order.iter().all(follows).then_some(direction)
     }
 }

@@ -126,13 +126,16 @@ impl Analysis<'_> {
             return (operand.column() == Some(column)).then(|| vec![range]);
         }
         let (comparison, value) = condition.bound_of(column, self.product)?;
+        if value.is_null() {
+            return Some(Vec::new());
+        }
         let equal = around(value.rank(self.product));
         let parts = [
             comparison.less.then(|| Range { low: start, high: equal.low.clone() }),
             comparison.equal.then(|| equal.clone()),
             comparison.greater.then_some(Range { low: equal.high, high: end }),
         ];
-        Some(parts.into_iter().flatten().filter(|_| !value.is_null()).fold(Vec::new(), add))
+        Some(parts.into_iter().flatten().fold(Vec::new(), add))
     }
 }
 

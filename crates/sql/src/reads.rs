@@ -53,17 +53,18 @@ fn narrowing(execution: &Execution, matched: &[&Row]) -> Option<Condition> {
         return Some(Condition::Or(alternatives));
     }
     if execution.has_reached_limit() {
-        alternatives
-            .extend(query.order.first().zip(matched.last()).map(|(it, row)| up_to(query, it, row, false)));
+        if let (Some(order), Some(last)) = (query.order.first(), matched.last()) {
+            alternatives.push(up_to(query, order, last, false));
+        }
         return Some(Condition::Or(alternatives));
     }
     // An index answers `min` and `max` without reading the rows beyond the result.
     let bound = |order: &Order| {
-        query
-            .table
-            .indexes
-            .iter()
-            .find_map(|columns| query.direction(columns, std::slice::from_ref(order)))?;
+        let gives_order =
+            |columns: &Vec<usize>| query.direction(columns, std::slice::from_ref(order)).is_some();
+        if !query.table.indexes.iter().any(gives_order) {
+            return None;
+        }
         let has_value = |row: &&&Row| order.expr.column().is_some_and(|column| !row[column].is_null());
         let ordering = |a: &&&Row, b: &&&Row| compare(std::slice::from_ref(order), [a, b], query.product);
         Some(up_to(query, order, matched.iter().filter(has_value).min_by(ordering)?, true))
@@ -73,10 +74,8 @@ fn narrowing(execution: &Execution, matched: &[&Row]) -> Option<Condition> {
 
 fn same_row(query: &Query, row: &Row) -> Condition {
     let equality = |&column: &usize| {
-        Condition::Compare(
-            Comparison::EQUAL,
-            [query.table.column_expr(column), Expr::Literal(row[column].clone())],
-        )
+        let operands = [query.table.column_expr(column), Expr::Literal(row[column].clone())];
+        Condition::Compare(Comparison::EQUAL, operands)
     };
     Condition::And(query.table.indexes[0].iter().map(equality).collect())
 }

@@ -6,23 +6,17 @@ use crate::{Error, Product, SessionId, Value, Wait};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum Event {
-    /// The statement succeeded or failed.
     Finished {
-        /// The session that sent it.
         session: SessionId,
-        /// The server's answer.
         result: Result<Reply, Error>,
     },
     /// The statement began to wait. The caller starts a timer for [`Database::wait_expired`](crate::Database::wait_expired).
     Blocked {
-        /// The session that sent it.
         session: SessionId,
-        /// The lock that it needs.
         wait: Wait,
     },
 }
 
-/// The answer to a successful statement.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum Reply {
@@ -46,7 +40,6 @@ pub enum Reply {
     /// The answer to an `INSERT` that updates the rows that it conflicts with.
     #[non_exhaustive]
     Upserted {
-        /// The number of new rows.
         inserted: usize,
         /// The number of existing rows that were written.
         updated: usize,

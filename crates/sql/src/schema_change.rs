@@ -46,13 +46,13 @@ impl Database {
         let (table, product) = (&catalog.tables[catalog.tables.len() - 1].definition, self.product());
         let rows = self.store.committed_cells(old);
         for (count, row) in rows.iter().enumerate() {
-            table.check(row, Arithmetic::of(product, true))?;
+            table.check(row, Arithmetic::for_writes(product))?;
             for index in table.declared_indexes() {
                 let key = table.unique_key(index, row, product);
                 if key.is_some()
                     && rows[..count].iter().any(|other| table.unique_key(index, other, product) == key)
                 {
-                    return Err(table.duplicate(index, row));
+                    return Err(table.duplicate_key_error(index, row));
                 }
             }
         }

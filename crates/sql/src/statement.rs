@@ -10,7 +10,6 @@ use crate::{Error, Level, Product, Table, bind, parse};
 #[derive(Clone, Debug, Eq)]
 pub struct Statement(pub(crate) Command);
 
-/// A statement's verb.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum StatementKind {
@@ -24,17 +23,11 @@ pub enum StatementKind {
     Set,
     /// `SELECT`, with or without locks.
     Select,
-    /// `INSERT`.
     Insert,
-    /// `UPDATE`.
     Update,
-    /// `DELETE`.
     Delete,
-    /// `CREATE TABLE`.
     CreateTable,
-    /// `DROP TABLE`.
     DropTable,
-    /// `TRUNCATE`.
     Truncate,
     /// A question about the isolation level, or a `SELECT` without a table.
     Show,
@@ -51,7 +44,6 @@ impl Statement {
         parse::command(sql).map(Self)
     }
 
-    /// The statement's verb.
     pub fn kind(&self) -> StatementKind {
         match &self.0 {
             Command::Begin(..) => StatementKind::Begin,

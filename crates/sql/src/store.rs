@@ -9,11 +9,9 @@ use crate::{
     Row, SessionId, TableId, TxnId, Value, VersionId,
 };
 
-/// One version of a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Version {
-    /// The row's table.
     pub table: TableId,
     /// The row's id in the example table. In other tables, it is a number that stands for the row's
     /// [key](crate::Database::key).
@@ -27,33 +25,23 @@ pub struct Version {
     pub xmax: Option<TxnId>,
     /// The version that it replaced.
     pub previous: Option<VersionId>,
-    /// Whether it was rolled back.
     pub undone: bool,
 }
 
-/// Whether a transaction has ended, and how.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Status {
-    /// It is open.
     Active,
-    /// It committed.
     Committed,
-    /// It was rolled back.
     Aborted,
 }
 
-/// An open or finished transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Transaction {
-    /// Its number.
     pub id: TxnId,
-    /// The session that began it.
     pub session: SessionId,
-    /// Its isolation level.
     pub level: Level,
-    /// Whether it has ended.
     pub status: Status,
     /// Whether it is a single statement outside `BEGIN` and `COMMIT`.
     pub autocommit: bool,
@@ -246,8 +234,9 @@ impl Store {
     fn add_version(&mut self, xmin: TxnId, table: TableId, id: i32, row: Option<Row>) -> VersionId {
         let (version, previous) = (self.versions.len(), self.newest(table, id));
         let is_example = self.catalog.tables[table].definition.is_example;
-        let value =
-            row.as_ref().map(|row| row.get(1).filter(|_| is_example).and_then(Value::as_int).unwrap_or(0));
+        let value = row
+            .as_ref()
+            .map(|row| if is_example { row.get(1).and_then(Value::as_int).unwrap_or(0) } else { 0 });
         self.versions.push(Version { table, id, value, xmin, xmax: None, previous, undone: false });
         self.cells.push(row);
         if let Some(previous) = previous {

@@ -9,7 +9,6 @@ use crate::{Error, Product, Row, TableId, Value};
 /// The name of the table that a database starts with.
 const EXAMPLE_NAME: &str = "t";
 
-/// The definition of a table.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Table {
     pub(crate) name: String,
@@ -47,7 +46,6 @@ pub enum Generation {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 #[non_exhaustive]
 pub struct IndexId {
-    /// The table.
     pub table: TableId,
     /// 0 for the index that identifies the rows, and from 1 for the `UNIQUE` constraints.
     pub number: usize,
@@ -115,7 +113,6 @@ impl Table {
         &self.name
     }
 
-    /// The names of its columns.
     pub fn columns(&self) -> Vec<&str> {
         self.columns.iter().map(|column| &*column.name).collect()
     }
@@ -172,8 +169,10 @@ impl Table {
         columns
     }
 
-    pub(crate) fn duplicate(&self, index: usize, row: &[Value]) -> Error {
-        if let Some(id) = row[0].as_int().filter(|_| self.is_example) {
+    pub(crate) fn duplicate_key_error(&self, index: usize, row: &[Value]) -> Error {
+        if self.is_example
+            && let Some(id) = row[0].as_int()
+        {
             return Error::DuplicateKey(id);
         }
         let term = |&column: &usize| format!("{} = {}", self.columns[column].name, row[column].literal());

@@ -5,17 +5,14 @@ use std::sync::Arc;
 
 use crate::{Decimal, Product};
 
-/// The content of a cell.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum Value {
-    /// `NULL`.
     Null,
     /// A whole number. MySQL's booleans are the numbers 0 and 1.
     Integer(i64),
     /// An exact number with a fraction.
     Decimal(Decimal),
-    /// A string.
     Text(Arc<str>),
     /// PostgreSQL's `true` or `false`.
     Boolean(bool),
@@ -90,7 +87,6 @@ impl Value {
         }
     }
 
-    /// The value, if it is a whole number.
     pub fn as_integer(&self) -> Option<i64> {
         if let Self::Integer(number) = *self { Some(number) } else { None }
     }
@@ -168,7 +164,7 @@ impl Value {
             Self::Boolean(truth) => Rank::Number((*truth).into(), 0),
             Self::Date(date) => Rank::Text(date.trim_end_matches(MIDNIGHT).to_owned(), String::new()),
             Self::Text(text) if product == Product::MySql => Rank::Text(fold(text), String::new()),
-            Self::Text(text) => Rank::Text(fold(text), text.chars().map(lowercase_first).collect()),
+            Self::Text(text) => Rank::Text(fold(text), text.chars().map(swap_case).collect()),
         }
     }
 }
@@ -189,7 +185,7 @@ fn fold(text: &str) -> String {
     text.to_lowercase().replace('ß', "ss").chars().map(without_accent).collect()
 }
 
-fn lowercase_first(letter: char) -> char {
+fn swap_case(letter: char) -> char {
     if letter.is_ascii_lowercase() { letter.to_ascii_uppercase() } else { letter.to_ascii_lowercase() }
 }
 

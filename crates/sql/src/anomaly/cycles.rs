@@ -1,9 +1,16 @@
 //! Finds the cycles of a serialization graph, and names them.
+//!
+//! An *anti-dependency* is an edge from a transaction that read something to one that changed it afterward.
 
 use super::{Anomaly, Dependency, Graph, Kind};
 
-/// The cost of a path: its anti-dependencies, its read-only transactions, and its length.
-type Cost = (usize, usize, usize);
+/// The cost of a path. The fields are compared in order.
+#[derive(Clone, Copy, Default, PartialEq, PartialOrd)]
+struct Cost {
+    anti_dependencies: usize,
+    read_only_txns: usize,
+    length: usize,
+}
 
 impl Graph {
     /// Returns the anomalies, without those that another one [covers](Anomaly::covers).
@@ -24,7 +31,7 @@ impl Graph {
         let cycles = backward
             .into_iter()
             .filter_map(|edge| self.cycle_through(edge))
-            .map(|cycle| Anomaly { kind: self.name(&cycle), cycle });
+            .map(|cycle| Anomaly { kind: self.classify(&cycle), cycle });
         let mut anomalies: Vec<Anomaly> = Vec::new();
         for anomaly in dirty_reads.chain(cycles) {
             if !anomalies.iter().any(|other| other.covers(&anomaly)) {
@@ -39,7 +46,7 @@ impl Graph {
         self.vertex(edge.from).is_some_and(|vertex| !vertex.has_written)
     }
 
-    fn name(&self, cycle: &[Dependency]) -> Kind {
+    fn classify(&self, cycle: &[Dependency]) -> Kind {
         if !cycle[1..].iter().any(|edge| edge.reason.is_anti_dependency()) {
             cycle[0].symptom
         } else if cycle.iter().any(|edge| self.is_from_reader(edge)) {
@@ -53,16 +60,17 @@ impl Graph {
     fn cycle_through(&self, first: &Dependency) -> Option<Vec<Dependency>> {
         // For each transaction, the cost and the first edge of its best path to the source of `first`.
         let mut best: Vec<Option<(Cost, &Dependency)>> = vec![None; self.vertices.len()];
-        best[self.index(first.from)?] = Some(((0, 0, 0), first));
+        best[self.index(first.from)?] = Some((Cost::default(), first));
         let mut has_improved = true;
-        while std::mem::take(&mut has_improved) {
+        while has_improved {
+            has_improved = false;
             for edge in self.edges.iter().rev() {
-                let Some(((anti, readers, length), _)) = best[self.index(edge.to)?] else { continue };
-                let cost = (
-                    anti + usize::from(edge.reason.is_anti_dependency()),
-                    readers + usize::from(self.is_from_reader(edge)),
-                    length + 1,
-                );
+                let Some((rest, _)) = best[self.index(edge.to)?] else { continue };
+                let cost = Cost {
+                    anti_dependencies: rest.anti_dependencies + usize::from(edge.reason.is_anti_dependency()),
+                    read_only_txns: rest.read_only_txns + usize::from(self.is_from_reader(edge)),
+                    length: rest.length + 1,
+                };
                 let slot = &mut best[self.index(edge.from)?];
                 // Of two equally good edges, the one on the same row is easier to follow.
                 let rank = |cost: Cost, edge: &Dependency| {

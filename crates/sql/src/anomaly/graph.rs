@@ -8,20 +8,20 @@ use crate::{
     Database, Entry, Op, Predicate, Row, RowRead, StatementKind, Status, TableId, TxnId, Version, VersionId,
 };
 
+/// Every column, in a set with one bit for each.
+const ALL_COLUMNS: u64 = u64::MAX;
+
 /// A table, and the id of one of its rows.
 type RowId = (TableId, i32);
 
-/// The transactions that a [`Graph`] covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Scope {
-    /// Those that have committed.
     Committed,
     /// Also the open ones, as if they committed now.
     CommittedAndOpen,
 }
 
-/// The serialization graph of a history.
 #[derive(Clone, Debug, Default)]
 pub struct Graph {
     /// Ordered by id.
@@ -33,7 +33,7 @@ pub struct Graph {
 #[derive(Clone, Debug)]
 pub(super) struct Vertex {
     id: TxnId,
-    /// The position of its commit in the history, or `usize::MAX`.
+    /// The position of its commit in the history, or `usize::MAX` if it has not committed, which sorts last.
     pub committed_at: usize,
     pub has_written: bool,
     is_in_scope: bool,
@@ -52,7 +52,7 @@ struct Change<'a> {
 
 /// Returns the columns that differ, which are all of them if the row is missing on one side.
 fn changed_columns(old: Option<&Row>, new: Option<&Row>) -> u64 {
-    old.zip(new).map_or(u64::MAX, |(old, new)| bits((0..old.len()).filter(|&it| old[it] != new[it])))
+    old.zip(new).map_or(ALL_COLUMNS, |(old, new)| bits((0..old.len()).filter(|&it| old[it] != new[it])))
 }
 
 impl Change<'_> {
@@ -72,7 +72,8 @@ struct Read<'a> {
 }
 
 impl<'a> Read<'a> {
-    fn of(entry: &'a Entry) -> Option<Self> {
+    /// Returns `None` if the entry is not a read.
+    fn from_entry(entry: &'a Entry) -> Option<Self> {
         let Op::Read { ref predicate, ref rows, kind, is_locking, .. } = entry.op else {
             return None;
         };
@@ -82,8 +83,11 @@ impl<'a> Read<'a> {
     /// Returns whether the statement could tell the row's two states apart.
     fn notices(&self, old: Option<&Row>, new: Option<&Row>) -> bool {
         let [before, after] = [old, new].map(|row| self.predicate.holds(row));
-        let used =
-            if self.kind == StatementKind::Select { self.predicate.query.result_columns() } else { u64::MAX };
+        let used = if self.kind == StatementKind::Select {
+            self.predicate.query.result_columns()
+        } else {
+            ALL_COLUMNS
+        };
         before != after || (after && changed_columns(old, new) & used != 0)
     }
 
@@ -98,7 +102,8 @@ impl<'a> Read<'a> {
         self.kind == StatementKind::Select && !self.is_locking
     }
 
-    /// Names what its transaction went on to do, after this statement had missed a change.
+    /// Names the anomaly if this statement's missing `change` is the only anti-dependency in a cycle. The name depends on
+    /// whether the transaction's `later` statements saw the change, and on what they did with it.
     fn symptom(
         &self,
         database: &Database,
@@ -122,8 +127,9 @@ impl<'a> Read<'a> {
                         && is_relevant(seen)
                 })
         };
-        let next = later.iter().filter(|entry| entry.txn == self.txn).filter_map(Read::of).find(sees_change);
-        let Some(next) = next.filter(|_| self.kind == StatementKind::Select) else { return Kind::ReadSkew };
+        let next =
+            later.iter().filter(|entry| entry.txn == self.txn).filter_map(Read::from_entry).find(sees_change);
+        let (Some(next), StatementKind::Select) = (next, self.kind) else { return Kind::ReadSkew };
         let [before, after] = [change.old, change.new].map(|row| self.predicate.holds(row));
         let matches_now = next.rows.iter().any(|seen| seen.id == row && seen.matched);
         // A query for one id is an item read, so SQL's P2 applies even if the row was deleted.
@@ -157,7 +163,7 @@ impl Graph {
             changes.retain(|change| !change.is_transient());
         }
         for (position, entry) in history.iter().enumerate() {
-            let Some(read) = Read::of(entry) else { continue };
+            let Some(read) = Read::from_entry(entry) else { continue };
             let dirty_rows = graph.add_dirty_reads(database, &read, position);
             let is_wanted =
                 |(table, id): &RowId| *table == read.predicate.table() && !dirty_rows.contains(id);
@@ -267,12 +273,8 @@ impl Graph {
             if is_dirty
                 && read.notices(value_before(database, seen.version), database.store.row(seen.version))
             {
-                self.dirty_reads.push(dependency(
-                    version.xmin,
-                    read.txn,
-                    Reason::WriteRead,
-                    (version.table, seen.id),
-                ));
+                let row = (version.table, seen.id);
+                self.dirty_reads.push(dependency(version.xmin, read.txn, Reason::WriteRead, row));
                 rows.push(seen.id);
             }
         }

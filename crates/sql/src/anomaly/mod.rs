@@ -21,7 +21,7 @@ pub fn find(database: &Database) -> Vec<Anomaly> {
     Graph::new(database, 0, Scope::Committed).anomalies()
 }
 
-/// The name of an anomaly. Every cycle has one.
+/// The name of an anomaly. Every cycle has one. From `ReadSkew` on, the names get less and less specific.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Kind {
@@ -42,7 +42,6 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// Every kind.
     pub const ALL: &[Self] = &[
         Self::DirtyRead,
         Self::LostUpdate,
@@ -108,9 +107,7 @@ pub struct Dependency {
     pub from: TxnId,
     /// The one that must come second.
     pub to: TxnId,
-    /// Why.
     pub reason: Reason,
-    /// The row's table.
     pub table: TableId,
     /// The [id](crate::Version::id) of the row.
     pub row: i32,
@@ -118,11 +115,9 @@ pub struct Dependency {
     symptom: Kind,
 }
 
-/// An anomaly and its evidence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Anomaly {
-    /// Its name.
     pub kind: Kind,
     /// The cycle, in order. A dirty read has only the edge from the writer to the reader.
     pub cycle: Vec<Dependency>,

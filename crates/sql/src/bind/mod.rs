@@ -60,7 +60,7 @@ pub fn constants(outputs: &[Output], product: Product, clock: u32) -> Result<Vec
     let binder =
         Binder { table: &Table::example(), alias: None, proposed: None, product, clock: Some(clock) };
     let evaluate =
-        |output: &Output| binder.expression(&output.expr)?.output(&[&[]], Arithmetic::of(product, false));
+        |output: &Output| binder.expression(&output.expr)?.output(&[&[]], Arithmetic::for_reads(product));
     outputs.iter().map(evaluate).collect()
 }
 
@@ -154,9 +154,10 @@ impl Binder<'_> {
 
     fn conflict(&self, conflict: &syntax::Conflict) -> Result<Conflict, Error> {
         let target = bits(distinct_columns(self.table, &conflict.target)?);
-        let is_target = |&index: &usize| target == 0 || bits(self.table.indexes[index].clone()) == target;
+        let has_target = target != 0;
+        let is_target = |&index: &usize| !has_target || bits(self.table.indexes[index].clone()) == target;
         let indexes: Vec<_> = self.table.declared_indexes().filter(is_target).collect();
-        if indexes.is_empty() && target != 0 {
+        if indexes.is_empty() && has_target {
             return Err(Error::NoUniqueConstraint(conflict.target.join(", ")));
         }
         let binder = Binder { proposed: conflict.alias.as_deref().or(Some(syntax::PROPOSED_ROW)), ..*self };

@@ -173,17 +173,16 @@ impl LockTable {
     fn create(&mut self, request: Request, record: Record, blocker: Option<TxnId>) {
         self.entry_count += 1;
         let index = if blocker.is_some() { self.entries.len() } else { 0 };
-        self.entries.insert(
-            index,
-            Entry { id: self.entry_count, request, index: record.index, records: vec![record], blocker },
-        );
+        let entry =
+            Entry { id: self.entry_count, request, index: record.index, records: vec![record], blocker };
+        self.entries.insert(index, entry);
     }
 
-    /// Copies the locks on `record` that pass the filter to the gap before `heir`.
-    pub fn inherit(&mut self, record: Record, heir: Record, filter: &dyn Fn(Request) -> bool) {
+    /// Copies the locks on `record` that pass the filter to the gap before `successor`.
+    pub fn inherit(&mut self, record: Record, successor: Record, filter: &dyn Fn(Request) -> bool) {
         for request in self.queue(record).map(|entry| entry.request).collect::<Vec<_>>() {
             if request.mode != LockMode::InsertIntention && filter(request) {
-                self.add(Request { span: Span::Gap, ..request }, heir);
+                self.add(Request { span: Span::Gap, ..request }, successor);
             }
         }
     }
@@ -203,7 +202,10 @@ impl LockTable {
     pub fn remove_record(&mut self, record: Record) {
         for entry in self.entries.iter_mut().filter(|entry| entry.records.contains(&record)) {
             entry.records.retain(|&other| other != record);
-            self.woken.extend(entry.blocker.take().map(|_| entry.request.txn));
+            if entry.blocker.is_some() {
+                entry.blocker = None;
+                self.woken.push(entry.request.txn);
+            }
         }
     }
 

@@ -12,8 +12,8 @@ use plan::{Plan, Planner, Scan};
 use scan::Scanner;
 use write::Insertion;
 
-use crate::engine::{Engine, Execution, Stop, insertion_sort, sort};
-use crate::query::{Action, Order, Query, compare};
+use crate::engine::{Engine, Execution, Stop, sort, sort_by_index};
+use crate::query::{Action, Query};
 use crate::store::{Store, View};
 use crate::{
     Error, IndexId, Level, Lock, LockMode, LockTarget, MAX_SESSIONS, Reply, TableId, TxnId, VersionId, Wait,
@@ -106,12 +106,7 @@ impl MySql {
             }
         }
         // Without `ORDER BY`, the rows come in the order of the index that was read.
-        let ascending = |&column: &usize| Order { expr: query.table.column_expr(column), descending: false };
-        let order: Vec<_> = query.table.indexes[index].iter().map(ascending).collect();
-        let row = |version: &VersionId| store.row(*version).map_or(&[][..], |row| row);
-        insertion_sort(&mut execution.matched, |left, right| {
-            compare(&order, [row(left), row(right)], query.product)
-        });
+        sort_by_index(store, &mut execution.matched, &query, index);
         Ok(())
     }
 
@@ -135,7 +130,12 @@ impl MySql {
             }
             let mut scan = self.progress[session].scans[0].clone();
             let found = Scanner { engine: self, store, execution, plan: &plan, scan: &mut scan, mode }.step();
-            self.progress[session].scans.splice(..1, Some(scan).filter(|scan| !scan.is_done));
+            // The scan's position is saved even if the step has to wait.
+            if scan.is_done {
+                self.progress[session].scans.remove(0);
+            } else {
+                self.progress[session].scans[0] = scan;
+            }
             execution.matched.extend(found?);
             if !is_buffered {
                 self.process_matches(store, execution)?;
@@ -190,7 +190,7 @@ impl Engine for MySql {
                 })
             })
         };
-        if query.conflict().is_some_and(|it| it.update.is_none()) && query.new_rows().iter().any(is_invalid) {
+        if query.skips_conflicts() && query.new_rows().iter().any(is_invalid) {
             return Err(Error::unsupported("INSERT IGNORE (invalid value)"));
         }
         if plan::can_merge_indexes(query) { Err(Error::IndexMerge) } else { Ok(()) }

@@ -2,7 +2,7 @@
 
 use super::indexes::Indexes;
 use crate::condition::{Comparison, Condition};
-use crate::query::{Order, Query, bits};
+use crate::query::{Direction, Order, Query, bits};
 use crate::ranges::{self, Position, Range};
 use crate::store::Store;
 use crate::value::Rank;
@@ -73,16 +73,19 @@ impl Planner<'_> {
         let is_single = matches!(&ranges[..], [range] if range.is_point(query.table.indexes[index].len()));
         // `get_index_for_order`: a write without a range or a limit sorts its rows, even if an index has their order.
         let has_no_bounds = !query.is_select() && query.limit.is_none() && ranges == [Range::all()];
-        let direction = match is_single {
-            true => Some(false),
-            false if has_no_bounds => query.direction(&[], &query.order),
-            false => self.direction(index),
+        let direction = if is_single {
+            Some(Direction::Forward)
+        } else if has_no_bounds {
+            query.direction(&[], &query.order)
+        } else {
+            self.direction(index)
         };
-        if direction == Some(true) {
+        let is_backward = direction == Some(Direction::Backward);
+        if is_backward {
             ranges.reverse();
         }
         let scan = |range: Range| {
-            let descending = direction == Some(true) && !range.is_point(query.table.indexes[index].len());
+            let descending = is_backward && !range.is_point(query.table.indexes[index].len());
             Scan { descending, ..self.scan(index, range) }
         };
         let is_constant = constant.is_some();
@@ -96,7 +99,7 @@ impl Planner<'_> {
         Scan { index, range, descending: false, first_only: false, cursor: None, is_done: false }
     }
 
-    fn direction(&self, index: usize) -> Option<bool> {
+    fn direction(&self, index: usize) -> Option<Direction> {
         self.query.direction(&self.query.table.record_columns(index), &self.query.order)
     }
 
@@ -175,11 +178,12 @@ impl Planner<'_> {
         };
         let is_sorted = self.query.direction(&[], &self.query.order).is_some()
             || best.is_some_and(|best| self.direction(best.index).is_some());
-        let mut indexes =
-            self.query.table.declared_indexes().filter(|_| self.query.is_select() && !is_sorted);
-        indexes
-            .find(|&index| self.direction(index).is_some() && is_cheaper(index))
-            .map(|index| if best.is_some() { self.access(index) } else { self.whole(index) })
+        if !self.query.is_select() || is_sorted {
+            return None;
+        }
+        let mut indexes = self.query.table.declared_indexes();
+        let index = indexes.find(|&index| self.direction(index).is_some() && is_cheaper(index))?;
+        Some(if best.is_some() { self.access(index) } else { self.whole(index) })
     }
 
     /// Whether a `SELECT` needs no column but those of an index's records. The clustered index counts with its key only.
@@ -241,9 +245,8 @@ pub fn can_merge_indexes(query: &Query) -> bool {
 /// one value, such as `id IN (3, 4) AND id > 3`, are planned as ranges.
 fn lookup_key(condition: &Condition, column: usize) -> Option<Rank> {
     let bound = |term: &Condition| {
-        term.bound_of(column, Product::MySql)
-            .filter(|it| !it.1.is_null())
-            .map(|it| (it.0, it.1.rank(Product::MySql)))
+        let (comparison, value) = term.bound_of(column, Product::MySql)?;
+        (!value.is_null()).then(|| (comparison, value.rank(Product::MySql)))
     };
     let between = |pair: &[Condition]| match (bound(&pair[0])?, bound(&pair[1])?) {
         ((Comparison::AT_LEAST, low), (Comparison::AT_MOST, high)) if low == high => Some(low),

@@ -11,6 +11,14 @@ use crate::ranges::Position;
 use crate::store::{Store, View};
 use crate::{Error, IndexId, LockMode, PlantedBug, VersionId};
 
+enum Locked {
+    Newly,
+    /// This includes a lock that the scan had to wait for, because it visits the record again afterward.
+    Already,
+    /// `SKIP LOCKED` passes the record.
+    Skipped,
+}
+
 pub struct Scanner<'a> {
     pub engine: &'a mut MySql,
     pub store: &'a Store,
@@ -109,32 +117,39 @@ impl Scanner<'_> {
         }
     }
 
-    /// Returns whether the lock is new, or `None` if `SKIP LOCKED` passes the record. A lock that the scan had to wait
-    /// for is not new by the time that it gets here again.
-    fn lock(&mut self, record: Record, span: Span) -> Result<Option<bool>, Stop> {
+    fn lock(&mut self, record: Record, span: Span) -> Result<Locked, Stop> {
         let request = self.request(span);
         self.engine.expose_writer(self.store, record);
-        match self.engine.locks.blocker_of(request, record).map(|_| self.execution.query.on_locked) {
-            Some(OnLocked::Skip) => Ok(None),
-            Some(OnLocked::Fail) => Err(Error::LockNotAvailable.into()),
-            _ => self.engine.locks.lock(request, record).map(Some),
+        let is_blocked = self.engine.locks.blocker_of(request, record).is_some();
+        match self.execution.query.on_locked {
+            OnLocked::Skip if is_blocked => Ok(Locked::Skipped),
+            OnLocked::Fail if is_blocked => Err(Error::LockNotAvailable.into()),
+            _ => {
+                let is_new = self.engine.locks.lock(request, record)?;
+                Ok(if is_new { Locked::Newly } else { Locked::Already })
+            }
         }
     }
 
     /// Locks one record and its row, and returns the row's version if it matches.
     fn visit(&mut self, record: &IndexRecord, span: Span) -> Result<Option<VersionId>, Stop> {
-        if let Some(committed) = self.semi_consistent_miss(record, span)? {
-            committed.into_iter().for_each(|version| self.pass(record, version));
+        if self.skip_semi_consistently(record, span)? {
             return Ok(None);
         }
-        let Some(is_new) = self.lock(record.record(), span)? else { return Ok(None) };
-        let mut new_locks = Vec::from_iter(is_new.then_some((record.record(), span)));
+        let mut new_locks = match self.lock(record.record(), span)? {
+            Locked::Newly => vec![(record.record(), span)],
+            Locked::Already => Vec::new(),
+            Locked::Skipped => return Ok(None),
+        };
         let (table, id) = (self.scan.index.table, self.store.versions[record.version].id);
         let mut version = record.version;
         if !self.is_clustered() && record.is_live && self.reads_row(record)? {
             let row = Record { index: IndexId::primary(table), id: Some(id) };
-            let Some(is_new) = self.lock(row, Span::Record)? else { return Ok(None) };
-            new_locks.extend(is_new.then_some((row, Span::Record)));
+            match self.lock(row, Span::Record)? {
+                Locked::Newly => new_locks.push((row, Span::Record)),
+                Locked::Already => {}
+                Locked::Skipped => return Ok(None),
+            }
             version = self.store.newest(table, id).unwrap_or(version);
         }
         let is_match = record.is_live && self.is_match(record, version)?;
@@ -144,7 +159,7 @@ impl Scanner<'_> {
             }
         }
         if record.is_live || self.is_clustered() {
-            self.pass(record, version);
+            self.note_read(record, version);
         }
         Ok(is_match.then_some(version))
     }
@@ -166,24 +181,24 @@ impl Scanner<'_> {
         Ok(self.is_in_range(record) || self.scan.descending)
     }
 
-    /// Below Repeatable Read, an `UPDATE` passes a locked row if its last committed version does not match. Returns that
-    /// version, if there is one.
-    fn semi_consistent_miss(
-        &mut self,
-        record: &IndexRecord,
-        span: Span,
-    ) -> Result<Option<Option<VersionId>>, Error> {
+    /// Below Repeatable Read, an `UPDATE` passes a locked row if its last committed version does not match. InnoDB calls
+    /// this a semi-consistent read. Returns whether the row was passed.
+    fn skip_semi_consistently(&mut self, record: &IndexRecord, span: Span) -> Result<bool, Error> {
         let is_update = matches!(self.execution.query.action, Action::Update(_)) && self.plan.is_sorted;
         if !is_update || self.is_repeatable() || self.is_point() || !self.is_clustered() {
-            return Ok(None);
+            return Ok(false);
         }
         self.engine.expose_writer(self.store, record.record());
         if self.engine.locks.blocker_of(self.request(span), record.record()).is_none() {
-            return Ok(None);
+            return Ok(false);
         }
-        let committed = self.store.visible_version(View::COMMITTED, record.version);
-        let is_match = committed.map(|version| self.is_match(record, version)).transpose()? == Some(true);
-        Ok((!is_match).then_some(committed))
+        if let Some(committed) = self.store.visible_version(View::COMMITTED, record.version) {
+            if self.is_match(record, committed)? {
+                return Ok(false);
+            }
+            self.note_read(record, committed);
+        }
+        Ok(true)
     }
 
     /// Whether a record stays locked although it does not match. Even below Repeatable Read, nothing unlocks a row that
@@ -201,9 +216,11 @@ impl Scanner<'_> {
     }
 
     /// Notes that a version was read, and whether it ends the scan. A deleted record ends only a lookup.
-    fn pass(&mut self, record: &IndexRecord, version: VersionId) {
+    fn note_read(&mut self, record: &IndexRecord, version: VersionId) {
         let is_in_range = self.is_in_range(record);
-        self.execution.version_set.extend(is_in_range.then_some(version));
+        if is_in_range {
+            self.execution.version_set.push(version);
+        }
         self.scan.is_done |= self.is_only_match(record);
         self.scan.is_done |= self.store.row(version).is_some() && (self.scan.first_only || !is_in_range);
     }

@@ -25,8 +25,12 @@ pub enum Insertion {
     Clashed(i32),
 }
 
-/// The number of the index in which a row has clashed, and a version of the other row.
-type Clash = (usize, VersionId);
+/// A duplicate key.
+struct Duplicate {
+    index: usize,
+    /// A version of the row that already has the key.
+    other: VersionId,
+}
 
 impl MySql {
     /// Inserts one row, or handles its conflict. After a wait, it is called again.
@@ -37,22 +41,24 @@ impl MySql {
         row: &Row,
     ) -> Result<(), Stop> {
         let (session, query) = (execution.session, execution.query.clone());
-        let is_ignoring = query.conflict().is_some_and(|conflict| conflict.update.is_none());
+        let is_ignoring = query.skips_conflicts();
         let is_inserted = loop {
-            let clash = match self.progress[session].insertion {
+            let duplicate = match self.progress[session].insertion {
                 Insertion::NotBegun => {
                     match query.table.check(row, query.arithmetic()) {
                         Err(Error::CheckViolation(_)) if is_ignoring => break false,
                         result => result?,
                     }
                     self.locks.lock_table(execution.txn, query.table_id, LockMode::Exclusive);
-                    let Some(clash) = self.insert_clustered(store, execution, row)? else { continue };
-                    clash
+                    let Some(duplicate) = self.insert_clustered(store, execution, row)? else { continue };
+                    duplicate
                 }
                 Insertion::Written(version) => {
-                    let Some(clash) = self.update_secondary(store, execution, version)? else { break true };
+                    let Some(duplicate) = self.update_secondary(store, execution, version)? else {
+                        break true;
+                    };
                     self.undo(store, execution.txn, Some(version));
-                    clash
+                    duplicate
                 }
                 Insertion::Clashed(id) => {
                     self.update_instead(store, execution, id)?;
@@ -62,9 +68,9 @@ impl MySql {
             if is_ignoring {
                 break false;
             } else if query.conflict().is_none() {
-                return Err(query.table.duplicate(clash.0, row).into());
+                return Err(query.table.duplicate_key_error(duplicate.index, row).into());
             }
-            self.progress[session].insertion = Insertion::Clashed(store.versions[clash.1].id);
+            self.progress[session].insertion = Insertion::Clashed(store.versions[duplicate.other].id);
         };
         self.progress[session].insertion = Insertion::NotBegun;
         execution.finish_new_row(store, is_inserted);
@@ -79,8 +85,7 @@ impl MySql {
         record: Record,
         span: Span,
     ) -> Result<(), Stop> {
-        let is_upsert = execution.query.conflict().is_some_and(|conflict| conflict.update.is_some());
-        let mode = if is_upsert { LockMode::Exclusive } else { LockMode::Shared };
+        let mode = if execution.query.is_upsert() { LockMode::Exclusive } else { LockMode::Shared };
         self.progress[execution.session].checks_duplicate = true;
         self.expose_writer(store, record);
         self.locks.lock(Request { txn: execution.txn, mode, span }, record).map(drop)
@@ -103,13 +108,13 @@ impl MySql {
         store: &mut Store,
         execution: &Execution,
         row: &Row,
-    ) -> Result<Option<Clash>, Stop> {
+    ) -> Result<Option<Duplicate>, Stop> {
         let index = IndexId::primary(execution.query.table_id);
         let key = store.catalog.key_of(index, row);
         if let Some(existing) = store.newest(index.table, key.id) {
             self.lock_duplicate(store, execution, Record { index, id: Some(key.id) }, Span::Record)?;
             if store.row(existing).is_some() {
-                return Ok(Some((0, existing)));
+                return Ok(Some(Duplicate { index: 0, other: existing }));
             }
         }
         self.make_room(store, execution.txn, index, &key)?;
@@ -125,7 +130,7 @@ impl MySql {
         store: &mut Store,
         execution: &Execution,
         version: VersionId,
-    ) -> Result<Option<Clash>, Stop> {
+    ) -> Result<Option<Duplicate>, Stop> {
         let rows = [store.previous_row(version).cloned(), store.row(version).cloned()];
         for number in 1..execution.query.table.indexes.len() {
             let index = IndexId { table: execution.query.table_id, number };
@@ -141,7 +146,7 @@ impl MySql {
             }
             if let Some((key, row)) = new.filter(|key| !is_live(self, key)).zip(rows[1].as_ref()) {
                 if let Some(other) = self.find_duplicate(store, execution, index, row)? {
-                    return Ok(Some((number, other)));
+                    return Ok(Some(Duplicate { index: number, other }));
                 }
                 self.make_room(store, execution.txn, index, &key)?;
                 self.indexes.change(IndexRecord { index, key, is_live: true, version });
@@ -171,8 +176,8 @@ impl MySql {
         }
         if !records.is_empty() {
             let next = self.indexes.successor(store, index, &Position::above(&key));
-            let is_upsert = query.conflict().is_some_and(|conflict| conflict.update.is_some());
-            self.lock_duplicate(store, execution, next, if is_upsert { Span::NextKey } else { Span::Gap })?;
+            let span = if query.is_upsert() { Span::NextKey } else { Span::Gap };
+            self.lock_duplicate(store, execution, next, span)?;
         }
         Ok(None)
     }
@@ -247,10 +252,12 @@ impl MySql {
     /// Updates the secondary indexes for the session's latest update or delete.
     pub(super) fn finish_write(&mut self, store: &mut Store, execution: &Execution) -> Result<(), Stop> {
         let Some(version) = self.progress[execution.session].unfinished else { return Ok(()) };
-        let clash = self.update_secondary(store, execution, version)?;
+        let duplicate = self.update_secondary(store, execution, version)?;
         self.progress[execution.session].unfinished = None;
-        match clash.zip(store.row(version)) {
-            Some(((index, _), row)) => Err(execution.query.table.duplicate(index, row).into()),
+        match duplicate.zip(store.row(version)) {
+            Some((Duplicate { index, .. }, row)) => {
+                Err(execution.query.table.duplicate_key_error(index, row).into())
+            }
             None => Ok(()),
         }
     }
@@ -265,7 +272,9 @@ impl MySql {
             }
             self.move_if_resized(store, version);
             let Version { table, id, previous, .. } = store.versions[version];
-            if let Some(key) = store.catalog.tables[table].key(0, id).filter(|_| previous.is_none()) {
+            if previous.is_none()
+                && let Some(key) = store.catalog.tables[table].key(0, id)
+            {
                 self.remove_if_gone(store, IndexId::primary(table), key, keeps_locks.then_some(txn));
                 self.count_row(table, -1);
             }
@@ -285,11 +294,8 @@ impl MySql {
         let is_inherited = |lock: Request| {
             store.is_repeatable(lock.txn) || self.progress[store.txn(lock.txn).session].checks_duplicate
         };
-        self.locks.inherit(
-            record,
-            self.indexes.successor(store, index, &Position::above(&key.ranks)),
-            &is_inherited,
-        );
+        let successor = self.indexes.successor(store, index, &Position::above(&key.ranks));
+        self.locks.inherit(record, successor, &is_inherited);
         self.locks.remove_record(record);
     }
 }

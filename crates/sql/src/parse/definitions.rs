@@ -96,9 +96,11 @@ impl Parser<'_> {
         }
         self.refuse("references", "FOREIGN KEY")?;
         if self.accept("primary key") {
-            if definition.primary_key.replace(self.key_columns(column)?).is_some() {
+            let columns = self.key_columns(column)?;
+            if definition.primary_key.is_some() {
                 return Err(Error::unsupported("PRIMARY KEY, PRIMARY KEY"));
             }
+            definition.primary_key = Some(columns);
         } else if self.accept_any(&["unique key", "unique index", "unique"]) {
             definition.unique.push(self.key_columns(column)?);
         } else if self.accept("check (") {

@@ -43,7 +43,7 @@ const CLOCKS: [(&str, Type); 8] = [
 ];
 
 /// The condition that an expression stands for, as in `WHERE on_call`.
-fn is_true(expr: &Expr) -> Condition {
+fn truth_condition(expr: &Expr) -> Condition {
     match expr {
         Expr::Literal(Value::Boolean(true)) => Condition::TRUE,
         Expr::Literal(Value::Boolean(false)) => Condition::TRUE.negated(),
@@ -107,10 +107,10 @@ impl Parser<'_> {
             return compare(self, comparison);
         }
         if self.accept("is") {
-            return self.is_test(left);
+            return self.rest_of_is(left);
         }
         if !["not", "between", "in"].iter().any(|word| self.is_at(self.next, word)) {
-            return Ok(is_true(left));
+            return Ok(truth_condition(left));
         }
         let is_negated = self.accept("not");
         let condition = if self.accept("between") {
@@ -125,10 +125,12 @@ impl Parser<'_> {
     }
 
     /// The rest of `IS [NOT] NULL`, `TRUE` or `FALSE`.
-    fn is_test(&mut self, left: &Expr) -> Result<Condition, Error> {
+    fn rest_of_is(&mut self, left: &Expr) -> Result<Condition, Error> {
         let is_negated = self.accept("not");
         let is_null = Condition::IsNull(left.clone(), true);
-        let condition = match self.choose(&[("true", is_true(left)), ("false", is_true(left).negated())]) {
+        let condition = match self
+            .choose(&[("true", truth_condition(left)), ("false", truth_condition(left).negated())])
+        {
             Some(truth) => Condition::And(vec![truth, is_null.negated()]),
             None => self.expect("null").map(|()| is_null)?,
         };
@@ -194,7 +196,9 @@ impl Parser<'_> {
             return self.nested(Self::function);
         }
         // Whether `"text"` is a name or a string depends on the table and the product.
-        if let Some(text) = self.quoted('"')?.filter(|_| !self.is_at(self.next + 1, ".")) {
+        if let Some(text) = self.quoted('"')?
+            && !self.is_at(self.next + 1, ".")
+        {
             self.next += 1;
             return Ok(Expr::Name(Name {
                 table: None,
@@ -231,7 +235,9 @@ impl Parser<'_> {
         } else {
             self.quoted('\'')?.map(|text| Value::Text(text.into()))
         };
-        self.next += usize::from(value.is_some());
+        if value.is_some() {
+            self.next += 1;
+        }
         Ok(value)
     }
 

@@ -93,6 +93,7 @@ impl<'a> Parser<'a> {
         self.mismatch(index, phrase).is_none()
     }
 
+    /// Consumes the phrase if it comes next, and returns whether it did.
     fn accept(&mut self, phrase: &str) -> bool {
         let mismatch = self.mismatch(self.next, phrase);
         match mismatch {
@@ -106,6 +107,7 @@ impl<'a> Parser<'a> {
         phrases.iter().any(|phrase| self.accept(phrase))
     }
 
+    /// Consumes the first of the phrases that comes next, and returns its value.
     fn choose<T: Clone>(&mut self, choices: &[(&str, T)]) -> Option<T> {
         choices.iter().find(|(phrase, _)| self.accept(phrase)).map(|(_, choice)| choice.clone())
     }
@@ -147,7 +149,6 @@ impl<'a> Parser<'a> {
         Ok(items)
     }
 
-    /// A list in parentheses.
     fn enclosed_list<T>(&mut self, item: impl FnMut(&mut Self) -> Result<T, Error>) -> Result<Vec<T>, Error> {
         self.expect("(")?;
         let items = self.list(item)?;
@@ -157,7 +158,7 @@ impl<'a> Parser<'a> {
     fn peek_identifier(&self) -> Option<String> {
         let is_alias = self.next > 0 && self.is_at(self.next - 1, "as") && !self.is_at(self.next, "from");
         let is_reserved = !is_alias && RESERVED.split_whitespace().any(|word| self.is_at(self.next, word));
-        self.tokens.get(self.next).filter(|_| !is_reserved)?.identifier()
+        if is_reserved { None } else { self.tokens.get(self.next)?.identifier() }
     }
 
     fn identifier(&mut self) -> Result<String, Error> {

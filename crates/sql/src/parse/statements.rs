@@ -38,14 +38,12 @@ impl Parser<'_> {
         } else if let Some(change) = self.schema_change()? {
             Command::Schema(Arc::new(change))
         } else if UNSUPPORTED_VERBS.split_whitespace().any(|verb| self.is_at(0, verb)) {
-            return Err(Error::unsupported(&excerpt(
-                match self.text(0).to_ascii_uppercase().as_str() {
-                    "WITH" => "WITH".to_owned(),
-                    "\\" => format!("\\{}", self.text(1)),
-                    verb => format!("{verb} {}", self.text(1).to_ascii_uppercase()),
-                }
-                .trim_end(),
-            )));
+            let verb = match self.text(0).to_ascii_uppercase().as_str() {
+                "WITH" => "WITH".to_owned(),
+                "\\" => format!("\\{}", self.text(1)),
+                verb => format!("{verb} {}", self.text(1).to_ascii_uppercase()),
+            };
+            return Err(Error::unsupported(&excerpt(verb.trim_end())));
         } else {
             Command::Query(Arc::new(self.query()?))
         };
@@ -71,6 +69,7 @@ impl Parser<'_> {
         // Without `SESSION`, `@@transaction_isolation` applies only to the next transaction.
         let is_next_only = self.is_at(self.next, "@ @") && !self.is_at(self.next + 3, ".");
         self.accept_any(&VARIABLE_PREFIXES);
+        // The scope of the isolation level, or `None` if the variable is `autocommit`.
         let scope = if self.accept("autocommit") {
             None
         } else if self.accept_any(&LEVEL_VARIABLES) {
@@ -85,9 +84,11 @@ impl Parser<'_> {
         let command = match (scope, &*value) {
             (None, "1" | "on" | "true") => Some(Command::SetAutocommit(true)),
             (None, "0" | "off" | "false") => Some(Command::SetAutocommit(false)),
-            _ => scope
-                .zip(Level::ALL.into_iter().find(|it| it.name() == value))
-                .map(|it| Command::Set(it.0, it.1)),
+            (None, _) => None,
+            (Some(scope), _) => Level::ALL
+                .into_iter()
+                .find(|level| level.name() == value)
+                .map(|level| Command::Set(scope, level)),
         };
         let command = command.ok_or_else(|| self.unexpected())?;
         self.next += 1;

@@ -128,18 +128,16 @@ impl Postgres {
         while store.row(candidate.latest).is_some() {
             let request = Request { txn, version: candidate.latest, mode };
             self.row_locks.await_turn(request, execution.query.on_locked)?;
+            // The chain starts with the version itself, so its second element is the update that replaced it.
             let Some(&next) = scan::chain(store, candidate.latest, false).get(1) else {
                 self.row_locks.mark(request);
                 break;
             };
             let is_deleted = store.row(next).is_none();
             if store.is_repeatable(txn) && !store.bugs.contains(&PlantedBug::NoFirstUpdaterCheck) {
-                return Err(if is_deleted && is_write {
-                    Error::ConcurrentDelete
-                } else {
-                    Error::ConcurrentUpdate
-                }
-                .into());
+                let error =
+                    if is_deleted && is_write { Error::ConcurrentDelete } else { Error::ConcurrentUpdate };
+                return Err(error.into());
             }
             candidate.latest = next;
             // On the way along the chain, it waits for an updater without taking the tuple lock.
@@ -194,8 +192,11 @@ impl Engine for Postgres {
             self.finish_indexes(store, execution)?;
         }
         let mut cursor = mem::take(&mut self.cursors[execution.session]);
-        self.run_cursor(store, execution, &mut cursor)
-            .inspect_err(|_| self.cursors[execution.session] = cursor)?;
+        if let Err(stop) = self.run_cursor(store, execution, &mut cursor) {
+            // After a wait, the scan continues from here.
+            self.cursors[execution.session] = cursor;
+            return Err(stop);
+        }
         Ok(execution.finish(store)?)
     }
 

@@ -5,7 +5,7 @@ use super::cost::{Cost, Estimator, operators};
 use crate::condition::{Comparison, Condition};
 use crate::engine::insertion_sort;
 use crate::expr::{Arithmetic, Expr};
-use crate::query::{Order, Query};
+use crate::query::{Direction, Order, Query};
 use crate::{Error, Product, ranges};
 
 /// The number of an index, and the condition that it answers.
@@ -18,10 +18,10 @@ pub enum Plan {
     Sequential,
     /// Reads all rows of the lookups at once, in the order in which they were inserted.
     Bitmap(Vec<Lookup>),
-    /// Reads one row at a time. `descending` is `None` if the rows need a sort afterward.
+    /// Reads one row at a time. `direction` is `None` if the rows need a sort afterward.
     Index {
         lookup: Lookup,
-        descending: Option<bool>,
+        direction: Option<Direction>,
     },
     /// Reads the first matching row of each plan.
     Extremes(Vec<Plan>),
@@ -40,7 +40,7 @@ pub fn plan(query: &Query) -> Result<Plan, Error> {
     let first_row = |order: &Order| {
         let paths = paths(&estimator, std::slice::from_ref(order), Some(1));
         let (mut plan, cost) = cheapest(
-            paths.into_iter().filter(|path| matches!(path.0, Plan::Index { descending: Some(_), .. })),
+            paths.into_iter().filter(|path| matches!(path.0, Plan::Index { direction: Some(_), .. })),
         )?;
         if let Plan::Index { lookup: (_, keys), .. } = &mut plan {
             *keys = Condition::and(&[keys.clone(), Condition::IsNull(order.expr.clone(), false)]);
@@ -63,16 +63,16 @@ fn paths(estimator: &Estimator<'_>, order: &[Order], limit: Option<usize>) -> Ve
     // The planner considers the newest index first.
     for index in query.table.declared_indexes().rev() {
         let (keys, columns) = (index_keys(query, index, &query.condition), &query.table.indexes[index]);
-        let descending = query.direction(columns, order);
-        if keys != Condition::TRUE || (descending.is_some() && !order.is_empty()) {
+        let direction = query.direction(columns, order);
+        if keys != Condition::TRUE || (direction.is_some() && !order.is_empty()) {
             let lookup = (index, keys);
-            paths.push((Plan::Index { lookup: lookup.clone(), descending }, estimator.index_scan(&lookup)));
+            paths.push((Plan::Index { lookup: lookup.clone(), direction }, estimator.index_scan(&lookup)));
         }
     }
     paths.extend(bitmap(estimator, &query.condition).map(|(lookups, cost)| (Plan::Bitmap(lookups), cost)));
     let needs_sort = query.direction(&[], order).is_none();
     let finish = |(plan, cost)| {
-        let is_sorted = !needs_sort || matches!(plan, Plan::Index { descending: Some(_), .. });
+        let is_sorted = !needs_sort || matches!(plan, Plan::Index { direction: Some(_), .. });
         (plan, estimator.finish(cost, is_sorted, limit))
     };
     paths.into_iter().map(finish).collect()

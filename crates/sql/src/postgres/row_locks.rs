@@ -50,7 +50,7 @@ impl RowLocks {
         }
     }
 
-    /// Waits until no open transaction has a conflicting mark on the tuple. Unless it may wait, it fails instead.
+    /// Waits until no open transaction has a conflicting mark on the tuple. With `NOWAIT` or `SKIP LOCKED`, it fails instead.
     pub fn await_turn(&mut self, request: Request, on_locked: OnLocked) -> Result<(), Stop> {
         let conflicts =
             |txn: &TxnId| self.marks.iter().any(|mark| mark.txn == *txn && mark.conflicts_with(request));
@@ -66,7 +66,8 @@ impl RowLocks {
         if !is_upgrade && !self.tuple_locks.contains(&request) {
             self.tuple_locks.push(request);
         }
-        Err(self.block(request, (is_upgrade || self.ahead_in_queue(request).is_none()).then_some(holder)))
+        let is_first_in_line = is_upgrade || self.ahead_in_queue(request).is_none();
+        Err(self.block(request, is_first_in_line.then_some(holder)))
     }
 
     pub fn mark(&mut self, request: Request) {

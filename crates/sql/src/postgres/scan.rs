@@ -6,9 +6,9 @@
 use super::plan::{Lookup, Plan, is_impossible};
 use super::ssi::Target;
 use super::{Cursor, Postgres};
-use crate::engine::{Execution, insertion_sort, sort};
+use crate::engine::{Execution, insertion_sort, sort, sort_by_index};
 use crate::expr::Arithmetic;
-use crate::query::{Order, Query, compare};
+use crate::query::{Direction, Query};
 use crate::store::Store;
 use crate::{Error, IndexId, PlantedBug, TableId, TxnId, Version, VersionId};
 
@@ -28,7 +28,8 @@ pub fn is_root(store: &Store, version: VersionId) -> bool {
     }
 }
 
-/// A version and the updates that followed it, oldest first. A tombstone ends the chain.
+/// A version and the updates that followed it, oldest first. A tombstone ends the chain. With `is_hot_only`, so does
+/// an update that is not HOT.
 pub fn chain(store: &Store, first: VersionId, is_hot_only: bool) -> Vec<VersionId> {
     let Version { table, id, undone, .. } = store.versions[first];
     let newest = store.newest(table, id).filter(|_| !undone);
@@ -65,18 +66,18 @@ impl Postgres {
             Plan::Nothing => {}
             Plan::Sequential => tuples = self.scan_heap(store, txn, query.table_id)?,
             Plan::Bitmap(lookups) => {
-                roots.extend(
-                    lookups.iter().flat_map(|lookup| self.scan_index(store, execution, lookup, false)),
-                );
+                for lookup in &lookups {
+                    roots.extend(self.scan_index(store, execution, lookup, Direction::Forward));
+                }
                 insertion_sort(&mut roots, Ord::cmp);
                 roots.dedup();
             }
-            Plan::Index { lookup, descending: Some(descending) } => {
-                let roots = self.scan_index(store, execution, &lookup, descending).into();
+            Plan::Index { lookup, direction: Some(direction) } => {
+                let roots = self.scan_index(store, execution, &lookup, direction).into();
                 return Ok(Cursor { roots, ..Cursor::default() });
             }
-            Plan::Index { lookup, descending: None } => {
-                roots = self.scan_index(store, execution, &lookup, false)
+            Plan::Index { lookup, direction: None } => {
+                roots = self.scan_index(store, execution, &lookup, Direction::Forward)
             }
             Plan::Extremes(plans) => {
                 for plan in plans {
@@ -158,7 +159,7 @@ impl Postgres {
         store: &Store,
         execution: &Execution,
         lookup: &Lookup,
-        descending: bool,
+        direction: Direction,
     ) -> Vec<VersionId> {
         let query: &Query = &execution.query;
         if is_impossible(query, lookup) {
@@ -169,10 +170,8 @@ impl Postgres {
         let row = |root: &VersionId| store.row(*root).map_or(&[][..], |row| row);
         let is_wanted = |root: &VersionId| lookup.1.matches(row(root), Arithmetic::Postgres) == Ok(true);
         let mut roots: Vec<_> = self.index_entries(store, index).filter(is_wanted).collect();
-        let ascending = |&column: &usize| Order { expr: query.table.column_expr(column), descending: false };
-        let order: Vec<_> = query.table.indexes[index.number].iter().map(ascending).collect();
-        insertion_sort(&mut roots, |left, right| compare(&order, [row(left), row(right)], query.product));
-        if descending {
+        sort_by_index(store, &mut roots, query, index.number);
+        if direction == Direction::Backward {
             roots.reverse();
         }
         roots

@@ -1,4 +1,7 @@
 //! Serializable snapshot isolation, after `src/backend/storage/lmgr/predicate.c`.
+//!
+//! A *SIREAD lock* records a read, and blocks nobody. A *dangerous structure* is two read/write dependencies in a row,
+//! and its *pivot* is the transaction in the middle. A *doomed* transaction fails at its next read, write or commit.
 
 use crate::store::Store;
 use crate::{
@@ -74,12 +77,13 @@ impl Ssi {
         if let Some(writer) = writer
             && is_serializable(store, reader)
             && self.is_concurrent(store, reader, writer)
-            && self.add_dependency(store, reader, writer)
         {
-            if !store.is_active(writer) {
+            let is_dangerous = self.add_dependency(store, reader, writer);
+            if is_dangerous && store.is_active(writer) {
+                self.doomed.push(writer);
+            } else if is_dangerous {
                 return Err(Error::ReadWriteDependencies);
             }
-            self.doomed.push(writer);
         }
         Ok(())
     }
@@ -110,7 +114,7 @@ impl Ssi {
         is_serializable(store, other) && !self.is_doomed(store, other) && !store.sees(store.view(txn), other)
     }
 
-    /// Returns whether the dependency is new and completes a dangerous structure.
+    /// Records a dependency, and returns whether it is new and completes a dangerous structure.
     fn add_dependency(&mut self, store: &Store, reader: TxnId, writer: TxnId) -> bool {
         if self.dependencies.contains(&(reader, writer)) {
             return false;

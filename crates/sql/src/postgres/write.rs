@@ -28,7 +28,7 @@ impl Postgres {
         query.table.check(row, query.arithmetic())?;
         for &number in query.conflict().iter().flat_map(|conflict| &conflict.indexes) {
             if let Some(existing) =
-                self.duplicate(store, txn, IndexId { table: query.table_id, number }, row)?
+                self.find_duplicate(store, txn, IndexId { table: query.table_id, number }, row)?
             {
                 self.resolve_conflict(store, execution, existing)?;
                 execution.finish_new_row(store, false);
@@ -43,7 +43,7 @@ impl Postgres {
             self.ssi.write(store, txn, Target::Table(query.table_id))?;
             self.heap.push(unindexed);
         }
-        self.enter(store, txn, IndexId::primary(query.table_id), row)?;
+        self.add_index_entry(store, txn, IndexId::primary(query.table_id), row)?;
         let version = store.write(txn, query.table_id, row.clone());
         self.heap[slot] = Slot::Tuple(version);
         self.unfinished[execution.session] = Some(Unfinished { version, index: 1 });
@@ -59,8 +59,7 @@ impl Postgres {
         existing: VersionId,
     ) -> Result<(), Stop> {
         let txn = execution.txn;
-        let updates = execution.query.conflict().is_some_and(|conflict| conflict.update.is_some());
-        if updates {
+        if execution.query.is_upsert() {
             if store.versions[existing].xmin == txn && existing >= execution.first_version {
                 return Err(Error::RowAffectedTwice.into());
             }
@@ -100,15 +99,11 @@ impl Postgres {
     /// Enters the session's latest tuple in the indexes that do not have it yet.
     pub(super) fn finish_indexes(&mut self, store: &mut Store, execution: &Execution) -> Result<(), Stop> {
         while let Some(Unfinished { version, index }) = self.unfinished[execution.session]
-            && let Some(row) =
-                store.row(version).filter(|_| index < execution.query.table.indexes.len()).cloned()
+            && index < execution.query.table.indexes.len()
+            && let Some(row) = store.row(version).cloned()
         {
-            self.enter(
-                store,
-                execution.txn,
-                IndexId { table: execution.query.table_id, number: index },
-                &row,
-            )?;
+            let index_id = IndexId { table: execution.query.table_id, number: index };
+            self.add_index_entry(store, execution.txn, index_id, &row)?;
             self.unfinished[execution.session] = Some(Unfinished { version, index: index + 1 });
         }
         self.unfinished[execution.session] = None;
@@ -116,16 +111,22 @@ impl Postgres {
     }
 
     /// `_bt_doinsert`: a serialization failure takes precedence over a duplicate key.
-    fn enter(&mut self, store: &mut Store, txn: TxnId, index: IndexId, row: &[Value]) -> Result<(), Stop> {
-        let duplicate = self.duplicate(store, txn, index, row)?;
+    fn add_index_entry(
+        &mut self,
+        store: &mut Store,
+        txn: TxnId,
+        index: IndexId,
+        row: &[Value],
+    ) -> Result<(), Stop> {
+        let duplicate = self.find_duplicate(store, txn, index, row)?;
         self.ssi.write(store, txn, Target::IndexPage(index))?;
         let table = &store.catalog.tables[index.table].definition;
-        duplicate.map_or(Ok(()), |_| Err(table.duplicate(index.number, row).into()))
+        if duplicate.is_some() { Err(table.duplicate_key_error(index.number, row).into()) } else { Ok(()) }
     }
 
     /// The live tuple with the same key as a row, whatever the snapshot. It waits if an open transaction has written or
     /// replaced such a tuple.
-    fn duplicate(
+    fn find_duplicate(
         &mut self,
         store: &mut Store,
         txn: TxnId,
