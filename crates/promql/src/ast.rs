@@ -53,10 +53,8 @@ impl Expr {
             Node::Negate(inner) => (inner.value_type, inner.depth),
             Node::Binary(binary) => {
                 let Binary { left, right, .. } = &**binary;
-                (
-                    if left.is_scalar() { right.value_type } else { left.value_type },
-                    left.depth.max(right.depth),
-                )
+                let value_type = if left.is_scalar() { right.value_type } else { left.value_type };
+                (value_type, left.depth.max(right.depth))
             }
             Node::Call(function, args) => (function.result_type(), deepest(args)),
             Node::Aggregate(.., args) => (ValueType::Vector, deepest(args)),

@@ -10,7 +10,6 @@ pub(crate) type Result<T> = std::result::Result<T, Error>;
 
 macro_rules! error_kinds {
     ($($kind:ident => $id:literal,)*) => {
-        /// The cause of an [`Error`].
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[non_exhaustive]
         pub enum ErrorKind {
@@ -61,11 +60,9 @@ error_kinds! {
     RegexTooLarge => "promql-regex-too-large",
 }
 
-/// A failure to parse or evaluate a query.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Error {
-    /// The cause.
     pub kind: ErrorKind,
     /// The number of characters in the query before the error, if it has a location.
     pub position: Option<usize>,
@@ -78,7 +75,6 @@ pub struct Error {
 }
 
 impl Error {
-    /// Creates an error without a position.
     pub fn new(kind: ErrorKind) -> Self {
         Self {
             kind,
@@ -98,7 +94,6 @@ impl Error {
         Self { position: self.position.or(Some(position)), ..self }
     }
 
-    /// Sets the subject.
     #[must_use]
     pub fn about(self, subject: impl ToString) -> Self {
         Self { subject: subject.to_string(), ..self }

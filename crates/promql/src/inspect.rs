@@ -7,7 +7,6 @@ use crate::functions::Function;
 use crate::labels::quote;
 use crate::{Labels, METRIC_NAME, Query, Store};
 
-/// One selector of a query.
 #[derive(Clone, Copy, Debug)]
 pub struct Selector<'a> {
     matchers: &'a [Matcher],
@@ -22,7 +21,6 @@ pub enum Mismatch {
     Metric(String),
     /// No series of the metric has the label.
     Label {
-        /// The label's name.
         name: String,
         /// The labels that the metric has.
         known: Vec<String>,
@@ -49,7 +47,7 @@ fn collect<'a>(expr: &'a Expr, needs_two_samples: bool, selectors: &mut Vec<Sele
     match &expr.node {
         Node::Number(_) | Node::String(_) | Node::Regex(_) => {}
         Node::Selector { matchers, range, .. } => {
-            selectors.push(Selector { matchers, rate_range: range.filter(|_| needs_two_samples) });
+            selectors.push(Selector { matchers, rate_range: if needs_two_samples { *range } else { None } });
         }
         Node::Subquery { inner, .. } | Node::Negate(inner) => collect(inner, false, selectors),
         Node::Binary(binary) => {

@@ -31,7 +31,6 @@ impl Labels {
         Self(pairs.into())
     }
 
-    /// Iterates over the `(name, value)` pairs.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &str)> {
         self.0.iter().map(|(name, value)| (&**name, &**value))
     }
@@ -65,7 +64,9 @@ impl fmt::Display for Labels {
         let mut metric = self.get(METRIC_NAME);
         let mut items = Vec::new();
         if needs_quotes(metric) {
-            items.push(quote(std::mem::take(&mut metric)));
+            // Such a name goes inside the braces.
+            items.push(quote(metric));
+            metric = "";
         }
         for (name, value) in self.iter().filter(|(name, _)| *name != METRIC_NAME) {
             let name = if needs_quotes(name) || name.contains(':') { quote(name) } else { name.to_owned() };

@@ -23,7 +23,6 @@ pub enum PlantedBug {
     IgnoreStaleMarkers,
 }
 
-/// The settings of the query engine.
 #[derive(Clone, Copy, Debug)]
 pub struct Options {
     /// How far back an instant selector looks for a sample (`--query.lookback-delta`).
@@ -34,7 +33,6 @@ pub struct Options {
     pub max_cost: u64,
     /// Whether metric names are dropped only from the final result (`promql-delayed-name-removal`).
     pub delays_name_removal: bool,
-    /// The mistake to make, if any.
     pub planted_bug: Option<PlantedBug>,
 }
 
@@ -63,7 +61,6 @@ impl Query {
         parse::query(text).map(|expr| Self(Arc::new(expr)))
     }
 
-    /// Returns the type of the query's result.
     pub fn value_type(&self) -> ValueType {
         self.0.value_type
     }

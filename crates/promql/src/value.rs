@@ -5,7 +5,6 @@ use crate::Labels;
 /// One series of an instant vector.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Sample {
-    /// The series' labels.
     pub labels: Labels,
     /// Its value at the time of the query.
     pub value: f64,
@@ -14,35 +13,28 @@ pub struct Sample {
 /// One series of a range vector or a range query.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Series {
-    /// The series' labels.
     pub labels: Labels,
     /// Its `(time, value)` pairs, oldest first.
     pub points: Vec<(i64, f64)>,
 }
 
-/// The result of an instant query.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value {
-    /// A number without labels.
     Scalar(f64),
     /// An instant vector.
     Vector(Vec<Sample>),
     /// A range vector.
     Matrix(Vec<Series>),
-    /// A string literal.
     String(String),
 }
 
-/// The type of an expression.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ValueType {
-    /// A number without labels.
     Scalar,
     /// An instant vector.
     Vector,
     /// A range vector.
     Matrix,
-    /// A string literal.
     String,
 }
 

@@ -39,6 +39,7 @@ struct Expansion {
 impl Expansion {
     /// Appends the replacement for the next piece of the original text.
     fn push(&mut self, original: &str, replacement: &str) {
+        // Unchanged text keeps each character's position. All of a replacement points at the start of the original.
         let step = usize::from(original == replacement);
         self.chars
             .extend(replacement.chars().enumerate().map(|(index, c)| (c, self.position + index * step)));
@@ -74,19 +75,24 @@ fn variable(text: &str) -> Option<(&str, usize)> {
 
 /// Returns the length of the string, comment or single character at the start of a text.
 fn token_length(text: &str, first: char) -> usize {
-    let mut is_escaped = false;
-    let is_end = |c: char| match first {
-        '#' => c == '\n',
-        _ if std::mem::take(&mut is_escaped) => false,
-        _ => {
-            is_escaped = c == '\\' && first != '`';
-            c == first
-        }
-    };
     match first {
-        '#' | '"' | '\'' | '`' => text[1..].find(is_end).map_or(text.len(), |end| end + 2),
+        '#' => text.find('\n').map_or(text.len(), |end| end + 1),
+        '"' | '\'' | '`' => string_length(text, first),
         _ => first.len_utf8(),
     }
+}
+
+/// Returns the length of the string at the start of a text, with its quotes.
+fn string_length(text: &str, quote: char) -> usize {
+    let mut chars = text.char_indices().skip(1);
+    while let Some((index, c)) = chars.next() {
+        if c == quote {
+            return index + 1;
+        } else if c == '\\' && quote != '`' {
+            chars.next();
+        }
+    }
+    text.len()
 }
 
 /// Replaces the defined variables in a string, and returns whether there were no others.
@@ -111,13 +117,14 @@ fn expand(mut rest: &str, lookup: Lookup<'_>) -> Result<Expansion, Error> {
             rest.split_at(found.map_or_else(|| token_length(rest, first), |(_, length)| length));
         rest = after;
         if let Some((name, _)) = found {
-            let value = lookup(name).or_else(|| lookup(RANGE_VARIABLE).filter(|_| is_in_range));
+            let value = lookup(name).or_else(|| if is_in_range { lookup(RANGE_VARIABLE) } else { None });
             let undefined = || Error::new(ErrorKind::UndefinedVariable).about(name).at(expansion.position);
             let value = value.ok_or_else(undefined)?;
             expansion.push(piece, &value);
         } else if matches!(first, '"' | '\'' | '`') {
             let mut string = String::new();
-            let matches_all = !expand_string(piece, lookup, &mut string) && expansion.pop_operator();
+            let is_complete = expand_string(piece, lookup, &mut string);
+            let matches_all = !is_complete && expansion.pop_operator();
             expansion.push(piece, if matches_all { ANY_VALUE } else { &string });
         } else {
             is_in_range = first == '[' || (is_in_range && first != ']');

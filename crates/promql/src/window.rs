@@ -30,6 +30,7 @@ impl Window<'_> {
         let (&[first_time, .., last_time], &[first, .., last]) = (self.times, self.values) else {
             return None;
         };
+        // A reset restarts a counter from zero, so the value before it is added back.
         let resets = self.values.windows(2).filter(|pair| is_counter && self.is_reset(pair[0], pair[1]));
         let change = resets.fold(last - first, |change, pair| change + pair[0]);
 

@@ -12,7 +12,6 @@ pub enum Error {
     TooLarge(u64),
     /// A single span, or other JSON between spans, is too long or too deeply nested.
     RecordTooLarge,
-    /// A gzip file is corrupt.
     CorruptGzip,
     /// A file is not JSON, or not valid text.
     NotJson,

@@ -3,13 +3,10 @@
 use netsplit_scenario::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// An overview of the input.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Summary {
-    /// The formats of the files.
     pub formats: BTreeSet<Format>,
-    /// The number of spans that were read.
     pub spans: usize,
     /// The number of traces that were used.
     pub traces: usize,
@@ -19,7 +16,6 @@ pub struct Summary {
     pub end: Duration,
     /// The number of traces that were skipped for each reason.
     pub skipped: BTreeMap<Skip, usize>,
-    /// The number of repairs of each kind.
     pub repaired: BTreeMap<Repair, usize>,
     /// The number of rarely used parts that did not fit into a design.
     pub omitted_parts: usize,
@@ -31,7 +27,6 @@ impl Summary {
     }
 }
 
-/// A format of trace files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Format {
@@ -58,9 +53,7 @@ impl Format {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Skip {
-    /// A span's parent is missing.
     MissingParent,
-    /// The root span has no start or end time.
     MissingTime,
     /// A span is its own ancestor, or has more than 200 ancestors.
     TooDeep,

@@ -92,6 +92,7 @@ pub(super) fn split_series(line: &str) -> Result<(Labels, &str)> {
 
 /// Expands notation such as `1 _ stale 0+5x3 {{count:2}}x4` into points that are `step` apart.
 pub(super) fn parse_points(notation: &str, start: i64, step: i64) -> Result<Vec<(i64, Entry)>> {
+    // A histogram in braces has spaces, but is one term.
     let mut braces = 0;
     let is_separator = |c: char| {
         braces += i32::from(c == '{') - i32::from(c == '}');
@@ -108,9 +109,11 @@ pub(super) fn parse_points(notation: &str, start: i64, step: i64) -> Result<Vec<
 
 /// Expands one term. A gap is `None`.
 fn expand(term: &str) -> Option<Vec<Option<Entry>>> {
-    let (base, repeats) = match term.rsplit_once('x').filter(|_| !term.ends_with('}')) {
-        Some((base, count)) => (base, Some(count.parse().ok().filter(|count| *count <= MAX_REPEATS)?)),
-        None => (term, None),
+    let (base, repeats) = match term.rsplit_once('x') {
+        Some((base, count)) if !term.ends_with('}') => {
+            (base, Some(count.parse().ok().filter(|count| *count <= MAX_REPEATS)?))
+        }
+        _ => (term, None),
     };
     let count = repeats.unwrap_or(0) + 1;
     Some(match base {

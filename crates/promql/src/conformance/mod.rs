@@ -12,10 +12,8 @@ use data::Data;
 /// A result whose error describes a malformed command or a wrong result.
 type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 
-/// The result of one `eval` command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// The query behaved as expected.
     Passed,
     /// The result was wrong or the command was malformed, with a description.
     Failed(String),
@@ -23,7 +21,6 @@ pub enum Outcome {
     Unsupported(String),
 }
 
-/// A command and its outcome.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Report<'a> {
@@ -31,7 +28,6 @@ pub struct Report<'a> {
     pub line: usize,
     /// The command's first line.
     pub command: &'a str,
-    /// Its outcome.
     pub outcome: Outcome,
 }
 

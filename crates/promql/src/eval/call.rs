@@ -63,6 +63,7 @@ impl Evaluator<'_> {
                 sort(&mut vector, descending);
                 Ok(vector)
             }
+            // A selector has the time of its sample, and any other expression the time of the query.
             Function::Timestamp if matches!(args[0].node, Node::Selector { .. }) => {
                 Ok(map_values(self.latest(&args[0], time, |sampled, _| seconds(sampled))?, &|value| value))
             }
@@ -98,11 +99,14 @@ impl Evaluator<'_> {
         }
         let Node::Selector { matchers, .. } = &arg.node else { return Ok(unlabeled(1.0)) };
         self.charge(matchers.len().pow(2))?;
+        // Any other matcher on a label, or a second one, removes that label again.
         let (mut labels, mut seen) = (Labels::default(), Vec::new());
         for matcher in matchers {
             let is_exact = matcher.regex.is_none() && !matcher.is_negated && !seen.contains(&&matcher.name);
             labels = labels.with(&matcher.name, if is_exact { &matcher.value } else { "" });
-            seen.extend(is_exact.then_some(&matcher.name));
+            if is_exact {
+                seen.push(&matcher.name);
+            }
         }
         Ok(vec![Element::new(labels.without_metadata(), 1.0)])
     }

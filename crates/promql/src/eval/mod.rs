@@ -76,10 +76,12 @@ fn require_distinct(vector: &[Element]) -> Result<()> {
         return Ok(());
     }
     let mut seen = BTreeSet::new();
-    match vector.iter().find(|element| !seen.insert(&element.labels)) {
-        Some(duplicate) => Err(Error::new(ErrorKind::DuplicateSeries).about(&duplicate.labels)),
-        None => Ok(()),
+    for element in vector {
+        if !seen.insert(&element.labels) {
+            return Err(Error::new(ErrorKind::DuplicateSeries).about(&element.labels));
+        }
     }
+    Ok(())
 }
 
 /// The state of one run of a query. Its caches are keyed by [`Expr::position`].
@@ -181,8 +183,11 @@ impl<'a> Evaluator<'a> {
             }
         };
         self.charge_for(&vector)?;
-        if !self.options.delays_name_removal && drop_names(&mut vector) {
-            require_distinct(&vector)?;
+        if !self.options.delays_name_removal {
+            let has_dropped_names = drop_names(&mut vector);
+            if has_dropped_names {
+                require_distinct(&vector)?;
+            }
         }
         Ok(vector)
     }

@@ -155,6 +155,7 @@ impl<'a> Evaluator<'a> {
     ) -> Result<BTreeMap<Labels, Points>> {
         let mut series: BTreeMap<Labels, Points> = BTreeMap::new();
         // Rules often look back for weeks, and a run lasts for minutes.
+        // The steps before the first sample are skipped if they cannot have a result.
         let start = match self.store.first_time() {
             _ if !inner.needs_samples() => start,
             Some(first) => start.max(first.saturating_sub(1)),

@@ -60,7 +60,9 @@ struct Translator<'a> {
 
 impl<'a> Translator<'a> {
     fn eat(&mut self, token: &str) -> bool {
-        self.rest.strip_prefix(token).map(|rest| self.rest = rest).is_some()
+        let Some(rest) = self.rest.strip_prefix(token) else { return false };
+        self.rest = rest;
+        true
     }
 
     /// Consumes the text before `end` and `end` itself, or else everything.
@@ -85,7 +87,12 @@ impl<'a> Translator<'a> {
                     self.out.push_str(&escape(text));
                 }
                 '[' => self.class()?,
-                '(' => depth += usize::from(self.open_group()?),
+                '(' => {
+                    let is_group = self.open_group()?;
+                    if is_group {
+                        depth += 1;
+                    }
+                }
                 ')' => {
                     // The anchors' parentheses would balance an invalid pattern such as `a)(b`.
                     depth = depth.checked_sub(1).ok_or_else(invalid)?;
@@ -114,7 +121,9 @@ impl<'a> Translator<'a> {
             self.eat("(");
             ""
         };
-        self.captures += usize::from(self.groups == Groups::Captured);
+        if self.groups == Groups::Captured {
+            self.captures += 1;
+        }
         self.out.push_str(&match self.groups {
             Groups::Ignored => "(?:".to_owned(),
             Groups::Captured if name.is_empty() => "(".to_owned(),
@@ -144,8 +153,10 @@ impl<'a> Translator<'a> {
     /// Translates a class. RE2 has no set operations, so `[`, `&&`, `--` and `~~` are ordinary characters in it.
     fn class(&mut self) -> Result<()> {
         self.copy(if self.rest.starts_with("[^") { 2 } else { 1 });
+        // A `]` in the first place is an ordinary character.
         let mut is_first = true;
-        while std::mem::take(&mut is_first) || !self.rest.starts_with(']') {
+        while is_first || !self.rest.starts_with(']') {
+            is_first = false;
             match self.rest.as_bytes() {
                 [b'\\', b'd' | b'D' | b's' | b'S' | b'w' | b'W', ..] => self.copy(2),
                 [b'[', b':', ..] if self.rest[2..].contains(":]") => {
@@ -174,11 +185,11 @@ impl<'a> Translator<'a> {
             }
             // A single digit other than 0 would be a backreference.
             ('\\', [_, b'0', ..] | [_, b'1'..=b'7', b'0'..=b'7', ..]) => {
-                let digits = chars.clone().take(3).map_while(|digit| digit.to_digit(8));
-                let code = digits.fold(0, |code, digit| {
+                let mut code = 0;
+                for digit in chars.clone().take(3).map_while(|digit| digit.to_digit(8)) {
                     chars.next();
-                    code * 8 + digit
-                });
+                    code = code * 8 + digit;
+                }
                 char::from_u32(code).ok_or_else(invalid)?
             }
             ('\\', [_, letter, rest @ ..]) if letter.is_ascii_alphanumeric() => {

@@ -58,7 +58,8 @@ impl Parser<'_> {
     pub(super) fn suffixes(&mut self, mut expr: Expr, mut is_parenthesized: bool) -> Result<Expr> {
         loop {
             if self.sees("[") {
-                expr = self.range(expr, std::mem::take(&mut is_parenthesized))?;
+                expr = self.range(expr, is_parenthesized)?;
+                is_parenthesized = false;
             } else if self.sees("offset") || self.sees("@") {
                 match &mut expr.node {
                     Node::Selector { shift, .. } | Node::Subquery { shift, .. } if !is_parenthesized => {
@@ -130,16 +131,16 @@ impl Parser<'_> {
 
     pub(crate) fn duration(&mut self) -> Result<i64> {
         let sign = self.sign();
+        // A function, a parenthesis or a second sign starts a duration expression.
         let after_name = Parser::new(&self.rest[self.peek_word().len()..]);
         if after_name.sees("(") || self.sees("-") || self.sees("+") {
             return Err(self.error(ErrorKind::UnsupportedDuration));
         }
         let invalid = self.error(ErrorKind::InvalidDuration);
-        self.milliseconds()
-            .ok()
-            .filter(|length| *length <= MAX_DURATION)
-            .map(|length| sign * length)
-            .ok_or(invalid)
+        match self.milliseconds() {
+            Ok(length) if length <= MAX_DURATION => Ok(sign * length),
+            _ => Err(invalid),
+        }
     }
 
     fn positive_duration(&mut self) -> Result<i64> {

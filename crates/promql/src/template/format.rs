@@ -44,9 +44,10 @@ pub(super) fn print(args: &[Value]) -> String {
     let (mut out, mut follows_text) = (String::new(), true);
     for arg in args {
         let is_text = matches!(arg, Value::Text(_));
-        if !std::mem::replace(&mut follows_text, is_text) && !is_text {
+        if !follows_text && !is_text {
             out.push(' ');
         }
+        follows_text = is_text;
         out.push_str(&arg.to_text());
     }
     out

@@ -77,7 +77,9 @@ impl<'a> Parser<'a> {
     /// Skips whitespace, and then consumes the token if it is next.
     fn eat(&mut self, token: &str) -> bool {
         self.rest = self.rest.trim_start();
-        self.rest.strip_prefix(token).map(|rest| self.rest = rest).is_some()
+        let Some(rest) = self.rest.strip_prefix(token) else { return false };
+        self.rest = rest;
+        true
     }
 
     /// Returns the name that follows the next `skipped` bytes, together with those.
@@ -185,8 +187,11 @@ impl<'a> Parser<'a> {
     }
 
     fn require_variable(&self, name: &str) -> Result<()> {
-        let unknown = || Error::new(ErrorKind::TemplateUnknown).about(name);
-        self.variables.contains(&name).then_some(()).ok_or_else(unknown)
+        if self.variables.contains(&name) {
+            Ok(())
+        } else {
+            Err(Error::new(ErrorKind::TemplateUnknown).about(name))
+        }
     }
 
     /// Consumes the name of a function, if one is next.

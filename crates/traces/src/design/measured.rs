@@ -27,7 +27,6 @@ pub struct MeasuredEndpoint {
     pub part: String,
     /// The endpoint's name, or `None` for a consumer.
     pub name: Option<String>,
-    /// The number of traced calls.
     pub calls: usize,
     /// The number of those that failed.
     pub errors: usize,

@@ -18,13 +18,11 @@ pub struct Question {
     pub id: String,
     /// The name of the part, or `None` if the question is about the whole design.
     pub part: Option<String>,
-    /// The value that is asked for.
     pub setting: Setting,
     /// The value in the scenario.
     pub value: Value,
     /// The value without an answer. It may depend on other answers.
     pub guess: Value,
-    /// The origin of `value`.
     pub source: Source,
     /// The accepted values, in seconds for a duration.
     pub range: RangeInclusive<f64>,
@@ -32,7 +30,6 @@ pub struct Question {
     pub names: Vec<String>,
 }
 
-/// The origin of a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Source {
@@ -44,7 +41,6 @@ pub enum Source {
     Answered,
 }
 
-/// The subject of a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Setting {
@@ -64,7 +60,6 @@ pub enum Setting {
     QueueLimit,
     /// The connections from each instance to each database, or 0 for no limit.
     PoolSize,
-    /// The partitions of a Kafka topic.
     Partitions,
     /// The timeout of calls to the part, or of the users' requests. The guess is at least twice the p99.
     Timeout,
@@ -104,7 +99,6 @@ impl Setting {
         matches!(self.declaration().unit, Unit::Seconds)
     }
 
-    /// Returns whether the value is a whole number.
     pub fn is_count(self) -> bool {
         matches!(self.declaration().unit, Unit::Count)
     }
@@ -198,7 +192,10 @@ impl Form<'_> {
     pub fn ask(&mut self, mut question: Question, guess: f64) -> Result<f64, Error> {
         let Question { setting, ref range, ref id, .. } = question;
         question.guess = setting.write(guess.max(*range.start()).min(*range.end()));
-        let answer = self.answers.get(id).inspect(|_| question.source = Source::Answered);
+        let answer = self.answers.get(id);
+        if answer.is_some() {
+            question.source = Source::Answered;
+        }
         let number = setting.read(answer.unwrap_or(&question.guess)).filter(|number| range.contains(number));
         let number = number.ok_or_else(|| Error::InvalidAnswer(id.clone()))?;
         question.value = setting.write(number);

@@ -78,10 +78,8 @@ pub(super) fn ask(
     if !steps.is_empty() {
         let shortest = if *role == Role::Cache { 0.1 } else { 1.0 };
         form.ask(question(Setting::Timeout).applied_to(&steps), timeout(&usage.incoming).max(shortest))?;
-        form.ask(
-            question(Setting::Retries).applied_to(&steps).observed_if(usage.retries > 0),
-            usage.retries.into(),
-        )?;
+        let retries = question(Setting::Retries).applied_to(&steps).observed_if(usage.retries > 0);
+        form.ask(retries, usage.retries.into())?;
     }
     Ok((part, instances))
 }

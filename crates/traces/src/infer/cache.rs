@@ -69,25 +69,31 @@ fn fetch_targets(requests: &[Request], cache: NodeId) -> BTreeSet<Target> {
     #[derive(Default)]
     struct Calls {
         during_misses: f64,
-        /// The calls of requests without and with a miss.
-        by_outcome: [f64; 2],
+        /// The calls of the requests that had only hits, and of those that had a miss.
+        with_hit: f64,
+        with_miss: f64,
     }
-    let (mut targets, mut outcomes, mut has_hits) = (BTreeMap::<Target, Calls>::new(), [0.0_f64; 2], false);
+    let mut targets = BTreeMap::<Target, Calls>::new();
+    let (mut hit_requests, mut miss_requests, mut has_hits) = (0.0_f64, 0.0_f64, false);
     for Request { calls, .. } in requests.iter().filter(|request| lookup_count(&request.calls, cache) > 0) {
         let misses = misses(calls, cache);
-        let outcome = usize::from(!misses.is_empty());
         has_hits |= misses.len() < lookup_count(calls, cache);
-        outcomes[outcome] += 1.0;
-        calls.iter().for_each(|call| targets.entry(call.target).or_default().by_outcome[outcome] += 1.0);
-        misses
-            .into_iter()
-            .flatten()
-            .for_each(|index| targets.entry(calls[index].target).or_default().during_misses += 1.0);
+        if misses.is_empty() {
+            hit_requests += 1.0;
+            calls.iter().for_each(|call| targets.entry(call.target).or_default().with_hit += 1.0);
+        } else {
+            miss_requests += 1.0;
+            calls.iter().for_each(|call| targets.entry(call.target).or_default().with_miss += 1.0);
+        }
+        for index in misses.into_iter().flatten() {
+            targets.entry(calls[index].target).or_default().during_misses += 1.0;
+        }
     }
     targets.retain(|target, calls| {
-        let [on_hit, on_miss] = [0, 1].map(|outcome| calls.by_outcome[outcome] / outcomes[outcome].max(1.0));
+        let (on_hit, on_miss) =
+            (calls.with_hit / hit_requests.max(1.0), calls.with_miss / miss_requests.max(1.0));
         let is_candidate = has_hits && calls.during_misses > 0.0 && target.action != Action::Fill;
-        is_candidate && on_miss - on_hit > calls.during_misses / outcomes[1] / 2.0
+        is_candidate && on_miss - on_hit > calls.during_misses / miss_requests / 2.0
     });
     targets.into_keys().collect()
 }

@@ -86,7 +86,6 @@ struct Context {
 }
 
 impl Model {
-    /// Returns an overview of the input.
     pub fn summary(&self) -> &Summary {
         &self.summary
     }

@@ -33,10 +33,13 @@ fn relation(first: &Slot<'_>, second: &Slot<'_>) -> Relation {
         first.runs.iter().filter_map(|run| Some((run, &second.runs[partner(run)?]))).take(MAX_COMPARISONS)
     {
         together += 1;
-        overlapping += usize::from(
-            a.end.min(b.end) - a.start.max(b.start) > tolerance((a.end - a.start).min(b.end - b.start)),
-        );
-        before += usize::from((a.start, a.end) < (b.start, b.end));
+        let overlap = a.end.min(b.end) - a.start.max(b.start);
+        if overlap > tolerance((a.end - a.start).min(b.end - b.start)) {
+            overlapping += 1;
+        }
+        if (a.start, a.end) < (b.start, b.end) {
+            before += 1;
+        }
     }
     match together {
         0 => Relation::NeverTogether,

@@ -25,20 +25,28 @@ pub(super) fn select(graph: &mut Graph, summary: &mut Summary) -> BTreeSet<NodeI
     let ranked = |id: NodeId| (traffic[id], Reverse(id));
     let mut candidates: BinaryHeap<_> = (0..traffic.len()).filter(is_entry).map(ranked).collect();
     let (mut selected, mut room) = (BTreeSet::new(), limits::PARTS);
-    while let Some((1.., Reverse(id))) = candidates.pop() {
+    while let Some((calls, Reverse(id))) = candidates.pop()
+        && calls > 0
+    {
         // An entry point also needs users and a load balancer.
         let size = if is_entry(&id) { 3 } else { 1 };
-        if size <= room && selected.insert(id) {
+        if size <= room && !selected.contains(&id) {
+            selected.insert(id);
             room -= size;
             candidates.extend(graph.nodes[id].successors.iter().copied().map(ranked));
         }
     }
     summary.omitted_parts = traffic.iter().filter(|calls| **calls > 0).count() - selected.len();
     for (id, node) in graph.nodes.iter_mut().enumerate() {
-        node.requests.retain(|_| selected.contains(&id));
+        if !selected.contains(&id) {
+            node.requests.clear();
+        }
         for request in &mut node.requests {
-            let omitted = request.calls.extract_if(.., |call| !selected.contains(&call.target.node));
-            node.caveats.extend(omitted.map(|_| Caveat::OmittedCalls));
+            let count = request.calls.len();
+            request.calls.retain(|call| selected.contains(&call.target.node));
+            if request.calls.len() < count {
+                node.caveats.insert(Caveat::OmittedCalls);
+            }
         }
     }
     selected

@@ -1,4 +1,4 @@
-//! Fits how often a step repeats, and how many of its repetitions run at once.
+//! Fits how often a step repeats, and how many of its repetitions run at once, which is its number of *lanes*.
 
 use super::load::{Visit, peak};
 use super::order::tolerance;
@@ -28,6 +28,7 @@ pub(super) fn repeated(step: Step, runs: &[Run<'_>], limit: usize) -> Vec<Step> 
     if lanes == 1 {
         return fit_counts(step, &counts(1));
     }
+    // The repetitions count as all running at once if at least three quarters of them did.
     let branches = if 4 * widths.iter().sum::<usize>() >= 3 * calls {
         fit_counts(step, &counts(1))
     } else {

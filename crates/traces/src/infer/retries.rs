@@ -26,6 +26,8 @@ pub(super) fn merge(calls: &mut Vec<Call>, summary: &mut Summary) {
             calls.push(call);
             calls.len() - 1
         };
-        failures.extend(calls[index].failed.then_some((calls[index].end, index)));
+        if calls[index].failed {
+            failures.insert((calls[index].end, index));
+        }
     }
 }

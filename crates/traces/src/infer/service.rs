@@ -36,25 +36,20 @@ pub(super) fn infer(
                 .map(|request| 1 + request.skipped_requests)
                 .sum(),
         });
-        // A request that failed may have skipped steps.
+        // A request that failed may have skipped steps, so the failed ones, which sort last, are used only if all failed.
         let used = if requests[0].failed { latency.count } else { latency.count - latency.errors };
         let (requests, failed) = requests.split_at_mut(used);
         if !callees(failed).is_subset(&callees(requests)) {
             model.caveats.insert(Caveat::CallsInFailedRequests);
         }
         merge_rare_statements(requests);
-        if !cache::nest_fetches(requests, lookups) {
+        let is_look_aside = cache::nest_fetches(requests, lookups);
+        if !is_look_aside {
             model.caveats.insert(Caveat::NoLookAside);
         }
         drafts.push(Draft::new(requests, context));
     }
-    while model.part.steps.len() + drafts.iter().map(|draft| step_count(&draft.steps)).sum::<usize>()
-        > limits::SERVICE_STEPS
-    {
-        let cost = |draft: &Draft<'_>| step_count(&draft.steps) as f64 / (draft.requests.len() as f64).sqrt();
-        let costliest = drafts.iter_mut().max_by(|a, b| cost(a).total_cmp(&cost(b)));
-        model.caveats.extend(costliest.map(Draft::simplify));
-    }
+    fit_step_limit(&mut drafts, model);
 
     let (mut visits, mut excess) = (Vec::new(), Vec::new());
     for (draft, measured) in drafts.into_iter().zip(&model.endpoints) {
@@ -73,7 +68,19 @@ pub(super) fn infer(
         params.insert("work".to_owned(), to_value(&distribution(times)));
         steps.extend(draft.steps);
     }
-    model.caveats.extend(load::is_queueing(&visits, &excess).then_some(Caveat::UnderLoad));
+    if load::is_queueing(&visits, &excess) {
+        model.caveats.insert(Caveat::UnderLoad);
+    }
+}
+
+/// Simplifies endpoints until the service is within a design's limit on steps. Long and rare ones go first.
+fn fit_step_limit(drafts: &mut [Draft<'_>], model: &mut PartModel) {
+    let total = |drafts: &[Draft<'_>]| drafts.iter().map(|draft| step_count(&draft.steps)).sum::<usize>();
+    let cost = |draft: &Draft<'_>| step_count(&draft.steps) as f64 / (draft.requests.len() as f64).sqrt();
+    while model.part.steps.len() + total(drafts) > limits::SERVICE_STEPS {
+        let costliest = drafts.iter_mut().max_by(|a, b| cost(a).total_cmp(&cost(b)));
+        model.caveats.extend(costliest.map(Draft::simplify));
+    }
 }
 
 fn callees(requests: &[Request]) -> BTreeSet<NodeId> {
@@ -93,8 +100,12 @@ fn measure(requests: &[Request], PartModel { usage, caveats, .. }: &mut PartMode
     usage.peak = load::peak(requests.iter().map(visit));
     usage.instances =
         requests.iter().map(|request| request.instance).filter(|id| *id != 0).collect::<BTreeSet<_>>().len();
-    caveats.extend((requests.len() < 100).then_some(Caveat::FewSamples));
-    caveats.extend((usage.handled.errors * 100 > requests.len()).then_some(Caveat::Errors));
+    if requests.len() < 100 {
+        caveats.insert(Caveat::FewSamples);
+    }
+    if usage.handled.errors * 100 > requests.len() {
+        caveats.insert(Caveat::Errors);
+    }
 }
 
 /// Returns the part of a request's duration that its steps do not account for.

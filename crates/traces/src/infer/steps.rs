@@ -39,7 +39,9 @@ impl Builder<'_> {
             return vec![Step::default(); slots.len()];
         }
         let order = Order::of(&slots);
-        self.caveats.extend(order.has_alternatives(&slots, requests.len()).then_some(Caveat::ExclusiveSteps));
+        if order.has_alternatives(&slots, requests.len()) {
+            self.caveats.insert(Caveat::ExclusiveSteps);
+        }
         conditional(&self.blocks(&order.stages(), &slots, repeats), requests.len(), 0)
     }
 
@@ -88,7 +90,9 @@ impl Builder<'_> {
             step = with(step, "on_failure", "continue");
         }
         let longest = runs.iter().map(|run| run.calls.len()).max().unwrap_or(1);
-        self.caveats.extend((longest > repeats).then_some(Caveat::Capped));
+        if longest > repeats {
+            self.caveats.insert(Caveat::Capped);
+        }
         let fetches: Vec<&[Call]> =
             calls().map(|call| &call.fetch[..]).filter(|fetch| !fetch.is_empty()).collect();
         if !fetches.is_empty() {

@@ -99,7 +99,7 @@ pub(crate) struct Graph {
 impl Graph {
     pub(super) fn node(&mut self, identity: Identity, copy: u8) -> NodeId {
         *self.ids.entry((identity, copy)).or_insert_with(|| {
-            let caveats = (copy > 0).then_some(Caveat::SplitCycle).into_iter().collect();
+            let caveats = if copy > 0 { BTreeSet::from([Caveat::SplitCycle]) } else { BTreeSet::new() };
             self.nodes.push(Node { identity, requests: Vec::new(), successors: BTreeSet::new(), caveats });
             self.nodes.len() - 1
         })

@@ -14,7 +14,8 @@ use netsplit_scenario::Duration;
 use std::collections::BTreeMap;
 use tree::Tree;
 
-pub(crate) fn join(mut spans: Vec<Span>, summary: &mut Summary) -> Graph {
+/// Sorts the spans by trace and id, and removes those that were reported twice.
+fn sort_and_deduplicate(spans: &mut Vec<Span>, summary: &mut Summary) {
     let identity = |span: &Span| (span.trace, span.id, span.kind, span.service, span.instance);
     spans.sort_unstable_by_key(|span| (identity(span), !span.is_timed, span.start));
     spans.dedup_by(|span, kept| {
@@ -26,6 +27,10 @@ pub(crate) fn join(mut spans: Vec<Span>, summary: &mut Summary) -> Graph {
         }
         is_duplicate
     });
+}
+
+pub(crate) fn join(mut spans: Vec<Span>, summary: &mut Summary) -> Graph {
+    sort_and_deduplicate(&mut spans, summary);
     messaging::deduplicate(&mut spans);
     let mut traces: Vec<&[Span]> = spans.chunk_by(|a, b| a.trace == b.trace).collect();
     traces.sort_by_cached_key(|trace| trace.iter().map(|span| span.start).min());
@@ -58,6 +63,7 @@ pub(crate) fn join(mut spans: Vec<Span>, summary: &mut Summary) -> Graph {
         walk::add_trace(&tree, &mut graph, summary);
     }
     let known = KnownEntries::of(&graph);
+    // A broken trace only counts as traffic, unless it is the only evidence of an entry point.
     for (trace, reason) in broken {
         let (mut tree, mut arrival) = (Tree::new(trace), None);
         for (position, root) in std::mem::take(&mut tree.roots).into_iter().enumerate() {
@@ -65,14 +71,17 @@ pub(crate) fn join(mut spans: Vec<Span>, summary: &mut Summary) -> Graph {
             if !is_entry(span) || is_command(span) {
                 continue;
             }
-            if !known.count(&tree, root, &mut graph) {
+            let is_known = known.count(&tree, root, &mut graph);
+            if !is_known {
                 // An orphan in the middle of a broken trace is no evidence of another entry point.
                 if !span.is_timed || (span.parent != 0 && position > 0) {
                     continue;
                 }
                 tree.roots.push(root);
             }
-            arrival = arrival.or((span.start > 0).then_some(span.start));
+            if arrival.is_none() && span.start > 0 {
+                arrival = Some(span.start);
+            }
         }
         graph.arrivals.extend(arrival);
         if tree.roots.is_empty() {

@@ -54,12 +54,9 @@ pub(super) fn parent_of(spans: &[Span], span: &Span) -> Option<usize> {
         with_id(span.parent).max_by_key(|index| {
             let parent = &spans[*index];
             let is_receiver = matches!(parent.kind, Kind::Server | Kind::Consumer);
-            (
-                is_receiver,
-                parent.service == span.service,
-                parent.instance == span.instance,
-                parent.start <= span.start,
-            )
+            let (same_service, same_instance) =
+                (parent.service == span.service, parent.instance == span.instance);
+            (is_receiver, same_service, same_instance, parent.start <= span.start)
         })
     })
 }

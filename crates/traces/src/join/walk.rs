@@ -15,10 +15,9 @@ pub(super) fn add_trace(tree: &Tree<'_>, graph: &mut Graph, summary: &mut Summar
         if !span.is_timed {
             summary.count(Repair::MissingTime);
         }
-        children
-            .iter()
-            .filter(|child| tree.spans[**child].id == span.id)
-            .for_each(|_| summary.count(Repair::SharedId));
+        for _ in children.iter().filter(|child| tree.spans[**child].id == span.id) {
+            summary.count(Repair::SharedId);
+        }
     }
     let is_request = |span: &&Span| span.parent == 0 && span.kind != Kind::Consumer && !span.is_overhead();
     if tree.roots.iter().map(|root| &tree.spans[*root]).filter(is_request).count() > 1 {
@@ -193,7 +192,10 @@ impl<'a> Walk<'a> {
         self.find_receivers(index, &mut receivers);
         if span.peer.product.is_some() {
             // The part that models a database also stands for that database's own spans.
-            if let Some(queue) = self.call_peer(span, handler).filter(|_| span.kind == Kind::Producer) {
+            let peer = self.call_peer(span, handler);
+            if let Some(queue) = peer
+                && span.kind == Kind::Producer
+            {
                 receivers.into_iter().for_each(|receiver| self.consume(receiver, queue));
             }
         } else if self.wraps_calls(index, &receivers) {
@@ -238,6 +240,7 @@ impl<'a> Walk<'a> {
         let Some(node) = self.graph.connect(handler.node, Identity::Service(server.service)) else { return };
         let duration = server.end - server.start;
         let is_early = server.start + CLOCK_RESOLUTION < client.unwrap_or(handler.span).start;
+        // A client span that succeeded in less time than the server took did not wait for it.
         let awaited =
             client.filter(|client| client.failed || duration <= client.end - client.start + CLOCK_RESOLUTION);
         if is_early

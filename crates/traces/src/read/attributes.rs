@@ -37,6 +37,8 @@ const PEER_IP: &[&str] =
     &["network.peer.address", "net.sock.peer.addr", "net.peer.ip", "peer.ipv4", "peer.ipv6"];
 const PEER_PORT: &[&str] = &["server.port", "net.peer.port", "peer.port"];
 const SOCKET_PORT: &[&str] = &["network.peer.port", "net.sock.peer.port"];
+const INSTANCE: &[&str] =
+    &["service.instance.id", "k8s.pod.name", "container.id", "host.name", "hostname", "ip"];
 const PEER_NAME: &[&str] = &["service.peer.name", "peer.service"];
 const TOPIC: &[&str] = &[
     "messaging.destination.name",
@@ -88,7 +90,9 @@ impl<'a> Attributes<'a> {
     }
 
     pub fn with(mut self, key: &'a str, value: &'a Value) -> Self {
-        self.0.extend((!value.is_null()).then_some((key, value)));
+        if !value.is_null() {
+            self.0.push((key, value));
+        }
         self
     }
 
@@ -171,17 +175,7 @@ impl<'a> Attributes<'a> {
     }
 
     pub fn instance(&self) -> u32 {
-        hash(
-            self.text(&[
-                "service.instance.id",
-                "k8s.pod.name",
-                "container.id",
-                "host.name",
-                "hostname",
-                "ip",
-            ])
-            .bytes(),
-        ) as u32
+        hash(self.text(INSTANCE).bytes()) as u32
     }
 
     fn product(&self, kind: Kind) -> Option<&'static Product> {

@@ -204,7 +204,9 @@ impl Collector {
         for span in &mut self.spans[first_span..] {
             if let Some(&(service, instance)) = span.process.and_then(|key| known.get(&key)) {
                 (span.service, span.process) = (service, None);
-                span.instance = if span.instance == 0 { instance } else { span.instance };
+                if span.instance == 0 {
+                    span.instance = instance;
+                }
             }
         }
     }
