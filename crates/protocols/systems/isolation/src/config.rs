@@ -9,7 +9,6 @@ use netsplit_sim::view::Text;
 use netsplit_sql::{Level, MAX_SESSIONS, PlantedBug, Product};
 
 parameters! {
-    /// The settings of the database.
     pub(crate) struct Config {
         product: ProductChoice = ProductChoice::OPTION,
         level: LevelChoice = LevelChoice::OPTION,

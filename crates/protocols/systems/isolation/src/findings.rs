@@ -118,7 +118,8 @@ pub(crate) struct Findings {
     processed: usize,
     open_transactions: usize,
     /// The numbers of history entries and of anomalies before the current group of overlapping transactions.
-    group_start: (usize, usize),
+    entries_before_group: usize,
+    anomalies_before_group: usize,
 }
 
 impl Findings {
@@ -135,10 +136,8 @@ impl Findings {
         self.record_failures(waits, events);
         if has_new_entries {
             self.record_anomalies(database);
-            self.outlook = Evidence::of_graph(
-                database,
-                &Graph::new(database, self.group_start.0, Scope::CommittedAndOpen),
-            );
+            let graph = Graph::new(database, self.entries_before_group, Scope::CommittedAndOpen);
+            self.outlook = Evidence::of_graph(database, &graph);
         }
     }
 
@@ -147,24 +146,28 @@ impl Findings {
             match entry.op {
                 Op::Begin => {
                     if self.open_transactions == 0 {
-                        self.group_start = (self.processed, self.anomalies.len());
+                        self.entries_before_group = self.processed;
+                        self.anomalies_before_group = self.anomalies.len();
                     }
                     if database.transaction(entry.txn).is_some_and(|txn| !txn.autocommit) {
                         self.incident = None;
                     }
                     self.open_transactions += 1;
                 }
-                // MySQL's BEGIN commits the open transaction, so a group can end and another begin within one call.
-                Op::Commit
-                    if self.open_transactions == 1 && self.processed + 1 < database.history().len() =>
-                {
-                    self.record_anomalies(database);
+                Op::Commit => {
+                    // MySQL's BEGIN commits the open transaction, so a group can end and another begin within one call.
+                    if self.open_transactions == 1 && self.processed + 1 < database.history().len() {
+                        self.record_anomalies(database);
+                    }
+                    self.commits += 1;
+                    self.open_transactions -= 1;
+                }
+                Op::Abort => {
+                    self.rollbacks += 1;
+                    self.open_transactions -= 1;
                 }
                 _ => {}
             }
-            self.commits += u64::from(matches!(entry.op, Op::Commit));
-            self.rollbacks += u64::from(matches!(entry.op, Op::Abort));
-            self.open_transactions -= usize::from(matches!(entry.op, Op::Commit | Op::Abort));
             self.processed += 1;
         }
     }
@@ -198,7 +201,7 @@ impl Findings {
     }
 
     fn record_anomalies(&mut self, database: &Database) {
-        for anomaly in Graph::new(database, self.group_start.0, Scope::Committed).anomalies() {
+        for anomaly in Graph::new(database, self.entries_before_group, Scope::Committed).anomalies() {
             if !self.has_reported(&anomaly) {
                 let evidence = Evidence::of_anomaly(database, anomaly);
                 self.incident = Some(Incident::Anomaly(evidence.clone()));
@@ -213,7 +216,7 @@ impl Findings {
 
     /// Returns whether an anomaly of the current group is final.
     pub fn has_reported(&self, anomaly: &Anomaly) -> bool {
-        self.anomalies[self.group_start.1..]
+        self.anomalies[self.anomalies_before_group..]
             .iter()
             .flat_map(|evidence| &evidence.anomaly)
             .any(|known| known.covers(anomaly))

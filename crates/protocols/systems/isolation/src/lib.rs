@@ -34,7 +34,6 @@ pub use capabilities::{CAPABILITIES, VOCABULARY};
 use config::Config;
 use member::Member;
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&ISOLATION];
 
 /// Only the database stores data. A level's guarantees do not cover transactions that choose a weaker one.
@@ -42,7 +41,6 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     .depending_on(&[Dependency::disks(&["database"])])
     .with_watched_assumption("isolation-assumes-level");
 
-/// A database and its sessions.
 pub static ISOLATION: Algorithm = Algorithm {
     id: "isolation",
     semantics: 3,
@@ -83,10 +81,8 @@ fn cluster(setup: &Setup) -> Cluster<Member> {
     meta.patience = vec![(SESSION_ROLE, config.keepalive)];
     let mut nodes = vec![(meta, Member::Server(Box::new(server::Server::new(config.clone()))))];
     for id in 0..config.sessions as usize {
-        nodes.push((
-            setup.meta(format!("s{}", id + 1), SESSION_ROLE),
-            Member::Session(session::Session::new(id)),
-        ));
+        let meta = setup.meta(format!("s{}", id + 1), SESSION_ROLE);
+        nodes.push((meta, Member::Session(session::Session::new(id))));
     }
     Cluster::new(setup.seed, setup.network.clone(), nodes)
 }

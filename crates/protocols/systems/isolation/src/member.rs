@@ -10,7 +10,6 @@ use crate::server::{Disk, Server, Timer};
 use crate::session::{self, Session};
 use crate::{scene, script, view, watch};
 
-/// A node.
 #[derive(Clone)]
 pub(crate) enum Member {
     Server(Box<Server>),

@@ -8,14 +8,12 @@ use netsplit_parts::messages;
 use crate::outcome::Outcome;
 
 messages! {
-    /// A request or its response.
     pub(crate) enum Wire {
         Statement(Request): Client Circle "SQL",
         Response(RequestId, Outcome): Client HollowCircle,
     }
 }
 
-/// A statement on its way to the database.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Request {
     pub id: RequestId,

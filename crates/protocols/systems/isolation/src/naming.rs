@@ -21,7 +21,9 @@ pub(crate) fn printable(character: char) -> char {
 /// Returns a name or a text of limited length. If it has right-to-left letters, it keeps its direction to itself.
 pub(crate) fn name(text: &str) -> String {
     let mut name: String = text.chars().take(MAX_CHARS).map(printable).collect();
-    name.extend(text.chars().nth(MAX_CHARS).map(|_| '…'));
+    if text.chars().nth(MAX_CHARS).is_some() {
+        name.push('…');
+    }
     let is_right_to_left = |it| matches!(it, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fefc}');
     if name.contains(is_right_to_left) { format!("\u{2068}{name}\u{2069}") } else { name }
 }

@@ -53,8 +53,9 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         for session in 0..sessions.len() {
             lock_waits
                 .extend(server.database.wait(session).map(|wait| lock_wait(context, server, session, wait)));
-            absences
-                .extend((!is_connected(context, session)).then(|| absent_session(context, server, session)));
+            if !is_connected(context, session) {
+                absences.push(absent_session(context, server, session));
+            }
         }
     }
     let (progress, text) = match (&outage, lock_waits.len() as u64) {

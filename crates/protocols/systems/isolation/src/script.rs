@@ -148,7 +148,7 @@ impl Script for Sql {
     }
 
     fn examples_for(&self, setup: &str) -> Vec<String> {
-        let own = is_sql(setup).then(|| examples::for_setup(setup)).flatten();
+        let own = if is_sql(setup) { examples::for_setup(setup) } else { None };
         own.unwrap_or_else(|| self.examples().iter().map(|&example| example.to_owned()).collect())
     }
 
@@ -166,12 +166,8 @@ impl Script for Sql {
                 execution.answer.has_waited |= status == Status::Blocked;
                 execution
             });
-            Session::new(
-                session::node(session.id),
-                session::NAMES[session.id].to_owned(),
-                session.in_transaction,
-                statements.collect(),
-            )
+            let name = session::NAMES[session.id].to_owned();
+            Session::new(session::node(session.id), name, session.in_transaction, statements.collect())
         };
         sessions.into_iter().map(describe).collect()
     }

@@ -54,7 +54,6 @@ struct Connection {
     took_snapshot: bool,
     /// Whether it arrived during a transaction.
     was_in_transaction: bool,
-    /// Whether it has waited for a lock.
     has_waited: bool,
     kind: Option<StatementKind>,
     /// The headings of its result.
@@ -134,6 +133,7 @@ impl Server {
 
     pub fn execute(&mut self, session: SessionId, request: &Request, ctx: &mut Ctx<'_, Member>) {
         let id = request.id;
+        // A duplicate or outdated request is ignored.
         if Some(id) <= self.connections[session].latest_request {
             return;
         }
@@ -167,7 +167,8 @@ impl Server {
         if self.database.current(session).is_some() {
             ctx.notable(|| Text::new("isolation-disconnects").with("session", NAMES[session]));
         }
-        if std::mem::take(&mut self.connections[session].is_open) {
+        if self.connections[session].is_open {
+            self.connections[session].is_open = false;
             self.call(ctx, Some(Release::Disconnect(session)), &mut |database| database.disconnect(session));
         }
     }
@@ -226,7 +227,9 @@ impl Server {
                     let request = self.connections[session].latest_request.unwrap_or_default();
                     let has_resumed = cause != Some(Release::Request(session, request))
                         && !matches!(result, Err(Error::Deadlock | Error::ConnectionLost));
-                    if let Some(cause) = cause.filter(|_| has_resumed) {
+                    if let Some(cause) = cause
+                        && has_resumed
+                    {
                         self.findings.0.releases.push(((session, request), cause));
                     }
                     self.respond(session, result, ctx);
@@ -249,7 +252,10 @@ impl Server {
     fn save(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.saved = self.database.dump();
         self.responses.write(self.saved.clone(), ctx);
-        self.unsynced_saves.0 += usize::from(self.responses.when_durable(None, ctx).is_none());
+        let is_durable = self.responses.when_durable(None, ctx).is_some();
+        if !is_durable {
+            self.unsynced_saves.0 += 1;
+        }
         if self.responses.refused_writes() == 1 {
             ctx.set_timer(RETRY_INTERVAL, Timer::RetryWrite);
         }
@@ -274,10 +280,8 @@ impl Server {
         let in_transaction = self.is_in_transaction(session);
         // A snapshot is worth mentioning only if later statements use it too.
         let took_snapshot = took_snapshot && self.database.has_snapshot(session);
-        let response = Wire::Response(
-            latest_request.unwrap_or_default(),
-            Outcome { result, columns, in_transaction, took_snapshot, has_waited },
-        );
+        let outcome = Outcome { result, columns, in_transaction, took_snapshot, has_waited };
+        let response = Wire::Response(latest_request.unwrap_or_default(), outcome);
         if let Some((_, response)) = self.responses.when_durable(Some((session, response)), ctx).flatten() {
             ctx.send(session::node(session), response);
         }

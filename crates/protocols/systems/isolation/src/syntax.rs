@@ -96,9 +96,8 @@ fn in_setup(statement: &str, reason: Text) -> Text {
 
 /// Returns the start of a statement, by which a message identifies it.
 pub(crate) fn excerpt(statement: &str) -> String {
-    let mut excerpt: String = statement.chars().take(MAX_QUOTED_CHARS).collect();
-    excerpt.extend((excerpt.len() < statement.len()).then_some('…'));
-    excerpt
+    let start: String = statement.chars().take(MAX_QUOTED_CHARS).collect();
+    if start.len() < statement.len() { start + "…" } else { start }
 }
 
 /// Finds the first statement whose names or types do not fit the tables.

@@ -116,11 +116,9 @@ pub(crate) fn session(session: &Session) -> NodeView {
         Item::Fact("isolation-finished", session.finished().to_string()),
         Item::Fact("isolation-queued", session.queue.len().saturating_sub(1).to_string()),
     ];
-    view.items.extend(
-        session
-            .last_value_read()
-            .map(|value| Item::Fact("isolation-last-read", naming::name(&value.to_string()))),
-    );
+    if let Some(value) = session.last_value_read() {
+        view.items.push(Item::Fact("isolation-last-read", naming::name(&value.to_string())));
+    }
     let interval =
         |form, text| Item::Lasting(TimelineInterval { form, text, hue: HUES[session.id], until: None });
     if session.in_transaction {
@@ -128,10 +126,8 @@ pub(crate) fn session(session: &Session) -> NodeView {
     }
     if let Some(statement) = session.queue.front() {
         let keyword = statement.split_whitespace().next().unwrap_or_default();
-        view.items.push(interval(
-            IntervalStyle::Lock,
-            Text::new("isolation-interval-statement").with("keyword", keyword),
-        ));
+        let text = Text::new("isolation-interval-statement").with("keyword", keyword);
+        view.items.push(interval(IntervalStyle::Lock, text));
     }
     view
 }

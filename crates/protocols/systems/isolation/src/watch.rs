@@ -61,7 +61,8 @@ impl watch::Watch<Member> for Watch {
         }
         let (server, _) = member::split(nodes);
         let anomalies = &server.findings.0.anomalies;
-        let new = anomalies.iter().skip(std::mem::replace(&mut self.reported_anomalies, anomalies.len()));
+        let new = anomalies.iter().skip(self.reported_anomalies);
+        self.reported_anomalies = anomalies.len();
         self.pending.extend(new.rev().filter_map(|evidence| report(evidence, &server.config)));
         if !self.has_reported_corruption
             && let Some(violation) = dirty_write(&server.database).or_else(|| unclean_rollback(server))

@@ -62,9 +62,10 @@ impl Table {
         for (row, line) in text.lines().enumerate().skip(1) {
             if line.trim().is_empty() {
                 follows_blank = true;
-            } else if table.ends_before(line, std::mem::take(&mut follows_blank)) {
+            } else if table.ends_before(line, follows_blank) {
                 break;
             } else {
+                follows_blank = false;
                 table.add_row(row, line);
             }
         }
@@ -134,7 +135,9 @@ impl Table {
         let mut has_stray = false;
         for (index, cell) in cells.into_iter().enumerate() {
             let lines = if self.separator == Separator::Bar { without_markup(cell) } else { vec![cell] };
-            match self.columns.get_mut(index).filter(|_| index >= first_session && !is_ambiguous) {
+            let column =
+                if index >= first_session && !is_ambiguous { self.columns.get_mut(index) } else { None };
+            match column {
                 Some(column) if column.session.is_some() => {
                     column.lines.extend(lines.iter().map(|line| (row, without_number(line).to_owned())));
                 }
@@ -143,7 +146,9 @@ impl Table {
                 None => has_stray |= lines.iter().any(|line| starts_statement(line) || resembles_sql(line)),
             }
         }
-        self.stray_row = self.stray_row.or(has_stray.then_some(row));
+        if has_stray && self.stray_row.is_none() {
+            self.stray_row = Some(row);
+        }
     }
 
     /// Splits a line of aligned text into its cells.

@@ -17,7 +17,8 @@ pub(super) enum Housekeeping {
     Disruptive,
 }
 
-pub(super) fn of(statement: &str) -> Option<Housekeeping> {
+/// Returns `None` for a statement that the script needs.
+pub(super) fn classify(statement: &str) -> Option<Housekeeping> {
     let words = statement.to_ascii_lowercase() + " ";
     let is_in = |list: &str| {
         list.split(',').any(|start| words.strip_prefix(start).is_some_and(|it| it.starts_with(' ')))
@@ -35,7 +36,8 @@ pub(super) fn of(statement: &str) -> Option<Housekeeping> {
     if sets_more || words.contains(['(', '\n']) {
         return None;
     }
-    is_in(HARMLESS)
-        .then_some(Housekeeping::Harmless)
-        .or(is_in(DISRUPTIVE).then_some(Housekeeping::Disruptive))
+    if is_in(HARMLESS) {
+        return Some(Housekeeping::Harmless);
+    }
+    is_in(DISRUPTIVE).then_some(Housekeeping::Disruptive)
 }

@@ -123,9 +123,12 @@ pub(super) fn split_prompt(line: &str) -> Option<(&str, &str)> {
 
 /// Splits a line before the statement that follows a label such as `T1:` or `[S1]`.
 pub(super) fn split_label(line: &str) -> Option<(Mark, &str)> {
-    let ends =
+    if has_verb(line) {
+        return None;
+    }
+    let mut splits =
         line.match_indices([':', ']', ')', ' ', '\t']).take(8).map(|(index, _)| line.split_at(index + 1));
-    let (label, code) = ends.into_iter().find(|(_, code)| has_verb(code)).filter(|_| !has_verb(line))?;
+    let (label, code) = splits.find(|(_, code)| has_verb(code))?;
     let mark = markers::find(label).filter(|it| it.clarity == Clarity::Marker)?;
     // "Session 1: start a transaction" is a heading.
     let is_prose =

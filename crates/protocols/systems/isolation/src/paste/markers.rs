@@ -49,7 +49,6 @@ pub(super) struct Mark {
     pub clarity: Clarity,
     /// Whether the name could also be a table's or an account's, like "t1" and "A".
     pub is_terse: bool,
-    /// Whether the text says that the session waits.
     pub says_waits: bool,
 }
 
@@ -183,21 +182,22 @@ fn clarity(words: &[Word], label: &Label) -> Option<Clarity> {
     let mut leading = before.iter().rev().map(|word| word.lowercase.as_str());
     let previous = leading.find(|word| !is_among(word, "the a")).unwrap_or_default();
     let is_closed = is_closed(words, label.end);
-    Some(if before.iter().all(is_filler) {
-        match () {
-            () if is_closed || is_among(previous, "in from to en в во") => Clarity::Marker,
-            () if has_any(&after[..1], ACTIONS) => Clarity::Likely,
-            () if has_any(after, WAITS) || has_any(after, STATES) || !after[0].gap.trim().is_empty() => {
-                Clarity::State
-            }
-            () => Clarity::Subject,
-        }
-    } else if is_among(previous, REFERENCES) {
+    if before.iter().all(is_filler) {
+        return Some(if is_closed || is_among(previous, "in from to en в во") {
+            Clarity::Marker
+        } else if has_any(&after[..1], ACTIONS) {
+            Clarity::Likely
+        } else if has_any(after, WAITS) || has_any(after, STATES) || !after[0].gap.trim().is_empty() {
+            Clarity::State
+        } else {
+            Clarity::Subject
+        });
+    }
+    if is_among(previous, REFERENCES) {
         return None;
-    } else {
-        // A short label after "in" is as likely to be a table.
-        let is_place = previous == "in" && label.end - label.start > 1;
-        let is_set_off = is_closed && words[label.start].gap.contains(['(', '[', ':', '-']);
-        if (is_place || is_set_off) && !has_any(before, WAITS) { Clarity::Likely } else { Clarity::Mention }
-    })
+    }
+    // A short label after "in" is as likely to be a table.
+    let is_place = previous == "in" && label.end - label.start > 1;
+    let is_set_off = is_closed && words[label.start].gap.contains(['(', '[', ':', '-']);
+    Some(if (is_place || is_set_off) && !has_any(before, WAITS) { Clarity::Likely } else { Clarity::Mention })
 }

@@ -1,4 +1,7 @@
 //! Reads a script as people write it in lectures, blogs and manuals: a setup, and statements with marked sessions.
+//!
+//! The `scanner` cuts the text into *pieces*, one for each statement. A *mark* is a mention of a session, such as
+//! `-- T2`. It is a *heading* if it comes before a piece, and a *trailer* if it follows on the same line.
 
 mod columns;
 mod housekeeping;
@@ -73,19 +76,15 @@ pub(crate) fn read(text: &str) -> Result<Option<WholeScript>, Text> {
     let is_marked = entries.iter().any(|entry| entry.target != Target::Setup);
     script.setup =
         take_setup(&mut entries, is_marked).or_else(|| creates_table.then(|| DEFAULT_ROWS.to_owned()));
-    let shared = entries.iter_mut().filter(|it| is_marked && it.target == Target::Setup);
-    let shared = shared.take_while(|it| it.kind == Some(Set)).map(|entry| {
-        entry.target = Target::Every;
-        entry.piece.line
-    });
-    let shared: Vec<usize> = shared.collect();
+    let shared = if is_marked { share_leading_settings(&mut entries) } else { Vec::new() };
     if scanned.has_columns {
         script.remarks.push(Text::new("isolation-paste-columns"));
     }
     if is_indented {
         script.remarks.push(Text::new("isolation-paste-indented"));
     }
-    if overlap_sleeps(&mut entries) {
+    let has_reordered = overlap_sleeps(&mut entries);
+    if has_reordered {
         script.remarks.push(Text::new("isolation-paste-sleeps"));
     }
     let (numbers, lines): (Vec<_>, _) =
@@ -108,6 +107,18 @@ pub(crate) fn read(text: &str) -> Result<Option<WholeScript>, Text> {
         script.remarks.extend(remark_on_lines(id, lines));
     }
     Ok(Some(script))
+}
+
+/// Gives the unmarked `SET` statements at the start to every session, and returns their lines.
+fn share_leading_settings(entries: &mut [Entry]) -> Vec<usize> {
+    let mut lines = Vec::new();
+    for entry in
+        entries.iter_mut().filter(|it| it.target == Target::Setup).take_while(|it| it.kind == Some(Set))
+    {
+        entry.target = Target::Every;
+        lines.push(entry.piece.line);
+    }
+    lines
 }
 
 /// Follows the marks from statement to statement.
@@ -158,7 +169,9 @@ fn assign(pieces: &[Piece]) -> Vec<Entry<'_>> {
             let named = resolve(mark, target);
             is_guess =
                 named != target && (mark.clarity < Clarity::Marker || heading == Some(Clarity::Marker));
-            (target, heading) = (named, heading.filter(|_| named == target));
+            if named != target {
+                (target, heading) = (named, None);
+            }
         }
         entries.push(Entry { piece, kind, target, is_guess });
     }
@@ -238,7 +251,7 @@ fn remove_housekeeping(entries: &mut Vec<Entry>) -> Vec<usize> {
     let (mut started, mut open, mut starting) = (Vec::new(), Vec::new(), Vec::new());
     entries.retain(|entry| {
         index += 1;
-        let is_skipped = match housekeeping::of(&entry.piece.text) {
+        let is_skipped = match housekeeping::classify(&entry.piece.text) {
             Some(Housekeeping::Harmless) => true,
             Some(Housekeeping::Inspection) => !starting.contains(&entry.target),
             Some(Housekeeping::Disruptive) => index > end || !started.contains(&entry.target),
@@ -256,7 +269,9 @@ fn remove_housekeeping(entries: &mut Vec<Entry>) -> Vec<usize> {
             None | Some(Show) => {}
             Some(_) => starting.retain(|target| *target != entry.target),
         }
-        started.extend(entry.kind.map(|_| entry.target));
+        if entry.kind.is_some() {
+            started.push(entry.target);
+        }
         !is_skipped
     });
     lines
@@ -271,7 +286,9 @@ fn take_setup(entries: &mut Vec<Entry>, is_marked: bool) -> Option<String> {
         kind => is_marked && first == Target::Setup && kind != Some(Begin),
     };
     let length = entries.iter().take_while(prepares).count();
-    entries[..length].iter().find(|entry| entry.kind == Some(CreateTable))?;
+    if !entries[..length].iter().any(|entry| entry.kind == Some(CreateTable)) {
+        return None;
+    }
     // A setting has to reach the sessions.
     let setup = entries.extract_if(..length, |entry| entry.kind != Some(Set));
     Some(setup.map(|entry| entry.piece.text.clone() + ";").collect::<Vec<_>>().join("\n"))
@@ -296,12 +313,16 @@ fn add_statements(
             Target::Session(number) => index_of(number)..index_of(number) + 1,
             _ => 0..1,
         };
-        turns.extend((sessions.len() == 1).then_some(sessions.start));
+        if sessions.len() == 1 {
+            turns.push(sessions.start);
+        }
         for session in sessions {
             // A second BEGIN suggests a marker that was not recognized.
             let is_marked = [piece.heading, piece.trailer].iter().flatten().any(|it| it.target == *target);
             let begins_again = *kind == Some(Begin) && is_open[session] && !is_marked;
-            guessed.extend((*is_guess || begins_again).then_some((script.statements.len() + 1, piece.line)));
+            if *is_guess || begins_again {
+                guessed.push((script.statements.len() + 1, piece.line));
+            }
             is_open[session] =
                 *kind == Some(Begin) || (is_open[session] && !matches!(kind, Some(Commit | Rollback)));
             script.statements.push((format!("s{}", session + 1), piece.text.clone()));

@@ -67,7 +67,8 @@ impl Scanner {
     }
 
     fn read_lines(&mut self, mut rest: &str) {
-        while let Some(line) = rest.split('\n').next().filter(|_| !rest.is_empty()) {
+        while !rest.is_empty() {
+            let line = rest.split('\n').next().unwrap_or_default();
             self.line += 1;
             let end = match self.read_block(rest) {
                 Some(height) => rest.match_indices('\n').nth(height - 1).map_or(rest.len(), |(end, _)| end),
@@ -90,10 +91,15 @@ impl Scanner {
         } else if let Some(height) = other_code_height(text) {
             self.other_code_lines.push(self.line);
             return Some(height);
-        } else if let Some(height) = output_height(text).filter(|_| self.in_prose) {
+        } else if self.in_prose
+            && let Some(height) = output_height(text)
+        {
             return Some(height);
         }
-        let table = Table::read(text).filter(|_| !self.is_open || self.is_complete())?;
+        let table = Table::read(text)?;
+        if self.is_mid_statement() {
+            return None;
+        }
         let count = self.pieces.len();
         table.columns.iter().for_each(|column| self.read_column(column));
         netsplit_sim::small::sort_by_key(&mut self.pieces, |piece| piece.line as u64);
@@ -133,7 +139,10 @@ impl Scanner {
         } else if let Some(length) =
             comment_length(line, self.is_open).or(line.trim().is_empty().then_some(0))
         {
-            self.is_open &= !(is_among(first_word(&line[length..]), VERBS) && self.is_complete());
+            // A comment that starts with a verb ends a statement that lacks only its semicolon.
+            if is_among(first_word(&line[length..]), VERBS) && self.is_complete() {
+                self.is_open = false;
+            }
             return Some(line);
         } else if let Some((prompt, code)) = split_prompt(line) {
             let is_continuation = prompt.trim_end_matches(['>', '#', '*', '!']).ends_with(['-', '(']);
@@ -153,7 +162,9 @@ impl Scanner {
                 return Some(code);
             }
         }
-        if let Some((mark, code)) = split_label(line).filter(|_| !self.is_open || self.is_complete()) {
+        if let Some((mark, code)) = split_label(line)
+            && !self.is_mid_statement()
+        {
             (self.is_open, self.in_transcript, self.heading) =
                 (false, false, Some(Mark { is_terse: false, ..mark }));
             return Some(code);
@@ -237,6 +248,12 @@ impl Scanner {
         self.pieces.last().is_some_and(|piece| Statement::parse(&piece.text).is_ok())
     }
 
+    /// Whether the last piece has to continue, because it has not ended and is not a statement yet.
+    fn is_mid_statement(&self) -> bool {
+        self.is_open && !self.is_complete()
+    }
+
+    /// Keeps the clearest mark since the last piece. A mark for the setup gives way to any other.
     fn note_heading(&mut self, mark: Option<Mark>) {
         match mark {
             Some(Mark { target: Target::Setup, .. }) if self.heading.is_some() => {}
@@ -256,11 +273,12 @@ impl Scanner {
         let first_piece = self.pieces.len() - usize::from(self.is_open);
         let (mut rest, mut has_code, mut follows_token) = (code, false, false);
         while let Some(next) = rest.chars().next().filter(|next| *next != '\n') {
-            let follows_gap = !std::mem::take(&mut follows_token);
+            let follows_gap = !follows_token;
+            follows_token = false;
             let length = if next.is_whitespace() || next == '\u{feff}' {
                 next.len_utf8()
-            } else if let Some(length) =
-                comment_length(rest, self.is_open).or_else(|| self.remark_length(rest).filter(|_| has_code))
+            } else if let Some(length) = comment_length(rest, self.is_open)
+                .or_else(|| if has_code { self.remark_length(rest) } else { None })
             {
                 if rest.len() == code.trim_start().len() {
                     self.read_own_comment(&rest[..length]);
@@ -283,14 +301,17 @@ impl Scanner {
         // The clients' own commands need no semicolon.
         self.is_open &= self.pieces.last().is_some_and(|it| {
             !it.text.starts_with('\\')
-                && matches!(housekeeping::of(&it.text), None | Some(Housekeeping::Inspection))
+                && matches!(housekeeping::classify(&it.text), None | Some(Housekeeping::Inspection))
         });
         code.len() - rest.len()
     }
 
     /// Returns the length of a remark such as "(blocks)" or "<- waits" that follows a semicolon without being a comment.
     fn remark_length(&self, rest: &str) -> Option<usize> {
-        let remark = Some(rest).filter(|_| !self.is_open)?.lines().next()?;
+        if self.is_open {
+            return None;
+        }
+        let remark = rest.lines().next()?;
         let is_set_off = remark.starts_with(|c: char| !c.is_ascii() || "([<=-|".contains(c));
         let is_code = remark.contains(';') || has_verb(remark.trim_start_matches(['|', ' ']));
         ((is_set_off || self.in_column) && !is_code).then_some(remark.len())
@@ -298,7 +319,7 @@ impl Scanner {
 
     fn read_own_comment(&mut self, comment: &str) {
         // A comment within a statement marks nothing.
-        if self.is_open && !self.is_complete() {
+        if self.is_mid_statement() {
             return;
         }
         for line in comment.lines() {
@@ -313,9 +334,9 @@ impl Scanner {
     }
 
     fn push_token(&mut self, token: &str, follows_gap: bool) {
-        match self.pieces.last_mut().filter(|_| self.is_open) {
-            Some(piece) => piece.text.extend([if follows_gap { " " } else { "" }, token]),
-            None => {
+        match self.pieces.last_mut() {
+            Some(piece) if self.is_open => piece.text.extend([if follows_gap { " " } else { "" }, token]),
+            _ => {
                 let (line, heading) = (self.line, self.heading.take());
                 self.pieces.push(Piece {
                     line,

@@ -10,21 +10,28 @@ use super::scanner::Scanner;
 use crate::script::{default_data, kind_of};
 use crate::view::product_name;
 
-/// Each product and its id, the endings of its prompts, and the phrases that only it has.
-const DIALECTS: [(Product, &str, &str, &str); 2] = [
-    (
-        Product::MySql,
-        "mysql",
-        "mysql>,]>",
-        "engine =,auto_increment,on duplicate key,lock in share mode,autocommit =,set session transaction,\
+/// The signs that a script is written for one product. The lists are separated by commas.
+struct Dialect {
+    product: Product,
+    id: &'static str,
+    prompt_endings: &'static str,
+    phrases: &'static str,
+}
+
+const DIALECTS: [Dialect; 2] = [
+    Dialect {
+        product: Product::MySql,
+        id: "mysql",
+        prompt_endings: "mysql>,]>",
+        phrases: "engine =,auto_increment,on duplicate key,lock in share mode,autocommit =,set session transaction,\
          show engine,performance_schema,`",
-    ),
-    (
-        Product::Postgres,
-        "postgresql",
-        "=#,=>,*#,*>,!#",
-        "serial,bigserial,on conflict,returning,begin isolation,begin transaction,pg_sleep,pg_locks",
-    ),
+    },
+    Dialect {
+        product: Product::Postgres,
+        id: "postgresql",
+        prompt_endings: "=#,=>,*#,*>,!#",
+        phrases: "serial,bigserial,on conflict,returning,begin isolation,begin transaction,pg_sleep,pg_locks",
+    },
 ];
 
 /// Adds the settings to a script that has its statements.
@@ -32,7 +39,7 @@ pub(super) fn choose(script: &mut WholeScript, scanned: &Scanner) {
     let (product, id) = dialect(scanned).unzip();
     let names_level = |(_, text): &(_, String)| Statement::parse(text).is_ok_and(|it| it.level().is_some());
     let is_named = script.statements.iter().any(names_level);
-    let products = DIALECTS.iter().map(|it| it.0).filter(|it| product.is_none_or(|own| own == *it));
+    let products = DIALECTS.iter().map(|it| it.product).filter(|it| product.is_none_or(|own| own == *it));
     // The guarantees follow the setting, so it should be the weakest level that is in use. `None` is the least.
     let own = products.map(|it| weakest_level(it, script)).min().flatten();
     // A script with its own tables is meant for a new server, whatever ran here before.
@@ -56,11 +63,12 @@ fn dialect(scanned: &Scanner) -> Option<(Product, &'static str)> {
     let tokens =
         tokens.map(|(_, token)| if token.starts_with(['\'', '"', '`']) { &token[..1] } else { token });
     let code = format!(" {} ", tokens.collect::<Vec<_>>().join(" ").to_ascii_lowercase());
-    let mut matches = DIALECTS.iter().filter(|(_, _, prompts, phrases)| {
-        prompts.split(',').any(|ending| scanned.prompt.ends_with(ending))
+    let mut matches = DIALECTS.iter().filter(|Dialect { prompt_endings, phrases, .. }| {
+        prompt_endings.split(',').any(|ending| scanned.prompt.ends_with(ending))
             || phrases.split(',').any(|phrase| code.contains(&format!(" {phrase} ")))
     });
-    matches.next().filter(|_| matches.next().is_none()).map(|(product, id, ..)| (*product, *id))
+    let first = matches.next()?;
+    matches.next().is_none().then_some((first.product, first.id))
 }
 
 /// Returns the weakest level that the script chooses, unless the result of a statement depends on the setting.

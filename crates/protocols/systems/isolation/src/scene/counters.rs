@@ -33,13 +33,10 @@ impl Measure {
                     return Some(Self { table, column, terms });
                 }
             }
-            changing = changing.or(script.card_columns(database, table).first().map(|&column| Self {
-                table,
-                column,
-                terms,
-            }));
+            let column = script.card_columns(database, table).first().copied();
+            changing = changing.or(column.map(|column| Self { table, column, terms }));
         }
-        changing.filter(|_| meaning != Meaning::Numbers)
+        if meaning == Meaning::Numbers { None } else { changing }
     }
 
     /// Returns the total of some rows, and its text, which has as many decimal places as their values.
@@ -73,20 +70,17 @@ fn totals(server: &Server, measure: &Measure, context: &SceneContext<'_>) -> Vec
     let seen_by = |session: SessionId| {
         let (_, total) = measure.total(database, database.visible(session));
         let figure = if context.is_up(session::node(session).0) { total } else { "–".to_owned() };
-        Counter::new(text!(terms.totals[0], session = NAMES[session]), figure)
+        Counter::new(text!(terms.seen_total, session = NAMES[session]), figure)
     };
     let has_written = |session| {
         let versions = database.versions();
         database.current(session).is_some_and(|txn| versions.iter().any(|it| it.xmin == txn.id && !it.undone))
     };
     let (label, rows, alarm) = if terms.rule.is_some() && (0..2).all(has_written) {
-        (
-            "scene-isolation-if-both-commit",
-            newest_versions(database, &|it| it != Status::Aborted),
-            Tone::Warning,
-        )
+        let rows = newest_versions(database, &|it| it != Status::Aborted);
+        ("scene-isolation-if-both-commit", rows, Tone::Warning)
     } else {
-        (terms.totals[1], committed_versions(database), Tone::Bad)
+        (terms.committed_total, committed_versions(database), Tone::Bad)
     };
     let (total, figure) = measure.total(database, rows);
     let is_fine = terms.rule.map_or(server.findings.0.anomalies.is_empty(), |(_, least)| total >= least);
@@ -96,12 +90,9 @@ fn totals(server: &Server, measure: &Measure, context: &SceneContext<'_>) -> Vec
 
 fn conflicts(server: &Server) -> Vec<Counter> {
     let findings = &server.findings.0;
+    let blocked = waits(&server.database).iter().flatten().count() as u64;
     vec![
-        Counter::problem(
-            text!("scene-isolation-blocked"),
-            waits(&server.database).iter().flatten().count() as u64,
-            Tone::Waiting,
-        ),
+        Counter::problem(text!("scene-isolation-blocked"), blocked, Tone::Waiting),
         Counter::problem(text!("scene-isolation-rollbacks"), findings.rollbacks, Tone::Warning),
         Counter::problem(text!("scene-isolation-anomalies"), findings.anomalies.len() as u64, Tone::Bad),
     ]

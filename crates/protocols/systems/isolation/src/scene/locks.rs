@@ -54,7 +54,7 @@ pub(super) fn gap_before(database: &Database, locks: &[Lock], row: Option<i32>) 
         (Some(low), None) => format!("{name} > {}", values(low)),
         (None, Some(high)) => format!("{name} < {}", values(high)),
     };
-    range(Header::new(label).id("gap"), chips(locks, &|lock| lower_end(lock).is_some(), &[GAP]))
+    locked_range(Header::new(label).id("gap"), chips(locks, &|lock| lower_end(lock).is_some(), &[GAP]))
 }
 
 /// Returns the table and the pages that have SIREAD locks.
@@ -65,7 +65,8 @@ pub(super) fn coarse_rows(locks: &[Lock]) -> Vec<VersionRow> {
         (LockTarget::IndexPage, "scene-isolation-index-page"),
     ];
     let row = |(target, label)| {
-        range(Header::new(text!(label)).id("table"), chips(locks, &|lock| lock.target == target, &[SIREAD]))
+        let header = Header::new(text!(label)).id("table");
+        locked_range(header, chips(locks, &|lock| lock.target == target, &[SIREAD]))
     };
     units.into_iter().filter_map(row).collect()
 }
@@ -75,10 +76,8 @@ pub(super) fn in_unique_index(database: &Database, index: IndexId, locks: &[Lock
     let mut rows = coarse_rows(locks);
     for id in database.ids(index) {
         rows.extend(gap_before(database, locks, Some(id)));
-        rows.extend(range(
-            Header::new(RowName::new(database, index, id).equations).id("key"),
-            on_row(locks, id),
-        ));
+        let header = Header::new(RowName::new(database, index, id).equations).id("key");
+        rows.extend(locked_range(header, on_row(locks, id)));
     }
     rows.extend(gap_before(database, locks, None));
     for row in &mut rows {
@@ -87,7 +86,7 @@ pub(super) fn in_unique_index(database: &Database, index: IndexId, locks: &[Lock
     rows
 }
 
-fn range(header: Header, locks: Vec<Chip>) -> Option<VersionRow> {
+fn locked_range(header: Header, locks: Vec<Chip>) -> Option<VersionRow> {
     let mut row = VersionRow::default();
     (row.header, row.locks) = (header, locks);
     (!row.locks.is_empty()).then_some(row)
@@ -104,22 +103,14 @@ fn chips(locks: &[Lock], covers: &dyn Fn(&Lock) -> bool, styles: &[Style]) -> Ve
     for (id, abbreviation, modes) in styles {
         let (names, hue) = names_and_hue(&sessions(&|lock| lock.granted && modes.contains(&lock.mode)));
         if !names.is_empty() {
-            chips.push(
-                Chip::new(text!(id, sessions = names))
-                    .detail(format!("{names}: {abbreviation}"))
-                    .hue(hue)
-                    .fill(Fill::Tinted),
-            );
+            let chip = Chip::new(text!(id, sessions = names)).detail(format!("{names}: {abbreviation}"));
+            chips.push(chip.hue(hue).fill(Fill::Tinted));
         }
     }
     for waiter in sessions(&|lock| !lock.granted) {
         let (name, _) = names_and_hue(&[waiter]);
-        chips.push(
-            Chip::new(text!("scene-isolation-lock-waits", session = name))
-                .detail(name)
-                .fill(Fill::Pending)
-                .tone(Tone::Waiting),
-        );
+        let chip = Chip::new(text!("scene-isolation-lock-waits", session = name)).detail(name);
+        chips.push(chip.fill(Fill::Pending).tone(Tone::Waiting));
     }
     chips
 }

@@ -9,7 +9,8 @@ pub(super) struct Terms {
     /// The title of the example table.
     pub title: &'static str,
     /// The labels of the total that a session sees, and of the committed total.
-    pub totals: [&'static str; 2],
+    pub seen_total: &'static str,
+    pub committed_total: &'static str,
     /// The rule that transactions must keep, and the smallest total that keeps it.
     pub rule: Option<(&'static str, f64)>,
     /// Whether the total counts the rows whose value is 1 or true, instead of adding the values.
@@ -20,25 +21,29 @@ pub(super) struct Terms {
 
 const NUMBERS: Terms = Terms {
     title: "scene-isolation-versions",
-    totals: ["scene-isolation-sum-seen", "scene-isolation-sum-committed"],
+    seen_total: "scene-isolation-sum-seen",
+    committed_total: "scene-isolation-sum-committed",
     rule: None,
     is_count: false,
     names: &[],
 };
 /// The terms for a script that counts rows, and has no meaning.
 pub(super) const COUNT: Terms = Terms {
-    totals: ["scene-isolation-count-seen", "scene-isolation-count-committed"],
+    seen_total: "scene-isolation-count-seen",
+    committed_total: "scene-isolation-count-committed",
     is_count: true,
     ..NUMBERS
 };
 const BALANCES: Terms = Terms {
     title: "scene-isolation-accounts",
-    totals: ["scene-isolation-balance-seen", "scene-isolation-balance-committed"],
+    seen_total: "scene-isolation-balance-seen",
+    committed_total: "scene-isolation-balance-committed",
     ..NUMBERS
 };
 const ON_CALL: Terms = Terms {
     title: "scene-isolation-doctors",
-    totals: ["scene-isolation-on-call-seen", "scene-isolation-on-call-committed"],
+    seen_total: "scene-isolation-on-call-seen",
+    committed_total: "scene-isolation-on-call-committed",
     rule: Some(("scene-isolation-on-call-rule", 1.0)),
     is_count: true,
     names: &[(0, "scene-isolation-off-call"), (1, "scene-isolation-on-call")],

@@ -54,7 +54,10 @@ pub(crate) fn build(server: &Server, sessions: &[&Session], context: &SceneConte
 
 /// At time 0, returns the database with the tables that the script is about to set.
 fn with_initial_data(server: &Server, context: &SceneContext<'_>) -> Option<Server> {
-    let action = context.upcoming_actions.first().filter(|_| context.now() == 0)?;
+    if context.now() != 0 {
+        return None;
+    }
+    let action = context.upcoming_actions.first()?;
     let dump = script::initial_data(server.config.product(), action)?;
     let mut server = Server::new(server.config.clone());
     server.load(&dump);

@@ -72,8 +72,10 @@ impl<'a> Source<'a> {
                 Op::Read { rows, .. } => rows.iter().filter(|it| it.matched).map(|it| it.version).collect(),
                 _ => continue,
             };
-            for &version in used.iter().filter(|_| used.len() <= MAX_SINGLED_OUT) {
-                users.insert(row_of(version), entry.session);
+            if used.len() <= MAX_SINGLED_OUT {
+                for version in used {
+                    users.insert(row_of(version), entry.session);
+                }
             }
         }
         Self { database, terms, locks: database.locks(), views, versions, users }
@@ -131,7 +133,9 @@ impl<'a> Source<'a> {
             let version = &database.versions()[index];
             let label = equations(index, &|it| card_columns.contains(it));
             row.versions.push((card(database, version, label), tag(database, version, &readers)));
-            row.meanings.extend(definition.is_example().then(|| self.terms.name(version.value)));
+            if definition.is_example() {
+                row.meanings.push(self.terms.name(version.value));
+            }
         }
         row
     }

@@ -32,7 +32,9 @@ pub(super) fn list<'a>(sessions: &[&'a Session], context: &SceneContext<'_>) -> 
             sessions.iter().filter(|it| action.node.is_none_or(|node| node == session::node(it.id)));
         if let Some(session) = candidates.clone().find(|it| line_of(it).is_some()).or(candidates.next()) {
             let line = line_of(session);
-            matched[session.id] += usize::from(line.is_some());
+            if line.is_some() {
+                matched[session.id] += 1;
+            }
             let is_past = line.is_some() || at < context.now();
             statements.push(Statement { session: session.id, text: script::text_of(action), line, is_past });
         }
