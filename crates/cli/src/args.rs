@@ -87,12 +87,12 @@ impl ParamOverrides {
         let LoadedScenario { mut scenario, warnings } = input::load_scenario(source)?;
         output::print_warnings(&warnings);
         if let Some(name) = &self.service {
-            if scenario.system.manifest().is_none() {
+            if scenario.system.manifest.is_none() {
                 return Err(Failure::BadInput(
                     "--service: the scenario has no Kubernetes manifest".to_owned(),
                 ));
             }
-            scenario.system.set_service(Some(name.clone()));
+            scenario.system.service = Some(name.clone());
         }
         let mut params = Map::new();
         for (name, value) in &self.assignments {

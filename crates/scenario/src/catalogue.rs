@@ -9,6 +9,7 @@
 
 use crate::document::{Params, Scenario, Transport};
 use crate::lazy::LazyAlgorithm;
+use crate::limits::RunLimits;
 use crate::names::NameSet;
 use crate::record::from_value;
 use crate::timeline::Action;
@@ -24,7 +25,7 @@ pub const OPERATIONS: [&str; 6] = ["read", "write", "cas", "get", "put", "append
 pub const CLIENT_PREFIX: &str = "c";
 
 /// The declarations that scenarios are validated against.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Catalogue {
     /// The version of the engine's behavior; see [`crate::Semantics`].
     pub engine: u32,
@@ -37,6 +38,25 @@ pub struct Catalogue {
     pub workload: Vec<ParamDecl>,
     /// The fault kinds, except `chaos` and `byzantine`, which are built into the document format.
     pub faults: Vec<FaultDecl>,
+    /// Builds the declarations for designs, if the catalog accepts them. It is called only for documents that have one.
+    ///
+    /// [`Self::pattern`] finds the pattern of designs, but `patterns` does not list it, because no menu could offer it.
+    #[serde(skip)]
+    pub load_designs: Option<fn() -> &'static design::DesignCatalog>,
+    /// Builds the pattern [`code`](crate::code), if the catalog accepts it. It is not listed, because it needs a program.
+    #[serde(skip)]
+    pub load_code: Option<fn() -> &'static PatternDecl>,
+}
+
+/// Compares the serialized fields.
+impl PartialEq for Catalogue {
+    fn eq(&self, other: &Self) -> bool {
+        self.engine == other.engine
+            && self.patterns == other.patterns
+            && self.network == other.network
+            && self.workload == other.workload
+            && self.faults == other.faults
+    }
 }
 
 /// A problem area, such as leader election, with the algorithms that address it.
@@ -108,6 +128,9 @@ pub struct AlgorithmDecl {
     pub promises: Vec<String>,
     /// The node roles. The client role (`c1`, `c2`, …) is implicit.
     pub roles: Vec<RoleDecl>,
+    /// The limits on this algorithm's scenarios.
+    #[serde(skip)]
+    pub limits: RunLimits,
 }
 
 /// The default configuration of a real product. Parameters that it omits keep the algorithm's defaults.

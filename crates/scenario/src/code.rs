@@ -8,8 +8,9 @@ use serde_json::{Value, json};
 
 use crate::catalogue::{Catalogue, PatternDecl};
 use crate::names::NameSet;
-use crate::record::{FieldVisitor, from_value, to_value};
-use crate::{AlgorithmDecl, NodeNames, System, Workload, reserved};
+use crate::record::{Field, FieldVisitor, ReadError, from_value, to_value};
+use crate::section::Contents;
+use crate::{AlgorithmDecl, NodeNames, System, Workload};
 
 /// The id of the pattern. Its algorithms are the workloads, such as `code_broadcast`.
 pub const PATTERN: &str = "code";
@@ -26,7 +27,7 @@ pub(crate) const FIRST_SERVER: &str = "n0";
 pub(crate) const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
 
 /// A program's source files.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Code {
     /// The path of the file that runs first.
     pub main: String,
@@ -53,30 +54,30 @@ impl Code {
     }
 }
 
+/// A program with only `main.js` is a string. Any other is an object with `main` and `files`.
+impl Field for Code {
+    fn read(&mut self, value: &Value) -> Result<(), ReadError> {
+        *self = match value {
+            Value::String(source) => Self::single(source),
+            _ => Self { main: from_value(&value["main"])?, files: from_value(&value["files"])? },
+        };
+        Ok(())
+    }
+
+    fn write(&mut self) -> Value {
+        match self.files.get(DEFAULT_FILE) {
+            Some(source) if self.main == DEFAULT_FILE && self.files.len() == 1 => source.as_str().into(),
+            _ => json!({"main": self.main, "files": to_value(&self.files)}),
+        }
+    }
+}
+
+impl Contents for Code {}
+
 impl System {
     /// Returns whether the nodes run a user's program.
     pub fn runs_code(&self) -> bool {
         self.pattern == PATTERN
-    }
-
-    /// Returns a copy of the program.
-    pub fn code(&self) -> Option<Code> {
-        match self.reserved(reserved::CODE)? {
-            Value::String(source) => Some(Code::single(source)),
-            value => Some(Code {
-                main: value["main"].as_str()?.to_owned(),
-                files: from_value(&value["files"]).ok()?,
-            }),
-        }
-    }
-
-    /// Sets or removes the program.
-    pub fn set_code(&mut self, code: Option<&Code>) {
-        let value = code.map(|code| match code.files.get(DEFAULT_FILE) {
-            Some(source) if code.main == DEFAULT_FILE && code.files.len() == 1 => source.as_str().into(),
-            _ => json!({"main": code.main, "files": to_value(&code.files)}),
-        });
-        self.set_reserved(reserved::CODE, value);
     }
 }
 
@@ -108,21 +109,8 @@ impl AlgorithmDecl {
 }
 
 impl Catalogue {
-    /// Makes the catalog accept the pattern `code`.
-    ///
-    /// [`Catalogue::pattern`] then finds it, but [`Catalogue::patterns`] does not list it, because it needs a program.
-    #[must_use]
-    pub fn with_code(mut self, pattern: fn() -> &'static PatternDecl) -> Self {
-        for algorithm in self.patterns.iter_mut().flat_map(|pattern| &mut pattern.algorithms) {
-            algorithm.code = Some(pattern);
-        }
-        self
-    }
-
     /// Returns the listed patterns, followed by `code` if the catalog accepts it.
     pub(crate) fn patterns_with_code(&self) -> impl Iterator<Item = &PatternDecl> + Clone {
-        let mut algorithms = self.patterns.iter().flat_map(|pattern| &pattern.algorithms);
-        let code = algorithms.find_map(|algorithm| algorithm.code);
-        self.patterns.iter().chain(code.into_iter().map(|pattern| -> &PatternDecl { pattern() }))
+        self.patterns.iter().chain(self.load_code.into_iter().map(|pattern| -> &PatternDecl { pattern() }))
     }
 }

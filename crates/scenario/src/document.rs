@@ -5,13 +5,28 @@
 //!
 //! Each type lists its JSON fields in a [`Record`] implementation, which both reading and writing use. That
 //! is why defaults are passed as `&mut`. The braces in `&mut { CONSTANT }` make a temporary copy.
+//!
+//! # Adding a field
+//!
+//! 1. Add it to its struct. Its default must leave existing documents unchanged.
+//! 2. Pass it to the visitor in that struct's [`Record::fields`], at its position in the JSON. For [`Scenario`], also give
+//!    it its default in [`Scenario::new`]. The compiler reports both.
+//! 3. Check its value in `validate/document.rs`, or in the file of that folder that is named after its section.
+//! 4. Add it to `schema/mod.rs`. A top-level field also needs a line in `schema/descriptions.rs`.
+//!
+//! The tests in `tests/all/fields.rs` fail until steps 3 and 4 are done.
+//!
+//! A top-level field that changes the run also belongs in [`crate::lesson::RUN_FIELDS`], and in `run_inputs` and
+//! `same_setup` in `netsplit-lab`. For a large field that few scenarios have, use a [`Section`].
 
 use crate::breakpoint::BreakpointSpec;
+use crate::design::{Objective, Origin};
 use crate::migrate::v1;
 use crate::moment::Moment;
+use crate::monitoring::Monitoring;
 use crate::record::{FieldVisitor, Record, impl_enum_field, impl_serde, impl_string_field, to_value};
 use crate::timeline::{Action, Branch, Fault, Operation};
-use crate::{Distribution, Duration, Seed, json, reserved};
+use crate::{Code, Distribution, Duration, Ending, Section, Seed, json};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fmt;
@@ -39,6 +54,12 @@ pub struct Scenario {
     pub duration: Duration,
     /// The system to simulate. For several systems, see [`crate::design`].
     pub system: System,
+    /// The limits that a design should stay within. [`Self::all_objectives`] adds those that only `expect` has.
+    pub objectives: Option<Section<Vec<Objective>>>,
+    /// The traces from which a design was imported.
+    pub imported: Option<Section<Origin>>,
+    /// The settings of a Prometheus server that watches the system. See [`Self::monitoring_settings`].
+    pub monitoring: Option<Section<Monitoring>>,
     /// Zones and per-link overrides.
     pub topology: Topology,
     /// The default properties of all links.
@@ -57,12 +78,17 @@ pub struct Scenario {
     pub branches: Vec<Branch>,
     /// A second configuration to run side by side, with the same seed, traffic and faults.
     pub compare: Option<Compare>,
+    /// The id of the board that a story shows, or `None` for the system's first. See [`crate::story::BOARD_IDS`].
+    pub board: Option<String>,
     /// The narration of the run, in chronological order.
     pub moments: Vec<Moment>,
+    /// Whether a story asks the [predictions](Moment::prediction) of its moments.
+    pub predict: bool,
+    /// The conclusion of a story.
+    pub ending: Option<Section<Ending>>,
     /// Keywords for search, such as "split brain".
     pub topics: Vec<String>,
-    /// An interactive lesson (see [`crate::lesson`]), or other presentation data for the page. It also holds
-    /// the data behind [`Scenario::spotlight`] and [`Scenario::ending`]; see [`crate::story`].
+    /// An interactive lesson (see [`crate::lesson`]), or other presentation data for the page.
     pub lesson: Option<Value>,
     /// The saved state of the user interface.
     pub view: View,
@@ -70,38 +96,67 @@ pub struct Scenario {
 
 impl Record for Scenario {
     fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
-        visitor.required("version", &mut self.version);
-        visitor.optional("semantics", &mut self.semantics);
-        visitor.optional("title", &mut self.title);
-        visitor.optional("notes", &mut self.notes);
-        visitor.with_default("seed", &mut self.seed, &mut Seed::default());
-        if v1::ALWAYS_WITH_DURATION.contains(&self.system.algorithm.as_str()) {
-            visitor.required("duration", &mut self.duration);
+        let Self {
+            version,
+            semantics,
+            title,
+            notes,
+            seed,
+            duration,
+            system,
+            objectives,
+            imported,
+            monitoring,
+            topology,
+            network,
+            workload,
+            operations,
+            faults,
+            actions,
+            expect,
+            branches,
+            compare,
+            board,
+            moments,
+            predict,
+            ending,
+            topics,
+            lesson,
+            view,
+        } = self;
+        visitor.required("version", version);
+        visitor.optional("semantics", semantics);
+        visitor.optional("title", title);
+        visitor.optional("notes", notes);
+        visitor.with_default("seed", seed, &mut Seed::default());
+        if v1::ALWAYS_WITH_DURATION.contains(&system.algorithm.as_str()) {
+            visitor.required("duration", duration);
         } else {
-            visitor.with_default("duration", &mut self.duration, &mut { v1::DURATION });
+            visitor.with_default("duration", duration, &mut { v1::DURATION });
         }
-        let mut monitoring = self.system.overrides.remove(reserved::MONITORING);
-        let readable_names = self.system.take_reserved(reserved::READABLE_NAMES).is_some();
-        crate::design::visit_system(self, visitor);
-        visitor.optional(crate::monitoring::FIELD, &mut monitoring);
-        self.system.overrides.extend(monitoring.map(|fields| (reserved::MONITORING.to_owned(), fields)));
-        visitor.optional("topology", &mut self.topology);
-        visitor.optional("network", &mut self.network);
-        visitor.optional("workload", &mut self.workload);
-        if self.system.runs_code() {
-            crate::code::write_workload(&self.workload, visitor);
+        crate::design::visit_system(system, visitor);
+        visitor.optional("objectives", objectives);
+        visitor.optional("imported", imported);
+        visitor.optional("monitoring", monitoring);
+        visitor.optional("topology", topology);
+        visitor.optional("network", network);
+        visitor.optional("workload", workload);
+        if system.runs_code() {
+            crate::code::write_workload(workload, visitor);
         }
-        visitor.optional("operations", &mut self.operations);
-        visitor.optional("faults", &mut self.faults);
-        visitor.optional("actions", &mut self.actions);
-        visitor.optional("expect", &mut self.expect);
-        visitor.optional("branches", &mut self.branches);
-        visitor.optional("compare", &mut self.compare);
-        crate::story::visit_fields(self, visitor);
-        let mut view = DocumentView { view: std::mem::take(&mut self.view), readable_names };
-        visitor.optional("view", &mut view);
-        self.view = view.view;
-        self.set_readable_names(view.readable_names);
+        visitor.optional("operations", operations);
+        visitor.optional("faults", faults);
+        visitor.optional("actions", actions);
+        visitor.optional("expect", expect);
+        visitor.optional("branches", branches);
+        visitor.optional("compare", compare);
+        visitor.optional("board", board);
+        visitor.optional("moments", moments);
+        visitor.optional("predict", predict);
+        visitor.optional("ending", ending);
+        visitor.optional("topics", topics);
+        visitor.optional("lesson", lesson);
+        visitor.optional("view", view);
     }
 }
 
@@ -122,14 +177,10 @@ impl Scenario {
             notes: String::new(),
             seed: Seed::default(),
             duration: v1::DURATION,
-            system: System {
-                pattern: pattern.into(),
-                algorithm: algorithm.into(),
-                nodes: None,
-                params: Params::new(),
-                overrides: BTreeMap::new(),
-                restart_time: Duration::ZERO,
-            },
+            system: System { pattern: pattern.into(), algorithm: algorithm.into(), ..System::default() },
+            objectives: None,
+            imported: None,
+            monitoring: None,
             topology: Topology::default(),
             network: Network::default(),
             workload: Workload::default(),
@@ -139,22 +190,37 @@ impl Scenario {
             expect: Vec::new(),
             branches: Vec::new(),
             compare: None,
+            board: None,
             moments: Vec::new(),
+            predict: false,
+            ending: None,
             topics: Vec::new(),
             lesson: None,
             view: View::default(),
         }
     }
 
-    /// Returns `view.readable_names`: whether the workload's keys and values are displayed as words, such as `city = Lima`
-    /// instead of `k0 = c1:1`. This does not affect the run.
-    pub fn has_readable_names(&self) -> bool {
-        self.system.reserved(reserved::READABLE_NAMES).is_some()
+    /// Returns whether both scenarios have the same system, and the same objectives, monitoring and names for it.
+    pub fn has_same_system(&self, other: &Self) -> bool {
+        self.system == other.system
+            && self.objectives == other.objectives
+            && self.imported == other.imported
+            && self.monitoring == other.monitoring
+            && self.view.readable_names == other.view.readable_names
     }
 
-    /// Sets [`Self::has_readable_names`].
-    pub fn set_readable_names(&mut self, is_readable: bool) {
-        self.system.set_reserved(reserved::READABLE_NAMES, is_readable.then_some(Value::Bool(true)));
+    /// Copies everything that [`Self::has_same_system`] compares.
+    pub fn copy_system_from(&mut self, other: &Self) {
+        self.system = other.system.clone();
+        self.objectives = other.objectives.clone();
+        self.imported = other.imported.clone();
+        self.monitoring = other.monitoring.clone();
+        self.view.readable_names = other.view.readable_names;
+    }
+
+    /// Replaces the system, and removes the objectives, monitoring and names that went with the old one.
+    pub fn replace_system(&mut self, system: System) {
+        self.copy_system_from(&Self { system, ..Self::default() });
     }
 
     /// Serializes the scenario as single-line JSON, omitting defaults.
@@ -196,37 +262,53 @@ pub struct System {
     pub nodes: Option<u32>,
     /// The algorithm's parameters. Omitted ones have their default values.
     pub params: Params,
-    /// Per-node parameter overrides, keyed by node name. Keys that start with `$` are reserved for the data behind
-    /// methods such as [`Self::code`] and [`Scenario::monitoring`].
+    /// Per-node parameter overrides, keyed by node name.
     pub overrides: BTreeMap<String, Params>,
+    /// The program that every node runs, in the pattern [`code`](crate::code).
+    pub code: Option<Section<Code>>,
+    /// The checksum of a recording that the nodes replay instead of running `code`. It never names a file or a program.
+    pub recording: Option<String>,
+    /// The YAML that a Kubernetes cluster starts from.
+    pub manifest: Option<String>,
+    /// The manifest's Service that users call, or `None` to leave the choice to netsplit.
+    pub service: Option<String>,
     /// The time that a server process needs to start after a crash.
     pub restart_time: Duration,
 }
 
+impl System {
+    /// Keeps only the parameters that `is_kept` accepts, including those of single nodes.
+    pub fn retain_params(&mut self, is_kept: &dyn Fn(&str) -> bool) {
+        for params in self.overrides.values_mut().chain([&mut self.params]) {
+            params.retain(|id, _| is_kept(id));
+        }
+    }
+}
+
 impl Record for System {
     fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
-        visitor.required("pattern", &mut self.pattern);
-        visitor.required("algorithm", &mut self.algorithm);
-        visitor.optional("nodes", &mut self.nodes);
-        visitor.optional("params", &mut self.params);
-        let mut manifest = self.manifest().map(str::to_owned);
-        let mut service = self.service().map(str::to_owned);
-        self.set_manifest(None);
-        let mut code = self.take_reserved(reserved::CODE);
-        let mut recording = self.recording().map(str::to_owned);
-        self.set_recording(None);
-        visitor.optional("overrides", &mut self.overrides);
-        visitor.optional(crate::code::FIELD, &mut code);
-        if code.is_some() {
-            self.set_reserved(reserved::CODE, code);
-        }
-        visitor.optional(crate::recording::FIELD, &mut recording);
-        self.set_recording(recording);
-        visitor.optional(crate::initial_manifest::FIELD, &mut manifest);
-        self.set_manifest(manifest);
-        visitor.optional(crate::initial_manifest::SERVICE_FIELD, &mut service);
-        self.set_service(service);
-        visitor.with_default("restart_time", &mut self.restart_time, &mut { Duration::ZERO });
+        let Self {
+            pattern,
+            algorithm,
+            nodes,
+            params,
+            overrides,
+            code,
+            recording,
+            manifest,
+            service,
+            restart_time,
+        } = self;
+        visitor.required("pattern", pattern);
+        visitor.required("algorithm", algorithm);
+        visitor.optional("nodes", nodes);
+        visitor.optional("params", params);
+        visitor.optional("overrides", overrides);
+        visitor.optional("code", code);
+        visitor.optional("recording", recording);
+        visitor.optional("manifest", manifest);
+        visitor.optional("service", service);
+        visitor.with_default("restart_time", restart_time, &mut { Duration::ZERO });
     }
 }
 
@@ -324,11 +406,12 @@ pub struct Compare {
 
 impl Record for Compare {
     fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
-        visitor.optional("title", &mut self.title);
-        visitor.optional("algorithm", &mut self.algorithm);
-        visitor.optional("nodes", &mut self.nodes);
-        visitor.optional("params", &mut self.params);
-        visitor.optional("branch", &mut self.branch);
+        let Self { title, algorithm, nodes, params, branch } = self;
+        visitor.optional("title", title);
+        visitor.optional("algorithm", algorithm);
+        visitor.optional("nodes", nodes);
+        visitor.optional("params", params);
+        visitor.optional("branch", branch);
     }
 }
 
@@ -360,9 +443,17 @@ pub struct View {
     /// The id of the gallery scenario that the texts come from, so that they can be shown in the reader's
     /// language.
     pub story: Option<String>,
+    /// Whether the workload's keys and values are displayed as words, such as `city = Lima` instead of `k0 = c1:1`.
+    pub readable_names: bool,
 }
 
 impl View {
+    /// Returns the default view with the same [`Self::readable_names`], on which a run's texts depend.
+    #[must_use]
+    pub fn cleared(&self) -> Self {
+        Self { readable_names: self.readable_names, ..Self::default() }
+    }
+
     /// Clears the playback position and the fields that depend on it.
     pub fn clear_cursor(&mut self) {
         (self.cursor, self.reached, self.trace_hash) = (None, None, None);
@@ -371,31 +462,32 @@ impl View {
 
 impl Record for View {
     fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
-        visitor.optional("cursor", &mut self.cursor);
-        visitor.optional("reached", &mut self.reached);
-        visitor.optional("branch", &mut self.branch);
-        visitor.optional("selection", &mut self.selection);
-        visitor.optional("window", &mut self.window);
-        visitor.optional("trace_hash", &mut self.trace_hash);
-        visitor.optional("speed", &mut self.speed);
-        visitor.optional("compare", &mut self.compare);
-        visitor.optional("breakpoints", &mut self.breakpoints);
-        visitor.optional("step", &mut self.step);
-        visitor.optional("story", &mut self.story);
-    }
-}
-
-/// The view as it appears in JSON, with the field that [`View`] lacks.
-#[derive(Default)]
-pub(crate) struct DocumentView {
-    view: View,
-    readable_names: bool,
-}
-
-impl Record for DocumentView {
-    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
-        self.view.fields(visitor);
-        visitor.optional("readable_names", &mut self.readable_names);
+        let Self {
+            cursor,
+            reached,
+            branch,
+            selection,
+            window,
+            trace_hash,
+            speed,
+            compare,
+            breakpoints,
+            step,
+            story,
+            readable_names,
+        } = self;
+        visitor.optional("cursor", cursor);
+        visitor.optional("reached", reached);
+        visitor.optional("branch", branch);
+        visitor.optional("selection", selection);
+        visitor.optional("window", window);
+        visitor.optional("trace_hash", trace_hash);
+        visitor.optional("speed", speed);
+        visitor.optional("compare", compare);
+        visitor.optional("breakpoints", breakpoints);
+        visitor.optional("step", step);
+        visitor.optional("story", story);
+        visitor.optional("readable_names", readable_names);
     }
 }
 

@@ -1,4 +1,6 @@
-//! JSON parsing and formatting. The parser tolerates comments and trailing commas.
+//! JSON parsing and formatting, with `serde_json`.
+//!
+//! Documents may have comments and trailing commas, which [`to_strict`] overwrites with spaces before they are parsed.
 
 use serde_json::Value;
 

@@ -10,8 +10,6 @@ use std::sync::{Arc, OnceLock};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::catalogue::AlgorithmDecl;
-use crate::design::DesignCatalog;
-use crate::limits::RunLimits;
 use crate::product::ProductNames;
 
 /// Given the parameters and the number of servers, returns their names, followed by those that actions may add.
@@ -27,12 +25,7 @@ pub struct LazyAlgorithm {
     build: Option<BuildDecl>,
     names: OnceLock<ProductNames>,
     build_names: Option<Box<dyn Fn() -> ProductNames + Send + Sync>>,
-    build_limits: Option<Arc<dyn Fn() -> RunLimits + Send + Sync>>,
     pub(crate) name_servers: Option<Arc<NameServers>>,
-    /// See [`crate::Catalogue::with_designs`].
-    pub(crate) designs: Option<fn() -> &'static DesignCatalog>,
-    /// See [`crate::Catalogue::with_code`].
-    pub(crate) code: Option<fn() -> &'static crate::PatternDecl>,
 }
 
 /// The serialized form: the declaration's fields, followed by its product names.
@@ -54,10 +47,7 @@ impl LazyAlgorithm {
             build: Some(Box::new(build)),
             names: OnceLock::new(),
             build_names: None,
-            build_limits: None,
             name_servers: None,
-            designs: None,
-            code: None,
         }
     }
 
@@ -65,12 +55,6 @@ impl LazyAlgorithm {
     #[must_use]
     pub fn with_names(self, build: impl Fn() -> ProductNames + Send + Sync + 'static) -> Self {
         Self { names: OnceLock::new(), build_names: Some(Box::new(build)), ..self }
-    }
-
-    /// Adds limits other than the default ones. They are not serialized.
-    #[must_use]
-    pub fn with_limits(self, build: impl Fn() -> RunLimits + Send + Sync + 'static) -> Self {
-        Self { build_limits: Some(Arc::new(build)), ..self }
     }
 
     /// Lets validation accept other names for the first role's nodes than `n1`, `n2` and so on. Given the parameters and
@@ -81,11 +65,6 @@ impl LazyAlgorithm {
         name: impl Fn(&crate::Params, u32) -> Option<Vec<String>> + Send + Sync + 'static,
     ) -> Self {
         Self { name_servers: Some(Arc::new(name)), ..self }
-    }
-
-    /// Returns the limits on this algorithm's scenarios.
-    pub fn limits(&self) -> RunLimits {
-        self.build_limits.as_ref().map(|build| build()).unwrap_or_default()
     }
 
     /// Returns the names that real products use for this algorithm and its parameters.
@@ -102,10 +81,7 @@ impl From<AlgorithmDecl> for LazyAlgorithm {
             build: None,
             names: OnceLock::new(),
             build_names: None,
-            build_limits: None,
             name_servers: None,
-            designs: None,
-            code: None,
         }
     }
 }
@@ -134,10 +110,7 @@ impl Clone for LazyAlgorithm {
         // The boxed builders cannot be cloned, so build everything and clone the results.
         Self {
             names: self.names().clone().into(),
-            build_limits: self.build_limits.clone(),
             name_servers: self.name_servers.clone(),
-            designs: self.designs,
-            code: self.code,
             ..AlgorithmDecl::clone(self).into()
         }
     }

@@ -21,17 +21,22 @@ pub const SEARCH_TOOLS: [&str; 2] = ["search", "simplify"];
 pub const LOCK_PREFIX: &str = "-";
 
 /// The scenario fields that [`Step::run`] may override.
-pub const RUN_FIELDS: [&str; 9] =
-    ["seed", "duration", "system", "topology", "network", "workload", "operations", "faults", "actions"];
+pub const RUN_FIELDS: &[&str] = &[
+    "seed",
+    "duration",
+    "system",
+    "topology",
+    "network",
+    "workload",
+    "operations",
+    "faults",
+    "actions",
+    "monitoring",
+];
 
-/// Returns the [`RUN_FIELDS`] and `monitoring`. The constant's length is part of its released type.
-pub fn run_fields() -> Vec<&'static str> {
-    [&RUN_FIELDS[..], &[crate::monitoring::FIELD]].concat()
-}
-
-/// Returns the fields that [`Step::run`] accepts: the [`run_fields`], and `board`, which has no effect on grading.
+/// Returns the fields that [`Step::run`] accepts: the [`RUN_FIELDS`], and `board`, which has no effect on grading.
 pub(crate) fn step_run_fields() -> Vec<&'static str> {
-    [run_fields(), vec!["board"]].concat()
+    [RUN_FIELDS, &["board"]].concat()
 }
 
 /// An interactive lesson or challenge.
@@ -215,7 +220,7 @@ pub fn from_scenario(scenario: &Scenario) -> Option<Lesson> {
 /// Returns the lesson by which a scenario is graded: its own, or one with a step for each question of its story.
 pub fn for_grading(scenario: &Scenario) -> Option<Lesson> {
     let step = |(index, moment): (usize, &crate::Moment)| {
-        let question = scenario.question(index)?;
+        let question = scenario.question(index)?.clone();
         Some(Step { title: moment.label.clone(), question: Some(question), ..Step::default() })
     };
     let steps: Vec<Step> = scenario.moments.iter().enumerate().filter_map(step).collect();
@@ -229,7 +234,7 @@ pub fn step_document(document: &Map<String, Value>, overrides: &Map<String, Valu
     let mut document = document.clone();
     crate::design::nest_parts(&mut document);
     let inherited = document.iter().filter(|(name, _)| {
-        let is_inherited_run_field = run_fields().contains(&name.as_str()) && !overrides.contains_key(*name);
+        let is_inherited_run_field = RUN_FIELDS.contains(&name.as_str()) && !overrides.contains_key(*name);
         metadata.contains(&name.as_str()) || is_inherited_run_field
     });
     inherited.chain(overrides).map(|(name, value)| (name.clone(), value.clone())).collect()

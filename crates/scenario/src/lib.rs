@@ -13,7 +13,6 @@
 //! - [`read`] (from text) and [`validate()`] (from a JSON value) return a scenario, or all of its
 //!   [`Problems`].
 //! - [`Scenario::new`] builds a scenario in code, and [`Scenario::to_json`] serializes it.
-//! - [`Plan`] parses a scenario's design, monitoring and other sections once, for code that reads them often.
 //! - [`encode`] and [`decode`] convert between a scenario and a link.
 //! - [`schema::scenario_schema`] generates a JSON Schema for editors.
 //!
@@ -66,12 +65,11 @@ pub mod migrate;
 pub mod moment;
 pub mod monitoring;
 pub mod names;
-mod plan;
 pub mod product;
 pub mod record;
 mod recording;
-mod reserved;
 pub mod schema;
+mod section;
 pub mod seed;
 pub mod story;
 pub mod timeline;
@@ -94,8 +92,8 @@ pub use lazy::LazyAlgorithm;
 pub use link::{BrokenLink, BrokenLinkKind, Decoded, decode, encode};
 pub use moment::Moment;
 pub use names::{LinkName, MessageName, NodeNames};
-pub use plan::Plan;
 pub use record::{from_value, to_value};
+pub use section::Section;
 pub use seed::Seed;
 pub use story::{Ending, Spotlight};
 pub use timeline::{Action, Branch, Chaos, Fault, LEADER, Operation, Target};

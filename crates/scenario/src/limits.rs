@@ -112,9 +112,8 @@ pub const RULE_CHARS: usize = 1 << 20;
 /// The maximum number of buckets in a latency histogram.
 pub const BUCKETS: usize = 30;
 
-/// The limits that depend on a scenario's system. [`crate::LazyAlgorithm::with_limits`] adds them to a catalog.
+/// The limits that depend on a scenario's system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RunLimits {
     /// Whether a document may name clients.
     pub accepts_clients: bool,

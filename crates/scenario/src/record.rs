@@ -3,6 +3,10 @@
 //! This module takes the place of serde's derive macros. Those generate code for every type, which the page
 //! would have to download; here, all types share one implementation through `dyn`.
 //!
+//! Converting 25 of the document's structs (173 fields) to and from a [`Value`] adds 38 kB of WebAssembly this way,
+//! and 158 kB with the derive macros; after gzip, 14 kB and 53 kB. That was measured in a crate with only those structs,
+//! with strings in place of durations, distributions and enums, at `opt-level = "z"` with LTO and without `wasm-opt`.
+//!
 //! A struct implements [`Record`] by passing each of its fields to a [`FieldVisitor`]. Depending on its mode,
 //! the visitor reads the fields from JSON, writes them to JSON, or collects their names for validation. Every
 //! value that can be a field, including a record, implements [`Field`].
@@ -68,7 +72,7 @@ pub fn from_value<T: Field + Default>(value: &Value) -> Result<T, ReadError> {
 }
 
 /// Returns the JSON field names of a record type.
-pub(crate) fn field_names<T: Record + Default>() -> Vec<&'static str> {
+pub fn field_names<T: Record + Default>() -> Vec<&'static str> {
     field_names_of(&mut T::default())
 }
 

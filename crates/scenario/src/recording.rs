@@ -2,27 +2,17 @@
 //!
 //! It holds the checksum of a recording that the reader has opened, and never names a file or a program.
 
-use crate::{Problem, Problems, System, reserved};
+use crate::{Problem, Problems, System};
 
 pub(crate) const FIELD: &str = "recording";
 
 impl System {
-    /// Returns the checksum of the recording that the nodes replay.
-    pub fn recording(&self) -> Option<&str> {
-        self.reserved(reserved::RECORDING)?.as_str()
-    }
-
-    /// Sets or removes the checksum of the recording that the nodes replay.
-    pub fn set_recording(&mut self, checksum: Option<String>) {
-        self.set_reserved(reserved::RECORDING, checksum.map(Into::into));
-    }
-
     /// Guards an operation that would make the run go differently.
     ///
     /// # Errors
     /// Fails if the nodes replay a recording.
     pub fn refuse_recording(&self) -> Result<(), Problems> {
-        match self.recording() {
+        match self.recording {
             Some(_) => Err(Problems::one(Problem::new("conflict", "", "problem-recording-fixed", ""))),
             None => Ok(()),
         }

@@ -1,14 +1,9 @@
 //! The parts of a story besides its captions: the board, each moment's [`Spotlight`] and [`Question`], and the [`Ending`].
-//!
-//! In JSON these are ordinary fields of the document and of its moments. [`Scenario`] and [`Moment`] were
-//! released with only public fields, so a new field would break their users' struct literals. The values are
-//! therefore held in [`Scenario::lesson`], under a reserved key. Reading a document moves them there, and
-//! writing moves them back, so the key never appears in JSON. Only this module knows about it.
 
-use crate::document::{Params, Scenario};
+use crate::document::Scenario;
 use crate::lesson::Question;
-use crate::moment::Moment;
 use crate::record::{FieldVisitor, Record, from_value, to_value};
+use crate::section::Contents;
 use serde_json::{Map, Value, json};
 
 /// The ids of the boards, which are the pictures of a system's data.
@@ -25,12 +20,8 @@ pub const BOARD_IDS: &[&str] = &[
     "space_time",
 ];
 
-/// The key of [`Scenario::lesson`] that holds a [`Stored`].
-const RESERVED_KEY: &str = "$story";
-
 /// The elements that the stage emphasizes at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Spotlight {
     /// The names of the nodes, and the ids of the boxes and board elements, that stay bright.
     pub subjects: Vec<String>,
@@ -53,7 +44,6 @@ impl Record for Spotlight {
 
 /// The conclusion of a story.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Ending {
     /// The outcome, in one short sentence.
     pub headline: String,
@@ -63,93 +53,96 @@ pub struct Ending {
     pub fix: String,
     /// The real product's name for the setting or mechanism. May be empty.
     pub setting: String,
-    /// Whether [`Scenario::with_fix`] returns a story.
-    pub has_replay: bool,
+    /// The changes that apply the fix, and the texts that narrate the result. [`Scenario::with_fix`] applies them.
+    pub replay: Option<Value>,
+}
+
+impl Record for Ending {
+    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
+        visitor.always("headline", &mut self.headline);
+        visitor.always("cause", &mut self.cause);
+        visitor.optional("fix", &mut self.fix);
+        visitor.optional("setting", &mut self.setting);
+        visitor.optional("replay", &mut self.replay);
+    }
+}
+
+impl Contents for Ending {
+    const SORTS_KEYS: bool = true;
 }
 
 impl Scenario {
     /// Returns the spotlight of a moment. If the moment names no board, the result has the story's.
-    pub fn spotlight(&self, moment_index: usize) -> Spotlight {
-        let spotlight = self.moment_extras(moment_index).spotlight;
-        Spotlight { board: spotlight.board.or_else(|| self.board()), ..spotlight }
+    pub fn spotlight(&self, moment_index: usize) -> Option<Spotlight> {
+        let mut spotlight = self.moments.get(moment_index)?.spotlight.clone();
+        spotlight.board = spotlight.board.or_else(|| self.board.clone());
+        Some(spotlight)
     }
 
     /// Returns the question that a moment asks before the story continues: its `question`, or else its `prediction`
     /// if the story [asks those](Self::asks_predictions).
-    pub fn question(&self, moment_index: usize) -> Option<Question> {
-        let extras = self.moment_extras(moment_index);
-        extras.question.or(extras.prediction.filter(|_| self.asks_predictions()))
+    pub fn question(&self, moment_index: usize) -> Option<&Question> {
+        let moment = self.moments.get(moment_index)?;
+        moment.question.as_ref().or(moment.prediction.as_ref().filter(|_| self.predict))
     }
 
     /// Returns whether a moment's [`Self::question`] is a prediction, which a reader may skip.
     pub fn is_prediction(&self, moment_index: usize) -> bool {
-        self.moment_extras(moment_index).question.is_none() && self.question(moment_index).is_some()
+        self.question(moment_index).is_some() && self.moments[moment_index].question.is_none()
     }
 
     /// Returns whether any moment has a [`Self::question`].
     pub fn has_questions(&self) -> bool {
-        self.any_moment_has("question") || self.asks_predictions()
+        self.moments.iter().any(|moment| moment.question.is_some()) || self.asks_predictions()
     }
 
     /// Returns whether any moment has a `prediction`, even if the story does not ask it.
     pub fn has_predictions(&self) -> bool {
-        self.any_moment_has("prediction")
+        self.moments.iter().any(|moment| moment.prediction.is_some())
     }
 
     /// Returns whether the story has predictions, and its field `predict` turns them on.
     pub fn asks_predictions(&self) -> bool {
-        self.stored("predict").is_some() && self.has_predictions()
+        self.predict && self.has_predictions()
     }
 
     /// Turns the story's predictions on or off. A story without any stays as it is.
     pub fn set_asks_predictions(&mut self, is_on: bool) {
-        let predict = is_on && self.has_predictions();
-        let stored = Stored { predict, ..take_stored(&mut self.lesson) };
-        put_stored(&mut self.lesson, &stored);
+        self.predict = is_on && self.has_predictions();
     }
 
     /// Removes the predictions, unless the story asks them.
     pub fn remove_unasked_predictions(&mut self) {
-        let mut stored = take_stored(&mut self.lesson);
-        if !stored.predict {
-            stored.spotlights.iter_mut().for_each(|extras| extras.prediction = None);
+        if !self.predict {
+            self.moments.iter_mut().for_each(|moment| moment.prediction = None);
         }
-        put_stored(&mut self.lesson, &stored);
     }
 
-    fn any_moment_has(&self, field: &str) -> bool {
-        let entries = self.stored("spotlights").and_then(Value::as_array).map_or(&[][..], Vec::as_slice);
-        entries.iter().take(self.moments.len()).any(|entry| entry.get(field).is_some())
+    /// Returns whether the scenario has a lesson, or any part of a story besides captions.
+    pub fn has_presentation(&self) -> bool {
+        self.lesson.is_some()
+            || self.board.is_some()
+            || self.predict
+            || self.ending.is_some()
+            || self.has_questions()
+            || self.has_predictions()
+            || self.moments.iter().any(|moment| moment.spotlight != Spotlight::default())
     }
 
-    fn moment_extras(&self, moment_index: usize) -> MomentExtras {
-        let entry = self.stored("spotlights").and_then(|spotlights| spotlights.get(moment_index));
-        let entry = entry.filter(|_| moment_index < self.moments.len());
-        entry.and_then(|entry| from_value(entry).ok()).unwrap_or_default()
+    /// Replaces the board, moments, ending and lesson with those of `story`.
+    pub fn copy_story_from(&mut self, story: &Self) {
+        self.board = story.board.clone();
+        self.moments = story.moments.clone();
+        self.predict = story.predict;
+        self.ending = story.ending.clone();
+        self.lesson = story.lesson.clone();
     }
 
-    /// Returns the id of the board that the story shows, or `None` for the system's first board.
-    pub fn board(&self) -> Option<String> {
-        self.stored("board")?.as_str().map(str::to_owned)
-    }
-
-    /// Returns the story's conclusion, if it has one.
-    pub fn ending(&self) -> Option<Ending> {
-        let ending = self.stored("ending")?;
-        let text = |name: &str| ending.get(name).and_then(Value::as_str).unwrap_or_default().to_owned();
-        Some(Ending {
-            headline: text("headline"),
-            cause: text("cause"),
-            fix: text("fix"),
-            setting: text("setting"),
-            has_replay: ending.get("replay").is_some(),
-        })
-    }
-
-    /// Removes the story's conclusion and its replay. Call this after changing the run that they describe.
-    pub fn remove_ending(&mut self) {
-        let stored = Stored { ending: Params::default(), ..take_stored(&mut self.lesson) };
-        put_stored(&mut self.lesson, &stored);
+    /// Removes everything that [`Self::copy_story_from`] replaces.
+    #[must_use]
+    pub fn without_story(mut self) -> Self {
+        self.copy_story_from(&Self::default());
+        self
     }
 
     /// Returns the ending's replay as a complete story: this run with the fix applied, the replay's moments,
@@ -161,34 +154,34 @@ impl Scenario {
         let document = replay_document(to_value(self).as_object()?)?;
         let mut replay: Scenario = from_value(&Value::Object(document)).ok()?;
         // The story's title and notes describe the failure.
-        let ending = replay.ending().unwrap_or_default();
-        if !ending.headline.is_empty() {
-            (replay.title, replay.notes) = (ending.headline, ending.cause);
+        if let Some(ending) = replay.ending.as_deref().filter(|ending| !ending.headline.is_empty()) {
+            (replay.title, replay.notes) = (ending.headline.clone(), ending.cause.clone());
         }
+        replay.view = self.view.cleared();
         replay.view.story.clone_from(&self.view.story);
-        replay.set_readable_names(self.has_readable_names());
         Some(replay)
-    }
-
-    fn stored(&self, name: &str) -> Option<&Value> {
-        self.lesson.as_ref()?.get(RESERVED_KEY)?.get(name)
     }
 }
 
-/// Replaces the scenario's `lesson`, spotlights and ending with those of its translation. The settings of the
-/// replay stay as they are, so the translation does not have to be validated. A scenario without an ending does
-/// not gain one, because its run may have been changed.
-pub fn translate_presentation(scenario: &mut Scenario, translation: &Scenario) {
-    let pointer = format!("/{RESERVED_KEY}/ending/replay");
-    let (has_ending, asks_predictions) = (scenario.ending().is_some(), scenario.asks_predictions());
-    let Some(original) = scenario.lesson.take() else { return };
-    scenario.lesson.clone_from(&translation.lesson);
-    scenario.set_asks_predictions(asks_predictions);
-    if !has_ending {
-        scenario.remove_ending();
+/// Replaces the scenario's story and lesson with those of a translation that has the same moments. The settings of the
+/// replay stay as they are, so the translation does not have to be validated.
+///
+/// A scenario without an ending does not gain one, because its run may have been changed. One that has only captions
+/// gains nothing else.
+pub fn translate_story(scenario: &mut Scenario, translation: &Scenario) {
+    if !scenario.has_presentation() {
+        for (moment, translated) in scenario.moments.iter_mut().zip(&translation.moments) {
+            (moment.label, moment.text) = (translated.label.clone(), translated.text.clone());
+        }
+        return;
     }
-    let translated = scenario.lesson.as_mut().and_then(|lesson| lesson.pointer_mut(&pointer));
-    if let (Some(Value::Object(translated)), Some(replay)) = (translated, original.pointer(&pointer)) {
+    let (original, asks_predictions) = (to_value(&scenario.ending), scenario.asks_predictions());
+    scenario.copy_story_from(translation);
+    scenario.set_asks_predictions(asks_predictions);
+    let mut ending = if original.is_null() { Value::Null } else { to_value(&translation.ending) };
+    if let (Some(Value::Object(translated)), Some(replay)) =
+        (ending.get_mut("replay"), original.get("replay"))
+    {
         for name in REPLAY_SETTINGS {
             match replay.get(name) {
                 Some(value) => translated.insert(name.to_owned(), value.clone()),
@@ -196,6 +189,7 @@ pub fn translate_presentation(scenario: &mut Scenario, translation: &Scenario) {
             };
         }
     }
+    scenario.ending = from_value(&ending).unwrap_or_default();
 }
 
 /// The fields of a replay that change the run.
@@ -253,96 +247,4 @@ fn merge_section(target: &mut Map<String, Value>, changes: &Map<String, Value>, 
         }
         (section, _) => section.clone_from(changes),
     }
-}
-
-/// The fields of a moment that [`Moment`] lacks.
-#[derive(Clone, Default, PartialEq)]
-struct MomentExtras {
-    spotlight: Spotlight,
-    question: Option<Question>,
-    prediction: Option<Question>,
-}
-
-impl Record for MomentExtras {
-    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
-        self.spotlight.fields(visitor);
-        visitor.optional("question", &mut self.question);
-        visitor.optional("prediction", &mut self.prediction);
-    }
-}
-
-/// A moment as it appears in JSON.
-#[derive(Default)]
-pub(crate) struct DocumentMoment {
-    moment: Moment,
-    extras: MomentExtras,
-}
-
-impl Record for DocumentMoment {
-    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
-        self.moment.fields(visitor);
-        self.extras.fields(visitor);
-    }
-}
-
-/// The value under [`RESERVED_KEY`].
-#[derive(Clone, Default, PartialEq)]
-struct Stored {
-    board: Option<String>,
-    /// One for each moment, or empty if no moment has one.
-    spotlights: Vec<MomentExtras>,
-    predict: bool,
-    ending: Params,
-}
-
-impl Record for Stored {
-    fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
-        visitor.optional("board", &mut self.board);
-        visitor.optional("spotlights", &mut self.spotlights);
-        visitor.optional("predict", &mut self.predict);
-        visitor.optional("ending", &mut self.ending);
-    }
-}
-
-/// Visits the document's fields `board`, `moments`, `predict`, `ending`, `topics` and `lesson`.
-pub(crate) fn visit_fields(scenario: &mut Scenario, visitor: &mut FieldVisitor<'_>) {
-    let mut stored = take_stored(&mut scenario.lesson);
-    let mut spotlights = std::mem::take(&mut stored.spotlights).into_iter();
-    let with_spotlight = |moment| DocumentMoment { moment, extras: spotlights.next().unwrap_or_default() };
-    let mut moments: Vec<DocumentMoment> = scenario.moments.drain(..).map(with_spotlight).collect();
-
-    visitor.optional("board", &mut stored.board);
-    visitor.optional("moments", &mut moments);
-    visitor.optional("predict", &mut stored.predict);
-    visitor.optional("ending", &mut stored.ending);
-    visitor.optional("topics", &mut scenario.topics);
-    visitor.optional("lesson", &mut scenario.lesson);
-
-    // A document cannot set the reserved key itself, because that would bypass validation.
-    take_stored(&mut scenario.lesson);
-    (scenario.moments, stored.spotlights) =
-        moments.into_iter().map(|entry| (entry.moment, entry.extras)).unzip();
-    if stored.spotlights.iter().all(|spotlight| *spotlight == MomentExtras::default()) {
-        stored.spotlights.clear();
-    }
-    put_stored(&mut scenario.lesson, &stored);
-}
-
-/// Stores the values under the reserved key, unless there are none.
-fn put_stored(lesson: &mut Option<Value>, stored: &Stored) {
-    if *stored != Stored::default()
-        && let Value::Object(fields) = lesson.get_or_insert(json!({}))
-    {
-        fields.insert(RESERVED_KEY.to_owned(), to_value(stored));
-    }
-}
-
-/// Removes the reserved key from `lesson`, and `lesson` itself if it held nothing else.
-fn take_stored(lesson: &mut Option<Value>) -> Stored {
-    let Some(Value::Object(fields)) = lesson else { return Stored::default() };
-    let Some(stored) = fields.remove(RESERVED_KEY) else { return Stored::default() };
-    if fields.is_empty() {
-        *lesson = None;
-    }
-    from_value(&stored).unwrap_or_default()
 }

@@ -5,7 +5,6 @@ use serde_json::Value;
 
 /// The unit of a numeric field, which decides the suffix that its value may have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Unit {
     /// A share or a factor: `70%` is 0.7.
     Ratio,

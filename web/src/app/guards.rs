@@ -23,7 +23,7 @@ use crate::workbench::stage::model::StageMsg;
 
 /// Returns why `msg` cannot be handled, if the run is a recording.
 pub(crate) fn recording_refusal(cx: &Context, msg: &Msg) -> Option<String> {
-    cx.run.scenario.system.recording()?;
+    cx.run.scenario.system.recording.as_deref()?;
     let reason = match msg {
         Msg::Share(_) => "file-recording-no-link",
         // The start of the drag has been refused already.

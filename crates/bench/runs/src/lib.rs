@@ -69,7 +69,7 @@ impl System {
     fn run_design(self, duration: Duration) -> u64 {
         let story = gallery::document(self.name).expect("the story is in the gallery");
         let story = scenario::read(story, catalog()).expect("the story is valid");
-        let mut scenario = Scenario { duration, moments: Vec::new(), ..story };
+        let mut scenario = Scenario { duration, ..story.without_story() };
         scenario.faults.retain(|fault| fault.at < duration);
         scenario.actions.retain(|action| action.at < duration);
         let result = sweep::run_seed(&scenario, 1).expect("the story accepts any duration");

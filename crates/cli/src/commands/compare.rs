@@ -193,7 +193,7 @@ fn describe_runs(scenario: &Scenario, pair: &Pair) -> [String; 2] {
         let nodes =
             declared.filter(|_| compare.nodes.is_some()).map(|declared| declared.node_count(document));
         facts.extend(nodes.map(|nodes| format!("nodes = {nodes}")));
-        let mut params = run.plan().design().params(designs());
+        let mut params = run.document().design().unwrap_or_default().params(designs());
         if params.is_empty() {
             params = declared.map(|declared| declared.params.clone()).unwrap_or_default();
         }

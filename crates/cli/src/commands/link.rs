@@ -27,7 +27,7 @@ pub(crate) fn run(command: &LinkCommand) -> Result<(), Failure> {
 
 fn encode(source: &ScenarioArg) -> Result<String, Failure> {
     let original = source.load()?.scenario;
-    if original.system.recording().is_some() {
+    if original.system.recording.is_some() {
         return Err(Failure::bad_input("a recording does not fit in a link. Share the file instead."));
     }
     // A link records the trace hash of the moment at which it opens, so the run has to be simulated up to there.

@@ -18,12 +18,16 @@ fn run_inputs(scenario: Scenario) -> Scenario {
         seed: scenario.seed,
         duration: scenario.duration,
         system: scenario.system,
+        objectives: scenario.objectives,
+        imported: scenario.imported,
+        monitoring: scenario.monitoring,
         topology: scenario.topology,
         network: scenario.network,
         workload: scenario.workload,
         operations: scenario.operations,
         faults: scenario.faults,
         actions: scenario.actions,
+        view: scenario.view.cleared(),
         ..Scenario::default()
     }
 }

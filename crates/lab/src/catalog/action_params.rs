@@ -46,7 +46,7 @@ pub fn is_kubectl_kind(kind: &str) -> bool {
 /// Returns whether a scenario has a manifest, or a `kubectl` command in any branch.
 pub(crate) fn uses_kubectl(scenario: &Scenario) -> bool {
     let has_command = |actions: &[Action]| actions.iter().any(|action| is_kubectl_kind(&action.kind));
-    scenario.system.manifest().is_some()
+    scenario.system.manifest.is_some()
         || has_command(&scenario.actions)
         || scenario.branches.iter().any(|branch| has_command(&branch.actions))
 }

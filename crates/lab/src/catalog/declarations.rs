@@ -42,7 +42,7 @@ pub(crate) fn runs_as_current_engine(engine: u32, scenario: &Scenario) -> bool {
     // Engine 6 changed restarts, and engine 7 changed TCP after a power cut. Recorded processes exchange datagrams.
     let has_power_cut =
         faults.clone().any(|fault| fault.params.get("host").is_some_and(|host| *host == true));
-    let oldest_equivalent = if has_power_cut && scenario.system.recording().is_none() {
+    let oldest_equivalent = if has_power_cut && scenario.system.recording.is_none() {
         7
     } else if faults.any(|fault| fault.kind == "restart") {
         6
@@ -68,16 +68,14 @@ pub fn owned_catalog() -> Catalogue {
 /// The catalog, which is built on first use. Each algorithm's details are built only when they are needed.
 pub fn catalog() -> &'static Catalogue {
     static CATALOG: OnceLock<Catalogue> = OnceLock::new();
-    CATALOG.get_or_init(|| {
-        Catalogue {
-            engine: ENGINE_SEMANTICS,
-            patterns: registry::ALL_PATTERNS.iter().map(|pattern| declare_pattern(pattern.id)).collect(),
-            network: localize_common_params("network", declarations::network()),
-            workload: localize_common_params("workload", declarations::workload()),
-            faults: declare_faults(),
-        }
-        .with_designs(|| on_demand!(part::DESIGN, designs()))
-        .with_code(code_pattern)
+    CATALOG.get_or_init(|| Catalogue {
+        engine: ENGINE_SEMANTICS,
+        patterns: registry::ALL_PATTERNS.iter().map(|pattern| declare_pattern(pattern.id)).collect(),
+        network: localize_common_params("network", declarations::network()),
+        workload: localize_common_params("workload", declarations::workload()),
+        faults: declare_faults(),
+        load_designs: Some(|| on_demand!(part::DESIGN, designs())),
+        load_code: Some(code_pattern),
     })
 }
 
@@ -117,7 +115,6 @@ fn declare_faults() -> Vec<FaultDecl> {
 fn lazy_algorithm(entry: &'static IndexEntry) -> LazyAlgorithm {
     LazyAlgorithm::new(entry.id, || declare_algorithm(entry.record()))
         .with_names(|| product_names(entry.record()))
-        .with_limits(|| run_limits(entry.record()))
         .with_server_names(|params, nodes| server_names(entry.record(), params, nodes))
 }
 
@@ -129,17 +126,6 @@ fn server_names(
     let number_servers = registry::capabilities(algorithm.pattern.id, algorithm.id).server_numbers?;
     let numbers = number_servers(&resolve_settings(algorithm.params, &[params]), nodes);
     Some(numbers.iter().map(|number| format!("{}{number}", algorithm.roles[0].prefix)).collect())
-}
-
-fn run_limits(algorithm: &Algorithm) -> RunLimits {
-    let capabilities = registry::capabilities(algorithm.pattern.id, algorithm.id);
-    let mut limits = RunLimits::default();
-    limits.accepts_clients = capabilities.accepts_clients;
-    limits.accepts_operations = capabilities.accepts_operations;
-    limits.allows_twins = capabilities.allows_twins;
-    limits.max_duration = Duration(capabilities.max_duration);
-    limits.default_duration = capabilities.default_duration.map(Duration);
-    limits
 }
 
 pub(super) fn declare_algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
@@ -154,6 +140,13 @@ pub(super) fn declare_algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
         semantics: algorithm.semantics,
         nodes: NodeCount { min, max, default },
         transport: default_transport(algorithm),
+        limits: RunLimits {
+            accepts_clients: capabilities.accepts_clients,
+            accepts_operations: capabilities.accepts_operations,
+            allows_twins: capabilities.allows_twins,
+            max_duration: Duration(capabilities.max_duration),
+            default_duration: capabilities.default_duration.map(Duration),
+        },
         params: algorithm.params.iter().map(|param| localized_param(algorithm, param)).collect(),
         presets: algorithm
             .presets

@@ -79,7 +79,7 @@ pub fn workbench_scenario(pattern: &str, algorithm: &str) -> Scenario {
         }
     }
     scenario = from_value(&document).unwrap_or(scenario);
-    scenario.set_readable_names(true);
+    scenario.view.readable_names = true;
     scenario
 }
 

@@ -170,7 +170,7 @@ fn documents() -> impl Iterator<Item = (&'static str, &'static str)> {
 pub fn localize(scenario: &mut Scenario) {
     let Some(translated) = scenario.view.story.as_deref().and_then(translation) else { return };
     // A replay has the id of the story that it fixes, and an ending without a replay of its own.
-    let may_be_replay = scenario.ending().is_some_and(|ending| !ending.has_replay);
+    let may_be_replay = scenario.ending.as_deref().is_some_and(|ending| ending.replay.is_none());
     let translated = may_be_replay.then(|| translated.with_fix()).flatten().unwrap_or(translated);
     // The story may have changed since the link was created.
     let same_trigger = |(old, new): (&Moment, &Moment)| (old.at, &old.when) == (new.at, &new.when);
@@ -186,12 +186,11 @@ pub fn localize(scenario: &mut Scenario) {
     if !is_same_story {
         return;
     }
-    netsplit_scenario::story::translate_presentation(scenario, &translated);
+    netsplit_scenario::story::translate_story(scenario, &translated);
     // The captions name the keys as the picture should show them.
-    scenario.set_readable_names(translated.has_readable_names());
+    scenario.view.readable_names = translated.view.readable_names;
     scenario.title = translated.title;
     scenario.notes = translated.notes;
-    scenario.moments = translated.moments;
     if let Some((compare, translated_compare)) = scenario.compare.as_mut().zip(translated.compare) {
         // The gallery's title would be false for a comparison that the user has chosen.
         let title = translated_compare.title.clone();

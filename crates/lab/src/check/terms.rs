@@ -75,7 +75,7 @@ pub(crate) fn checkable_ids(experiment: &Experiment) -> Vec<String> {
 }
 
 pub(crate) fn objective_ids(experiment: &Experiment) -> Vec<String> {
-    experiment.plan().objectives().iter().map(Objective::to_string).collect()
+    experiment.document().all_objectives().iter().map(Objective::to_string).collect()
 }
 
 /// The ids of the isolation levels that follow from the system's promise about transactions.

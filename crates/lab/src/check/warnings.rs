@@ -3,7 +3,7 @@
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::registry::Leader;
 use netsplit_scenario::twins::twin_name;
-use netsplit_scenario::{Action, Duration, Fault, Operation, Plan, Scenario};
+use netsplit_scenario::{Action, Duration, Fault, Operation, Scenario};
 use netsplit_sim::fault::FAULTS;
 
 use crate::catalog::action_params::accepts_target;
@@ -76,7 +76,7 @@ pub(super) fn system_warnings(experiment: &Experiment) -> Vec<String> {
 
 /// Warns if the document was saved with another version of the models. A recording replays as it was made.
 fn semantics_warning(experiment: &Experiment) -> Option<String> {
-    let saved = experiment.scenario.semantics.filter(|_| experiment.scenario.system.recording().is_none())?;
+    let saved = experiment.scenario.semantics.filter(|_| experiment.scenario.system.recording.is_none())?;
     let is_current = runs_as_current_engine(saved.engine, &experiment.scenario)
         && saved.algorithm == experiment.instance().algorithm().semantics;
     (!is_current).then(|| text::translate("warning-semantics", &[]))
@@ -88,7 +88,7 @@ pub fn ignored_settings(scenario: &Scenario) -> Vec<String> {
     if !scenario.is_design() {
         return Vec::new();
     }
-    on_demand!(part::DESIGN, ignored::warnings(&Plan::new(scenario.clone())))
+    on_demand!(part::DESIGN, ignored::warnings(scenario))
 }
 
 /// The faults, actions and operations of the main timeline or of a branch.

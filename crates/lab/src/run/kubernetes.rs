@@ -79,7 +79,7 @@ pub(crate) fn engine_action(action: &Action, simulation: &dyn Simulation) -> Opt
 /// Makes the cluster start from the manifest of a system that has passed [`check`].
 pub(crate) fn attach_manifest(settings: &mut Settings, system: &System) {
     if let Ok(manifest) =
-        on_demand!(part::MANIFEST, Manifest::parse_initial(system.manifest().unwrap_or_default()))
+        on_demand!(part::MANIFEST, Manifest::parse_initial(system.manifest.as_deref().unwrap_or_default()))
         && let Ok(definitions) = on_demand!(part::MANIFEST, Manifest::initial_definitions(&manifest, system))
     {
         set_initial_definitions(settings, definitions);
@@ -114,8 +114,8 @@ fn exempt_saved_manifests(scenario: &mut Scenario) {
             && on_demand!(part::MANIFEST, Manifest::parse_leniently(text)).is_ok();
         needs_comment.then(|| format!("{}\n{SKIP_VALIDATION}\n", text.trim_end()))
     };
-    if let Some(text) = scenario.system.manifest().and_then(exempted) {
-        scenario.system.set_manifest(Some(text));
+    if let Some(text) = scenario.system.manifest.as_deref().and_then(exempted) {
+        scenario.system.manifest = Some(text);
     }
     let branches = scenario.branches.iter_mut().flat_map(|branch| &mut branch.actions);
     for action in scenario.actions.iter_mut().chain(branches) {
@@ -143,11 +143,11 @@ fn parse_manifest(path: &str, text: &str) -> Result<Manifest, Problems> {
 /// Checks what the catalog cannot: required parameters, worker names and the contents of manifests.
 pub(crate) fn check(scenario: &mut Scenario) -> Result<(), Problems> {
     exempt_saved_manifests(scenario);
-    if let Some(text) = scenario.system.manifest() {
+    if let Some(text) = scenario.system.manifest.as_deref() {
         let manifest = parse_manifest("system", text)?;
         let services = on_demand!(part::MANIFEST, Manifest::services(&manifest));
         if let Some(name) =
-            scenario.system.service().filter(|name| !services.iter().any(|known| known == name))
+            scenario.system.service.as_deref().filter(|name| !services.iter().any(|known| known == name))
         {
             let message_id =
                 if services.is_empty() { "manifest-no-services" } else { "manifest-unknown-service" };
@@ -170,7 +170,7 @@ pub(crate) fn check(scenario: &mut Scenario) -> Result<(), Problems> {
 fn cluster_warnings(manifest: &Manifest, system: &System) -> Vec<String> {
     let mut warnings = Vec::new();
     if let (None, Some(explanation)) =
-        (system.service(), on_demand!(part::MANIFEST, Manifest::entry_explanation(manifest)))
+        (system.service.as_deref(), on_demand!(part::MANIFEST, Manifest::entry_explanation(manifest)))
     {
         let others = list(&on_demand!(part::MANIFEST, Manifest::services(manifest))[1..], ", ");
         let choice = translate("manifest-entry-choice", &[("names", others)]);
@@ -188,7 +188,7 @@ fn cluster_warnings(manifest: &Manifest, system: &System) -> Vec<String> {
 
 /// Lists likely mistakes in each of the scenario's manifests, and what is not simulated.
 pub(crate) fn manifest_warnings(scenario: &Scenario) -> Vec<String> {
-    let initial = scenario.system.manifest().map(|text| ("system".to_owned(), text));
+    let initial = scenario.system.manifest.as_deref().map(|text| ("system".to_owned(), text));
     let applied = actions(scenario)
         .into_iter()
         .filter_map(|(path, action)| Some((path, action.params.get(MANIFEST)?.as_str()?)));

@@ -9,7 +9,7 @@
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::design::DesignNodes;
-use netsplit_scenario::{Plan, Problems, Scenario};
+use netsplit_scenario::{Problems, Scenario};
 use netsplit_sim::Simulation;
 
 use crate::run::design;
@@ -69,7 +69,7 @@ impl Assembly {
 /// Builds and drives one kind of scenario. The defaults are those of a built-in system.
 pub(super) trait Runner {
     /// Builds the simulation of a valid scenario.
-    fn build(&self, scenario: &Plan, algorithm: &'static Algorithm) -> Assembly;
+    fn build(&self, scenario: &Scenario, algorithm: &'static Algorithm) -> Assembly;
 
     /// Checks what the document format cannot, and fills in the values that follow from the rest.
     fn complete(&self, _scenario: &mut Scenario) -> Result<(), Problems> {
@@ -105,7 +105,7 @@ pub(super) trait Runner {
 struct BuiltInRunner;
 
 impl Runner for BuiltInRunner {
-    fn build(&self, scenario: &Plan, algorithm: &'static Algorithm) -> Assembly {
+    fn build(&self, scenario: &Scenario, algorithm: &'static Algorithm) -> Assembly {
         let mut assembly = Assembly::single(algorithm, setup::build(scenario, algorithm));
         let (.., default_nodes) = algorithm.nodes;
         assembly.instances[0].apply_size_limits(scenario.system.nodes.unwrap_or(default_nodes));
@@ -116,7 +116,7 @@ impl Runner for BuiltInRunner {
 struct DesignRunner;
 
 impl Runner for DesignRunner {
-    fn build(&self, scenario: &Plan, _: &'static Algorithm) -> Assembly {
+    fn build(&self, scenario: &Scenario, _: &'static Algorithm) -> Assembly {
         on_demand!(part::DESIGN, design::build(scenario))
     }
 
@@ -132,7 +132,7 @@ impl Runner for DesignRunner {
 struct CodeRunner;
 
 impl Runner for CodeRunner {
-    fn build(&self, scenario: &Plan, algorithm: &'static Algorithm) -> Assembly {
+    fn build(&self, scenario: &Scenario, algorithm: &'static Algorithm) -> Assembly {
         on_demand!(part::MAELSTROM, code::build(scenario, algorithm))
     }
 

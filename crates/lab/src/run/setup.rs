@@ -41,7 +41,8 @@ pub(crate) fn system_setup(scenario: &Scenario, algorithm: &'static Algorithm) -
     let system = &scenario.system;
     let settings = resolve_settings(algorithm.params, &[&system.params]);
     let overrides = system
-        .node_overrides()
+        .overrides
+        .iter()
         .map(|(node, params)| (node.clone(), resolve_settings(algorithm.params, &[&system.params, params])))
         .collect();
     let (_, _, default_nodes) = algorithm.nodes;
@@ -65,7 +66,7 @@ pub(crate) fn system_setup(scenario: &Scenario, algorithm: &'static Algorithm) -
 /// Builds the simulation for a validated scenario.
 pub(crate) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> BuiltSystem {
     let mut setup = system_setup(scenario, algorithm);
-    if scenario.system.manifest().is_some() {
+    if scenario.system.manifest.is_some() {
         on_demand!(part::KUBERNETES, kubernetes::attach_manifest(&mut setup.settings, &scenario.system));
     }
     build_from(scenario, algorithm, setup)

@@ -1,7 +1,7 @@
 //! Validates a scenario before it runs: the rules for a document, and then those of its systems.
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_scenario::{Plan, Problems, Scenario};
+use netsplit_scenario::{Problems, Scenario};
 
 use crate::catalog::action_params::uses_kubectl;
 use crate::catalog::declarations::{capabilities_of, catalog};
@@ -10,7 +10,7 @@ use crate::run::runner::Definition;
 
 /// Validates a scenario by converting it to JSON, so that the same rules apply as to a document. Builds no
 /// simulation.
-pub(crate) fn validate(scenario: &Scenario) -> Result<Plan, Problems> {
+pub(crate) fn validate(scenario: &Scenario) -> Result<Scenario, Problems> {
     let mut scenario = netsplit_scenario::validate(netsplit_scenario::to_value(scenario), catalog())?;
     Definition::of(&scenario).runner().complete(&mut scenario)?;
     if uses_kubectl(&scenario) {
@@ -19,9 +19,8 @@ pub(crate) fn validate(scenario: &Scenario) -> Result<Plan, Problems> {
     if capabilities_of(&scenario).script.is_some() {
         on_demand!(part::SCRIPT, crate::run::script::check(&scenario))?;
     }
-    let plan = Plan::new(scenario);
-    if plan.has_monitoring() {
-        on_demand!(part::PROMETHEUS, crate::run::monitoring::check_rules(&plan))?;
+    if scenario.has_monitoring() {
+        on_demand!(part::PROMETHEUS, crate::run::monitoring::check_rules(&scenario))?;
     }
-    Ok(plan)
+    Ok(scenario)
 }

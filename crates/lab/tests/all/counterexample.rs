@@ -45,9 +45,9 @@ fn checked(scenario: &Scenario, promise: &str) -> Counterexample {
     let counterexample = explain(scenario, promise).expect("the run violates the promise");
     let Counterexample { headline, story, duration, steps, lanes, .. } = &counterexample;
 
-    let ending = story.ending().expect("the story has an ending");
+    let ending = story.ending.as_deref().expect("the story has an ending");
     let mut texts = sentences(&counterexample);
-    texts.extend([headline.clone(), story.notes.clone(), ending.headline, ending.cause]);
+    texts.extend([headline.clone(), story.notes.clone(), ending.headline.clone(), ending.cause.clone()]);
     texts.extend(story.moments.iter().flat_map(|moment| [moment.label.clone(), moment.text.clone()]));
     texts.extend(lanes.iter().flat_map(|lane| &lane.bars).map(|bar| bar.label.clone()));
     for text in texts {
@@ -69,7 +69,7 @@ fn checked(scenario: &Scenario, promise: &str) -> Counterexample {
         let is_told = stills.iter().any(|still| still.time >= step.at && still.caption.contains(&step.lead));
         assert!(is_told, "{headline}: {step:?}");
     }
-    assert!(story.spotlight(stills.len() - 1).decisive, "{headline}");
+    assert!(story.moments[stills.len() - 1].spotlight.decisive, "{headline}");
     assert!(link(story.clone()).len() < 2000, "{headline}");
     counterexample
 }

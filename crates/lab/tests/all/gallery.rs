@@ -31,7 +31,7 @@ fn scenarios() -> Vec<(String, Scenario)> {
     for pattern in &catalog.patterns {
         for algorithm in &pattern.algorithms {
             let mut scenario = default_scenario(&pattern.id, &algorithm.id);
-            if algorithm.limits().default_duration.is_none() {
+            if algorithm.limits.default_duration.is_none() {
                 scenario.duration = Duration::from_secs(10);
             }
             scenarios.push((format!("default/{}/{}", pattern.id, algorithm.id), scenario));

@@ -21,8 +21,7 @@ fn scenario(algorithm: &Algorithm, buggy: bool) -> Scenario {
 }
 
 fn run(algorithm: &'static Algorithm, scenario: Scenario) -> Experiment {
-    let mut experiment =
-        Experiment::open_unchecked(netsplit_lab::scenario::Plan::new(scenario), algorithm, Options::FULL);
+    let mut experiment = Experiment::open_unchecked(scenario, algorithm, Options::FULL);
     while !experiment.advance(experiment.duration(), u64::MAX).done {}
     // Check in small slices, as the page does.
     while !experiment.run_checker(20_000) {}

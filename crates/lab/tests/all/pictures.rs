@@ -139,12 +139,12 @@ fn every_story_has_spotlights_and_an_ending() {
     let mut problems = Vec::new();
     for (id, story) in stories() {
         let spotlights = |story: &Scenario| {
-            (0..story.moments.len()).map(|index| story.spotlight(index)).collect::<Vec<_>>()
+            (0..story.moments.len()).filter_map(|index| story.spotlight(index)).collect::<Vec<_>>()
         };
         if spotlights(&story).iter().filter(|spotlight| spotlight.decisive).count() != 1 {
             problems.push(format!("{id}: exactly one moment must be decisive"));
         }
-        if story.ending().is_none_or(|ending| ending.cause.is_empty() || ending.headline.is_empty()) {
+        if story.ending.as_ref().is_none_or(|ending| ending.cause.is_empty() || ending.headline.is_empty()) {
             problems.push(format!("{id}: the ending needs a headline and a cause"));
         }
         for spotlight in [Some(story.clone()), story.with_fix()].iter().flatten().flat_map(spotlights) {

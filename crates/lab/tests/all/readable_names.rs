@@ -86,7 +86,7 @@ fn every_system_shows_names_and_runs_as_without_them() {
         document["faults"] = json!([{"at": format!("{}ns", start + 2 * SECOND), "kind": "partition", "groups": [[first_server]]}]);
         let mut scenario = validate(&document);
         let mut named = open_scenario(&scenario);
-        scenario.set_readable_names(false);
+        scenario.view.readable_names = false;
         let mut raw = open_scenario(&scenario);
         for time in [start + 2 * SECOND, start + 4 * SECOND] {
             advance(&mut named, time);
@@ -206,14 +206,14 @@ fn no_two_keys_or_values_share_a_name() {
 
 #[test]
 fn the_choice_survives_links_and_comparisons() {
-    assert!(!validate(&raft()).has_readable_names());
+    assert!(!validate(&raft()).view.readable_names);
     let mut document = to_value(&workbench_scenario("leader_election", "raft"));
     assert_eq!(document["view"], json!({"readable_names": true}));
     document["compare"] = json!({"algorithm": "multi_paxos"});
     let shared = link(open(&document).scenario());
     let Decoded::Scenario(scenario) = decode(&shared, catalog()) else { panic!("cannot decode {shared}") };
     let pair = Pair::open(&scenario).expect("a valid comparison");
-    assert!(pair.a.document().has_readable_names() && pair.b.document().has_readable_names());
+    assert!(pair.a.document().view.readable_names && pair.b.document().view.readable_names);
 }
 
 #[test]
@@ -222,7 +222,7 @@ fn an_old_link_to_a_story_gets_the_names_that_its_captions_use() {
         &serde_json::from_str(netsplit_lab::gallery::document("fast-clock").expect("a story")).expect("JSON"),
     );
     story.view.story = Some("fast-clock".to_owned());
-    story.set_readable_names(false);
+    story.view.readable_names = false;
     netsplit_lab::gallery::localize(&mut story);
-    assert!(story.has_readable_names());
+    assert!(story.view.readable_names);
 }

@@ -52,7 +52,7 @@ fn the_stage_shows_the_same_estimate() {
         let scenario = problem.run();
         let mut run = Experiment::open(&scenario).unwrap();
         run.seek(run.duration());
-        let scene = stage_snapshot(&run, &run.frame(), None, &scenario.spotlight(0).subjects).scene;
+        let scene = stage_snapshot(&run, &run.frame(), None, &scenario.moments[0].spotlight.subjects).scene;
         let counter = format!("{:?}", scene.counters[1]).replace('−', "-");
         assert!(
             counter.contains(&format!("\"{offset:+}\"")) && counter.contains(&format!("± {bound}")),

@@ -11,7 +11,6 @@ const WORK: &str = "work";
 
 /// The declaration of a system that can be a part.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct PartDecl {
     /// The system's main function.
     pub category: Category,
@@ -82,7 +81,7 @@ impl PartDecl {
     }
 }
 
-/// The declarations that designs are validated against. [`Catalogue::with_designs`] adds them to a catalog.
+/// The declarations that designs are validated against. [`Catalogue::load_designs`] adds them to a catalog.
 #[derive(Debug)]
 pub struct DesignCatalog {
     pub(crate) pattern: PatternDecl,
@@ -181,22 +180,8 @@ pub(crate) fn leave_out_defaults(catalogue: &Catalogue, scenario: &mut Scenario)
 }
 
 impl Catalogue {
-    /// Makes the catalog accept designs. `designs` is called only for documents that have one.
-    ///
-    /// [`Catalogue::pattern`] and [`Catalogue::algorithm`] then find the algorithm that runs designs, but
-    /// [`Catalogue::patterns`] does not list it, because it is not a system that a menu could offer.
-    #[must_use]
-    pub fn with_designs(mut self, designs: fn() -> &'static DesignCatalog) -> Self {
-        // `Catalogue` has only public fields and cannot gain one, so its algorithms hold the function.
-        for algorithm in self.patterns.iter_mut().flat_map(|pattern| &mut pattern.algorithms) {
-            algorithm.designs = Some(designs);
-        }
-        self
-    }
-
     /// Returns the declarations for designs, or `None` if the catalog does not accept designs.
     pub fn designs(&self) -> Option<&'static DesignCatalog> {
-        let mut algorithms = self.patterns.iter().flat_map(|pattern| &pattern.algorithms);
-        algorithms.find_map(|algorithm| algorithm.designs).map(|designs| designs())
+        self.load_designs.map(|load| load())
     }
 }

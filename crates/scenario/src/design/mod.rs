@@ -2,7 +2,8 @@
 //!
 //! A [`Design`] is a list of [`Part`]s. In JSON it is the top-level field `systems`, which takes the place of
 //! `system`. In a [`Scenario`] it is stored in `system.params["systems"]`, under the pattern [`PATTERN`] and the
-//! algorithm [`ALGORITHM`]. All other keys of `system.params` are [overrides](Design::set).
+//! algorithm [`ALGORITHM`]. All other keys of `system.params` are [overrides](Design::set), so
+//! `--set`, a comparison and a lesson change a design in the same way as any other system.
 //!
 //! ```
 //! use netsplit_scenario::Scenario;
@@ -41,7 +42,6 @@ pub use steps::{Endpoint, Step, StepPath};
 
 use crate::document::{Params, Scenario, System};
 use crate::record::{Field, FieldVisitor, from_value, to_value};
-use crate::reserved;
 use netsplit_on_demand::on_demand;
 use serde_json::{Map, Value, json};
 
@@ -51,12 +51,9 @@ pub const PATTERN: &str = "architecture";
 pub const ALGORITHM: &str = "design";
 /// The name of the list of parts, both in a document and in `system.params`.
 pub const SYSTEMS: &str = "systems";
-/// The reserved keys of the other top-level fields that only a design has.
-const FIELDS: [&str; 2] = [reserved::OBJECTIVES, reserved::ORIGIN];
 
 /// Several systems, and the connections between them.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Design {
     /// The parts, in the order of the document.
     pub parts: Vec<Part>,
@@ -82,7 +79,7 @@ impl Design {
 impl Scenario {
     /// Returns whether the scenario is a design.
     pub fn is_design(&self) -> bool {
-        self.system.pattern == PATTERN && self.system.algorithm == ALGORITHM
+        is_design(&self.system)
     }
 
     /// Returns the design with its overrides applied, or `None` if the scenario has a single system. A
@@ -96,14 +93,16 @@ impl Scenario {
     }
 
     /// Replaces the scenario's system, including any overrides, with `design`. Monitoring, objectives and
-    /// the origin stay.
+    /// the origin stay, and readable names are turned off.
     #[inline(never)]
     pub fn set_design(&mut self, design: &Design) {
-        let mut old = std::mem::replace(&mut self.system, design_system(to_value(&design.parts)));
-        for key in FIELDS.into_iter().chain([reserved::MONITORING]) {
-            self.system.set_reserved_object(key, old.overrides.remove(key));
-        }
+        self.system = design_system(to_value(&design.parts));
+        self.view.readable_names = false;
     }
+}
+
+fn is_design(system: &System) -> bool {
+    system.pattern == PATTERN && system.algorithm == ALGORITHM
 }
 
 fn design_system(parts: Value) -> System {
@@ -120,34 +119,30 @@ fn parts_with_overrides(params: &Params) -> Option<Value> {
     targets.iter().all(|target| target.path.is_some()).then_some(parts)
 }
 
-/// Visits a document's `system`, or its `systems` and [`FIELDS`] if it is a design.
-pub(crate) fn visit_system(scenario: &mut Scenario, visitor: &mut FieldVisitor<'_>) {
-    let fields = FIELDS.map(|key| (key, scenario.system.take_reserved(key)));
-    visit_system_or_parts(scenario, visitor);
-    for (key, mut value) in fields {
-        visitor.optional(reserved::field_name(key), &mut value);
-        scenario.system.set_reserved(key, value);
-    }
-}
-
-fn visit_system_or_parts(scenario: &mut Scenario, visitor: &mut FieldVisitor<'_>) {
+/// Visits a document's `system`, or its `systems` if it is a design.
+pub(crate) fn visit_system(system: &mut System, visitor: &mut FieldVisitor<'_>) {
     if let Some(parts) = visitor.input(SYSTEMS) {
-        scenario.system = design_system(parts.clone());
+        *system = design_system(parts.clone());
         return;
     }
-    let system = &scenario.system;
-    let has_only_params =
-        system.nodes.is_none() && system.overrides.is_empty() && system.restart_time.nanos() == 0;
     // A design that `systems` cannot express is written as a `system`, so that validation sees its mistakes.
-    let parts = if visitor.is_writing() && scenario.is_design() && has_only_params {
+    let parts = if visitor.is_writing() && is_design(system) && has_only_params(system) {
         on_demand!(netsplit_on_demand::part::DESIGN, parts_with_overrides(&system.params))
     } else {
         None
     };
     match parts {
         Some(mut parts) => visitor.write(SYSTEMS, &mut parts),
-        None => visitor.required("system", &mut scenario.system),
+        None => visitor.required("system", system),
     }
+}
+
+fn has_only_params(system: &System) -> bool {
+    let System { nodes: None, code: None, recording: None, manifest: None, service: None, .. } = system
+    else {
+        return false;
+    };
+    system.overrides.is_empty() && system.restart_time.nanos() == 0
 }
 
 /// Replaces a document's `systems` with the equivalent `system`. Does nothing if there is no `systems`.

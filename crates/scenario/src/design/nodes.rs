@@ -8,7 +8,6 @@ const WORKER_PREFIX: &str = "worker";
 
 /// The processes of one part. A cluster's worker nodes, such as `k8s.worker1`, belong to the service that it runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PartNodes {
     /// The part's name.
     pub part: String,

@@ -1,10 +1,11 @@
 //! Objectives: limits on the latency and the error rate that a design's users see, and on the lag of its queues.
 
 use super::Category;
+use crate::Duration;
 use crate::document::Scenario;
+use crate::record::impl_string_field;
+use crate::section::Contents;
 use crate::validate::{Problem, ProblemMessage};
-use crate::{Duration, reserved};
-use serde_json::Value;
 use std::fmt;
 use std::str::FromStr;
 
@@ -17,12 +18,12 @@ const LAGS: std::ops::RangeInclusive<u32> = 1..=1_000_000_000;
 const EXAMPLES: &str = r#""p99 < 300ms", "errors < 1%", "availability > 99.9%", "GET /product: p50 < 80ms", "errors of mobile < 1%" or "lag of orders < 1000""#;
 
 /// The figure that an [`Objective`] limits.
-#[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub enum Metric {
     /// A percentile of latency, such as 99.9. It is measured in milliseconds.
     Latency(f64),
     /// The share of requests that fail or time out. It is measured in percent.
+    #[default]
     Errors,
     /// The most messages that have waited in a queue for its slowest consumer.
     Lag,
@@ -40,8 +41,7 @@ pub enum Metric {
 /// let objective: Objective = "lag of orders < 1000".parse().unwrap();
 /// assert_eq!((objective.metric, objective.part.as_deref()), (Metric::Lag, Some("orders")));
 /// ```
-#[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Objective {
     /// The endpoint that users ask for, or `None` for all of their requests.
     pub endpoint: Option<String>,
@@ -140,6 +140,10 @@ impl FromStr for Objective {
     }
 }
 
+impl_string_field!(Objective);
+
+impl Contents for Vec<Objective> {}
+
 fn problem(id: &'static str, accepted: &str) -> Problem {
     Problem::new("syntax", "", ProblemMessage::new(id, &[]), accepted)
 }
@@ -188,11 +192,10 @@ fn parse_percent(text: &str) -> Option<f64> {
 
 impl Scenario {
     /// Returns the distinct objectives of the field `objectives`, followed by those that only `expect` has.
-    pub fn objectives(&self) -> Vec<Objective> {
-        let field = self.system.reserved(reserved::OBJECTIVES).and_then(Value::as_array);
-        let texts = field.into_iter().flatten().filter_map(Value::as_str);
+    pub fn all_objectives(&self) -> Vec<Objective> {
+        let listed = self.objectives.as_deref().into_iter().flatten().cloned();
         let mut objectives = Vec::new();
-        for objective in texts.chain(self.expect.iter().map(String::as_str)).flat_map(str::parse) {
+        for objective in listed.chain(self.expect.iter().flat_map(|id| id.parse())) {
             if !objectives.contains(&objective) {
                 objectives.push(objective);
             }
@@ -204,12 +207,12 @@ impl Scenario {
     pub fn set_objectives(&mut self, objectives: &[Objective]) {
         let ids: Vec<String> = objectives.iter().map(Objective::to_string).collect();
         self.expect.retain(|id| !Objective::is_id(id) || ids.contains(id));
-        self.system.set_reserved(reserved::OBJECTIVES, (!ids.is_empty()).then(|| ids.into()));
+        self.objectives = (!ids.is_empty()).then(|| objectives.to_vec().into());
     }
 
     /// Replaces each objective with the result of `edit`, or removes it. `expect` follows the changes.
     pub fn edit_objectives(&mut self, edit: &dyn Fn(Objective) -> Option<Objective>) {
-        let edited: Vec<Objective> = self.objectives().into_iter().filter_map(edit).collect();
+        let edited: Vec<Objective> = self.all_objectives().into_iter().filter_map(edit).collect();
         for id in &mut self.expect {
             if let Some(objective) = id.parse().ok().and_then(edit) {
                 *id = objective.to_string();

@@ -8,7 +8,6 @@ use serde_json::Value;
 
 /// One system in a design.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Part {
     /// The unique name: a lowercase letter, followed by lowercase letters, digits, underscores and hyphens.
     pub name: String,

@@ -1,9 +1,9 @@
 //! Records where a design and its values came from. None of this affects a run.
 
 use super::{Design, Part, StepPath};
-use crate::document::Scenario;
-use crate::record::{FieldVisitor, Record, from_value, to_value};
-use crate::{Duration, reserved};
+use crate::Duration;
+use crate::record::{FieldVisitor, Record};
+use crate::section::Contents;
 
 /// The name of the top-level field that holds an [`Origin`].
 pub(crate) const FIELD: &str = "imported";
@@ -14,7 +14,6 @@ pub(crate) const PART_FIELDS: [&str; 3] = ["system", "nodes", "mix"];
 
 /// The source of a value that nobody typed in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Mark {
     /// A rule of thumb, which the user should replace.
     Guessed,
@@ -24,7 +23,6 @@ pub enum Mark {
 
 /// The marks on the settings of one part, endpoint or step. An [override](Design::set) clears its setting's mark.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Marks {
     /// The names of the settings that are guesses, such as `workers` or `nodes`.
     pub guessed: Vec<String>,
@@ -97,7 +95,6 @@ impl Design {
 
 /// The traces from which a design was imported. Later edits do not change it.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Origin {
     /// The number of traced requests.
     pub requests: u64,
@@ -126,14 +123,4 @@ impl Record for Origin {
     }
 }
 
-impl Scenario {
-    /// Returns the field `imported` of a design.
-    pub fn origin(&self) -> Option<Origin> {
-        from_value(self.system.reserved(reserved::ORIGIN)?).ok()
-    }
-
-    /// Replaces or removes the field `imported`.
-    pub fn set_origin(&mut self, origin: Option<&Origin>) {
-        self.system.set_reserved(reserved::ORIGIN, origin.map(to_value));
-    }
-}
+impl Contents for Origin {}

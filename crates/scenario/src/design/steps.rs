@@ -7,7 +7,6 @@ use serde_json::Value;
 
 /// One kind of request that a service handles.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Endpoint {
     /// Any text that is unique within the service, such as `GET /products/{id}`.
     pub name: String,
@@ -44,7 +43,6 @@ impl Record for Endpoint {
 
 /// One thing that a service does for a request, or a [group](StepKind::is_group) of such things.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Step {
     /// The step's operation; `do` in JSON.
     pub kind: StepKind,
@@ -128,7 +126,6 @@ impl Field for StepKind {
 
 /// The position of a step in its service. Without indices, it stands for the endpoint itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct StepPath {
     /// The index of the endpoint, or `None` for the service's own `steps`.
     pub endpoint: Option<usize>,

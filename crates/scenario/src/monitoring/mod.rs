@@ -2,11 +2,13 @@
 
 mod rules;
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use crate::document::Scenario;
-use crate::record::{FieldVisitor, Record, from_value, to_value};
-use crate::{Duration, limits, reserved};
+use crate::record::{FieldVisitor, Record};
+use crate::section::Contents;
+use crate::{Duration, limits};
 use rules::Yaml;
 pub use rules::{AlertRule, RuleGroup};
 pub(crate) use rules::{rule_duration, scalar_text};
@@ -43,7 +45,6 @@ pub fn min_interval(run_length: Duration) -> Duration {
 
 /// The settings of Prometheus, Alertmanager and the dashboard. The defaults are those of the products.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Monitoring {
     /// The time between two scrapes of a target.
     pub scrape_interval: Duration,
@@ -143,9 +144,12 @@ impl Record for Monitoring {
     }
 }
 
+impl Contents for Monitoring {
+    const SORTS_KEYS: bool = true;
+}
+
 /// A dashboard panel.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Panel {
     /// The PromQL query, which may use Grafana's variables, such as `$__rate_interval`.
     pub query: String,
@@ -177,20 +181,16 @@ impl Record for Panel {
 impl Scenario {
     /// Returns whether the run includes Prometheus.
     pub fn has_monitoring(&self) -> bool {
-        self.system.algorithm == SYSTEM || self.system.overrides.contains_key(reserved::MONITORING)
+        self.system.algorithm == SYSTEM || self.monitoring.is_some()
     }
 
-    /// Returns the monitoring settings. Without the field, [`SYSTEM`] has those for a one-minute run.
-    pub fn monitoring(&self) -> Option<Monitoring> {
-        match self.system.overrides.get(reserved::MONITORING) {
-            Some(fields) => from_value(&to_value(fields)).ok(),
-            None => self.has_monitoring().then(|| Monitoring::for_run(Duration::from_secs(60))),
+    /// Returns the field `monitoring`. Without it, [`SYSTEM`] has the settings for a one-minute run, and any other
+    /// system has the defaults.
+    pub fn monitoring_settings(&self) -> Cow<'_, Monitoring> {
+        match &self.monitoring {
+            Some(settings) => Cow::Borrowed(settings),
+            None if self.has_monitoring() => Cow::Owned(Monitoring::for_run(Duration::from_secs(60))),
+            None => Cow::default(),
         }
-    }
-
-    /// Sets or removes the `monitoring` field.
-    pub fn set_monitoring(&mut self, monitoring: Option<&Monitoring>) {
-        let fields = monitoring.and_then(|monitoring| from_value(&to_value(monitoring)).ok());
-        self.system.set_reserved_object(reserved::MONITORING, fields);
     }
 }

@@ -13,7 +13,6 @@ const DAY: Duration = Duration::from_secs(24 * 3_600);
 
 /// An entry of a rule file's `groups`.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct RuleGroup {
     /// The name of the group.
     pub name: String,
@@ -44,7 +43,6 @@ impl Record for RuleGroup {
 
 /// An alerting rule, or a recording rule if it has `record` instead of `alert`.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct AlertRule {
     /// The name of the alert.
     pub alert: String,

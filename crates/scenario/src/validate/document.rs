@@ -35,7 +35,7 @@ impl<'a> Validator<'a> {
         let (pattern, algorithm) = self.look_up_system(map);
         // Dereferencing a `LazyAlgorithm` builds its declaration.
         self.scope.algorithm = algorithm.map(|algorithm| &**algorithm);
-        self.scope.limits = algorithm.map(LazyAlgorithm::limits).unwrap_or_default();
+        self.scope.limits = algorithm.map(|algorithm| algorithm.limits).unwrap_or_default();
         self.scope.is_system_invalid = algorithm.is_none();
         // This comes first, because it changes how unknown names are reported.
         if let Some(semantics) = map.get("semantics") {

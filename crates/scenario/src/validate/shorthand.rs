@@ -64,7 +64,7 @@ impl<'a> Validator<'a> {
             if main_algorithm.runs_code() {
                 super::code::add_defaults(map, main_algorithm);
             }
-            if let Some(duration) = main_algorithm.limits().default_duration {
+            if let Some(duration) = main_algorithm.limits.default_duration {
                 map.entry("duration").or_insert(duration.to_string().into());
             }
         }

@@ -9,8 +9,8 @@ use super::lesson::Attempts;
 use super::validator::Validator;
 use crate::catalogue::{AlgorithmDecl, PatternDecl};
 use crate::record::field_names;
-use crate::story::{BOARD_IDS, DocumentMoment, REPLAY_SETTINGS, replay_document};
-use crate::{Duration, LazyAlgorithm, limits};
+use crate::story::{BOARD_IDS, REPLAY_SETTINGS, replay_document};
+use crate::{Duration, LazyAlgorithm, Moment, limits};
 use serde_json::{Map, Value, json};
 
 const REPLAY_PATH: &str = "ending.replay";
@@ -29,7 +29,7 @@ impl Validator<'_> {
         let mut has_decisive = false;
         for (index, value) in self.check_list("moments", value, 0, limits::MOMENTS).iter().enumerate() {
             let path = format!("moments[{index}]");
-            let Some(map) = self.check_object(&path, value, &field_names::<DocumentMoment>()) else {
+            let Some(map) = self.check_object(&path, value, &field_names::<Moment>()) else {
                 continue;
             };
             let lookup = |name: &str| Some((map.get(name)?, field_path(&path, name)));

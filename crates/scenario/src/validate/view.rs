@@ -5,7 +5,7 @@
 
 use super::format::as_strs;
 use super::validator::Validator;
-use crate::document::{Cursor, DocumentView, TraceHash};
+use crate::document::{Cursor, TraceHash, View};
 use crate::limits;
 use crate::record::field_names;
 use serde_json::Value;
@@ -15,7 +15,7 @@ const MAX_EXACT_INTEGER: i64 = 1 << 53;
 
 impl Validator<'_> {
     pub(super) fn check_view(&mut self, value: &Value, branch_names: &[String]) {
-        let Some(map) = self.check_object("view", value, &field_names::<DocumentView>()) else { return };
+        let Some(map) = self.check_object("view", value, &field_names::<View>()) else { return };
         let cursor = map
             .get("cursor")
             .and_then(|value| self.check_object("view.cursor", value, &field_names::<Cursor>()));

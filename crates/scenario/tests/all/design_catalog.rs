@@ -10,7 +10,7 @@ use std::sync::OnceLock;
 use crate::common::{self, action, choice, duration, param, role};
 
 pub fn catalogue() -> Catalogue {
-    common::catalogue().with_designs(designs)
+    Catalogue { load_designs: Some(designs), ..common::catalogue() }
 }
 
 pub fn designs() -> &'static DesignCatalog {

@@ -34,10 +34,10 @@ fn read(document: Value) -> Scenario {
 #[test]
 fn story_fields_are_read_and_survive_a_link() {
     let story = read(document());
-    assert_eq!(story.spotlight(0).board.as_deref(), Some("logs"));
-    let second = story.spotlight(1);
+    assert_eq!(story.spotlight(0).unwrap().board.as_deref(), Some("logs"));
+    let second = story.spotlight(1).unwrap();
     assert_eq!((second.callout.as_str(), second.board.as_deref()), ("Here", Some("views")));
-    assert!(second.decisive && story.ending().is_some_and(|ending| ending.has_replay));
+    assert!(second.decisive && story.ending.as_deref().is_some_and(|ending| ending.replay.is_some()));
     assert_eq!(to_value(&story), document());
     assert_eq!(decode(&encode(&story), &catalogue()), Decoded::Scenario(Box::new(story)));
 }
@@ -47,8 +47,8 @@ fn the_replay_is_a_complete_story() {
     let replay = read(document()).with_fix().expect("a replay");
     assert_eq!(to_value(&replay)["system"]["params"], json!({"batch": 8, "prevote": true}));
     assert_eq!((replay.workload.clients, replay.workload.keys), (2, 9));
-    assert_eq!((replay.moments.len(), replay.spotlight(0).subjects), (1, vec!["n2".to_owned()]));
-    assert_eq!(replay.ending().map(|ending| ending.headline).as_deref(), Some("Kept"));
+    assert_eq!((replay.moments.len(), replay.spotlight(0).unwrap().subjects), (1, vec!["n2".to_owned()]));
+    assert_eq!(replay.ending.as_deref().map(|ending| ending.headline.as_str()), Some("Kept"));
     assert!(replay.compare.is_none() && replay.with_fix().is_none());
     assert_eq!(read(to_value(&replay)), replay);
 }

@@ -7,9 +7,11 @@ use netsplit_scenario::{Params, Scenario};
 use std::collections::BTreeMap;
 
 pub(super) fn scenario(mut parts: Vec<Part>, questions: &[Question], model: &Model) -> Scenario {
-    let mut origin = Origin::default();
-    origin.requests = model.summary().traces as u64;
-    origin.latency = model.measured_latency();
+    let mut origin = Origin {
+        requests: model.summary().traces as u64,
+        latency: model.measured_latency(),
+        ..Origin::default()
+    };
     let sampling =
         questions.iter().find(|it| it.setting == Setting::Sampling && it.source == Source::Answered);
     origin.sampling = sampling.and_then(|question| question.value.as_f64());
@@ -39,7 +41,7 @@ pub(super) fn scenario(mut parts: Vec<Part>, questions: &[Question], model: &Mod
     }
     let mut scenario = Scenario::default();
     scenario.set_design(&Design::new(parts));
-    scenario.set_origin(Some(&origin));
+    scenario.imported = Some(origin.into());
     scenario
 }
 

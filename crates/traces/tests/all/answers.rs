@@ -71,7 +71,7 @@ fn the_objectives_allow_about_twice_the_traced_p99() {
             1..5 => trace.spans[0]["duration"] = (slow_ms * 1000).into(),
             _ => {}
         });
-        let objectives = guessed(&model).scenario.objectives();
+        let objectives = guessed(&model).scenario.all_objectives();
         assert_eq!(objectives.iter().map(ToString::to_string).collect::<Vec<_>>(), [expected, "errors < 1%"]);
     }
 }

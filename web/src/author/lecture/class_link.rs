@@ -45,7 +45,7 @@ fn short_link(story: &Scenario) -> Option<String> {
 
 /// Returns the link that contains the whole story, and nothing of how it was being viewed.
 fn full_link(story: &Scenario) -> String {
-    let view = View { story: story.view.story.clone(), compare: story.view.compare, ..View::default() };
+    let view = View { story: story.view.story.clone(), compare: story.view.compare, ..story.view.cleared() };
     netsplit_lab::link(Scenario { view, semantics: None, ..story.clone() })
 }
 

@@ -52,8 +52,8 @@ impl Pane {
             self.seen_messages.clear();
             self.options.previous_areas = None;
         }
-        let spotlight = moment.map(|index| story.spotlight(index)).unwrap_or_default();
-        let (mut frame, board) = (experiment.frame(), spotlight.board.or_else(|| story.board()));
+        let spotlight = moment.and_then(|index| story.spotlight(index)).unwrap_or_default();
+        let (mut frame, board) = (experiment.frame(), spotlight.board.or_else(|| story.board.clone()));
         self.snapshot = stage_snapshot(experiment, &frame, board.as_deref(), &spotlight.subjects);
         if let Some(moment) = moment.and_then(|index| story.moments.get(index)) {
             let hidden = background_kinds(experiment, &moment.text);

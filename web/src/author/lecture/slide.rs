@@ -129,7 +129,7 @@ fn ending_card(session: &Session) -> Vec<Paragraph> {
         return headline(impact.map_or(raw_message("pace-end"), |impact| &impact.sentence));
     };
     let mut card = headline(&ending.headline);
-    for (heading_id, text) in sections(&ending, &session.scenario) {
+    for (heading_id, text) in sections(ending, &session.scenario) {
         match heading_id {
             Some(id) => card.extend([
                 Paragraph::new(raw_message(id), bold(20.0), Color::MUTED).after(28.0),

@@ -60,7 +60,7 @@ pub fn open_share_dialog(share_info: &mut Option<Box<ShareInfo>>, cx: &mut Conte
         contents.truncate(2);
         contents.push(("story-name", translate_count("story-moments", cx.run.scenario.moments.len() as u64)));
     }
-    if session.experiment().plan().code().is_some() {
+    if session.experiment().document().system.code.is_some() {
         contents.insert(1, ("holds-code", translate("holds-code-version", &[])));
     }
     let story = &cx.run.scenario;

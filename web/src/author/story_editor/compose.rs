@@ -23,9 +23,12 @@ pub struct Composed {
 
 /// Returns the scenario without its story and its view.
 pub fn without_story(scenario: Scenario) -> Scenario {
-    let view =
-        View { compare: scenario.view.compare, branch: scenario.view.branch.clone(), ..View::default() };
-    Scenario { moments: Vec::new(), lesson: None, view, ..scenario }
+    let view = View {
+        compare: scenario.view.compare,
+        branch: scenario.view.branch.clone(),
+        ..scenario.view.cleared()
+    };
+    Scenario { view, ..scenario.without_story() }
 }
 
 /// Returns the part of the run that the story covers, or the reason why the run cannot end there.
@@ -110,12 +113,12 @@ pub fn complete_question(question: &Question) -> Result<Question, &'static str> 
 }
 
 fn usable_moment(draft: &DraftMoment) -> DraftMoment {
-    let mut spotlight = draft.spotlight.clone();
-    if spotlight.subjects.is_empty() {
-        spotlight.callout.clear();
+    let mut moment = draft.moment.clone();
+    if moment.spotlight.subjects.is_empty() {
+        moment.spotlight.callout.clear();
     }
-    let question = draft.active_question().and_then(|question| complete_question(question).ok());
-    DraftMoment { moment: draft.moment.clone(), spotlight, question, ..DraftMoment::default() }
+    moment.question = draft.active_question().and_then(|question| complete_question(question).ok());
+    DraftMoment { moment, ..DraftMoment::default() }
 }
 
 fn or_default(text: &str, default: &str, max_chars: usize) -> String {

@@ -2,7 +2,7 @@
 
 use netsplit_lab::scenario::lesson::Question;
 use netsplit_lab::scenario::record::{FieldVisitor, Record};
-use netsplit_lab::scenario::{Duration, Moment, Params, Scenario, Spotlight, from_value, to_value};
+use netsplit_lab::scenario::{Duration, Moment, Params, Scenario, from_value, to_value};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Draft {
@@ -18,8 +18,6 @@ pub struct Draft {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct DraftMoment {
     pub moment: Moment,
-    pub spotlight: Spotlight,
-    pub question: Option<Question>,
     /// A question that is switched off keeps its text.
     pub is_question_off: bool,
     /// The time at which the moment's condition last held.
@@ -58,7 +56,7 @@ impl Draft {
     pub fn of(scenario: &Scenario) -> Self {
         let mut draft: Self = from_value(&to_value(scenario)).unwrap_or_default();
         for (index, moment) in draft.moments.iter_mut().enumerate() {
-            moment.question = scenario.question(index);
+            moment.moment.question = scenario.question(index).cloned();
         }
         draft
     }
@@ -85,7 +83,7 @@ impl DraftMoment {
     }
 
     pub fn active_question(&self) -> Option<&Question> {
-        self.question.as_ref().filter(|_| !self.is_question_off)
+        self.moment.question.as_ref().filter(|_| !self.is_question_off)
     }
 }
 
@@ -114,8 +112,8 @@ impl Record for Draft {
 impl Record for DraftMoment {
     fn fields(&mut self, visitor: &mut FieldVisitor<'_>) {
         self.moment.fields(visitor);
-        self.spotlight.fields(visitor);
-        visitor.optional("question", &mut self.question);
+        // The editor has no form for predictions.
+        self.moment.prediction = None;
         visitor.optional("question_off", &mut self.is_question_off);
         visitor.optional("found_at", &mut self.found_at);
         visitor.optional("unchecked", &mut self.is_unchecked);

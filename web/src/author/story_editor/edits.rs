@@ -63,22 +63,22 @@ impl Draft {
 impl DraftMoment {
     /// Returns `None` if the edit does not apply.
     fn apply(&mut self, edit: Edit) -> Option<()> {
-        let subjects = &mut self.spotlight.subjects;
+        let subjects = &mut self.moment.spotlight.subjects;
         match edit {
             Edit::Type(Field::Caption, text) => self.moment.text = text,
             Edit::Type(Field::Label, text) => self.moment.label = text,
-            Edit::Type(Field::Callout, text) => self.spotlight.callout = text,
+            Edit::Type(Field::Callout, text) => self.moment.spotlight.callout = text,
             Edit::Confirm => self.is_unchecked = false,
             Edit::ToggleSubject(id) if subjects.contains(&id) => subjects.retain(|other| *other != id),
             Edit::ToggleSubject(id) if subjects.len() < limits::SUBJECTS => subjects.push(id),
             Edit::PointAt(index) => subjects.get_mut(..=index)?.rotate_right(1),
-            Edit::SetBoard(id) => self.spotlight.board = Some(id),
-            Edit::ToggleQuestion if self.question.is_some() => self.is_question_off ^= true,
+            Edit::SetBoard(id) => self.moment.spotlight.board = Some(id),
+            Edit::ToggleQuestion if self.moment.question.is_some() => self.is_question_off ^= true,
             Edit::ToggleQuestion => {
-                self.question =
+                self.moment.question =
                     Some(Question { answers: vec![Answer::default(); MIN_ANSWERS], ..Question::default() })
             }
-            _ => edit_question(self.question.as_mut()?, edit)?,
+            _ => edit_question(self.moment.question.as_mut()?, edit)?,
         }
         Some(())
     }
@@ -119,7 +119,7 @@ impl DraftEnding {
                 replay.apply(edit)?;
                 // A copied replay's labels and callouts describe the old outcome, and the form cannot edit them.
                 for draft in &mut replay.moments {
-                    (draft.moment.label, draft.spotlight.callout) = Default::default();
+                    (draft.moment.label, draft.moment.spotlight.callout) = Default::default();
                 }
                 let mut texts =
                     replay.moments.iter().map(|it| &it.moment.text).chain([&replay.headline, &replay.cause]);

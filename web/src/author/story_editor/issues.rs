@@ -68,13 +68,13 @@ impl Editor {
                 add(is_too_late(moment, &self.composed.story), Impossible, "author-issue-late", &end);
                 add(!reason.is_empty(), Impossible, "author-issue-invalid", reason);
                 add(moment.is_missed, Impossible, "author-issue-never", "");
-                for subject in &moment.spotlight.subjects {
+                for subject in &moment.moment.spotlight.subjects {
                     add(self.removed_nodes.contains(subject), Impossible, "author-issue-subject", subject);
                 }
                 add(moment.is_unchecked, Unchecked, "author-issue-changed", "");
                 add(is_blank(&moment.moment.text), Unfinished, "author-issue-caption", "");
-                let lacks_subject =
-                    moment.spotlight.subjects.is_empty() && !is_blank(&moment.spotlight.callout);
+                let lacks_subject = moment.moment.spotlight.subjects.is_empty()
+                    && !is_blank(&moment.moment.spotlight.callout);
                 add(lacks_subject, Unfinished, "author-issue-callout", "");
                 if let Some(Err(id)) = moment.active_question().map(complete_question) {
                     add(true, Unfinished, id, "");

@@ -39,7 +39,7 @@ fn to_moment(step: Step) -> DraftMoment {
     draft.moment.label = step.kind.label().trim_end_matches('.').to_owned();
     // The picture of a recovery is the whole system at work.
     if step.kind != StepKind::Recovered {
-        draft.spotlight.subjects = step.subjects;
+        draft.moment.spotlight.subjects = step.subjects;
     }
     draft
 }

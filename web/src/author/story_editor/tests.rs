@@ -60,7 +60,7 @@ fn moments_stay_in_order_and_each_gesture_is_one_undo_step() {
         editor.edit(Edit::MoveMoment(time * SECOND));
     }
     assert_eq!(captions(&editor), ["old", "new"]);
-    assert_eq!(editor.composed.story.spotlight(1).subjects, ["n2"]);
+    assert_eq!(editor.composed.story.moments[1].spotlight.subjects, ["n2"]);
     editor.edit(Edit::Delete);
     assert_eq!(captions(&editor), ["old"]);
     for expected in [["old", "new"], ["new", "old"], ["new", "old"], ["", "old"]] {
@@ -148,7 +148,7 @@ fn a_replay_needs_only_a_valid_setting() {
     editor.edit(Edit::ToggleReplay);
     editor.edit(Edit::SetReplayField("nodes".to_owned(), Some(0.into())));
     assert_eq!(editor.issues()[0].kind, Impossible);
-    assert_eq!(editor.composed.story.ending().unwrap().cause, "A crash.");
+    assert_eq!(editor.composed.story.ending.as_deref().unwrap().cause, "A crash.");
 
     editor.edit(Edit::SetReplayField("nodes".to_owned(), Some(1.into())));
     editor.outcomes[1].follow(editor.composed.story.with_fix());
@@ -157,7 +157,10 @@ fn a_replay_needs_only_a_valid_setting() {
     assert_eq!(editor.issues(), []);
     let replay = editor.composed.story.with_fix().unwrap();
     assert_eq!(replay.moments[0].text, "This is the same run, but with nodes=1.");
-    assert_ne!(replay.ending().unwrap().headline, editor.composed.story.ending().unwrap().headline);
+    assert_ne!(
+        replay.ending.as_deref().unwrap().headline,
+        editor.composed.story.ending.as_deref().unwrap().headline
+    );
 }
 
 #[test]
@@ -188,7 +191,10 @@ fn a_copy_of_each_gallery_story_is_complete() {
     for entry in gallery().iter().filter(|entry| entry.json.contains("\"moments\"")) {
         let mut story = read(entry.json, catalog()).unwrap();
         story.set_asks_predictions(true);
-        assert_eq!(Draft::of(&story).moments.iter().any(|it| it.question.is_some()), story.has_predictions());
+        assert_eq!(
+            Draft::of(&story).moments.iter().any(|it| it.moment.question.is_some()),
+            story.has_predictions()
+        );
         story.set_asks_predictions(false);
         story.remove_unasked_predictions();
         let draft = Draft::of(&story);

@@ -122,7 +122,7 @@ impl Workspace {
 
     /// Handles a newly opened scenario, whose code may differ from the code that was running.
     fn adopt_scenario(&mut self) {
-        let code = self.scenario.system.code();
+        let code = self.scenario.system.code.as_deref().cloned();
         if code.as_ref() != self.draft.as_ref().map(Draft::running) {
             self.draft =
                 code.map(|code| Draft::open(&self.task.key(), &self.scenario, code, &self.history_id));

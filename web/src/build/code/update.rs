@@ -142,7 +142,7 @@ pub(super) fn run(screen: &mut CodeScreen, cx: &mut Context) {
     };
     let Some(draft) = workspace.draft.as_mut().filter(|_| cx.ui.options.editable) else { return };
     let code = draft.code().clone();
-    match session.reopen_with(&mut |scenario| scenario.system.set_code(Some(&code))) {
+    match session.reopen_with(&mut |scenario| scenario.system.code = Some(code.clone().into())) {
         Ok(next) => {
             draft.record_run(&code);
             workspace.check = workspace.exercise.as_ref().map(|exercise| GoalCheck::start(exercise, &code));

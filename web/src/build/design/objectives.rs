@@ -103,10 +103,14 @@ fn user_endpoints(design: &Design, group: Option<&String>) -> Vec<String> {
 
 /// Proposes the first that is missing of p99, errors, each endpoint's p99, and the other percentiles.
 fn propose(experiment: &Experiment) -> Option<Objective> {
-    let existing = experiment.plan().objectives();
+    let existing = experiment.document().all_objectives();
     let overall = |metric| (None, metric);
     let (endpoint, metric) = ([P99, Metric::Errors].map(overall).into_iter())
-        .chain(user_endpoints(experiment.plan().design(), None).into_iter().map(|name| (Some(name), P99)))
+        .chain(
+            user_endpoints(&experiment.document().design().unwrap_or_default(), None)
+                .into_iter()
+                .map(|name| (Some(name), P99)),
+        )
         .chain(METRICS.map(overall))
         .find(|(endpoint, metric)| {
             existing.iter().all(|it| (&it.endpoint, &it.metric) != (endpoint, metric))
@@ -141,8 +145,9 @@ fn unit_of(metric: Metric) -> (&'static str, &'static str) {
 /// Renders the form for the objective with this index.
 pub(super) fn objective_form(run: &Run, index: usize, dispatch: &Callback<Intent>) -> Option<El> {
     let experiment = run.session.as_ref()?.experiment();
-    let objective = experiment.plan().objectives().get(index)?.clone();
-    let (design, is_lag) = (Rc::new(experiment.plan().design().clone()), objective.metric == Metric::Lag);
+    let objective = experiment.document().all_objectives().get(index)?.clone();
+    let (design, is_lag) =
+        (Rc::new(experiment.document().design().unwrap_or_default()), objective.metric == Metric::Lag);
     let (unit, expected_id) = unit_of(objective.metric);
     let on_change = |edit: fn(&Design, Objective, String) -> Option<Objective>| {
         let (design, objective, dispatch) = (design.clone(), objective.clone(), dispatch.clone());
@@ -241,7 +246,7 @@ fn with_limit(_: &Design, mut objective: Objective, text: String) -> Option<Obje
 
 /// Replaces or removes the objective at `index`, or appends one if there is none.
 pub(super) fn set(scenario: &mut Scenario, index: usize, new: Option<&Objective>) -> Result<(), String> {
-    let mut objectives = scenario.objectives();
+    let mut objectives = scenario.all_objectives();
     if objectives.iter().enumerate().any(|(other, it)| other != index && Some(it) == new) {
         return Err(translate("objective-duplicate", &[]));
     }
@@ -285,7 +290,7 @@ mod tests {
         let mut apply = |edit| {
             let path = Box::new(StepPath::root(Some(0)));
             Edit::Service { part: "shop".to_owned(), path, edit }.apply(&mut scenario).unwrap();
-            assert_eq!(scenario.objectives().len(), scenario.expect.len());
+            assert_eq!(scenario.all_objectives().len(), scenario.expect.len());
             scenario.expect.clone()
         };
         assert_eq!(apply(ServiceEdit::RenameEndpoint("c".to_owned())), ["c: p99 < 1s", "b: p99 < 1s"]);
@@ -310,6 +315,6 @@ mod tests {
         scenario.set_design(&design);
         scenario.set_objectives(&[objective.clone(), lag]);
         Edit::Remove("jobs".to_owned()).apply(&mut scenario).unwrap();
-        assert_eq!(scenario.objectives(), [objective]);
+        assert_eq!(scenario.all_objectives(), [objective]);
     }
 }

@@ -8,8 +8,8 @@ use netsplit_lab::catalog::ids::Mark;
 use netsplit_lab::i18n::text::{render_attribute, render_text, translate, translate_count};
 use netsplit_lab::present::design::part_stats;
 use netsplit_lab::run::design::{Effect, Finding, PartStats, Run, Span, SpanKind};
+use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::design::{Category, Design, Part, StepKind};
-use netsplit_lab::scenario::document::System;
 use netsplit_lab::scene::Process;
 
 use super::faults::{is_faulty, node_faults};
@@ -74,7 +74,7 @@ impl NodeState {
 #[derive(Default)]
 pub struct Status {
     /// The document's field that `design` was read from.
-    source: Option<System>,
+    source: Option<Scenario>,
     pub design: Design,
     pub edges: Vec<Edge>,
     /// The calls between endpoints, once one has been selected.
@@ -147,15 +147,10 @@ impl Status {
     /// Reads the run at its cursor. Returns whether it has a different design than before.
     pub fn refresh(&mut self, experiment: &Experiment, wall_ms: f64) -> bool {
         let scenario = experiment.document();
-        let has_changed = self.source.as_ref() != Some(&scenario.system);
+        let has_changed = self.source.as_ref().is_none_or(|source| !source.has_same_system(scenario));
         if has_changed {
-            let design = experiment.plan().design().clone();
-            *self = Self {
-                source: Some(scenario.system.clone()),
-                edges: edges(&design),
-                design,
-                ..Self::default()
-            };
+            let design = experiment.document().design().unwrap_or_default();
+            *self = Self { source: Some(scenario.clone()), edges: edges(&design), design, ..Self::default() };
         }
         let Some(run) = experiment.design() else { return has_changed };
         self.parts = part_stats(experiment);

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use netsplit_lab::batch::review::{Options, Report, Review};
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::scenario::{Plan, Problems, Scenario, limits};
+use netsplit_lab::scenario::{Problems, Scenario, limits};
 
 use super::entry::ResultId;
 use crate::inspect::search::model::bare_run;
@@ -29,7 +29,7 @@ pub enum Status {
 
 /// The review of one version of a design.
 pub struct ReviewJob {
-    pub subject: Plan,
+    pub subject: Scenario,
     pub options: Options,
     pub review: Review,
     pub report: Report,
@@ -39,13 +39,7 @@ pub struct ReviewJob {
 impl ReviewJob {
     fn new(subject: Scenario, options: Options) -> Result<Self, Problems> {
         let review = Review::new(&subject, &options)?;
-        Ok(Self {
-            subject: Plan::new(subject),
-            options,
-            report: review.report(),
-            review,
-            status: Status::Running,
-        })
+        Ok(Self { subject, options, report: review.report(), review, status: Status::Running })
     }
 
     fn refresh_report(&mut self) {
@@ -149,7 +143,7 @@ impl Reviews {
     pub fn select(&mut self, document: Scenario) -> Result<SharedJob, Problems> {
         // A review injects its own faults, and saving a run adds the version numbers.
         let subject = Scenario { faults: Vec::new(), semantics: None, ..bare_run(document) };
-        let job = match self.0.iter().position(|job| *job.borrow().subject == subject) {
+        let job = match self.0.iter().position(|job| job.borrow().subject == subject) {
             Some(index) => self.0.remove(index),
             None => Rc::new(RefCell::new(self.plan(subject)?)),
         };
@@ -164,8 +158,7 @@ impl Reviews {
         let Some(last) = self.0.last().map(|job| job.borrow()) else {
             return ReviewJob::new(subject, Options::default());
         };
-        let is_only_renamed =
-            subject == Scenario { title: subject.title.clone(), ..Scenario::clone(&last.subject) };
+        let is_only_renamed = subject == Scenario { title: subject.title.clone(), ..last.subject.clone() };
         let mut job = ReviewJob::new(subject, last.options.clone())?;
         if is_only_renamed {
             last.review.results().for_each(|result| job.review.accept(result.clone()));

@@ -104,7 +104,7 @@ mod tests {
         for (pattern, algorithm) in [("load_balancing", "round_robin"), ("operations", "kubernetes")] {
             let mut scenario = default_scenario(pattern, algorithm);
             let config = Monitoring::for_run(netsplit_lab::scenario::Duration(END));
-            scenario.set_monitoring(Some(&config));
+            scenario.monitoring = Some(config.clone().into());
             let mut experiment = Experiment::open(&scenario).expect("a valid scenario");
             while !experiment.advance(END, u64::MAX).done {}
             let query = adapt_to_tiers(&config.panel.query, &scenario).replace("$__rate_interval", "8s");
@@ -132,7 +132,7 @@ mod tests {
     #[test]
     fn every_example_runs_and_is_drawn_over_the_series_that_it_is_named_after() {
         let mut scenario = default_scenario("leader_election", "raft");
-        scenario.set_monitoring(Some(&Monitoring::default()));
+        scenario.monitoring = Some(Monitoring::default().into());
         let experiment = Experiment::open(&scenario).expect("a valid scenario");
         let source = monitoring::dashboard(&experiment).expect("a monitored run");
         for (id, query) in EXAMPLES {

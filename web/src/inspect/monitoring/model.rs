@@ -118,7 +118,7 @@ mod tests {
         let mut scenario = Scenario::new("leader_election", "raft");
         scenario.duration = Duration::from_secs(20);
         scenario.faults = faults;
-        scenario.set_monitoring(Some(config));
+        scenario.monitoring = Some(config.clone().into());
         let mut experiment = Experiment::open(&scenario).expect("a valid scenario");
         let now = Duration::from_secs(second).nanos();
         while !experiment.advance(now, u64::MAX).done {}

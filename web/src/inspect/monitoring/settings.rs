@@ -180,7 +180,8 @@ mod tests {
             scenario.duration = Duration::from_secs(20);
             let mut form = SettingsForm::new(&Monitoring::for_run(scenario.duration));
             form.edit(field, text.to_owned());
-            scenario.set_monitoring(Some(&form.parse(Monitoring::default()).expect("well-formed settings")));
+            scenario.monitoring =
+                Some(form.parse(Monitoring::default()).expect("well-formed settings").into());
             form.reject(&netsplit_lab::Experiment::open(&scenario).err().expect("an invalid scenario"));
             let error = form.error.expect("an error");
             assert!(error.field == Some(field) && error.message.contains(advice), "{error:?}");

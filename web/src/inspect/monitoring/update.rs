@@ -116,7 +116,7 @@ fn rerun(cx: &mut Context, config: Option<&Monitoring>, toast_id: &str) -> Resul
     let now = session.seek_target.unwrap_or(session.now());
     let play_state = PlayState::playing_if(session.playback.playing || cx.ui.resume_after_dialog);
     let next = session.reopen_with(&mut |scenario| match config {
-        Some(_) => scenario.set_monitoring(config),
+        Some(config) => scenario.monitoring = Some(config.clone().into()),
         None => remove_monitoring(scenario),
     })?;
     set_dialog(cx, None);

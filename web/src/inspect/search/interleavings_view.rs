@@ -21,7 +21,7 @@ pub fn introduction(interleavings: &Interleavings) -> El {
 }
 
 pub fn found(counterexample: &Counterexample, dispatch: &Callback<Intent>) -> El {
-    let has_fix = counterexample.story.ending().is_some_and(|ending| ending.has_replay);
+    let has_fix = counterexample.story.ending.as_deref().is_some_and(|ending| ending.replay.is_some());
     let footer = el("footer")
         .child(button("btn line", "i-copy", "find-copy", SearchMsg::CopyLink, dispatch))
         .child(

@@ -291,11 +291,9 @@ pub fn bare_run(scenario: Scenario) -> Scenario {
         notes: String::new(),
         branches: Vec::new(),
         compare: None,
-        moments: Vec::new(),
         topics: Vec::new(),
-        lesson: None,
-        view: Default::default(),
-        ..scenario
+        view: scenario.view.cleared(),
+        ..scenario.without_story()
     }
 }
 

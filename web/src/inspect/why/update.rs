@@ -71,10 +71,11 @@ fn ask(why: &mut Why, cx: &mut Context, inquiry: Inquiry, min_until: Option<u64>
         Some(second) => second.experiment().document().clone(),
         None => session.current_branch_document(),
     };
-    let scenario = Scenario { branches: Vec::new(), compare: None, view: View::default(), ..scenario };
+    let scenario =
+        Scenario { branches: Vec::new(), compare: None, view: scenario.view.cleared(), ..scenario };
     let parts = systems::for_explaining_worker(&scenario);
     // Only this thread has loaded a recording, which takes no replays to explain.
-    let workers = usize::from(scenario.system.recording().is_none());
+    let workers = usize::from(scenario.system.recording.is_none());
     let until = session.seek_target.unwrap_or(session.now()).max(min_until.unwrap_or(0));
     let job = Rc::new(RefCell::new(ExplainJob::new(&(scenario, inquiry.question.clone(), until))));
     why.workers.start(job.clone(), RunnerSetup { kind: EXPLAIN_RUNNER, parts, data: String::new() }, workers);
@@ -101,7 +102,7 @@ fn replay(cx: &mut Context, explanation: &Explanation, index: usize) {
     let cursor = Some(Cursor { time: Duration(start), events: 0 });
     let run = Scenario {
         title: if run.title.is_empty() { String::new() } else { title.chars().take(LINE_CHARS).collect() },
-        view: View { cursor, branch: run.view.branch.clone(), ..View::default() },
+        view: View { cursor, branch: run.view.branch.clone(), ..run.view.cleared() },
         branches: run.branches.clone(),
         ..bare_run(run)
     };

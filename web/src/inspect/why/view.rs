@@ -39,7 +39,7 @@ pub fn drawer(why: &Why, cx: &Context) -> Option<El> {
     };
     let can_simplify = inquiry.run_index == 0
         && explanation.is_some_and(|it| it.promise.is_some())
-        && cx.run.scenario.system.recording().is_none();
+        && cx.run.scenario.system.recording.is_none();
     let actions = el("div")
         .class("acts")
         .child(evidence_button(inquiry, explanation, cx))

@@ -190,7 +190,7 @@ fn pause_at(time: u64, cx: &mut Context) {
 fn save_package(cx: &mut Context) -> Option<()> {
     let session = cx.run.session.as_ref()?;
     // The questions are about the story's own run, whatever the reader has changed since.
-    let mut document = cx.ui.lesson.as_ref().map_or(&*session.scenario, |active| &active.document).clone();
+    let mut document = cx.ui.lesson.as_ref().map_or(&session.scenario, |active| &active.document).clone();
     document.set_asks_predictions(true);
     let site = browser::base_url();
     let package = scorm_package(&document, &for_grading(&document)?, &site);

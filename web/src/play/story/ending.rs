@@ -29,13 +29,13 @@ pub const INCIDENT_TOPIC: &str = "incident";
 pub fn ending_card(run: &Run, ui: &Ui, score: Option<El>, dispatch: &Callback<Intent>) -> Option<El> {
     let (session, lookahead) = session_and_lookahead(run).filter(|(session, _)| session.finished())?;
     let ending = session.ending();
-    let (name_id, body) = match &ending {
+    let (name_id, body) = match ending {
         Some(ending) => ("ending-summary", conclusion(ending, &run.scenario)),
         None if !run.has_clients() && ui.presenting => return None,
         None if !run.has_clients() => ("ending-summary", el("h2").child(translate("pace-end", &[]))),
         None => ("ending-name", impact_summary(run, lookahead, lookahead.ending()?)),
     };
-    let has_replay = ending.is_some_and(|ending| ending.has_replay);
+    let has_replay = ending.is_some_and(|ending| ending.replay.is_some());
     // An embed and a presentation stay with their story.
     let can_leave = ui.mode == Mode::Story && !ui.presenting;
     // Without clients, the dashboard shows only which targets are up.

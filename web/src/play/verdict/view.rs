@@ -156,7 +156,7 @@ pub(super) fn active_faults(run: &Run) -> Option<String> {
 }
 
 pub(super) fn can_edit(run: &Run, ui: &Ui) -> bool {
-    ui.options.editable && run.scenario.system.recording().is_none()
+    ui.options.editable && run.scenario.system.recording.is_none()
 }
 
 pub(super) fn can_heal(run: &Run, ui: &Ui) -> bool {

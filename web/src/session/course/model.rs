@@ -8,7 +8,7 @@ use std::mem::take;
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::stage::stage_snapshot;
-use netsplit_lab::scenario::{BreakpointSpec, Scenario, design};
+use netsplit_lab::scenario::{BreakpointSpec, Scenario, View, design};
 use netsplit_lab::stage::Snapshot;
 use netsplit_lab::teach::lesson::{
     self, Answer, Attempt, Goal, Lesson, Solution, Step, earliest_goal_time, learner_edits,
@@ -400,7 +400,8 @@ impl ActiveLesson {
     /// Returns the run with the goal's solution applied, positioned at the start of the step.
     pub fn solution_scenario(&self) -> Option<Scenario> {
         let mut solved = self.solve()?.document().clone();
-        solved.view = self.step_start.as_ref()?.view.clone();
+        let start = self.step_start.as_ref()?;
+        solved.view = View { readable_names: solved.view.readable_names, ..start.view.clone() };
         // Other settings also change the run before the step.
         solved.view.trace_hash = None;
         Some(solved)

@@ -26,6 +26,10 @@ pub struct ResultCard {
 
 /// Removes and returns the result that `navigation::result_link` has added to `document`.
 pub fn take_result(document: &mut Scenario) -> Option<Submission> {
-    let text = document.lesson.as_mut()?.as_object_mut()?.remove(RESULT_PARAMETER)?;
+    let fields = document.lesson.as_mut()?.as_object_mut()?;
+    let text = fields.remove(RESULT_PARAMETER)?;
+    if fields.is_empty() {
+        document.lesson = None;
+    }
     Submission::decode(text.as_str()?).ok()
 }

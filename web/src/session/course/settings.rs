@@ -5,7 +5,7 @@
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::scenario::{Scenario, from_value, json, to_value};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::model::ActiveLesson;
 use super::progress::lesson_key;
@@ -24,10 +24,10 @@ pub(crate) fn save(active: &mut ActiveLesson, run: &Scenario) {
     let Some((key, start)) = storage_key(active).zip(active.step_start.as_ref()) else { return };
     active.saved_settings_key = None;
     let (start, run) = (without_defaults(start), without_defaults(run));
-    if run.system == start.system {
+    if run.has_same_system(&start) {
         storage::set(&key, "");
     } else if !active.solution_shown {
-        let systems = json!({ "start": to_value(&start.system), "changed": to_value(&run.system) });
+        let systems = json!({ "start": write_system(&start), "changed": write_system(&run) });
         storage::set(&key, &json::compact(&systems));
         active.saved_settings_key = Some(key);
     }
@@ -39,16 +39,37 @@ pub(crate) fn restore(active: &mut ActiveLesson, entry: &Scenario) -> Option<Sce
     let saved = json::parse(&storage::get(&key)?).ok()?;
     let entry = without_defaults(entry);
     let mut start = Experiment::open(&entry).ok()?;
-    if from_value(&saved["start"]).ok().as_ref() != Some(&without_defaults(start.document()).system) {
+    let unchanged = without_defaults(start.document());
+    if !read_system(&saved["start"], &unchanged)?.has_same_system(&unchanged) {
         return None;
     }
-    let mut tuned = Scenario { system: from_value(&saved["changed"]).ok()?, ..entry };
+    let mut tuned = read_system(&saved["changed"], &entry)?;
     tuned.view.clear_cursor();
     Experiment::open(&tuned).ok()?;
     // The goal's rules compare the learner's run with the unchanged one.
     start.seek_to_opening();
     (active.step_start, active.saved_settings_key) = (Some(start.scenario()), Some(key));
     Some(tuned)
+}
+
+/// Returns the fields of the scenario's system, with its objectives and monitoring beside them.
+fn write_system(scenario: &Scenario) -> Value {
+    let mut saved = to_value(&scenario.system);
+    saved["objectives"] = to_value(&scenario.objectives);
+    saved["monitoring"] = to_value(&scenario.monitoring);
+    saved
+}
+
+/// Returns `base` with the settings from [`write_system`]. Older entries have the objectives and monitoring among the
+/// overrides, under keys that start with `$`.
+fn read_system(saved: &Value, base: &Scenario) -> Option<Scenario> {
+    let (mut scenario, older) = (base.clone(), &saved["overrides"]);
+    scenario.system = from_value(saved).ok()?;
+    scenario.system.overrides.retain(|key, _| !key.starts_with('$'));
+    scenario.objectives =
+        from_value(saved.get("objectives").unwrap_or(&older["$objectives"]["objectives"])).ok()?;
+    scenario.monitoring = from_value(saved.get("monitoring").unwrap_or(&older["$monitoring"])).ok()?;
+    Some(scenario)
 }
 
 /// A reload opens the challenge from a link, which omits the defaults that its file may spell out.

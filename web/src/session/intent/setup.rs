@@ -64,10 +64,12 @@ impl SetupMsg {
                 }
             }
             Self::SetRestartTime(time) => scenario.system.restart_time = *time,
-            Self::SetService(name) => scenario.system.set_service(Some(name.clone())),
+            Self::SetService(name) => {
+                scenario.system.service = scenario.system.manifest.is_some().then(|| name.clone());
+            }
             Self::SetManifest(text, workers) => {
-                scenario.system.set_manifest(Some(text.clone()));
-                scenario.system.set_service(None);
+                scenario.system.manifest = Some(text.clone());
+                scenario.system.service = None;
                 scenario.system.nodes = *workers;
                 // The commands and the narration refer to the old cluster's workloads and pods.
                 scenario.actions.clear();
@@ -77,7 +79,7 @@ impl SetupMsg {
                 scenario.notes.clear();
             }
             Self::ResetParams => {
-                scenario.system.set_manifest(None);
+                scenario.system.remove_manifest();
                 scenario.system.restart_time = Duration::ZERO;
                 scenario.system.params.clear();
                 scenario.system.nodes = None;

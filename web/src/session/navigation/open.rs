@@ -178,7 +178,7 @@ pub fn show_notes(cx: &mut Context) {
 
 /// Returns the gallery story that `scenario` replays with its fix, if it is such a replay.
 fn original_in_gallery(scenario: &Scenario) -> Option<Box<Scenario>> {
-    scenario.ending().filter(|ending| !ending.has_replay)?;
+    scenario.ending.as_deref().filter(|ending| ending.replay.is_none())?;
     let id = scenario.view.story.as_deref()?;
     // Searching the text avoids validating the story a second time.
     gallery::document(id).filter(|document| document.contains("\"replay\":"))?;

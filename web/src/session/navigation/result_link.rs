@@ -30,7 +30,8 @@ fn with_result(mut request: OpenRequest, text: String) -> OpenRequest {
     };
     let reason_id = match Submission::decode(&text) {
         Ok(submission) if submission.attempt.has_same_rules(&Attempt::new(document, &lesson)) => {
-            if let Some(Value::Object(fields)) = &mut document.lesson {
+            // A story with questions is graded without having a `lesson`.
+            if let Value::Object(fields) = document.lesson.get_or_insert(serde_json::json!({})) {
                 fields.insert(RESULT_PARAMETER.to_owned(), text.into());
             }
             return request;

@@ -19,7 +19,7 @@ pub fn initial_request() -> (OpenRequest, Mode) {
     let link = browser::requested_run();
     let request = match request::from_url(&link) {
         OpenRequest::Remote(source) => request::with_parameters(remote::fetched_request(&source), &link),
-        OpenRequest::Scenario(scenario) if scenario.system.recording().is_some() => recording::not_loaded(),
+        OpenRequest::Scenario(scenario) if scenario.system.recording.is_some() => recording::not_loaded(),
         other => other,
     };
     let options = UrlOptions::parse(&browser::url_suffix(), iframe::is_small());

@@ -27,7 +27,7 @@ pub fn undo_or_redo(cx: &mut Context, step: HistoryStep) {
     let previous = session.document();
     let Some((document, saved_cursor)) = cx.run.history.step(step, now) else { return };
     // If the setup is unchanged, keep the cursor and the selection.
-    let same_setup = document.system == previous.system
+    let same_setup = document.has_same_system(&previous)
         && document.workload == previous.workload
         && document.network == previous.network
         && document.seed == previous.seed;

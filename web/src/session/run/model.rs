@@ -112,7 +112,7 @@ impl Default for Run {
 impl Run {
     /// Returns whether the run is a recording of real processes, which can only be replayed.
     pub fn is_recording(&self) -> bool {
-        self.scenario.system.recording().is_some()
+        self.scenario.system.recording.is_some()
     }
 
     /// Creates a run around an open session.

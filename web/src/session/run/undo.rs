@@ -28,7 +28,7 @@ impl Entry {
     /// Returns whether this entry equals `document`, whose view must already be cleared.
     fn matches(&self, document: &Scenario) -> bool {
         let mut stored = Scenario::clone(&self.document);
-        stored.view = View::default();
+        stored.view = stored.view.cleared();
         stored == *document
     }
 }
@@ -46,8 +46,9 @@ impl UndoHistory {
     /// this added an undo step, which a change to the view alone does not.
     pub fn record(&mut self, mut document: Scenario, cursor: u64) -> bool {
         // Compare without the view. Keep only the parts of it that undo restores.
-        let View { branch, compare, story, .. } = std::mem::take(&mut document.view);
-        let restored_view = View { branch, compare, story, ..View::default() };
+        let cleared = document.view.cleared();
+        let View { branch, compare, story, .. } = std::mem::replace(&mut document.view, cleared);
+        let restored_view = View { branch, compare, story, ..document.view.clone() };
         // These version numbers are added when a run is saved, so they must not count as an edit either.
         document.semantics = None;
         if let Some(current) = self.current.as_mut().filter(|current| current.matches(&document)) {

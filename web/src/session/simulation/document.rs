@@ -30,7 +30,7 @@ impl Session {
         change(&mut scenario);
         let has_changed = scenario != before;
         if has_changed {
-            scenario.remove_ending();
+            scenario.ending = None;
         }
         difference::carry_over_setup(&before, &mut scenario);
         let mut next = Self::open(scenario)?;
@@ -67,7 +67,7 @@ impl Session {
             on_demand!(part::DASHBOARD, store_panel(&mut scenario, panel));
         }
         if !self.has_original_timeline(&scenario) {
-            scenario.remove_ending();
+            scenario.ending = None;
         }
         scenario
     }
@@ -104,8 +104,9 @@ impl Session {
 
 /// Replaces the panel of a monitored scenario.
 pub fn store_panel(scenario: &mut Scenario, panel: &Panel) {
-    if let Some(mut config) = scenario.monitoring() {
+    if scenario.has_monitoring() {
+        let mut config = scenario.monitoring_settings().into_owned();
         config.panel = panel.clone();
-        scenario.set_monitoring(Some(&config));
+        scenario.monitoring = Some(config.into());
     }
 }

@@ -8,7 +8,6 @@ use std::rc::Rc;
 
 use netsplit_lab::capabilities_of;
 use netsplit_lab::check::client_impact::ClientImpact;
-use netsplit_lab::scenario::document::View;
 use netsplit_lab::scenario::{BreakpointSpec, Moment, Scenario};
 use netsplit_lab::teach::story::{self, MomentTime, PlaybackPlan};
 
@@ -67,7 +66,7 @@ pub struct Lookahead {
 
 /// Strips the fields that do not affect the run's events, so that scenarios can be compared.
 fn without_view(document: &Scenario) -> Scenario {
-    Scenario { semantics: None, view: View::default(), ..document.clone() }
+    Scenario { semantics: None, view: document.view.cleared(), ..document.clone() }
 }
 
 impl Lookahead {

@@ -41,7 +41,7 @@ use netsplit_lab::present::node_diff::{NodeDiff, last_node_diff};
 use netsplit_lab::run::breakpoints::{self, Breakpoint};
 use netsplit_lab::run::experiment::bookmark::{matches_saved_hash, saved_cursor};
 use netsplit_lab::scenario::monitoring::Panel;
-use netsplit_lab::scenario::{Fault, Plan, Problems, Scenario};
+use netsplit_lab::scenario::{Fault, Problems, Scenario};
 use netsplit_lab::{
     Branches, CapAnalysis, CheckResult, Experiment, Finding, Frame, LegendEntry, LogEntry, SeekTarget,
     WitnessContext, capabilities_of,
@@ -85,7 +85,7 @@ pub struct Session {
     /// The name of the branch that the latest edit created.
     new_branch_name: Option<String>,
     /// The scenario as it was opened, including changes to the setup.
-    pub scenario: Plan,
+    pub scenario: Scenario,
     /// The dashboard's panel, once the user has changed it. It applies to all branches.
     pub edited_panel: Option<Panel>,
     pub playback: Playback,
@@ -200,7 +200,7 @@ impl Session {
             hash_mismatch,
             linked_selection,
             linked_chart_window: window.map(|window| window.nanos() / 1_000_000_000),
-            scenario: Plan::new(scenario),
+            scenario,
             branches,
         };
         if let Some(time) = deferred_cursor {

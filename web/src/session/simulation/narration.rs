@@ -45,7 +45,7 @@ impl Session {
         let cue = self
             .current_moment()
             .filter(|_| !self.narration.is_edited || self.moment_at_cursor().is_some())?;
-        self.scenario.spotlight(cue.index).cloned()
+        self.scenario.spotlight(cue.index)
     }
 
     /// Returns whether the run stands still at a moment. Only then is a callout shown, because it describes the
@@ -60,11 +60,11 @@ impl Session {
     }
 
     /// Returns the story's conclusion, unless the user has changed the events that it describes.
-    pub fn ending(&self) -> Option<Ending> {
+    pub fn ending(&self) -> Option<&Ending> {
         self.scenario
-            .ending()
+            .ending
+            .as_deref()
             .filter(|_| self.has_original_timeline(self.branches.current().document()))
-            .cloned()
     }
 
     /// Returns whether the user has changed the faults or settings of the run that the captions describe.
@@ -79,7 +79,7 @@ impl Session {
             Some(id) => gallery::document(id),
             None => gallery::document_with_title(&self.scenario.title),
         };
-        self.narration.opened_changed |= self.scenario.ending().is_none()
+        self.narration.opened_changed |= self.scenario.ending.is_none()
             && (!self.scenario.has_questions() || self.scenario.asks_predictions())
             && original().is_some_and(|document| document.contains("\"ending\":"));
     }

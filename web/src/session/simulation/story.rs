@@ -32,7 +32,7 @@ impl Session {
         let has_same_times =
             old.iter().map(|it| (it.at, &it.when)).eq(new.iter().map(|it| (it.at, &it.when)));
         self.branches.current_mut().set_story(story);
-        self.scenario.edit().clone_from(story);
+        self.scenario.clone_from(story);
         if !has_same_times {
             self.lookahead = Lookahead::new(story, &self.wait_condition, None);
         }

@@ -65,14 +65,16 @@ fn live_cluster(workbench: Scenario) -> Scenario {
         is_unscripted && story.topics.iter().any(|topic| topic == "introduction")
     });
     match story {
-        Some(Scenario { seed, system, network, topology, mut workload, .. }) => {
+        Some(story) => {
+            let Scenario { seed, system, network, topology, mut workload, .. } = story.clone();
             // The clients wait for the first election.
             workload.start = workload.start.max(workbench.workload.start);
             // The workbench's speed suits only its own workload.
             let speed = default_scenario(&system.pattern, &system.algorithm).view.speed;
-            let mut scenario = Scenario { seed, system, network, topology, workload, ..workbench };
+            let mut scenario = Scenario { seed, network, topology, workload, ..workbench };
+            scenario.copy_system_from(&story);
             scenario.view.speed = speed;
-            scenario.set_readable_names(true);
+            scenario.view.readable_names = true;
             scenario
         }
         None => workbench,

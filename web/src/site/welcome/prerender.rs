@@ -60,7 +60,7 @@ fn welcome_page() -> El {
     let mut run = Run::default();
     run.scenario = Scenario::clone(&session.scenario).into();
     run.frame = session.frame();
-    let snapshot = stage_snapshot(session.experiment(), &run.frame, session.scenario.board().as_deref(), &[]);
+    let snapshot = stage_snapshot(session.experiment(), &run.frame, session.scenario.board.as_deref(), &[]);
     run.session = Some(session);
     let mut ui = Ui::new(UrlOptions::parse("", false));
     ui.mode = Mode::Welcome;

@@ -74,7 +74,7 @@ fn apply_welcome_fix(cx: &mut Context) {
     let visible_from = first_edit_time(&cx.run).unwrap_or(0) + fix.delay.0;
     let time = Duration(session.now().max(visible_from).min(session.duration()));
     let cursor = Some(Cursor { time, events: 0 });
-    scenario.view = View { cursor, speed: cx.run.scenario.view.speed, ..View::default() };
+    scenario.view = View { cursor, speed: cx.run.scenario.view.speed, ..scenario.view.cleared() };
     open_playing(cx, scenario);
 }
 

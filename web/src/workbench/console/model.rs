@@ -87,6 +87,6 @@ pub fn forget_story(scenario: &mut Scenario) {
     if !scenario.moments.is_empty() || !scenario.topics.is_empty() {
         (scenario.title, scenario.notes) = Default::default();
     }
-    (scenario.moments, scenario.topics, scenario.expect) = Default::default();
-    (scenario.lesson, scenario.view.story) = (None, None);
+    scenario.copy_story_from(&Scenario::default());
+    (scenario.topics, scenario.expect, scenario.view.story) = Default::default();
 }

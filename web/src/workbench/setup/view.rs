@@ -296,7 +296,7 @@ impl<'a> SetupPanel<'a> {
             };
             el("p").class("hint under").child(format!("{} {hint}", translate("members-start", &[])))
         };
-        let has_manifest = self.props.scenario.system.manifest().is_some();
+        let has_manifest = self.props.scenario.system.manifest.is_some();
         let has_effect = |decl: &&ParamDecl| {
             !params::is_planted_bug(decl) && !params::is_replaced_by_manifest(&self.props.scenario, &decl.id)
         };

@@ -120,7 +120,7 @@ fn spotlight_and_board(stage: &StageState, cx: &Context, session: &Session) -> (
     };
     let spotlight = Spotlight { subjects, callout: String::new() };
     let choice = stage.board.choice.clone().filter(|_| cx.ui.mode == Mode::Workbench);
-    (spotlight, choice.or_else(|| session.scenario.board()))
+    (spotlight, choice.or_else(|| session.scenario.board.clone()))
 }
 
 /// Removes a board's graph with its query and its counters. The dashboard's chart replaces them, and may have

@@ -50,7 +50,7 @@ pub(crate) struct RunArgs {
 pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
     let mut scenario = args.options.overrides.load(&args.scenario.source)?;
     if args.json && !args.expand {
-        scenario.set_readable_names(false);
+        scenario.view.readable_names = false;
     }
     let history = OutputFile::claim_optional("--history", args.history.as_deref())?;
     if args.trace.is_some() && !capabilities_of(&scenario).traces_requests {

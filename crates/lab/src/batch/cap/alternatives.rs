@@ -175,10 +175,8 @@ fn other_systems(base_algorithm: &Algorithm, base: &Scenario) -> Vec<Candidate> 
                 continue;
             }
             let mut scenario = base.clone();
-            scenario.system.pattern = pattern.id.to_owned();
-            scenario.system.algorithm = algorithm.id.to_owned();
-            scenario.system.params.clear();
-            scenario.system.overrides.clear();
+            scenario.replace_system(Scenario::new(pattern.id, algorithm.id).system);
+            scenario.system.restart_time = base.system.restart_time;
             scenario.system.nodes = Some(base.system.nodes.unwrap_or(default_node_count));
             scenario.actions.clear();
             scenario.expect.clear();

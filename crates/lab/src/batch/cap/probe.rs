@@ -91,7 +91,7 @@ fn send_probes(mut fork: Experiment, targets: &[Target<'_>]) -> Vec<String> {
     for target in targets {
         for function in ["write", "read"] {
             let at = Duration(fork.now() + 1);
-            fork.scenario.edit().operations.push(Operation {
+            fork.scenario.operations.push(Operation {
                 at,
                 client: target.client.to_owned(),
                 f: function.to_owned(),

@@ -39,7 +39,7 @@ impl Comparison<'_> {
     /// simulated.
     pub fn divergence(&self) -> Option<Divergence> {
         let Self { a, b, .. } = *self;
-        let (event, only_contents_differ) = if a.scenario.system == b.scenario.system {
+        let (event, only_contents_differ) = if a.scenario.has_same_system(&b.scenario) {
             (first_different_hash(a, b)?, false)
         } else if let Some(event) = first_different_event(a, b) {
             (event, false)

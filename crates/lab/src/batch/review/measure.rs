@@ -127,10 +127,10 @@ impl JobRunner {
                 (experiment, Vec::new(), warm_up.saturating_sub(SECOND), shared_scenario(job))
             }
         };
-        let objectives = experiment.plan().objectives();
+        let objectives = experiment.document().all_objectives();
         let tallies = objectives.iter().cloned().map(Tally::new).collect();
         let failure = experiment.design().filter(|_| matches!(job.key.case, Case::Failure(..)));
-        let impact = failure.map(|run| ImpactMeter::new(run, objectives)).unwrap_or_default();
+        let impact = failure.map(|run| ImpactMeter::new(run, &objectives)).unwrap_or_default();
         Ok(Self {
             key: job.key.clone(),
             experiment,

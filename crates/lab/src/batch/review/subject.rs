@@ -101,7 +101,7 @@ impl Subject {
             return Err(problem("review-needs-design"));
         }
         let experiment = Experiment::open_with(scenario, Options::LIGHTWEIGHT)?;
-        let (document, design) = (experiment.scenario(), experiment.plan().design().clone());
+        let (document, design) = (experiment.scenario(), experiment.document().design().unwrap_or_default());
         let load = Load::new(users(&design).map(|part| number_setting(part, "rate")).sum());
         if load.0 == 0 {
             return Err(problem("review-needs-traffic"));
@@ -113,7 +113,7 @@ impl Subject {
         let peak = longest_peak
             .map(|seconds| (load.per_second() + extra.sum::<f64>(), seconds.min(MAX_PEAK_SECONDS)));
 
-        let mut objectives = experiment.plan().objectives().to_vec();
+        let mut objectives = experiment.document().all_objectives();
         let first_default = objectives.len();
         if objectives.is_empty() {
             objectives.push(Objective::new(Metric::Latency(99.0), 500.0));
@@ -133,9 +133,9 @@ impl Subject {
         connections.sort_unstable();
         connections.dedup();
         let subject = Self {
+            origin: document.imported.as_deref().cloned().unwrap_or_default(),
             document,
             design,
-            origin: experiment.plan().origin().cloned().unwrap_or_default(),
             nodes,
             objectives,
             first_default,

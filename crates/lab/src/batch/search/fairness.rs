@@ -22,7 +22,8 @@ pub(super) fn expects_fault(scenario: &Scenario, kind: &str) -> bool {
     let uses_disk = || {
         scenario
             .system
-            .code()
+            .code
+            .as_deref()
             .is_some_and(|code| code.files.values().any(|source| source.contains("disk.set(")))
     };
     match kind {

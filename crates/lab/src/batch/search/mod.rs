@@ -45,7 +45,7 @@ mod twins;
 
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::design::Objective;
-use netsplit_scenario::{Duration, Plan, Scenario};
+use netsplit_scenario::{Duration, Scenario};
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::time::SECOND;
 use serde::{Deserialize, Serialize};
@@ -212,9 +212,8 @@ impl Search {
     /// Simulates the run with this seed to its end.
     fn run(&self, seed: u64, options: Options) -> Experiment {
         let Some(interleaver) = &self.interleaver else { return schedule::run(self, seed, options) };
-        interleaver.run(&self.base, seed, &|scenario| {
-            Experiment::open_unchecked(Plan::new(scenario), self.algorithm, options)
-        })
+        interleaver
+            .run(&self.base, seed, &|scenario| Experiment::open_unchecked(scenario, self.algorithm, options))
     }
 
     /// The worst violation in a finished run that answers the query.

@@ -140,9 +140,7 @@ pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
         }
         true
     };
-    let open = |scenario: Scenario| {
-        Experiment::open_unchecked(netsplit_scenario::Plan::new(scenario), search.algorithm, options)
-    };
+    let open = |scenario: Scenario| Experiment::open_unchecked(scenario, search.algorithm, options);
     let mut scenario = search.base.clone();
     if seed == 0 {
         let mut experiment = open(scenario);

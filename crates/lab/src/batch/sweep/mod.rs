@@ -14,7 +14,7 @@ use std::ops::Range;
 
 use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::design::Objective;
-use netsplit_scenario::{Problems, Scenario, Seed, View};
+use netsplit_scenario::{Problems, Scenario, Seed};
 use serde::Serialize;
 
 use crate::catalog::declarations::capabilities_of;
@@ -131,7 +131,7 @@ pub fn with_seed(scenario: &Scenario, seed: u64) -> Scenario {
 
 /// Resets the seed and the view. If two scenarios are equal after that, their sweeps can be combined.
 pub fn without_seed(scenario: &Scenario) -> Scenario {
-    Scenario { view: View::default(), ..with_seed(scenario, 0) }
+    Scenario { view: scenario.view.cleared(), ..with_seed(scenario, 0) }
 }
 
 /// Extracts the metrics and verdicts of a finished run.

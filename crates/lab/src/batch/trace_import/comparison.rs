@@ -118,7 +118,7 @@ struct Samples {
 impl Simulation {
     pub(super) fn start(import: &Import) -> Result<Self, Problems> {
         let experiment = Experiment::open_with(&import.scenario, Options::SWEEP)?;
-        let parts = &experiment.plan().design().parts;
+        let parts = &experiment.document().design().unwrap_or_default().parts;
         let samples = import.endpoints.iter().map(|endpoint| Samples {
             part: parts.iter().position(|part| part.name == endpoint.part),
             endpoint: endpoint.name.clone(),
@@ -166,9 +166,9 @@ impl Simulation {
         let detail = [mismatches(rows), vec![advice(report, has_failures, is_run_sparse)]].concat().join(" ");
         report.verdict = Some(Verdict { is_match: matched == rows.len(), headline, detail });
 
-        let mut origin = report.scenario.origin().unwrap_or_default();
+        let mut origin = report.scenario.imported.as_deref().cloned().unwrap_or_default();
         (origin.endpoints, origin.matched) = (Some(rows.len() as u64), Some(matched as u64));
-        report.scenario.set_origin(Some(&origin));
+        report.scenario.imported = Some(origin.into());
     }
 }
 

@@ -126,7 +126,7 @@ pub(super) fn caveats(import: &Import, design: &Design) -> Vec<Note> {
 }
 
 pub(super) fn assumptions(import: &Import, design: &Design) -> Vec<Note> {
-    let objectives: Vec<String> = import.scenario.objectives().iter().map(ToString::to_string).collect();
+    let objectives: Vec<String> = import.scenario.all_objectives().iter().map(ToString::to_string).collect();
     let text = translate("traces-assumed-objectives", &[("objectives", name_list(&objectives))]);
     let mut notes = vec![Note { id: "objectives".to_owned(), count: 0, parts: Vec::new(), text }];
     let guesses =

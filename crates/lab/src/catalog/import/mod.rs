@@ -183,7 +183,7 @@ fn cluster(text: &str, title: &str) -> Result<Scenario, ImportError> {
         .map_err(|errors| ImportError(errors.iter().map(Note::to_string).collect::<Vec<_>>().join("\n")))?;
     let mut scenario = default_scenario("operations", "kubernetes");
     scenario.title = title.to_owned();
-    scenario.system.set_manifest(Some(text.to_owned()));
+    scenario.system.manifest = Some(text.to_owned());
     manifest.add_workers(&mut scenario.system);
     Ok(scenario)
 }

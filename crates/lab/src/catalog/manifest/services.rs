@@ -195,7 +195,8 @@ impl Manifest {
     /// Returns the Service that `system` chooses if it is one of [`Self::services`], or else the first of those.
     pub(super) fn entry(&self, system: &System) -> Option<Choice> {
         let choices = self.choices();
-        let chosen = choices.iter().position(|choice| Some(choice.name.as_str()) == system.service());
+        let chosen =
+            choices.iter().position(|choice| Some(choice.name.as_str()) == system.service.as_deref());
         choices.into_iter().nth(chosen.unwrap_or(0))
     }
 

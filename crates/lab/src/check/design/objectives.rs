@@ -113,7 +113,7 @@ pub(crate) fn lags(run: Run<'_>, objective: &Objective) -> Vec<(u64, f64)> {
 
 /// Measures each of the scenario's objectives.
 pub fn measure_all(experiment: &Experiment) -> Vec<Measurement> {
-    experiment.plan().objectives().iter().map(|objective| measure(experiment, objective)).collect()
+    experiment.document().all_objectives().iter().map(|objective| measure(experiment, objective)).collect()
 }
 
 /// Measures any objective, even one that the scenario lacks. It needs no request traces.
@@ -280,7 +280,7 @@ pub(crate) fn parse(experiment: &Experiment, id: &str) -> Option<Objective> {
 pub(in crate::check) fn results(experiment: &Experiment, only_id: Option<&str>) -> Vec<CheckResult> {
     let objectives = match only_id {
         Some(id) => Vec::from_iter(parse(experiment, id)),
-        None => experiment.plan().objectives().to_vec(),
+        None => experiment.document().all_objectives(),
     };
     let to_result = |objective: &Objective| {
         let measured = measure(experiment, objective);

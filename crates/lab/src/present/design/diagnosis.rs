@@ -55,7 +55,7 @@ pub(super) fn assumptions(experiment: &Experiment, run: Run<'_>) -> Vec<String> 
     if experiment.scenario.network.latency == Scenario::default().network.latency {
         assumptions.push(translate("design-assumes-latency", &[]));
     }
-    let document = experiment.plan().design();
+    let document = experiment.document().design().unwrap_or_default();
     for (index, (part, written)) in run.design().parts.iter().zip(&document.parts).enumerate() {
         let has_failover =
             algorithm_at(experiment, &part.name).params.iter().any(|param| param.id == "failover");

@@ -33,8 +33,8 @@ enum Kind {
 /// `from_ns` or later and have no work in progress. Writes nothing unless the experiment is a design.
 pub fn write(experiment: &Experiment, from_ns: u64, latest: u32, write: &mut dyn FnMut(&str)) {
     let Some(run) = experiment.design() else { return };
-    let exporter =
-        Exporter { run, parts: &experiment.plan().design().parts, run_id: experiment.trace_hash() };
+    let design = experiment.document().design().unwrap_or_default();
+    let exporter = Exporter { run, parts: &design.parts, run_id: experiment.trace_hash() };
     write(r#"{"resourceSpans":["#);
     let mut separator = "";
     let mut flush = |(part, node): Process, spans: &mut String| {

@@ -51,7 +51,7 @@ impl<'a> Deref for Dashboard<'a> {
 impl Dashboard<'_> {
     /// Returns the scenario's monitoring settings.
     pub fn config(&self) -> Monitoring {
-        self.experiment.plan().monitoring().clone()
+        self.experiment.document().monitoring_settings().into_owned()
     }
 
     /// Returns the step for a panel that does not set one.

@@ -8,6 +8,6 @@ use crate::run::removed_nodes::forget_nodes;
 /// Removes the `monitoring` field, and every reference to the nodes that it added. A fault that also affects other
 /// nodes stays.
 pub fn remove_monitoring(scenario: &mut Scenario) {
-    scenario.set_monitoring(None);
+    scenario.monitoring = None;
     forget_nodes(scenario, &|node| NODES.contains(&node));
 }

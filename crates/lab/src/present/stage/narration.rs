@@ -1,6 +1,6 @@
 //! Fits a picture to the text beside it: hides background traffic, stacks alike clients, and adds latencies.
 
-use netsplit_scenario::Scenario;
+use netsplit_scenario::{Moment, Scenario};
 use netsplit_sim::declare::{MessageKind, Role, Shape};
 use netsplit_sim::scene::{Counter, Group, Note, Tone};
 use netsplit_stage::{Actor, Snapshot, Status};
@@ -65,9 +65,8 @@ pub fn simplify_for_story(
         links::links(frame, &frame.links, Some(&experiment.simulation.core().trace), hidden, snapshot);
     twins::hide_partitioned_links(snapshot);
     let mut texts = String::new();
-    for (index, moment) in story.moments.iter().enumerate() {
-        let spotlight = story.spotlight(index);
-        texts = [texts, moment.text.clone(), spotlight.callout, spotlight.subjects.join(" ")].join(" ");
+    for Moment { text, spotlight, .. } in &story.moments {
+        texts = [texts, text.clone(), spotlight.callout.clone(), spotlight.subjects.join(" ")].join(" ");
     }
     let mut columns = std::mem::take(&mut snapshot.scene.columns);
     stack_clients(snapshot, &mut columns, &texts);

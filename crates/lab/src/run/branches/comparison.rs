@@ -1,7 +1,6 @@
 //! Builds the second run of a comparison, from another branch, algorithm, cluster size or settings.
 
 use netsplit_protocols::registry;
-use netsplit_scenario::document::View;
 use netsplit_scenario::{Compare, Problem, Problems, Scenario};
 
 use super::{Branches, branch_scenario, diff};
@@ -26,8 +25,8 @@ impl Branches {
             compare.branch = None;
             base_index = index;
         }
-        let base =
-            Scenario { compare, view: View::default(), ..self.branches[base_index].document().clone() };
+        let base = self.branches[base_index].document();
+        let base = Scenario { compare, view: base.view.cleared(), ..base.clone() };
         let mut scenario = compared_scenario(&base)?;
         scenario.semantics = None;
         match previous.filter(|previous| diff::same_setup(previous.document(), &scenario)) {
@@ -94,6 +93,6 @@ fn switch_algorithm(scenario: &mut Scenario, id: &str) {
 
     let params = new_algorithm.map_or(&[][..], |algorithm| algorithm.params);
     system.retain_params(&|id| params.iter().any(|param| param.id == id));
-    system.set_manifest(None);
+    system.remove_manifest();
     scenario.retain_message_latencies(&new_algorithm.map(message_labels).unwrap_or_default());
 }

@@ -129,7 +129,7 @@ pub fn earliest_difference(a: &Scenario, b: &Scenario) -> Option<u64> {
 
 /// Whether two runs are the same apart from their faults, actions and operations.
 pub(crate) fn same_setup(a: &Scenario, b: &Scenario) -> bool {
-    a.system == b.system
+    a.has_same_system(b)
         && a.seed == b.seed
         && a.workload == b.workload
         && a.network == b.network
@@ -182,7 +182,7 @@ pub(crate) fn describe_difference(parent: &Scenario, child: &Scenario) -> String
 /// difference is found.
 pub fn describe_edit(before: &Scenario, after: &Scenario) -> String {
     // Editing a script also moves its later statements and the end of the run.
-    if before.system == after.system
+    if before.has_same_system(after)
         && before.actions != after.actions
         && capabilities_of(after).script.is_some()
     {

@@ -106,7 +106,7 @@ impl Branches {
         let compare = main.compare.take();
         // The saved view belongs to the current branch, so every other branch gets an empty one.
         if current_name.is_some() {
-            main.view = View::default();
+            main.view = scenario.view.cleared();
         }
         let mut tree = Self::from_experiment(Experiment::open(&main)?);
         tree.compare = compare;
@@ -115,7 +115,7 @@ impl Branches {
             let parent_index = parent_name.and_then(|name| tree.index_by_name(name));
             let parent = &tree.branches[parent_index.unwrap_or(0)];
             let mut child = diff::apply_branch(parent.document(), branch);
-            child.view = View::default();
+            child.view = scenario.view.cleared();
             if current_name.as_ref() == Some(&branch.name) {
                 child.view = View { branch: None, ..scenario.view.clone() };
             }

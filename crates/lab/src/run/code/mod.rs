@@ -15,7 +15,7 @@ use netsplit_protocols::registry::{Algorithm, Setup};
 use netsplit_protocols::systems::maelstrom::interpreter::vm;
 use netsplit_protocols::systems::maelstrom::workload::Config;
 use netsplit_protocols::systems::maelstrom::{Source, Testbed};
-use netsplit_scenario::{Code, Duration, Plan, Problem, ProblemMessage, Problems, Scenario};
+use netsplit_scenario::{Code, Duration, Problem, ProblemMessage, Problems, Scenario};
 use netsplit_sim::Simulation;
 use netsplit_sim::time::SECOND;
 
@@ -65,9 +65,9 @@ pub(crate) fn complete(scenario: &mut Scenario) -> Result<(), Problems> {
     let problem = |code, path, message: ProblemMessage, accepted: String| {
         Problems::one(Problem::new(code, path, message, accepted))
     };
-    if scenario.system.recording().is_some() {
+    if scenario.system.recording.is_some() {
         recording::find_tape(scenario)?;
-    } else if scenario.system.code().is_none() {
+    } else if scenario.system.code.is_none() {
         return Err(problem(
             "missing",
             "system.code",
@@ -104,15 +104,16 @@ pub(crate) fn complete(scenario: &mut Scenario) -> Result<(), Problems> {
 }
 
 /// Builds the simulation of a valid scenario.
-pub(super) fn build(scenario: &Plan, algorithm: &'static Algorithm) -> Assembly {
+pub(super) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> Assembly {
     let build_testbed = |setup: &Setup| -> Box<dyn Simulation> {
-        let script = |_| Source::Script(program(scenario.code().unwrap_or(&Code::single(""))));
+        let script =
+            |_| Source::Script(program(scenario.system.code.as_deref().unwrap_or(&Code::single(""))));
         let source = recording::find_tape(scenario).map_or_else(script, Source::External);
         Box::new(Testbed::new(setup, workload_of(scenario), source))
     };
     // Any delay gives each restart its own event. Without one, a fault would start the user's program on all of
     // its nodes in a single step, which the page cannot interrupt.
-    let restart_time = scenario.system.restart_time.0.max(scenario.system.recording().is_none().into());
+    let restart_time = scenario.system.restart_time.0.max(scenario.system.recording.is_none().into());
     let built =
         build_with(scenario, algorithm, system_setup(scenario, algorithm), &build_testbed, restart_time);
     // The testbed's own record also lists the program's kinds of message.

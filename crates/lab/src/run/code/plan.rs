@@ -182,7 +182,7 @@ impl TestPlan {
     /// Returns the scenario that tests `code`. The plan must be [valid](Self::validate).
     pub fn scenario(&self, code: &Code) -> Scenario {
         let mut scenario = self.scenario_without_code();
-        scenario.system.set_code(Some(code));
+        scenario.system.code = Some(code.clone().into());
         scenario
     }
 

@@ -67,7 +67,7 @@ impl Recording {
             let fields = [output.time, output.node.0.into(), hash(output.kind.name()), hash(&output.text)];
             fields.into_iter().fold(checksum, draw::keyed)
         });
-        scenario.system.set_recording(Some(format!("{checksum:016x}")));
+        scenario.system.recording = Some(format!("{checksum:016x}"));
         Self { scenario, document, tape }
     }
 
@@ -127,14 +127,15 @@ impl Recording {
     }
 
     fn checksum(&self) -> Option<&str> {
-        self.scenario.system.recording()
+        self.scenario.system.recording.as_deref()
     }
 }
 
 /// Returns whether a scenario replays a recording whose simulator this release cannot imitate: one with another
 /// engine, or with later workloads. The messages between the nodes may then differ from the real ones.
 pub fn is_from_other_simulator(scenario: &Scenario) -> bool {
-    let numbers = scenario.system.recording().and(scenario.semantics).zip(current_semantics(scenario).ok());
+    let numbers =
+        scenario.system.recording.as_deref().and(scenario.semantics).zip(current_semantics(scenario).ok());
     numbers.is_some_and(|(recorded, current)| {
         !runs_as_current_engine(recorded.engine, scenario) || recorded.algorithm > current.algorithm
     })
@@ -143,7 +144,8 @@ pub fn is_from_other_simulator(scenario: &Scenario) -> bool {
 /// Returns the output that a scenario replays, unless it is not loaded or the scenario has been changed.
 pub(crate) fn find_tape(scenario: &Scenario) -> Result<Rc<Tape>, Problems> {
     LOADED.with_borrow(|loaded| {
-        let recording = loaded.iter().find(|recording| recording.checksum() == scenario.system.recording());
+        let recording =
+            loaded.iter().find(|recording| recording.checksum() == scenario.system.recording.as_deref());
         let recording = recording.ok_or_else(|| problem("missing", "problem-recording-missing"))?;
         let recorded = &recording.scenario;
         let comparable =
@@ -157,8 +159,9 @@ pub(crate) fn find_tape(scenario: &Scenario) -> Result<Rc<Tape>, Problems> {
 
 fn read_scenario(document: &str) -> Result<Scenario, Problems> {
     let scenario = netsplit_scenario::read(document, catalog())?;
-    let is_one_run = scenario.branches.is_empty() && scenario.compare.is_none() && scenario.lesson.is_none();
-    if !is_one_run || !scenario.system.runs_code() || scenario.system.code().is_some() {
+    let is_one_run =
+        scenario.branches.is_empty() && scenario.compare.is_none() && !scenario.has_presentation();
+    if !is_one_run || !scenario.system.runs_code() || scenario.system.code.is_some() {
         return Err(bad_line(2));
     }
     Ok(scenario)

@@ -7,7 +7,7 @@
 use netsplit_protocols::systems::design::spec::{self, MemberNeeds};
 use netsplit_protocols::systems::design::{self, BuiltMember, Category, DESIGN};
 use netsplit_scenario::design::{DesignNodes, Part};
-use netsplit_scenario::{Duration, LinkSpec, Plan, Scenario, Seed, System, Topology};
+use netsplit_scenario::{Duration, LinkSpec, Scenario, Seed, System, Topology};
 use netsplit_sim::draw;
 
 use super::convert::to_part;
@@ -19,12 +19,11 @@ use crate::run::runner::Assembly;
 use crate::run::setup::{self, BuiltSystem, build_network, find_algorithm, node_index, system_setup};
 
 /// Builds the simulation of a validated design.
-pub(in crate::run) fn build(plan: &Plan) -> Assembly {
-    let document = plan.design();
+pub(in crate::run) fn build(scenario: &Scenario) -> Assembly {
+    let document = &scenario.design().unwrap_or_default();
     let design_catalog = catalog().designs().expect("the lab's catalog accepts designs");
     let nodes = document.nodes(design_catalog);
-    let scenario =
-        &Scenario { topology: with_process_names(&plan.topology, &nodes), ..Scenario::clone(plan) };
+    let scenario = &Scenario { topology: with_process_names(&scenario.topology, &nodes), ..scenario.clone() };
 
     let algorithm_and_scenario = |part: &Part| {
         let scenario = standalone_scenario(scenario, &part.name, design_catalog.system(part)?);

@@ -6,7 +6,7 @@
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 
-use netsplit_scenario::{Action, Duration, Fault, LinkName, MessageName, Plan, Scenario, Target};
+use netsplit_scenario::{Action, Duration, Fault, LinkName, MessageName, Scenario, Target};
 use netsplit_sim::composite::{Feed, Member};
 use netsplit_sim::fault::{self, FaultKind, Selector};
 
@@ -75,7 +75,7 @@ impl PartRun {
         );
         // The monitor for lost writes needs samples, even if the design takes none.
         let options = Options { take_snapshots: design.options.take_snapshots, ..Options::FORWARD_ONLY };
-        let mut experiment = Experiment::start(Plan::new(scenario.clone()), run, options);
+        let mut experiment = Experiment::start(scenario.clone(), run, options);
         experiment.is_part = true;
         set_memory_budget(&mut experiment, PART_MEMORY_BUDGET);
         Self { experiment, feed, changed_from: None }
@@ -171,7 +171,7 @@ fn copy_timeline(design: &Experiment, member: &Member, part: &mut Experiment) {
             }
         }
     }
-    let scenario = part.scenario.edit();
+    let scenario = &mut part.scenario;
     (scenario.faults, scenario.actions, part.timeline.entries) = (faults, actions, entries);
 }
 

@@ -10,7 +10,7 @@
 
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::names;
-use netsplit_scenario::{Action, Duration, Fault, Operation, Plan, Problem, Problems, Scenario};
+use netsplit_scenario::{Action, Duration, Fault, Operation, Problem, Problems, Scenario};
 use netsplit_sim::fault::FAULTS;
 use netsplit_sim::history::Function;
 use serde_json::Value;
@@ -60,7 +60,7 @@ impl Experiment {
         if fault.at.0 <= scheduled.last().map_or(0, |entry| entry.at).max(self.now()) {
             return Err(Box::new(fault));
         }
-        self.scenario.edit().faults.push(fault);
+        self.scenario.faults.push(fault);
         self.rebuild_timeline();
         Ok(())
     }
@@ -154,7 +154,7 @@ impl Editor<'_> {
     /// or if the run is a recording.
     pub fn remove_fault(&mut self, index: usize) {
         if index < self.experiment.scenario.faults.len()
-            && self.experiment.scenario.system.recording().is_none()
+            && self.experiment.scenario.system.recording.is_none()
         {
             let mut changed = self.experiment.document().clone();
             let fault = changed.faults.remove(index);
@@ -164,7 +164,7 @@ impl Editor<'_> {
             // A chaos entry's random draws depend on its position among the chaos entries, so the others may
             // change too.
             let from = if fault.chaos().is_some() { 0 } else { fault.at.0 };
-            self.rewrite_from(Plan::new(changed), from);
+            self.rewrite_from(changed, from);
         }
     }
 
@@ -195,7 +195,7 @@ impl Editor<'_> {
 
     /// Heals a fault 1 ns after the cursor. A fault that has not begun yet is removed. Does nothing in a recording.
     pub fn end_fault(&mut self, index: usize) {
-        if self.experiment.scenario.system.recording().is_some() {
+        if self.experiment.scenario.system.recording.is_some() {
             return;
         }
         let Some(fault) = self.experiment.scenario.faults.get(index) else { return };
@@ -212,7 +212,7 @@ impl Editor<'_> {
             // The fault is scheduled again from its start, but the past stays the same, and so does the
             // progress toward the goal.
             self.experiment.stop_conditions.rewind_goal(self.time);
-            self.replay_from(Plan::new(changed), start);
+            self.replay_from(changed, start);
         }
     }
 
@@ -248,13 +248,13 @@ impl Editor<'_> {
 
     /// Installs a scenario that differs from time `from` on, which may be in the past, and returns to the edit's
     /// time if it replays.
-    fn rewrite_from(&mut self, changed: Plan, from: u64) {
+    fn rewrite_from(&mut self, changed: Scenario, from: u64) {
         self.experiment.stop_conditions.rewind_goal(from.saturating_sub(1));
         self.replay_from(changed, from);
     }
 
     /// Like [`Self::rewrite_from`], but keeps the progress toward the goal.
-    fn replay_from(&mut self, changed: Plan, from: u64) {
+    fn replay_from(&mut self, changed: Scenario, from: u64) {
         if from > self.time {
             self.discard_future();
         } else {

@@ -22,7 +22,7 @@ use netsplit_protocols::parts::capabilities::Capabilities;
 use netsplit_protocols::parts::names::{Naming, NamingScope};
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::design::DesignNodes;
-use netsplit_scenario::{Plan, Problems, Scenario};
+use netsplit_scenario::{Problems, Scenario};
 use netsplit_sim::Simulation;
 use netsplit_sim::history::Observation;
 
@@ -77,7 +77,7 @@ pub use stepping::{Advance, MAX_EVENTS};
 /// # Ok::<(), scenario::Problems>(())
 /// ```
 pub struct Experiment {
-    pub(crate) scenario: Plan,
+    pub(crate) scenario: Scenario,
     pub(crate) options: Options,
     /// Whether it replays a part of a design, whose callers decide when a request is sent.
     pub(crate) is_part: bool,
@@ -124,7 +124,7 @@ impl Experiment {
     }
 
     /// Starts a scenario that is known to be valid. Its algorithm need not be registered.
-    pub fn open_unchecked(scenario: Plan, algorithm: &'static Algorithm, options: Options) -> Self {
+    pub fn open_unchecked(scenario: Scenario, algorithm: &'static Algorithm, options: Options) -> Self {
         let mut run = Definition::of(&scenario).runner().build(&scenario, algorithm);
         if scenario.has_monitoring() {
             run = on_demand!(part::PROMETHEUS, monitoring::add_to(run, &scenario));
@@ -133,7 +133,7 @@ impl Experiment {
     }
 
     /// Starts a scenario whose simulation has been built.
-    pub(super) fn start(scenario: Plan, run: Assembly, options: Options) -> Self {
+    pub(super) fn start(scenario: Scenario, run: Assembly, options: Options) -> Self {
         let Assembly { mut simulation, mut instances, groups } = run;
         simulation.listen(options.record_details);
         if !options.trace_requests {
@@ -166,7 +166,7 @@ impl Experiment {
         recorder.keeps_event_log = options.record_details;
         let time_travel = TimeTravel::new(simulation.as_ref(), recorder.checkpoint(instances[0].history()));
         let (capabilities, workload) = (capabilities_of(&scenario), &scenario.workload);
-        let naming = if scenario.has_readable_names() {
+        let naming = if scenario.view.readable_names {
             Naming::readable(instances[0].algorithm(), capabilities, workload.keys, workload.clients)
         } else {
             Naming::RAW
@@ -256,17 +256,10 @@ impl Experiment {
         &self.scenario
     }
 
-    /// [`Self::document`] with its design, objectives and other sections already parsed.
-    pub fn plan(&self) -> &Plan {
-        &self.scenario
-    }
-
     /// Replaces the document's title, moments, spotlights and ending with those of `story`. The run stays as it is.
     pub fn set_story(&mut self, story: &Scenario) {
-        let scenario = self.scenario.edit();
-        scenario.title.clone_from(&story.title);
-        scenario.moments.clone_from(&story.moments);
-        scenario.lesson.clone_from(&story.lesson);
+        self.scenario.title.clone_from(&story.title);
+        self.scenario.copy_story_from(story);
     }
 
     /// A one-line description of the last event. It is deterministic, so it can be used to compare runs.

@@ -5,7 +5,7 @@ mod warnings;
 
 use netsplit_protocols::systems::prometheus::PROMETHEUS;
 use netsplit_protocols::systems::prometheus::monitoring::{self, Config, Panel};
-use netsplit_scenario::Plan;
+use netsplit_scenario::Scenario;
 use netsplit_scenario::monitoring::{Monitoring, NODES, SYSTEM};
 use netsplit_sim::NodeId;
 pub use rules::explain_query_error;
@@ -25,8 +25,8 @@ fn panel_config(document: &Monitoring) -> Config {
     config
 }
 
-fn config(scenario: &Plan) -> Config {
-    let document = scenario.monitoring();
+fn config(scenario: &Scenario) -> Config {
+    let document = &*scenario.monitoring_settings();
     let mut config = panel_config(document);
     config.scrape_timeout = document.timeout().0;
     config.evaluation_interval = document.evaluation_interval.0;
@@ -44,7 +44,7 @@ fn config(scenario: &Plan) -> Config {
 }
 
 /// Adds monitoring to a run that has not started.
-pub(super) fn add_to(run: Assembly, scenario: &Plan) -> Assembly {
+pub(super) fn add_to(run: Assembly, scenario: &Scenario) -> Assembly {
     let Assembly { simulation: system, mut instances, groups } = run;
     let algorithm = instances[0].algorithm();
     let node_count = system.core().nodes.len() as u32;

@@ -9,7 +9,7 @@ use netsplit_protocols::systems::prometheus::monitoring::{
     Config, GroupOptions, Rule, RuleFailure, RuleKind, RuleOptions,
 };
 use netsplit_scenario::monitoring::{AlertRule, Monitoring, RuleGroup, min_interval};
-use netsplit_scenario::{Duration, Plan, Problem, ProblemMessage, Problems, limits};
+use netsplit_scenario::{Duration, Problem, ProblemMessage, Problems, Scenario, limits};
 use serde_json::Value;
 
 use super::warnings::{MAX_RULES, list};
@@ -87,19 +87,16 @@ pub(crate) fn invalid_expressions(settings: &Value) -> Vec<Problem> {
         AlertRule::new(name, rule["expr"].as_str().unwrap_or("0"), Duration::ZERO)
     };
     let rules = |parent: &Value| parent["rules"].as_array().into_iter().flatten().map(rule).collect();
-    let mut monitoring = Monitoring::default();
-    monitoring.rules = rules(settings);
+    let mut monitoring = Monitoring { rules: rules(settings), ..Monitoring::default() };
     for written in settings["groups"].as_array().into_iter().flatten() {
-        let mut group = RuleGroup::default();
-        group.rules = rules(written);
-        monitoring.groups.push(group);
+        monitoring.groups.push(RuleGroup { rules: rules(written), ..RuleGroup::default() });
     }
     invalid_rules(&monitoring, "monitoring")
 }
 
 /// Checks the PromQL in the rules of an otherwise valid scenario.
-pub(crate) fn check_rules(scenario: &Plan) -> Result<(), Problems> {
-    let mut list = invalid_rules(scenario.monitoring(), "monitoring");
+pub(crate) fn check_rules(scenario: &Scenario) -> Result<(), Problems> {
+    let mut list = invalid_rules(&scenario.monitoring_settings(), "monitoring");
     let more = list.len().saturating_sub(limits::PROBLEMS);
     list.truncate(limits::PROBLEMS);
     if list.is_empty() { Ok(()) } else { Err(Problems { list, more }) }

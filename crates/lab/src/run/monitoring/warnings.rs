@@ -278,7 +278,7 @@ pub(crate) fn query_warnings(experiment: &Experiment) -> Vec<String> {
         warnings.extend(inspector.panel_warning(run_length));
     }
     let scenario = &experiment.scenario;
-    warnings.extend(exceeded_limits(scenario.monitoring(), scenario.duration));
+    warnings.extend(exceeded_limits(&scenario.monitoring_settings(), scenario.duration));
     warnings.extend(other_run_warnings(scenario));
     warnings
 }

@@ -58,7 +58,7 @@ fn goal_warnings(document: &Scenario) -> Vec<String> {
         // A solution may switch to another system, and later steps continue with that one.
         let goals = lesson.steps[opening_index..=step_index].iter().filter_map(|step| step.goal.as_ref());
         if let Some(system) = goals.filter_map(|goal| goal.solution.system.as_ref()).next_back() {
-            scenario.system = system.clone();
+            scenario.replace_system(system.clone());
         }
         let Ok(experiment) = Experiment::open_with(&scenario, Options::LIGHTWEIGHT) else { continue };
         for (index, condition) in counted_from_cursor(&experiment, &goal.when).iter().enumerate() {

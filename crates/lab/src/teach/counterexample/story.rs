@@ -1,7 +1,7 @@
 //! Turns the steps into a story.
 
 use netsplit_scenario::limits::{CALLOUT_CHARS, LABEL_CHARS, LINE_CHARS, TEXT_CHARS};
-use netsplit_scenario::{Duration, Params, Scenario, View, from_value, to_value};
+use netsplit_scenario::{Duration, Params, Scenario, from_value, to_value};
 use serde_json::{Value, json};
 
 use crate::run::experiment::Experiment;
@@ -40,13 +40,10 @@ pub(super) fn build(
         notes,
         branches: Vec::new(),
         compare: None,
-        moments: Vec::new(),
         topics: vec![STORY_TOPIC.to_owned()],
-        lesson: None,
-        view: View::default(),
-        ..experiment.document().clone()
+        view: experiment.document().view.cleared(),
+        ..experiment.document().clone().without_story()
     };
-    // Spotlights and endings can be set only through JSON.
     let mut document = to_value(&run);
     // Playback cannot slow down enough to show two captions within half a message delay.
     let min_gap = typical_message_delay(experiment) / 2;

@@ -88,7 +88,7 @@ impl Run {
     /// Returns the scenario that tests `code`.
     pub fn scenario(&self, code: &Code) -> Scenario {
         let mut scenario = self.scenario_without_code();
-        scenario.system.set_code(Some(code));
+        scenario.system.code = Some(code.clone().into());
         scenario
     }
 

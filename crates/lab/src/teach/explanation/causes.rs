@@ -176,7 +176,7 @@ impl CauseSearch {
             let id = if Self::is_due_to_order(case) { "order" } else { "no-faults" };
             return Some(self.conclude(case, id));
         }
-        if case.run.document().system.recording().is_some() {
+        if case.run.document().system.recording.is_some() {
             return Some(self.conclude(case, "recording"));
         }
         match case.replay(&self.scenario_with(case, &|_| false)) {

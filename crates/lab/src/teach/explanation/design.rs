@@ -15,7 +15,7 @@ pub(super) type SpanStep = (u64, String, Vec<String>);
 
 /// The settings of all parts and steps, each with its value as its default.
 pub(super) fn settings(experiment: &Experiment) -> Vec<ParamDecl> {
-    experiment.plan().design().params(designs())
+    experiment.document().design().unwrap_or_default().params(designs())
 }
 
 /// Describes the request of `client` that failed at `time` (ns).

@@ -77,8 +77,7 @@ pub(super) struct Case {
 impl Case {
     pub(super) fn open(scenario: &Scenario, question: &Question, until: u64) -> Result<Self, SearchError> {
         let mut run = Experiment::open(scenario)?;
-        if scenario.faults.iter().any(|fault| fault.chaos().is_some())
-            && scenario.system.recording().is_none()
+        if scenario.faults.iter().any(|fault| fault.chaos().is_some()) && scenario.system.recording.is_none()
         {
             run = Experiment::open(&Scenario {
                 branches: Vec::new(),
@@ -206,7 +205,7 @@ impl Case {
         match &self.harm {
             // Faults that lose a write only briefly do not explain a lasting loss. A fix has to prevent both.
             _ if self.is_lasting_loss
-                && run.document().system == self.run.document().system
+                && run.document().has_same_system(self.run.document())
                 && is_durable(run) =>
             {
                 Some(false)

@@ -43,8 +43,7 @@ pub(super) fn event_limit(run: &Experiment) -> u64 {
 /// the others.
 pub(super) fn scenario_with(run: &Experiment, keeps: &dyn Fn(Origin) -> bool) -> Scenario {
     let document = run.document().clone();
-    let mut scenario =
-        Scenario { branches: Vec::new(), compare: None, moments: Vec::new(), lesson: None, ..document };
+    let mut scenario = Scenario { branches: Vec::new(), compare: None, ..document.without_story() };
     let (mut faults, mut actions) = ((0..).map(Origin::Fault), (0..).map(Origin::Action));
     scenario.faults.retain(|_| faults.next().is_some_and(keeps));
     scenario.actions.retain(|_| actions.next().is_some_and(keeps));
@@ -83,7 +82,7 @@ impl Incident {
             event_limit: event_limit(run),
         };
         let observed = Observed::run(&scenario_with(run, &|_| true), &window)?;
-        let can_compare = !causes.is_empty() && run.document().system.recording().is_none();
+        let can_compare = !causes.is_empty() && run.document().system.recording.is_none();
         let without = can_compare.then(|| scenario_with(run, &|origin| !causes.contains(&origin)));
         Some(Self {
             baseline: without.and_then(|scenario| Observed::run(&scenario, &observed.window)),

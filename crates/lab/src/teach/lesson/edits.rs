@@ -63,7 +63,7 @@ pub fn learner_edits(initial: &Scenario, current: &Scenario) -> LearnerEdits {
     }
     edits.made.extend(added_actions.into_iter().map(|action| action.kind.clone()));
 
-    edits.system = initial.system != current.system;
+    edits.system = !initial.has_same_system(current);
     if edits.system && initial.is_design() {
         edits.made.extend(on_demand!(part::DESIGN, design::changed_settings(initial, current)));
     }

@@ -1,6 +1,6 @@
 //! Tells lessons apart, so that progress and results are matched with the lesson that they belong to.
 
-use netsplit_scenario::lesson::{Lesson, Step, from_scenario, run_fields};
+use netsplit_scenario::lesson::{Lesson, RUN_FIELDS, Step, from_scenario};
 use netsplit_scenario::{Scenario, from_value, json, read, to_value};
 use serde_json::Value;
 
@@ -57,7 +57,7 @@ pub fn rules_hash(document: &Scenario, lesson: &Lesson) -> u32 {
             // A link omits defaults that the lesson's file may spell out.
             catalog().leave_out_defaults(&mut run);
             let run = run_as_json(&run);
-            rules.extend(run_fields().into_iter().filter_map(|name| run.get(name).cloned()));
+            rules.extend(RUN_FIELDS.iter().copied().filter_map(|name| run.get(name).cloned()));
         }
         rules.push(to_value(&step.at));
         rules.push(to_value(&step.tools));

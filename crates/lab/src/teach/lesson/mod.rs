@@ -60,8 +60,8 @@ pub fn opening_scenario(document: &Scenario, lesson: &Lesson, step_index: usize)
         .unwrap_or_default();
     let mut scenario: Scenario =
         from_value(&Value::Object(lesson::step_document(&fields, &overrides))).ok()?;
-    scenario.view = View { cursor: step.at.map(|time| Cursor { time, events: 0 }), ..View::default() };
-    scenario.set_readable_names(document.has_readable_names());
+    scenario.view =
+        View { cursor: step.at.map(|time| Cursor { time, events: 0 }), ..document.view.cleared() };
     Some(scenario)
 }
 

@@ -1,6 +1,6 @@
 //! Saves a learner's run compactly, as its differences from the run that the lesson opened.
 
-use netsplit_scenario::lesson::{Goal, Solution, run_fields, step_document};
+use netsplit_scenario::lesson::{Goal, RUN_FIELDS, Solution, step_document};
 use netsplit_scenario::record::{FieldVisitor, Record};
 use netsplit_scenario::{Cursor, Fault, Params, Scenario, to_value, validate};
 use serde_json::Value;
@@ -11,7 +11,7 @@ use crate::teach::lesson::run_as_json;
 /// A learner's run at one point in time.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SavedRun {
-    /// The [`run_fields`] that differ from the lesson's run.
+    /// The [`RUN_FIELDS`] that differ from the lesson's run.
     changes: Params,
     cursor: Cursor,
 }
@@ -28,7 +28,7 @@ impl SavedRun {
     pub fn new(opening: &Scenario, run: &Scenario) -> Self {
         let (before, after) = (run_as_json(opening), run_as_json(run));
         let mut changes = Params::new();
-        for name in run_fields() {
+        for &name in RUN_FIELDS {
             if let Some(value) = after.get(name).filter(|value| before.get(name) != Some(value)) {
                 changes.insert(name.to_owned(), value.clone());
             }
@@ -39,14 +39,14 @@ impl SavedRun {
     /// Rebuilds the run from the lesson's unmodified one. Returns `None` if the result is not a valid scenario.
     pub fn restore(&self, opening: &Scenario) -> Option<Scenario> {
         let Value::Object(fields) = to_value(opening) else { return None };
-        let changes = run_fields().into_iter().filter_map(|name| self.changes.get_key_value(name));
+        let changes = RUN_FIELDS.iter().copied().filter_map(|name| self.changes.get_key_value(name));
         let overrides = changes
             .chain(fields.get_key_value("board"))
             .map(|(name, value)| (name.clone(), value.clone()))
             .collect();
         let mut run = validate(Value::Object(step_document(&fields, &overrides)), catalog()).ok()?;
         run.view.cursor = Some(Cursor { time: self.cursor.time.min(run.duration), ..self.cursor });
-        run.set_readable_names(opening.has_readable_names());
+        run.view.readable_names = opening.view.readable_names;
         Some(run)
     }
 }
@@ -58,7 +58,7 @@ impl SavedRun {
 /// alone would reach a goal such as "there is a leader". A change of settings affects the whole run, and a
 /// goal that is reached by watching counts at any time.
 pub fn earliest_goal_time(start: &Scenario, current: &Scenario, goal: &Goal) -> u64 {
-    if start.system != current.system || goal.solution == Solution::default() {
+    if !start.has_same_system(current) || goal.solution == Solution::default() {
         return 0;
     }
     let edit_time = |fault: &Fault| {

@@ -30,9 +30,9 @@ pub fn solve(
 ) -> Result<(Experiment, Option<u64>), Problems> {
     let start = experiment.now();
     if let Some(system) = &solution.system {
-        let document = experiment.document().clone();
-        experiment =
-            Experiment::open(&Scenario { system: system.clone(), view: View::default(), ..document })?;
+        let mut scenario = Scenario { view: View::default(), ..experiment.document().clone() };
+        scenario.replace_system(system.clone());
+        experiment = Experiment::open(&scenario)?;
         experiment.seek(start);
     }
     // From here on, the run watches for the goal.

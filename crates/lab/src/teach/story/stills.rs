@@ -62,7 +62,8 @@ pub fn representative_still(scenario: &Scenario) -> Result<Still, Problems> {
 
 /// Returns the run at the time of the [`representative_still`], and the index of the decisive moment.
 pub(super) fn representative_run(scenario: &Scenario) -> Result<(Experiment, Option<usize>), Problems> {
-    let decisive = moment_times(scenario)?.into_iter().find(|(index, _)| scenario.spotlight(*index).decisive);
+    let decisive =
+        moment_times(scenario)?.into_iter().find(|(index, _)| scenario.moments[*index].spotlight.decisive);
     let time = match decisive {
         Some((_, time)) => time,
         None => seek_to_thumbnail(&mut open(scenario)?).time,
@@ -94,9 +95,9 @@ fn moment_times(scenario: &Scenario) -> Result<Vec<(usize, u64)>, Problems> {
 impl Still {
     /// Captures the stage at the cursor, with the caption and the spotlight of one of the scenario's moments.
     pub fn new(experiment: &Experiment, moment: Option<usize>) -> Self {
-        let (scenario, mut frame) = (experiment.plan(), experiment.frame());
-        let spotlight = moment.and_then(|index| scenario.spotlight(index)).cloned().unwrap_or_default();
-        let board = spotlight.board.or_else(|| scenario.board());
+        let (scenario, mut frame) = (experiment.document(), experiment.frame());
+        let spotlight = moment.and_then(|index| scenario.spotlight(index)).unwrap_or_default();
+        let board = spotlight.board.or_else(|| scenario.board.clone());
         let caption = moment.and_then(|index| scenario.moments.get(index)).map(|moment| moment.text.clone());
         let mut snapshot = stage_snapshot(experiment, &frame, board.as_deref(), &spotlight.subjects);
         if let Some(caption) = &caption {

@@ -1,7 +1,6 @@
 //! Every lesson and challenge can be completed, with its reference solutions and with other correct ones.
 
 use netsplit_lab::Experiment;
-use netsplit_lab::scenario::document::View;
 use netsplit_lab::scenario::{Scenario, from_value};
 use netsplit_lab::teach::lesson::{Solution, solve, validate_lesson};
 use netsplit_lab::teach::story::Lookahead;
@@ -90,7 +89,8 @@ fn no_step_takes_long_to_watch() {
             let experiment = open_step(&document, &lesson, index);
             let from = experiment.now();
             let viewing_seconds = |experiment: &Experiment, to: u64| {
-                let run = Scenario { view: View::default(), ..experiment.document().clone() };
+                let run =
+                    Scenario { view: experiment.document().view.cleared(), ..experiment.document().clone() };
                 let mut lookahead = Lookahead::new(&run).expect("valid").with_goal(from, &goal.when);
                 while !lookahead.advance(20_000) {}
                 lookahead.plan().viewing_seconds(from, to)

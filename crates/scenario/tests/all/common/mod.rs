@@ -55,6 +55,7 @@ pub fn choice(ids: &[&str]) -> ParamKind {
 /// every type.
 pub fn catalogue() -> Catalogue {
     let raft = AlgorithmDecl {
+        limits: Default::default(),
         id: "raft".to_owned(),
         label: "Raft".to_owned(),
         summary: "A leader and a log.".to_owned(),
@@ -93,6 +94,7 @@ pub fn catalogue() -> Catalogue {
     bully.actions.clear();
     bully.operations = ["transfer", "balances", "txn"].map(str::to_owned).to_vec();
     let balancer = AlgorithmDecl {
+        limits: Default::default(),
         id: "round_robin".to_owned(),
         label: "Round robin".to_owned(),
         summary: "One after the other.".to_owned(),
@@ -116,6 +118,8 @@ pub fn catalogue() -> Catalogue {
     let share = || ParamKind::Real { min: 0.0, max: 1.0 };
     Catalogue {
         engine: 1,
+        load_designs: None,
+        load_code: None,
         patterns: vec![
             pattern("leader_election", vec![raft.into(), bully.into()]),
             pattern("load_balancing", vec![balancer.into()]),

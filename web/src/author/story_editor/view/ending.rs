@@ -27,7 +27,7 @@ const NODES: &str = "nodes";
 impl View<'_> {
     pub(super) fn end_card(&self) -> El {
         let story = &self.editor.composed.story;
-        let mut ending = story.ending().unwrap_or_default();
+        let mut ending = story.ending.as_deref().cloned().unwrap_or_default();
         if ending.headline.is_empty() {
             ending.headline = self.suggestion(0);
         }
@@ -35,7 +35,7 @@ impl View<'_> {
             |class, icon_id, id| el("span").class(class).child(icon(icon_id, "")).child(raw_message(id));
         let footer = el("footer")
             .bool_attr("inert", true)
-            .child(ending.has_replay.then(|| button("btn solid", "i-play", "ending-replay")))
+            .child(ending.replay.is_some().then(|| button("btn solid", "i-play", "ending-replay")))
             .child(button("btn line", "i-sliders", "ending-try"));
         let text = el("div").class("endcard-text").attr("tabindex", "0").child(conclusion(&ending, story));
         el("div").class("endcard").child(text).child(footer)

@@ -67,7 +67,7 @@ impl View<'_> {
     }
 
     fn spotlight_section(&self, draft: &DraftMoment) -> El {
-        let (dispatch, subjects) = (&self.cx.dispatch, &draft.spotlight.subjects);
+        let (dispatch, subjects) = (&self.cx.dispatch, &draft.moment.spotlight.subjects);
         let chip = |(index, id): (usize, &String)| {
             let args = [("name", self.subject_name(id))];
             let name =
@@ -93,7 +93,7 @@ impl View<'_> {
         });
         let boards = (self.screen.boards.len() > 1).then(|| {
             let current =
-                draft.spotlight.board.as_deref().or(board_id(self.stages.stage.renderer.snapshot()));
+                draft.moment.spotlight.board.as_deref().or(board_id(self.stages.stage.renderer.snapshot()));
             let choice =
                 |(id, title): &(&str, String)| option((*id).to_owned(), title.clone(), current == Some(id));
             let select = el("select")
@@ -104,7 +104,8 @@ impl View<'_> {
                 dropdown("pick wide", select.children(self.screen.boards.iter().map(choice))),
             )
         });
-        let callout = self.text(Field::Callout, raw_message("author-callout"), &draft.spotlight.callout);
+        let callout =
+            self.text(Field::Callout, raw_message("author-callout"), &draft.moment.spotlight.callout);
         let add = dropdown("pick", add.key(subjects.len().to_string()));
         el("section")
             .child(heading("author-spotlight", Some("author-spotlight-hint")))

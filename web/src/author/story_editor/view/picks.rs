@@ -41,7 +41,7 @@ impl View<'_> {
         small::sort_by_key(&mut areas, |(_, area, _)| u64::MAX - (area.width * area.height) as u64);
         let button = |(id, area, is_first): (&String, Rect, bool)| {
             let Rect { x, y, width, height } = renderer.camera.rect_to_screen(area).grow(MARGIN);
-            let is_subject = moment.spotlight.subjects.contains(id);
+            let is_subject = moment.moment.spotlight.subjects.contains(id);
             let label = translate("author-pick", &[("name", self.subject_name(id))]);
             self.edit_button("", Edit::ToggleSubject(id.clone()))
                 .attr("data-subject", id)

@@ -116,8 +116,8 @@ impl View<'_> {
     }
 
     fn ending_card(&self) -> El {
-        let (title_id, text) = match self.editor.composed.story.ending() {
-            Some(ending) => ("author-ending", ending.headline),
+        let (title_id, text) = match self.editor.composed.story.ending.as_deref() {
+            Some(ending) => ("author-ending", ending.headline.clone()),
             None => ("author-write-ending", raw_message("author-write-ending-hint").to_owned()),
         };
         self.card(

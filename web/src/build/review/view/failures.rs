@@ -20,7 +20,7 @@ pub fn failures(view: &View<'_>) -> El {
     if failures.parts.is_empty() {
         return section;
     }
-    let design = view.job.subject.design();
+    let design = &view.job.subject.design().unwrap_or_default();
     let group = |headings: El, why_id, rows: &[FailureRow], first_index: usize| {
         let headings = headings.children(["review-recovered", why_id].map(column_heading)).child(el("td"));
         let rows = rows.iter().zip(first_index..).map(|(row, index)| table_row(view, design, row, index));

@@ -110,7 +110,7 @@ fn export_buttons(view: &View<'_>) -> El {
 
 /// Renders what follows the chips: the default objectives that the review has added, and "Review again".
 fn setup_tools(view: &View<'_>) -> El {
-    let added = view.job.report.objectives.get(view.job.subject.objectives().len()..).unwrap_or_default();
+    let added = view.job.report.objectives.get(view.job.subject.all_objectives().len()..).unwrap_or_default();
     let defaults = (!added.is_empty()).then(|| {
         let objectives = added.join(", ");
         el("p").child(translate("review-page-default-objectives", &[("objectives", objectives)]))

@@ -157,7 +157,7 @@ impl Task {
         let mut scenario = self.scenario(0, &code)?;
         // Code that cannot run, for example because it is too long, must still open in the editor.
         if code != starter && Experiment::open_with(&scenario, Options::LIGHTWEIGHT).is_err() {
-            scenario.system.set_code(Some(&starter));
+            scenario.system.code = Some(starter.clone().into());
             set_last_run(item?, &starter);
         }
         storage::set(LAST_TASK_KEY, &key);

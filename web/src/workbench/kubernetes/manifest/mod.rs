@@ -108,7 +108,7 @@ pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: ManifestMs
 fn manifest_of_run(run: &Run) -> Option<&str> {
     let scenario = run.session.as_ref()?.experiment().document();
     let applied = || scenario.actions.iter().rev().find_map(|action| action.params.get("manifest")?.as_str());
-    scenario.system.manifest().or_else(applied)
+    scenario.system.manifest.as_deref().or_else(applied)
 }
 
 /// Returns whether a text may define a Secret. Such a text stays out of permanent storage until it is applied.
@@ -146,7 +146,8 @@ fn is_unapplied(cx: &Context, text: &str) -> bool {
     let Some(session) = &cx.run.session else { return false };
     let scenario = session.experiment().document();
     let applied = scenario.actions.iter().filter_map(|action| action.params.get("manifest")?.as_str());
-    let is_applied = applied.chain(scenario.system.manifest()).any(|other| other.trim() == text.trim());
+    let is_applied =
+        applied.chain(scenario.system.manifest.as_deref()).any(|other| other.trim() == text.trim());
     !is_applied && !text.trim().is_empty()
 }
 

@@ -23,17 +23,18 @@ pub(super) fn check(text: &str, system: &System) -> Result<Report, Vec<Note>> {
     // A design's clusters have settings of their own.
     let is_cluster = system.algorithm == "kubernetes";
     let mut system = system.clone();
-    if is_cluster && system.manifest() != Some(text) {
-        system.set_service(None);
+    if is_cluster && system.manifest.as_deref() != Some(text) {
+        system.service = None;
         manifest.add_workers(&mut system);
     }
     let shortages = if is_cluster { manifest.capacity_warnings(&system) } else { Vec::new() };
-    let unserved = manifest.entry_warning(&system).filter(|_| is_cluster && system.manifest() == Some(text));
+    let unserved =
+        manifest.entry_warning(&system).filter(|_| is_cluster && system.manifest.as_deref() == Some(text));
     Ok(Report {
         cluster_warnings: unserved.into_iter().chain(shortages.into_iter().map(|(_, text)| text)).collect(),
         // Without a workload of its own, a manifest refers to those that are running.
         warnings: if is_initial { manifest.warnings() } else { manifest.own_warnings() },
-        entry: manifest.entry_explanation().filter(|_| system.service().is_none()),
+        entry: manifest.entry_explanation().filter(|_| system.service.is_none()),
         ignored: manifest.ignored_summary(),
         manifest,
     })
@@ -55,7 +56,7 @@ fn summarize(manifest_text: &str, system: &System) -> Notice {
         report.warnings.iter().any(|warning| warning.line == note.line && warning.text.contains(field))
     };
     notice.is_warning = !findings.is_empty();
-    findings.extend(report.entry.filter(|_| system.manifest().is_some()));
+    findings.extend(report.entry.filter(|_| system.manifest.is_some()));
     for (heading_id, notes) in ["manifest-consequential", "manifest-ignored"].into_iter().zip(report.ignored)
     {
         let notes = notes.iter().filter(|note| !has_warning(note));

@@ -10,7 +10,7 @@ mod rules;
 use netsplit_protocols::parts::capabilities::ignored::{Condition, Rule};
 use netsplit_protocols::registry;
 use netsplit_scenario::design::{Category, Part, Step, StepKind, StepPath, is_write_endpoint};
-use netsplit_scenario::{ParamDecl, Params, Plan, Scenario, json};
+use netsplit_scenario::{ParamDecl, Params, Scenario, json};
 use serde_json::Value;
 
 use self::place::Place;
@@ -19,36 +19,36 @@ use crate::catalog::design::designs;
 use crate::i18n::text::translate;
 
 /// Warns about parts that lack a connection. The Build page marks these on its map instead.
-pub(in crate::check) fn unconnected_parts(scenario: &Plan) -> Vec<String> {
+pub(in crate::check) fn unconnected_parts(scenario: &Scenario) -> Vec<String> {
     in_every_variant(scenario, find_unconnected)
 }
 
 /// Warns about ignored settings and steps, and about connected parts that no request reaches.
-pub(in crate::check) fn warnings(scenario: &Plan) -> Vec<String> {
+pub(in crate::check) fn warnings(scenario: &Scenario) -> Vec<String> {
     in_every_variant(scenario, find_ignored)
 }
 
 /// Returns the warnings that also apply to the scenario's comparison and to its story's fix. A part or a setting
 /// may be there only for one of those.
-fn in_every_variant(scenario: &Plan, find: fn(&Plan) -> Vec<String>) -> Vec<String> {
+fn in_every_variant(scenario: &Scenario, find: fn(&Scenario) -> Vec<String>) -> Vec<String> {
     let mut warnings = find(scenario);
     if warnings.is_empty() {
         return warnings;
     }
     let compared = scenario.compare.as_ref().map(|compare| {
-        let mut compared = Scenario::clone(scenario);
+        let mut compared = scenario.clone();
         compared.system.params.extend(compare.params.clone());
         compared
     });
     for variant in compared.into_iter().chain(scenario.with_fix()) {
-        let others = find(&Plan::new(variant));
+        let others = find(&variant);
         warnings.retain(|warning| others.contains(warning));
     }
     warnings
 }
 
-fn find_unconnected(scenario: &Plan) -> Vec<String> {
-    let design = scenario.design();
+fn find_unconnected(scenario: &Scenario) -> Vec<String> {
+    let design = &scenario.design().unwrap_or_default();
     let warning = |part: &Part| {
         let place = Place { design, part, duration: scenario.duration };
         let id = match place.category()? {
@@ -68,8 +68,8 @@ fn find_unconnected(scenario: &Plan) -> Vec<String> {
     design.parts.iter().filter_map(warning).collect()
 }
 
-fn find_ignored(scenario: &Plan) -> Vec<String> {
-    let design = scenario.design();
+fn find_ignored(scenario: &Scenario) -> Vec<String> {
+    let design = &scenario.design().unwrap_or_default();
     let mut warnings = Vec::new();
     for part in &design.parts {
         let place = Place { design, part, duration: scenario.duration };

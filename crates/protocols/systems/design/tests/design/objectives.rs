@@ -49,7 +49,7 @@ fn objectives_get_one_spelling_and_survive_edits() {
 
     scenario.edit_objectives(&|mut objective| objective.endpoint.take().map(|_| objective));
     assert_eq!(scenario.expect, ["p99.9 < 300ms"]);
-    assert_eq!(scenario.objectives().len(), 1);
+    assert_eq!(scenario.all_objectives().len(), 1);
 }
 
 #[test]
@@ -57,7 +57,7 @@ fn a_limit_can_be_inclusive_or_a_minimum_availability() {
     let objectives =
         json!(["GET /:id: p50<=7ms", "GET /:id: p50 < 7ms", "availability > 99.9%", "Availability >= 95 %"]);
     let run = documents::run(&shop(objectives, json!([])));
-    let ids: Vec<String> = run.document().objectives().iter().map(ToString::to_string).collect();
+    let ids: Vec<String> = run.document().all_objectives().iter().map(ToString::to_string).collect();
     assert_eq!(ids, ["GET /:id: p50 <= 7ms", "GET /:id: p50 < 7ms", "errors < 0.1%", "errors <= 5%"]);
     assert_eq!(grades(&run), [Grade::Kept, Grade::Broken, Grade::Undecided, Grade::Kept]);
 }
@@ -126,7 +126,7 @@ fn a_search_finds_one_fault_and_keeps_the_length_of_the_run() {
     assert_eq!((shrunk.faults.len(), shrunk.duration), (1, scenario.duration));
     let example = counterexample::explain(&shrunk, &found.promise).unwrap();
     assert!(example.headline.ends_with("to violate the objective “pay.Charge: p97.5 < 100 ms”"));
-    assert_eq!(read(scenario::to_value(&example.story)).objectives(), scenario.objectives());
+    assert_eq!(read(scenario::to_value(&example.story)).all_objectives(), scenario.all_objectives());
 }
 
 #[test]
@@ -192,7 +192,7 @@ fn an_objective_can_cover_one_group_of_users() {
     let objectives = json!(["errors < 5%", "availability of quiet > 95%", "errors of noisy < 5%"]);
     let run = documents::run(&tenants(objectives));
     assert_eq!(grades(&run), [Grade::Broken, Grade::Kept, Grade::Broken]);
-    assert_eq!(run.document().objectives()[1].to_string(), "errors of quiet < 5%");
+    assert_eq!(run.document().all_objectives()[1].to_string(), "errors of quiet < 5%");
     let noisy = part_stats(&run)[1].totals;
     let share = 100.0 * noisy.failed as f64 / (noisy.failed + noisy.succeeded) as f64;
     assert_eq!(measure_all(&run)[2].value, Some(share));

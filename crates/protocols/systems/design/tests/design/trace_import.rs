@@ -125,7 +125,7 @@ fn the_comparison_covers_consumers_and_excludes_the_network() {
     // With this TTL, every lookup misses.
     let detail = &report.verdict.as_ref().unwrap().detail;
     assert!(detail.contains("GET /item") && detail.contains("different request rate"), "{detail}");
-    assert_eq!(report.scenario.origin().unwrap().endpoints, Some(5));
+    assert_eq!(report.scenario.imported.as_ref().unwrap().endpoints, Some(5));
     assert_eq!(serde_json::from_value::<Report>(json!(report)).unwrap(), *report);
 }
 
@@ -165,7 +165,7 @@ fn a_guess_stays_marked_until_it_is_replaced() {
     );
     assert_eq!(shop.endpoints[0].marks.measured, ["work"]);
     assert_eq!(shop.endpoints[0].steps[0].marks.guessed, ["timeout"]);
-    assert_eq!(experiment.document().origin().unwrap().sampling, Some(2.0));
+    assert_eq!(experiment.document().imported.as_ref().unwrap().sampling, Some(2.0));
     let assumptions = design_report(&experiment).unwrap().assumptions.concat();
     assert!(assumptions.contains("stock.workers") && !assumptions.contains("price.workers"), "{assumptions}");
 }

@@ -98,7 +98,7 @@ fn mistakes_are_explained_and_do_nothing() {
 fn a_cluster_starts_from_one_manifest_and_applies_another() {
     let apply = json!([{"at": "1s", "kind": "apply", "manifest": SHOP.replace("shop:1.4", "shop:1.5")}]);
     let mut run = open(json!({"algorithm": "kubernetes", "manifest": SHOP}), apply).unwrap();
-    assert_eq!(run.document().system.manifest(), Some(SHOP));
+    assert_eq!(run.document().system.manifest.as_deref(), Some(SHOP));
     assert!(run.diagnostics().document_warnings().concat().contains("Line 41: ConfigMap settings"));
     assert_prints(&run, "get pod db-0", "1/1 Running");
     run.advance(30 * SECOND, u64::MAX);

@@ -32,7 +32,7 @@ fn a_lesson_keeps_its_board_in_a_saved_run() {
     let (document, lesson) = lesson::built_in("lesson-byzantine").unwrap();
     let opening = lesson::opening_scenario(&document, &lesson, 5).unwrap();
     let restored = SavedRun::new(&opening, &opening).restore(&opening).unwrap();
-    assert_eq!(restored.board().as_deref(), Some("views"));
+    assert_eq!(restored.board.as_deref(), Some("views"));
 }
 
 #[test]

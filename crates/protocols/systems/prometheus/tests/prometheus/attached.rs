@@ -36,7 +36,7 @@ fn every_system_is_scraped_without_changing_its_run() {
     {
         scenario.duration = scenario.duration.min(Duration::from_secs(600));
         let plain = stories::run_until(&scenario, 3).report();
-        scenario.set_monitoring(Some(&Monitoring::for_run(Duration::from_secs(20))));
+        scenario.monitoring = Some(Monitoring::for_run(Duration::from_secs(20)).into());
         let (run, id) = (stories::run_until(&scenario, 3), &scenario.system.algorithm);
         assert_eq!((run.trace_hash(), run.report().verdicts), (plain.trace_hash, plain.verdicts), "{id}");
         assert!(value(&run, "sum(up)", 2) >= Some(1.0), "{id}");
@@ -52,7 +52,7 @@ fn every_system_is_scraped_without_changing_its_run() {
 #[test]
 fn the_suggested_interval_leaves_time_for_a_slow_network() {
     let mut scenario = stories::story("vector-clocks");
-    scenario.set_monitoring(Some(&suggested_monitoring(&Experiment::open(&scenario).unwrap())));
+    scenario.monitoring = Some(suggested_monitoring(&Experiment::open(&scenario).unwrap()).into());
     assert_eq!(value(&stories::run_until(&scenario, 2), "sum(up)", 2), Some(3.0));
 }
 
@@ -148,7 +148,7 @@ fn removing_monitoring_keeps_the_rest_of_each_fault() {
 #[test]
 fn a_part_that_counts_no_requests_has_no_request_rate() {
     let mut scenario = stories::story("web-shop");
-    scenario.set_monitoring(Some(&Monitoring::for_run(Duration::from_secs(20))));
+    scenario.monitoring = Some(Monitoring::for_run(Duration::from_secs(20)).into());
     let run = stories::run_until(&scenario, 4);
     let rate = |job: &str| value(&run, &format!("sum(rate(http_requests_total{{job=\"{job}\"}}[2s]))"), 3);
     assert!(rate("db") > Some(0.0) && rate("kafka").is_none());

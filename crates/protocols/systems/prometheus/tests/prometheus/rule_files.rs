@@ -134,14 +134,14 @@ fn a_container_that_never_listens_is_a_target_that_is_down() {
 fn rules_survive_a_link_and_have_the_durations_of_prometheus() {
     let rule = json!({"alert": "A", "expr": "up", "for": "1y1w1d", "labels": {"window": "3d"}});
     let mut scenario = documents::validate(&outage(&json!({"groups": [{"name": "g", "rules": [rule]}]})));
-    let monitoring = scenario.monitoring().unwrap();
+    let monitoring = scenario.monitoring_settings().into_owned();
     assert_eq!(monitoring.groups[0].rules[0].pending_for.to_string(), "8952h");
-    scenario.set_monitoring(Some(&monitoring));
+    scenario.monitoring = Some(monitoring.clone().into());
     let scenario::Decoded::Scenario(linked) = scenario::decode(&scenario::encode(&scenario), catalog())
     else {
         panic!("the link is broken")
     };
-    assert_eq!(linked.monitoring(), Some(monitoring));
+    assert_eq!(linked.monitoring.as_deref(), Some(&monitoring));
 }
 
 #[test]

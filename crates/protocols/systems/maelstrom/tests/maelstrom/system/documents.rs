@@ -28,10 +28,10 @@ fn code_and_workload_survive_a_round_trip() {
     // The first looks like a duration, and the workload has the values that other documents omit.
     for code in [Code::single("1m30s"), Code::single(""), two_files] {
         let mut original = scenario(json!({"system": "code_echo", "workload": {"clients": 3, "rate": 100}}));
-        original.system.set_code(Some(&code));
+        original.system.code = Some(code.clone().into());
         let copy = scenario(to_value(&original));
         assert_eq!(copy, original);
-        assert_eq!(copy.system.code(), Some(code));
+        assert_eq!(copy.system.code.as_deref(), Some(&code));
     }
 }
 

@@ -37,7 +37,7 @@ fn the_search_catches_a_broadcast_without_retries() {
         "lost_value"
     );
 
-    shrunk.system.set_code(Some(&Code::single(RELAY)));
+    shrunk.system.code = Some(Code::single(RELAY).into());
     assert_eq!(code_results(&finish(Experiment::open(&shrunk).unwrap())).unwrap().validity, Validity::Valid);
 }
 
