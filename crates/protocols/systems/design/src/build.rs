@@ -41,14 +41,12 @@ use crate::spec::{Category, Design, Part, Verb};
 /// An existing system, built as [`Design::member_needs`] asks.
 #[non_exhaustive]
 pub struct BuiltMember {
-    /// Its record.
     pub algorithm: &'static Algorithm,
     /// Its simulation at time 0.
     pub simulation: Box<dyn Simulation>,
 }
 
 impl BuiltMember {
-    /// Pairs a simulation with its record.
     pub fn new(algorithm: &'static Algorithm, simulation: Box<dyn Simulation>) -> Self {
         Self { algorithm, simulation }
     }
@@ -152,11 +150,8 @@ fn lay_out(design: &Design, setup: &Setup, members: &[BuiltMember]) -> (Layout, 
 fn key_distribution(part: &Part) -> Option<Arc<ClientConfig>> {
     let UsersConfig { keys, skew, .. } =
         (part.category == Category::Users).then(|| UsersConfig::of(&part.settings))?;
-    Some(Arc::new(ClientConfig::new(
-        Workload { keys, skew, ..Workload::default() },
-        Vec::new(),
-        client::Route::Any,
-    )))
+    let workload = Workload { keys, skew, ..Workload::default() };
+    Some(Arc::new(ClientConfig::new(workload, Vec::new(), client::Route::Any)))
 }
 
 struct Builder<'a> {
@@ -194,9 +189,8 @@ impl Builder<'_> {
         let settings = &part.settings;
         let default_policy = || StepConfig::of(&Settings::default());
         let caller = |node: u32, policy: StepConfig| {
-            Caller::new(Vec::from_iter(
-                part.calls.map(|target| Route::new(self.target(target, node), policy)),
-            ))
+            let route = part.calls.map(|target| Route::new(self.target(target, node), policy));
+            Caller::new(route.into_iter().collect())
         };
         let stand_in = || Role::StandIn(Listener::new(settings.int("max_connections") as u32));
         let salt = draw::join(self.seed, draw::hash_bytes(part.name.as_bytes()));
@@ -274,9 +268,8 @@ impl Builder<'_> {
         for (number, step) in (0..).zip(&part.steps) {
             let mut route = Route::new(self.target(step.to, node), step.config.clone());
             route.step = Some(number);
-            let is_near = self.layout.nodes[step.to]
-                .clone()
-                .any(|other| self.metas[other as usize].zone == self.metas[node as usize].zone);
+            let zone_of = |node: u32| self.metas[node as usize].zone;
+            let is_near = self.layout.nodes[step.to].clone().any(|other| zone_of(other) == zone_of(node));
             regions.push(Region::new(&self.layout.design.parts[step.to].title, route, is_near));
         }
         GlobalBalancer::new(GlobalBalancerConfig::of(&part.settings), regions)

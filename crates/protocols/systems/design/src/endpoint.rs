@@ -11,14 +11,12 @@ use crate::spec::{Category, Design, Part, Verb};
 pub struct Endpoint {
     /// Its name, which is empty if the service's document has no endpoints.
     pub name: String,
-    /// Its parameters.
     pub config: EndpointConfig,
     /// The steps and groups that follow its own work, in order.
     pub flow: Vec<Flow>,
 }
 
 impl Endpoint {
-    /// Creates an endpoint.
     pub fn new(name: &str, config: EndpointConfig, flow: Vec<Flow>) -> Self {
         Self { name: name.to_owned(), config, flow }
     }
@@ -109,11 +107,14 @@ impl Design {
     pub fn endpoints_of(&self, part: usize) -> Vec<&str> {
         let (mut names, mut stack, mut is_seen) = (Vec::new(), vec![part], vec![false; self.parts.len()]);
         while let Some(index) = stack.pop() {
-            if std::mem::replace(&mut is_seen[index], true) {
+            if is_seen[index] {
                 continue;
             }
+            is_seen[index] = true;
             let (part, pending) = (&self.parts[index], stack.len());
-            stack.extend(part.targets().filter(|_| part.category != Category::Service));
+            if part.category != Category::Service {
+                stack.extend(part.targets());
+            }
             stack[pending..].reverse();
             for name in part.endpoints.iter().map(|endpoint| endpoint.name.as_str()) {
                 if !name.is_empty() && !names.contains(&name) {

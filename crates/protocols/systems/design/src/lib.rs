@@ -1,9 +1,13 @@
 //! Architectures: users, services, caches, CDNs and external APIs in front of netsplit's other systems.
 //!
-//! A [`Design`] lists the parts and who calls whom. [`build`] turns it into a
-//! [`Composite`](netsplit_sim::composite::Composite), whose front has the parts that this crate simulates and
-//! whose members are the existing systems. [`Run`] reads the results: each part's load, latency and errors, the
-//! bottleneck, the trace of any request, and the end-to-end findings.
+//! A [`Design`] lists the *parts*, which are the boxes of its diagram, and who calls whom. [`build`] turns it into a
+//! [`Composite`](netsplit_sim::composite::Composite). [`Run`] reads the results: each part's load, latency and
+//! errors, the bottleneck, the trace of any request, and the end-to-end findings.
+//!
+//! - The *front* is the simulation of the parts that this crate implements, such as users, services and caches.
+//! - Any other part is an *existing system*, such as Kafka. It runs as a separate simulation, called a *member*.
+//! - A *stand-in* is a node of the front that represents a member's server, so that faults can name that server.
+//! - An *order* is any request of a user, and a *span* is one interval in its life, as in distributed tracing.
 //!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 

@@ -82,7 +82,7 @@ impl Design {
     /// Iterates over the pipelines whose results can be traced back to their records. In a chain of jobs, windows
     /// make that impossible. Each consuming service has its own pipeline.
     pub fn pipelines(&self) -> impl Iterator<Item = Pipeline> {
-        let is_published = |topic: &usize| self.steps().any(|step| step.targets().any(|to| to == *topic));
+        let is_published = |topic: &usize| self.steps().any(|step| step.has_target(*topic));
         let mut pipelines = Vec::new();
         for input in (0..self.parts.len()).filter(is_published) {
             let Some(job) = self.job_reading(input) else { continue };

@@ -41,7 +41,7 @@ impl Design {
             _ => has_step(&[Verb::Write, Verb::Publish, Verb::Outbox]),
         };
         let promise = |promise: Promise| Promise {
-            promised: promise.id == CHARGED_ONCE && self.keys_charges(),
+            promised: promise.id == CHARGED_ONCE && self.charges_are_idempotent(),
             ..promise
         };
         ALL.into_iter().filter(applies).map(promise).collect()
@@ -69,7 +69,7 @@ impl Design {
     }
 
     /// Returns true if there is one payment provider, and every call to it carries an idempotency key.
-    fn keys_charges(&self) -> bool {
+    fn charges_are_idempotent(&self) -> bool {
         let charges = |part: usize| self.effect_of(part) == Some(Effect::Charge);
         (0..self.parts.len()).filter(|part| charges(*part)).count() == 1
             && !self.parts.iter().any(|part| part.calls.is_some_and(charges))

@@ -36,19 +36,14 @@ impl Design {
     }
 }
 
-/// Returns the statistics of the parts that are users, or of the other parts.
-fn parts_of<'a>(run: &'a Run<'_>, users: bool) -> impl Iterator<Item = usize> + 'a {
-    let parts = run.design().parts.iter().enumerate();
-    parts.filter(move |(_, part)| (part.category == Category::Users) == users).map(|(index, _)| index)
-}
-
 pub(crate) fn overview(run: &Run<'_>) -> ClusterView {
-    let stats: Vec<PartStats> = parts_of(run, false).map(|part| run.stats(part)).collect();
+    let parts = &run.design().parts;
+    let backends = (0..parts.len()).filter(|part| parts[*part].category != Category::Users);
+    let stats: Vec<PartStats> = backends.map(|part| run.stats(part)).collect();
     let found = |finding| run.findings(finding).count() as f64;
     // A job's backlog is already counted in its topic.
     let jobs = (0..run.design().parts.len()).filter(|part| run.design().parts[*part].reads_from.is_some());
     let unread: u32 = jobs.map(|job| run.stats(job).queued).sum();
-    let parts = &run.design().parts;
     let has_outbox = parts.iter().flat_map(|part| part.steps.iter()).any(|step| step.verb == Verb::Outbox);
     let outbox_rows: u64 = (0..parts.len()).map(|part| run.outbox_rows(part)).sum();
     let measured = Measured {
@@ -62,7 +57,9 @@ pub(crate) fn overview(run: &Run<'_>) -> ClusterView {
     };
     let mut values = measured.values();
     // These are not series, because every design would then have their charts.
-    values.extend(has_outbox.then_some(("outbox_rows", outbox_rows as f64)));
+    if has_outbox {
+        values.push(("outbox_rows", outbox_rows as f64));
+    }
     if parts.iter().any(|part| part.limits_attempts()) {
         let failed: Vec<_> = (0..parts.len()).map(|part| run.failed_messages(part)).collect();
         values.push(("dead_letters", failed.iter().map(|it| it.dead_lettered).sum::<u64>() as f64));
@@ -125,7 +122,7 @@ fn build(run: &Run<'_>, stats: &dyn Fn(usize) -> PartStats) -> Scene {
 }
 
 fn counters(run: &Run<'_>, stats: &dyn Fn(usize) -> PartStats) -> Vec<Counter> {
-    let users: Vec<PartStats> = parts_of(run, true).map(stats).collect();
+    let users: Vec<PartStats> = run.design().parts_in(Category::Users).map(stats).collect();
     let goodput: f64 = users.iter().map(|users| users.goodput).sum();
     let failed = users.iter().map(|users| users.totals.failed).sum();
     let mut counters = vec![
@@ -137,17 +134,16 @@ fn counters(run: &Run<'_>, stats: &dyn Fn(usize) -> PartStats) -> Vec<Counter> {
         Finding::ALL.iter().filter(|finding| promises.iter().any(|promise| promise.id == finding.promise()));
     let counts = relevant.rev().map(|finding| (*finding, run.findings(*finding).count() as u64));
     // Until something goes wrong, a design that ships orders shows the unshipped ones.
-    counters.extend(counts.max_by_key(|(finding, count)| (*count, *finding == Finding::Unshipped)).map(
-        |(finding, count)| {
-            let label = match finding {
-                Finding::ChargedTwice => text!("scene-design-charged-twice"),
-                Finding::Unshipped => text!("scene-design-unshipped"),
-                Finding::StaleRead => text!("scene-design-stale-reads"),
-                Finding::CountedTwice => text!("scene-design-duplicates"),
-                Finding::Missing => text!("scene-design-missing"),
-            };
-            Counter::problem(label, count, Tone::Bad)
-        },
-    ));
+    let worst = counts.max_by_key(|(finding, count)| (*count, *finding == Finding::Unshipped));
+    if let Some((finding, count)) = worst {
+        let label = match finding {
+            Finding::ChargedTwice => text!("scene-design-charged-twice"),
+            Finding::Unshipped => text!("scene-design-unshipped"),
+            Finding::StaleRead => text!("scene-design-stale-reads"),
+            Finding::CountedTwice => text!("scene-design-duplicates"),
+            Finding::Missing => text!("scene-design-missing"),
+        };
+        counters.push(Counter::problem(label, count, Tone::Bad));
+    }
     counters
 }

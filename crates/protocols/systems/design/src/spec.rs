@@ -1,4 +1,6 @@
 //! [`Design`]: the parts of a run and who calls whom. Parts refer to each other by their index.
+//!
+//! The crate's documentation defines *part*, *existing system* and *member*.
 
 use netsplit_parts::keyhash::kafka_partition;
 use netsplit_parts::names::raw_key;
@@ -28,7 +30,6 @@ const WORKER_PREFIX: &str = "worker";
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct PartKind {
-    /// Its category.
     pub category: Category,
     /// The number of its nodes, as `(min, max, default)`.
     pub nodes: (u32, u32, u32),
@@ -67,7 +68,6 @@ pub static PART_KINDS: &[PartKind] = &[
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Step {
-    /// Its operation.
     pub verb: Verb,
     /// The part that it uses.
     pub to: usize,
@@ -75,7 +75,6 @@ pub struct Step {
     pub fallback: Option<usize>,
     /// The queue that the relay of a [`Verb::Outbox`] publishes to, or the dead-letter queue of a [`Verb::Consume`].
     pub queue: Option<usize>,
-    /// Its parameters.
     pub config: StepConfig,
     /// The endpoint that a call asks for, or `None` for the first one.
     pub endpoint: Option<String>,
@@ -84,17 +83,9 @@ pub struct Step {
 }
 
 impl Step {
-    /// Creates a step with default parameters.
     pub fn new(verb: Verb, to: usize) -> Self {
-        Self {
-            verb,
-            to,
-            fallback: None,
-            queue: None,
-            endpoint: None,
-            label: None,
-            config: StepConfig::of(&Settings::default()),
-        }
+        let config = StepConfig::of(&Settings::default());
+        Self { verb, to, fallback: None, queue: None, endpoint: None, label: None, config }
     }
 
     /// Returns true if its group or its endpoint fails when this step does.
@@ -112,6 +103,10 @@ impl Step {
     pub fn targets(&self) -> impl Iterator<Item = usize> {
         [(self.verb != Verb::Consume).then_some(self.to), self.fallback, self.queue].into_iter().flatten()
     }
+
+    pub(crate) fn has_target(&self, part: usize) -> bool {
+        self.targets().any(|target| target == part)
+    }
 }
 
 /// One box of a design.
@@ -122,7 +117,6 @@ pub struct Part {
     pub name: String,
     /// Its name for people.
     pub title: String,
-    /// Its category.
     pub category: Category,
     /// The number of its nodes. An existing system has the nodes that it was built with. A service on a cluster
     /// has one for each of the cluster's worker nodes.
@@ -200,6 +194,10 @@ impl Part {
         self.calls.into_iter().chain(self.steps.iter().flat_map(Step::targets))
     }
 
+    pub(crate) fn has_target(&self, part: usize) -> bool {
+        self.targets().any(|target| target == part)
+    }
+
     /// Iterates over the parts that this one calls, reads from or writes to.
     pub(crate) fn dependencies(&self) -> impl Iterator<Item = usize> {
         self.targets().chain(self.consumes()).chain(self.reads_from).chain(self.writes_to)
@@ -207,7 +205,7 @@ impl Part {
 
     /// Returns the longest timeout with which this part calls `target`, or `None` if it never does.
     pub(crate) fn timeout_for(&self, target: usize) -> Option<Nanos> {
-        let steps = self.steps.iter().filter(|step| step.targets().any(|part| part == target));
+        let steps = self.steps.iter().filter(|step| step.has_target(target));
         match self.category {
             Category::Users if self.calls == Some(target) => Some(UsersConfig::of(&self.settings).timeout),
             Category::Cdn if self.calls == Some(target) => Some(CdnConfig::of(&self.settings).timeout),
@@ -226,7 +224,6 @@ impl Part {
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Design {
-    /// The parts.
     pub parts: Vec<Part>,
     /// Requests that start before this time are left out of the counts of requests and calls.
     pub warm_up: Nanos,
@@ -250,7 +247,6 @@ pub struct MemberNeeds {
 }
 
 impl Design {
-    /// Creates a design from its parts.
     pub fn new(parts: Vec<Part>) -> Self {
         Self { parts, warm_up: 0 }
     }
@@ -271,12 +267,20 @@ impl Design {
         (0..self.parts.len()).find(|part| self.routed_service(*part) == Some(service))
     }
 
+    /// Returns the part that callers address to reach `part`: its router if it has one, or else the part itself.
+    pub(crate) fn entry_point(&self, part: usize) -> usize {
+        self.router_of(part).unwrap_or(part)
+    }
+
+    pub(crate) fn parts_in(&self, category: Category) -> impl Iterator<Item = usize> + Clone {
+        (0..self.parts.len()).filter(move |part| self.parts[*part].category == category)
+    }
+
     /// Iterates over the databases at which connections are opened, because those are limited in number or age.
     pub(crate) fn stores_with_listeners(&self) -> impl Iterator<Item = usize> {
         (0..self.parts.len()).filter(|store| {
-            let expires = |part: &Part| {
-                part.settings.duration("pool_lifetime") > 0 && part.targets().any(|target| target == *store)
-            };
+            let expires =
+                |part: &Part| part.settings.duration("pool_lifetime") > 0 && part.has_target(*store);
             let limit = self.parts[*store].settings.get("max_connections");
             limit.is_some_and(|limit| *limit != Value::Int(0) || self.parts.iter().any(expires))
         })

@@ -44,9 +44,9 @@ impl Design {
 impl Run<'_> {
     /// Returns a part's [nodes](Self::nodes), except for the instances that its autoscaler has not put in service.
     pub fn nodes_in_service(&self, part: usize) -> Range<u32> {
-        let (nodes, mut autoscalers) = (self.nodes(part), self.ledger().autoscalers.iter());
-        nodes.start
-            ..autoscalers.find(|it| it.part == part).map_or(nodes.end, |it| nodes.start + it.in_service)
+        let nodes = self.nodes(part);
+        let autoscaler = self.ledger().autoscalers.iter().find(|it| it.part == part);
+        nodes.start..autoscaler.map_or(nodes.end, |it| nodes.start + it.in_service)
     }
 }
 
@@ -128,12 +128,14 @@ impl Autoscaler {
         let (config, min_instances) = (ServiceConfig::of(&parts[part].settings), parts[part].nodes);
         let subscriber = |(node, caller): (u32, &u8)| {
             let caller = usize::from(*caller);
-            if let Some(queue) = parts[part].consumes().filter(|_| caller == part) {
+            if caller == part
+                && let Some(queue) = parts[part].consumes()
+            {
                 return Some(Subscriber { node, member: layout.members[queue], updated: None });
             }
             let subscriber =
                 Subscriber { node, member: layout.members[caller], updated: Some((0, min_instances)) };
-            parts[caller].targets().any(|target| target == part).then_some(subscriber)
+            parts[caller].has_target(part).then_some(subscriber)
         };
         Some(Self {
             part,

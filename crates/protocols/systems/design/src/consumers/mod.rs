@@ -50,7 +50,9 @@ impl Design {
         needs.attached.extend((1..).zip(hosts).map(|(number, host)| (format!("k{number}"), host)));
         self.add_connector_needs(queue, needs);
         // A bit set between the connectors and the groups says which groups have an autoscaler.
-        needs.attachment.extend((scaled_groups != 0).then_some(scaled_groups));
+        if scaled_groups != 0 {
+            needs.attachment.push(scaled_groups);
+        }
         groups.iter().for_each(|group| group.append_to(&mut needs.attachment));
     }
 }

@@ -113,15 +113,23 @@ impl Span {
     }
 }
 
+/// The tasks that one node has worked on.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Work {
+    pub tasks: u64,
+    pub time: Nanos,
+    /// The mean time that the endpoints of those tasks are configured to take, summed over the tasks.
+    pub configured: Nanos,
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct Activity {
     profiles: Arc<[Profile]>,
     pub parts: Vec<PartActivity>,
-    /// For each node, the number of tasks that it has worked on, the time that this work took, and the time that their
-    /// endpoints are configured to take.
-    pub work: Vec<[u64; 3]>,
+    /// By node.
+    pub work: Vec<Work>,
     /// The same, without the open spans.
-    pub closed_work: Vec<[u64; 3]>,
+    pub closed_work: Vec<Work>,
 }
 
 /// Adds to a sum, which may wrap around in a long overload. Differences between sums stay right.
@@ -129,18 +137,16 @@ fn add(sum: &mut u64, amount: u64) {
     *sum = sum.wrapping_add(amount);
 }
 
-/// Subtracts earlier sums. A sum can fall, because the open spans of a node stop counting while it is paused.
-fn subtract(sums: &mut [u64], earlier: &[u64]) {
-    for (sum, earlier) in sums.iter_mut().zip(earlier) {
-        *sum = (sum.wrapping_sub(*earlier) as i64).max(0) as u64;
-    }
+/// Subtracts an earlier sum. A sum can fall, because the open spans of a node stop counting while it is paused.
+fn subtract(sum: &mut u64, earlier: &u64) {
+    *sum = (sum.wrapping_sub(*earlier) as i64).max(0) as u64;
 }
 
 impl Activity {
     pub(crate) fn new(layout: &Layout) -> Self {
         let part = |steps: usize| PartActivity { sums: Default::default(), waits: vec![0; steps.max(1)] };
         let parts = layout.design.parts.iter().map(|spec| part(spec.steps.len())).collect();
-        let work = vec![[0; 3]; layout.part_of.len()];
+        let work = vec![Work::default(); layout.part_of.len()];
         let profiles = (0..).zip(&layout.design.parts).map(|(index, part)| Profile::new(layout, index, part));
         Self { profiles: profiles.collect(), parts, closed_work: work.clone(), work }
     }
@@ -198,15 +204,13 @@ impl Activity {
                 target[Sum::Shed] += u64::from(ending == Ending::Shed);
                 add(&mut target[Sum::QueueTime], span.dequeued.saturating_sub(span.start));
                 add(&mut target[Sum::WorkTime], work);
-                add(
-                    &mut target[if span.is_delegated { Sum::DelegatedTime } else { Sum::DirectTime }],
-                    duration,
-                );
-                let [tasks, time, usual] = &mut self.work[span.node as usize];
+                let time_inside = if span.is_delegated { Sum::DelegatedTime } else { Sum::DirectTime };
+                add(&mut target[time_inside], duration);
+                let Work { tasks, time, configured } = &mut self.work[span.node as usize];
                 *tasks += u64::from(work > 0);
                 add(time, work);
                 let endpoint = profile.work.iter().find(|(id, _)| *id == span.endpoint && work > 0);
-                add(usual, endpoint.map_or(0, |(_, mean)| *mean));
+                add(configured, endpoint.map_or(0, |(_, mean)| *mean));
                 if ending != Ending::Open {
                     add(&mut target[Sum::ServedTime], duration);
                     self.closed_work[span.node as usize] = self.work[span.node as usize];
@@ -226,11 +230,16 @@ impl Activity {
     pub(crate) fn since(&self, earlier: &Self) -> Self {
         let mut change = self.clone();
         for (part, earlier) in change.parts.iter_mut().zip(&earlier.parts) {
-            subtract(&mut part.sums, &earlier.sums);
-            subtract(&mut part.waits, &earlier.waits);
+            part.sums.iter_mut().zip(&earlier.sums).for_each(|(sum, earlier)| subtract(sum, earlier));
+            part.waits.iter_mut().zip(&earlier.waits).for_each(|(sum, earlier)| subtract(sum, earlier));
         }
-        subtract(change.work.as_flattened_mut(), earlier.closed_work.as_flattened());
-        subtract(change.closed_work.as_flattened_mut(), earlier.closed_work.as_flattened());
+        for nodes in [&mut change.work, &mut change.closed_work] {
+            for (work, earlier) in nodes.iter_mut().zip(&earlier.closed_work) {
+                subtract(&mut work.tasks, &earlier.tasks);
+                subtract(&mut work.time, &earlier.time);
+                subtract(&mut work.configured, &earlier.configured);
+            }
+        }
         change
     }
 

@@ -77,7 +77,7 @@ struct Counts {
 }
 
 impl Counts {
-    fn of(&mut self, state: State) -> Option<&mut u32> {
+    fn counter_for(&mut self, state: State) -> Option<&mut u32> {
         match state {
             State::Waiting => Some(&mut self.untaken),
             State::Skipped => Some(&mut self.skipped),
@@ -92,10 +92,11 @@ impl Counts {
             *untaken += u32::from(state == State::Waiting);
             *untaken -= u32::from(message.state == State::Waiting);
         }
-        if let Some(count) = self.of(std::mem::replace(&mut message.state, state)) {
+        if let Some(count) = self.counter_for(message.state) {
             *count -= 1;
         }
-        if let Some(count) = self.of(state) {
+        message.state = state;
+        if let Some(count) = self.counter_for(state) {
             *count += 1;
         }
         self.gone = self.gone.min(self.untaken);
@@ -296,11 +297,9 @@ impl Backlogs {
     /// Adds a message to a node's current transaction.
     pub(super) fn written(&mut self, node: u32, queue: usize, message: u64) {
         if let Some(transaction) = self.current.get(&node) {
-            self.uncommitted
-                .entry(*transaction)
-                .or_insert_with(|| (queue, Chunked::default()))
-                .1
-                .push(message);
+            let (_, messages) =
+                self.uncommitted.entry(*transaction).or_insert_with(|| (queue, Chunked::default()));
+            messages.push(message);
         }
     }
 

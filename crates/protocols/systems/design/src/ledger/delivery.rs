@@ -143,8 +143,9 @@ impl Delivery {
             pending.read = pending.read.min(now);
         }
         let record = self.records.get_mut(order.parent);
-        let is_repeat = std::mem::replace(&mut record.is_read, true);
-        if is_repeat { &mut self.read_again } else { &mut self.read_once }.add(record.number);
+        let ranges = if record.is_read { &mut self.read_again } else { &mut self.read_once };
+        ranges.add(record.number);
+        record.is_read = true;
     }
 
     /// Handles the result of the record `id`, or of the window whose first record that is.
@@ -176,11 +177,11 @@ impl Delivery {
         self.duplicates += u64::from(duplicates);
         self.received += u64::from(count_now);
         self.newest_received = self.newest_received.max(created);
-        Receipt { duplicates, missing: self.overtake(key, created, window) }
+        Receipt { duplicates, missing: self.mark_missing(key, created, window) }
     }
 
     /// Marks the records of a key that would have arrived before this result. Returns the first one's request, once.
-    fn overtake(&mut self, key: u64, created: Nanos, window: Option<Window>) -> Option<u64> {
+    fn mark_missing(&mut self, key: u64, created: Nanos, window: Option<Window>) -> Option<u64> {
         let (created_before, acknowledged_before) = match window {
             Some(window) => (window.end.saturating_sub(self.grace), Nanos::MAX),
             None => (created, created),
@@ -192,7 +193,9 @@ impl Delivery {
                 first.get_or_insert(pending.order);
             }
         }
-        first.filter(|_| !std::mem::replace(&mut self.has_missing, true))
+        let is_first_gap = !self.has_missing;
+        self.has_missing |= first.is_some();
+        if is_first_gap { first } else { None }
     }
 
     /// Iterates over the missing records, as `(request id, time of the acknowledgment, record number)`.

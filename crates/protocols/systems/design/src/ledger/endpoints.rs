@@ -29,26 +29,23 @@ impl EndpointMeters {
         self.0.iter().filter(move |((target, _), _)| usize::from(*target) == part).map(|(_, meter)| meter)
     }
 
-    fn of(&mut self, span: &Span) -> Option<&mut EndpointMeter> {
+    fn meter_for(&mut self, span: &Span) -> Option<&mut EndpointMeter> {
         (span.endpoint > 0 || span.kind == SpanKind::Request)
             .then(|| self.0.get_or_insert_with((span.target, span.endpoint), EndpointMeter::default))
     }
 
     pub(super) fn begin(&mut self, span: &Span, is_measured: bool) {
-        if let Some(endpoint) = self.of(span) {
+        if let Some(endpoint) = self.meter_for(span) {
             endpoint.meter.begin(span, is_measured);
         }
     }
 
     pub(super) fn end(&mut self, span: &Span, is_measured: bool) {
-        let Some(endpoint) = self.of(span) else { return };
+        let Some(endpoint) = self.meter_for(span) else { return };
         endpoint.meter.end(span, is_measured);
         if is_measured {
-            let list = if span.ending.is_failure() {
-                &mut endpoint.failure_latencies
-            } else {
-                &mut endpoint.latencies
-            };
+            let EndpointMeter { latencies, failure_latencies, .. } = endpoint;
+            let list = if span.ending.is_failure() { failure_latencies } else { latencies };
             list.push(span.end - span.start);
         }
     }

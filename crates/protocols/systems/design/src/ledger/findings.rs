@@ -36,7 +36,6 @@ pub enum Finding {
 }
 
 impl Finding {
-    /// Every kind of finding.
     pub const ALL: &[Self] =
         &[Self::ChargedTwice, Self::Unshipped, Self::StaleRead, Self::CountedTwice, Self::Missing];
 
@@ -146,7 +145,8 @@ impl Findings {
                 account.charges = account.charges.saturating_add(1);
                 *self.duplicate_charges.get_or_insert_with(span.part.into(), || 0) +=
                     u64::from(account.charges > 1);
-                if account.charges > 1 && !std::mem::replace(&mut account.was_charged_twice, true) {
+                if account.charges > 1 && !account.was_charged_twice {
+                    account.was_charged_twice = true;
                     self.cases[Finding::ChargedTwice as usize].push(case);
                 }
                 if self.ships {

@@ -69,10 +69,8 @@ impl Gauges {
     pub(crate) fn averages(&self, now: Nanos) -> impl Iterator<Item = (Gauged, f64)> {
         let start = window_start(now);
         self.0.iter().map(move |(resource, gauge)| {
-            (
-                *resource,
-                (gauge.busy_time_at(now) - gauge.busy_time_at(start)) as f64 / (now - start).max(1) as f64,
-            )
+            let busy_time = gauge.busy_time_at(now) - gauge.busy_time_at(start);
+            (*resource, busy_time as f64 / (now - start).max(1) as f64)
         })
     }
 }

@@ -18,9 +18,7 @@ pub(crate) const WINDOW: Nanos = SECOND;
 pub struct Totals {
     /// The calls that have started, counting each attempt.
     pub calls: u64,
-    /// The calls that were retries.
     pub retries: u64,
-    /// The calls that succeeded.
     pub succeeded: u64,
     /// The calls that failed or timed out. A call whose caller crashed does not count.
     pub failed: u64,
@@ -80,7 +78,8 @@ impl Meter {
     pub(super) fn end(&mut self, span: &Span, is_measured: bool) {
         let latency = span.end - span.start;
         self.count(is_measured, |totals| {
-            *if span.ending.is_failure() { &mut totals.failed } else { &mut totals.succeeded } += 1;
+            let outcomes = if span.ending.is_failure() { &mut totals.failed } else { &mut totals.succeeded };
+            *outcomes += 1;
             totals.call_time = totals.call_time.saturating_add(latency);
             totals.hits += u64::from(span.ending == Ending::Hit);
             totals.misses += u64::from(span.ending == Ending::Miss);

@@ -115,7 +115,6 @@ pub(crate) struct Ledger {
     pub keeps_traces: bool,
     /// The number and the latency of the slowest request that has ended.
     pub slowest_request: Option<(u32, Nanos)>,
-    /// The number of the latest request to fail.
     pub last_failed_request: Option<u32>,
     /// The requests by id.
     pub requests: Sparse<Request>,

@@ -94,7 +94,6 @@ impl Action {
 pub enum Ending {
     /// It has not ended yet.
     Open,
-    /// It succeeded.
     Ok,
     /// The cache had the key.
     Hit,
@@ -202,11 +201,8 @@ pub struct Span {
     pub parent: u64,
     /// The id of the user's request.
     pub(crate) order: u64,
-    /// The type of span.
     pub kind: SpanKind,
-    /// Its purpose.
     pub action: Action,
-    /// How it ended.
     pub ending: Ending,
     /// The node at which it took place. For an attempt, that is the caller.
     pub node: u32,
@@ -223,7 +219,6 @@ pub struct Span {
     pub is_background: bool,
     /// Whether a load balancer or a queue handed it to the node, so that no attempt in the front ends with it.
     pub(crate) is_delegated: bool,
-    /// When it began.
     pub start: Nanos,
     /// When it left the node's queue. Only a [`SpanKind::Serve`] queues.
     pub dequeued: Nanos,

@@ -112,7 +112,8 @@ impl Streams {
         let created = self.inputs.get(origin).created;
         let Some(delivery) = self.delivery_to(span) else { return };
         let handover = delivery.handovers.get_mut(span.parent);
-        if std::mem::take(&mut handover.awaits_retry) {
+        if handover.awaits_retry {
+            handover.awaits_retry = false;
             return;
         }
         let is_redelivery = std::mem::replace(&mut handover.is_delivered, true);

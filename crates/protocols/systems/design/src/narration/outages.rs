@@ -64,8 +64,7 @@ impl<'a> Outage<'a> {
         assessment: &Assessment,
         calls: Dependency<'a>,
     ) -> Option<Self> {
-        let running = run.present_nodes(calls.caller).filter(|(_, is_running)| *is_running);
-        let callers: Vec<u32> = running.map(|(node, _)| node).collect();
+        let callers: Vec<u32> = run.running_nodes(calls.caller).collect();
         let answers = |(node, is_running): &(u32, bool)| {
             *is_running && callers.iter().any(|caller| context.are_connected(*caller, *node))
         };
@@ -116,13 +115,14 @@ impl<'a> Outage<'a> {
             let text = calls.text("why-design-fallback").with("fallback", parts[fallback].title.clone());
             return Some(Reason::degrading(text).setting(calls.setting("retries")));
         }
-        let wait = match () {
-            () if step.verb.is_lookup() => Reason::degrading(calls.text("why-design-lookups-miss")),
-            () if !parts[calls.caller].placements()[index].is_optional => return None,
-            () if self.is_refused || step.config.background => {
-                Reason::tolerated(calls.text("why-design-optional"))
-            }
-            () => Reason::degrading(calls.text("why-design-optional")),
+        let wait = if step.verb.is_lookup() {
+            Reason::degrading(calls.text("why-design-lookups-miss"))
+        } else if !parts[calls.caller].placements()[index].is_optional {
+            return None;
+        } else if self.is_refused || step.config.background {
+            Reason::tolerated(calls.text("why-design-optional"))
+        } else {
+            Reason::degrading(calls.text("why-design-optional"))
         };
         Some(if self.is_refused { wait } else { calls.suggest_failing_fast(wait) })
     }

@@ -24,11 +24,8 @@ pub(super) fn realized(run: Run<'_>) -> impl Iterator<Item = Reason> {
     let (design, ledger) = (run.design(), run.ledger());
     // The part at which a finding first came to light.
     let part_of = |finding| {
-        ledger
-            .findings
-            .cases(finding)
-            .next()
-            .map(|case| usize::from(ledger.layout.part_of[case.node as usize]))
+        let case = ledger.findings.cases(finding).next()?;
+        Some(usize::from(ledger.layout.part_of[case.node as usize]))
     };
     let with_gap = ledger.streams.deliveries.iter().find(|delivery| delivery.missing().next().is_some());
     let risks = [

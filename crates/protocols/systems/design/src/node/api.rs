@@ -42,13 +42,8 @@ impl Api {
     pub(crate) fn new(config: ApiConfig, salt: u64) -> Self {
         let pool = Pool::new(config.workers, config.queue_limit, config.work)
             .with_rate_limit(RateLimit::new(config.rate_limit, config.burst));
-        Self {
-            effect: config.effect,
-            decline_share: config.decline_share,
-            salt,
-            pool,
-            state: Disk::default(),
-        }
+        let ApiConfig { effect, decline_share, .. } = config;
+        Self { effect, decline_share, salt, pool, state: Disk::default() }
     }
 
     pub(crate) fn start(&mut self, disk: &Disk) {

@@ -76,9 +76,7 @@ impl Connections {
 
     fn report(&self, store: usize, io: &mut Io<'_, '_>) {
         let pools = self.pools.iter().filter(|(id, _)| id.store == store);
-        io.report(Report::Busy(
-            Gauged::Connections(store),
-            pools.map(|(_, pool)| pool.occupancy().busy).sum(),
-        ));
+        let busy = pools.map(|(_, pool)| pool.occupancy().busy).sum();
+        io.report(Report::Busy(Gauged::Connections(store), busy));
     }
 }

@@ -58,13 +58,8 @@ pub(crate) struct GlobalBalancer {
 impl GlobalBalancer {
     pub(crate) fn new(config: GlobalBalancerConfig, regions: Vec<Region>) -> Self {
         let caller = Caller::new(regions.iter().map(|region| region.route.clone()).collect());
-        Self {
-            config,
-            regions,
-            pool: Pool::new(CONNECTIONS, 0, Distribution::Constant(0)),
-            caller,
-            requests: 0,
-        }
+        let pool = Pool::new(CONNECTIONS, 0, Distribution::Constant(0));
+        Self { config, regions, pool, caller, requests: 0 }
     }
 
     pub(crate) fn check_regions(&mut self, io: &mut Io<'_, '_>) {

@@ -61,10 +61,10 @@ impl Listener {
 
     fn change_role(&mut self, is_primary: bool, io: &mut Io<'_, '_>) {
         self.is_primary = is_primary;
-        let mut told = Vec::new();
+        let mut notified = Vec::new();
         for client in self.clients.values() {
-            if !told.contains(client) {
-                told.push(*client);
+            if !notified.contains(client) {
+                notified.push(*client);
                 io.ctx.send(*client, Wire::Session(Session::ReadOnly(!is_primary)));
             }
         }

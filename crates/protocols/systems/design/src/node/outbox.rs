@@ -94,17 +94,8 @@ impl Outbox {
     pub(crate) fn recover(&self, caller: &mut Caller, io: &mut Io<'_, '_>) {
         for incarnation in (0..io.ctx.incarnation()).rev().take(TABLES as usize - 1) {
             let row = self.table(incarnation, io);
-            self.run(
-                Task {
-                    step: self.step,
-                    row,
-                    phase: Phase::Scan(0),
-                    order: Order::default(),
-                    failed_calls: 0,
-                },
-                caller,
-                io,
-            );
+            let (phase, order) = (Phase::Scan(0), Order::default());
+            self.run(Task { step: self.step, row, phase, order, failed_calls: 0 }, caller, io);
         }
     }
 

@@ -85,11 +85,8 @@ impl Pool {
     pub(crate) fn of_service(config: &ServiceConfig, endpoints: &[Endpoint], names: &EndpointNames) -> Self {
         let handler = |Endpoint { name, config, .. }: &Endpoint| {
             let (endpoint, limit) = (names.id(name), RateLimit::new(config.rate_limit, config.burst));
-            Handler {
-                endpoint,
-                work: config.work.clone(),
-                rate_limits: Vec::from_iter(limit.map(|it| (endpoint, it))),
-            }
+            let rate_limits = limit.map(|limit| (endpoint, limit)).into_iter().collect();
+            Handler { endpoint, work: config.work.clone(), rate_limits }
         };
         let ServiceConfig { workers, queue_limit, max_queue_wait, cpu, .. } = *config;
         let mut pool = Self { workers, queue_limit, max_queue_wait, cpu, ..Self::default() };
@@ -120,13 +117,8 @@ impl Pool {
     pub(crate) fn add_instance(&mut self, container: Option<u64>) {
         self.instances_started += 1;
         let (workers, cores) = (Slots::new(self.workers), Slots::new(self.cpu.ceil() as u32));
-        self.instances.push(Instance {
-            number: self.instances_started,
-            container,
-            workers,
-            cores,
-            buckets: Buckets::default(),
-        });
+        let number = self.instances_started;
+        self.instances.push(Instance { number, container, workers, cores, buckets: Buckets::default() });
     }
 
     /// Fails the tasks of a container that has exited.
@@ -180,10 +172,9 @@ impl Pool {
         for (index, handler) in self.handlers.iter().enumerate() {
             for limit in handler.rate_limits.iter().filter(|(endpoint, _)| index == 0 || *endpoint != 0) {
                 for instance in &self.instances {
-                    instance
-                        .buckets
-                        .levels(*limit, now)
-                        .for_each(|(client, level)| visit(client, limit.0, level));
+                    for (client, level) in instance.buckets.levels(*limit, now) {
+                        visit(client, limit.0, level);
+                    }
                 }
             }
         }
@@ -327,11 +318,8 @@ impl Pool {
 
     /// Drops the oldest queued task for `order`, if there is one.
     pub(crate) fn cancel_queued(&mut self, order: Order, io: &mut Io<'_, '_>) {
-        let task = self
-            .instances
-            .iter_mut()
-            .find_map(|instance| instance.workers.withdraw(|task| task.order == order));
-        if let Some(task) = task {
+        let mut queues = self.instances.iter_mut().map(|instance| &mut instance.workers);
+        if let Some(task) = queues.find_map(|queue| queue.withdraw(|task| task.order == order)) {
             task.reject(Ending::Timeout, Cause::Timeout, io);
         }
     }

@@ -107,14 +107,8 @@ impl Program {
         let children: Vec<usize> = flow.iter().map(add).collect();
         let has_rollback = children.iter().any(|child| self.items[*child].has_rollback);
         let is_required = config.on_failure == OnFailure::Fail;
-        self.items.push(Item {
-            verb,
-            config: config.clone(),
-            step: None,
-            children,
-            is_required,
-            has_rollback,
-        });
+        let config = config.clone();
+        self.items.push(Item { verb, config, step: None, children, is_required, has_rollback });
         self.items.len() - 1
     }
 
@@ -164,12 +158,15 @@ impl Program {
     /// Lists the step and the key of each call with a compensation that a request makes regardless of its results.
     pub(super) fn add_compensated(&self, item: usize, scope: Scope, calls: &mut Vec<(usize, u64)>) {
         let Item { step, children, has_rollback, .. } = &self.items[item];
-        for round in (0..self.rounds(item, &scope)).filter(|_| *has_rollback) {
+        if !has_rollback {
+            return;
+        }
+        for round in 0..self.rounds(item, &scope) {
             let (key, seed) = self.vary((scope.key, scope.seed), item, round);
             calls.extend(step.filter(|step| self.steps[*step].is_compensated()).map(|step| (step, key)));
-            children
-                .iter()
-                .for_each(|child| self.add_compensated(*child, Scope { key, seed, ..scope }, calls));
+            for &child in children {
+                self.add_compensated(child, Scope { key, seed, ..scope }, calls);
+            }
         }
     }
 

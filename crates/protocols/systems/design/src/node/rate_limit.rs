@@ -33,11 +33,14 @@ impl Buckets {
             let missing = self.0.get(&key(*endpoint)).map_or(0, |full_at| full_at.saturating_sub(now));
             missing.div_ceil(limit.interval) < u64::from(limit.burst)
         });
-        for (endpoint, limit) in limits.iter().filter(|_| has_tokens) {
+        if !has_tokens {
+            return false;
+        }
+        for (endpoint, limit) in limits {
             let full_at = self.0.get_or_insert_with(key(*endpoint), || 0);
             *full_at = now.max(*full_at).saturating_add(limit.interval);
         }
-        has_tokens
+        true
     }
 
     /// Iterates over the clients that have used a limit, each with the tokens that are missing from its bucket.

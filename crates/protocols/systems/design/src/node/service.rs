@@ -162,11 +162,8 @@ impl Service {
                 Command::Release(fill) => self.release_lease(Some(fill), &request.task, io),
                 Command::EndTransaction(frame) => self.caller.end_transaction((request.task.span, frame), io),
                 Command::Detach => {
-                    self.caller.detach(
-                        request.task.span,
-                        &|call| !request.execution.is_awaited(call.frame),
-                        io,
-                    );
+                    let is_detached = |call: &Call| !request.execution.is_awaited(call.frame);
+                    self.caller.detach(request.task.span, &is_detached, io);
                 }
                 Command::Finish(succeeded, unfilled) => {
                     request.has_failed |= !succeeded;
@@ -199,10 +196,12 @@ impl Service {
         let (step, task, is_awaited) =
             (&self.program.steps[index], request.task, request.execution.is_awaited(frame));
         if is_awaited {
-            request.has_failed = request.has_failed
-                || (request.is_canceled && !request.has_effects)
-                || task.has_expired(io)
-                || (step.config.two_phase && !self.coordinator.enlist(&task, index, io));
+            request.has_failed =
+                request.has_failed || (request.is_canceled && !request.has_effects) || task.has_expired(io);
+            if !request.has_failed && step.config.two_phase {
+                let is_enlisted = self.coordinator.enlist(&task, index, io);
+                request.has_failed = !is_enlisted;
+            }
             if request.has_failed {
                 return request.execution.abort(&self.program, frame);
             }
@@ -212,8 +211,9 @@ impl Service {
             request.to_undo.push((index, key));
         }
         let mut call = self.call_of(&task, index, Order { key, ..task.child_order() }, io);
-        (call.frame, call.is_background, call.deadline) =
-            (frame, !is_awaited, task.deadline.filter(|_| is_awaited));
+        call.frame = frame;
+        call.is_background = !is_awaited;
+        call.deadline = if is_awaited { task.deadline } else { None };
         call.transaction = request.execution.transaction_of(&self.program, frame).map(|it| (task.span, it));
         self.caller.start(call, io);
     }

@@ -57,10 +57,9 @@ impl Sessions {
 
     /// Adds a connection that a server has accepted. It is in use.
     pub(super) fn add(&mut self, id: u64, pool: PoolId, server: NodeId, io: &mut Io<'_, '_>) {
-        self.open.insert(
-            id,
-            Connection { pool, server, is_read_only: false, is_expired: false, idle_since: None },
-        );
+        let connection =
+            Connection { pool, server, is_read_only: false, is_expired: false, idle_since: None };
+        self.open.insert(id, connection);
         if self.lifetime > 0 {
             io.ctx.set_timer(self.lifetime, Timer::Retire(id));
         }

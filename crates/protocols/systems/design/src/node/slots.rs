@@ -18,14 +18,18 @@ impl<T> Slots<T> {
     /// Takes a slot, if one is free.
     pub(crate) fn try_acquire(&mut self) -> bool {
         let is_free = self.busy < self.capacity;
-        self.busy += u32::from(is_free);
+        if is_free {
+            self.busy += 1;
+        }
         is_free
     }
 
     /// Frees a slot, and returns the waiter that takes it over.
     pub(crate) fn release(&mut self) -> Option<T> {
         let next = self.queue.pop_front();
-        self.busy -= u32::from(next.is_none());
+        if next.is_none() {
+            self.busy -= 1;
+        }
         next
     }
 
@@ -43,7 +47,6 @@ impl<T> Slots<T> {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Occupancy {
-    /// The number of slots.
     pub total: u32,
     /// The number in use.
     pub busy: u32,

@@ -56,12 +56,8 @@ impl Task {
 
     /// Returns the call with which a proxy passes the task on.
     pub(super) fn forward(&self, route: usize) -> Call {
-        let mut call = Call::new(
-            Owner::Parent,
-            route,
-            Ask::Call,
-            Order { endpoint: self.order.endpoint, ..self.child_order() },
-        );
+        let order = Order { endpoint: self.order.endpoint, ..self.child_order() };
+        let mut call = Call::new(Owner::Parent, route, Ask::Call, order);
         call.deadline = self.deadline;
         call
     }

@@ -7,7 +7,6 @@ use crate::node::Role;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Version {
-    /// Its number.
     pub number: usize,
     /// Whether a later write has been acknowledged.
     pub is_stale: bool,
@@ -15,14 +14,13 @@ pub struct Version {
 
 impl<'a> Run<'a> {
     pub(super) fn roles(&self, part: usize) -> impl Iterator<Item = &'a Role> + use<'a> {
-        let nodes = self.composite.nodes();
-        let running = self.present_nodes(part).filter(|(_, is_running)| *is_running);
-        running.map(move |(node, _)| &nodes[node as usize].role)
+        let run = *self;
+        self.running_nodes(part).map(move |node| run.role(node))
     }
 
     /// Returns the number of keys in a cache server or a CDN edge, and its capacity. Pre-positioned keys do not count.
     pub fn cached_keys(&self, node: u32) -> Option<(u32, u32)> {
-        match &self.composite.nodes()[node as usize].role {
+        match self.role(node) {
             Role::Cache(cache) => Some(cache.entries.occupancy()),
             Role::Cdn(edge) => Some(edge.objects.occupancy()),
             _ => None,

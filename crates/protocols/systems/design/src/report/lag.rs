@@ -21,7 +21,7 @@ pub(super) fn sample_lags(composite: &mut Composite<Process>) {
     if time < design.warm_up {
         return;
     }
-    let queues = (0..design.parts.len()).filter(|part| design.parts[*part].category == Category::Queue);
+    let queues = design.parts_in(Category::Queue);
     let samples: Vec<_> =
         queues.map(|queue| LagSample { time, queue: queue as u8, messages: run.backlog(queue) }).collect();
     for sample in samples {

@@ -118,12 +118,12 @@ impl Run<'_> {
 
     /// Returns the usage of each limited resource on a part's running nodes.
     pub(crate) fn usages(&self, part: usize) -> Vec<Usage> {
-        let running = self.present_nodes(part).filter(|(_, is_running)| *is_running).map(|(node, _)| node);
+        let running = self.running_nodes(part);
         let Some(member) = self.member(part) else {
             return running.flat_map(|node| self.process_usages(node)).collect();
         };
         // Load balancers take no time, and requests do not pass through the control plane of a cluster or a job.
-        if !matches!(self.design().parts[part].category, Category::Store | Category::Queue) {
+        if !self.stores_data(part) {
             return Vec::new();
         }
         let (core, utilization) = (member.simulation().core(), member.utilization());
@@ -132,28 +132,18 @@ impl Run<'_> {
             let Some(server) = server_of(member, node).map(NodeId::index) else { continue };
             if core.meta[server].workers > 0 {
                 let load = utilization.busy_workers(server) / f64::from(core.meta[server].workers);
-                usages.push(Usage {
-                    resource: Resource::Cpu,
-                    node,
-                    load,
-                    queued: core.nodes[server].queued,
-                    store: None,
-                });
+                let queued = core.nodes[server].queued;
+                usages.push(Usage { resource: Resource::Cpu, node, load, queued, store: None });
             }
-            usages.push(Usage {
-                resource: Resource::Disk,
-                node,
-                load: utilization.disk_load(server),
-                queued: 0,
-                store: None,
-            });
+            let load = utilization.disk_load(server);
+            usages.push(Usage { resource: Resource::Disk, node, load, queued: 0, store: None });
         }
         usages
     }
 
     /// Returns the usage of the workers, the cores and the connection pools of a node of the front.
     fn process_usages(&self, node: u32) -> Vec<Usage> {
-        let role = &self.composite.nodes()[node as usize].role;
+        let role = self.role(node);
         let is_limited = !matches!(role, Role::GlobalBalancer(_));
         let Some(pool) = role.pool().filter(|pool| pool.workers() > 0 && is_limited) else {
             return Vec::new();

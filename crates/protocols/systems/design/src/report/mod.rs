@@ -26,8 +26,8 @@ use netsplit_sim::time::Nanos;
 use crate::ledger::span::{Span, SpanKind};
 use crate::ledger::{Delivery, Finding, Ledger};
 use crate::message::Stored;
-use crate::node::Process;
 pub use crate::node::slots::Occupancy;
+use crate::node::{Process, Role};
 use crate::spec::Design;
 pub use cascade::{CallOrigins, RequestOutcomes};
 pub use consumers::FailedMessages;
@@ -94,6 +94,16 @@ impl<'a> Run<'a> {
         nodes
             .filter(|(_, state)| !state.absent)
             .map(move |(node, state)| (node, state.up && !state.paused() && !has_exited(node)))
+    }
+
+    /// Iterates over a part's nodes that have joined it, and are neither down nor paused.
+    pub(crate) fn running_nodes(&self, part: usize) -> impl Iterator<Item = u32> + use<'a> {
+        self.present_nodes(part).filter_map(|(node, is_running)| is_running.then_some(node))
+    }
+
+    /// Returns the state of a node of the front.
+    fn role(&self, node: u32) -> &'a Role {
+        &self.composite.nodes()[node as usize].role
     }
 
     /// Returns the member that runs a part, if the part is an existing system.

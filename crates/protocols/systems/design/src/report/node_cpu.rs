@@ -54,7 +54,7 @@ impl NodeCpu {
     fn measure(&mut self, run: Run<'_>) {
         let period = run.now() - std::mem::replace(&mut self.measured_at, run.now());
         for (node, before) in run.nodes(self.service).zip(&mut self.work) {
-            let total = run.composite.nodes()[node as usize].role.pool().map_or(0, Pool::total_work);
+            let total = run.role(node).pool().map_or(0, Pool::total_work);
             // A crash resets the total.
             let work = total.saturating_sub(std::mem::replace(before, total));
             // A long task counts in full when it starts, but a worker cannot use more than one core.

@@ -6,9 +6,7 @@ use super::{Resource, Run};
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct ResourceLoad {
-    /// The resource.
     pub resource: Resource,
-    /// The node.
     pub node: u32,
     /// The database that a connection pool leads to.
     pub store: Option<usize>,

@@ -39,9 +39,7 @@ pub struct PartStats {
     pub queued: u32,
     /// The number of its nodes that are running and not paused.
     pub nodes_up: u32,
-    /// The number of its nodes that are paused.
     pub nodes_paused: u32,
-    /// The number of its nodes.
     pub nodes: u32,
     /// The number of messages in a Kafka topic that its consumers have moved past without processing them. With
     /// several consumer groups, it is the largest of their numbers.
@@ -56,7 +54,6 @@ pub struct PartStats {
 pub struct Workers {
     /// The number of instances that they belong to. For a service on Kubernetes, these are its running pods.
     pub instances: u32,
-    /// The number of workers.
     pub total: u32,
     /// The number that hold a request.
     pub busy: u32,
@@ -72,7 +69,6 @@ impl PartStats {
 }
 
 impl Run<'_> {
-    /// Returns a part's statistics.
     pub fn stats(&self, part: usize) -> PartStats {
         self.stats_of(part, &self.ledger().meters[part])
     }
@@ -88,7 +84,7 @@ impl Run<'_> {
         let p99_rank = (latencies.len() * 99).div_ceil(100).checked_sub(1);
         let usages = self.usages(part);
         let busiest = busiest(&usages);
-        let nodes_up = self.present_nodes(part).filter(|(_, is_running)| *is_running).count() as u32;
+        let nodes_up = self.running_nodes(part).count() as u32;
         let nodes = self.present_nodes(part).count() as u32;
         let states = &self.composite.core().nodes;
         let is_paused =
@@ -136,11 +132,13 @@ impl Run<'_> {
         let mut workers =
             Workers { in_step: vec![0; self.design().parts[part].steps.len()], ..Workers::default() };
         for node in nodes.filter(|node| self.composite.core().nodes[*node as usize].up) {
-            let role = &self.composite.nodes()[node as usize].role;
-            workers.instances += role.pool().map_or(0, |pool| pool.instances());
-            workers.total += role.pool().map_or(0, |pool| pool.workers());
-            workers.busy += role.pool().map_or(0, |pool| pool.busy());
-            workers.queued += role.pool().map_or(0, |pool| pool.queued());
+            let role = self.role(node);
+            if let Some(pool) = role.pool() {
+                workers.instances += pool.instances();
+                workers.total += pool.workers();
+                workers.busy += pool.busy();
+                workers.queued += pool.queued();
+            }
             if let Role::Service(service) = role {
                 service.current_steps().for_each(|step| workers.in_step[step] += 1);
             }
@@ -152,20 +150,14 @@ impl Run<'_> {
     pub fn connection_pools(&self, service: usize, store: usize) -> Vec<Occupancy> {
         let nodes =
             self.present_nodes(service).filter(|(node, _)| self.composite.core().nodes[*node as usize].up);
-        nodes
-            .flat_map(|(node, _)| self.composite.nodes()[node as usize].role.connection_pools(store))
-            .collect()
+        nodes.flat_map(|(node, _)| self.role(node).connection_pools(store)).collect()
     }
 
     /// Returns true if a running edge of a global balancer considers the region with this index unhealthy.
     pub fn is_region_unhealthy(&self, balancer: usize, region: usize) -> bool {
-        self.present_nodes(balancer).any(|(node, is_running)| {
-            match &self.composite.nodes()[node as usize].role {
-                Role::GlobalBalancer(edge) => {
-                    is_running && edge.regions.get(region).is_some_and(|it| !it.is_healthy)
-                }
-                _ => false,
-            }
+        self.running_nodes(balancer).any(|node| match self.role(node) {
+            Role::GlobalBalancer(edge) => edge.regions.get(region).is_some_and(|it| !it.is_healthy),
+            _ => false,
         })
     }
 
@@ -182,7 +174,7 @@ impl Run<'_> {
 
     /// Returns the number of a service's instances in which a step's circuit breaker is open.
     pub fn open_breakers(&self, part: usize, step: usize) -> usize {
-        let is_open = |node: &u32| match &self.composite.nodes()[*node as usize].role {
+        let is_open = |node: &u32| match self.role(*node) {
             Role::Service(service) => {
                 service.caller.routes.get(step).is_some_and(|route| route.breaker.is_open())
             }

@@ -50,10 +50,8 @@ impl Run<'_> {
     pub(super) fn records_in_job(&self, job: usize, age: Nanos) -> u32 {
         let deliveries =
             self.ledger().streams.deliveries.iter().filter(|delivery| delivery.pipeline.job == job);
-        deliveries
-            .map(|delivery| delivery.undelivered(self.now().saturating_sub(age)) as u32)
-            .min()
-            .unwrap_or(0)
+        let cutoff = self.now().saturating_sub(age);
+        deliveries.map(|delivery| delivery.undelivered(cutoff) as u32).min().unwrap_or(0)
     }
 
     fn overdue_in(&self, delivery: &Delivery) -> u64 {

@@ -12,7 +12,6 @@ pub struct Tokens<'a> {
     pub clients: Option<usize>,
     /// The endpoint that has the limit, or `None` if it covers all of them.
     pub endpoint: Option<&'a str>,
-    /// The number of tokens in the buckets.
     pub available: u64,
     /// The number that they can hold.
     pub capacity: u64,
@@ -22,8 +21,8 @@ impl<'a> Run<'a> {
     /// Returns the tokens in a part's running instances.
     pub fn tokens(&self, part: usize) -> Vec<Tokens<'a>> {
         let mut sums: Vec<Tokens<'a>> = Vec::new();
-        for (node, _) in self.present_nodes(part).filter(|(_, is_running)| *is_running) {
-            let Some(pool) = self.composite.nodes()[node as usize].role.pool() else { continue };
+        for node in self.running_nodes(part) {
+            let Some(pool) = self.role(node).pool() else { continue };
             let now = self.composite.core().elapsed(NodeId(node));
             pool.visit_buckets(now, &mut |client, endpoint, level| {
                 // Clients are numbered from 1.

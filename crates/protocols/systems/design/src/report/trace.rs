@@ -4,7 +4,6 @@ use netsplit_sim::time::Nanos;
 
 use super::Run;
 use crate::ledger::span::{Ending, Span, SpanKind};
-use crate::spec::Category;
 
 /// How a request spent part of its time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,13 +23,10 @@ pub enum SegmentKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Segment {
-    /// The activity.
     pub kind: SegmentKind,
     /// The part that it was in or waiting for.
     pub part: usize,
-    /// The start of the period.
     pub start: Nanos,
-    /// The end of the period.
     pub end: Nanos,
 }
 
@@ -38,7 +34,6 @@ pub struct Segment {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Trace {
-    /// The request's number.
     pub request: u32,
     /// The spans in the order of a waterfall, each with its depth. The first is the user's request. Each span is
     /// followed by its children in the order in which they started.
@@ -48,18 +43,14 @@ pub struct Trace {
 }
 
 impl Trace {
-    /// Returns the user's request.
     pub fn root(&self) -> &Span {
         &self.spans[0].1
     }
 
     /// Returns the time on the critical path that was spent in this way.
     pub fn time_spent(&self, kind: SegmentKind) -> Nanos {
-        self.critical_path
-            .iter()
-            .filter(|segment| segment.kind == kind)
-            .map(|segment| segment.end - segment.start)
-            .sum()
+        let segments = self.critical_path.iter().filter(|segment| segment.kind == kind);
+        segments.map(|segment| segment.end - segment.start).sum()
     }
 }
 
@@ -86,7 +77,8 @@ impl Run<'_> {
     /// report no spans themselves.
     fn waits_in_members(&self, spans: &[Span]) -> Vec<Span> {
         let wait_of = |attempt: &Span| {
-            let member = self.member(usize::from(attempt.target)).filter(|_| self.is_opaque(attempt))?;
+            let member =
+                self.member(usize::from(attempt.target)).filter(|_| self.is_storage_attempt(attempt))?;
             let wait = member.queue_waits(attempt.start).find(|wait| wait.ticket == attempt.id)?;
             let span = Span {
                 id: !attempt.id,
@@ -106,9 +98,8 @@ impl Run<'_> {
     }
 
     /// Returns true for an attempt at a database or a message broker.
-    fn is_opaque(&self, span: &Span) -> bool {
-        let category = self.design().parts[usize::from(span.target)].category;
-        span.kind == SpanKind::Attempt && matches!(category, Category::Store | Category::Queue)
+    fn is_storage_attempt(&self, span: &Span) -> bool {
+        span.kind == SpanKind::Attempt && self.stores_data(span.target.into())
     }
 }
 
@@ -161,7 +152,9 @@ impl PathBuilder<'_> {
         let rest = match span.kind {
             SpanKind::Backoff => SegmentKind::Backoff,
             SpanKind::Serve | SpanKind::PoolWait => SegmentKind::Queued,
-            SpanKind::Attempt if self.run.is_opaque(span) && !span.ending.is_failure() => SegmentKind::Served,
+            SpanKind::Attempt if self.run.is_storage_attempt(span) && !span.ending.is_failure() => {
+                SegmentKind::Served
+            }
             SpanKind::Attempt | SpanKind::Request => SegmentKind::Waiting,
         };
         for child in awaited_children(span, self.spans) {

@@ -170,12 +170,9 @@ impl Caller {
         }
         let waits = self.waiting.iter().filter(|(_, (call, _))| call.container == Some(container));
         for wait in waits.map(|(wait, _)| *wait).collect::<Vec<_>>() {
-            let call = self.end_wait(wait, Ending::Crashed, io);
-            self.ended.extend(call.map(|call| Ended {
-                call,
-                answer: Answer::Failed(Cause::Refused),
-                took: 0,
-            }));
+            if let Some(call) = self.end_wait(wait, Ending::Crashed, io) {
+                self.ended.push_back(Ended { call, answer: Answer::Failed(Cause::Refused), took: 0 });
+            }
         }
     }
 

@@ -1,7 +1,7 @@
 //! Makes a node's calls, with their timeouts, deadlines, retries, circuit breakers and [connections](leases).
 //!
 //! A *call* consists of one or more *attempts*. A timeout does not cancel an attempt at the receiver, and an
-//! answer that arrives after it is ignored.
+//! answer that arrives after it is ignored. An attempt's *ticket* is the id of its span, which its answer quotes.
 
 mod leases;
 
@@ -327,7 +327,7 @@ impl Caller {
         }
     }
 
-    /// Ends an attempt, and then either the call or the wait for its next attempt begins.
+    /// Ends an attempt. The call then either ends too, or waits for its next attempt.
     pub(crate) fn answered(&mut self, ticket: u64, answer: Answer, io: &mut Io<'_, '_>) {
         if answer == Answer::Failed(Cause::Refused) && self.try_next_server(ticket, io) {
             return;
@@ -419,12 +419,6 @@ fn operation(member: u32, ask: Ask, order: Order) -> composite::Call {
         Ask::Read(row) => (Function::Read, row, None),
         Ask::Get | Ask::Peek => (Function::Read, order.key, None),
     };
-    composite::Call {
-        member,
-        ticket: order.parent,
-        function,
-        key,
-        body: stored.map(Body::from),
-        server: None,
-    }
+    let body = stored.map(Body::from);
+    composite::Call { member, ticket: order.parent, function, key, body, server: None }
 }

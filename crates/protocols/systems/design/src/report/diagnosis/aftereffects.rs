@@ -26,9 +26,8 @@ impl Evidence<'_> {
     pub(super) fn failure_origin(&self, part: usize) -> Origin {
         let sums = self.sums(part);
         let finding = (sums[Sum::Failed] > 0).then(|| self.explain(part));
-        match finding
-            .map(|found| Finding::new(found.part, self.limit_behind_startup(found.part, found.cause)))
-        {
+        let finding = finding.map(|it| Finding::new(it.part, self.limit_behind_startup(it.part, it.cause)));
+        match finding {
             Some(finding) if finding.cause.blames_part() => Origin::Problem(finding.part),
             Some(finding) if finding.cause.is_startup() => Origin::Startup(finding.part),
             None if sums[Sum::Blocked] == 0 && sums[Sum::Succeeded] > 0 => Origin::Unknown,
@@ -39,7 +38,7 @@ impl Evidence<'_> {
     /// Blames an open circuit breaker in front of a part, or of its router, on the failures that opened it.
     /// `fails_itself` says that calls fail in this window, and that no other part accounts for that.
     pub(super) fn explain_breaker(&self, part: usize, fails_itself: bool) -> Finding {
-        let called = self.run.design().router_of(part).unwrap_or(part);
+        let called = self.run.design().entry_point(part);
         let origin = if fails_itself { Origin::Problem(part) } else { self.earlier_origin(called) };
         match origin {
             Origin::Problem(other) if other == part => Finding::new(part, Cause::Breaker(part, origin)),

@@ -47,7 +47,7 @@ impl Evidence<'_> {
 
     /// Suggests that no pool be larger than an even share of a database's `max_connections`.
     pub(super) fn smaller_pools(&self, store: usize) -> WhatIf {
-        let callers = (0..self.parts.len()).filter(|part| self.spec(*part).targets().any(|to| to == store));
+        let callers = self.callers_of(store);
         let pools: i64 = callers.clone().map(|part| i64::from(self.run.workers(part).instances)).sum();
         let size = (self.spec(store).settings.int("max_connections") / pools.max(1)).max(1);
         // A `pool_size` of 0 means no limit.
@@ -61,7 +61,7 @@ impl Evidence<'_> {
     /// Describes a saturated pool if transactions hold at least half of its connections without using them.
     pub(super) fn describe_held_connections(&self, service: usize, usage: Usage) -> Option<Text> {
         let (store, size) = (usage.store?, self.spec(service).settings.int("pool_size"));
-        let idle = self.run.composite.nodes()[usage.node as usize].role.idle_in_transaction(store);
+        let idle = self.run.role(usage.node).idle_in_transaction(store);
         let id = match (i64::from(idle.blocked), i64::from(idle.all)) {
             (blocked, _) if blocked == size => "design-pool-deadlock",
             (blocked, _) if 2 * blocked >= size => "design-pool-nested",

@@ -34,7 +34,7 @@ impl Evidence<'_> {
 
     /// Returns the consumer that is a part's only caller and its `max_attempts`, if that repeats the failed calls.
     pub(super) fn retrying_consumer(&self, part: usize) -> Option<(usize, u64)> {
-        let mut callers = (0..self.parts.len()).filter(|it| self.spec(*it).targets().any(|to| to == part));
+        let mut callers = self.callers_of(part);
         let caller = callers.next().filter(|_| callers.next().is_none())?;
         let attempts = u64::from(self.spec(caller).consume_step()?.config.max_attempts);
         (attempts > 1 && self.run.stats(caller).totals.retries > 0).then_some((caller, attempts))
@@ -42,8 +42,7 @@ impl Evidence<'_> {
 
     /// Returns the outage of a dead-letter queue, if it makes a consumer repeat the failed calls in `finding`.
     fn explain_dead_letter_outage(&self, finding: Finding) -> Option<Finding> {
-        let is_caller = |part: &usize| self.spec(*part).targets().any(|it| it == finding.part);
-        let callers = || (0..self.parts.len()).filter(is_caller);
+        let callers = || self.callers_of(finding.part);
         // A dead-letter queue does not explain the errors that other callers get.
         if !matches!(finding.cause, Cause::Errors | Cause::DoomedOrders(_))
             || callers().any(|caller| self.spec(caller).consumes().is_none())

@@ -23,19 +23,18 @@ impl Evidence<'_> {
     /// Returns true if a failed call to `target` can make one of a part's requests fail. A redundant branch counts
     /// only while requests do fail.
     pub(super) fn fails_with(&self, part: usize, target: usize) -> bool {
-        let called = self.sums(self.run.design().router_of(part).unwrap_or(part));
+        let called = self.sums(self.run.design().entry_point(part));
         let has_failures = self.sums(part)[Sum::Errors] + called[Sum::TimedOut] > 0;
         self.spec(part).calls == Some(target)
             || self.spec(part).steps.iter().zip(self.placements(part)).any(|(step, at)| {
-                !at.is_optional && (has_failures || !at.is_redundant) && step.targets().any(|to| to == target)
+                !at.is_optional && (has_failures || !at.is_redundant) && step.has_target(target)
             })
     }
 
     /// Returns true if a part starts work, as users and consumers do, or if its failure can make such work fail.
     pub(super) fn is_essential(&self, part: usize) -> bool {
         *self.memos[part].is_essential.get_or_init(|| {
-            let is_caller = |other: &usize| self.spec(*other).targets().any(|to| to == part);
-            let mut callers = (0..self.memos.len()).filter(is_caller).peekable();
+            let mut callers = self.callers_of(part).peekable();
             callers.peek().is_none()
                 || self.spec(part).consumes().is_some()
                 || callers.any(|caller| self.fails_with(caller, part) && self.is_essential(caller))
@@ -49,14 +48,17 @@ impl Evidence<'_> {
             let mut steps =
                 self.spec(caller).steps.iter().zip(self.placements(caller)).zip(&self.sums(caller).waits);
             self.spec(caller).calls == Some(part)
-                || steps.any(|((step, at), wait)| {
-                    *wait > 0 && !at.is_redundant && step.targets().any(|to| to == part)
-                })
+                || steps.any(|((step, at), wait)| *wait > 0 && !at.is_redundant && step.has_target(part))
         };
         *self.memos[part].is_awaited.get_or_init(|| {
             self.is_essential(part)
                 || (0..self.parts.len()).any(|caller| waits(caller) && self.is_awaited(caller))
         })
+    }
+
+    /// Iterates over the parts that call `part` directly.
+    pub(super) fn callers_of(&self, part: usize) -> impl Iterator<Item = usize> + Clone {
+        (0..self.memos.len()).filter(move |caller| self.spec(*caller).has_target(part))
     }
 
     /// Returns the cache whose misses go to a part.

@@ -36,9 +36,8 @@ impl Evidence<'_> {
         let (origin, mut seen) = (usize::from(history.origin?), Set::new());
         let count = alike().filter(|call| seen.add(call.order)).count() as u32;
         let outage = self.outage_of(origin).filter(|it| !history.is_declined && !it.cause.is_recovery());
-        Some(
-            outage.unwrap_or(Finding::new(origin, Cause::DoomedOrders(DoomedOrders { history, count, api }))),
-        )
+        let cause = Cause::DoomedOrders(DoomedOrders { history, count, api });
+        Some(outage.unwrap_or(Finding::new(origin, cause)))
     }
 
     pub(super) fn describe_doomed_orders(&self, DoomedOrders { history, count, api }: DoomedOrders) -> Text {

@@ -42,7 +42,7 @@ impl Incident {
                 }
             }
             (_, "design-retry-storm") => {
-                let calls = whole.sums(run.design().router_of(part).unwrap_or(part))[Sum::Calls];
+                let calls = whole.sums(run.design().entry_point(part))[Sum::Calls];
                 self.set_figure("rate", ((calls as f64 / duration).round() as u64).into());
                 self.set_figure("share", percent(whole.retry_share(part)).into());
             }

@@ -1,4 +1,7 @@
 //! Joins the findings of consecutive seconds into incidents. Several can be open at once.
+//!
+//! Each finding first becomes an [`Incident`] that lasts one second. It then extends an open incident or starts a new
+//! one. An incident keeps the sentence of its *most telling* second, which is the one that best shows its cause.
 
 use std::cmp::Ordering;
 use std::ops::Range;
@@ -415,8 +418,9 @@ impl Incidents {
         // The effects of an incident last until the backlog that it caused is gone.
         let catching_up = (0..evidence.parts.len()).filter(|part| evidence.parts[*part].is_catching_up);
         let catching_up: u64 = catching_up.map(|part| 1 << part).sum();
-        for incident in self.open.iter_mut().filter(|_| findings.is_empty()) {
-            if incident.backlogs & catching_up != 0
+        for incident in &mut self.open {
+            if findings.is_empty()
+                && incident.backlogs & catching_up != 0
                 && incident.to == from
                 && !incident.finding.cause.is_symptom()
             {

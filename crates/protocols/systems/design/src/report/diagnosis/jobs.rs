@@ -97,7 +97,11 @@ impl Run<'_> {
         let memory = &self.ledger().observer.parts[job].job;
         let never_commits = self.design().commits_results(job)
             && (memory.has_failed_checkpoint || self.design().parts[job].transaction_length() == Some(0));
-        (memory.restarts > 0).then_some(Cause::JobRestarts).or(never_commits.then_some(Cause::NoCheckpoint))
+        if memory.restarts > 0 {
+            Some(Cause::JobRestarts)
+        } else {
+            never_commits.then_some(Cause::NoCheckpoint)
+        }
     }
 
     /// Returns true if that trouble still holds up the job's results.

@@ -5,7 +5,7 @@
 
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-use super::observer::{Mark, TICK};
+use super::observer::{Baseline, Mark, TICK};
 use super::symptoms::{Evidence, LONG_QUEUE, SATURATED, delay_threshold};
 use super::{Cause, Finding};
 use crate::ledger::activity::Sum;
@@ -84,7 +84,7 @@ impl Limit {
         matches!(self.effect, Effect::Queues | Effect::Overflows)
     }
 
-    const fn of(self, part: usize) -> Finding {
+    const fn finding_at(self, part: usize) -> Finding {
         Finding::new(part, Cause::Limit(self))
     }
 }
@@ -115,7 +115,7 @@ pub(super) struct LimitMemory {
 
 impl LimitMemory {
     /// Records the cause that the part was blamed for in the second that has ended.
-    pub(super) fn judge(&mut self, cause: Option<Cause>) {
+    pub(super) fn record_second(&mut self, cause: Option<Cause>) {
         let seconds = self.blamed.map_or(0, |(_, seconds)| seconds);
         self.blamed = match cause {
             Some(Cause::Limit(limit)) => Some((limit, seconds + 1)),
@@ -197,7 +197,7 @@ impl Evidence<'_> {
         // The counters include calls whose callers have already given up.
         let (abandoned, caller_timeout) = match sums[Sum::TimedOut] {
             0 => (0, None),
-            _ => (self.expired_calls(balancer).count() as u64, self.impatient_caller(balancer)),
+            _ => (self.expired_calls(balancer).count() as u64, self.timed_out_caller(balancer)),
         };
         let awaited = sums[Sum::Failed].saturating_sub(abandoned);
         let expires_first = |limit: &Limit| {
@@ -235,7 +235,7 @@ impl Evidence<'_> {
             None if self.run.stores_data(part) => self.dominant_storage_limit(part),
             None => limit.filter(|_| explains_failures),
         };
-        limit.map(|limit| limit.of(owner))
+        limit.map(|limit| limit.finding_at(owner))
     }
 
     /// Returns true if calls to a part fail only at a circuit breaker that opened because of one of its limits.
@@ -258,9 +258,9 @@ impl Evidence<'_> {
         let suspect = self.parts[part].suspect.filter(|suspect| suspect.is_minor)?;
         let limit = self.dominant_storage_limit(part).filter(|_| !self.has_slow_network(part))?;
         if !limit.is_timeout() || suspect.last_seen + CATCH_UP <= self.start {
-            return Some(limit.of(part));
+            return Some(limit.finding_at(part));
         }
-        let has_been_healthy = self.run.ledger().observer.parts[part].baseline.0 > 0;
+        let has_been_healthy = self.run.ledger().observer.parts[part].baseline.calls > 0;
         (!has_been_healthy).then_some(Finding::new(part, Cause::LimitOrOutage(limit)))
     }
 
@@ -276,19 +276,19 @@ impl Evidence<'_> {
     /// Returns the limit that explains the symptoms of a part that has no other problem. For a service, it is a
     /// limit of its load balancer or of its queue.
     pub(super) fn explain_limit(&self, part: usize) -> Option<Finding> {
-        let owner = self.run.design().router_of(part).unwrap_or(part);
+        let owner = self.run.design().entry_point(part);
         let limits = self.parts[owner].limits;
         match self.spec(part).consumes() {
             _ if self.has_slow_network(owner) || self.parts[part].is_starting => None,
-            Some(queue) => self.small_batches(part, queue).map(|limit| limit.of(queue)),
+            Some(queue) => self.small_batches(part, queue).map(|limit| limit.finding_at(queue)),
             None if self.run.stores_data(part) => {
                 let limit = self.storage_limit(part).map(|(limit, _)| limit);
-                limit.or_else(|| self.recent_stall(part)).map(|limit| limit.of(part))
+                limit.or_else(|| self.recent_stall(part)).map(|limit| limit.finding_at(part))
             }
             None if limits.limit.is_some_and(|limit| self.reveals_slow_link(owner, limit)) => {
                 Some(Finding::new(self.spec(owner).calls?, Cause::SlowLink(owner)))
             }
-            None => (limits.limit.map(|limit| limit.of(owner)))
+            None => (limits.limit.map(|limit| limit.finding_at(owner)))
                 .or_else(|| self.rate_limit(part))
                 .or(limits.has_no_backend.then_some(Finding::new(owner, Cause::NoBackend))),
         }
@@ -296,7 +296,7 @@ impl Evidence<'_> {
 
     /// Returns true if a timeout that covers only the network has expired, although it is far above the usual time.
     fn reveals_slow_link(&self, balancer: usize, limit: Limit) -> bool {
-        let (calls, time) = self.run.ledger().observer.parts[balancer].baseline;
+        let Baseline { calls, time } = self.run.ledger().observer.parts[balancer].baseline;
         let timeout = self.spec(balancer).settings.duration(limit.setting);
         matches!(limit.setting, "check_timeout" | "connect_timeout")
             && time.checked_div(calls).is_some_and(|usual| timeout > delay_threshold(usual))
@@ -316,14 +316,14 @@ impl Evidence<'_> {
             counts[endpoints.iter().position(|it| it.name == name).unwrap_or(0)] += 1;
         }
         let endpoint = (0..counts.len()).filter(|it| counts[*it] > 0).max_by_key(|it| counts[*it])?;
-        Some(Limit::new("rate_limit", Effect::RateLimits(endpoint)).of(part))
+        Some(Limit::new("rate_limit", Effect::RateLimits(endpoint)).finding_at(part))
     }
 
     /// Returns a rate limit that accounts for half of a part's failed calls. Each instance has its own bucket, so a
     /// limit that is reached only during an outage is not the cause.
     pub(super) fn dominant_rate_limit(&self, part: usize) -> Option<Finding> {
         let (symptoms, rejected) = (&self.parts[part], self.sums(part)[Sum::RateLimited]);
-        let failed = self.sums(self.run.design().router_of(part).unwrap_or(part))[Sum::Failed];
+        let failed = self.sums(self.run.design().entry_point(part))[Sum::Failed];
         let is_own = symptoms.outage().is_none() || self.limit_memory(part).blamed.is_some();
         (symptoms.is_failing && is_own && 2 * rejected >= failed.max(1)).then(|| self.rate_limit(part))?
     }
@@ -337,9 +337,8 @@ impl Evidence<'_> {
     /// Returns the alarm with which a broker blocks publishers. They arrive in a burst when it clears, so it has to
     /// be considered before the broker's load.
     pub(super) fn explain_alarm(&self, queue: usize) -> Option<Finding> {
-        self.recent_stall(queue)
-            .filter(|limit| limit.effect == Effect::BlocksPublishers)
-            .map(|limit| limit.of(queue))
+        let limit = self.recent_stall(queue)?;
+        (limit.effect == Effect::BlocksPublishers).then_some(limit.finding_at(queue))
     }
 
     /// Returns the limit at which most calls to a database have failed, and their number.
@@ -390,12 +389,12 @@ impl Evidence<'_> {
             (1..=longest).contains(&self.spec(queue).settings.duration(setting))
                 && self.run.metrics(queue).count(metric) > 0
         })?;
-        Some(Limit::new(setting, Effect::Redelivers(consumer)).of(queue))
+        Some(Limit::new(setting, Effect::Redelivers(consumer)).finding_at(queue))
     }
 
     /// Iterates over the calls to a part, or to its router, that failed during the window.
     pub(super) fn failed_calls(&self, part: usize) -> impl Iterator<Item = &Span> {
-        let called = self.run.design().router_of(part).unwrap_or(part);
+        let called = self.run.design().entry_point(part);
         self.run.ended_spans().take_while(|span| span.end > self.start).filter(move |span| {
             span.kind == SpanKind::Attempt
                 && [part, called].contains(&usize::from(span.target))
@@ -421,7 +420,7 @@ impl Evidence<'_> {
     }
 
     /// Returns a caller of a part and its timeout, if most of the failed calls ended at their caller's timeout.
-    pub(super) fn impatient_caller(&self, part: usize) -> Option<(usize, Nanos)> {
+    pub(super) fn timed_out_caller(&self, part: usize) -> Option<(usize, Nanos)> {
         let mut expired = self.expired_calls(part);
         let latest = expired.next()?;
         ((1 + expired.count()) as f64 >= MOSTLY_TIMEOUTS * self.failed_calls(part).count() as f64)

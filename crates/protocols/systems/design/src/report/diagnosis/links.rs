@@ -34,7 +34,7 @@ impl Run<'_> {
         let core = member.map_or(self.composite.core(), |member| member.simulation().core());
         let host = |node: NodeId| member.map_or(node, |member| member.wiring().hosts[node.index()]).0;
         let part_of = |node: u32| usize::from(self.ledger().layout.part_of[node as usize]);
-        let is_caller = |peer: usize| self.design().parts[peer].targets().any(|target| target == part);
+        let is_caller = |peer: usize| self.design().parts[peer].has_target(part);
         let flights = core.in_flight().filter_map(|message| {
             let (from, to) = (host(message.from), host(message.to));
             let (node, other) = if part_of(from) == part { (from, to) } else { (to, from) };

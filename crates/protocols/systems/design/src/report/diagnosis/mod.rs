@@ -3,6 +3,11 @@
 //! The diagnosis uses what monitoring could show: the spans, each resource's load, the latency of links, and which
 //! nodes are running and reachable. It never reads the scenario's faults.
 //!
+//! A *symptom* is something that is wrong with a part, such as failed calls or a long queue. A [`Finding`] names the
+//! part and the [`Cause`] behind a symptom. Its *harm*, the failed calls plus the seconds of delay, ranks it against
+//! others. A *mark* is a copy of the ledger's running sums, and a *window* is the time between two marks. A *router*
+//! is the load balancer or the cluster in front of a service.
+//!
 //! 1. [`symptoms`] measures each part over a window of about a second, and [`suspects`] ranks its outages.
 //! 2. [`search`] starts at every part that has a symptom, and follows the calls to the part that explains it. If
 //!    that leads to several parts, the bottleneck is the one that fails the most requests ([`failures`]), or else
@@ -248,19 +253,17 @@ impl<'a> Run<'a> {
 impl Evidence<'_> {
     /// Describes the main cause, or the design's health if there is none.
     fn bottleneck(&self, cause: Option<&Finding>) -> Bottleneck {
-        match cause {
-            Some(finding) => match self.describe_tolerated(finding) {
-                Some(sentence) => Bottleneck { part: None, blocked: None, sentence },
-                None => Bottleneck {
-                    part: finding.culprit(),
-                    blocked: finding.blocked,
-                    sentence: self
-                        .describe_missing_failover(finding)
-                        .filter(|_| matches!(finding.cause, Cause::Outage(Outage { is_over: false, .. })))
-                        .unwrap_or_else(|| self.describe(finding)),
-                },
-            },
-            None => Bottleneck { part: None, blocked: None, sentence: self.describe_health() },
+        let Some(finding) = cause else {
+            return Bottleneck { part: None, blocked: None, sentence: self.describe_health() };
+        };
+        if let Some(sentence) = self.describe_tolerated(finding) {
+            return Bottleneck { part: None, blocked: None, sentence };
         }
+        let is_ongoing_outage = matches!(finding.cause, Cause::Outage(Outage { is_over: false, .. }));
+        let sentence = match self.describe_missing_failover(finding) {
+            Some(sentence) if is_ongoing_outage => sentence,
+            _ => self.describe(finding),
+        };
+        Bottleneck { part: finding.culprit(), blocked: finding.blocked, sentence }
     }
 }

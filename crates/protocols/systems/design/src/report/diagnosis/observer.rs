@@ -7,12 +7,13 @@ use netsplit_sim::Simulation;
 use netsplit_sim::composite::Composite;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
-use super::Cause;
 use super::aftereffects::Origin;
 use super::incidents::Incidents;
 use super::jobs::JobMemory;
 use super::limits::LimitMemory;
 use super::suspects::{Overload, Suspect, Suspects};
+use super::symptoms::Evidence;
+use super::{Cause, Finding};
 use crate::build::Layout;
 use crate::ledger::WINDOW;
 use crate::ledger::activity::{Activity, Sum};
@@ -43,7 +44,14 @@ pub(super) struct Mark {
     pub measured_failures: u64,
 }
 
-/// The past of one part.
+/// The calls to a part while it was healthy, and their time outside its workers, queues and queries.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Baseline {
+    pub calls: u64,
+    pub time: Nanos,
+}
+
+/// What the diagnosis remembers about one part.
 #[derive(Clone, Debug, Default)]
 pub(super) struct PartMemory {
     pub suspects: Suspects,
@@ -57,8 +65,7 @@ pub(super) struct PartMemory {
     pub troubled_since: Option<Nanos>,
     /// When it was last seen with work but without any success so far.
     pub unready_at: Option<Nanos>,
-    /// The calls to it while it was healthy, and their time outside its workers, queues and queries.
-    pub baseline: (u64, Nanos),
+    pub baseline: Baseline,
     pub peak_load: f64,
     pub failure_origin: Origin,
     pub overload: Overload,
@@ -108,6 +115,36 @@ impl Observer {
     }
 }
 
+impl PartMemory {
+    /// Updates the memory of `part` with the diagnosis of the second that has just ended.
+    fn record_second(&mut self, part: usize, evidence: &Evidence<'_>, findings: &[Finding]) {
+        let (symptoms, sums, now) = (&evidence.parts[part], evidence.sums(part), evidence.run.now());
+        if evidence.start >= evidence.run.design().warm_up {
+            self.peak_load = self.peak_load.max(symptoms.busiest.map_or(0.0, |usage| usage.load));
+        }
+        let mut causes = findings.iter().filter(|it| it.part == part).map(|it| it.cause);
+        let blamed = causes.clone().find_map(|cause| match cause {
+            Cause::Outage(outage) => Some(outage),
+            Cause::LimitOrOutage(_) => symptoms.outage(),
+            _ => None,
+        });
+        let is_healthy = symptoms.is_calm() && !symptoms.is_failing && sums[Sum::Succeeded] > 0;
+        self.suspects.record_second(blamed, is_healthy, now);
+        let cause = causes.next();
+        self.overload.record_second(cause, symptoms.is_failing, now);
+        self.limits.record_second(cause.map(|cause| evidence.limit_behind_startup(part, cause)));
+        self.failure_origin = evidence.failure_origin(part);
+        let is_troubled = symptoms.is_troubled() && !symptoms.is_starting;
+        self.troubled_since = is_troubled.then(|| self.troubled_since.unwrap_or(now));
+        if symptoms.is_calm() {
+            // A call that has not ended has made only half of its round trip.
+            self.baseline.calls += (sums[Sum::Calls] + sums[Sum::Succeeded] + sums[Sum::Failed]).div_ceil(2);
+            let overhead = symptoms.transit_time.saturating_sub(sums[Sum::QueryTime]);
+            self.baseline.time = self.baseline.time.saturating_add(overhead);
+        }
+    }
+}
+
 /// Takes a mark if one is due, and diagnoses each second that has passed.
 pub(crate) fn observe(composite: &mut Composite<Process>) {
     let now = composite.now();
@@ -115,9 +152,11 @@ pub(crate) fn observe(composite: &mut Composite<Process>) {
         return;
     }
     let ends_window = now / WINDOW > composite.journal().observer.diagnosed.time / WINDOW;
-    for queue in (0..composite.journal().meters.len()).filter(|_| ends_window) {
-        if let Some(held) = Run::new(composite).unsettled_messages(queue) {
-            composite.journal_mut().backlogs.limit(queue, held);
+    if ends_window {
+        for queue in 0..composite.journal().meters.len() {
+            if let Some(held) = Run::new(composite).unsettled_messages(queue) {
+                composite.journal_mut().backlogs.limit(queue, held);
+            }
         }
     }
     sample_lags(composite);
@@ -131,34 +170,8 @@ pub(crate) fn observe(composite: &mut Composite<Process>) {
         let evidence = run.evidence(&observer.diagnosed, &mark, 0.0);
         observer.incidents.record(&evidence, &observer.diagnosed, &mark);
         let findings = evidence.findings();
-        for (part, (memory, symptoms)) in observer.parts.iter_mut().zip(&evidence.parts).enumerate() {
-            if evidence.start >= run.design().warm_up {
-                memory.peak_load = memory.peak_load.max(symptoms.busiest.map_or(0.0, |usage| usage.load));
-            }
-            let blamed = findings.iter().filter(|finding| finding.part == part).find_map(|finding| {
-                match finding.cause {
-                    Cause::Outage(outage) => Some(outage),
-                    Cause::LimitOrOutage(_) => symptoms.outage(),
-                    _ => None,
-                }
-            });
-            let is_healthy =
-                symptoms.is_calm() && !symptoms.is_failing && evidence.sums(part)[Sum::Succeeded] > 0;
-            memory.suspects.judge(blamed, is_healthy, now);
-            let cause = findings.iter().find(|finding| finding.part == part).map(|finding| finding.cause);
-            memory.overload.judge(cause, symptoms.is_failing, now);
-            memory.limits.judge(cause.map(|cause| evidence.limit_behind_startup(part, cause)));
-            memory.failure_origin = evidence.failure_origin(part);
-            let is_troubled = symptoms.is_troubled() && !symptoms.is_starting;
-            memory.troubled_since = is_troubled.then(|| memory.troubled_since.unwrap_or(now));
-            if symptoms.is_calm() {
-                let sums = evidence.sums(part);
-                // A call that has not ended has made only half of its round trip.
-                memory.baseline.0 +=
-                    (sums[Sum::Calls] + sums[Sum::Succeeded] + sums[Sum::Failed]).div_ceil(2);
-                let overhead = symptoms.transit_time.saturating_sub(sums[Sum::QueryTime]);
-                memory.baseline.1 = memory.baseline.1.saturating_add(overhead);
-            }
+        for (part, memory) in observer.parts.iter_mut().enumerate() {
+            memory.record_second(part, &evidence, &findings);
         }
         observer.diagnosed = Arc::clone(&mark);
     }
@@ -187,7 +200,7 @@ impl Run<'_> {
             None if parts[part].category == Category::Processor => self.backlog(part),
             None => 0,
         };
-        let users = (0..parts.len()).filter(|part| parts[*part].category == Category::Users);
+        let users = self.design().parts_in(Category::Users);
         let metrics = |part: usize| match parts[part].category {
             Category::Balancer => self.metrics(part),
             _ => Metrics::default(),
@@ -236,9 +249,7 @@ impl Run<'_> {
             return None;
         }
         let metrics = self.metrics(queue);
-        UNSETTLED_SERIES
-            .iter()
-            .filter_map(|id| Some(metrics.get(id)? as u32))
-            .reduce(|sum, count| sum + count)
+        let counts = UNSETTLED_SERIES.iter().filter_map(|id| Some(metrics.get(id)? as u32));
+        counts.reduce(|sum, count| sum + count)
     }
 }

@@ -75,11 +75,14 @@ pub(super) struct Outage {
 }
 
 impl Outage {
-    /// Returns true if no node is running.
+    /// Returns true if it is still going on, and its nodes are not running.
+    pub(super) fn has_stopped_nodes(self) -> bool {
+        matches!(self.kind, OutageKind::Crashed | OutageKind::Paused | OutageKind::ShutDown) && !self.is_over
+    }
+
+    /// Returns true if no node of the part is running.
     pub(super) fn has_stopped_part(self) -> bool {
-        matches!(self.kind, OutageKind::Crashed | OutageKind::Paused | OutageKind::ShutDown)
-            && self.affected == self.nodes
-            && !self.is_over
+        self.has_stopped_nodes() && self.affected == self.nodes
     }
 
     /// Returns true if it affects at most half of the nodes.
@@ -141,38 +144,51 @@ impl Run<'_> {
         let kinds = [OutageKind::Crashed, OutageKind::Paused, OutageKind::ShutDown].into_iter();
         let mut outages: Vec<Outage> =
             kinds.filter_map(|kind| outage(kind, &|node| why_stopped(node) == Some(kind))).collect();
+        // If all nodes have stopped, but for different reasons, that counts as one crash of the whole part.
         if outages.len() > 1 && stopped.len() as u32 == outages[0].nodes {
             return Vec::from_iter(outage(OutageKind::Crashed, &|_| true));
         }
 
+        let cut = self.network_outage(part);
+        let is_member = self.member(part).is_some();
+        let has_disk = is_member || parts[part].category == Category::Api;
+        let stalled = outage(OutageKind::DiskStalled, &|node| is_member && state(node).stalled);
+        let full =
+            outage(OutageKind::DiskFull, &|node| has_disk && state(node).full && !stopped.contains(&node));
+        outages.extend([cut, stalled, full].into_iter().flatten());
+        outages
+    }
+
+    /// Returns the partition that separates some of a part's nodes from the users, or else from a part that uses
+    /// them, or else from each other.
+    fn network_outage(&self, part: usize) -> Option<Outage> {
+        let (core, parts) = (self.composite.core(), &self.design().parts);
+        let outage = |kind, is_affected: &dyn Fn(u32) -> bool| self.outage_where(part, kind, is_affected);
         let is_cut = |a: u32, b: u32| core.is_cut(NodeId(a), NodeId(b)) || core.is_cut(NodeId(b), NodeId(a));
-        let users = parts.iter().position(|part| part.category == Category::Users);
+        let users = self.design().parts_in(Category::Users).next();
         let is_cut_off = |node: u32| users.is_some_and(|users| is_cut(self.nodes(users).start, node));
         let is_cut_from = |peer: usize, node: u32| {
             self.nodes_in_service(peer).any(|other| is_cut(other, node) && !is_cut_off(other))
         };
         let uses = |user: usize, used: usize| parts[user].dependencies().any(|other| other == used);
-        let cut_off = outage(OutageKind::CutOff(0), &is_cut_off).map(|outage| {
+
+        if let Some(outage) = outage(OutageKind::CutOff(0), &is_cut_off) {
             let is_lost = |peer: &usize| {
                 let mut nodes = self.nodes_in_service(part).filter(|node| is_cut_off(*node));
                 (uses(*peer, part) || uses(part, *peer))
                     && nodes.any(|node| self.nodes_in_service(*peer).any(|other| is_cut(other, node)))
             };
             let peers = (0..parts.len()).filter(is_lost).map(|peer| 1 << peer).reduce(|a, b| a | b);
-            Outage { kind: OutageKind::CutOff(peers.unwrap_or(1 << users.unwrap_or(0))), ..outage }
-        });
-        let cut_from_user_part = |peer: usize| {
-            uses(peer, part).then(|| outage(OutageKind::CutFrom(peer), &|node| is_cut_from(peer, node)))?
-        };
+            return Some(Outage {
+                kind: OutageKind::CutOff(peers.unwrap_or(1 << users.unwrap_or(0))),
+                ..outage
+            });
+        }
+        let mut clients = (0..parts.len()).filter(|peer| uses(*peer, part));
         let is_member = self.member(part).is_some();
-        let has_disk = is_member || parts[part].category == Category::Api;
-        let cut = (cut_off.or_else(|| (0..parts.len()).find_map(cut_from_user_part)))
-            .or_else(|| outage(OutageKind::CutInside, &|node| is_member && is_cut_from(part, node)));
-        let stalled = outage(OutageKind::DiskStalled, &|node| is_member && state(node).stalled);
-        let full =
-            outage(OutageKind::DiskFull, &|node| has_disk && state(node).full && !stopped.contains(&node));
-        outages.extend([cut, stalled, full].into_iter().flatten());
-        outages
+        clients
+            .find_map(|peer| outage(OutageKind::CutFrom(peer), &|node| is_cut_from(peer, node)))
+            .or_else(|| outage(OutageKind::CutInside, &|node| is_member && is_cut_from(part, node)))
     }
 
     /// Returns true if an outage is a stall of disks that have had nothing to do for the last second.
@@ -192,8 +208,9 @@ impl Run<'_> {
             server_of(member, node)
                 .is_some_and(|server| member.simulation().observe(server, Detail::Dot).mark == Mark::Leader)
         };
-        let leaders = self.present_nodes(part).filter(|(node, is_running)| *is_running && leads(*node));
-        leaders.fold(0, |set, (node, _)| set | self.set_of(part, node))
+        self.running_nodes(part)
+            .filter(|node| leads(*node))
+            .fold(0, |set, node| set | self.set_of(part, node))
     }
 
     /// Iterates over a database's nodes, and says for each whether it is running and leads.
@@ -202,7 +219,7 @@ impl Run<'_> {
         self.nodes(part).map(move |node| (node, leaders & self.set_of(part, node) != 0))
     }
 
-    pub(super) fn stores_data(&self, part: usize) -> bool {
+    pub(crate) fn stores_data(&self, part: usize) -> bool {
         matches!(self.design().parts[part].category, Category::Store | Category::Queue)
     }
 }

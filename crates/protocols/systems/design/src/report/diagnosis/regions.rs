@@ -10,8 +10,7 @@ use crate::spec::Category;
 impl Evidence<'_> {
     /// Iterates over the regions that have failed their health checks, as `(global balancer, its step)`.
     pub(super) fn unhealthy_regions(&self) -> impl Iterator<Item = (usize, usize)> {
-        let balancers =
-            (0..self.parts.len()).filter(|part| self.spec(*part).category == Category::GlobalBalancer);
+        let balancers = self.run.design().parts_in(Category::GlobalBalancer);
         let regions =
             balancers.flat_map(|part| (0..self.spec(part).steps.len()).map(move |step| (part, step)));
         regions.filter(|(part, step)| self.run.is_region_unhealthy(*part, *step))
@@ -19,17 +18,13 @@ impl Evidence<'_> {
 
     /// Returns true if any running edge of a global balancer has a healthy region.
     fn has_healthy_region(&self, balancer: usize) -> bool {
-        self.run.present_nodes(balancer).any(|(node, is_running)| {
-            let role = &self.run.composite.nodes()[node as usize].role;
-            is_running
-                && matches!(role, Role::GlobalBalancer(edge) if edge.regions.iter().any(|it| it.is_healthy))
-        })
+        self.run.running_nodes(balancer).any(|node| { matches!(self.run.role(node), Role::GlobalBalancer(edge) if edge.regions.iter().any(|it| it.is_healthy)) })
     }
 
     /// Returns the sentence for a finding in a part that health checks pass through, if no region is left to take over.
     pub(super) fn describe_missing_failover(&self, finding: &Finding) -> Option<Text> {
         let part = finding.culprit()?;
-        let entry = self.run.design().router_of(part).unwrap_or(part);
+        let entry = self.run.design().entry_point(part);
         let (balancer, _) = self.unhealthy_regions().find(|(balancer, step)| {
             self.target_of(*balancer, *step) == Some(entry) && !self.has_healthy_region(*balancer)
         })?;

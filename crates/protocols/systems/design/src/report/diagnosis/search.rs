@@ -32,8 +32,8 @@ impl Evidence<'_> {
 
     /// Returns the cause of each part's symptoms.
     pub(super) fn findings(&self) -> Vec<Finding> {
-        let troubled =
-            (0..self.parts.len()).filter(|part| self.parts[*part].is_troubled() || self.is_missed(*part));
+        let troubled = (0..self.parts.len())
+            .filter(|part| self.parts[*part].is_troubled() || self.is_stopped_with_work(*part));
         troubled.map(|part| Finding { harm: self.parts[part].harm, ..self.explain(part) }).collect()
     }
 
@@ -56,23 +56,18 @@ impl Evidence<'_> {
             let failed = failed_requests[finding.part];
             (failed > 0, is_explained(finding), failed, finding.harm)
         };
-        let worst = |findings: &[Finding]| {
-            findings
-                .iter()
-                .copied()
-                .reduce(|worst, other| if rank(&other) > rank(&worst) { other } else { worst })
-        };
+        let worse = |a: Finding, b: Finding| if rank(&b) > rank(&a) { b } else { a };
         let most_harm =
             findings.iter().copied().filter(is_explained).map(|finding| finding.harm).fold(0.0, f64::max);
         let mut causes = Vec::new();
-        while let Some(cause) = worst(&findings) {
+        while let Some(cause) = findings.iter().copied().reduce(worse) {
             let blocked =
                 findings.iter().filter(|other| other.part == cause.part).find_map(|other| other.blocked);
             causes.push(Finding { blocked, ..cause });
             findings.retain(|other| {
                 let is_most_harmful =
                     is_explained(other) && other.harm >= most_harm && other.harm > causes[0].harm;
-                other.part != cause.part && (is_most_harmful || self.stands_alone(other))
+                other.part != cause.part && (is_most_harmful || self.is_independent_cause(other))
             });
         }
         self.add_refusals(&mut causes);
@@ -80,7 +75,7 @@ impl Evidence<'_> {
     }
 
     /// Returns true if a finding does harm, and cannot be a side effect of a problem in another part.
-    fn stands_alone(&self, finding: &Finding) -> bool {
+    fn is_independent_cause(&self, finding: &Finding) -> bool {
         let is_own = match finding.cause {
             Cause::Outage(_) => {
                 let suspect = self.parts[finding.part].suspect;
@@ -102,7 +97,7 @@ impl Evidence<'_> {
     }
 
     /// Returns true if a part has stopped while it has work, even if nothing has failed yet.
-    fn is_missed(&self, part: usize) -> bool {
+    fn is_stopped_with_work(&self, part: usize) -> bool {
         let is_output = self.run.design().parts.iter().any(|job| job.writes_to == Some(part));
         let is_called = |part: usize| self.sums(part)[Sum::Calls] > 0;
         self.parts[part].outage().is_some_and(Outage::has_stopped_part)
@@ -235,10 +230,8 @@ impl Evidence<'_> {
         let failing_target = || {
             let failures =
                 |target: &usize| self.sums(*target)[Sum::Failed] + self.sums(*target)[Sum::Blocked];
-            let targets = self
-                .spec(part)
-                .targets()
-                .filter(|target| failures(target) > 0 && self.fails_with(part, *target));
+            let is_fatal = |target: &usize| failures(target) > 0 && self.fails_with(part, *target);
+            let targets = self.spec(part).targets().filter(is_fatal);
             targets.max_by_key(failures).filter(|_| self.sums(part)[Sum::Errors] > 0)
         };
         // A consumer gets a failed message again, so errors keep its workers busy.
@@ -278,7 +271,7 @@ impl Evidence<'_> {
             })
         };
         let came_first = |cache: &usize| {
-            self.spec(part).targets().any(|target| target == *cache)
+            self.spec(part).has_target(*cache)
                 && self.parts[*cache].suspect.is_some_and(|suspect| !overload.began_before(&suspect))
         };
         let failing_cache = failing_cache_before(usage.store.unwrap_or(part))
@@ -367,7 +360,7 @@ impl Evidence<'_> {
                 return self.explain_breaker(part, called[Sum::Failed] > 0 && !may_pass_errors_on);
             }
             _ if symptoms.is_failing && !may_pass_errors_on => {
-                if self.impatient_caller(part).is_some() {
+                if self.timed_out_caller(part).is_some() {
                     Cause::Unanswered
                 } else if let Some(finding) = self.explain_doomed_orders(part) {
                     return finding;

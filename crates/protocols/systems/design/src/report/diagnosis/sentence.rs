@@ -69,7 +69,7 @@ impl Evidence<'_> {
             !(is_felt && symptoms.is_troubled())
         };
         let errors = self.error_share(finding.part).filter(|share| *share > 0.0)?;
-        let mut users = (0..self.parts.len()).filter(|part| self.spec(*part).category == Category::Users);
+        let mut users = self.run.design().parts_in(Category::Users);
         let is_tolerated = !self.is_essential(finding.part)
             && self.parts.iter().enumerate().all(is_harmless)
             && users
@@ -91,7 +91,7 @@ impl Evidence<'_> {
             Text::new(id).with("queue", self.title(queue)).with("count", self.parts[part].waiting)
         };
         // A call that is abandoned would have taken longer than it did.
-        let called = self.sums(self.run.design().router_of(part).unwrap_or(part));
+        let called = self.sums(self.run.design().entry_point(part));
         let is_cut_short = self.parts[part].has_timeouts || called[Sum::Failed] + called[Sum::Expired] > 0;
         let with_delay =
             |id, delay| with_slowdown(id, delay).with("bound", if is_cut_short { "lower" } else { "none" });
@@ -197,7 +197,7 @@ impl Evidence<'_> {
 
     fn describe_limit(&self, part: usize, Limit { setting, effect }: Limit) -> Text {
         let called = self.spec(part).calls.unwrap_or(part);
-        let caller = (effect == Effect::Queues).then(|| self.impatient_caller(part)).flatten();
+        let caller = (effect == Effect::Queues).then(|| self.timed_out_caller(part)).flatten();
         let (id, service) = match effect {
             Effect::Rejects => ("design-limit-rejects", called),
             Effect::Queues if caller.is_some() => ("design-limit-queues-too-long", called),
@@ -250,7 +250,7 @@ impl Evidence<'_> {
     }
 
     fn describe_timeouts(&self, part: usize, cause: Cause) -> Text {
-        let text = match (self.impatient_caller(part), cause) {
+        let text = match (self.timed_out_caller(part), cause) {
             (Some((caller, timeout)), _) => {
                 let id = if matches!(cause, Cause::Unanswered) {
                     "design-unanswered"
@@ -288,10 +288,9 @@ impl Evidence<'_> {
 
     /// Returns true if every running server of a cache holds as many keys as it can.
     pub(super) fn is_full(&self, cache: usize) -> bool {
-        let mut running = self.run.present_nodes(cache).filter(|(_, is_running)| *is_running).peekable();
+        let mut running = self.run.running_nodes(cache).peekable();
         running.peek().is_some()
-            && running
-                .all(|(node, _)| self.run.cached_keys(node).is_some_and(|(keys, capacity)| keys >= capacity))
+            && running.all(|node| self.run.cached_keys(node).is_some_and(|(keys, capacity)| keys >= capacity))
     }
 
     fn describe_outage(&self, part: usize, outage: Outage) -> Text {
@@ -408,12 +407,9 @@ impl Evidence<'_> {
         let is_used = |part: &usize| self.sums(*part)[Sum::Calls] + self.sums(*part)[Sum::Served] > 0;
         let used =
             (0..self.parts.len()).filter(|part| self.spec(*part).category != Category::Users).filter(is_used);
-        let is_down = |outage: &Outage| {
-            matches!(outage.kind, OutageKind::Crashed | OutageKind::Paused | OutageKind::ShutDown)
-                && !outage.is_over
-        };
-        if let Some((part, outage)) =
-            used.clone().find_map(|part| Some((part, self.parts[part].outage().filter(is_down)?)))
+        if let Some((part, outage)) = used
+            .clone()
+            .find_map(|part| Some((part, self.parts[part].outage().filter(|it| it.has_stopped_nodes())?)))
         {
             let text = match self.run.design().cluster_of(part) {
                 Some(cluster) => Text::new("design-degraded-cluster").with("cluster", self.title(cluster)),

@@ -142,9 +142,9 @@ impl Run<'_> {
         } else if bottleneck.is_none() {
             summary.push(self.explain_overdue().unwrap_or_else(|| Text::new("design-healthy-after-start")));
         }
-        summary.extend(
-            (unmentioned > 0).then(|| Text::new("design-more-incidents").with("count", unmentioned as u64)),
-        );
+        if unmentioned > 0 {
+            summary.push(Text::new("design-more-incidents").with("count", unmentioned as u64));
+        }
         summary.extend((0..self.design().parts.len()).flat_map(|part| self.describe_skipped_messages(part)));
         summary.extend((0..self.design().parts.len()).flat_map(|part| self.describe_failed_messages(part)));
         if self.design().warm_up > 0 {

@@ -62,7 +62,7 @@ pub(super) struct Overload {
 
 impl Overload {
     /// Records the cause that the part was blamed for in the second that ends `now`.
-    pub(super) fn judge(&mut self, cause: Option<Cause>, is_failing: bool, now: Nanos) {
+    pub(super) fn record_second(&mut self, cause: Option<Cause>, is_failing: bool, now: Nanos) {
         match cause {
             Some(Cause::Saturated(_)) => {
                 self.since.get_or_insert(now);
@@ -104,7 +104,7 @@ pub(super) struct Suspects {
 
 impl Suspects {
     /// Returns the most likely cause of any symptoms that the part has.
-    pub(super) fn prime(&self) -> Option<Suspect> {
+    pub(super) fn most_likely(&self) -> Option<Suspect> {
         let rank =
             |suspect: &&Suspect| (suspect.likelihood(), suspect.outage.affected, Reverse(suspect.since));
         let mut prime = *self.list.iter().rev().max_by_key(rank)?;
@@ -130,7 +130,7 @@ impl Suspects {
 
     /// Records the result of the second that ends `now`: the outage that was `blamed`, if any, and whether the part
     /// answered calls normally.
-    pub(super) fn judge(&mut self, blamed: Option<Outage>, is_healthy: bool, now: Nanos) {
+    pub(super) fn record_second(&mut self, blamed: Option<Outage>, is_healthy: bool, now: Nanos) {
         for suspect in &mut self.list {
             if suspect.outage.is_over {
                 suspect.has_recovered |= is_healthy && blamed.is_none();

@@ -5,11 +5,11 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 use super::dependencies::Memo;
 use super::limits::LimitSymptoms;
-use super::observer::{Mark, TICK};
+use super::observer::{Baseline, Mark, TICK};
 use super::outage::{Outage, OutageKind, Rival};
 use super::suspects::Suspect;
 use super::{Cause, Finding, Slowdown};
-use crate::ledger::activity::{Activity, PartActivity, Sum};
+use crate::ledger::activity::{Activity, PartActivity, Sum, Work};
 use crate::report::Run;
 pub(super) use crate::report::load::SATURATED;
 use crate::report::load::{Resource, Usage, busiest, mean_load, rare_sample};
@@ -178,7 +178,7 @@ impl Evidence<'_> {
 
     /// Returns the share of retries among the calls to a part, or to its router.
     pub(super) fn retry_share(&self, part: usize) -> f64 {
-        let called = self.sums(self.run.design().router_of(part).unwrap_or(part));
+        let called = self.sums(self.run.design().entry_point(part));
         called[Sum::Retries] as f64 / called[Sum::Calls].max(1) as f64
     }
 
@@ -223,7 +223,7 @@ impl Evidence<'_> {
         }
         let memory = &run.ledger().observer.parts[part];
         let suspects = run.suspects(part);
-        let suspect = suspects.prime();
+        let suspect = suspects.most_likely();
         let outage = suspect.map(|suspect| suspect.outage);
         // Calls that were stuck when the part became ready can still time out a second later.
         let was_unready = memory.unready_at.is_some_and(|at| start.time < at + SECOND + TICK);
@@ -245,19 +245,8 @@ impl Evidence<'_> {
         let sent_errors = served[Sum::Errors] + served[Sum::Rejected] + served[Sum::RateLimited];
         let explained_failures = sums[Sum::TimedOut] + sent_errors + sent_errors.div_ceil(4);
         let transit_time = sums[Sum::CallTime].saturating_sub(serve_time);
-        // A part that is starting has no baseline yet.
-        let baseline =
-            if is_starting { (BASELINE_CALLS, BASELINE_CALLS * NOTICEABLE_DELAY) } else { memory.baseline };
         let usages = run.usages(part);
-        let chance = CHANCE_DELAY.saturating_add(self.query_variation(part, &usages));
-        // A link that has been slow from the start has spoiled the baseline, but its own latency can replace that.
-        let delay = delay(sums, transit_time, chance, baseline).or_else(|| {
-            let transit = transit_time / sums[Sum::Calls].max(1);
-            let may_be_delayed = transit > NOTICEABLE_DELAY && !is_starting;
-            let round_trip = may_be_delayed.then(|| run.round_trip_of_slow_link(part, transit))??;
-            delay(sums, transit_time, chance, (BASELINE_CALLS, BASELINE_CALLS * round_trip))
-        });
-        let delay = delay.map(|estimate| self.delay_of_whole_calls(part, estimate.usual).unwrap_or(estimate));
+        let delay = self.transit_delay(part, &usages, transit_time, is_starting);
         // A pause stretches the work that it interrupts.
         let was_paused = suspects.list.iter().any(|suspect| suspect.outage.kind == OutageKind::Paused);
         let slow_node =
@@ -339,6 +328,30 @@ impl Evidence<'_> {
         }
     }
 
+    /// Returns the slowdown of the calls to a part, if they have spent unusually long outside its workers and queues.
+    fn transit_delay(
+        &self,
+        part: usize,
+        usages: &[Usage],
+        transit_time: Nanos,
+        is_starting: bool,
+    ) -> Option<Slowdown> {
+        let (sums, memory) = (self.sums(part), &self.run.ledger().observer.parts[part]);
+        // A part that is starting has no baseline yet.
+        let baseline = if is_starting { assumed_baseline(NOTICEABLE_DELAY) } else { memory.baseline };
+        let chance = CHANCE_DELAY.saturating_add(self.query_variation(part, usages));
+        // A link that has been slow from the start has spoiled the baseline, but its own latency can replace that.
+        let estimate = delay(sums, transit_time, chance, baseline).or_else(|| {
+            let transit = transit_time / sums[Sum::Calls].max(1);
+            if is_starting || transit <= NOTICEABLE_DELAY {
+                return None;
+            }
+            let round_trip = self.run.round_trip_of_slow_link(part, transit)?;
+            delay(sums, transit_time, chance, assumed_baseline(round_trip))
+        })?;
+        Some(self.delay_of_whole_calls(part, estimate.usual).unwrap_or(estimate))
+    }
+
     /// Measures a delay on the calls that ended in the window, if they all succeeded and show it. The time that passed
     /// within the window reveals a delay sooner, but gives only an estimate because calls cross both of its ends.
     fn delay_of_whole_calls(&self, part: usize, usual: Nanos) -> Option<Slowdown> {
@@ -359,17 +372,16 @@ impl Evidence<'_> {
         let load = cores.map(|usage| usage.load).fold(0.0, f64::max).min(SATURATED);
         let waits = sums[Sum::Calls] as f64 * load / (1.0 - load);
         let steps = self.run.design().parts.iter().flat_map(|caller| &caller.steps);
-        let times =
-            steps.filter(|step| step.targets().any(|to| to == part)).map(|step| &step.config.query_time);
+        let times = steps.filter(|step| step.has_target(part)).map(|step| &step.config.query_time);
         times.map(|time| rare_sample(time).saturating_add((waits * time.mean()) as Nanos)).max().unwrap_or(0)
     }
 
     /// Compares the work of each node with the configured processing time of its tasks.
     pub(super) fn slow_nodes(&self, part: usize) -> impl Iterator<Item = (u32, Slowdown)> {
         let slowdown = move |node: u32| {
-            let work: &Distribution = self.run.composite.nodes()[node as usize].role.pool()?.work();
-            let ([tasks, time, configured], endpoints) =
-                (self.activity.work[node as usize], &self.spec(part).endpoints);
+            let work: &Distribution = self.run.role(node).pool()?.work();
+            let Work { tasks, time, configured } = self.activity.work[node as usize];
+            let endpoints = &self.spec(part).endpoints;
             let tasks = tasks.max(1);
             let usual = if endpoints.is_empty() { work.mean() as Nanos } else { configured / tasks };
             let limit = usual.saturating_mul(SLOW_FACTOR * tasks);
@@ -379,8 +391,8 @@ impl Evidence<'_> {
             let is_slow =
                 time > limit && time - limit > possible.map(rare_sample).max().unwrap_or(rare_sample(work));
             // Unfinished tasks count with only their time so far, which lowers the mean.
-            let [finished, finished_time, _] = self.activity.closed_work[node as usize];
-            let mean = (time / tasks).max(finished_time / finished.max(1));
+            let finished = self.activity.closed_work[node as usize];
+            let mean = (time / tasks).max(finished.time / finished.tasks.max(1));
             is_slow.then_some((node, Slowdown { mean, usual }))
         };
         self.run.nodes(part).filter_map(slowdown)
@@ -457,12 +469,16 @@ pub(super) fn delay_threshold(usual: Nanos) -> Nanos {
     (SLOW_FACTOR * usual).max(usual + NOTICEABLE_DELAY)
 }
 
-/// Compares the time that calls have taken with their query times plus a baseline of `(calls, their time)`. An excess
+fn assumed_baseline(time_per_call: Nanos) -> Baseline {
+    Baseline { calls: BASELINE_CALLS, time: BASELINE_CALLS * time_per_call }
+}
+
+/// Compares the time that calls have taken with their query times plus the baseline. An excess
 /// of up to `chance` is no delay.
-fn delay(sums: &PartActivity, time: Nanos, chance: Nanos, baseline: (u64, Nanos)) -> Option<Slowdown> {
+fn delay(sums: &PartActivity, time: Nanos, chance: Nanos, baseline: Baseline) -> Option<Slowdown> {
     let calls = sums[Sum::Calls].max(1);
-    let usual = baseline.1 / baseline.0.max(1) + sums[Sum::QueryTime] / calls;
+    let usual = baseline.time / baseline.calls.max(1) + sums[Sum::QueryTime] / calls;
     let limit = delay_threshold(usual).saturating_mul(calls);
-    let is_delayed = baseline.0 >= BASELINE_CALLS && time.saturating_sub(limit) > chance;
+    let is_delayed = baseline.calls >= BASELINE_CALLS && time.saturating_sub(limit) > chance;
     is_delayed.then_some(Slowdown { mean: time / calls, usual })
 }

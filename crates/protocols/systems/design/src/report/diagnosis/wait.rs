@@ -174,7 +174,7 @@ impl Evidence<'_> {
 
     /// Suggests a longer timeout for the caller that gives up on a part.
     fn wait_longer(&self, wait: Reason, part: usize) -> Reason {
-        let impatient = self.impatient_caller(part).and_then(|(caller, timeout)| {
+        let impatient = self.timed_out_caller(part).and_then(|(caller, timeout)| {
             let has_timeout =
                 |it: &Dependency<'_>| it.step.is_none_or(|(_, step)| step.config.timeout == timeout);
             self.calls_to(part).find(|calls| calls.caller == caller && has_timeout(calls))
