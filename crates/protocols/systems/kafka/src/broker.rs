@@ -38,7 +38,6 @@ pub struct Replica {
     pub log: Log,
     /// The partition's leader, as far as this broker knows.
     pub leader: Option<u32>,
-    /// The leader epoch.
     pub epoch: u32,
     /// The leader state, if this broker leads the partition.
     pub lead: Option<Box<LeaderState>>,
@@ -65,7 +64,7 @@ pub struct Broker {
     /// The broker epoch, or `None` until the broker has registered.
     pub registration: Option<u64>,
     /// Whether the broker has caught up with the metadata log since it started, and so acts on it.
-    pub works: bool,
+    pub has_caught_up: bool,
     /// Whether the broker is fenced, according to the last heartbeat response. A restarted broker starts
     /// fenced.
     pub fenced: bool,
@@ -88,7 +87,7 @@ pub struct Broker {
     /// The groups after the first, which only a design has.
     pub(super) other_groups: Vec<Group>,
     /// A committed offset that moved backward in the latest event: key in `offsets`, old offset, new offset.
-    pub back: Option<(u32, u64, u64)>,
+    pub rewound_offset: Option<(u32, u64, u64)>,
     /// The committed offsets, if this broker is the group coordinator. The key is the partition number, plus the
     /// group's index times the number of partitions.
     pub offsets: Map<u32, u64>,
@@ -129,7 +128,7 @@ impl Broker {
             controller: plan.controllers[0],
             last_controller_response: 0,
             registration: None,
-            works: false,
+            has_caught_up: false,
             fenced: false,
             heartbeat_timer_id: 0,
             replicas: Map::new(),
@@ -142,7 +141,7 @@ impl Broker {
             alter_partition_sent_at: 0,
             group: Group::default(),
             other_groups: vec![Group::default(); plan.groups.len() - 1],
-            back: None,
+            rewound_offset: None,
             offsets: Map::new(),
             pending_offsets: Map::new(),
             transactions: Map::new(),
@@ -191,7 +190,7 @@ impl Broker {
 
     fn schedule_heartbeat(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Member>) {
         self.heartbeat_timer_id += 1;
-        ctx.set_timer(delay, Timer::Beat(self.heartbeat_timer_id));
+        ctx.set_timer(delay, Timer::BrokerHeartbeat(self.heartbeat_timer_id));
     }
 
     /// Handles a `Produce` or `TxnOffsetCommit` request. A transaction's first write to a partition waits
@@ -204,7 +203,14 @@ impl Broker {
                     .and_then(|records| Some((records.partition, records.batches.first()?)));
                 let is_verified =
                     first.filter(|(_, batch)| batch.transactional()).is_none_or(|(partition, batch)| {
-                        self.check_verified(from, &request, batch.producer, batch.life, partition, ctx)
+                        self.check_verified(
+                            from,
+                            &request,
+                            batch.producer,
+                            batch.producer_epoch,
+                            partition,
+                            ctx,
+                        )
                     });
                 if is_verified {
                     self.produce(from, *number, partition_records, ctx);
@@ -234,7 +240,7 @@ impl Role<Member> for Broker {
         self.last_request_id = first_request_number(ctx);
         if ctx.incarnation() == 0 {
             // A run starts with a cluster that is already set up.
-            (self.registration, self.works) = (Some(0), true);
+            (self.registration, self.has_caught_up) = (Some(0), true);
             (0..self.image.partitions.len() as u32)
                 .for_each(|partition| self.apply_partition_state(partition, ctx));
         } else {
@@ -243,7 +249,7 @@ impl Role<Member> for Broker {
         self.open_logs(disk, ctx);
         self.send_heartbeat(ctx);
         self.fetch_metadata_log(ctx);
-        ctx.set_timer(FETCH_TIMEOUT, Timer::Observe);
+        ctx.set_timer(FETCH_TIMEOUT, Timer::CheckController);
         ctx.set_timer(self.plan.config.lag / 2, Timer::Isr);
         ctx.set_timer(CHECKPOINT_INTERVAL, Timer::Checkpoint);
         ctx.set_timer(self.plan.config.write_back, Timer::WriteBack);
@@ -271,7 +277,7 @@ impl Role<Member> for Broker {
 
     fn receive(&mut self, from: NodeId, message: Envelope<Kafka>, ctx: &mut Ctx<'_, Member>) {
         self.touched.clear();
-        self.back = None;
+        self.rewound_offset = None;
         let Envelope::Server(message) = message else { return };
         match message {
             request @ (Kafka::Produce(..) | Kafka::TxnOffsetCommit { .. }) => {
@@ -338,22 +344,24 @@ impl Role<Member> for Broker {
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         self.touched.clear();
-        self.back = None;
+        self.rewound_offset = None;
         match timer {
-            Timer::Beat(timer_id) if timer_id == self.heartbeat_timer_id => self.send_heartbeat(ctx),
-            Timer::Observe => {
+            Timer::BrokerHeartbeat(timer_id) if timer_id == self.heartbeat_timer_id => {
+                self.send_heartbeat(ctx)
+            }
+            Timer::CheckController => {
                 if ctx.elapsed() - self.last_controller_response >= FETCH_TIMEOUT {
                     self.switch_controller(None, ctx);
                     self.fetch_metadata_log(ctx);
                 }
                 self.expire_fetches(ctx);
                 self.expire_alter_partition(ctx);
-                ctx.set_timer(FETCH_TIMEOUT / 2, Timer::Observe);
+                ctx.set_timer(FETCH_TIMEOUT / 2, Timer::CheckController);
             }
-            Timer::Ask => self.fetch_metadata_log(ctx),
+            Timer::FetchMetadataLog => self.fetch_metadata_log(ctx),
             Timer::Alter => self.send_alter_partition(ctx),
             Timer::Isr => self.shrink_isr(ctx),
-            Timer::Park(number) => self.expire_delayed_fetch(number, ctx),
+            Timer::FetchMaxWait(number) => self.expire_delayed_fetch(number, ctx),
             Timer::Fetch(leader) => self.fetch_from(leader, ctx),
             Timer::Checkpoint => self.checkpoint(ctx),
             Timer::WriteBack => self.write_back(ctx),
@@ -371,7 +379,7 @@ impl Role<Member> for Broker {
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
         self.touched.clear();
-        self.back = None;
+        self.rewound_offset = None;
         self.after_sync(ticket, ctx);
     }
 
@@ -380,7 +388,7 @@ impl Role<Member> for Broker {
         // Waiting requests stay, because they may have come over a new connection from the peer's next process.
         if peer == self.controller {
             self.switch_controller(None, ctx);
-            ctx.set_timer(RETRY_BACKOFF, Timer::Ask);
+            ctx.set_timer(RETRY_BACKOFF, Timer::FetchMetadataLog);
             ctx.set_timer(RETRY_BACKOFF, Timer::Alter);
         }
         self.fail_fetch(peer.0, ctx);
@@ -410,8 +418,10 @@ impl Role<Member> for Broker {
             Digest::new().all(self.replicas.iter().flat_map(replica_fields)).all(counts).all(offsets);
         let groups = self.plan.group_ids().map(|id| self.group(id)).filter(|group| group.generation > 0);
         let digest = groups.fold(digest, |digest, group| {
-            let members =
-                group.members.iter().map(|(node, member)| u64::from(node.0) << 1 | u64::from(member.waits));
+            let members = group
+                .members
+                .iter()
+                .map(|(node, member)| u64::from(node.0) << 1 | u64::from(member.is_waiting));
             digest.add(u64::from(group.generation) << 8 | group.stage as u64).all(members)
         });
         let transactions = self.transactions.values();
@@ -421,7 +431,7 @@ impl Role<Member> for Broker {
         );
         digest
             .add(waiting + self.unverified_writes.len() as u64)
-            .add(u64::from(self.works) << 1 | u64::from(self.fenced))
+            .add(u64::from(self.has_caught_up) << 1 | u64::from(self.fenced))
             .end()
     }
 

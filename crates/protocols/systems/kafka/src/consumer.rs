@@ -26,6 +26,9 @@ use netsplit_parts::names;
 /// auto.commit.interval.ms.
 const AUTO_COMMIT_INTERVAL: Nanos = 5 * SECOND;
 
+/// The time after which an unanswered offset commit or transaction request is sent again.
+pub(super) const COORDINATOR_TIMEOUT: Nanos = 50 * BACKOFF;
+
 /// The consumer's position in one assigned partition.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct PartitionPosition {
@@ -43,9 +46,9 @@ pub enum Phase {
     /// Waiting for records.
     Idle,
     /// Processing records.
-    Works,
+    Processing,
     /// Waiting for an offset commit (before or after processing), or for results to be written.
-    Commits,
+    Committing,
 }
 
 /// Settings that can differ between consumers.
@@ -61,15 +64,14 @@ struct ConsumerSettings {
 pub struct Consumer {
     pub(super) plan: Arc<Plan>,
     pub(super) group_id: GroupId,
-    /// This consumer's own settings.
     settings: ConsumerSettings,
     /// Its group membership, unless partitions are assigned manually.
-    pub seat: Option<Box<Membership>>,
+    pub membership: Option<Box<Membership>>,
     /// Its producer, if it writes results.
     pub writer: Option<Box<Writer>>,
     pub(super) metadata: MetadataCache,
     /// Its position in each assigned partition.
-    pub lines: Map<u32, PartitionPosition>,
+    pub positions: Map<u32, PartitionPosition>,
     /// The current step of the poll loop.
     pub phase: Phase,
     /// The records being processed: partition, first offset, end offset.
@@ -85,7 +87,7 @@ pub struct Consumer {
     commit_in_flight: Option<u64>,
     last_commit_time: Nanos,
     /// The offset ranges that the consumer has processed, as stored on its disk.
-    pub done: Spans,
+    pub processed: Spans,
     /// The fetches received in the latest event: partition, end offset, leader epoch of the last record.
     pub read: Vec<(u32, u64, u32)>,
     /// The number of fetched records that later disappeared from the leader's log.
@@ -114,10 +116,10 @@ impl Consumer {
                 max_poll_records: u64::from(consumer_config.max_poll),
                 join_delay: consumer_config.join,
             },
-            seat: is_in_group.then(Box::default),
+            membership: is_in_group.then(Box::default),
             writer: config.results().then(Box::default),
             metadata: MetadataCache::new(&plan),
-            lines: positions,
+            positions,
             phase: Phase::Idle,
             batch: Vec::new(),
             fetches_in_flight: Map::new(),
@@ -126,7 +128,7 @@ impl Consumer {
             operation_count: 0,
             commit_in_flight: None,
             last_commit_time: 0,
-            done: Spans::new(),
+            processed: Spans::new(),
             read: Vec::new(),
             vanished: 0,
             handoff: Handoff::default(),
@@ -152,26 +154,27 @@ impl Consumer {
 
     /// Fetches the group's committed offsets if any partition has no position yet.
     pub(super) fn fetch_committed_offsets(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if self.lines.values().all(|position| position.next.is_some()) || !self.may_write() {
+        if self.positions.values().all(|position| position.next.is_some()) || !self.may_write() {
             return;
         }
         match self.coordinator() {
             Some(coordinator) if self.plan.config.transactional() => {
                 self.offset_fetch_id = self.next_request_id();
-                let partitions = self.lines.keys().copied().collect();
+                let partitions = self.positions.keys().copied().collect();
                 ctx.send(coordinator, envelope(Kafka::StableOffsetFetch(self.offset_fetch_id, partitions)));
             }
             Some(coordinator) => ctx.send(coordinator, envelope(Kafka::OffsetFetch(self.offset_fetch_id))),
             None => self.metadata.refresh(&self.plan, ctx),
         }
-        ctx.set_timer(BACKOFF * 5, Timer::Settle);
+        ctx.set_timer(BACKOFF * 5, Timer::FetchOffsets);
     }
 
     /// Starts from the group's committed offsets. The `offset_reset` module describes where a partition without
     /// one starts.
     fn init_positions(&mut self, offsets: &[(u32, u64)], ctx: &mut Ctx<'_, Member>) {
         let mut without_offset_by_leader: Map<u32, Vec<u32>> = Map::new();
-        for (partition, position) in self.lines.iter_mut().filter(|(_, position)| position.next.is_none()) {
+        for (partition, position) in self.positions.iter_mut().filter(|(_, position)| position.next.is_none())
+        {
             if let Some((_, offset)) = offsets.iter().find(|(other, _)| other == partition) {
                 *position = PartitionPosition { next: Some(*offset), until: *offset, last_epoch: None };
                 ctx.note(|| {
@@ -208,7 +211,7 @@ impl Consumer {
                     last: position.last_epoch,
                 })
             };
-            let positions: Arc<[FetchPosition]> = self.lines.iter().filter_map(fetch_position).collect();
+            let positions: Arc<[FetchPosition]> = self.positions.iter().filter_map(fetch_position).collect();
             if !positions.is_empty() {
                 let number = self.next_request_id();
                 self.fetches_in_flight.insert(broker, number);
@@ -223,12 +226,12 @@ impl Consumer {
             return;
         }
         let now = ctx.elapsed();
-        let is_commit_due = now - self.last_commit_time >= AUTO_COMMIT_INTERVAL && !self.lines.is_empty();
+        let is_commit_due = now - self.last_commit_time >= AUTO_COMMIT_INTERVAL && !self.positions.is_empty();
         if self.plan.config.commits == Commits::Auto && is_commit_due {
             self.commit_offsets(ctx);
         }
         let mut remaining_records = self.settings.max_poll_records;
-        for (partition, position) in self.lines.iter_mut() {
+        for (partition, position) in self.positions.iter_mut() {
             let Some(from) = position.next.filter(|next| remaining_records > 0 && *next < position.until)
             else {
                 continue;
@@ -243,7 +246,7 @@ impl Consumer {
             return;
         }
         if self.plan.config.commits == Commits::Before {
-            self.phase = Phase::Commits;
+            self.phase = Phase::Committing;
             self.commit_offsets(ctx);
         } else {
             self.start_processing(ctx);
@@ -251,7 +254,7 @@ impl Consumer {
     }
 
     fn start_processing(&mut self, ctx: &mut Ctx<'_, Member>) {
-        self.phase = Phase::Works;
+        self.phase = Phase::Processing;
         let range_count = self.ranges_per_step();
         let count: u64 = self.batch[..range_count].iter().map(|(_, from, to)| to - from).sum();
         let &(partition, from, _) = &self.batch[0];
@@ -285,16 +288,16 @@ impl Consumer {
         ctx.complete(self.operation_id(ctx), Outcome::Ok(None), 1);
         let processed_ranges: Vec<(u32, u64, u64)> = self.batch.drain(..self.ranges_per_step()).collect();
         for (partition, from, to) in processed_ranges {
-            disk::add_span(&mut self.done, partition, from, to);
+            disk::add_span(&mut self.processed, partition, from, to);
             self.write_result(partition, from, to, ctx);
         }
         if !self.batch.is_empty() {
             self.start_processing(ctx);
         } else if self.writer.is_some() {
-            self.phase = Phase::Commits;
+            self.phase = Phase::Committing;
             self.commit_if_results_written(ctx);
         } else if self.plan.config.commits == Commits::After {
-            self.phase = Phase::Commits;
+            self.phase = Phase::Committing;
             self.commit_offsets(ctx);
         } else {
             self.phase = Phase::Idle;
@@ -313,7 +316,7 @@ impl Consumer {
         (self.commit_in_flight, self.last_commit_time) = (Some(number), ctx.elapsed());
         match self.coordinator() {
             Some(coordinator) => {
-                let message = match &self.seat {
+                let message = match &self.membership {
                     Some(membership) => Kafka::MemberCommit(number, membership.generation, offsets),
                     None => Kafka::OffsetCommit(number, offsets),
                 };
@@ -321,7 +324,7 @@ impl Consumer {
             }
             None => self.metadata.refresh(&self.plan, ctx),
         }
-        ctx.set_timer(BACKOFF * 50, Timer::Commit(number));
+        ctx.set_timer(COORDINATOR_TIMEOUT, Timer::Commit(number));
     }
 
     fn handle_commit_response(&mut self, number: u64, code: Code, ctx: &mut Ctx<'_, Member>) {
@@ -331,8 +334,10 @@ impl Consumer {
         if code == Code::OldGeneration {
             ctx.notable(|| Text::new("kafka-refused"));
             self.batch.clear();
-            (self.commit_in_flight, self.phase) =
-                (None, if self.phase == Phase::Works { Phase::Works } else { Phase::Idle });
+            self.commit_in_flight = None;
+            if self.phase != Phase::Processing {
+                self.phase = Phase::Idle;
+            }
             return self.handle_expulsion(ctx);
         }
         if !code.is_done() {
@@ -342,12 +347,12 @@ impl Consumer {
         }
         self.commit_in_flight = None;
         match self.phase {
-            Phase::Commits if self.batch.is_empty() => {
+            Phase::Committing if self.batch.is_empty() => {
                 self.phase = Phase::Idle;
                 self.poll(ctx);
             }
-            Phase::Commits => self.start_processing(ctx),
-            Phase::Idle | Phase::Works => {}
+            Phase::Committing => self.start_processing(ctx),
+            Phase::Idle | Phase::Processing => {}
         }
     }
 
@@ -375,7 +380,7 @@ impl Consumer {
     ) {
         self.fetches_in_flight.remove(&from.0);
         let has_error = |response: &FetchedPartition| {
-            response.code != Code::Done || response.parts.is_some() && ctx.disk_is_full()
+            response.code != Code::Done || response.divergence.is_some() && ctx.disk_is_full()
         };
         let must_back_off = responses.iter().any(has_error);
         responses.iter().for_each(|response| self.buffer_records(response, aborted, ctx));
@@ -394,14 +399,14 @@ impl Consumer {
         ctx: &mut Ctx<'_, Member>,
     ) {
         let Some(position) =
-            self.lines.get_mut(&response.partition).filter(|position| position.until == response.from)
+            self.positions.get_mut(&response.partition).filter(|position| position.until == response.from)
         else {
             return;
         };
         if response.code != Code::Done {
             return self.metadata.refresh(&self.plan, ctx);
         }
-        if let Some((_, end)) = response.parts {
+        if let Some((_, end)) = response.divergence {
             let to = end.min(position.until);
             if ctx.write(Write::Forget(response.partition, to)).is_err() {
                 // The next fetch finds the divergence again.
@@ -409,7 +414,7 @@ impl Consumer {
             }
             ctx.sync(0);
             self.vanished += position.until - to;
-            disk::truncate_spans(&mut self.done, response.partition, to);
+            disk::truncate_spans(&mut self.processed, response.partition, to);
             ctx.notable(|| {
                 let text = Text::new("kafka-vanished").with("partition", self.plan.name(response.partition));
                 text.with("end", to).with("count", position.until - to)
@@ -433,7 +438,7 @@ impl Role<Member> for Consumer {
         self.last_request_id = first_request_number(ctx);
         self.offset_fetch_id = self.last_request_id;
         ctx.set_timer(TIMEOUT_CHECK, Timer::Overdue);
-        if self.seat.is_none() {
+        if self.membership.is_none() {
             self.init_writer(ctx);
             return self.fetch_committed_offsets(ctx);
         }
@@ -441,7 +446,7 @@ impl Role<Member> for Consumer {
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
-        self.done.clone_from(&disk.done);
+        self.processed.clone_from(&disk.processed);
         true
     }
 
@@ -457,7 +462,7 @@ impl Role<Member> for Consumer {
         match message {
             Kafka::Leaders(leaders) => {
                 self.metadata.apply_response(from, &leaders);
-                self.metadata.refresh_later_if_leaderless(self.lines.keys(), ctx);
+                self.metadata.refresh_later_if_leaderless(self.positions.keys(), ctx);
                 self.fetch(ctx);
             }
             Kafka::Committed(number, Some(offsets)) if number == self.offset_fetch_id => {
@@ -468,7 +473,7 @@ impl Role<Member> for Consumer {
             Kafka::Offsets(ends) => {
                 for (partition, end) in ends.iter() {
                     if let Some(position) =
-                        self.lines.get_mut(partition).filter(|position| position.next.is_none())
+                        self.positions.get_mut(partition).filter(|position| position.next.is_none())
                     {
                         let first = self.plan.group_start.first_offset(*end);
                         *position = PartitionPosition { next: Some(first), until: first, last_epoch: None };
@@ -502,9 +507,9 @@ impl Role<Member> for Consumer {
                 self.poll(ctx);
             }
             Timer::Overdue => self.check_timeouts(ctx),
-            Timer::Seat => self.heartbeat(ctx),
-            Timer::Settle => {
-                if self.lines.values().any(|position| position.next.is_none()) {
+            Timer::MemberHeartbeat => self.heartbeat(ctx),
+            Timer::FetchOffsets => {
+                if self.positions.values().any(|position| position.next.is_none()) {
                     self.metadata.refresh(&self.plan, ctx);
                 }
                 self.fetch_committed_offsets(ctx);
@@ -532,7 +537,9 @@ impl Role<Member> for Consumer {
         }
         self.handle_coordinator_disconnect(peer, ctx);
         self.retry_writes_to(peer, ctx);
-        if let (Some(number), true) = (self.commit_in_flight, self.coordinator() == Some(peer)) {
+        if let Some(number) = self.commit_in_flight
+            && self.coordinator() == Some(peer)
+        {
             self.metadata.refresh(&self.plan, ctx);
             ctx.set_timer(BACKOFF, Timer::Commit(number));
         }
@@ -542,15 +549,11 @@ impl Role<Member> for Consumer {
         let fields_of = |(partition, position): (&u32, &PartitionPosition)| {
             [u64::from(*partition), position.next.map_or(0, |next| next + 1), position.until]
         };
-        let digest = Digest::new().all(self.lines.iter().flat_map(fields_of)).add(self.last_request_id);
+        let digest = Digest::new().all(self.positions.iter().flat_map(fields_of)).add(self.last_request_id);
         let digest = digest.add(self.phase as u64).add(self.operation_count).add(self.metadata.digest());
         let digest = self.writer.as_ref().map_or(digest, |writer| digest.add(writer.digest()));
-        self.seat
-            .as_ref()
-            .map_or(digest, |membership| {
-                digest.add(u64::from(membership.generation) << 4 | membership.place as u64)
-            })
-            .end()
+        let Some(membership) = &self.membership else { return digest.end() };
+        digest.add(u64::from(membership.generation) << 4 | membership.state as u64).end()
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

@@ -69,15 +69,12 @@ pub(super) struct PendingResponse {
 pub struct Controller {
     pub(super) plan: Arc<Plan>,
     pub(super) id: NodeId,
-    /// The Raft state.
     pub state: State,
-    /// The current Raft epoch.
     pub epoch: u32,
     pub(super) voted_for: Option<NodeId>,
     /// The active controller, if known.
     pub leader: Option<NodeId>,
     pub(super) votes: Votes,
-    /// The metadata log.
     pub log: Vec<Entry>,
     /// The high watermark: the number of committed records.
     pub high: u64,
@@ -132,14 +129,9 @@ impl Controller {
             let Some(entry) = self.log.get(self.image.next as usize) else { return };
             self.image.apply(&entry.record);
         }
-        while self
-            .pending_responses
-            .front()
-            .is_some_and(|response| response.required_high_watermark <= self.high)
-        {
-            if let Some(response) = self.pending_responses.pop_front() {
-                ctx.send(response.to, envelope(response.message));
-            }
+        let is_committed = |response: &mut PendingResponse| response.required_high_watermark <= self.high;
+        while let Some(response) = self.pending_responses.pop_front_if(is_committed) {
+            ctx.send(response.to, envelope(response.message));
         }
     }
 
@@ -170,8 +162,8 @@ impl Controller {
         (0..).zip(&self.latest_image.partitions).filter_map(change).collect()
     }
 
-    /// A broker has restarted. It is refused while its old session lasts (`ClusterControlManager.registerBroker`). Afterwards it
-    /// is in no ISR or ELR, because an unclean shutdown may have cost it records.
+    /// Registers a restarted broker, unless its old session still lasts (`ClusterControlManager.registerBroker`). The
+    /// broker leaves every ISR and ELR (eligible leader replicas), because an unclean shutdown may have lost records.
     fn handle_registration(
         &mut self,
         from: NodeId,
@@ -180,22 +172,21 @@ impl Controller {
         ctx: &mut Ctx<'_, Member>,
     ) {
         let (broker, registration) = (from.0, self.latest_image.brokers[from.index()]);
-        if incarnation < registration.life {
+        if incarnation < registration.incarnation {
             return;
         }
-        if incarnation > registration.life && !registration.fenced {
+        if incarnation > registration.incarnation && !registration.fenced {
             ctx.note(|| Text::new("kafka-duplicate").with("node", from));
             return ctx.send(from, envelope(Kafka::DuplicateRegistration));
         }
-        if incarnation > registration.life {
+        if incarnation > registration.incarnation {
             let elr = self.plan.config.elr;
             let isr_without_broker = |old: &Partition| {
                 let is_member = old.isr.contains(&broker) || elr && old.elr.contains(&broker);
                 is_member.then(|| old.isr.iter().copied().filter(|member| *member != broker).collect())
             };
             let can_lead = |other: u32| other != broker && self.is_unfenced(other);
-            let mut records =
-                self.partition_changes(Some(broker).filter(|_| elr), can_lead, isr_without_broker);
+            let mut records = self.partition_changes(elr.then_some(broker), can_lead, isr_without_broker);
             records.push(Record::Register(broker, incarnation, is_disk_empty));
             self.append(records, ctx);
             self.last_heartbeats[from.index()] = ctx.elapsed();
@@ -224,7 +215,7 @@ impl Controller {
             records.extend(self.partition_changes(None, can_lead, isr_if_leaderless));
             for record in &records {
                 if let Record::Partition(partition, new) = record
-                    && broker.blank
+                    && broker.has_empty_disk
                     && new.leader == Some(from.0)
                 {
                     let name = || self.plan.name(*partition);
@@ -281,20 +272,13 @@ impl Controller {
             let has_current_epochs = old.leader_epoch == proposal.leader_epoch && old.epoch == proposal.epoch;
             let is_valid = is_registered && has_current_epochs && old.leader == Some(from.0);
             if !is_valid || !proposal.isr.iter().all(|member| self.is_unfenced(*member)) {
-                verdicts.push((
-                    proposal.partition,
-                    if is_valid { IsrVerdict::Ineligible } else { IsrVerdict::Stale },
-                ));
+                let verdict = if is_valid { IsrVerdict::Ineligible } else { IsrVerdict::Stale };
+                verdicts.push((proposal.partition, verdict));
                 continue;
             }
             let can_lead = |other: u32| self.is_unfenced(other);
-            let new = self.plan.rules_of(proposal.partition).change(
-                &old,
-                proposal.isr.clone(),
-                None,
-                can_lead,
-                |_| false,
-            );
+            let rules = self.plan.rules_of(proposal.partition);
+            let new = rules.change(&old, proposal.isr.clone(), None, can_lead, |_| false);
             let new = new.map_or(old, Arc::new);
             verdicts.push((proposal.partition, IsrVerdict::Granted(Arc::clone(&new))));
             self.append(vec![Record::Partition(proposal.partition, new)], ctx);
@@ -316,7 +300,7 @@ impl Controller {
             }
             Kafka::Told(epoch, response) => self.handle_fetch_response(from, epoch, response, ctx),
             _ if self.state != State::Active => {
-                ctx.send(from, envelope(Kafka::Told(self.epoch, MetadataFetchResult::Ask(self.leader))));
+                ctx.send(from, envelope(Kafka::Told(self.epoch, MetadataFetchResult::Redirect(self.leader))));
             }
             Kafka::Register(incarnation, is_disk_empty) => {
                 self.handle_registration(from, incarnation, is_disk_empty, ctx)
@@ -335,12 +319,12 @@ impl Controller {
                 self.election_timer = None;
                 self.start_pre_vote(ctx);
             }
-            Timer::Lead(epoch) => self.check_quorum(epoch, ctx),
+            Timer::CheckQuorum(epoch) => self.check_quorum(epoch, ctx),
             Timer::Session(epoch) if epoch == self.epoch && self.state == State::Active => {
                 self.expire_sessions(ctx)
             }
-            Timer::Park(_) => self.complete_delayed_fetches(ctx),
-            Timer::Ask => self.fetch(ctx),
+            Timer::FetchMaxWait(_) => self.complete_delayed_fetches(ctx),
+            Timer::FetchMetadataLog => self.fetch(ctx),
             _ => {}
         }
     }
@@ -380,7 +364,7 @@ impl Role<Member> for Controller {
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         if self.leader == Some(peer) {
-            ctx.set_timer(super::quorum::RETRY_BACKOFF, Timer::Ask);
+            ctx.set_timer(super::quorum::RETRY_BACKOFF, Timer::FetchMetadataLog);
         }
     }
 

@@ -37,7 +37,7 @@ pub enum TransactionState {
     /// The transaction has added at least one partition.
     Open,
     /// The outcome is decided (`true` for commit), but some partitions still lack the marker.
-    Ends(bool),
+    Ending(bool),
 }
 
 /// A record of the transaction log.
@@ -78,10 +78,8 @@ impl TransactionChange {
 /// The coordinator's state for one transactional producer.
 #[derive(Clone, Debug, Default)]
 pub struct Transaction {
-    /// The producer's epoch.
     pub epoch: u32,
-    /// The state of the current transaction.
-    pub stands: TransactionState,
+    pub state: TransactionState,
     /// The partitions in the transaction. Once it is decided, only those that still lack a marker.
     pub partitions: Vec<u32>,
     /// When the transaction added its first partition (ns of elapsed time).
@@ -94,21 +92,21 @@ pub struct Transaction {
 
 impl Transaction {
     fn apply(&mut self, change: TransactionChange, now: Nanos) {
-        match (change, self.stands) {
+        match (change, self.state) {
             (TransactionChange::InitProducer(epoch), _) => *self = Self { epoch, ..Self::default() },
             (TransactionChange::AddPartition(partition), _) => {
-                if self.stands != TransactionState::Open {
-                    (self.stands, self.started_at) = (TransactionState::Open, now);
+                if self.state != TransactionState::Open {
+                    (self.state, self.started_at) = (TransactionState::Open, now);
                 }
                 if !self.partitions.contains(&partition) {
                     self.partitions.push(partition);
                 }
             }
             (TransactionChange::End { epoch, commit }, _) => {
-                (self.epoch, self.stands) = (epoch, TransactionState::Ends(commit))
+                (self.epoch, self.state) = (epoch, TransactionState::Ending(commit))
             }
-            (TransactionChange::Complete, TransactionState::Ends(commit)) => {
-                (self.stands, self.previous_committed) = (TransactionState::Idle, Some(commit));
+            (TransactionChange::Complete, TransactionState::Ending(commit)) => {
+                (self.state, self.previous_committed) = (TransactionState::Idle, Some(commit));
                 self.partitions.clear();
             }
             (TransactionChange::Complete, _) => {}
@@ -139,7 +137,7 @@ impl Broker {
         change: TransactionChange,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let batch = Batch { count: 1, key: producer, value: change.encode(), ..Batch::default() };
+        let batch = Batch::internal(producer, change.encode());
         let records =
             PartitionRecords { partition: self.plan.transaction_partition(), batches: [batch].into() };
         match self.append(&records, true, ctx) {
@@ -147,14 +145,8 @@ impl Broker {
                 if let Some(transaction) = self.transactions.get_mut(&producer) {
                     transaction.has_pending_change = true;
                 }
-                let required_offsets = vec![(records.partition, end)];
-                self.respond_when_committed(
-                    requester,
-                    Vec::new(),
-                    required_offsets,
-                    OnCommit::ApplyTransactionChange(producer, change),
-                    ctx,
-                );
+                let on_commit = OnCommit::ApplyTransactionChange(producer, change);
+                self.respond_at(requester, records.partition, end, on_commit, ctx);
             }
             Err(code) => self.finish_transaction_change(requester, producer, change, code, ctx),
         }
@@ -198,7 +190,9 @@ impl Broker {
         else {
             return;
         };
-        let (TransactionState::Ends(commit), epoch) = (transaction.stands, transaction.epoch) else { return };
+        let (TransactionState::Ending(commit), epoch) = (transaction.state, transaction.epoch) else {
+            return;
+        };
         if transaction.partitions.is_empty() {
             return self.append_transaction_change((ctx.me(), 0), producer, TransactionChange::Complete, ctx);
         }
@@ -220,7 +214,8 @@ impl Broker {
 
     /// Sends the missing markers again after a backoff. One timer serves all transactions, so that retries cannot multiply.
     pub(super) fn retry_markers(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if !self.transactions.is_empty() && !std::mem::replace(&mut self.retries_markers, true) {
+        if !self.transactions.is_empty() && !self.retries_markers {
+            self.retries_markers = true;
             ctx.set_timer(BACKOFF, Timer::Markers);
         }
     }
@@ -230,7 +225,7 @@ impl Broker {
         let decided = self
             .transactions
             .iter()
-            .filter(|(_, transaction)| matches!(transaction.stands, TransactionState::Ends(_)));
+            .filter(|(_, transaction)| matches!(transaction.state, TransactionState::Ending(_)));
         for producer in decided.map(|(producer, _)| *producer).collect::<Vec<_>>() {
             self.send_markers_of(producer, ctx);
         }
@@ -245,7 +240,7 @@ impl Broker {
         ctx: &mut Ctx<'_, Member>,
     ) {
         let awaits_these_markers = |transaction: &&mut Transaction| {
-            transaction.epoch == epoch && matches!(transaction.stands, TransactionState::Ends(_))
+            transaction.epoch == epoch && matches!(transaction.state, TransactionState::Ending(_))
         };
         let Some(transaction) = self.transactions.get_mut(&producer).filter(awaits_these_markers) else {
             return;
@@ -258,11 +253,18 @@ impl Broker {
         }
     }
 
+    /// Aborts a producer's open transaction. It skips an epoch, because the fenced producer would mistake the next one
+    /// for the result of its own `EndTxn`.
+    fn abort_and_fence(&mut self, producer: u64, epoch: u32, ctx: &mut Ctx<'_, Member>) {
+        let abort = TransactionChange::End { epoch: epoch + 2, commit: false };
+        self.append_transaction_change((ctx.me(), 0), producer, abort, ctx);
+    }
+
     /// Aborts transactions that have been open for too long.
     pub(super) fn abort_timed_out_transactions(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, timeout) = (ctx.elapsed(), self.plan.config.transaction);
         let has_timed_out = |transaction: &Transaction| {
-            transaction.stands == TransactionState::Open
+            transaction.state == TransactionState::Open
                 && !transaction.has_pending_change
                 && now - transaction.started_at >= timeout
         };
@@ -274,12 +276,7 @@ impl Broker {
                 0 => Text::new("kafka-aborts").with("node", node_of(producer)),
                 _ => Text::new("kafka-aborts-sink"),
             });
-            self.append_transaction_change(
-                (ctx.me(), 0),
-                producer,
-                TransactionChange::End { epoch: epoch + 2, commit: false },
-                ctx,
-            );
+            self.abort_and_fence(producer, epoch, ctx);
         }
         ctx.set_timer(TRANSACTION_CLEANUP_INTERVAL, Timer::Transactions);
     }
@@ -302,24 +299,13 @@ impl Broker {
         }
         let transaction = self.transactions.get_or_insert_with(producer, Transaction::default);
         let (state, epoch, has_pending_change) =
-            (transaction.stands, transaction.epoch, transaction.has_pending_change);
+            (transaction.state, transaction.epoch, transaction.has_pending_change);
         if state == TransactionState::Idle && !has_pending_change {
-            return self.append_transaction_change(
-                (from, number),
-                producer,
-                TransactionChange::InitProducer(epoch + 1),
-                ctx,
-            );
+            let change = TransactionChange::InitProducer(epoch + 1);
+            return self.append_transaction_change((from, number), producer, change, ctx);
         }
         if state == TransactionState::Open && !has_pending_change {
-            // Skip an epoch, because the fenced producer would mistake the next one for the result of its own
-            // `EndTxn`.
-            self.append_transaction_change(
-                (ctx.me(), 0),
-                producer,
-                TransactionChange::End { epoch: epoch + 2, commit: false },
-                ctx,
-            );
+            self.abort_and_fence(producer, epoch, ctx);
         }
         ctx.send(from, envelope(Kafka::Transacted(number, Code::Concurrent, epoch)));
     }
@@ -335,17 +321,13 @@ impl Broker {
     ) {
         let code = match self.transactions.get(&producer) {
             _ if !self.leads(self.plan.transaction_partition()) => Code::NotLeader,
-            Some(transaction) if transaction.epoch == epoch => match transaction.stands {
+            Some(transaction) if transaction.epoch == epoch => match transaction.state {
                 _ if transaction.has_pending_change => Code::Concurrent,
-                TransactionState::Ends(_) => Code::Concurrent,
+                TransactionState::Ending(_) => Code::Concurrent,
                 TransactionState::Open if transaction.partitions.contains(&partition) => Code::Done,
                 TransactionState::Idle | TransactionState::Open => {
-                    return self.append_transaction_change(
-                        (from, number),
-                        producer,
-                        TransactionChange::AddPartition(partition),
-                        ctx,
-                    );
+                    let change = TransactionChange::AddPartition(partition);
+                    return self.append_transaction_change((from, number), producer, change, ctx);
                 }
             },
             _ => Code::Fenced,
@@ -365,8 +347,8 @@ impl Broker {
         let (code, current_epoch) = match self.transactions.get(&producer) {
             _ if !self.leads(self.plan.transaction_partition()) => (Code::NotLeader, 0),
             // The producer is retrying because it got no response.
-            Some(transaction) if transaction.epoch == epoch + 1 => match transaction.stands {
-                TransactionState::Ends(decided_commit) if decided_commit == commit => {
+            Some(transaction) if transaction.epoch == epoch + 1 => match transaction.state {
+                TransactionState::Ending(decided_commit) if decided_commit == commit => {
                     (Code::Concurrent, transaction.epoch)
                 }
                 TransactionState::Idle if transaction.previous_committed == Some(commit) => {
@@ -374,18 +356,14 @@ impl Broker {
                 }
                 _ => (Code::Fenced, transaction.epoch),
             },
-            Some(transaction) if transaction.epoch == epoch => match transaction.stands {
+            Some(transaction) if transaction.epoch == epoch => match transaction.state {
                 _ if transaction.has_pending_change => (Code::Concurrent, epoch),
                 TransactionState::Idle if commit => (Code::Fenced, epoch),
                 TransactionState::Idle | TransactionState::Open => {
-                    return self.append_transaction_change(
-                        (from, number),
-                        producer,
-                        TransactionChange::End { epoch: epoch + 1, commit },
-                        ctx,
-                    );
+                    let change = TransactionChange::End { epoch: epoch + 1, commit };
+                    return self.append_transaction_change((from, number), producer, change, ctx);
                 }
-                TransactionState::Ends(_) => (Code::Concurrent, epoch),
+                TransactionState::Ending(_) => (Code::Concurrent, epoch),
             },
             _ => (Code::Fenced, 0),
         };
@@ -412,7 +390,7 @@ mod tests {
             assert_eq!(TransactionChange::decode(change.encode()), change);
             transaction.apply(change, 1);
         }
-        assert_eq!((transaction.epoch, transaction.stands), (5, TransactionState::Ends(false)));
+        assert_eq!((transaction.epoch, transaction.state), (5, TransactionState::Ending(false)));
         assert_eq!((&transaction.partitions[..], transaction.previous_committed), (&[9][..], Some(true)));
     }
 }

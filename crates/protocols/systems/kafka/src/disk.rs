@@ -22,10 +22,9 @@ pub struct Disk {
     pub highs: Vec<(u32, u64)>,
     /// A controller's epoch and vote (`quorum-state`).
     pub vote: (u32, Option<NodeId>),
-    /// The metadata log.
     pub entries: Vec<Entry>,
     /// The records that a consumer has processed. This stands for the application's external side effects.
-    pub done: Spans,
+    pub processed: Spans,
 }
 
 /// A write to a node's disk.
@@ -44,7 +43,7 @@ pub enum Write {
     /// Appends a record to the metadata log.
     Entry(Entry),
     /// Truncates the metadata log to this length.
-    Cut(usize),
+    TruncateMetadata(usize),
     /// A controller's write that changes nothing. It stands for the no-op records that an idle quorum appends
     /// (metadata.max.idle.interval.ms), so a bad disk is noticed at once.
     NoOp,
@@ -86,10 +85,10 @@ impl Storage for Disk {
             Write::Highs(highs) => self.highs = highs,
             Write::Vote(epoch, vote) => self.vote = (epoch, vote),
             Write::Entry(entry) => self.entries.push(entry),
-            Write::Cut(keep) => self.entries.truncate(keep),
+            Write::TruncateMetadata(keep) => self.entries.truncate(keep),
             Write::NoOp => {}
-            Write::Done(partition, from, to) => add_span(&mut self.done, partition, from, to),
-            Write::Forget(partition, from) => truncate_spans(&mut self.done, partition, from),
+            Write::Done(partition, from, to) => add_span(&mut self.processed, partition, from, to),
+            Write::Forget(partition, from) => truncate_spans(&mut self.processed, partition, from),
         }
     }
 

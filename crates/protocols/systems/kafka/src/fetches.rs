@@ -63,7 +63,7 @@ impl Broker {
                 partition,
                 from,
                 code: Code::NotLeader,
-                parts: None,
+                divergence: None,
                 high: 0,
                 batches: Arc::default(),
             };
@@ -76,7 +76,7 @@ impl Broker {
             } else {
                 Arc::default()
             };
-            FetchedPartition { code: Code::Done, parts: divergence, high, batches, ..not_leader }
+            FetchedPartition { code: Code::Done, divergence, high, batches, ..not_leader }
         };
         positions.iter().map(read_partition).collect()
     }
@@ -138,7 +138,7 @@ impl Broker {
     ) {
         let id = self.next_request_id();
         self.delayed_fetches.push(DelayedFetch { from, request_id, id, positions, kind });
-        ctx.set_timer(FETCH_MAX_WAIT, Timer::Park(id));
+        ctx.set_timer(FETCH_MAX_WAIT, Timer::FetchMaxWait(id));
     }
 
     /// Answers a waiting fetch whose maximum wait has passed.
@@ -158,17 +158,15 @@ impl Broker {
         ctx: &mut Ctx<'_, Member>,
     ) {
         let responses = self.read_partitions(positions, kind);
-        ctx.send(
-            to,
-            envelope(match kind {
-                FetcherKind::Follower => Kafka::Fetched(number, responses),
-                FetcherKind::Consumer => Kafka::Consumed(number, responses),
-                FetcherKind::ReadCommitted => {
-                    let aborted = self.aborted_transactions(&responses);
-                    Kafka::ConsumedCommitted(number, responses, aborted)
-                }
-            }),
-        );
+        let response = match kind {
+            FetcherKind::Follower => Kafka::Fetched(number, responses),
+            FetcherKind::Consumer => Kafka::Consumed(number, responses),
+            FetcherKind::ReadCommitted => {
+                let aborted = self.aborted_transactions(&responses);
+                Kafka::ConsumedCommitted(number, responses, aborted)
+            }
+        };
+        ctx.send(to, envelope(response));
     }
 
     /// The aborted transactions that overlap the fetched records.
@@ -188,12 +186,8 @@ impl Broker {
         let mut index = 0;
         while let Some(fetch) = self.delayed_fetches.get(index) {
             let is_for_partition = |position: &&FetchPosition| position.partition == partition;
-            if fetch
-                .positions
-                .iter()
-                .find(is_for_partition)
-                .is_some_and(|position| self.can_respond_now(position, fetch.kind))
-            {
+            let position = fetch.positions.iter().find(is_for_partition);
+            if position.is_some_and(|position| self.can_respond_now(position, fetch.kind)) {
                 let fetch = self.delayed_fetches.remove(index);
                 self.send_fetch_response(fetch.from, fetch.request_id, &fetch.positions, fetch.kind, ctx);
             } else {

@@ -22,7 +22,6 @@ pub struct Fetcher {
     request_in_flight: Option<u64>,
     /// When it was sent (ns of elapsed time).
     sent_at: Nanos,
-    /// Whether the fetcher is backing off.
     is_backing_off: bool,
     /// Whether the fetcher is waiting for the leader epoch checkpoint to be synced.
     awaits_checkpoint: bool,
@@ -126,7 +125,7 @@ impl Broker {
             return;
         }
         self.touched.push(response.partition);
-        if let Some((epoch, leader_end)) = response.parts {
+        if let Some((epoch, leader_end)) = response.divergence {
             let (_, local_end) = replica.log.end_of_epoch(epoch);
             self.truncate_log(response.partition, local_end.min(leader_end), ctx);
             let truncated_count =

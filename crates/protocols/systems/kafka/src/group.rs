@@ -16,7 +16,7 @@ use super::broker::Broker;
 use super::group_ids::GroupId;
 use super::message::{Code, Kafka, MemberPartitions, MemberStatus};
 use super::offset_reset::GroupStart;
-use super::{Member, Mistake, Sharing, Timer, envelope};
+use super::{Member, PlantedBug, Sharing, Timer, envelope};
 
 /// group.initial.rebalance.delay.ms.
 const INITIAL_REBALANCE_DELAY: Nanos = 3 * SECOND;
@@ -29,10 +29,10 @@ pub enum Stage {
     /// The group has no members.
     #[default]
     Empty,
-    /// Waiting for all members to rejoin (`PreparingRebalance`).
-    Prepares,
-    /// Waiting for the group leader's assignment (`CompletingRebalance`).
-    Completes,
+    /// Waiting for all members to rejoin.
+    PreparingRebalance,
+    /// Waiting for the group leader's assignment.
+    CompletingRebalance,
     /// The assignment is settled.
     Stable,
 }
@@ -41,11 +41,11 @@ pub enum Stage {
 #[derive(Clone, Debug, Default)]
 pub struct GroupMember {
     /// The partitions that the member owns.
-    pub has: Arc<[u32]>,
+    pub owned_partitions: Arc<[u32]>,
     /// The partitions assigned to the member.
     pub(super) assigned_partitions: Arc<[u32]>,
     /// Whether the member is waiting for a `JoinGroup` or `SyncGroup` response.
-    pub waits: bool,
+    pub is_waiting: bool,
     pub(crate) last_heartbeat: Nanos,
 }
 
@@ -53,9 +53,9 @@ impl GroupMember {
     /// A member that has been assigned these partitions, and whose session starts now.
     pub(super) fn assigned(assignment: Arc<[u32]>, now: Nanos) -> Self {
         Self {
-            has: Arc::clone(&assignment),
+            owned_partitions: Arc::clone(&assignment),
             assigned_partitions: assignment,
-            waits: false,
+            is_waiting: false,
             last_heartbeat: now,
         }
     }
@@ -66,9 +66,7 @@ impl GroupMember {
 pub struct Group {
     /// The generation, which increases with every rebalance.
     pub generation: u32,
-    /// The rebalance state.
     pub stage: Stage,
-    /// The current members.
     pub members: Map<NodeId, GroupMember>,
     /// The id of the current rebalance timer. Older timers are ignored.
     rebalance_timer_id: u64,
@@ -98,12 +96,12 @@ pub fn assign_sticky(members: &[MemberPartitions], partitions: u32) -> Vec<Membe
     let (min_quota, mut extra_partitions) = (partitions as usize / count, partitions as usize % count);
     let mut assignments: Vec<(NodeId, Vec<u32>)> = Vec::new();
     for (node, owned_partitions) in members {
-        let keeps_extra = owned_partitions.len() > min_quota && extra_partitions > 0;
-        extra_partitions -= usize::from(keeps_extra);
-        assignments.push((
-            *node,
-            owned_partitions.iter().copied().take(min_quota + usize::from(keeps_extra)).collect(),
-        ));
+        let mut quota = min_quota;
+        if owned_partitions.len() > min_quota && extra_partitions > 0 {
+            extra_partitions -= 1;
+            quota += 1;
+        }
+        assignments.push((*node, owned_partitions.iter().copied().take(quota).collect()));
     }
     for partition in 0..partitions {
         if assignments.iter().any(|(_, assignment)| assignment.contains(&partition)) {
@@ -127,7 +125,12 @@ pub fn assign_sticky(members: &[MemberPartitions], partitions: u32) -> Vec<Membe
 }
 
 impl Group {
-    /// A consumer has a new process, which cannot speak for the member that its old process was.
+    fn notify_waiting(&self, status: MemberStatus, ctx: &mut Ctx<'_, Member>) {
+        let waiting = self.members.iter().filter(|(_, member)| member.is_waiting);
+        ctx.send_all(waiting.map(|(node, _)| *node), &envelope(Kafka::Stands(self.generation, status)));
+    }
+
+    /// Marks a restarted consumer's old membership as dead, because the new process joins as a new member.
     fn record_restart(&mut self, node: NodeId, incarnation: u32) {
         let latest_incarnation = self.incarnations.get_or_insert_with(node, || 0);
         if *latest_incarnation < incarnation {
@@ -140,7 +143,8 @@ impl Group {
 impl Broker {
     /// Starts the timer that expires the members' sessions, unless it is running.
     pub(super) fn watch_sessions(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if !std::mem::replace(&mut self.watches_sessions, true) {
+        if !self.watches_sessions {
+            self.watches_sessions = true;
             ctx.set_timer(SECOND, Timer::Members);
         }
     }
@@ -153,12 +157,7 @@ impl Broker {
     /// Resigns as coordinator, and tells the waiting members to find the new one.
     pub(super) fn resign_as_group_coordinator(&mut self, ctx: &mut Ctx<'_, Member>) {
         for id in self.plan.group_ids() {
-            let group = std::mem::take(self.group_mut(id));
-            let waiting = group.members.iter().filter(|(_, member)| member.waits);
-            ctx.send_all(
-                waiting.map(|(node, _)| *node),
-                &envelope(Kafka::Stands(group.generation, MemberStatus::Elsewhere)),
-            );
+            std::mem::take(self.group_mut(id)).notify_waiting(MemberStatus::NotCoordinator, ctx);
         }
     }
 
@@ -166,7 +165,7 @@ impl Broker {
     pub(super) fn handle_group_request(&mut self, from: NodeId, message: Kafka, ctx: &mut Ctx<'_, Member>) {
         let id = self.plan.group_of(from);
         if !self.leads(self.plan.offsets_partition()) {
-            return self.send_member_status(from, MemberStatus::Elsewhere, ctx);
+            return self.send_member_status(from, MemberStatus::NotCoordinator, ctx);
         }
         if let Kafka::NewMember(incarnation) = message {
             return self.group_mut(id).record_restart(from, incarnation);
@@ -185,8 +184,8 @@ impl Broker {
                     self.group(id).members.contains_key(&from) && generation == self.group(id).generation;
                 let status = match self.group(id).stage {
                     _ if !is_current_member => MemberStatus::Unknown,
-                    Stage::Prepares => MemberStatus::Rebalances,
-                    _ => MemberStatus::Stays,
+                    Stage::PreparingRebalance => MemberStatus::Rebalancing,
+                    _ => MemberStatus::Stable,
                 };
                 self.send_member_status(from, status, ctx);
             }
@@ -202,8 +201,8 @@ impl Broker {
         let id = self.plan.group_of(from);
         let now = ctx.elapsed();
         let new_member =
-            GroupMember { has: owned_partitions, waits: true, last_heartbeat: now, ..GroupMember::default() };
-        if matches!(self.group(id).stage, Stage::Empty | Stage::Prepares) {
+            GroupMember { owned_partitions, is_waiting: true, last_heartbeat: now, ..GroupMember::default() };
+        if matches!(self.group(id).stage, Stage::Empty | Stage::PreparingRebalance) {
             self.group_mut(id).members.insert(from, new_member.clone());
         }
         match self.group(id).stage {
@@ -213,12 +212,12 @@ impl Broker {
                 self.prepare_rebalance(id, RUNNING_GROUP_DELAY, ctx);
             }
             Stage::Empty => self.prepare_rebalance(id, INITIAL_REBALANCE_DELAY, ctx),
-            Stage::Prepares => {}
-            Stage::Completes | Stage::Stable => {
+            Stage::PreparingRebalance => {}
+            Stage::CompletingRebalance | Stage::Stable => {
                 ctx.notable(|| Text::new("kafka-rebalances").with("node", from));
                 self.prepare_rebalance(id, self.plan.config.poll_interval, ctx);
                 // Only the member that triggered the rebalance has joined so far.
-                self.group_mut(id).members.iter_mut().for_each(|(_, member)| member.waits = false);
+                self.group_mut(id).members.iter_mut().for_each(|(_, member)| member.is_waiting = false);
                 self.group_mut(id).members.insert(from, new_member);
             }
         }
@@ -228,15 +227,11 @@ impl Broker {
     /// Starts a rebalance, which waits at most `timeout` for the members to rejoin.
     fn prepare_rebalance(&mut self, id: GroupId, timeout: Nanos, ctx: &mut Ctx<'_, Member>) {
         self.watch_sessions(ctx);
-        if self.group(id).stage == Stage::Completes {
+        if self.group(id).stage == Stage::CompletingRebalance {
             // This generation will never get its assignment, so the waiting members must rejoin.
-            let waiting = self.group(id).members.iter().filter(|(_, member)| member.waits);
-            ctx.send_all(
-                waiting.map(|(node, _)| *node),
-                &envelope(Kafka::Stands(self.group(id).generation, MemberStatus::Again)),
-            );
+            self.group(id).notify_waiting(MemberStatus::Rejoin, ctx);
         }
-        self.group_mut(id).stage = Stage::Prepares;
+        self.group_mut(id).stage = Stage::PreparingRebalance;
         self.group_mut(id).rebalance_timer_id = self.next_request_id();
         ctx.set_timer(timeout, Timer::Group(self.group(id).rebalance_timer_id));
     }
@@ -244,8 +239,8 @@ impl Broker {
     fn complete_join_if_ready(&mut self, id: GroupId, ctx: &mut Ctx<'_, Member>) {
         let is_first_rebalance = self.group(id).generation == 0;
         let have_all_joined = self.group(id).dead_members.is_empty()
-            && self.group(id).members.values().all(|member| member.waits);
-        if self.group(id).stage == Stage::Prepares && have_all_joined && !is_first_rebalance {
+            && self.group(id).members.values().all(|member| member.is_waiting);
+        if self.group(id).stage == Stage::PreparingRebalance && have_all_joined && !is_first_rebalance {
             self.start_generation(id, ctx);
         }
     }
@@ -254,14 +249,17 @@ impl Broker {
     pub(super) fn start_generation(&mut self, id: GroupId, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         let group = self.group_mut(id);
-        group.members.retain(|_, member| member.waits);
+        group.members.retain(|_, member| member.is_waiting);
         group.generation += 1;
         group.dead_members.clear();
-        group.stage = if group.members.is_empty() { Stage::Empty } else { Stage::Completes };
-        let members: Arc<[MemberPartitions]> =
-            group.members.iter().map(|(node, member)| (*node, Arc::clone(&member.has))).collect();
+        group.stage = if group.members.is_empty() { Stage::Empty } else { Stage::CompletingRebalance };
+        let members: Arc<[MemberPartitions]> = group
+            .members
+            .iter()
+            .map(|(node, member)| (*node, Arc::clone(&member.owned_partitions)))
+            .collect();
         for (index, (node, member)) in group.members.iter_mut().enumerate() {
-            (member.waits, member.last_heartbeat) = (false, now);
+            (member.is_waiting, member.last_heartbeat) = (false, now);
             let members_for_leader = (index == 0).then(|| Arc::clone(&members));
             ctx.send(*node, envelope(Kafka::Joined(group.generation, members_for_leader)));
         }
@@ -273,7 +271,9 @@ impl Broker {
     /// Handles the rebalance timeout.
     pub(super) fn handle_rebalance_timeout(&mut self, timer_id: u64, ctx: &mut Ctx<'_, Member>) {
         for id in self.plan.group_ids() {
-            if self.group(id).stage == Stage::Prepares && self.group(id).rebalance_timer_id == timer_id {
+            if self.group(id).stage == Stage::PreparingRebalance
+                && self.group(id).rebalance_timer_id == timer_id
+            {
                 self.start_generation(id, ctx);
             }
         }
@@ -290,10 +290,10 @@ impl Broker {
         if generation != self.group(id).generation || !self.group(id).members.contains_key(&from) {
             return self.send_member_status(from, MemberStatus::Unknown, ctx);
         }
-        if self.group(id).stage == Stage::Prepares {
-            return self.send_member_status(from, MemberStatus::Again, ctx);
+        if self.group(id).stage == Stage::PreparingRebalance {
+            return self.send_member_status(from, MemberStatus::Rejoin, ctx);
         }
-        if let (Some(assignments), Stage::Completes) = (assignments, self.group(id).stage) {
+        if let (Some(assignments), Stage::CompletingRebalance) = (assignments, self.group(id).stage) {
             self.group_mut(id).stage = Stage::Stable;
             for (node, assignment) in assignments.iter() {
                 if let Some(member) = self.group_mut(id).members.get_mut(node) {
@@ -303,12 +303,14 @@ impl Broker {
             self.store_group(id, ctx);
         }
         if let Some(member) = self.group_mut(id).members.get_mut(&from) {
-            member.waits = true;
+            member.is_waiting = true;
         }
         if self.group(id).stage == Stage::Stable {
             let mut assignments = Vec::new();
-            for (node, member) in self.group_mut(id).members.iter_mut().filter(|(_, member)| member.waits) {
-                member.waits = false;
+            for (node, member) in
+                self.group_mut(id).members.iter_mut().filter(|(_, member)| member.is_waiting)
+            {
+                member.is_waiting = false;
                 assignments.push((*node, Arc::clone(&member.assigned_partitions)));
             }
             assignments.into_iter().for_each(|assignment| self.send_assignment(assignment, ctx));
@@ -321,9 +323,9 @@ impl Broker {
             self.group_mut(id).generation += 1;
             self.store_group(id, ctx);
         }
-        if matches!(self.group(id).stage, Stage::Completes | Stage::Stable) {
+        if matches!(self.group(id).stage, Stage::CompletingRebalance | Stage::Stable) {
             self.prepare_rebalance(id, self.plan.config.poll_interval, ctx);
-            self.group_mut(id).members.iter_mut().for_each(|(_, member)| member.waits = false);
+            self.group_mut(id).members.iter_mut().for_each(|(_, member)| member.is_waiting = false);
         }
         self.complete_join_if_ready(id, ctx);
     }
@@ -337,7 +339,7 @@ impl Broker {
 
     fn expire_members_of(&mut self, id: GroupId, ctx: &mut Ctx<'_, Member>) {
         let (now, session) = (ctx.elapsed(), self.plan.config.member_session);
-        let has_expired = |member: &GroupMember| !member.waits && member.last_heartbeat + session < now;
+        let has_expired = |member: &GroupMember| !member.is_waiting && member.last_heartbeat + session < now;
         let expired = self.group(id).members.iter().filter(|(_, member)| has_expired(member));
         let expired: Vec<NodeId> = expired.map(|(node, _)| *node).collect();
         let has_dead_expired =
@@ -381,8 +383,10 @@ impl Broker {
         let dead = (0..)
             .zip(&self.group(id).dead_members)
             .map(|(index, (_, member))| (NodeId(u32::MAX - index), member));
-        let members: Vec<MemberPartitions> =
-            live_members.chain(dead).map(|(node, member)| (node, Arc::clone(&member.has))).collect();
+        let members: Vec<MemberPartitions> = live_members
+            .chain(dead)
+            .map(|(node, member)| (node, Arc::clone(&member.owned_partitions)))
+            .collect();
         let partitions = self.plan.config.partitions;
         let assignment = assign_sticky(&members, partitions).into_iter().find(|(node, _)| *node == from);
         let assignment = assignment.map(|(_, assignment)| assignment).unwrap_or_default();
@@ -407,7 +411,8 @@ impl Broker {
         let is_member = self.group(id).members.contains_key(&from);
         let is_current_generation =
             generation == self.group(id).generation || self.plan.config.sharing == Sharing::Server;
-        let is_allowed = is_member && is_current_generation || self.plan.config.broken == Mistake::OldCommits;
+        let is_allowed =
+            is_member && is_current_generation || self.plan.config.broken == PlantedBug::OldCommits;
         if is_allowed { Ok(()) } else { Err(Code::OldGeneration) }
     }
 }

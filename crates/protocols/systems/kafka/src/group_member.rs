@@ -9,7 +9,7 @@ use netsplit_sim::view::Text;
 
 use super::consumer::{Consumer, PartitionPosition, Phase};
 use super::group::{assign_ranges, assign_sticky};
-use super::message::{Kafka, MemberPartitions, MemberStatus};
+use super::message::{Kafka, MemberStatus};
 use super::producer::BACKOFF;
 use super::{Member, REQUEST_TIMEOUT, Sharing, Timer, envelope};
 
@@ -22,7 +22,7 @@ pub enum MembershipState {
     /// Not a member, so any earlier assignment is void.
     Out,
     /// Waiting for an assignment.
-    Joins,
+    Joining,
     /// A member of the group.
     In,
 }
@@ -34,8 +34,7 @@ pub struct Membership {
     pub generation: u32,
     /// The generation of the partitions that it reads. It lags behind `generation` during a rebalance.
     pub(super) assignment_generation: u32,
-    /// The membership state.
-    pub place: MembershipState,
+    pub state: MembershipState,
     /// Whether the consumer must rejoin at its next poll.
     needs_rejoin: bool,
     /// The broker that got the last group request.
@@ -53,7 +52,7 @@ impl Default for Membership {
         Self {
             generation: 0,
             assignment_generation: 0,
-            place: MembershipState::Out,
+            state: MembershipState::Out,
             needs_rejoin: true,
             last_coordinator: NodeId::default(),
             pending_assignment: None,
@@ -63,11 +62,18 @@ impl Default for Membership {
     }
 }
 
+impl Membership {
+    /// Gives up the membership, so that the consumer joins again at its next poll.
+    fn leave(&mut self) {
+        (self.state, self.needs_rejoin, self.pending_assignment) = (MembershipState::Out, true, None);
+    }
+}
+
 impl Consumer {
     fn send_to_coordinator(&mut self, message: Kafka, ctx: &mut Ctx<'_, Member>) {
         match self.coordinator() {
             Some(coordinator) => {
-                if let Some(membership) = &mut self.seat {
+                if let Some(membership) = &mut self.membership {
                     membership.last_coordinator = coordinator;
                 }
                 ctx.send(coordinator, envelope(message));
@@ -78,13 +84,13 @@ impl Consumer {
 
     /// Handles a lost connection to a broker, which may be the coordinator.
     pub(super) fn handle_coordinator_disconnect(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
-        if self.seat.as_ref().is_some_and(|membership| membership.last_coordinator == peer) {
+        if self.membership.as_ref().is_some_and(|membership| membership.last_coordinator == peer) {
             self.rediscover_coordinator(ctx);
         }
     }
 
     fn owned_partitions(&self) -> Arc<[u32]> {
-        self.lines.keys().copied().collect()
+        self.positions.keys().copied().collect()
     }
 
     /// Applies a new assignment and rejoins if necessary, before a poll. Returns whether the consumer may
@@ -95,34 +101,34 @@ impl Consumer {
             return false;
         }
         let now = ctx.elapsed();
-        let Some(membership) = &mut self.seat else { return true };
+        let Some(membership) = &mut self.membership else { return true };
         membership.last_poll_time = now;
         if let Some(assignment) = membership.pending_assignment.take() {
             self.apply_assignment(&assignment, ctx);
         }
         let sharing = self.plan.config.sharing;
-        let Some(membership) = self.seat.as_mut().filter(|membership| membership.needs_rejoin) else {
+        let Some(membership) = self.membership.as_mut().filter(|membership| membership.needs_rejoin) else {
             return self.may_read();
         };
         (membership.needs_rejoin, membership.join_sent_at) = (false, now);
-        let was_outside_group =
-            std::mem::replace(&mut membership.place, MembershipState::Joins) == MembershipState::Out;
+        let was_outside_group = membership.state == MembershipState::Out;
+        membership.state = MembershipState::Joining;
         if membership.generation == 0 && ctx.incarnation() > 0 {
             self.send_to_coordinator(Kafka::NewMember(ctx.incarnation()), ctx);
         }
         if sharing == Sharing::Server {
             if was_outside_group {
-                self.lines.clear();
+                self.positions.clear();
             }
             self.send_to_coordinator(Kafka::ServerBeat(self.owned_partitions()), ctx);
             return self.may_read();
         }
         // Commit now, because this generation's commits are rejected once all members have rejoined.
-        if !was_outside_group && !self.lines.is_empty() {
+        if !was_outside_group && !self.positions.is_empty() {
             self.commit_offsets(ctx);
         }
         if was_outside_group || sharing == Sharing::Eager {
-            self.lines.clear();
+            self.positions.clear();
         }
         self.send_to_coordinator(Kafka::JoinGroup(self.owned_partitions()), ctx);
         self.may_read()
@@ -130,14 +136,13 @@ impl Consumer {
 
     /// Commits the offsets and gives up the partitions, if the consumer is a member.
     fn leave_group(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let Some(membership) = self.seat.as_mut().filter(|it| it.place != MembershipState::Out) else {
-            return self.lines.clear();
+        let Some(membership) = self.membership.as_mut().filter(|it| it.state != MembershipState::Out) else {
+            return self.positions.clear();
         };
-        (membership.place, membership.needs_rejoin, membership.pending_assignment) =
-            (MembershipState::Out, true, None);
-        if !self.lines.is_empty() {
+        membership.leave();
+        if !self.positions.is_empty() {
             self.commit_offsets(ctx);
-            self.lines.clear();
+            self.positions.clear();
         }
         self.send_to_coordinator(Kafka::LeaveGroup, ctx);
     }
@@ -145,27 +150,29 @@ impl Consumer {
     /// Whether the consumer may read. In the eager protocol, it may not while it is rejoining.
     fn may_read(&self) -> bool {
         let is_joining =
-            self.seat.as_ref().is_some_and(|membership| membership.place == MembershipState::Joins);
+            self.membership.as_ref().is_some_and(|membership| membership.state == MembershipState::Joining);
         !(is_joining && self.plan.config.sharing == Sharing::Eager)
     }
 
     /// Switches to a new assignment.
     fn apply_assignment(&mut self, assignment: &[u32], ctx: &mut Ctx<'_, Member>) {
-        let has_revoked = self.lines.keys().any(|partition| !assignment.contains(partition));
+        let has_revoked = self.positions.keys().any(|partition| !assignment.contains(partition));
         if has_revoked {
             self.commit_offsets(ctx);
-            self.lines.retain(|partition, _| assignment.contains(partition));
+            self.positions.retain(|partition, _| assignment.contains(partition));
         }
-        let added_count = assignment.iter().filter(|partition| !self.lines.contains_key(partition)).count();
+        let added_count =
+            assignment.iter().filter(|partition| !self.positions.contains_key(partition)).count();
         for partition in assignment {
-            self.lines.get_or_insert_with(*partition, PartitionPosition::default);
+            self.positions.get_or_insert_with(*partition, PartitionPosition::default);
         }
         if added_count > 0 {
             self.fetch_committed_offsets(ctx);
         }
         // Rejoin to report the revoked partitions, so that they can be reassigned.
-        if let Some(membership) =
-            self.seat.as_mut().filter(|_| has_revoked && self.plan.config.sharing != Sharing::Eager)
+        if has_revoked
+            && self.plan.config.sharing != Sharing::Eager
+            && let Some(membership) = &mut self.membership
         {
             membership.needs_rejoin = true;
         }
@@ -173,49 +180,40 @@ impl Consumer {
 
     /// Handles a response from the group coordinator.
     pub(super) fn handle_group_response(&mut self, message: Kafka, ctx: &mut Ctx<'_, Member>) {
-        let Some(membership) = &mut self.seat else { return };
+        let Some(membership) = &mut self.membership else { return };
         match message {
-            Kafka::Joined(generation, members) if membership.place == MembershipState::Joins => {
+            Kafka::Joined(generation, members) if membership.state == MembershipState::Joining => {
                 membership.generation = generation;
                 let partitions = self.plan.config.partitions;
-                let eager = self.plan.config.sharing == Sharing::Eager;
-                let assign = |members: Arc<[MemberPartitions]>| {
-                    if eager {
-                        assign_ranges(&members, partitions)
-                    } else {
-                        assign_sticky(&members, partitions)
-                    }
-                };
-                self.send_to_coordinator(
-                    Kafka::SyncGroup(generation, members.map(|members| assign(members).into())),
-                    ctx,
-                );
+                let assignor =
+                    if self.plan.config.sharing == Sharing::Eager { assign_ranges } else { assign_sticky };
+                let assignments = members.map(|members| assignor(&members, partitions).into());
+                self.send_to_coordinator(Kafka::SyncGroup(generation, assignments), ctx);
             }
-            Kafka::Synced(generation, assignment) if membership.place != MembershipState::Out => {
+            Kafka::Synced(generation, assignment) if membership.state != MembershipState::Out => {
                 membership.assignment_generation = generation;
-                (membership.generation, membership.place, membership.pending_assignment) =
+                (membership.generation, membership.state, membership.pending_assignment) =
                     (generation, MembershipState::In, Some(assignment));
                 self.poll(ctx);
             }
-            Kafka::Stands(_, MemberStatus::Rebalances) if membership.place == MembershipState::In => {
+            Kafka::Stands(_, MemberStatus::Rebalancing) if membership.state == MembershipState::In => {
                 membership.needs_rejoin = true;
                 self.poll(ctx);
             }
-            Kafka::Stands(_, MemberStatus::Again) if membership.place == MembershipState::Joins => {
-                (membership.place, membership.needs_rejoin) = (MembershipState::In, true);
+            Kafka::Stands(_, MemberStatus::Rejoin) if membership.state == MembershipState::Joining => {
+                (membership.state, membership.needs_rejoin) = (MembershipState::In, true);
                 self.poll(ctx);
             }
             Kafka::Stands(_, MemberStatus::Unknown) => self.handle_expulsion(ctx),
-            Kafka::Stands(_, MemberStatus::Elsewhere) => self.rediscover_coordinator(ctx),
+            Kafka::Stands(_, MemberStatus::NotCoordinator) => self.rediscover_coordinator(ctx),
             _ => {}
         }
     }
 
     /// Handles being removed from the group: the assignment is void, and the consumer must rejoin.
     pub(super) fn handle_expulsion(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if let Some(membership) = &mut self.seat {
-            (membership.place, membership.needs_rejoin, membership.pending_assignment) =
-                (MembershipState::Out, true, None);
+        if let Some(membership) = &mut self.membership {
+            membership.leave();
             self.poll(ctx);
         }
     }
@@ -224,9 +222,9 @@ impl Consumer {
     pub(super) fn rediscover_coordinator(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.metadata.refresh(&self.plan, ctx);
         if let Some(membership) =
-            self.seat.as_mut().filter(|membership| membership.place == MembershipState::Joins)
+            self.membership.as_mut().filter(|membership| membership.state == MembershipState::Joining)
         {
-            (membership.place, membership.needs_rejoin) = (MembershipState::In, true);
+            (membership.state, membership.needs_rejoin) = (MembershipState::In, true);
             ctx.set_timer(BACKOFF, Timer::Poll);
         }
     }
@@ -236,31 +234,30 @@ impl Consumer {
     pub(super) fn heartbeat(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, config) = (ctx.elapsed(), &self.plan.config);
         let uses_consumer_protocol = config.sharing == Sharing::Server;
-        ctx.set_timer(self.plan.heartbeats.of_members(config.sharing), Timer::Seat);
+        ctx.set_timer(self.plan.heartbeats.of_members(config.sharing), Timer::MemberHeartbeat);
         let max_poll_interval = config.poll_interval;
-        let Some(membership) = &mut self.seat else { return };
+        let Some(membership) = &mut self.membership else { return };
         if self.phase != Phase::Idle
             && now - membership.last_poll_time > max_poll_interval
-            && membership.place != MembershipState::Out
+            && membership.state != MembershipState::Out
         {
             ctx.notable(|| Text::new("kafka-slow"));
-            (membership.place, membership.needs_rejoin, membership.pending_assignment) =
-                (MembershipState::Out, true, None);
+            membership.leave();
             return self.send_to_coordinator(Kafka::LeaveGroup, ctx);
         }
-        if membership.place == MembershipState::Joins
+        if membership.state == MembershipState::Joining
             && Some(membership.last_coordinator)
                 != self.metadata.leader(self.plan.offsets_partition()).map(NodeId)
         {
             // The coordinator has moved to another broker.
             return self.rediscover_coordinator(ctx);
         }
-        if membership.place == MembershipState::Joins
+        if membership.state == MembershipState::Joining
             && now - membership.join_sent_at > REQUEST_TIMEOUT.max(max_poll_interval + JOIN_GRACE)
         {
             return self.rediscover_coordinator(ctx);
         }
-        if membership.place == MembershipState::In {
+        if membership.state == MembershipState::In {
             let message = if uses_consumer_protocol {
                 Kafka::ServerBeat(self.owned_partitions())
             } else {

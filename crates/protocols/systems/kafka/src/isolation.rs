@@ -68,7 +68,7 @@ mod tests {
         ];
         let batches = (5..).zip(log).map(|(base, batch)| Batch { base, ..batch }).collect();
         let response =
-            FetchedPartition { partition: 0, from: 5, code: Code::Done, parts: None, high: 10, batches };
+            FetchedPartition { partition: 0, from: 5, code: Code::Done, divergence: None, high: 10, batches };
         let offsets = |aborted: &[Aborted]| {
             visible_records(&response, aborted).iter().map(|batch| batch.base).collect::<Vec<_>>()
         };

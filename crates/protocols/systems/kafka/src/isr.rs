@@ -8,7 +8,7 @@ use netsplit_sim::view::Text;
 
 use super::broker::{Broker, Replica};
 use super::message::{IsrProposal, IsrVerdict, Kafka};
-use super::{Member, Mistake, REQUEST_TIMEOUT, Timer, envelope};
+use super::{Member, PlantedBug, REQUEST_TIMEOUT, Timer, envelope};
 
 impl Broker {
     /// Proposes removing the followers that have lagged for longer than replica.lag.time.max.ms.
@@ -17,32 +17,27 @@ impl Broker {
         let mut shrunk_early = Vec::new();
         for (partition, replica) in self.replicas.iter_mut() {
             let end = replica.log.end();
-            let Some(leader_state) = replica.lead.as_mut().filter(|leader_state| leader_state.wish.is_none())
+            let Some(leader_state) =
+                replica.lead.as_mut().filter(|leader_state| leader_state.proposed_isr.is_none())
             else {
                 continue;
             };
             let is_lagging = |node: &u32| {
-                leader_state
-                    .remotes
-                    .iter()
-                    .any(|follower| follower.node == *node && !follower.is_caught_up(end, now, max_lag))
+                let mut followers = leader_state.followers.iter();
+                followers.any(|follower| follower.node == *node && !follower.is_caught_up(end, now, max_lag))
             };
-            let remaining_isr: Vec<u32> = leader_state
-                .isr
-                .iter()
-                .copied()
-                .filter(|node| *node == leader_id || !is_lagging(node))
-                .collect();
+            let mut remaining_isr = leader_state.isr.clone();
+            remaining_isr.retain(|node| *node == leader_id || !is_lagging(node));
             if remaining_isr.len() < leader_state.isr.len() {
                 ctx.notable(|| {
                     let text = Text::new("kafka-shrinks").with("partition", self.plan.name(*partition));
                     text.with("isr", super::format_brokers(&remaining_isr))
                 });
-                if self.plan.config.broken == Mistake::Shrinks {
+                if self.plan.config.broken == PlantedBug::Shrinks {
                     leader_state.isr.clone_from(&remaining_isr);
                     shrunk_early.push(*partition);
                 }
-                leader_state.wish = Some(remaining_isr);
+                leader_state.proposed_isr = Some(remaining_isr);
             }
         }
         shrunk_early.into_iter().for_each(|partition| self.advance_high_watermark(partition, ctx));
@@ -55,7 +50,7 @@ impl Broker {
         let (None, Some(broker_epoch)) = (self.alter_partition_request, self.registration) else { return };
         let proposal_for = |(partition, replica): (&u32, &mut Replica)| {
             let leader_state = replica.lead.as_mut().filter(|leader_state| !leader_state.is_epoch_stale)?;
-            let isr = leader_state.wish.clone()?;
+            let isr = leader_state.proposed_isr.clone()?;
             leader_state.requested_epoch = Some(leader_state.partition_epoch);
             Some(IsrProposal {
                 partition: *partition,
@@ -100,10 +95,9 @@ impl Broker {
             };
             match verdict {
                 IsrVerdict::Granted(metadata) if metadata.epoch > leader_state.partition_epoch => {
-                    (leader_state.partition_epoch, leader_state.isr, leader_state.wish) =
-                        (metadata.epoch, metadata.isr.clone(), None);
+                    leader_state.adopt(metadata);
                 }
-                IsrVerdict::Granted(_) | IsrVerdict::Ineligible => leader_state.wish = None,
+                IsrVerdict::Granted(_) | IsrVerdict::Ineligible => leader_state.proposed_isr = None,
                 // An earlier request may have succeeded, so the proposed members still count until the newer
                 // state is known. That state may already have arrived through the metadata log.
                 IsrVerdict::Stale => {

@@ -15,7 +15,7 @@ use super::fetches::diverging_epoch;
 use super::log::{Batch, SequenceCheck};
 use super::message::{Code, FetchPosition, Kafka, MemberStatus, PartitionRecords};
 use super::metadata::{Image, Partition};
-use super::{Acks, Member, Mistake, envelope};
+use super::{Acks, Member, PlantedBug, envelope};
 
 /// The leader's view of one follower.
 #[derive(Clone, Debug)]
@@ -40,15 +40,13 @@ pub struct LeaderState {
     /// The ISR as confirmed by the controller.
     pub isr: Vec<u32>,
     /// The proposed ISR, while a change is pending.
-    pub wish: Option<Vec<u32>>,
-    /// The partition epoch.
+    pub proposed_isr: Option<Vec<u32>>,
     pub(super) partition_epoch: u32,
     /// Whether the controller has a newer partition epoch that has not arrived yet.
     pub(super) is_epoch_stale: bool,
     /// The partition epoch in the latest `AlterPartition` request.
     pub(super) requested_epoch: Option<u32>,
-    /// The followers.
-    pub remotes: Vec<FollowerState>,
+    pub followers: Vec<FollowerState>,
     /// Delayed requests, ordered by the high watermark that they need: offset and request id.
     waiting_requests: VecDeque<(u64, u64)>,
 }
@@ -101,9 +99,15 @@ impl FollowerState {
 }
 
 impl LeaderState {
+    /// Takes over the ISR that the controller has confirmed, which ends any proposal.
+    pub(super) fn adopt(&mut self, metadata: &Partition) {
+        (self.partition_epoch, self.isr, self.proposed_isr) = (metadata.epoch, metadata.isr.clone(), None);
+    }
+
     /// Whether a follower is in the current or the proposed ISR, so that the high watermark waits for it.
     fn is_in_maximal_isr(&self, node: u32) -> bool {
-        self.isr.contains(&node) || self.wish.as_ref().is_some_and(|proposal| proposal.contains(&node))
+        self.isr.contains(&node)
+            || self.proposed_isr.as_ref().is_some_and(|proposal| proposal.contains(&node))
     }
 }
 
@@ -129,15 +133,11 @@ impl Replica {
             leader_state.is_in_maximal_isr(follower.node)
                 || follower.is_caught_up(end, now, plan.config.lag) && is_eligible(follower)
         };
-        let mut high = leader_state
-            .remotes
-            .iter()
-            .filter(must_wait_for)
-            .map(|follower| follower.end)
-            .fold(end, u64::min);
-        if plan.config.broken == Mistake::Majority {
+        let awaited = leader_state.followers.iter().filter(must_wait_for);
+        let mut high = awaited.map(|follower| follower.end).fold(end, u64::min);
+        if plan.config.broken == PlantedBug::Majority {
             let mut ends: Vec<u64> =
-                leader_state.remotes.iter().map(|follower| follower.end).chain([end]).collect();
+                leader_state.followers.iter().map(|follower| follower.end).chain([end]).collect();
             netsplit_sim::small::sort(&mut ends);
             high = ends[(ends.len() - 1) / 2];
         }
@@ -156,12 +156,8 @@ impl Broker {
         match &mut replica.lead {
             Some(leader_state) if replica.epoch == epoch => {
                 if metadata.epoch > leader_state.partition_epoch {
-                    (
-                        leader_state.partition_epoch,
-                        leader_state.isr,
-                        leader_state.wish,
-                        leader_state.is_epoch_stale,
-                    ) = (metadata.epoch, metadata.isr.clone(), None, false);
+                    leader_state.adopt(metadata);
+                    leader_state.is_epoch_stale = false;
                 }
             }
             _ => {
@@ -180,11 +176,11 @@ impl Broker {
                 let leader_state = LeaderState {
                     epoch_start_offset: end,
                     isr: metadata.isr.clone(),
-                    wish: None,
+                    proposed_isr: None,
                     partition_epoch: metadata.epoch,
                     is_epoch_stale: false,
                     requested_epoch: None,
-                    remotes: followers.map(follower_state).collect(),
+                    followers: followers.map(follower_state).collect(),
                     waiting_requests: VecDeque::new(),
                 };
                 (replica.leader, replica.epoch, replica.lead) =
@@ -201,7 +197,7 @@ impl Broker {
                             .with("isr", super::format_brokers(&metadata.isr))
                     });
                 }
-                if self.plan.config.broken == Mistake::Forgets {
+                if self.plan.config.broken == PlantedBug::Forgets {
                     replica.log.clear_producers();
                 }
                 if partition == self.plan.offsets_partition() {
@@ -245,19 +241,11 @@ impl Broker {
         loop {
             let Some(replica) = self.replicas.get_mut(&partition) else { return };
             let (high, Some(leader_state)) = (replica.log.high, &mut replica.lead) else { return };
-            let Some((_, id)) =
-                leader_state.waiting_requests.front().copied().filter(|(offset, _)| *offset <= high)
-            else {
-                break;
-            };
-            leader_state.waiting_requests.pop_front();
+            let is_committed = |(offset, _): &mut (u64, u64)| *offset <= high;
+            let Some((_, id)) = leader_state.waiting_requests.pop_front_if(is_committed) else { break };
             let has_min_isr = leader_state.isr.len() >= self.plan.min_isr_of(partition);
-            self.complete_partition(
-                id,
-                partition,
-                if has_min_isr { Code::Done } else { Code::TooFewAfter },
-                ctx,
-            );
+            let code = if has_min_isr { Code::Done } else { Code::NotEnoughReplicasAfterAppend };
+            self.complete_partition(id, partition, code, ctx);
         }
         self.complete_delayed_fetches(partition, ctx);
     }
@@ -286,7 +274,7 @@ impl Broker {
             OnCommit::SendOffsets => ctx.send(to, envelope(Kafka::Committed(request_id, None))),
             OnCommit::AckPendingOffsets => ctx.send(to, envelope(Kafka::CommitDone(request_id, code))),
             OnCommit::SendAssignment(assignment) if code.is_done() => ctx.send(to, envelope(assignment)),
-            OnCommit::SendAssignment(_) => self.send_member_status(to, MemberStatus::Elsewhere, ctx),
+            OnCommit::SendAssignment(_) => self.send_member_status(to, MemberStatus::NotCoordinator, ctx),
             OnCommit::ApplyTransactionChange(producer, change) => {
                 self.finish_transaction_change((to, request_id), producer, change, code, ctx)
             }
@@ -339,7 +327,20 @@ impl Broker {
         }
     }
 
-    /// Delays a response until the records are committed.
+    /// Delays a response until one partition is committed up to the offset `end`.
+    pub(super) fn respond_at(
+        &mut self,
+        requester: (NodeId, u64),
+        partition: u32,
+        end: u64,
+        on_commit: OnCommit,
+        ctx: &mut Ctx<'_, Member>,
+    ) {
+        self.respond_when_committed(requester, Vec::new(), vec![(partition, end)], on_commit, ctx);
+    }
+
+    /// Delays a response until each partition is committed up to its required offset. `codes` has the results of the
+    /// partitions that have already failed.
     pub(super) fn respond_when_committed(
         &mut self,
         (to, request_id): (NodeId, u64),
@@ -381,7 +382,7 @@ impl Broker {
         let replica = self.replicas.get_mut(&records.partition).ok_or(Code::NotLeader)?;
         let leader_state = replica.lead.as_ref().ok_or(Code::NotLeader)?;
         if acks_all && leader_state.isr.len() < self.plan.min_isr_of(records.partition) {
-            return Err(Code::TooFew);
+            return Err(Code::NotEnoughReplicas);
         }
         let checks_sequence =
             config.idempotent() || records.partition >= config.partitions || is_from_connector(records);
@@ -389,9 +390,9 @@ impl Broker {
             records.batches.first().filter(|first_batch| checks_sequence && first_batch.producer > 0);
         match first_batch.map(|first_batch| replica.log.check_sequence(first_batch)) {
             Some(SequenceCheck::Gap) => return Err(Code::OutOfOrder),
-            Some(SequenceCheck::Old) if config.broken != Mistake::Zombies => return Err(Code::Fenced),
-            Some(SequenceCheck::Again(end)) => return Ok(end),
-            Some(SequenceCheck::Next | SequenceCheck::Old) | None => {}
+            Some(SequenceCheck::Fenced) if config.broken != PlantedBug::Zombies => return Err(Code::Fenced),
+            Some(SequenceCheck::Duplicate(end)) => return Ok(end),
+            Some(SequenceCheck::Next | SequenceCheck::Fenced) | None => {}
         }
         let mut end = replica.log.end();
         let assign_offsets = |batch: &Batch| {
@@ -426,7 +427,7 @@ impl Broker {
         }
         let (end, high) = (replica.log.end(), replica.log.high);
         let Some(leader_state) = &mut replica.lead else { return };
-        let Some(follower) = leader_state.remotes.iter_mut().find(|follower| follower.node == node) else {
+        let Some(follower) = leader_state.followers.iter_mut().find(|follower| follower.node == node) else {
             return;
         };
         if position.offset >= end {
@@ -441,10 +442,10 @@ impl Broker {
             && position.offset >= leader_state.epoch_start_offset
             && !registration.fenced
             && registration.epoch == broker_epoch;
-        if may_join_isr && leader_state.wish.is_none() && !leader_state.isr.contains(&node) {
+        if may_join_isr && leader_state.proposed_isr.is_none() && !leader_state.isr.contains(&node) {
             let mut isr = leader_state.isr.clone();
             isr.push(node);
-            leader_state.wish = Some(isr);
+            leader_state.proposed_isr = Some(isr);
             ctx.note(|| {
                 let text = Text::new("kafka-expands").with("follower", NodeId(node));
                 text.with("partition", self.plan.name(position.partition))

@@ -85,7 +85,7 @@ pub use group::{Group, Stage};
 pub use log::{Batch, Log};
 pub use message::Kafka;
 pub use metadata::{Image, Partition, Record, Rules};
-pub use params::{Acks, Commits, Config, Isolation, Mistake, Sharing};
+pub use params::{Acks, Commits, Config, Isolation, PlantedBug, Sharing};
 pub use producer::Producer;
 pub use reader::Reader;
 pub use transaction_index::{Ended, Transactions};
@@ -166,11 +166,9 @@ const PRECOMPUTED_KEYS: u64 = 65_536;
 /// The cluster's fixed layout and settings, shared by all nodes.
 #[derive(Debug)]
 pub struct Plan {
-    /// The cluster-wide settings.
     pub config: Config,
     /// The number of brokers, which have the lowest node ids.
     pub brokers: u32,
-    /// All controllers.
     pub controllers: Vec<NodeId>,
     /// The metadata at the start of the run.
     pub image: Image,
@@ -280,17 +278,17 @@ fn envelope(message: Kafka) -> Envelope<Kafka> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// A broker's heartbeat is due, unless a later timer has replaced this one.
-    Beat(u64),
+    BrokerHeartbeat(u64),
     /// A broker checks whether the controller still responds, and expires overdue requests.
-    Observe,
+    CheckController,
     /// Retry a metadata log fetch.
-    Ask,
+    FetchMetadataLog,
     /// Retry an `AlterPartition` request.
     Alter,
     /// A leader checks for lagging followers.
     Isr,
     /// A waiting fetch has reached its maximum wait.
-    Park(u64),
+    FetchMaxWait(u64),
     /// The backoff for fetching from this leader has ended.
     Fetch(u32),
     /// Checkpoint the high watermarks.
@@ -300,7 +298,7 @@ pub enum Timer {
     /// A controller's fetch timeout or election timeout has expired.
     Election,
     /// The active controller of this epoch checks that a majority still fetches from it.
-    Lead(u32),
+    CheckQuorum(u32),
     /// The active controller of this epoch checks for expired broker sessions.
     Session(u32),
     /// A producer's linger time or retry backoff has ended.
@@ -312,7 +310,7 @@ pub enum Timer {
     /// Refresh the metadata, because a partition had no leader.
     Leaderless,
     /// A consumer requests its starting offsets again.
-    Settle,
+    FetchOffsets,
     /// Fetch and poll again after a backoff.
     Poll,
     /// A consumer has finished processing its records.
@@ -322,7 +320,7 @@ pub enum Timer {
     /// A consumer starts and joins its group.
     Join,
     /// A group member's heartbeat is due.
-    Seat,
+    MemberHeartbeat,
     /// A rebalance has timed out.
     Group(u64),
     /// The group coordinator checks for expired sessions.
@@ -372,11 +370,12 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     if groups.is_empty() {
         groups.push(ConsumerGroup::new("", config.consumers));
     }
-    for _ in groups.iter().filter(|_| config.results()) {
+    // Each group has its own results topic.
+    let results_topics = if config.results() { groups.len() } else { 0 };
+    for _ in 0..results_topics {
         image.partitions.extend(Image::new(brokers, config.partitions, config.replication).partitions);
     }
-    let keys_per_partition = 0..setup.workload.keys.min(PRECOMPUTED_KEYS);
-    let partition_of_key: Vec<u32> = keys_per_partition
+    let partition_of_key: Vec<u32> = (0..setup.workload.keys.min(PRECOMPUTED_KEYS))
         .map(|key| kafka_partition(names::raw_key(key).as_bytes(), config.partitions))
         .collect();
     let mut keys_per_partition = vec![0; config.partitions as usize];
@@ -405,10 +404,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let (sync, instant_sync) = (&plan.config.sync, &Distribution::Constant(0));
     let mut nodes = Vec::new();
     for index in 0..brokers {
-        nodes.push((
-            meta("b", index, 0, sync),
-            Member::Broker(Box::new(Broker::new(Arc::clone(&plan), index))),
-        ));
+        let broker = Broker::new(Arc::clone(&plan), index);
+        nodes.push((meta("b", index, 0, sync), Member::Broker(Box::new(broker))));
     }
     for (index, node) in (0..).zip(&plan.controllers) {
         let controller = Controller::new(Arc::clone(&plan), *node);

@@ -16,19 +16,15 @@ const ABORT_MARKER: u32 = u32::MAX - 1;
 pub struct Batch {
     /// The offset of the first record.
     pub base: u64,
-    /// The number of records.
     pub count: u32,
     /// Epoch of the leader that appended them.
     pub epoch: u32,
     /// The producer id, or 0 for records that a broker wrote itself.
     pub producer: u64,
-    /// The producer's epoch.
-    pub life: u32,
+    pub producer_epoch: u32,
     /// The sequence number of the first record, counted per producer, partition and producer epoch.
     pub sequence: u32,
-    /// The key of the records.
     pub key: u64,
-    /// The value of the records.
     pub value: u64,
 }
 
@@ -38,10 +34,15 @@ impl Batch {
         self.base + u64::from(self.count)
     }
 
+    /// One record that a broker writes to an internal partition.
+    pub(super) fn internal(key: u64, value: u64) -> Self {
+        Self { count: 1, key, value, ..Self::default() }
+    }
+
     /// A marker that commits or aborts a producer's transaction and starts `producer_epoch`.
     pub fn new_marker(producer: u64, producer_epoch: u32, commit: bool) -> Self {
         let sequence = if commit { COMMIT_MARKER } else { ABORT_MARKER };
-        Self { count: 1, producer, life: producer_epoch, sequence, ..Self::default() }
+        Self { count: 1, producer, producer_epoch, sequence, ..Self::default() }
     }
 
     /// Whether it belongs to a transaction.
@@ -62,7 +63,6 @@ impl Batch {
 /// A producer's state, derived from its last batch in the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ProducerState {
-    /// The producer epoch.
     pub epoch: u32,
     /// The lowest sequence number that the log has of this epoch. An unknown producer may start with any number.
     first_sequence: u32,
@@ -78,11 +78,11 @@ pub enum SequenceCheck {
     /// The batch is next in sequence.
     Next,
     /// The batch is a duplicate. The producer's last batch ends at this offset.
-    Again(u64),
+    Duplicate(u64),
     /// The batch is out of sequence.
     Gap,
     /// The producer has been fenced by a newer epoch.
-    Old,
+    Fenced,
 }
 
 /// A replica's log.
@@ -169,12 +169,18 @@ impl Log {
     fn update_producer_state(&mut self, batch: &Batch) {
         if batch.producer > 0 {
             let next_sequence = if batch.marker().is_some() { 0 } else { batch.sequence + batch.count };
-            let earlier = self.producers.get(&batch.producer).filter(|state| state.epoch == batch.life);
+            let earlier =
+                self.producers.get(&batch.producer).filter(|state| state.epoch == batch.producer_epoch);
             let first_sequence =
                 earlier.map_or(batch.sequence, |state| state.first_sequence).min(next_sequence);
             self.producers.insert(
                 batch.producer,
-                ProducerState { epoch: batch.life, first_sequence, next_sequence, end: batch.end() },
+                ProducerState {
+                    epoch: batch.producer_epoch,
+                    first_sequence,
+                    next_sequence,
+                    end: batch.end(),
+                },
             );
         }
         if batch.transactional() {
@@ -203,22 +209,24 @@ impl Log {
         match self.producers.get(&batch.producer) {
             None => SequenceCheck::Next,
             Some(state) if batch.marker().is_some() => {
-                if batch.life > state.epoch {
+                if batch.producer_epoch > state.epoch {
                     SequenceCheck::Next
                 } else {
-                    SequenceCheck::Again(state.end)
+                    SequenceCheck::Duplicate(state.end)
                 }
             }
-            Some(state) if batch.transactional() && batch.life < state.epoch => SequenceCheck::Old,
-            Some(state) if batch.life > state.epoch && batch.sequence == 0 => SequenceCheck::Next,
+            Some(state) if batch.transactional() && batch.producer_epoch < state.epoch => {
+                SequenceCheck::Fenced
+            }
+            Some(state) if batch.producer_epoch > state.epoch && batch.sequence == 0 => SequenceCheck::Next,
             Some(state)
-                if batch.life != state.epoch
+                if batch.producer_epoch != state.epoch
                     || !(state.first_sequence..=state.next_sequence).contains(&batch.sequence) =>
             {
                 SequenceCheck::Gap
             }
             Some(state) if batch.sequence == state.next_sequence => SequenceCheck::Next,
-            Some(state) => SequenceCheck::Again(state.end),
+            Some(state) => SequenceCheck::Duplicate(state.end),
         }
     }
 
@@ -284,7 +292,7 @@ mod tests {
             |log: &Log, from, until| log.read(from, until, 9).map(|batch| batch.base).collect::<Vec<_>>();
         assert_eq!((read(&log, 5, 15), read(&log, 20, 20)), (vec![5, 10], vec![]));
         assert_eq!(log.check_sequence(&batch(0, 5, 3, 20)), SequenceCheck::Next);
-        assert_eq!(log.check_sequence(&batch(0, 5, 3, 15)), SequenceCheck::Again(20));
+        assert_eq!(log.check_sequence(&batch(0, 5, 3, 15)), SequenceCheck::Duplicate(20));
         assert_eq!(log.check_sequence(&batch(0, 5, 3, 25)), SequenceCheck::Gap);
         log.high = 20;
         log.truncate(13);
@@ -298,7 +306,7 @@ mod tests {
         log.push(batch(0, 5, 0, 5));
         assert_eq!(
             [0, 5].map(|sequence| log.check_sequence(&batch(0, 5, 0, sequence))),
-            [SequenceCheck::Gap, SequenceCheck::Again(5)]
+            [SequenceCheck::Gap, SequenceCheck::Duplicate(5)]
         );
     }
 }

@@ -46,7 +46,7 @@ fn last_snapshot<'a>(id: GroupId, records: impl Iterator<Item = &'a Batch>) -> (
 impl Broker {
     /// Appends a snapshot of the group to the offsets partition.
     pub(super) fn store_group(&mut self, id: GroupId, ctx: &mut Ctx<'_, Member>) {
-        let record = |key, value: u32| Batch { count: 1, key, value: u64::from(value), ..Batch::default() };
+        let record = |key, value: u32| Batch::internal(key, value.into());
         let mut records = vec![record(GENERATION, self.group(id).generation)];
         for (node, member) in self.group(id).members.iter() {
             records.push(record(MEMBER, node.0));
@@ -61,15 +61,9 @@ impl Broker {
     /// Sends a member its partitions once the latest snapshot is committed, so that the next coordinator knows of them.
     pub(super) fn send_assignment(&mut self, (to, assignment): MemberPartitions, ctx: &mut Ctx<'_, Member>) {
         let id = self.plan.group_of(to);
-        let required_offsets = vec![(self.plan.offsets_partition(), self.group(id).stored_until)];
+        let (partition, end) = (self.plan.offsets_partition(), self.group(id).stored_until);
         let assignment = Kafka::Synced(self.group(id).generation, assignment);
-        self.respond_when_committed(
-            (to, 0),
-            Vec::new(),
-            required_offsets,
-            OnCommit::SendAssignment(assignment),
-            ctx,
-        );
+        self.respond_at((to, 0), partition, end, OnCommit::SendAssignment(assignment), ctx);
     }
 
     /// Takes over the group from the previous coordinator. Every member's session starts again.

@@ -11,14 +11,13 @@ use netsplit_parts::messages;
 /// The error code in a broker's response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Code {
-    /// Success.
     Done,
     /// The broker is not the leader or coordinator, or the leader epoch does not match.
     NotLeader,
     /// The ISR is below min.insync.replicas, and nothing was written.
-    TooFew,
+    NotEnoughReplicas,
     /// The records were written, but the ISR then fell below min.insync.replicas.
-    TooFewAfter,
+    NotEnoughReplicasAfterAppend,
     /// The sequence number is out of order.
     OutOfOrder,
     /// The member is unknown, or its generation is outdated.
@@ -36,21 +35,20 @@ pub type MemberPartitions = (NodeId, Arc<[u32]>);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum MemberStatus {
     /// The member is still in the group.
-    Stays,
+    Stable,
     /// A rebalance is in progress, so the member must rejoin.
-    Rebalances,
+    Rebalancing,
     /// Another rebalance began while the member was waiting for its assignment.
-    Again,
+    Rejoin,
     /// The member is not in the group, or has missed a generation.
     Unknown,
     /// Another broker coordinates the group.
-    Elsewhere,
+    NotCoordinator,
 }
 
 /// The part of a produce request for one partition.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PartitionRecords {
-    /// The partition.
     pub partition: u32,
     /// The batches, in order.
     pub batches: Arc<[Batch]>,
@@ -59,7 +57,6 @@ pub struct PartitionRecords {
 /// A fetch position in one partition. From a follower, it also acknowledges all earlier records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct FetchPosition {
-    /// The partition.
     pub partition: u32,
     /// The leader epoch that the fetcher expects.
     pub epoch: u32,
@@ -72,31 +69,25 @@ pub struct FetchPosition {
 /// The part of a fetch response for one partition.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct FetchedPartition {
-    /// The partition.
     pub partition: u32,
     /// The offset that was asked for.
     pub from: u64,
-    /// The error code.
     pub code: Code,
     /// Set if the logs diverge: the leader's latest epoch that is not newer than the fetcher's, and its end
     /// offset.
-    pub parts: Option<(u32, u64)>,
+    pub divergence: Option<(u32, u64)>,
     /// The high watermark.
     pub high: u64,
-    /// The fetched batches.
     pub batches: Arc<[Batch]>,
 }
 
 /// An ISR change that a leader proposes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct IsrProposal {
-    /// The partition.
     pub partition: u32,
-    /// The leader's epoch.
     pub leader_epoch: u32,
     /// The partition's epoch, as the leader knows it.
     pub epoch: u32,
-    /// The proposed ISR.
     pub isr: Vec<u32>,
 }
 
@@ -120,7 +111,7 @@ pub enum MetadataFetchResult {
     /// offset.
     Diverged { epoch: u32, end: u64 },
     /// The request went to the wrong controller or had an old epoch. Names the active controller, if known.
-    Ask(Option<NodeId>),
+    Redirect(Option<NodeId>),
 }
 
 messages! {
@@ -176,7 +167,6 @@ messages! {
         Vote{
             /// Whether this is a pre-vote.
             pre: bool,
-            /// The candidate's epoch.
             epoch: u32,
             /// The epoch of the candidate's last record, and the length of its log.
             last: (u32, u64)
@@ -185,9 +175,7 @@ messages! {
         Voted{
             /// Whether this answers a pre-vote.
             pre: bool,
-            /// The voter's epoch.
             epoch: u32,
-            /// Whether the vote is granted.
             granted: bool
         }: VoteRequest Triangle "Vote answer",
         /// Announces that the sender is the active controller in this epoch.
@@ -223,13 +211,10 @@ messages! {
         Added(u64, Code): Vote TickSquare "AddPartitionsToTxn answer",
         /// Commits offsets as part of a transaction.
         TxnOffsetCommit{
-            /// The request id.
             number: u64,
             /// The generation, if the consumer is a group member.
             generation: Option<u32>,
-            /// The producer id.
             producer: u64,
-            /// The producer epoch.
             epoch: u32,
             /// The offset for each partition.
             offsets: Arc<[(u32, u64)]>

@@ -14,7 +14,6 @@ pub struct Partition {
     pub elr: Vec<u32>,
     /// The last known leader, while the partition has none.
     pub last: Option<u32>,
-    /// The current leader.
     pub leader: Option<u32>,
     /// The leader epoch, which increases whenever the leader changes.
     pub leader_epoch: u32,
@@ -30,11 +29,11 @@ pub struct Registration {
     /// The broker epoch, which is the offset of the registration record.
     pub epoch: u64,
     /// The incarnation of the broker's process.
-    pub life: u32,
+    pub incarnation: u32,
     /// Whether the broker is fenced, so that it cannot lead or join an ISR.
     pub fenced: bool,
     /// Whether the broker registered with an empty disk.
-    pub blank: bool,
+    pub has_empty_disk: bool,
 }
 
 /// A record of the metadata log.
@@ -55,16 +54,13 @@ pub enum Record {
 /// A record with the epoch of the controller that wrote it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// The controller epoch.
     pub epoch: u32,
-    /// The metadata change.
     pub record: Record,
 }
 
 /// The metadata that results from applying a prefix of the log.
 #[derive(Clone, Debug, Default)]
 pub struct Image {
-    /// The brokers.
     pub brokers: Vec<Registration>,
     /// The main topic's partitions, then the offsets partition, then any transaction log and result
     /// partitions.
@@ -96,7 +92,7 @@ impl Image {
             Record::Register(broker, incarnation, is_disk_empty) => {
                 let (epoch, incarnation, is_disk_empty) = (self.next, *incarnation, *is_disk_empty);
                 self.brokers[*broker as usize] =
-                    Registration { epoch, life: incarnation, fenced: true, blank: is_disk_empty };
+                    Registration { epoch, incarnation, fenced: true, has_empty_disk: is_disk_empty };
             }
             Record::Fence(broker) => self.brokers[*broker as usize].fenced = true,
             Record::Unfence(broker) => self.brokers[*broker as usize].fenced = false,

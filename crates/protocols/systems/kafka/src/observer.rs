@@ -11,7 +11,7 @@ use super::message::{Kafka, MetadataFetchResult};
 use super::metadata::Record;
 use super::quorum::RETRY_BACKOFF;
 use super::storage::LEADER_EPOCH_TICKET;
-use super::{Member, Mistake, Timer, envelope};
+use super::{Member, PlantedBug, Timer, envelope};
 
 impl Broker {
     /// Asks the controller for more of the metadata log.
@@ -45,7 +45,7 @@ impl Broker {
             return;
         }
         match response {
-            MetadataFetchResult::Ask(leader) => {
+            MetadataFetchResult::Redirect(leader) => {
                 let is_new_leader =
                     leader.is_some() && (leader != Some(from) || epoch > self.controller_epoch);
                 self.controller_epoch = epoch;
@@ -55,7 +55,7 @@ impl Broker {
                     self.send_heartbeat(ctx);
                     self.send_alter_partition(ctx);
                 } else {
-                    ctx.set_timer(RETRY_BACKOFF, Timer::Ask);
+                    ctx.set_timer(RETRY_BACKOFF, Timer::FetchMetadataLog);
                 }
             }
             MetadataFetchResult::Diverged { epoch: diverging_epoch, end } => {
@@ -88,11 +88,11 @@ impl Broker {
                 changed.push(partition);
             }
         }
-        if !self.works && self.registration.is_some_and(|epoch| self.image.next > epoch) {
-            self.works = true;
+        if !self.has_caught_up && self.registration.is_some_and(|epoch| self.image.next > epoch) {
+            self.has_caught_up = true;
             changed = (0..self.image.partitions.len() as u32).collect();
         }
-        if !self.works || changed.is_empty() {
+        if !self.has_caught_up || changed.is_empty() {
             return;
         }
         let is_syncing = !self.unapplied_partitions.is_empty();
@@ -143,7 +143,7 @@ impl Broker {
             return;
         }
         replica.backoff_until = 0;
-        if self.plan.config.broken == Mistake::Truncates {
+        if self.plan.config.broken == PlantedBug::Truncates {
             let high = replica.log.high;
             self.truncate_log(partition, high, ctx);
         }

@@ -27,7 +27,7 @@ pub(super) fn replay_offsets(log: Option<&Log>) -> (Map<u32, u64>, PendingOffset
                 committed.insert(key, offset);
             }
         } else if batch.transactional() {
-            pending.get_or_insert_with(batch.producer, || (batch.life, Vec::new())).1.push(offset);
+            pending.get_or_insert_with(batch.producer, || (batch.producer_epoch, Vec::new())).1.push(offset);
         } else if !describes_group(batch) {
             committed.insert(offset.0, offset.1);
         }
@@ -55,14 +55,7 @@ impl Broker {
         let partition = self.plan.offsets_partition();
         match self.replicas.get(&partition) {
             Some(replica) if self.delayed_requests.values().any(DelayedRequest::is_offset_commit) => {
-                let required_offsets = vec![(partition, replica.log.end())];
-                self.respond_when_committed(
-                    (from, number),
-                    Vec::new(),
-                    required_offsets,
-                    OnCommit::SendOffsets,
-                    ctx,
-                );
+                self.respond_at((from, number), partition, replica.log.end(), OnCommit::SendOffsets, ctx);
             }
             _ => self.send_offsets(from, number, ctx),
         }
@@ -86,26 +79,14 @@ impl Broker {
         ctx: &mut Ctx<'_, Member>,
     ) {
         let offsets = self.keyed_offsets(from, offsets);
-        let batch = |(key, offset): &(u32, u64)| Batch {
-            count: 1,
-            key: u64::from(*key),
-            value: *offset,
-            ..Batch::default()
-        };
+        let batch = |(key, offset): &(u32, u64)| Batch::internal(u64::from(*key), *offset);
         let records = PartitionRecords {
             partition: self.plan.offsets_partition(),
             batches: offsets.iter().map(batch).collect(),
         };
         match self.append(&records, true, ctx) {
             Ok(end) => {
-                let required_offsets = vec![(records.partition, end)];
-                self.respond_when_committed(
-                    (from, number),
-                    Vec::new(),
-                    required_offsets,
-                    OnCommit::ApplyOffsets(offsets),
-                    ctx,
-                );
+                self.respond_at((from, number), records.partition, end, OnCommit::ApplyOffsets(offsets), ctx);
             }
             Err(code) => ctx.send(from, envelope(Kafka::CommitDone(number, code))),
         }
@@ -116,7 +97,7 @@ impl Broker {
         for (key, offset) in offsets {
             let before = self.offsets.insert(*key, *offset).unwrap_or(0);
             if *offset < before {
-                self.back = Some((*key, before, *offset));
+                self.rewound_offset = Some((*key, before, *offset));
             }
         }
     }
@@ -139,7 +120,7 @@ impl Broker {
         let batch = |(sequence, (key, offset)): (u32, &(u32, u64))| Batch {
             count: 1,
             producer,
-            life: epoch,
+            producer_epoch: epoch,
             sequence,
             key: u64::from(*key),
             value: *offset,
@@ -149,13 +130,7 @@ impl Broker {
         match permission.and_then(|()| self.append(&PartitionRecords { partition, batches }, true, ctx)) {
             Ok(end) => {
                 self.pending_offsets.insert(producer, (epoch, offsets.to_vec()));
-                self.respond_when_committed(
-                    (from, number),
-                    Vec::new(),
-                    vec![(partition, end)],
-                    OnCommit::AckPendingOffsets,
-                    ctx,
-                );
+                self.respond_at((from, number), partition, end, OnCommit::AckPendingOffsets, ctx);
             }
             Err(code) => ctx.send(from, envelope(Kafka::CommitDone(number, code))),
         }
@@ -196,7 +171,6 @@ impl Broker {
 }
 
 impl Code {
-    /// Whether the request succeeded.
     pub fn is_done(self) -> bool {
         self == Self::Done
     }

@@ -64,7 +64,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// After a leader change, a follower truncates to its own high watermark.
@@ -112,7 +112,7 @@ parameters! {
         write_back: Nanos = duration(30 * SECOND, 10 * MILLISECOND, 600 * SECOND).in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
         sync: Distribution = SYNC_TIME.in_group("machine"),
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 

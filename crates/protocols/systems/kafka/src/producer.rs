@@ -62,7 +62,6 @@ struct PartitionQueue {
     /// Batches to retry, in sequence order.
     retries: Vec<ProducerBatch>,
     backoff_until: Nanos,
-    /// The number of batches in flight.
     in_flight: u32,
     /// Whether a batch was abandoned and may be missing from the log. If so, a new epoch starts once nothing
     /// is in flight.
@@ -202,7 +201,7 @@ impl Producer {
             Batch {
                 count,
                 producer,
-                life: producer_epoch,
+                producer_epoch,
                 sequence,
                 key: call.key,
                 value: call.value,
@@ -292,7 +291,8 @@ impl Producer {
             self.last_request_id,
             InFlightRequest { broker, batches: producer_batches, deadline: ctx.elapsed() + REQUEST_TIMEOUT },
         );
-        if !std::mem::replace(&mut self.is_timeout_timer_running, true) {
+        if !self.is_timeout_timer_running {
+            self.is_timeout_timer_running = true;
             ctx.set_timer(REQUEST_TIMEOUT, Timer::Overdue);
         }
     }
@@ -300,7 +300,7 @@ impl Producer {
     fn acknowledge(&mut self, producer_batch: &ProducerBatch, ctx: &mut Ctx<'_, Member>) {
         let partition_queue = &mut self.partitions[producer_batch.partition as usize];
         if let Some(last) =
-            producer_batch.batches.last().filter(|last| last.life == partition_queue.producer_epoch)
+            producer_batch.batches.last().filter(|last| last.producer_epoch == partition_queue.producer_epoch)
         {
             partition_queue.acked_sequence = partition_queue.acked_sequence.max(last.sequence + last.count);
         }
@@ -342,14 +342,16 @@ impl Producer {
             code == Some(Code::OutOfOrder) && first_sequence == partition_queue.acked_sequence;
         partition_queue.has_gap |=
             code == Some(Code::OutOfOrder) && (partition_queue.has_unresolved_sequence || is_sequence_lost);
-        producer_batch.may_be_written |= code != Some(Code::TooFew);
+        producer_batch.may_be_written |= code != Some(Code::NotEnoughReplicas);
         let has_expired = producer_batch.calls.iter().all(|call| call.deadline <= now + BACKOFF);
         if has_expired || is_sequence_lost {
             ctx.note(|| {
                 Text::new("kafka-gives-up").with("partition", self.plan.name(producer_batch.partition))
             });
             let answer = match code {
-                Some(Code::TooFew) if !producer_batch.may_be_written => Answer::Refused(Cause::Unavailable),
+                Some(Code::NotEnoughReplicas) if !producer_batch.may_be_written => {
+                    Answer::Refused(Cause::Unavailable)
+                }
                 _ => Answer::Unsure(if is_sequence_lost { Cause::Error } else { Cause::Timeout }),
             };
             producer_batch.calls.iter().for_each(|call| reply(call, answer, ctx));
@@ -363,7 +365,7 @@ impl Producer {
             producer_batch
                 .batches
                 .first()
-                .map_or((0, 0), |first_batch| (first_batch.life, first_batch.sequence))
+                .map_or((0, 0), |first_batch| (first_batch.producer_epoch, first_batch.sequence))
         };
         let index =
             partition_queue.retries.partition_point(|other| sequence(other) < sequence(&producer_batch));
@@ -373,15 +375,9 @@ impl Producer {
 
     /// Fails all requests in flight to a broker after a disconnect or a timeout.
     fn fail_requests_to(&mut self, broker: u32, ctx: &mut Ctx<'_, Member>) {
-        let lost: Vec<u64> = self
-            .in_flight_requests
-            .iter()
-            .filter(|(_, request)| request.broker == broker)
-            .map(|(number, _)| *number)
-            .collect();
-        for request in
-            lost.into_iter().filter_map(|number| self.in_flight_requests.remove(&number)).collect::<Vec<_>>()
-        {
+        let lost = self.in_flight_requests.iter().filter(|(_, request)| request.broker == broker);
+        for number in lost.map(|(number, _)| *number).collect::<Vec<_>>() {
+            let Some(request) = self.in_flight_requests.remove(&number) else { continue };
             for producer_batch in request.batches {
                 self.partitions[producer_batch.partition as usize].in_flight -= 1;
                 self.retry_or_fail(producer_batch, None, ctx);
@@ -402,7 +398,7 @@ impl PartitionQueue {
             let batch = |batch: &Batch| {
                 let sequence = self.next_sequence;
                 self.next_sequence += batch.count;
-                Batch { life: self.producer_epoch, sequence, ..*batch }
+                Batch { producer_epoch: self.producer_epoch, sequence, ..*batch }
             };
             producer_batch.batches = producer_batch.batches.iter().map(batch).collect();
         }
@@ -454,7 +450,9 @@ impl Role<Member> for Producer {
                 }
                 let next = self.in_flight_requests.values().next().map(|oldest| oldest.deadline - now);
                 self.is_timeout_timer_running = next.is_some();
-                next.into_iter().for_each(|delay| _ = ctx.set_timer(delay, Timer::Overdue));
+                if let Some(delay) = next {
+                    ctx.set_timer(delay, Timer::Overdue);
+                }
             }
             Timer::Metadata(number) => self.metadata.handle_timeout(number, &self.plan, ctx),
             _ => {}

@@ -160,7 +160,7 @@ impl Controller {
         self.last_heartbeats = vec![now; self.latest_image.brokers.len()];
         self.append(vec![Record::LeaderChange], ctx);
         ctx.send_all(self.other_voters(), &envelope(Kafka::BeginQuorumEpoch(self.epoch)));
-        ctx.set_timer(SECOND, Timer::Lead(self.epoch));
+        ctx.set_timer(SECOND, Timer::CheckQuorum(self.epoch));
         ctx.set_timer(self.plan.config.session, Timer::Session(self.epoch));
     }
 
@@ -182,7 +182,7 @@ impl Controller {
             self.voter_progress.iter().filter(|(_, (_, fetched_at))| now - *fetched_at > FETCH_TIMEOUT / 2);
         let silent_voters: Vec<NodeId> = silent_voters.map(|(node, _)| *node).collect();
         ctx.send_all(silent_voters, &envelope(Kafka::BeginQuorumEpoch(epoch)));
-        ctx.set_timer(SECOND, Timer::Lead(epoch));
+        ctx.set_timer(SECOND, Timer::CheckQuorum(epoch));
         self.write(Write::NoOp, ctx);
         self.run_when_durable(Effect::LocalAppend { epoch, end: self.log.len() as u64 }, ctx);
     }
@@ -213,16 +213,16 @@ impl Controller {
         ctx: &mut Ctx<'_, Member>,
     ) {
         match response {
-            MetadataFetchResult::Ask(Some(leader)) => self.become_follower(leader, epoch, ctx),
-            MetadataFetchResult::Ask(None) if epoch > self.epoch => self.become_unattached(epoch, ctx),
+            MetadataFetchResult::Redirect(Some(leader)) => self.become_follower(leader, epoch, ctx),
+            MetadataFetchResult::Redirect(None) if epoch > self.epoch => self.become_unattached(epoch, ctx),
             _ if epoch != self.epoch || self.leader != Some(from) => {}
-            MetadataFetchResult::Ask(None) => {
-                ctx.set_timer(RETRY_BACKOFF, Timer::Ask);
+            MetadataFetchResult::Redirect(None) => {
+                ctx.set_timer(RETRY_BACKOFF, Timer::FetchMetadataLog);
             }
             MetadataFetchResult::Diverged { epoch: diverging_epoch, end } => {
                 let matching_entries = self.log.partition_point(|entry| entry.epoch <= diverging_epoch);
                 self.log.truncate(matching_entries.min(end as usize));
-                self.write(Write::Cut(self.log.len()), ctx);
+                self.write(Write::TruncateMetadata(self.log.len()), ctx);
                 self.run_when_durable(Effect::FetchMore(epoch), ctx);
             }
             MetadataFetchResult::Records { start_offset, entries, high } => {
@@ -259,18 +259,14 @@ impl Controller {
             self.become_unattached(epoch, ctx);
         }
         if self.state != State::Active || epoch != self.epoch {
-            return ctx.send(from, envelope(Kafka::Told(self.epoch, MetadataFetchResult::Ask(self.leader))));
+            return ctx
+                .send(from, envelope(Kafka::Told(self.epoch, MetadataFetchResult::Redirect(self.leader))));
         }
         let end = self.log.partition_point(|entry| entry.epoch <= last_epoch);
         let local_epoch = end.checked_sub(1).map_or(0, |index| self.log[index].epoch);
         if offset > end as u64 || offset > 0 && local_epoch < last_epoch {
-            return ctx.send(
-                from,
-                envelope(Kafka::Told(
-                    epoch,
-                    MetadataFetchResult::Diverged { epoch: local_epoch, end: end as u64 },
-                )),
-            );
+            let diverged = MetadataFetchResult::Diverged { epoch: local_epoch, end: end as u64 };
+            return ctx.send(from, envelope(Kafka::Told(epoch, diverged)));
         }
         if let Some(progress) = self.voter_progress.get_mut(&from) {
             *progress = (offset, ctx.elapsed());
@@ -283,7 +279,7 @@ impl Controller {
             known_high_watermark,
             deadline: ctx.elapsed() + FETCH_MAX_WAIT,
         });
-        ctx.set_timer(FETCH_MAX_WAIT, Timer::Park(0));
+        ctx.set_timer(FETCH_MAX_WAIT, Timer::FetchMaxWait(0));
         self.complete_delayed_fetches(ctx);
     }
 
@@ -339,10 +335,8 @@ impl Controller {
                 if self.majority() == 1 {
                     return self.become_leader(ctx);
                 }
-                ctx.send_all(
-                    self.other_voters(),
-                    &envelope(Kafka::Vote { pre: false, epoch, last: self.last_epoch_and_end() }),
-                );
+                let request = Kafka::Vote { pre: false, epoch, last: self.last_epoch_and_end() };
+                ctx.send_all(self.other_voters(), &envelope(request));
             }
             Effect::Vote { candidate: to, epoch, granted } => {
                 ctx.send(to, envelope(Kafka::Voted { pre: false, epoch, granted }));

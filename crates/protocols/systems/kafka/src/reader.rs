@@ -1,7 +1,7 @@
 //! A consumer of the results topic, which reads from the first offset. With `read_committed`, it skips the
 //! records of aborted transactions (`KafkaConsumer` with isolation.level, `CompletedFetch`).
 //!
-//! [`Member`] is public and cannot gain a variant, so a reader's node is also the one that runs a [`Connector`].
+//! In a design, a reader's node can run a [`Connector`] instead.
 
 use std::sync::Arc;
 
@@ -38,7 +38,6 @@ struct PartitionPosition {
 #[derive(Clone, Debug)]
 pub struct Reader {
     plan: Arc<Plan>,
-    /// The reader's isolation level.
     pub isolation: Isolation,
     metadata: MetadataCache,
     positions: Map<u32, PartitionPosition>,
@@ -46,9 +45,9 @@ pub struct Reader {
     fetches_in_flight: Map<u32, u64>,
     last_request_id: u64,
     /// The number of results read since this process started.
-    pub got: u64,
+    pub results_read: u64,
     /// How many of those results were duplicates for the same input record.
-    pub again: u64,
+    pub duplicates_read: u64,
     /// The most results that an earlier incarnation read.
     results_before_crash: DisplayOnly<u64>,
     /// The most duplicates that an earlier incarnation read.
@@ -71,8 +70,8 @@ impl Reader {
                 .collect(),
             fetches_in_flight: Map::new(),
             last_request_id: 0,
-            got: 0,
-            again: 0,
+            results_read: 0,
+            duplicates_read: 0,
             results_before_crash: DisplayOnly(0),
             duplicates_before_crash: DisplayOnly(0),
             latest: Vec::new(),
@@ -88,12 +87,12 @@ impl Reader {
 
     /// The number of results read in any incarnation. A restarted reader starts over, so a sum would count them twice.
     pub(super) fn total_results(&self) -> u64 {
-        self.got.max(self.results_before_crash.0)
+        self.results_read.max(self.results_before_crash.0)
     }
 
     /// The number of duplicates among [`Self::total_results`].
     pub(super) fn total_duplicates(&self) -> u64 {
-        self.again.max(self.duplicates_before_crash.0)
+        self.duplicates_read.max(self.duplicates_before_crash.0)
     }
 
     /// The partitions of the results.
@@ -151,7 +150,7 @@ impl Reader {
         else {
             return;
         };
-        if let Some((_, end)) = response.parts {
+        if let Some((_, end)) = response.divergence {
             // The leader's log has lost records that were already read.
             *position = PartitionPosition {
                 next_offset: end.min(position.next_offset),
@@ -173,8 +172,8 @@ impl Reader {
                 continue;
             }
             let end = batch.value + u64::from(batch.count);
-            self.got += u64::from(batch.count);
-            self.again +=
+            self.results_read += u64::from(batch.count);
+            self.duplicates_read +=
                 position.input_end.map_or(0, |input_end| input_end.min(end).saturating_sub(batch.value));
             position.input_end = position.input_end.max(Some(end));
             self.latest.push((partition, *batch));
@@ -207,21 +206,14 @@ impl Role<Member> for Reader {
         }
         self.latest.clear();
         let Envelope::Server(message) = message else { return };
-        match message {
-            Kafka::Consumed(number, responses) if self.fetches_in_flight.get(&from.0) == Some(&number) => {
-                self.handle_fetch_response(from, &responses, &[], ctx);
-            }
-            Kafka::ConsumedCommitted(number, responses, aborted)
-                if self.fetches_in_flight.get(&from.0) == Some(&number) =>
-            {
-                self.handle_fetch_response(from, &responses, &aborted, ctx);
-            }
-            Kafka::Leaders(leaders) => {
-                self.metadata.apply_response(from, &leaders);
-                self.metadata.refresh_later_if_leaderless(self.positions.keys(), ctx);
-                self.fetch(ctx);
-            }
-            _ => {}
+        if let Some((number, responses, aborted)) = message.fetched_records()
+            && self.fetches_in_flight.get(&from.0) == Some(&number)
+        {
+            self.handle_fetch_response(from, responses, aborted, ctx);
+        } else if let Kafka::Leaders(leaders) = message {
+            self.metadata.apply_response(from, &leaders);
+            self.metadata.refresh_later_if_leaderless(self.positions.keys(), ctx);
+            self.fetch(ctx);
         }
     }
 
@@ -263,7 +255,7 @@ impl Role<Member> for Reader {
         let offsets = self.positions.values().map(|position| position.next_offset);
         Digest::new()
             .all(offsets)
-            .all([self.last_request_id, self.got, self.again])
+            .all([self.last_request_id, self.results_read, self.duplicates_read])
             .add(self.metadata.digest())
             .end()
     }

@@ -37,7 +37,8 @@ impl Broker {
     /// Writes to the page cache. Returns false if the disk is full, which ends the process after this event.
     fn write(&mut self, write: Write, ctx: &mut Ctx<'_, Member>) -> bool {
         let written = ctx.write(write).is_ok();
-        if !written && !std::mem::replace(&mut self.exiting, true) {
+        if !written && !self.exiting {
+            self.exiting = true;
             exit_on_full_disk(ctx);
         }
         written

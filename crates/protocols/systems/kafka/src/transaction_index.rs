@@ -9,13 +9,11 @@ use netsplit_parts::chunked::Chunked;
 /// A finished transaction in one partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ended {
-    /// The producer id.
     pub producer: u64,
     /// The offset of its first record.
     pub first: u64,
     /// The offset of its marker.
     pub marker: u64,
-    /// Whether it was committed.
     pub commit: bool,
 }
 
@@ -33,7 +31,7 @@ impl Transactions {
     pub(super) fn apply(&mut self, batch: &Batch) {
         let producer = batch.producer;
         let Some(commit) = batch.marker() else {
-            self.open.get_or_insert_with(producer, || (batch.base, batch.life));
+            self.open.get_or_insert_with(producer, || (batch.base, batch.producer_epoch));
             return;
         };
         if let Some((first, _)) = self.open.remove(&producer) {
@@ -87,7 +85,7 @@ mod tests {
     fn readers_of_committed_records_stop_before_the_first_open_transaction() {
         let (one, two) = (TRANSACTIONAL | 1, TRANSACTIONAL | 2);
         let record =
-            |producer, producer_epoch| Batch { count: 1, producer, life: producer_epoch, ..Batch::default() };
+            |producer, producer_epoch| Batch { count: 1, producer, producer_epoch, ..Batch::default() };
         let mut log = Log::default();
         let batches = [
             record(one, 1),

@@ -9,7 +9,7 @@ use super::broker::Broker;
 use super::leader::OnCommit;
 use super::log::Batch;
 use super::message::{Code, Kafka, PartitionRecords};
-use super::{Member, Mistake, Timer, envelope};
+use super::{Member, PlantedBug, Timer, envelope};
 
 /// add.partitions.to.txn.retry.backoff.ms.
 const VERIFY_BACKOFF: Nanos = 20 * MILLISECOND;
@@ -77,7 +77,10 @@ impl Broker {
 
     /// Handles the coordinator's response to `AddPartitionsToTxn`.
     pub(super) fn handle_verification_response(&mut self, id: u64, code: Code, ctx: &mut Ctx<'_, Member>) {
-        if matches!(code, Code::Concurrent | Code::NotLeader | Code::TooFew | Code::TooFewAfter) {
+        if matches!(
+            code,
+            Code::Concurrent | Code::NotLeader | Code::NotEnoughReplicas | Code::NotEnoughReplicasAfterAppend
+        ) {
             ctx.set_timer(VERIFY_BACKOFF, Timer::Verify(id));
             return;
         }
@@ -86,7 +89,7 @@ impl Broker {
         else {
             return;
         };
-        let zombie = code == Code::Fenced && self.plan.config.broken == Mistake::Zombies;
+        let zombie = code == Code::Fenced && self.plan.config.broken == PlantedBug::Zombies;
         if code.is_done() || zombie {
             self.verified_epochs.insert((partition, producer), epoch);
             return self.handle_write(from, request, ctx);

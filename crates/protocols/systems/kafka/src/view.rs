@@ -33,7 +33,6 @@ const LOG_LABELS: [&str; 6] = ["kafka-p0", "kafka-p1", "kafka-p2", "kafka-p3", "
 const MAX_BANDS: usize = 4;
 
 measures! {
-    /// The cluster-wide metrics.
     pub struct Measured {
         /// Consumer lag: records after the committed offsets of the group that is furthest behind.
         lag: gauge(),
@@ -188,7 +187,7 @@ pub(super) fn consumer(consumer: &Consumer, status: &NodeStatus, detail: Detail)
         return view;
     }
     if !status.up {
-        let spans = consumer.done.iter().flat_map(|(_, spans)| spans);
+        let spans = consumer.processed.iter().flat_map(|(_, spans)| spans);
         let processed: u64 = spans.map(|(from, to)| to - from).sum();
         view.caption = localized("phrase-processed", &[("number", &processed)]);
         view.items.push(Item::Fact("kafka-processed", processed.to_string()));
@@ -196,13 +195,13 @@ pub(super) fn consumer(consumer: &Consumer, status: &NodeStatus, detail: Detail)
     }
     let count: u64 = consumer.batch.iter().map(|(_, from, to)| to - from).sum();
     view.caption = match consumer.phase {
-        Phase::Works => localized("phrase-works-on", &[("work", &count)]),
-        Phase::Commits => localized("phrase-commits", &[]),
+        Phase::Processing => localized("phrase-works-on", &[("work", &count)]),
+        Phase::Committing => localized("phrase-commits", &[]),
         Phase::Idle
             if consumer
-                .seat
+                .membership
                 .as_ref()
-                .is_some_and(|membership| membership.place == MembershipState::Joins) =>
+                .is_some_and(|membership| membership.state == MembershipState::Joining) =>
         {
             localized("phrase-joins", &[])
         }
@@ -219,11 +218,11 @@ pub(super) fn consumer(consumer: &Consumer, status: &NodeStatus, detail: Detail)
             until: None,
         }));
     }
-    if let Some(membership) = &consumer.seat {
+    if let Some(membership) = &consumer.membership {
         view.hue = membership.generation;
         view.items.push(Item::Fact("kafka-generation", membership.generation.to_string()));
     }
-    let rows = consumer.lines.iter().map(|(partition, position)| {
+    let rows = consumer.positions.iter().map(|(partition, position)| {
         let label = position.next.map_or_else(
             || localized("phrase-not-known-yet", &[]),
             |next| localized("phrase-consumer-position", &[("next", &next), ("fetched", &position.until)]),
@@ -232,7 +231,7 @@ pub(super) fn consumer(consumer: &Consumer, status: &NodeStatus, detail: Detail)
     });
     if detail == Detail::Full {
         view.items.push(Item::Table("kafka-reads", rows.collect()));
-        for (partition, position) in consumer.lines.iter() {
+        for (partition, position) in consumer.positions.iter() {
             if let Some((label, next)) = LOG_LABELS.get(*partition as usize).zip(position.next) {
                 view.items.push(Item::Strip(label, strip::consumer(next, position.until, partition + 1)));
             }
@@ -250,9 +249,9 @@ pub(super) fn reader(reader: &Reader, status: &NodeStatus, detail: Detail) -> No
     if detail == Detail::Dot || !status.up {
         return view;
     }
-    view.caption = localized("phrase-kafka-results", &[("number", &reader.got)]);
-    view.items.push(Item::Fact("kafka-results", reader.got.to_string()));
-    view.items.push(Item::Fact("kafka-results-again", reader.again.to_string()));
+    view.caption = localized("phrase-kafka-results", &[("number", &reader.results_read)]);
+    view.items.push(Item::Fact("kafka-results", reader.results_read.to_string()));
+    view.items.push(Item::Fact("kafka-results-again", reader.duplicates_read.to_string()));
     view
 }
 
@@ -360,10 +359,10 @@ impl<'a> ClusterState<'a> {
         let name = |node: u32| format!("k{}", node + 1 - first_consumer);
         let assignment_of = |(index, member): &(usize, &Member)| {
             let consumer = member.consumer().filter(|consumer| {
-                consumer.group_id == id && self.up[*index] && !consumer.lines.is_empty()
+                consumer.group_id == id && self.up[*index] && !consumer.positions.is_empty()
             })?;
             let partitions: Vec<String> =
-                consumer.lines.keys().map(|partition| format!("p{partition}")).collect();
+                consumer.positions.keys().map(|partition| format!("p{partition}")).collect();
             Some((name(*index as u32), partitions.join(" ")))
         };
         let readers: Vec<(String, String)> = self.nodes.iter().filter_map(assignment_of).collect();
@@ -380,9 +379,9 @@ impl<'a> ClusterState<'a> {
                 .join("; "),
         };
         view.bands.push(("group", label, group.generation));
-        if group.stage == Stage::Prepares {
+        if group.stage == Stage::PreparingRebalance {
             let names = |has_joined: bool| {
-                let members = group.members.iter().filter(|(_, member)| member.waits == has_joined);
+                let members = group.members.iter().filter(|(_, member)| member.is_waiting == has_joined);
                 let dead = group.dead_members.iter().map(|(node, _)| node).filter(|_| !has_joined);
                 members
                     .map(|(node, _)| node)
@@ -412,7 +411,7 @@ impl<'a> ClusterState<'a> {
     /// Counts how often a group processed a partition's records. Only gaps below the offset `before` count as
     /// skipped.
     fn processing_counts(&self, id: GroupId, partition: u32, before: u64) -> ProcessingCounts {
-        let spans = self.consumers_of(id).filter_map(|(_, consumer)| consumer.done.get(&partition));
+        let spans = self.consumers_of(id).filter_map(|(_, consumer)| consumer.processed.get(&partition));
         let mut spans: Vec<(u64, u64)> = spans.flatten().copied().collect();
         small::sort_by_key(&mut spans, |span| span.0);
         let (mut total, mut duplicates, mut skipped, mut end) =
@@ -551,7 +550,9 @@ impl Overview for Member {
             }
         }
         let mut data = StoredData::from_writes(writes);
-        data.replicas.extend((!diverged_records.is_empty()).then_some(diverged_records));
+        if !diverged_records.is_empty() {
+            data.replicas.push(diverged_records);
+        }
         data
     }
 }

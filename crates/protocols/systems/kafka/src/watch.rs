@@ -70,7 +70,7 @@ pub(super) fn newest_image<'a>(members: impl Iterator<Item = &'a Member>) -> Opt
 impl Broker {
     /// Whether this process has caught up and is the one registered in `image`.
     pub(super) fn is_registered_in(&self, image: &Image) -> bool {
-        self.works && self.registration == Some(image.brokers[self.id as usize].epoch)
+        self.has_caught_up && self.registration == Some(image.brokers[self.id as usize].epoch)
     }
 }
 
@@ -142,10 +142,10 @@ impl Watch {
         for batch in log.read(from, log.high, usize::MAX).filter(is_producer_data) {
             let expected =
                 self.expected_sequences.get_or_insert_with((leader.partition, batch.producer), || (0, 0));
-            if (batch.life, batch.sequence) < *expected {
+            if (batch.producer_epoch, batch.sequence) < *expected {
                 first_mismatch.get_or_insert(batch.base);
             }
-            *expected = (*expected).max((batch.life, batch.sequence + batch.count));
+            *expected = (*expected).max((batch.producer_epoch, batch.sequence + batch.count));
         }
         self.checked_until.insert(leader.partition, (log.high, log.epoch_at(log.high - 1).unwrap_or(0)));
         let text = Text::new("breach-kafka-once").with("offset", first_mismatch?);
@@ -202,7 +202,8 @@ impl Watch {
                 uncommitted_read.get_or_insert_with(|| text("breach-kafka-uncommitted"));
                 continue;
             }
-            let withheld = |log: &Log| log.transactions.withholds(batch.producer, batch.life, log.high);
+            let withheld =
+                |log: &Log| log.transactions.withholds(batch.producer, batch.producer_epoch, log.high);
             if reader.partitions().filter_map(&log).any(withheld) {
                 partial_read.get_or_insert_with(|| text("breach-kafka-part"));
             }
@@ -225,7 +226,7 @@ impl Watch {
 
     /// `offsets_rise`: a group's committed offsets never move backward.
     fn offsets_rise(broker: &Broker) -> Option<Violation> {
-        let (key, from, to) = broker.back?;
+        let (key, from, to) = broker.rewound_offset?;
         let text = Text::new("breach-kafka-back").with("partition", broker.plan.offset_key_name("p", key));
         Some(Violation::new("offsets_rise", &[broker.id as usize], text.with("from", from).with("to", to)))
     }
@@ -234,18 +235,18 @@ impl Watch {
     fn one_reader<N: AsServer<Member>>(nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         let consumer = nodes[node_id.index()].server()?.consumer()?;
         let membership =
-            consumer.seat.as_ref().filter(|membership| membership.place == MembershipState::In)?;
+            consumer.membership.as_ref().filter(|membership| membership.state == MembershipState::In)?;
         let other = nodes.iter().enumerate().position(|(index, node)| {
             let other =
                 node.server().and_then(Member::consumer).filter(|_| index != node_id.index() && up[index]);
             other.is_some_and(|other| {
-                let has_same_generation = other.seat.as_ref().is_some_and(|other_membership| {
-                    other_membership.place == MembershipState::In
+                let has_same_generation = other.membership.as_ref().is_some_and(|other_membership| {
+                    other_membership.state == MembershipState::In
                         && other_membership.assignment_generation == membership.assignment_generation
                 });
                 other.group_id == consumer.group_id
                     && has_same_generation
-                    && other.lines.keys().any(|partition| consumer.lines.contains_key(partition))
+                    && other.positions.keys().any(|partition| consumer.positions.contains_key(partition))
             })
         })?;
         let text = Text::new("breach-kafka-owners").with("node", node_id).with("other", NodeId(other as u32));
@@ -258,8 +259,12 @@ impl Watch {
 
     /// Queues a violation if it is the first of its invariant.
     fn report_once(&mut self, check: Check, violation: Option<Violation>) {
-        self.pending
-            .extend(violation.filter(|_| !std::mem::replace(&mut self.reported[check as usize], true)));
+        if let Some(violation) = violation
+            && !self.reported[check as usize]
+        {
+            self.reported[check as usize] = true;
+            self.pending.push_back(violation);
+        }
     }
 }
 

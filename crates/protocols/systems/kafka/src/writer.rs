@@ -20,21 +20,19 @@ use super::{Commits, Member, Timer, envelope};
 pub enum Step {
     /// None, so the writer can send results.
     #[default]
-    Writes,
+    Writing,
     /// `InitProducerId`, which assigns a new producer epoch.
-    Begins,
+    Initializing,
     /// `TxnOffsetCommit`, which adds the offsets to the transaction.
-    Notes,
+    AddingOffsets,
     /// `EndTxn`, which commits (`true`) or aborts the transaction.
-    Ends(bool),
+    Ending(bool),
 }
 
 /// The producer with which a consumer writes its results.
 #[derive(Clone, Debug, Default)]
 pub struct Writer {
-    /// The producer id.
     producer: u64,
-    /// The producer epoch.
     pub epoch: u32,
     /// The pending transaction request.
     pub step: Step,
@@ -55,16 +53,14 @@ pub struct Writer {
 impl Writer {
     pub(super) fn digest(&self) -> u64 {
         let waiting = (self.in_flight.len() + self.retries.len()) as u64;
-        let next = self
-            .next_sequences
-            .values()
-            .map(|(producer_epoch, next)| u64::from(*producer_epoch) << 32 | u64::from(*next));
+        let next =
+            self.next_sequences.values().map(|(epoch, next)| u64::from(*epoch) << 32 | u64::from(*next));
         Digest::new().all(next).add(waiting << 1 | u64::from(self.open)).add(u64::from(self.epoch)).end()
     }
 
     /// The coordinator from which it expects a response about its transaction.
     pub(super) fn awaited_coordinator(&self) -> Option<u32> {
-        self.last_request.1.filter(|_| self.step != Step::Writes)
+        self.last_request.1.filter(|_| self.step != Step::Writing)
     }
 
     /// The broker and the request number of each result that is not acknowledged yet.
@@ -74,7 +70,7 @@ impl Writer {
 
     /// Starts a new producer epoch, which resets the sequence numbers.
     fn start_epoch(&mut self, epoch: u32) {
-        (self.epoch, self.open, self.must_abort, self.step) = (epoch, false, false, Step::Writes);
+        (self.epoch, self.open, self.must_abort, self.step) = (epoch, false, false, Step::Writing);
         self.next_sequences.clear();
         self.in_flight.clear();
         self.retries.clear();
@@ -84,13 +80,13 @@ impl Writer {
 impl Consumer {
     /// Whether the producer is initialized, or the consumer needs none.
     pub(super) fn may_write(&self) -> bool {
-        self.writer.as_ref().is_none_or(|writer| writer.step != Step::Begins)
+        self.writer.as_ref().is_none_or(|writer| writer.step != Step::Initializing)
     }
 
     /// The offsets to commit: the current position in each partition.
     pub(super) fn offsets(&self) -> Arc<[(u32, u64)]> {
         let offset = |(partition, position): (&u32, &PartitionPosition)| Some((*partition, position.next?));
-        self.lines.iter().filter_map(offset).collect()
+        self.positions.iter().filter_map(offset).collect()
     }
 
     /// How many of a poll's partitions are processed in one step. A consumer that writes results takes one at
@@ -105,7 +101,7 @@ impl Consumer {
         let transactional = self.plan.config.transactional();
         let Some(writer) = &mut self.writer else { return };
         if transactional {
-            (writer.producer, writer.step) = (producer_of(ctx.me()), Step::Begins);
+            (writer.producer, writer.step) = (producer_of(ctx.me()), Step::Initializing);
             self.send_transaction_request(ctx);
         } else {
             writer.producer = (u64::from(ctx.me().0) + 1) << 32 | u64::from(ctx.incarnation());
@@ -115,17 +111,19 @@ impl Consumer {
     /// Sends the transaction request for the current step.
     fn send_transaction_request(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (number, offsets) = (self.next_request_id(), self.offsets());
-        let generation = self.seat.as_ref().map(|membership| membership.generation);
+        let generation = self.membership.as_ref().map(|membership| membership.generation);
         let Some(writer) = &mut self.writer else { return };
         let (producer, epoch) = (writer.producer, writer.epoch);
         let (partition, request) = match writer.step {
-            Step::Writes => return,
-            Step::Begins => (self.plan.transaction_partition(), Kafka::InitProducerId(number, producer)),
-            Step::Notes => {
+            Step::Writing => return,
+            Step::Initializing => {
+                (self.plan.transaction_partition(), Kafka::InitProducerId(number, producer))
+            }
+            Step::AddingOffsets => {
                 let request = Kafka::TxnOffsetCommit { number, generation, producer, epoch, offsets };
                 (self.plan.offsets_partition(), request)
             }
-            Step::Ends(commit) => {
+            Step::Ending(commit) => {
                 (self.plan.transaction_partition(), Kafka::EndTxn(number, producer, epoch, commit))
             }
         };
@@ -135,7 +133,7 @@ impl Consumer {
             Some(leader) => ctx.send(NodeId(leader), envelope(request)),
             None => self.metadata.refresh(&self.plan, ctx),
         }
-        ctx.set_timer(BACKOFF * 50, Timer::Transact(number));
+        ctx.set_timer(super::consumer::COORDINATOR_TIMEOUT, Timer::Transact(number));
     }
 
     /// Retries a transaction request after a timeout or a retriable error.
@@ -155,8 +153,7 @@ impl Consumer {
             writer.next_sequences.get_or_insert_with(output_partition, || (epoch, 0));
         let (producer_epoch, sequence) = (*producer_epoch, *next);
         let key = u64::from(partition);
-        let batch =
-            Batch { count, producer, life: producer_epoch, sequence, key, value: from, ..Batch::default() };
+        let batch = Batch { count, producer, producer_epoch, sequence, key, value: from, ..Batch::default() };
         *next += count;
         writer.open = true;
         self.send_result(PartitionRecords { partition: output_partition, batches: [batch].into() }, ctx);
@@ -205,8 +202,8 @@ impl Consumer {
                 // The leader has lost earlier results and their sequence numbers, so continue in a new
                 // producer epoch.
                 let last = records.batches[0];
-                let batch = Batch { life: last.life + 1, sequence: 0, ..last };
-                writer.next_sequences.insert(records.partition, (batch.life, batch.count));
+                let batch = Batch { producer_epoch: last.producer_epoch + 1, sequence: 0, ..last };
+                writer.next_sequences.insert(records.partition, (batch.producer_epoch, batch.count));
                 self.send_result(PartitionRecords { batches: [batch].into(), ..records }, ctx);
             }
             _ => self.retry_result_later(records, ctx),
@@ -221,7 +218,7 @@ impl Consumer {
         let lost: Vec<u64> = lost.map(|(number, _)| *number).collect();
         let lost: Vec<_> = lost.into_iter().filter_map(|number| writer.in_flight.remove(&number)).collect();
         let (number, coordinator) = writer.last_request;
-        if coordinator == Some(peer.0) && writer.step != Step::Writes {
+        if coordinator == Some(peer.0) && writer.step != Step::Writing {
             self.metadata.refresh(&self.plan, ctx);
             ctx.set_timer(BACKOFF, Timer::Transact(number));
         }
@@ -233,16 +230,16 @@ impl Consumer {
         let Some(writer) = &mut self.writer else { return };
         let has_pending_results =
             !(writer.must_abort || writer.in_flight.is_empty() && writer.retries.is_empty());
-        if self.phase != Phase::Commits
+        if self.phase != Phase::Committing
             || !self.batch.is_empty()
             || has_pending_results
-            || writer.step != Step::Writes
+            || writer.step != Step::Writing
         {
             return;
         }
         match self.plan.config.commits {
             Commits::Transaction => {
-                writer.step = if writer.must_abort { Step::Ends(false) } else { Step::Notes };
+                writer.step = if writer.must_abort { Step::Ending(false) } else { Step::AddingOffsets };
                 self.send_transaction_request(ctx);
             }
             Commits::After => self.commit_offsets(ctx),
@@ -265,14 +262,14 @@ impl Consumer {
             return;
         };
         match (code, writer.step) {
-            (Code::Done, Step::Notes) => {
-                writer.step = Step::Ends(true);
+            (Code::Done, Step::AddingOffsets) => {
+                writer.step = Step::Ending(true);
                 self.send_transaction_request(ctx);
             }
             (Code::Done, step) => {
                 writer.start_epoch(epoch.unwrap_or(0));
                 writer.last_request = (0, None);
-                if step != Step::Ends(true) {
+                if step != Step::Ending(true) {
                     self.rewind(ctx);
                 }
                 self.phase = Phase::Idle;
@@ -280,14 +277,14 @@ impl Consumer {
             }
             (Code::OldGeneration, _) => {
                 ctx.notable(|| Text::new("kafka-refused"));
-                writer.step = Step::Ends(false);
+                writer.step = Step::Ending(false);
                 self.send_transaction_request(ctx);
                 self.handle_expulsion(ctx);
             }
-            (Code::Fenced | Code::OutOfOrder, step) if step != Step::Begins => {
+            (Code::Fenced | Code::OutOfOrder, step) if step != Step::Initializing => {
                 // The transaction was aborted or the producer was fenced, so initialize it again.
                 ctx.notable(|| Text::new("kafka-fenced"));
-                writer.step = Step::Begins;
+                writer.step = Step::Initializing;
                 self.send_transaction_request(ctx);
             }
             (code, _) => {
@@ -301,7 +298,7 @@ impl Consumer {
 
     /// Rewinds to the committed offsets, so that uncommitted work is processed again.
     fn rewind(&mut self, ctx: &mut Ctx<'_, Member>) {
-        self.lines.iter_mut().for_each(|(_, position)| *position = PartitionPosition::default());
+        self.positions.iter_mut().for_each(|(_, position)| *position = PartitionPosition::default());
         self.fetch_committed_offsets(ctx);
     }
 }

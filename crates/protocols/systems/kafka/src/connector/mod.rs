@@ -100,7 +100,8 @@ impl Connector {
             return self.send(ctx);
         }
         self.records += 1;
-        if !std::mem::replace(&mut self.is_lingering, true) {
+        if !self.is_lingering {
+            self.is_lingering = true;
             ctx.set_timer(self.network.plan.config.linger, Timer::Linger);
         }
     }
@@ -156,7 +157,12 @@ impl Role<Member> for Connector {
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         self.network.metadata.handle_disconnect(peer);
         let is_lost = |call: &&mut Call| call.in_flight().is_some_and(|(broker, _)| broker == peer.0);
-        if self.calls().filter(is_lost).map(|call| *call = Call::Paused).count() > 0 {
+        let mut has_lost_calls = false;
+        for call in self.calls().filter(is_lost) {
+            *call = Call::Paused;
+            has_lost_calls = true;
+        }
+        if has_lost_calls {
             self.network.back_off(true, ctx);
         }
     }

@@ -83,7 +83,8 @@ impl Network {
         if is_metadata_stale {
             self.metadata.refresh(&self.plan, ctx);
         }
-        if !std::mem::replace(&mut self.is_backing_off, true) {
+        if !self.is_backing_off {
+            self.is_backing_off = true;
             ctx.set_timer(BACKOFF, Timer::Poll);
         }
     }

@@ -111,21 +111,15 @@ impl Sink {
                 Request::Write(output) => self.write(output, network.plan.partition(output.key)),
                 Request::AbortFrom(id) | Request::Begin(id) => {
                     let request = |number| Kafka::InitProducerId(number, producer_id(id));
-                    return network.send(
-                        &mut self.init_call,
-                        network.plan.transaction_partition(),
-                        &request,
-                        ctx,
-                    );
+                    let partition = network.plan.transaction_partition();
+                    return network.send(&mut self.init_call, partition, &request, ctx);
                 }
                 _ if !self.outboxes.values().all(Outbox::is_empty) => return,
                 _ => {
                     let has_records = std::mem::take(&mut self.has_records);
                     let transaction = self.transaction.filter(|_| has_records);
-                    self.respond(
-                        Response::Flushed(transaction.map(|id| Committable { id, epoch: self.epoch })),
-                        ctx,
-                    );
+                    let committable = transaction.map(|id| Committable { id, epoch: self.epoch });
+                    self.respond(Response::Flushed(committable), ctx);
                 }
             }
             self.steps.pop_front();
@@ -138,7 +132,7 @@ impl Sink {
         outbox.queued_batches.push(Batch {
             count: 1,
             producer,
-            life: producer_epoch,
+            producer_epoch,
             sequence,
             key,
             value,
@@ -211,12 +205,8 @@ impl Sink {
     /// Fails if a write has not been acknowledged within delivery.timeout.ms.
     pub(super) fn expire(&mut self, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
-        if self
-            .outboxes
-            .values()
-            .flat_map(|outbox| &outbox.current_request)
-            .any(|(_, since)| now - since >= DELIVERY_TIMEOUT)
-        {
+        let is_overdue = |(_, since): &(_, Nanos)| now - since >= DELIVERY_TIMEOUT;
+        if self.outboxes.values().flat_map(|outbox| &outbox.current_request).any(is_overdue) {
             self.fail(ctx);
         }
     }

@@ -56,7 +56,7 @@ impl Cursor {
         if !call.take_response(number) {
             return 0;
         }
-        match (response.parts, response.batches.last()) {
+        match (response.divergence, response.batches.last()) {
             _ if response.code != Code::Done => network.retry(call, response.code, ctx),
             // The leader has lost records that were already read, so continue where its log diverges.
             (Some((_, end)), _) => (self.offset, self.last_epoch) = (end.min(self.offset), None),

@@ -77,12 +77,14 @@ impl Cluster<'_> {
             Some(wait)
         } else if is_offline && !is_assigned {
             Some(Reason::tolerated(Text::new("why-kafka-member-gone")).by([node]))
-        } else if consumer.lines.is_empty() {
+        } else if consumer.positions.is_empty() {
             None
         } else if is_offline {
             let group = WhatIf::new("why-kafka-if-group").choose("sharing", "cooperative");
             let mut wait = degrading("why-kafka-consumer-gone")?.setting("sharing");
-            wait.what_ifs.extend((self.plan.config.consumers > 1).then_some(group));
+            if self.plan.config.consumers > 1 {
+                wait.what_ifs.push(group);
+            }
             Some(wait)
         } else if self.context.core.nodes[node as usize].full {
             degrading("why-kafka-consumer-full")
@@ -97,7 +99,7 @@ impl Cluster<'_> {
     fn unanswered_fetch(&self, node: u32, consumer: &Consumer) -> Option<Reason> {
         let hangs =
             |broker| !self.context.are_connected(node, broker) && !self.context.refuses_connections(broker);
-        let mut leaders = consumer.lines.keys().filter_map(|number| consumer.metadata.leader(*number));
+        let mut leaders = consumer.positions.keys().filter_map(|number| consumer.metadata.leader(*number));
         let broker = leaders.find(|broker| hangs(*broker) && !self.is_silent(*broker))?;
         let wait = Reason::degrading(Text::new("why-kafka-fetch")).by([node]).awaiting([broker]);
         Some(wait.with("timeout", Arg::Time(REQUEST_TIMEOUT)))
@@ -109,7 +111,8 @@ impl Cluster<'_> {
         let group = coordinator.group(consumer.group_id);
         let previous = group.dead_members.iter().find(|(dead, _)| dead.0 == node).map(|(_, member)| member);
         let is_silent = is_offline || !self.context.can_reach(node, coordinator.id);
-        let member = previous.or(group.members.get(&NodeId(node)).filter(|it| is_silent && !it.waits))?;
+        let member =
+            previous.or(group.members.get(&NodeId(node)).filter(|it| is_silent && !it.is_waiting))?;
         let silence = self.context.since(coordinator.id, member.last_heartbeat);
         let wait = Reason::degrading(Text::new("why-kafka-member-session"))
             .awaiting([node])
@@ -120,8 +123,9 @@ impl Cluster<'_> {
 
     fn rebalance(&self) -> Option<Reason> {
         let coordinator = self.coordinator(self.plan.offsets_partition())?;
-        let group = Some(&coordinator.group).filter(|it| it.stage == Stage::Prepares && it.generation > 0)?;
-        let late = group.members.iter().filter(|(_, member)| !member.waits).map(|(node, _)| node.0);
+        let group = Some(&coordinator.group)
+            .filter(|it| it.stage == Stage::PreparingRebalance && it.generation > 0)?;
+        let late = group.members.iter().filter(|(_, member)| !member.is_waiting).map(|(node, _)| node.0);
         let protocol = if self.plan.config.sharing == Sharing::Eager { "eager" } else { "cooperative" };
         let wait = Reason::degrading(Text::new("why-kafka-rebalance")).with("protocol", protocol);
         let cooperative = WhatIf::new("why-kafka-if-cooperative").choose("sharing", "cooperative");
@@ -132,7 +136,7 @@ impl Cluster<'_> {
     fn open_transaction(&self, node: u32) -> Option<Reason> {
         let coordinator = self.coordinator(self.plan.transaction_partition())?;
         let transaction = coordinator.transactions.get(&producer_of(NodeId(node)))?;
-        (transaction.stands == TransactionState::Open && !self.is_online(node)).then(|| {
+        (transaction.state == TransactionState::Open && !self.is_online(node)).then(|| {
             let age = self.context.since(coordinator.id, transaction.started_at);
             let wait = Reason::degrading(Text::new("why-kafka-open-transaction")).awaiting([node]);
             about_transaction(wait.timer(coordinator.id, age, self.plan.config.transaction))

@@ -121,7 +121,7 @@ impl Cluster<'_> {
     fn stuck_follower(&self, number: u32, leader: u32) -> Option<(u32, Nanos)> {
         let replica = self.broker(leader)?.replicas.get(&number)?;
         let in_isr = |it: &&FollowerState| self.partition(number).isr.contains(&it.node);
-        replica.lead.as_ref()?.remotes.iter().filter(in_isr).find_map(|follower| {
+        replica.lead.as_ref()?.followers.iter().filter(in_isr).find_map(|follower| {
             let lag = self.context.since(leader, follower.last_caught_up?);
             let is_late = lag > LATE_FOLLOWER || !self.context.are_connected(leader, follower.node);
             // A follower that lacks nothing stays in the ISR for as long as it has a session.

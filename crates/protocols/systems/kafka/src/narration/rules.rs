@@ -57,7 +57,9 @@ pub(super) fn standing_rule(config: &Config) -> Reason {
 pub(super) fn risks(config: &Config) -> Vec<Reason> {
     let mut risks = Vec::new();
     let mut add = |applies: bool, aspect, id, setting: &'static str, fix: WhatIf| {
-        risks.extend(applies.then(|| Reason::risk(aspect, Text::new(id)).setting(setting).what_if(fix)));
+        if applies {
+            risks.push(Reason::risk(aspect, Text::new(id)).setting(setting).what_if(fix));
+        }
     };
     add(config.acks != Acks::All, Aspect::Durability, "why-kafka-risk-acks", "acks", all_acks());
     let idempotent = WhatIf::new("why-kafka-if-idempotent").turn_on("idempotence").choose("acks", "all");
@@ -81,7 +83,9 @@ pub(super) fn risks(config: &Config) -> Vec<Reason> {
 fn page_cache_risk(aspect: Aspect, config: &Config) -> Reason {
     let two_copies = WhatIf::new("why-kafka-if-higher-minimum").set("min_insync", Value::Int(2));
     let mut risk = Reason::risk(aspect, Text::new("why-kafka-risk-page-cache")).setting("min_insync");
-    risk.what_ifs.extend((config.min_insync == 1).then_some(two_copies));
+    if config.min_insync == 1 {
+        risk.what_ifs.push(two_copies);
+    }
     risk.what_if(WhatIf::new("why-kafka-if-write-back").scale("write_back", 0.01))
 }
 

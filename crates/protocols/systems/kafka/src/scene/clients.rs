@@ -60,7 +60,7 @@ pub(super) fn draw_consumers(snapshot: &Snapshot<'_>, scene: &mut Scene) {
         let label = NodeLabel::new(node, text!("scene-kafka-consumer")).card(true);
         scene.labels.push(label.state(consumer_state(snapshot, consumer)).hue(snapshot.consumer_hue(node)));
         if let Some(leader) =
-            consumer.metadata.leader(0).filter(|_| config.partitions == 1 && !consumer.lines.is_empty())
+            consumer.metadata.leader(0).filter(|_| config.partitions == 1 && !consumer.positions.is_empty())
         {
             scene.flows.push(Flow::new(leader, node));
         }
@@ -99,7 +99,7 @@ fn group_box(snapshot: &Snapshot<'_>, id: GroupId) -> Group {
 
 fn group_state(snapshot: &Snapshot<'_>, id: GroupId) -> Note {
     match snapshot.cluster.coordinator().map(|broker| broker.group(id).stage) {
-        Some(Stage::Prepares | Stage::Completes) => {
+        Some(Stage::PreparingRebalance | Stage::CompletingRebalance) => {
             Note::new(text!("scene-kafka-rebalancing"), Tone::Warning)
         }
         Some(Stage::Empty | Stage::Stable) => Note::default(),
@@ -108,19 +108,19 @@ fn group_state(snapshot: &Snapshot<'_>, id: GroupId) -> Note {
 }
 
 fn consumer_state(snapshot: &Snapshot<'_>, consumer: &Consumer) -> Note {
-    let Some(membership) = &consumer.seat else { return reading_state(snapshot, consumer) };
+    let Some(membership) = &consumer.membership else { return reading_state(snapshot, consumer) };
     let records: u64 = consumer.batch.iter().map(|(_, from, to)| to - from).sum();
     let is_busy =
-        consumer.phase == Phase::Works && records.saturating_mul(consumer.processing_time()) >= SECOND;
-    match (membership.place, consumer.lines.len()) {
+        consumer.phase == Phase::Processing && records.saturating_mul(consumer.processing_time()) >= SECOND;
+    match (membership.state, consumer.positions.len()) {
         (MembershipState::Out, _) if membership.generation == 0 => text!("scene-kafka-not-joined").into(),
         (MembershipState::Out, _) => Note::new(text!("scene-kafka-expelled"), Tone::Bad),
         _ if is_busy => Note::new(text!("scene-kafka-busy", count = records), Tone::Warning),
-        (MembershipState::Joins, 0) => Note::new(text!("scene-kafka-joining"), Tone::Waiting),
+        (MembershipState::Joining, 0) => Note::new(text!("scene-kafka-joining"), Tone::Waiting),
         (_, 0) => text!("scene-kafka-standby").into(),
         (_, 1..=MAX_LISTED) => {
             let names: Vec<String> =
-                consumer.lines.keys().map(|number| snapshot.cluster.plan.name(*number)).collect();
+                consumer.positions.keys().map(|number| snapshot.cluster.plan.name(*number)).collect();
             Note::new(text!("scene-kafka-reads", partitions = names.join(" ")), Tone::Good)
         }
         (_, assigned) => Note::new(text!("scene-kafka-partitions", count = assigned), Tone::Good),
@@ -130,7 +130,7 @@ fn consumer_state(snapshot: &Snapshot<'_>, consumer: &Consumer) -> Note {
 /// Describes a consumer outside a group by how far it is behind its partitions' high watermarks.
 fn reading_state(snapshot: &Snapshot<'_>, consumer: &Consumer) -> Note {
     let (mut lag, mut committed) = (0, 0);
-    for (partition, position) in consumer.lines.iter() {
+    for (partition, position) in consumer.positions.iter() {
         let leader =
             snapshot.partition(*partition).leader.filter(|_| snapshot.cluster.has_leader(*partition));
         let Some(replica) = leader.and_then(|node| snapshot.broker(node)?.replicas.get(partition)) else {
@@ -142,7 +142,7 @@ fn reading_state(snapshot: &Snapshot<'_>, consumer: &Consumer) -> Note {
         committed += replica.log.high;
         lag += replica.log.high.saturating_sub(position.next.unwrap_or(0));
     }
-    if consumer.lines.is_empty() {
+    if consumer.positions.is_empty() {
         text!("scene-kafka-standby").into()
     } else if lag <= committed.saturating_mul(USUAL_LAG) / snapshot.context.now().max(1) {
         Note::new(text!("scene-kafka-caught-up"), Tone::Good)
@@ -152,11 +152,11 @@ fn reading_state(snapshot: &Snapshot<'_>, consumer: &Consumer) -> Note {
 }
 
 fn reader_state(snapshot: &Snapshot<'_>, reader: &Reader) -> Note {
-    if reader.again > 0 {
-        Note::new(text!("scene-kafka-duplicates-read", count = count(reader.again)), Tone::Bad)
+    if reader.duplicates_read > 0 {
+        Note::new(text!("scene-kafka-duplicates-read", count = count(reader.duplicates_read)), Tone::Bad)
     } else if super::results::is_blocked(snapshot, reader) {
         Note::new(text!("scene-kafka-reader-blocked"), Tone::Waiting)
     } else {
-        Note::new(text!("scene-kafka-results-read", count = count(reader.got)), Tone::Good)
+        Note::new(text!("scene-kafka-results-read", count = count(reader.results_read)), Tone::Good)
     }
 }

@@ -100,7 +100,7 @@ pub(super) fn role(snapshot: &Snapshot<'_>, broker: &Broker, number: u32) -> Not
         text!("scene-kafka-leader").into()
     } else if !snapshot.context.is_up(broker.id) && partition.isr.contains(&broker.id) {
         Note::new(text!("scene-kafka-still-in-isr"), Tone::Warning)
-    } else if snapshot.context.is_up(broker.id) && !broker.works {
+    } else if snapshot.context.is_up(broker.id) && !broker.has_caught_up {
         Note::new(text!("scene-kafka-restarted"), Tone::Waiting)
     } else if partition.isr.contains(&broker.id) {
         text!("scene-kafka-follower").into()

@@ -67,7 +67,7 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
 }
 
 fn processed(consumer: &Consumer, partition: u32) -> impl Iterator<Item = (u64, u64)> {
-    consumer.done.get(&partition).into_iter().flatten().copied()
+    consumer.processed.get(&partition).into_iter().flatten().copied()
 }
 
 fn in_progress(consumer: &Consumer, partition: u32) -> impl Iterator<Item = (u64, u64)> {
@@ -93,34 +93,28 @@ impl Progress {
         };
         let first = taken().map(|(from, _)| from).min().unwrap_or(0);
         let reached = taken().map(|(_, to)| to).max().unwrap_or(0);
-        let is_member = |node: u32, consumer: &Consumer| match &consumer.seat {
-            Some(membership) => membership.place != MembershipState::Out,
+        let is_member = |node: u32, consumer: &Consumer| match &consumer.membership {
+            Some(membership) => membership.state != MembershipState::Out,
             None => snapshot.context.is_up(node),
         };
-        let owner = consumers
-            .clone()
-            .find(|(node, consumer)| consumer.lines.contains_key(&partition) && is_member(*node, consumer));
+        let owner = consumers.clone().find(|(node, consumer)| {
+            consumer.positions.contains_key(&partition) && is_member(*node, consumer)
+        });
 
         let (mut processed_twice, mut skipped) = (Vec::new(), Vec::new());
         let mut covered = processed_ranges.first().map_or(0, |(from, _)| *from);
         for (from, to) in processed_ranges.iter().copied() {
-            processed_twice.extend((from < covered).then_some((from, to.min(covered))));
-            skipped.extend((from > covered && committed >= Some(from)).then_some((covered, from)));
+            if from < covered {
+                processed_twice.push((from, to.min(covered)));
+            } else if from > covered && committed >= Some(from) {
+                skipped.push((covered, from));
+            }
             covered = covered.max(to);
         }
         let (committed, end) =
             (committed.unwrap_or(first), snapshot.cluster.log(partition).map_or(0, Log::end));
-        Self {
-            group,
-            partition,
-            first,
-            reached,
-            committed,
-            end,
-            owner: owner.map(|(node, _)| node),
-            processed_twice,
-            skipped,
-        }
+        let owner = owner.map(|(node, _)| node);
+        Self { group, partition, first, reached, committed, end, owner, processed_twice, skipped }
     }
 
     fn lag(&self) -> u64 {

@@ -61,7 +61,7 @@ fn markers(snapshot: &Snapshot<'_>, partition: u32) -> Vec<Marker> {
         led_log.map(|log| Marker::line(log.high, text!("scene-kafka-high-watermark")).id("high-watermark"));
     let position = snapshot.consumers().find_map(|(node, consumer)| {
         let label = text!("scene-kafka-reads-here", consumer = snapshot.context.name(node));
-        Some(Marker::pointer(consumer.lines.get(&partition)?.next?, label))
+        Some(Marker::pointer(consumer.positions.get(&partition)?.next?, label))
     });
     high_watermark.into_iter().chain(position).collect()
 }

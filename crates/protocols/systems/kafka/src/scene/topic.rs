@@ -72,7 +72,8 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
 fn position(snapshot: &Snapshot<'_>, subscriber: Subscriber, partition: u32) -> u64 {
     let cluster = &snapshot.cluster;
     let Subscriber::Group(id) = subscriber else { return cluster.source_position(partition).unwrap_or(0) };
-    let positions = cluster.consumers_of(id).filter_map(|(_, consumer)| consumer.lines.get(&partition)?.next);
+    let positions =
+        cluster.consumers_of(id).filter_map(|(_, consumer)| consumer.positions.get(&partition)?.next);
     let committed = || cluster.committed_offsets().get(&cluster.plan.offset_key(id, partition)).copied();
     positions.max().or_else(committed).unwrap_or(0)
 }
