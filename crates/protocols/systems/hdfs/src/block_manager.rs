@@ -14,6 +14,16 @@ use netsplit_parts::host::Envelope;
 
 const PLACEMENT: Purpose = Purpose::named("hdfs.where");
 
+/// The kind of repair that a block needs, the most urgent first (`LowRedundancyBlocks`).
+#[derive(Clone, Copy, PartialEq)]
+enum Repair {
+    LastReplica,
+    VeryFewReplicas,
+    TooFewReplicas,
+    SingleRack,
+    TooManyReplicas,
+}
+
 /// A re-replication in progress.
 #[derive(Clone, Debug)]
 pub struct PendingReconstruction {
@@ -40,7 +50,7 @@ impl NameNode {
     }
 
     fn live_datanodes(&self) -> impl Iterator<Item = NodeId> + '_ {
-        self.nodes.iter().filter(|(_, descriptor)| descriptor.known).map(|(node, _)| *node)
+        self.nodes.iter().filter(|(_, descriptor)| descriptor.is_live).map(|(node, _)| *node)
     }
 
     /// How many racks have a live DataNode.
@@ -126,7 +136,9 @@ impl NameNode {
     pub(super) fn remove_replicas_of(&mut self, node: NodeId) {
         let mut former = Vec::new();
         for (id, holders) in self.holders.iter_mut() {
-            former.extend(holders.iter().any(|(other, _)| *other == node).then_some(*id));
+            if holders.iter().any(|(other, _)| *other == node) {
+                former.push(*id);
+            }
             holders.retain(|(other, _)| *other != node);
         }
         if !former.is_empty() {
@@ -137,8 +149,8 @@ impl NameNode {
     pub(super) fn handle_heartbeat(&mut self, from: NodeId, full: bool, ctx: &mut Ctx<'_, Member>) {
         let (now, active) = (ctx.elapsed(), self.is_active());
         let descriptor = self.nodes.get_or_insert_with(from, DatanodeDescriptor::default);
-        (descriptor.at, descriptor.is_disk_full) = (now, full);
-        let commands = match descriptor.known {
+        (descriptor.last_heartbeat, descriptor.is_disk_full) = (now, full);
+        let commands = match descriptor.is_live {
             false => vec![DatanodeCommand::Register],
             true if active => std::mem::take(&mut descriptor.commands),
             true => Vec::new(),
@@ -151,9 +163,11 @@ impl NameNode {
     /// plus up to one recheck interval.
     pub(super) fn check_heartbeats(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, dead_interval) = (ctx.elapsed(), self.plan.config.dead_interval());
-        let may_mark_dead = !self.safe;
+        let may_mark_dead = !self.in_safe_mode;
         let is_expired = |(_, descriptor): &(&NodeId, &DatanodeDescriptor)| {
-            may_mark_dead && descriptor.known && now.saturating_sub(descriptor.at) > dead_interval
+            may_mark_dead
+                && descriptor.is_live
+                && now.saturating_sub(descriptor.last_heartbeat) > dead_interval
         };
         let removed: Vec<NodeId> = self.nodes.iter().filter(is_expired).map(|(node, _)| *node).collect();
         for node in removed {
@@ -166,12 +180,12 @@ impl NameNode {
 
     /// The number of blocks that must have a replica before safe mode ends (`dfs.namenode.safemode.threshold-pct`, 0.999).
     fn block_threshold(&self) -> usize {
-        self.space.files.len() * 999 / 1000
+        self.namespace.files.len() * 999 / 1000
     }
 
     /// Whether the DataNodes have reported that many blocks.
     pub(super) fn has_enough_blocks(&self) -> bool {
-        let blocks = self.space.files.values().filter_map(|id| self.space.block(*id));
+        let blocks = self.namespace.files.values().filter_map(|id| self.namespace.block(*id));
         blocks.filter(|block| self.replicas(*block).next().is_some()).count() >= self.block_threshold()
     }
 
@@ -185,16 +199,16 @@ impl NameNode {
     /// JournalNodes.
     pub(super) fn run_redundancy_monitor(&mut self, ctx: &mut Ctx<'_, Member>) {
         if self.is_active() {
-            let files = self.space.files.values().filter_map(|id| self.space.block(*id));
+            let files = self.namespace.files.values().filter_map(|id| self.namespace.block(*id));
             let mut blocks: Vec<Block> = files.collect();
-            if self.safe && self.may_leave_safe_mode(ctx.elapsed()) {
-                self.safe = false;
+            if self.in_safe_mode && self.may_leave_safe_mode(ctx.elapsed()) {
+                self.in_safe_mode = false;
                 ctx.notable(|| Text::new("hdfs-leaves-safe-mode"));
             }
-            if !self.safe {
+            if !self.in_safe_mode {
                 self.invalidate_obsolete_replicas();
-                blocks.retain(|block| self.repair_priority(*block).is_some());
-                small::sort_by_key(&mut blocks, |block| self.repair_priority(*block).unwrap_or(0));
+                blocks.retain(|block| self.needed_repair(*block).is_some());
+                small::sort_by_key(&mut blocks, |block| self.needed_repair(*block).map_or(0, |it| it as u64));
                 self.schedule_reconstruction(blocks, ctx);
             }
             // Edits since the last check may simply be in flight, so only older ones are resent.
@@ -209,21 +223,22 @@ impl NameNode {
         ctx.set_timer(self.plan.config.redundancy_interval(), Timer::Monitor);
     }
 
-    /// A block's repair priority, where 0 is the most urgent (`LowRedundancyBlocks`).
-    fn repair_priority(&self, block: Block) -> Option<u64> {
+    /// Returns `None` if a block needs no repair, or has no replica to copy.
+    fn needed_repair(&self, block: Block) -> Option<Repair> {
         let existing: Vec<NodeId> = self.replicas(block).collect();
         let is_in_one_rack = self.in_fullest_rack(&existing).len() == existing.len();
         match existing.len() {
             0 => None,
-            1 if self.replication_factor() > 1 => Some(0),
-            count if count * 3 < self.replication_factor() => Some(1),
-            count if count < self.replication_factor() => Some(2),
+            1 if self.replication_factor() > 1 => Some(Repair::LastReplica),
+            count if count * 3 < self.replication_factor() => Some(Repair::VeryFewReplicas),
+            count if count < self.replication_factor() => Some(Repair::TooFewReplicas),
             // There are enough replicas, but the block needs repair if they share a rack and another rack is
             // available.
             count if count == self.replication_factor() => {
-                (count > 1 && is_in_one_rack && self.max_nodes_per_rack(count) < count).then_some(3)
+                (count > 1 && is_in_one_rack && self.max_nodes_per_rack(count) < count)
+                    .then_some(Repair::SingleRack)
             }
-            _ => Some(4),
+            _ => Some(Repair::TooManyReplicas),
         }
     }
 
@@ -247,7 +262,7 @@ impl NameNode {
     fn invalidate_obsolete_replicas(&mut self) {
         let mut obsolete: Vec<(NodeId, Block)> = Vec::new();
         for (id, holders) in self.holders.iter_mut() {
-            let info = self.space.blocks.get(id);
+            let info = self.namespace.blocks.get(id);
             let is_current = |stamp: u64| info.is_some_and(|info| !info.closed || info.stamp == stamp);
             let removed = holders.iter().filter(|(_, stamp)| !is_current(*stamp));
             obsolete.extend(removed.map(|(node, stamp)| (*node, Block { id: *id, stamp: *stamp })));
@@ -274,7 +289,7 @@ impl NameNode {
                 self.holders.get_or_insert_with(block.id, Vec::new).retain(|(node, _)| *node != excess);
                 existing.retain(|node| *node != excess);
             }
-            let missing_count = if self.repair_priority(block) == Some(3) {
+            let missing_count = if self.needed_repair(block) == Some(Repair::SingleRack) {
                 1
             } else {
                 self.replication_factor() - existing.len()
@@ -302,17 +317,17 @@ impl NameNode {
                 });
             }
             let deadline = now + self.plan.config.reconstruction_timeout();
-            self.reconstructions.insert(
-                block.id,
-                PendingReconstruction { source, targets: to.clone(), deadline, sender: DisplayOnly(source) },
-            );
+            let copy =
+                PendingReconstruction { source, targets: to.clone(), deadline, sender: DisplayOnly(source) };
+            self.reconstructions.insert(block.id, copy);
             self.queue_command(source, DatanodeCommand::Copy(block, to));
         }
     }
 
     /// Whether a DataNode has been silent for long enough to be called stale.
     pub fn is_stale(&self, descriptor: &DatanodeDescriptor, now: Nanos) -> bool {
-        descriptor.known && now.saturating_sub(descriptor.at) > self.plan.config.stale_interval()
+        descriptor.is_live
+            && now.saturating_sub(descriptor.last_heartbeat) > self.plan.config.stale_interval()
     }
 
     /// How many replicas a block should have.

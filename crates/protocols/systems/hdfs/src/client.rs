@@ -118,7 +118,7 @@ impl Writer {
         }
         (op.stage, op.number, op.call) = (Stage::Called, self.last_number, call.clone());
         ctx.send(self.plan.namenodes[self.active], Envelope::Server(Hdfs::Call(self.last_number, call)));
-        self.namenode_timer.get_or_insert_with(|| ctx.set_timer(NAMENODE_TIMEOUT, Timer::Unanswered));
+        self.namenode_timer.get_or_insert_with(|| ctx.set_timer(NAMENODE_TIMEOUT, Timer::NameNodeTimeout));
     }
 
     fn stop_waiting(&mut self, ctx: &mut Ctx<'_, Member>) {
@@ -132,7 +132,7 @@ impl Writer {
         self.stop_waiting(ctx);
         self.active = (self.active + 1) % self.plan.namenodes.len();
         for op in self.pending.values().filter(|op| op.stage == Stage::Called) {
-            ctx.set_timer(RETRY_DELAY, Timer::Again(op.number));
+            ctx.set_timer(RETRY_DELAY, Timer::RetryCall(op.number));
         }
     }
 
@@ -171,12 +171,12 @@ impl Writer {
                 if self.plan.namenodes[self.active] == from {
                     self.active = (self.active + 1) % self.plan.namenodes.len();
                 }
-                ctx.set_timer(RETRY_DELAY, Timer::Again(number));
+                ctx.set_timer(RETRY_DELAY, Timer::RetryCall(number));
             }
             (_, Return::NotYet | Return::SafeMode) => {
                 // Exponential backoff, starting at
                 // dfs.client.block.write.locateFollowingBlock.initial.delay.ms.
-                ctx.set_timer(RETRY_DELAY << op.deferrals.min(7), Timer::Again(number));
+                ctx.set_timer(RETRY_DELAY << op.deferrals.min(7), Timer::RetryCall(number));
                 op.deferrals += 1;
             }
             (Call::Create(_), _) => self.call(id, Call::AddBlock(Vec::new()), ctx),
@@ -288,20 +288,20 @@ impl Role<Member> for Writer {
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         self.acked_block = None;
         match timer {
-            Timer::Again(number) => {
+            Timer::RetryCall(number) => {
                 if let Some(id) = self.find_waiting(number, Stage::Called) {
-                    let call = self.pending.get(&id).map(|op| op.call.clone());
-                    call.into_iter().for_each(|call| self.call(id, call, ctx));
+                    let Some(op) = self.pending.get(&id) else { return };
+                    self.call(id, op.call.clone(), ctx);
                 }
             }
-            Timer::Unanswered => self.fail_over(ctx),
-            Timer::Silent(id, number) => {
+            Timer::NameNodeTimeout => self.fail_over(ctx),
+            Timer::DataNodeTimeout(id, number) => {
                 let Some(op) = self.pending.get(&id).filter(|op| op.number == number) else { return };
                 match (op.stage, op.nodes.first().copied()) {
                     (Stage::Called, _) | (_, None) => {}
                     (Stage::Reading, _) => self.try_next_replica(id, ctx),
                     (Stage::Replacing(node), _) => self.handle_datanode_failure(id, node, ctx),
-                    (_, Some(starts_at_peer)) => self.handle_datanode_failure(id, starts_at_peer, ctx),
+                    (_, Some(first)) => self.handle_datanode_failure(id, first, ctx),
                 }
             }
             _ => {}

@@ -58,7 +58,7 @@ enum AfterSync {
 pub struct DataNode {
     plan: Arc<Plan>,
     /// The stored replicas, including writes that are not yet synced.
-    pub held: Disk,
+    pub storage: Disk,
     disk: Durable<AfterSync, Write>,
     pub(super) receivers: Map<u64, BlockReceiver>,
     /// Transfers to replacement DataNodes, by block ID: the client that asked, and the target.
@@ -73,22 +73,23 @@ pub struct DataNode {
 
 impl DataNode {
     pub(super) fn new(plan: Arc<Plan>) -> Self {
-        let (stored, disk) = (Disk::default(), Durable::default());
-        let (relays, transfers, unsynced) = (Map::new(), Map::new(), DisplayOnly(Map::new()));
-        Self { plan, held: stored, disk, receivers: relays, transfers, epoch: 0, deleted: None, unsynced }
+        let (storage, disk) = (Disk::default(), Durable::default());
+        let (receivers, transfers, unsynced) = (Map::new(), Map::new(), DisplayOnly(Map::new()));
+        Self { plan, storage, disk, receivers, transfers, epoch: 0, deleted: None, unsynced }
     }
 
     /// Returns whether a replica is only in the page cache, so that a power failure would erase it.
     pub(super) fn is_unsynced(&self, block_id: u64, elapsed: Nanos) -> bool {
-        self.unsynced
-            .0
-            .get(&block_id)
-            .is_some_and(|written| elapsed < written + self.plan.config.write_back_delay())
+        let last_write = self.unsynced.0.get(&block_id);
+        last_write.is_some_and(|written| elapsed < written + self.plan.config.write_back_delay())
     }
 
     /// Returns the finalized replica of this generation of a block, if there is one.
     pub fn finalized_replica(&self, block: Block) -> Option<&Replica> {
-        self.held.replicas.get(&block.id).filter(|replica| replica.whole && replica.stamp == block.stamp)
+        self.storage
+            .replicas
+            .get(&block.id)
+            .filter(|replica| replica.is_finalized && replica.stamp == block.stamp)
     }
 
     fn write(&mut self, write: Write, ctx: &mut Ctx<'_, Member>) {
@@ -97,7 +98,7 @@ impl DataNode {
             Write::Delete(id) => self.unsynced.0.remove(&id),
             _ => None,
         };
-        self.held.apply(write.clone());
+        self.storage.apply(write.clone());
         self.disk.write(write, ctx);
     }
 
@@ -110,7 +111,7 @@ impl DataNode {
     }
 
     fn block_report(&self) -> Hdfs {
-        let finalized = self.held.replicas.iter().filter(|(_, replica)| replica.whole);
+        let finalized = self.storage.replicas.iter().filter(|(_, replica)| replica.is_finalized);
         Hdfs::Report(finalized.map(|(id, replica)| Block { id: *id, stamp: replica.stamp }).collect())
     }
 
@@ -123,16 +124,17 @@ impl DataNode {
         ctx: &mut Ctx<'_, Member>,
     ) {
         let (block, value, from) = (pipeline.block, pipeline.value, pipeline.from);
-        let stored_packets = self.held.replicas.get(&block.id).map_or(0, |replica| replica.packets);
+        let stored_packets = self.storage.replicas.get(&block.id).map_or(0, |replica| replica.packets);
         if stored_packets < from || ctx.disk_is_full() {
             // A power failure took the packets that it had, or it cannot create the replica.
             return Self::send(upstream, Hdfs::Broken(block, ctx.me()), ctx);
         }
-        let replica = Replica { stamp: block.stamp, packets: from, whole: false, value };
+        let replica = Replica { stamp: block.stamp, packets: from, is_finalized: false, value };
         self.write(Write::Replica(block.id, replica), ctx);
         let downstream_count = pipeline.nodes.len() - 1 - position as usize;
         let next = pipeline.nodes.get(position as usize + 1).map(|next| (*next, downstream_count - 1));
         let acks_early = self.plan.config.broken == PlantedBug::Early;
+        // A DataNode that waits for no other treats every packet as acknowledged from downstream.
         let acked_by_downstream = if next.is_none() || acks_early { u32::MAX } else { from };
         let only_finalizes = pipeline.close;
         let received = if only_finalizes { self.last_packet() } else { from };
@@ -152,7 +154,10 @@ impl DataNode {
         );
         if let Some((next, _)) = next {
             Self::send(next, Hdfs::Write(Arc::clone(pipeline), position + 1), ctx);
-            ctx.set_timer(self.plan.config.socket_timeout(downstream_count), Timer::Relay(block, from));
+            ctx.set_timer(
+                self.plan.config.socket_timeout(downstream_count),
+                Timer::CheckDownstream(block, from),
+            );
         }
         if only_finalizes {
             self.mark_stored(block, self.last_packet(), ctx);
@@ -186,7 +191,7 @@ impl DataNode {
             Self::send(next, Hdfs::Packet(block, number), ctx);
         }
         if number < last {
-            let replica = Replica { stamp: block.stamp, packets: number, whole: false, value };
+            let replica = Replica { stamp: block.stamp, packets: number, is_finalized: false, value };
             self.write(Write::Replica(block.id, replica), ctx);
         } else if hsync && self.disk.when_durable(AfterSync::Data(block), ctx).is_none() {
             return;
@@ -207,12 +212,9 @@ impl DataNode {
     fn send_acks(&mut self, block: Block, ctx: &mut Ctx<'_, Member>) {
         let (last, packets) = (self.last_packet(), self.plan.config.packets);
         let Some(receiver) = self.receiver_mut(block) else { return };
-        let (upstream, first_unacked, ackable, value) = (
-            receiver.upstream,
-            receiver.acked_to_upstream + 1,
-            receiver.stored.min(receiver.acked_by_downstream),
-            receiver.value,
-        );
+        let BlockReceiver { upstream, value, .. } = *receiver;
+        let first_unacked = receiver.acked_to_upstream + 1;
+        let ackable = receiver.stored.min(receiver.acked_by_downstream);
         receiver.acked_to_upstream = ackable.max(receiver.acked_to_upstream);
         for number in first_unacked..=ackable.min(packets) {
             Self::send(upstream, Hdfs::Ack(block, number), ctx);
@@ -223,10 +225,8 @@ impl DataNode {
         if ctx.disk_is_full() {
             return self.abort_pipeline(block, ctx.me(), ctx);
         }
-        self.write(
-            Write::Replica(block.id, Replica { stamp: block.stamp, packets, whole: true, value }),
-            ctx,
-        );
+        let replica = Replica { stamp: block.stamp, packets, is_finalized: true, value };
+        self.write(Write::Replica(block.id, replica), ctx);
         if !self.plan.config.hsync || self.disk.when_durable(AfterSync::Finalized(block), ctx).is_some() {
             self.on_finalized(block, ctx);
         }
@@ -245,7 +245,7 @@ impl DataNode {
         Self::send(upstream, if only_finalizes { Hdfs::Stands(block) } else { Hdfs::Ack(block, last) }, ctx);
     }
 
-    /// This DataNode or one downstream has failed. Reports that upstream and leaves the pipeline.
+    /// Leaves a pipeline, and reports upstream that this DataNode or one downstream has failed.
     fn abort_pipeline(&mut self, block: Block, failed_node: NodeId, ctx: &mut Ctx<'_, Member>) {
         if let Some(upstream) = self.receiver_mut(block).map(|receiver| receiver.upstream) {
             self.receivers.remove(&block.id);
@@ -278,7 +278,7 @@ impl DataNode {
                 }
             }
             DatanodeCommand::Delete(block) => {
-                if self.held.replicas.get(&block.id).is_some_and(|replica| replica.stamp <= block.stamp) {
+                if self.storage.replicas.get(&block.id).is_some_and(|replica| replica.stamp <= block.stamp) {
                     self.deleted = Some(block);
                     self.write(Write::Delete(block.id), ctx);
                 }
@@ -295,16 +295,16 @@ fn redirect_to_library(request: &Request, ctx: &mut Ctx<'_, Member>) {
 
 impl Role<Member> for DataNode {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
-        self.held = disk.clone();
+        self.storage = disk.clone();
         self.send_to_namenodes(&self.block_report(), ctx);
-        ctx.set_timer(ctx.draw(HEARTBEAT_PHASE, 0) % self.plan.config.heartbeat_interval(), Timer::Beat);
+        ctx.set_timer(ctx.draw(HEARTBEAT_PHASE, 0) % self.plan.config.heartbeat_interval(), Timer::Heartbeat);
         if self.plan.config.scale > 1 {
             ctx.set_timer(self.plan.config.write_back_delay(), Timer::WriteBack);
         }
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
-        self.held = disk.clone();
+        self.storage = disk.clone();
         true
     }
 
@@ -350,21 +350,25 @@ impl Role<Member> for DataNode {
             }
             Hdfs::Copy(block, value, others) => {
                 Self::forward_copy(block, value, &others, ctx);
-                let replica =
-                    Replica { stamp: block.stamp, packets: self.plan.config.packets, whole: true, value };
+                let replica = Replica {
+                    stamp: block.stamp,
+                    packets: self.plan.config.packets,
+                    is_finalized: true,
+                    value,
+                };
                 self.write(Write::Replica(block.id, replica), ctx);
                 self.send_to_namenodes(&Hdfs::Received(block), ctx);
             }
             Hdfs::Transfer(block, to) => {
                 let partial =
-                    self.held.replicas.get(&block.id).filter(|replica| replica.stamp == block.stamp);
+                    self.storage.replicas.get(&block.id).filter(|replica| replica.stamp == block.stamp);
                 if let Some(replica) = partial.copied() {
                     self.transfers.insert(block.id, (from, to));
                     Self::send(to, Hdfs::Part(block, replica.value, replica.packets), ctx);
                 }
             }
             Hdfs::Part(block, value, packets) => {
-                let replica = Replica { stamp: block.stamp, packets, whole: false, value };
+                let replica = Replica { stamp: block.stamp, packets, is_finalized: false, value };
                 self.write(Write::Replica(block.id, replica), ctx);
                 Self::send(from, Hdfs::Copied(block), ctx);
             }
@@ -385,19 +389,17 @@ impl Role<Member> for DataNode {
         self.deleted = None;
         self.disk.retry(ctx);
         match timer {
-            Timer::Beat => {
-                self.send_to_namenodes(
-                    &if ctx.disk_is_full() { Hdfs::HeartbeatFull } else { Hdfs::Heartbeat },
-                    ctx,
-                );
-                ctx.set_timer(self.plan.config.heartbeat_interval(), Timer::Beat);
+            Timer::Heartbeat => {
+                let heartbeat = if ctx.disk_is_full() { Hdfs::HeartbeatFull } else { Hdfs::Heartbeat };
+                self.send_to_namenodes(&heartbeat, ctx);
+                ctx.set_timer(self.plan.config.heartbeat_interval(), Timer::Heartbeat);
             }
             Timer::WriteBack => {
                 // This is a background write-back, so nothing waits for it.
                 let _ = self.disk.when_durable(AfterSync::Nothing, ctx);
                 ctx.set_timer(self.plan.config.write_back_delay(), Timer::WriteBack);
             }
-            Timer::Relay(block, previously_acked) => {
+            Timer::CheckDownstream(block, previously_acked) => {
                 let Some(receiver) = self.receiver_mut(block) else { return };
                 let (acked, Some((next, downstream_count))) =
                     (receiver.acked_to_upstream, receiver.downstream)
@@ -408,10 +410,8 @@ impl Role<Member> for DataNode {
                     ctx.notable(|| Text::new("hdfs-silent").with("node", next).with("block", block.id));
                     self.abort_pipeline(block, next, ctx);
                 } else {
-                    ctx.set_timer(
-                        self.plan.config.socket_timeout(downstream_count + 1),
-                        Timer::Relay(block, acked),
-                    );
+                    let timeout = self.plan.config.socket_timeout(downstream_count + 1);
+                    ctx.set_timer(timeout, Timer::CheckDownstream(block, acked));
                 }
             }
             _ => {}
@@ -433,19 +433,15 @@ impl Role<Member> for DataNode {
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         self.deleted = None;
-        let feeds_peer = |receiver: &BlockReceiver| receiver.downstream.is_some_and(|(node, _)| node == peer);
-        let lost: Vec<Block> = self
-            .receivers
-            .values()
-            .filter(|receiver| feeds_peer(receiver))
-            .map(|receiver| receiver.block)
-            .collect();
+        let feeds_peer =
+            |receiver: &&BlockReceiver| receiver.downstream.is_some_and(|(node, _)| node == peer);
+        let lost: Vec<Block> = self.receivers.values().filter(feeds_peer).map(|it| it.block).collect();
         lost.into_iter().for_each(|block| self.abort_pipeline(block, peer, ctx));
         self.receivers.retain(|_, receiver| receiver.upstream != peer);
         let failed: Vec<u64> =
             self.transfers.iter().filter(|(_, (_, to))| *to == peer).map(|(id, _)| *id).collect();
         for id in failed {
-            let stamp = self.held.replicas.get(&id).map_or(0, |replica| replica.stamp);
+            let stamp = self.storage.replicas.get(&id).map_or(0, |replica| replica.stamp);
             self.transfer_failed(Block { id, stamp }, peer, ctx);
         }
     }
@@ -455,17 +451,22 @@ impl Role<Member> for DataNode {
     }
 
     fn digest(&self) -> u64 {
-        let replicas = self.held.replicas.iter().flat_map(|(id, replica)| {
-            [*id, replica.stamp, u64::from(replica.packets) << 1 | u64::from(replica.whole), replica.value]
+        let replicas = self.storage.replicas.iter().flat_map(|(id, replica)| {
+            [
+                *id,
+                replica.stamp,
+                u64::from(replica.packets) << 1 | u64::from(replica.is_finalized),
+                replica.value,
+            ]
         });
-        let relays = self.receivers.iter().flat_map(|(id, receiver)| {
+        let receivers = self.receivers.iter().flat_map(|(id, receiver)| {
             [*id, u64::from(receiver.acked_to_upstream), u64::from(receiver.received)]
         });
-        Digest::new().all(replicas).all(relays).add(self.transfers.len() as u64).add(self.epoch).end()
+        Digest::new().all(replicas).all(receivers).add(self.transfers.len() as u64).add(self.epoch).end()
     }
 
     fn heap(&self) -> usize {
-        2 * 48 * self.held.replicas.len() + 96 * self.receivers.len() + 1_024
+        2 * 48 * self.storage.replicas.len() + 96 * self.receivers.len() + 1_024
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

@@ -20,17 +20,17 @@ use netsplit_parts::host::Envelope;
 pub struct JournalNode {
     plan: Arc<Plan>,
     /// The stored journal, including writes that are not yet synced.
-    pub held: Disk,
+    pub storage: Disk,
     disk: Durable<(NodeId, Hdfs), Write>,
 }
 
 impl JournalNode {
     pub(super) fn new(plan: Arc<Plan>) -> Self {
-        Self { plan, held: Disk::default(), disk: Durable::default() }
+        Self { plan, storage: Disk::default(), disk: Durable::default() }
     }
 
     fn write(&mut self, write: Write, ctx: &mut Ctx<'_, Member>) {
-        self.held.apply(write.clone());
+        self.storage.apply(write.clone());
         self.disk.write(write, ctx);
     }
 
@@ -44,17 +44,17 @@ impl JournalNode {
 
 impl Role<Member> for JournalNode {
     fn start(&mut self, disk: &Disk, _: &mut Ctx<'_, Member>) {
-        self.held = disk.clone();
+        self.storage = disk.clone();
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
-        self.held = disk.clone();
+        self.storage = disk.clone();
         true
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Hdfs>, ctx: &mut Ctx<'_, Member>) {
         let Envelope::Server(message) = message else { return };
-        let promised = self.held.journal.promised;
+        let promised = self.storage.journal.promised;
         match message {
             Hdfs::State(attempt) => self.reply_when_durable(from, Hdfs::Promised(attempt, promised), ctx),
             Hdfs::NewEpoch(epoch) if epoch <= promised => {
@@ -79,20 +79,21 @@ impl Role<Member> for JournalNode {
             }
             Hdfs::NewEpoch(epoch) => {
                 self.write(Write::Promise(epoch), ctx);
-                self.reply_when_durable(from, Hdfs::Epoch(epoch, !self.held.journal.edits.is_empty()), ctx);
-            }
-            Hdfs::Prepare(epoch) => {
-                let edits = self.held.journal.edits.slice(0, usize::MAX);
                 self.reply_when_durable(
                     from,
-                    Hdfs::Prepared(epoch, self.held.journal.writer, edits.into()),
+                    Hdfs::Epoch(epoch, !self.storage.journal.edits.is_empty()),
                     ctx,
                 );
+            }
+            Hdfs::Prepare(epoch) => {
+                let edits = self.storage.journal.edits.slice(0, usize::MAX);
+                let reply = Hdfs::Prepared(epoch, self.storage.journal.writer, edits.into());
+                self.reply_when_durable(from, reply, ctx);
             }
             Hdfs::Recover(epoch, edits) => {
                 self.write(Write::Promise(epoch), ctx);
                 // This avoids `Self::write`, which would copy the whole log once more.
-                self.held.journal.replace(epoch, &edits);
+                self.storage.journal.replace(epoch, &edits);
                 self.disk.write(Write::Edits(epoch, edits.to_vec()), ctx);
                 self.reply_when_durable(from, Hdfs::Journaled(epoch, edits.len() as u64), ctx);
             }
@@ -100,19 +101,22 @@ impl Role<Member> for JournalNode {
             Hdfs::Start(epoch, after) => {
                 // An empty log starts in this epoch. A JournalNode that missed earlier edits catches up at
                 // the next edit.
-                if after == 0 && self.held.journal.edits.is_empty() {
+                if after == 0 && self.storage.journal.edits.is_empty() {
                     self.write(Write::Edits(epoch, Vec::new()), ctx);
                 }
                 self.reply_when_durable(from, Hdfs::Ready(epoch, true), ctx);
             }
             Hdfs::Journal(epoch, number, edit) => {
-                let edit_count = self.held.journal.edits.len() as u64;
-                if number == edit_count + 1 && epoch == self.held.journal.writer {
+                let edit_count = self.storage.journal.edits.len() as u64;
+                if number == edit_count + 1 && epoch == self.storage.journal.writer {
                     self.write(Write::Edit(epoch, edit), ctx);
                 }
                 // The reply carries the edit count, from which the NameNode detects a gap.
-                let edit_count =
-                    if epoch == self.held.journal.writer { self.held.journal.edits.len() as u64 } else { 0 };
+                let edit_count = if epoch == self.storage.journal.writer {
+                    self.storage.journal.edits.len() as u64
+                } else {
+                    0
+                };
                 self.reply_when_durable(from, Hdfs::Journaled(epoch, edit_count), ctx);
             }
             _ => {}
@@ -132,7 +136,7 @@ impl Role<Member> for JournalNode {
     }
 
     fn digest(&self) -> u64 {
-        let journal = &self.held.journal;
+        let journal = &self.storage.journal;
         let last = journal.edits.iter().next_back().map_or(0, digest::hashed);
         Digest::new()
             .add(journal.promised)
@@ -143,7 +147,7 @@ impl Role<Member> for JournalNode {
     }
 
     fn heap(&self) -> usize {
-        2 * self.held.journal.edits.heap() + 1_024
+        2 * self.storage.journal.edits.heap() + 1_024
     }
 
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {

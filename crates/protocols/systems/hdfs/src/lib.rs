@@ -126,7 +126,6 @@ pub static HDFS: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// The cluster's settings.
     pub struct Config {
         replication: u32 = count(3, 1, 10),
         packets: u32 = count(4, 1, 64),
@@ -203,15 +202,11 @@ impl Config {
 /// The settings and cluster layout, shared by all nodes.
 #[derive(Debug)]
 pub struct Plan {
-    /// Settings.
     pub config: Config,
-    /// All DataNodes.
     pub datanodes: Vec<NodeId>,
     /// The rack of each DataNode.
     pub racks: Vec<u16>,
-    /// All NameNodes.
     pub namenodes: Vec<NodeId>,
-    /// All JournalNodes.
     pub journals: Vec<NodeId>,
 }
 
@@ -220,19 +215,18 @@ impl Plan {
     pub fn local_datanode(&self, client: NodeId) -> Option<NodeId> {
         let server_count = self.datanodes.len() + self.namenodes.len() + self.journals.len();
         let index = client.index().checked_sub(server_count)? % self.datanodes.len();
-        Some(self.datanodes[index]).filter(|_| self.config.local)
+        self.config.local.then_some(self.datanodes[index])
     }
 }
 
 /// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// A DataNode's next heartbeat.
-    Beat,
+    Heartbeat,
     /// The operating system writes back early, because `scale` shortens that time too.
     WriteBack,
     /// Checks whether the downstream DataNode has made progress since this packet was acknowledged.
-    Relay(Block, u32),
+    CheckDownstream(Block, u32),
     /// The NameNode looks for blocks that lack replicas.
     Monitor,
     /// The NameNode checks for dead DataNodes.
@@ -242,13 +236,12 @@ pub enum Timer {
     /// The deadline for a majority of the JournalNodes to acknowledge an edit.
     Quorum,
     /// The client retries the call with this number.
-    Again(u64),
+    RetryCall(u64),
     /// The client's timeout for the first DataNode: operation ID and step number.
-    Silent(u64, u64),
+    DataNodeTimeout(u64, u64),
     /// The NameNode checks its free disk space.
     Resources,
-    /// The client's timeout for a NameNode.
-    Unanswered,
+    NameNodeTimeout,
 }
 
 roles! {
@@ -304,10 +297,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         nodes.push((meta("n", position, 0), Member::DataNode(DataNode::new(Arc::clone(&plan)))));
     }
     for position in 0..plan.namenodes.len() {
-        nodes.push((
-            meta("nn", position, 1),
-            Member::NameNode(Box::new(NameNode::new(Arc::clone(&plan), position == 0))),
-        ));
+        let namenode = NameNode::new(Arc::clone(&plan), position == 0);
+        nodes.push((meta("nn", position, 1), Member::NameNode(Box::new(namenode))));
     }
     for position in 0..plan.journals.len() {
         nodes.push((meta("jn", position, 2), Member::JournalNode(JournalNode::new(Arc::clone(&plan)))));

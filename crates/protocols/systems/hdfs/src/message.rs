@@ -9,7 +9,6 @@ use netsplit_parts::messages;
 /// A block, with its generation stamp.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Block {
-    /// The block ID.
     pub id: u64,
     /// The generation stamp, which increases with every pipeline recovery.
     pub stamp: u64,
@@ -18,7 +17,6 @@ pub struct Block {
 /// The DataNodes through which a block is written, first to last.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pipeline {
-    /// The block.
     pub block: Block,
     /// The DataNodes, in pipeline order.
     pub nodes: Vec<NodeId>,
@@ -68,8 +66,7 @@ pub enum Return {
     NotYet,
     /// A block and its DataNodes.
     Located(Block, Vec<NodeId>),
-    /// There is no such file.
-    Nothing,
+    NoSuchFile,
     /// This NameNode is not active.
     Standby,
     /// The NameNode is in safe mode, so the client has to retry.

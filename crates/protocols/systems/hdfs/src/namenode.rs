@@ -23,9 +23,9 @@ use netsplit_parts::host::Envelope;
 #[derive(Clone, Debug, Default)]
 pub struct DatanodeDescriptor {
     /// Its last heartbeat (ns of elapsed time).
-    pub at: Nanos,
+    pub last_heartbeat: Nanos,
     /// Whether it has sent a block report and is not marked as dead.
-    pub known: bool,
+    pub is_live: bool,
     /// Its last heartbeat reported a full disk.
     pub(super) is_disk_full: bool,
     /// The commands to send in the next heartbeat reply.
@@ -77,15 +77,14 @@ pub struct NameNode {
     pub(super) applied: u64,
     pub(super) pending_calls: VecDeque<PendingCall>,
     /// The namespace that results from the committed edits.
-    pub space: Namespace,
-    /// The DataNodes.
+    pub namespace: Namespace,
     pub nodes: Map<NodeId, DatanodeDescriptor>,
     /// For each block ID, the DataNodes with a finalized replica and that replica's generation stamp.
     pub holders: Map<u64, Vec<(NodeId, u64)>>,
     /// Blocks that a DataNode was told to copy.
     pub(super) reconstructions: Map<u64, PendingReconstruction>,
     /// It is in safe mode, after a restart or because its disk was full.
-    pub safe: bool,
+    pub in_safe_mode: bool,
     /// It entered safe mode because its disk was full, so only an operator can end that.
     pub(super) ran_out_of_space: bool,
     /// The edits on its local disk, shown while it is down.
@@ -121,11 +120,11 @@ impl NameNode {
             log_len_at_last_check: 0,
             applied: 0,
             pending_calls: VecDeque::new(),
-            space: Namespace::default(),
+            namespace: Namespace::default(),
             nodes: Map::new(),
             holders: Map::new(),
             reconstructions: Map::new(),
-            safe: false,
+            in_safe_mode: false,
             ran_out_of_space: false,
             recalled_edits: 0,
             disk_full: false,
@@ -140,7 +139,7 @@ impl NameNode {
     /// The number of edits that were uncommitted when it aborted, in all incarnations.
     pub(super) fn rejected_edits(&self) -> u64 {
         let uncommitted = (self.log.len() as u64).saturating_sub(self.applied);
-        self.rejected_before_crash.0 + if self.state == State::Ended { uncommitted } else { 0 }
+        self.rejected_before_crash.0 + if self.state == State::Aborted { uncommitted } else { 0 }
     }
 
     /// Whether it answers clients.
@@ -173,10 +172,10 @@ impl NameNode {
             return reply(Return::Standby);
         }
         if let Call::Locate(file) = rpc {
-            let block = self.space.files.get(&file).and_then(|id| self.space.block(*id));
-            let Some(block) = block else { return reply(Return::Nothing) };
+            let block = self.namespace.files.get(&file).and_then(|id| self.namespace.block(*id));
+            let Some(block) = block else { return reply(Return::NoSuchFile) };
             let mut nodes: Vec<NodeId> = self.replicas(block).collect();
-            if self.safe && nodes.is_empty() && !self.ran_out_of_space {
+            if self.in_safe_mode && nodes.is_empty() && !self.ran_out_of_space {
                 // The block's DataNodes may not have reported yet.
                 return reply(Return::SafeMode);
             }
@@ -190,7 +189,7 @@ impl NameNode {
             small::sort_by_key(&mut nodes, distance);
             return reply(Return::Located(block, nodes));
         }
-        if self.safe {
+        if self.in_safe_mode {
             return reply(Return::SafeMode);
         }
         if let Call::Another(block, existing, failed) = rpc {
@@ -210,13 +209,13 @@ impl NameNode {
                 Edit::Stamp
             }
             Call::Update(block) => Edit::Update(block),
-            Call::Complete(block) => match self.space.blocks.get(&block.id) {
+            Call::Complete(block) => match self.namespace.blocks.get(&block.id) {
                 Some(info) if info.closed => return reply(Return::Done),
                 Some(_) if self.replicas(block).next().is_none() => return reply(Return::NotYet),
                 _ => Edit::Close(block),
             },
             // The client is retrying a rename that has already been applied.
-            Call::Rename(block, ..) if self.space.blocks.get(&block.id).is_none_or(|info| info.named) => {
+            Call::Rename(block, ..) if self.namespace.blocks.get(&block.id).is_none_or(|info| info.named) => {
                 return reply(Return::Done);
             }
             Call::Rename(block, file, value) => Edit::Rename(file, block.id, value),
@@ -245,7 +244,7 @@ impl NameNode {
     fn check_resources(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.disk_full = ctx.disk_is_full();
         if self.disk_full && self.is_active() && !self.ran_out_of_space {
-            (self.safe, self.ran_out_of_space) = (true, true);
+            (self.in_safe_mode, self.ran_out_of_space) = (true, true);
             ctx.notable(|| Text::new("hdfs-out-of-space"));
         }
         ctx.set_timer(self.plan.config.resource_check_interval(), Timer::Resources);
@@ -257,7 +256,7 @@ impl Role<Member> for NameNode {
         self.rejected_before_crash.0 = crashed.rejected_edits();
         self.committed_before_crash.0 = match crashed.applied {
             0 => crashed.committed_before_crash.0.clone(),
-            edits => (edits, Arc::new(crashed.space.clone())),
+            edits => (edits, Arc::new(crashed.namespace.clone())),
         };
     }
 
@@ -267,7 +266,7 @@ impl Role<Member> for NameNode {
     }
 
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
-        self.safe = ctx.incarnation() > 0;
+        self.in_safe_mode = ctx.incarnation() > 0;
         // An answer to an attempt from before a restart must not match a new attempt.
         self.step_number = u64::from(ctx.incarnation()) << 32;
         if self.plan.namenodes.len() == 1 || self.starts_active && ctx.incarnation() == 0 {
@@ -281,7 +280,7 @@ impl Role<Member> for NameNode {
     fn receive(&mut self, from: NodeId, message: Envelope<Hdfs>, ctx: &mut Ctx<'_, Member>) {
         let Envelope::Server(message) = message else { return };
         // An aborted NameNode only refuses calls and confirms step-downs, which models a refused connection.
-        if self.state == State::Ended && !matches!(message, Hdfs::Call(..) | Hdfs::StepDown) {
+        if self.state == State::Aborted && !matches!(message, Hdfs::Call(..) | Hdfs::StepDown) {
             return;
         }
         match message {
@@ -289,13 +288,13 @@ impl Role<Member> for NameNode {
             Hdfs::Heartbeat => self.handle_heartbeat(from, false, ctx),
             Hdfs::HeartbeatFull => self.handle_heartbeat(from, true, ctx),
             Hdfs::Report(blocks) => {
-                if self.is_active() && self.nodes.get(&from).is_some_and(|descriptor| descriptor.known) {
+                if self.is_active() && self.nodes.get(&from).is_some_and(|descriptor| descriptor.is_live) {
                     ctx.note(|| Text::new("hdfs-new-report").with("node", from));
                 }
                 self.remove_replicas_of(from);
                 self.last_block_report = ctx.elapsed();
                 let descriptor = self.nodes.get_or_insert_with(from, DatanodeDescriptor::default);
-                (descriptor.at, descriptor.known) = (ctx.elapsed(), true);
+                (descriptor.last_heartbeat, descriptor.is_live) = (ctx.elapsed(), true);
                 descriptor.commands.clear();
                 blocks.into_iter().for_each(|block| self.add_replica(from, block));
             }
@@ -304,7 +303,7 @@ impl Role<Member> for NameNode {
                 if self.is_active() {
                     ctx.notable(|| Text::new("hdfs-steps-down"));
                 }
-                let state = if self.state == State::Ended { State::Ended } else { State::Standby };
+                let state = if self.state == State::Aborted { State::Aborted } else { State::Standby };
                 self.stop(state, ctx);
                 ctx.send(from, Envelope::Server(Hdfs::StandsBy));
             }
@@ -338,9 +337,9 @@ impl Role<Member> for NameNode {
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Member>) -> bool {
         match (action.id.as_str(), &self.state) {
             (operator::FAILOVER, State::Standby) => self.take_over(ctx),
-            (operator::START, State::Ended) => ctx.exit(0),
-            (operator::LEAVE_SAFE_MODE, State::Active) if self.safe => {
-                (self.safe, self.ran_out_of_space) = (false, false);
+            (operator::START, State::Aborted) => ctx.exit(0),
+            (operator::LEAVE_SAFE_MODE, State::Active) if self.in_safe_mode => {
+                (self.in_safe_mode, self.ran_out_of_space) = (false, false);
                 ctx.notable(|| Text::new("hdfs-forced-out-of-safe-mode"));
             }
             _ => return false,
@@ -363,14 +362,15 @@ impl Role<Member> for NameNode {
         Digest::new()
             .all(counts)
             .all(holders)
-            .add(u64::from(self.safe))
+            .add(u64::from(self.in_safe_mode))
             .add(self.pending_calls.len() as u64)
             .end()
     }
 
     fn heap(&self) -> usize {
         let holders: usize = self.holders.values().map(|locations| 32 + 16 * locations.len()).sum();
-        let space = 40 * (self.space.files.len() + self.space.blocks.len()) + self.space.history.heap();
+        let space =
+            40 * (self.namespace.files.len() + self.namespace.blocks.len()) + self.namespace.history.heap();
         self.log.heap() + holders + space + 96 * (self.nodes.len() + self.pending_calls.len()) + 2_048
     }
 

@@ -77,7 +77,8 @@ fn without_active(context: &NarrationContext<'_>, running: &[(u32, &NameNode)]) 
     let taking_over =
         running.iter().find(|(_, it)| matches!(it.state, State::Fencing(_) | State::Claiming(_)));
     // A standby that was not restarted is the better choice, because it is not in safe mode.
-    let standby = running.iter().filter(|(_, it)| it.state == State::Standby).min_by_key(|(_, it)| it.safe);
+    let standby =
+        running.iter().filter(|(_, it)| it.state == State::Standby).min_by_key(|(_, it)| it.in_safe_mode);
     if let Some((node, namenode)) = taking_over {
         count_journals(blocking("why-hdfs-takeover").by([*node]), context, *node, namenode)
     } else if let Some((node, _)) = standby {
@@ -135,7 +136,7 @@ impl Cluster<'_> {
             return Some(wait.timer(node, context.since(node, oldest.arrived_at), QUORUM_TIMEOUT));
         } else if active.ran_out_of_space {
             blocking("why-hdfs-safe-mode-disk")
-        } else if active.safe {
+        } else if active.in_safe_mode {
             blocking("why-hdfs-safe-mode")
                 .with("extension", Arg::Time(self.plan.config.safe_mode_extension()))
         } else if disk.stalled {
@@ -182,7 +183,9 @@ impl Cluster<'_> {
         }
         let mut add = |wait: Reason, applies: &dyn Fn(u32) -> bool| {
             let wait = wait.by(heard.iter().copied().filter(|node| applies(*node)));
-            waits.extend((!wait.nodes.is_empty()).then_some(wait));
+            if !wait.nodes.is_empty() {
+                waits.push(wait);
+            }
         };
         if heard.iter().all(|node| disk(*node).full) {
             add(Reason::blocking(Text::new("why-hdfs-all-full")), &|_| true);
@@ -207,7 +210,7 @@ impl Cluster<'_> {
     /// Explains what the NameNode and the clients do about a DataNode whose heartbeats have stopped.
     fn unheard_datanode(&self, datanode: u32) -> Reason {
         let config = &self.plan.config;
-        let Some(descriptor) = self.active.nodes.get(&NodeId(datanode)).filter(|it| it.known) else {
+        let Some(descriptor) = self.active.nodes.get(&NodeId(datanode)).filter(|it| it.is_live) else {
             return Reason::tolerated(Text::new("why-hdfs-datanode-dead"))
                 .by([self.node])
                 .awaiting([datanode]);
@@ -217,14 +220,17 @@ impl Cluster<'_> {
         } else {
             Reason::blocking(Text::new("why-hdfs-datanode-silent"))
         };
-        let wait =
-            wait.timer(self.node, self.context.since(self.node, descriptor.at), config.dead_interval());
+        let wait = wait.timer(
+            self.node,
+            self.context.since(self.node, descriptor.last_heartbeat),
+            config.dead_interval(),
+        );
         with_intervals(wait, config).awaiting([datanode]).what_if(shorter_timeouts())
     }
 
     /// Finds a file whose replicas are all on DataNodes that have stopped.
     fn unreachable_block(&self, unheard: &[u32]) -> Option<Reason> {
-        let space = &self.active.space;
+        let space = &self.active.namespace;
         let is_stopped = |node: NodeId| unheard.contains(&node.0) && !self.context.is_running(node.0);
         let mut blocks = space.files.values().take(MAX_FILES).filter_map(|id| space.block(*id));
         let block = blocks.find(|block| self.active.replicas(*block).all(is_stopped))?;

@@ -32,8 +32,9 @@ pub(super) fn remedy(nodes: &[(usize, &Member)], up: &[bool]) -> Option<Remedy> 
         return None;
     }
     // A standby that was not restarted is the better choice, because it is not in safe mode.
-    let standby =
-        namenodes().filter(|(_, node)| node.state == State::Standby).min_by_key(|(_, node)| node.safe);
+    let standby = namenodes()
+        .filter(|(_, node)| node.state == State::Standby)
+        .min_by_key(|(_, node)| node.in_safe_mode);
     match standby {
         Some((index, _)) => Some(remedy("hdfs-remedy-failover", FAILOVER, index)),
         None => namenodes().next().map(|(index, _)| remedy("hdfs-remedy-start", START, index)),
@@ -46,8 +47,8 @@ fn safe_mode_cause(node: &NameNode, up: &[bool]) -> Option<&'static str> {
         return (!node.disk_full).then_some("hdfs-remedy-disk-space");
     }
     // A DataNode that is running but has not reported yet may still have the missing blocks.
-    let reported = |datanode: &NodeId| node.nodes.get(datanode).is_some_and(|descriptor| descriptor.known);
+    let reported = |datanode: &NodeId| node.nodes.get(datanode).is_some_and(|descriptor| descriptor.is_live);
     let mut running = node.plan.datanodes.iter().filter(|datanode| up[datanode.index()]).peekable();
     let all_reported = running.peek().is_some() && running.all(reported);
-    (node.safe && all_reported && !node.has_enough_blocks()).then_some("hdfs-remedy-missing-blocks")
+    (node.in_safe_mode && all_reported && !node.has_enough_blocks()).then_some("hdfs-remedy-missing-blocks")
 }

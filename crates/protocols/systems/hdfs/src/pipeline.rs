@@ -35,10 +35,8 @@ impl Writer {
         self.last_number += 1;
         if let Some(op) = self.pending.get_mut(&id) {
             op.number = self.last_number;
-            ctx.set_timer(
-                self.plan.config.socket_timeout(op.nodes.len()),
-                Timer::Silent(id, self.last_number),
-            );
+            let timeout = self.plan.config.socket_timeout(op.nodes.len());
+            ctx.set_timer(timeout, Timer::DataNodeTimeout(id, self.last_number));
         }
     }
 

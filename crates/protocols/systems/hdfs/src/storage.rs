@@ -80,12 +80,10 @@ impl Namespace {
 /// A replica on a DataNode.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Replica {
-    /// The generation stamp.
     pub stamp: u64,
     /// The number of packets stored.
     pub packets: u32,
-    /// Whether the replica is finalized.
-    pub whole: bool,
+    pub is_finalized: bool,
     /// The block's content.
     pub value: u64,
 }
@@ -97,7 +95,6 @@ pub struct Journal {
     pub promised: u64,
     /// The epoch of the last writer.
     pub writer: u64,
-    /// The edits.
     pub edits: Chunked<Edit>,
 }
 

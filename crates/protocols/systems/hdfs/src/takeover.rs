@@ -53,7 +53,7 @@ pub enum State {
     /// Serving clients.
     Active,
     /// Aborted, until an operator restarts it.
-    Ended,
+    Aborted,
 }
 
 /// The answers to a step.
@@ -158,7 +158,9 @@ impl NameNode {
         if !self.replies.replied.contains(&from) {
             self.replies.replied.push(from);
         }
-        if let Some(step) = step.filter(|_| self.replies.replied.len() >= self.majority()) {
+        if let Some(step) = step
+            && self.replies.replied.len() >= self.majority()
+        {
             self.finish_step(step, ctx);
         }
     }
@@ -196,7 +198,7 @@ impl NameNode {
     }
 
     fn reset_log(&mut self, edits: &[Edit]) {
-        (self.log, self.space, self.applied) = (Chunked::default(), Namespace::default(), 0);
+        (self.log, self.namespace, self.applied) = (Chunked::default(), Namespace::default(), 0);
         self.log.extend(edits);
         (self.journaled, self.resent, self.log_len_at_last_check) = (Map::new(), Set::new(), 0);
     }
@@ -235,7 +237,7 @@ impl NameNode {
         while self.applied < committed {
             let Some(edit) = self.log.get(self.applied as usize).copied() else { break };
             self.applied += 1;
-            let block = self.space.apply(edit);
+            let block = self.namespace.apply(edit);
             if let Some(pending) = self.pending_calls.pop_front_if(|pending| pending.edit == self.applied) {
                 self.reply_to_call(pending, block, ctx);
             }
@@ -250,7 +252,7 @@ impl NameNode {
             ctx.notable(|| {
                 Text::new("hdfs-fenced").with("node", from).with("epoch", epoch).with("own", self.epoch)
             });
-            self.stop(State::Ended, ctx);
+            self.stop(State::Aborted, ctx);
         }
     }
 
@@ -261,13 +263,14 @@ impl NameNode {
         }
         if self.plan.journals.len() - self.failing_journals.len() < self.majority() {
             ctx.notable(|| Text::new("hdfs-journal-failed"));
-            self.stop(State::Ended, ctx);
+            self.stop(State::Aborted, ctx);
         }
     }
 
     /// Starts the timeout for a majority of the JournalNodes, unless it is already running.
     pub(super) fn arm_quorum_timer(&mut self, duration: Nanos, ctx: &mut Ctx<'_, Member>) {
-        if !std::mem::replace(&mut self.is_quorum_timer_set, true) {
+        if !self.is_quorum_timer_set {
+            self.is_quorum_timer_set = true;
             ctx.set_timer(duration, Timer::Quorum);
         }
     }
@@ -275,16 +278,13 @@ impl NameNode {
     pub(super) fn on_quorum_timeout(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.is_quorum_timer_set = false;
         let (now, in_quorum) = (ctx.elapsed(), self.edits_in_quorum());
-        let oldest = self
-            .pending_calls
-            .iter()
-            .find(|pending| pending.edit > in_quorum)
-            .map(|pending| pending.arrived_at + QUORUM_TIMEOUT);
-        match oldest.filter(|_| self.is_active()) {
+        let oldest = self.pending_calls.iter().find(|pending| pending.edit > in_quorum);
+        let deadline = oldest.map(|pending| pending.arrived_at + QUORUM_TIMEOUT);
+        match deadline.filter(|_| self.is_active()) {
             Some(due) if due > now => self.arm_quorum_timer(due - now, ctx),
             Some(_) => {
                 ctx.notable(|| Text::new("hdfs-no-quorum"));
-                self.stop(State::Ended, ctx);
+                self.stop(State::Aborted, ctx);
             }
             None => {}
         }
@@ -307,7 +307,7 @@ impl State {
             Self::Fencing(others) => 16 + others.len() as u64,
             Self::Claiming(step) => 1 + *step as u64,
             Self::Active => 8,
-            Self::Ended => 9,
+            Self::Aborted => 9,
         }
     }
 }

@@ -31,13 +31,13 @@ pub(super) fn datanode(datanode: &DataNode, _: &NodeStatus, detail: Detail) -> N
     if detail == Detail::Dot {
         return view;
     }
-    let replicas = &datanode.held.replicas;
+    let replicas = &datanode.storage.replicas;
     view.caption = localized("phrase-blocks", &[("number", &replicas.len())]);
     let last = replicas.iter().skip(replicas.len().saturating_sub(VISIBLE_BLOCKS));
     let cell = |(id, replica): (&u64, &super::Replica)| Cell {
         label: id.to_string(),
         hue: *id as u32,
-        solid: replica.whole,
+        solid: replica.is_finalized,
     };
     view.items.push(Item::Cells("hdfs-blocks", last.map(cell).collect()));
     view.items.push(Item::Fact("hdfs-pipelines", datanode.receivers.len().to_string()));
@@ -46,10 +46,10 @@ pub(super) fn datanode(datanode: &DataNode, _: &NodeStatus, detail: Detail) -> N
 
 pub(super) fn namenode(namenode: &NameNode, status: &NodeStatus, detail: Detail) -> NodeView {
     let role = match namenode.state {
-        State::Active if namenode.safe => "role-safe-mode",
+        State::Active if namenode.in_safe_mode => "role-safe-mode",
         State::Active => "role-active",
         State::Standby => "role-standby",
-        State::Ended => "role-ended",
+        State::Aborted => "role-ended",
         _ => "role-takes-over",
     };
     let mut view = NodeView::new(Body::Balancer, role);
@@ -64,19 +64,19 @@ pub(super) fn namenode(namenode: &NameNode, status: &NodeStatus, detail: Detail)
         return view;
     }
     view.caption = localized("phrase-epoch", &[("epoch", &namenode.epoch)]);
-    view.items.push(Item::Fact("hdfs-files", namenode.space.files.len().to_string()));
+    view.items.push(Item::Fact("hdfs-files", namenode.namespace.files.len().to_string()));
     let states = namenode.nodes.iter().map(|(node, descriptor)| {
         let state = match descriptor {
             descriptor if namenode.is_stale(descriptor, status.elapsed) => "phrase-stale",
-            descriptor if descriptor.known => "phrase-live",
+            descriptor if descriptor.is_live => "phrase-live",
             _ => "phrase-dead",
         };
         (node.0, localized(state, &[]), u32::from(state != "phrase-live"))
     });
     view.items.push(Item::Matrix("hdfs-datanodes", states.collect()));
     if detail == Detail::Full {
-        let rows = namenode.space.files.iter().filter_map(|(file, id)| {
-            let block = namenode.space.block(*id)?;
+        let rows = namenode.namespace.files.iter().filter_map(|(file, id)| {
+            let block = namenode.namespace.block(*id)?;
             let nodes: Vec<String> =
                 namenode.replicas(block).map(|node| format!("n{}", node.0 + 1)).collect();
             Some((
@@ -92,7 +92,7 @@ pub(super) fn namenode(namenode: &NameNode, status: &NodeStatus, detail: Detail)
 
 pub(super) fn journal(journal_node: &JournalNode, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-journal");
-    let journal = &journal_node.held.journal;
+    let journal = &journal_node.storage.journal;
     view.hue = journal.promised as u32;
     if detail > Detail::Dot {
         view.caption = localized("phrase-epoch", &[("epoch", &journal.promised)]);
@@ -102,13 +102,18 @@ pub(super) fn journal(journal_node: &JournalNode, detail: Detail) -> NodeView {
     view
 }
 
+/// The running NameNodes that consider themselves active.
+fn active_namenodes<'a>(
+    nodes: &[(usize, &'a Member)],
+    up: &[bool],
+) -> impl Iterator<Item = (usize, &'a NameNode)> {
+    let running = nodes.iter().filter(|(index, _)| up[*index]);
+    running.filter_map(|(index, node)| Some((*index, node.namenode()?))).filter(|(_, node)| node.is_active())
+}
+
 /// The running, active NameNode with the highest epoch.
-fn active_namenode<'a>(nodes: &'a [(usize, &'a Member)], up: &[bool]) -> Option<(usize, &'a NameNode)> {
-    let namenodes = nodes
-        .iter()
-        .filter(|(index, _)| up[*index])
-        .filter_map(|(index, node)| Some((*index, node.namenode()?)));
-    namenodes.filter(|(_, node)| node.is_active()).max_by_key(|(_, node)| node.epoch)
+fn active_namenode<'a>(nodes: &[(usize, &'a Member)], up: &[bool]) -> Option<(usize, &'a NameNode)> {
+    active_namenodes(nodes, up).max_by_key(|(_, node)| node.epoch)
 }
 
 impl Overview for Member {
@@ -118,21 +123,17 @@ impl Overview for Member {
 
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let mut view = ClusterView { remedy: operator::remedy(nodes, up), ..ClusterView::default() };
-        let namenodes = nodes
-            .iter()
-            .filter(|(index, _)| up[*index])
-            .filter_map(|(index, node)| Some((*index, node.namenode()?)));
-        for (index, node) in namenodes.filter(|(_, node)| node.is_active()) {
+        for (index, node) in active_namenodes(nodes, up) {
             let first = nodes.iter().position(|(_, node)| node.namenode().is_some()).unwrap_or(0);
             view.bands.push(("active", format!("nn{}", index - first + 1), node.epoch as u32));
         }
         let Some((_, node)) = active_namenode(nodes, up) else { return view };
-        let blocks = node.space.files.values().filter_map(|id| node.space.block(*id));
+        let blocks = node.namespace.files.values().filter_map(|id| node.namespace.block(*id));
         let counts: Vec<usize> = blocks.map(|block| node.replicas(block).count()).collect();
         view.values = Measured {
             lacking: counts.iter().filter(|count| **count < node.replication_factor()).count() as f64,
             missing: counts.iter().filter(|count| **count == 0).count() as f64,
-            alive: node.nodes.values().filter(|descriptor| descriptor.known).count() as f64,
+            alive: node.nodes.values().filter(|descriptor| descriptor.is_live).count() as f64,
         }
         .values();
         view
@@ -148,10 +149,10 @@ impl Overview for Member {
                 .any(|node| node.finalized_replica(block).is_some())
         };
         let is_lost = |file: u64, id: u64| {
-            let is_current = node.space.files.get(&file) == Some(&id);
-            is_current && node.space.block(id).is_some_and(|block| !is_stored(block))
+            let is_current = node.namespace.files.get(&file) == Some(&id);
+            is_current && node.namespace.block(id).is_some_and(|block| !is_stored(block))
         };
-        let surviving = node.space.history.iter().filter(|(file, _, id)| !is_lost(*file, *id));
+        let surviving = node.namespace.history.iter().filter(|(file, _, id)| !is_lost(*file, *id));
         StoredData::from_writes(surviving.map(|(file, value, _)| (*file, *value)).collect())
     }
 }

@@ -33,9 +33,9 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
         {
             // A DataNode that has restarted may have lost the replica, which is not a violation.
             let is_incomplete = |node: &&NodeId| {
-                let replica = datanode(**node).and_then(|node| node.held.replicas.get(&block.id));
+                let replica = datanode(**node).and_then(|node| node.storage.replicas.get(&block.id));
                 up[node.index()]
-                    && replica.is_some_and(|replica| replica.stamp == block.stamp && !replica.whole)
+                    && replica.is_some_and(|replica| replica.stamp == block.stamp && !replica.is_finalized)
             };
             let incomplete = *pipeline.iter().find(is_incomplete)?;
             let text = Text::new("breach-hdfs-pipeline").with("node", incomplete).with("block", block.id);
@@ -46,19 +46,16 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
         let block = member.datanode()?.deleted?;
         let namenodes = nodes.iter().filter_map(|node| node.server()?.namenode());
         let newest = namenodes.filter(|node| node.is_active()).max_by_key(|node: &&NameNode| node.epoch)?;
-        let is_current = newest.space.block(block.id) == Some(block)
-            && newest.space.files.values().any(|id| *id == block.id);
+        let is_current = newest.namespace.block(block.id) == Some(block)
+            && newest.namespace.files.values().any(|id| *id == block.id);
         let has_replica = |node: &DataNode| node.finalized_replica(block).is_some();
         let all_up =
             nodes.iter().zip(up).all(|(node, up)| *up || node.server().and_then(Member::datanode).is_none());
         let has_other_replica = nodes.iter().filter_map(|node| node.server()?.datanode()).any(has_replica);
-        if !is_current
-            || has_other_replica
-            || !all_up
-            || std::mem::replace(&mut self.has_reported_last_replica, true)
-        {
+        if !is_current || has_other_replica || !all_up || self.has_reported_last_replica {
             return None;
         }
+        self.has_reported_last_replica = true;
         let text = Text::new("breach-hdfs-last").with("node", node_id).with("block", block.id);
         Some(Violation::new("last_replica", &[node_id.index()], text))
     }

@@ -12,16 +12,16 @@ const WINDOW: usize = 10;
 
 pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>) {
     let journals = || cluster.nodes.iter().filter_map(|(index, node)| Some((*index as u32, node.journal()?)));
-    let lengths = journals().map(|(_, node)| node.held.journal.edits.len());
+    let lengths = journals().map(|(_, node)| node.storage.journal.edits.len());
     let end = lengths.chain(cluster.namenodes().map(|(_, node)| node.log.len())).max().unwrap_or(0);
     let start = end.saturating_sub(WINDOW).next_multiple_of(WINDOW / 2);
     let mut tracks = Tracks::new(text!("scene-hdfs-edit-log"), start as u64, (start + WINDOW) as u64)
         .axis(text!("scene-hdfs-edit"));
     tracks.rows.extend(cluster.namenodes().map(|(node, namenode)| namenode_row(node, namenode, start)));
     for (node, journal) in journals() {
-        let note = text!("scene-hdfs-epoch", epoch = journal.held.journal.promised);
+        let note = text!("scene-hdfs-epoch", epoch = journal.storage.journal.promised);
         let mut row = Track::new(Header::node(node).note(note));
-        row.spans = edit_spans(&journal.held.journal.edits, start).collect();
+        row.spans = edit_spans(&journal.storage.journal.edits, start).collect();
         tracks.rows.push(row);
     }
     scene.board = Some(Board::Logs(tracks));
@@ -38,7 +38,7 @@ fn namenode_row(node: u32, namenode: &NameNode, start: usize) -> Track {
     if namenode.epoch > 0 {
         header = header.note(text!("scene-hdfs-epoch", epoch = namenode.epoch));
     }
-    let has_aborted = namenode.state == State::Ended;
+    let has_aborted = namenode.state == State::Aborted;
     let mut row = Track::new(header);
     for span in edit_spans(&namenode.log, start) {
         row.spans.push(match span.from < namenode.applied {

@@ -40,7 +40,7 @@ pub(super) fn build(cluster: &Cluster<'_>, blocks: &[StoredBlock], centers_on_jo
                 .labels
                 .push(NodeLabel::new(node, "NameNode".into()).state(namenode_state(cluster, namenode)));
         } else if let Some(journal) = member.journal() {
-            let state = text!("scene-hdfs-epoch", epoch = journal.held.journal.promised);
+            let state = text!("scene-hdfs-epoch", epoch = journal.storage.journal.promised);
             let state = if centers_on_journal { state } else { String::new() };
             scene.labels.push(NodeLabel::new(node, "JournalNode".into()).state(state));
         } else if let Some(operation) = member.writer().and_then(|writer| writer.pending.values().next_back())
@@ -70,7 +70,7 @@ pub(super) fn label_clients(scene: &mut Scene, clients: &[(usize, &Client)], con
 
 fn rack(cluster: &Cluster<'_>, number: u32, nodes: Vec<u32>) -> Group {
     let is_dead =
-        |node: &u32| cluster.namenode.nodes.get(&NodeId(*node)).is_some_and(|descriptor| !descriptor.known);
+        |node: &u32| cluster.namenode.nodes.get(&NodeId(*node)).is_some_and(|descriptor| !descriptor.is_live);
     let down: Vec<u32> = nodes.iter().copied().filter(|node| !cluster.context.is_up(*node)).collect();
     let has_no_power = nodes.iter().all(|node| cluster.context.core.nodes[*node as usize].silent);
     let note = match (down.len() == nodes.len(), down.iter().all(is_dead)) {
@@ -89,29 +89,31 @@ fn datanode_label(cluster: &Cluster<'_>, blocks: &[StoredBlock], datanode: (u32,
         Some(chip)
     };
     let chips: Vec<Chip> = blocks.iter().filter_map(numbered).collect();
-    let state = text!("scene-hdfs-blocks", count = datanode.1.held.replicas.len());
+    let state = text!("scene-hdfs-blocks", count = datanode.1.storage.replicas.len());
     NodeLabel::new(datanode.0, "DataNode".into()).card(true).state(state).chips(chips)
 }
 
 fn namenode_state(cluster: &Cluster<'_>, namenode: &NameNode) -> Note {
     let is_superseded = cluster.namenodes().any(|(_, other)| other.epoch > namenode.epoch);
     // The NameNode still counts these DataNodes as alive.
-    let unnoticed =
-        namenode.nodes.iter().filter(|(node, descriptor)| descriptor.known && !cluster.context.is_up(node.0));
+    let unnoticed = namenode
+        .nodes
+        .iter()
+        .filter(|(node, descriptor)| descriptor.is_live && !cluster.context.is_up(node.0));
     let (unnoticed, epoch) = (unnoticed.count(), namenode.epoch);
     match namenode.state {
         State::Active if is_superseded => {
             Note::new(text!("scene-hdfs-still-active", epoch = epoch), Tone::Warning)
         }
-        State::Active if namenode.safe => Note::new(text!("scene-hdfs-safe-mode"), Tone::Warning),
+        State::Active if namenode.in_safe_mode => Note::new(text!("scene-hdfs-safe-mode"), Tone::Warning),
         State::Active if unnoticed > 0 => {
             Note::new(text!("scene-hdfs-awaits", count = unnoticed), Tone::Waiting)
         }
         State::Active if !namenode.reconstructions.is_empty() => text!("scene-hdfs-repairs").into(),
         State::Active => text!("scene-hdfs-active", epoch = epoch).into(),
         State::Standby => text!("scene-hdfs-standby").into(),
-        State::Ended if is_superseded => Note::new(text!("scene-hdfs-fenced"), Tone::Bad),
-        State::Ended => Note::new(text!("scene-hdfs-aborted"), Tone::Bad),
+        State::Aborted if is_superseded => Note::new(text!("scene-hdfs-fenced"), Tone::Bad),
+        State::Aborted => Note::new(text!("scene-hdfs-aborted"), Tone::Bad),
         State::Fencing(_) | State::Claiming(_) => Note::new(text!("scene-hdfs-taking-over"), Tone::Waiting),
     }
 }

@@ -43,12 +43,12 @@ impl<'a> Cluster<'a> {
     /// long as a JournalNode has them.
     fn committed(&self) -> (u64, &'a Namespace) {
         let journals = self.nodes.iter().filter_map(|(_, node)| node.journal());
-        let journaled = journals.map(|node| node.held.journal.edits.len() as u64).max().unwrap_or(0);
+        let journaled = journals.map(|node| node.storage.journal.edits.len() as u64).max().unwrap_or(0);
         self.namenodes()
             .map(|(_, node)| &node.committed_before_crash.0)
             .filter(|(edits, _)| (self.namenode.applied + 1..=journaled).contains(edits))
             .max_by_key(|(edits, _)| *edits)
-            .map_or((self.namenode.applied, &self.namenode.space), |(edits, space)| (*edits, &**space))
+            .map_or((self.namenode.applied, &self.namenode.namespace), |(edits, space)| (*edits, &**space))
     }
 
     /// Returns the DataNodes of each rack.

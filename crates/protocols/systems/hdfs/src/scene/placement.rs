@@ -36,7 +36,7 @@ pub(super) fn blocks(cluster: &Cluster<'_>) -> Vec<StoredBlock> {
     };
     let (_, space) = cluster.committed();
     if space.files.is_empty() {
-        let replicas = cluster.datanodes().flat_map(|(_, datanode)| datanode.held.replicas.iter());
+        let replicas = cluster.datanodes().flat_map(|(_, datanode)| datanode.storage.replicas.iter());
         let blocks: Set<Block> =
             replicas.map(|(id, replica)| (Block { id: *id, stamp: replica.stamp }, ())).collect();
         return blocks.keys().map(|block| describe(*block, None)).collect();
@@ -52,9 +52,10 @@ pub(super) fn replica_chip(
 ) -> Option<Chip> {
     let (id, context) = (stored.block.id, cluster.context);
     let hop = cluster.namenode.reconstructions.get(&id).and_then(|copy| copy.current_hop());
-    let fill = match datanode.held.replicas.get(&id).filter(|replica| replica.stamp == stored.block.stamp) {
+    let fill = match datanode.storage.replicas.get(&id).filter(|replica| replica.stamp == stored.block.stamp)
+    {
         Some(_) if !context.is_up(node) => Fill::Lost,
-        Some(replica) if !replica.whole => ARRIVING,
+        Some(replica) if !replica.is_finalized => ARRIVING,
         Some(_) if datanode.is_unsynced(id, context.status(node).elapsed) => IN_MEMORY,
         Some(_) => Fill::Solid,
         None if hop.is_some_and(|(_, target)| target.0 == node) => ARRIVING,

@@ -112,10 +112,10 @@ fn replicas_are_in_two_racks_and_the_first_is_the_writers() {
     );
     let nodes = sim.nodes();
     let namenode = nodes.iter().find_map(|node| node.server()?.namenode()).expect("there");
-    assert!(namenode.is_active() && namenode.space.files.len() == 2);
-    for id in namenode.space.files.values() {
+    assert!(namenode.is_active() && namenode.namespace.files.len() == 2);
+    for id in namenode.namespace.files.values() {
         let mut on: Vec<u32> =
-            namenode.replicas(namenode.space.block(*id).expect("known")).map(|node| node.0).collect();
+            namenode.replicas(namenode.namespace.block(*id).expect("known")).map(|node| node.0).collect();
         on.sort_unstable();
         assert_eq!(on[0], 0, "c1 runs on n1");
         assert!(on.len() == 3 && on[1] % 2 == 1 && on[2] % 2 == 1, "the others share another rack: {on:?}");
@@ -205,7 +205,7 @@ fn an_old_namenode_is_fenced_by_the_journal() {
     assert_eq!(notes, ["hdfs-active", "hdfs-fenced", "hdfs-active"]);
     assert_eq!(
         sim.nodes()[nn1.index()].server().and_then(Member::namenode).map(|it| &it.state),
-        Some(&State::Ended)
+        Some(&State::Aborted)
     );
     assert!(violations.is_empty());
     let namenode =
