@@ -177,13 +177,13 @@ impl Invariants {
         node: NodeId,
         results: impl IntoIterator<Item = (&'static str, Option<Text>)>,
     ) -> Option<Violation> {
-        let violated = results.into_iter().filter_map(|(invariant, text)| Some((invariant, text?)));
-        let unreported = violated.filter(|(invariant, _)| self.reported.add(invariant));
-        self.pending.extend(unreported.map(|(invariant, text)| Violation {
-            invariant,
-            nodes: vec![node],
-            text,
-        }));
+        for (invariant, text) in results {
+            let Some(text) = text else { continue };
+            let is_first = self.reported.add(invariant);
+            if is_first {
+                self.pending.push_back(Violation { invariant, nodes: vec![node], text });
+            }
+        }
         self.pending.pop_front()
     }
 }

@@ -198,7 +198,9 @@ impl Node for Process {
         match self {
             Self::JobManager(manager) => action.id == job_manager::SUBMIT_JOB && manager.submit_again(ctx),
             Self::TaskManager(manager) => {
-                Signal::from_action(action).map(|signal| manager.respond(signal, ctx)).is_some()
+                let Some(signal) = Signal::from_action(action) else { return false };
+                manager.receive_from_kafka(signal, ctx);
+                true
             }
             _ => false,
         }

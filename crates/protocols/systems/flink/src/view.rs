@@ -172,8 +172,9 @@ fn describe_operator(view: &mut NodeView, task: &Task, config: &Config) {
     let has_windows = config.has_windows();
     match &task.operator {
         Operator::Source(source) => {
-            view.items
-                .extend(has_windows.then(|| Item::Fact("flink-watermark", seconds(source.valve.watermark))));
+            if has_windows {
+                view.items.push(Item::Fact("flink-watermark", seconds(source.valve.watermark)));
+            }
             let rows = source.splits.iter().map(|split| row(split.state.partition + 1, split.state.offset));
             view.items.push(Item::Table("flink-offsets", rows.collect()));
         }

@@ -36,7 +36,7 @@ pub(crate) struct Slot {
 }
 
 impl JobManager {
-    /// Also repeats the commands that are unconfirmed, in case a broken connection has lost them.
+    /// Sends each TaskManager a heartbeat, and repeats any unconfirmed command in case a broken connection lost it.
     pub(super) fn send_heartbeats(&mut self, ctx: &mut Context<'_>) {
         for index in 0..self.slots.len() {
             let node = node_of_slot(index);
@@ -105,10 +105,10 @@ impl JobManager {
 
     pub(super) fn lose_slot(&mut self, index: usize, reason: &'static str, ctx: &mut Context<'_>) {
         let slot = &mut self.slots[index];
-        if std::mem::take(&mut slot.is_alive) && matches!(slot.state, SlotState::Free | SlotState::Canceling)
-        {
+        if slot.is_alive && matches!(slot.state, SlotState::Free | SlotState::Canceling) {
             ctx.note(|| Text::new(reason).with("task", node_of_slot(index)));
         }
+        slot.is_alive = false;
         self.free_slot(index, reason, node_of_slot(index), ctx);
     }
 

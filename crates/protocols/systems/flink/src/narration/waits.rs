@@ -86,10 +86,9 @@ impl<'a> Waits<'a> {
     }
 
     fn silent_manager(&self) -> Reason {
-        let running = self
-            .config
-            .tasks()
-            .filter(|it| self.context.is_running(self.node(*it)) && self.job.task(*it).is_some());
+        let is_running =
+            |it: &TaskId| self.context.is_running(self.node(*it)) && self.job.task(*it).is_some();
+        let running = self.config.tasks().filter(is_running);
         let wait = running.fold(self.wait("why-flink-manager-silent"), |wait, task| {
             let elapsed = self.context.since(self.node(task), self.job.task_manager(task).last_heartbeat.0);
             wait.timer(self.node(task), elapsed, self.config.heartbeat_timeout)
@@ -261,9 +260,7 @@ impl<'a> Waits<'a> {
         let log_clock = self.job.log().and_then(|_| self.clock_error(log)).map(|error| {
             Reason::tolerated(Text::new("why-flink-log-clock").with("error", Arg::Time(error))).by([log])
         });
-        log_clock
-            .into_iter()
-            .chain(cases.map(|(id, nodes)| Reason::tolerated(Text::new(id)).by(nodes)))
-            .collect()
+        let others = cases.map(|(id, nodes)| Reason::tolerated(Text::new(id)).by(nodes));
+        log_clock.into_iter().chain(others).collect()
     }
 }

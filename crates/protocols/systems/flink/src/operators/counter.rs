@@ -95,13 +95,8 @@ impl Counter {
         let Pane { count, token, .. } =
             Arc::make_mut(state.windows.get_or_insert_with(start, Arc::default)).add(click, has_fired);
         if has_fired {
-            outputs.emit(Record {
-                time: start,
-                number: next_number(&mut state.results, click.key),
-                count,
-                token,
-                ..*click
-            });
+            let number = next_number(&mut state.results, click.key);
+            outputs.emit(Record { time: start, number, count, token, ..*click });
         }
     }
 
@@ -124,13 +119,8 @@ impl Counter {
                         .with("to", Arg::Time(start + size))
                 });
                 for (key, Pane { count, token, .. }) in Arc::make_mut(window).fire() {
-                    outputs.emit(Record {
-                        key,
-                        time: start,
-                        number: next_number(&mut state.results, key),
-                        count,
-                        token,
-                    });
+                    let number = next_number(&mut state.results, key);
+                    outputs.emit(Record { key, time: start, number, count, token });
                 }
             }
         }

@@ -108,10 +108,14 @@ impl Operator {
     }
 
     /// Like [`Self::receive`], for a response from Kafka.
-    pub fn respond(&mut self, response: Response, ctx: &mut Context<'_>) -> Result<Option<u64>, Failure> {
+    pub fn receive_from_kafka(
+        &mut self,
+        response: Response,
+        ctx: &mut Context<'_>,
+    ) -> Result<Option<u64>, Failure> {
         match self {
-            Self::Sink(sink) => return sink.respond(response, ctx),
-            Self::Source(source) => source.respond(response, ctx),
+            Self::Sink(sink) => return sink.receive_from_kafka(response, ctx),
+            Self::Source(source) => source.receive_from_kafka(response, ctx),
             Self::Counter(_) => {}
         }
         Ok(None)

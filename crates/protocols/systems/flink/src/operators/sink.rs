@@ -79,13 +79,13 @@ impl Sink {
     }
 
     /// Like [`Self::receive`], for a response from Kafka.
-    pub(super) fn respond(
+    pub(super) fn receive_from_kafka(
         &mut self,
         response: Response,
         ctx: &mut Context<'_>,
     ) -> Result<Option<u64>, Failure> {
         let Output::Kafka(writer) = &mut self.writer else { return Ok(None) };
-        let events = Vec::from_iter(writer.respond(response));
+        let events = Vec::from_iter(writer.receive_from_kafka(response));
         self.apply_events(events, ctx)
     }
 

@@ -1,4 +1,5 @@
 //! The source: reads its partitions from their offsets, and derives a watermark from each one's event times.
+//! A *split* is Flink's term for a partition that is assigned to a source.
 
 use std::sync::Arc;
 
@@ -135,9 +136,9 @@ impl Source {
         }
     }
 
-    pub(super) fn respond(&mut self, response: Response, ctx: &mut Context<'_>) {
+    pub(super) fn receive_from_kafka(&mut self, response: Response, ctx: &mut Context<'_>) {
         if let Input::Kafka(reader) = &mut self.reader
-            && let Some(fetched) = reader.respond(response)
+            && let Some(fetched) = reader.receive_from_kafka(response)
         {
             self.add_fetched(fetched, ctx);
         }
@@ -155,7 +156,8 @@ impl Source {
     /// Emits the next `count` records of a split.
     pub fn emit(&mut self, index: usize, count: usize, outputs: &mut Outputs, ctx: &mut Context<'_>) {
         self.valve.set_idle(index, false);
-        if std::mem::take(&mut self.is_idle) {
+        if self.is_idle {
+            self.is_idle = false;
             outputs.broadcast(&Element::Idle(false));
         }
         let split = &mut self.splits[index];
@@ -189,7 +191,8 @@ impl Source {
         if let Some(watermark) = self.valve.advance(Ord::min) {
             outputs.broadcast(&Element::Watermark(watermark));
         }
-        if idle_timeout > 0 && self.valve.is_idle() && !std::mem::replace(&mut self.is_idle, true) {
+        if idle_timeout > 0 && self.valve.is_idle() && !self.is_idle {
+            self.is_idle = true;
             outputs.broadcast(&Element::Idle(true));
         }
     }

@@ -40,9 +40,10 @@ impl Valve {
 
     pub(super) fn set_idle(&mut self, index: usize, is_idle: bool) {
         let input = &mut self.inputs[index];
-        if std::mem::replace(&mut input.is_idle, is_idle) {
+        if input.is_idle {
             input.is_behind = input.watermark < self.watermark;
         }
+        input.is_idle = is_idle;
     }
 
     /// Returns the combined watermark if it has advanced. If all inputs are idle, that is the highest of theirs, so

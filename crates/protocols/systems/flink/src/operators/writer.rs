@@ -77,8 +77,10 @@ impl Writer {
             self.enqueue(StoreCall::PreCommit(transaction), ctx);
             self.transaction = Some(Transaction { number: transaction.number + 1, ..transaction });
         }
+        let Some(last) = self.requests.back_mut() else { return true };
         // An earlier flush that ends with the same call belongs to a checkpoint that has expired.
-        self.requests.back_mut().map(|last| last.ends_flush = Some(checkpoint)).is_none()
+        last.ends_flush = Some(checkpoint);
+        false
     }
 
     pub(super) fn commit(&mut self, transaction: Transaction, ctx: &mut Context<'_>) {
@@ -105,17 +107,19 @@ impl Writer {
     }
 
     pub(super) fn retry(&mut self, ctx: &mut Context<'_>) {
-        if std::mem::replace(&mut self.is_overdue, true) {
+        if self.is_overdue {
             self.send_first(ctx);
+        } else {
+            self.is_overdue = true;
         }
     }
 
     pub(super) fn receive(&mut self, message: &Message, ctx: &mut Context<'_>) -> Vec<WriterEvent> {
-        let (succeeded, request) = match message {
-            Message::Ack { call, succeeded } if *call == self.call => (*succeeded, self.requests.pop_front()),
-            _ => (false, None),
+        let succeeded = match message {
+            Message::Ack { call, succeeded } if *call == self.call => *succeeded,
+            _ => return Vec::new(),
         };
-        let Some(Request { call, ends_flush }) = request else { return Vec::new() };
+        let Some(Request { call, ends_flush }) = self.requests.pop_front() else { return Vec::new() };
         self.call.sequence += 1;
         self.send_first(ctx);
         let (event, pre_committed) = match call {
@@ -125,9 +129,7 @@ impl Writer {
             StoreCall::PreCommit(transaction) => (None, Some(transaction)),
             StoreCall::Write(..) | StoreCall::Abort => (None, None),
         };
-        event
-            .into_iter()
-            .chain(ends_flush.map(|checkpoint| WriterEvent::Flushed(checkpoint, pre_committed)))
-            .collect()
+        let flushed = ends_flush.map(|checkpoint| WriterEvent::Flushed(checkpoint, pre_committed));
+        event.into_iter().chain(flushed).collect()
     }
 }

@@ -90,8 +90,12 @@ fn add_items(
                 let records = (records.len() - std::mem::take(&mut skip)) as u64;
                 let first_part = records.min(before);
                 before -= first_part;
-                items.extend((first_part > 0).then(|| early(first_part)));
-                items.extend((records > first_part).then(|| ChannelItem::Behind(records - first_part)));
+                if first_part > 0 {
+                    items.push(early(first_part));
+                }
+                if records > first_part {
+                    items.push(ChannelItem::Behind(records - first_part));
+                }
             }
             Element::Watermark(_) => items.push(ChannelItem::Watermark),
             Element::Barrier(checkpoint) => items.push(ChannelItem::Barrier(*checkpoint)),

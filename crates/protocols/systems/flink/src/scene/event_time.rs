@@ -30,30 +30,22 @@ pub(super) fn panel(job: Job<'_>, context: &SceneContext<'_>) -> Panel {
             .tasks_of(OperatorKind::Counter)
             .find(|task| subject.contains(context.name(config.node_of(*task).0)))
     };
-    let id = context
-        .subjects
-        .iter()
-        .find_map(counter_in)
-        .unwrap_or(TaskId { operator: OperatorKind::Counter, index: 0 });
+    let first = TaskId { operator: OperatorKind::Counter, index: 0 };
+    let id = context.subjects.iter().find_map(counter_in).unwrap_or(first);
     let counter = job.task(id).and_then(|task| task.operator.as_counter());
     let row = |source: TaskId| {
         let node = config.node_of(source).0;
         let header = Header::node(node).id(format!("watermark-{}", context.name(node))).label(title(source));
         watermark(header, counter, source.index as usize)
     };
-    let (rows, heading) = (
-        config.tasks_of(OperatorKind::Source).map(row),
-        text!("scene-flink-event-time", number = id.index + 1),
-    );
+    let rows = config.tasks_of(OperatorKind::Source).map(row);
+    let heading = text!("scene-flink-event-time", number = id.index + 1);
     let panel = Panel::new("event-time", BoardKind::Clocks, heading, rows.collect());
     if let Some(counter) = counter {
         let rule =
             if config.sources > 1 { "scene-flink-window-rule" } else { "scene-flink-window-rule-single" };
-        return panel.subtitle(text!(rule)).event_time(Some(windows(
-            config,
-            &counter.state,
-            counter.valve.watermark,
-        )));
+        let panel = panel.subtitle(text!(rule));
+        return panel.event_time(Some(windows(config, &counter.state, counter.valve.watermark)));
     }
     let (subtitle, windows) = match job.saved_counter(id) {
         Some((checkpoint, state)) => {

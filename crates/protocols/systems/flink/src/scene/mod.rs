@@ -44,9 +44,9 @@ pub(crate) fn build(job: Job<'_>, context: &SceneContext<'_>) -> Scene {
     scene.board = Some(Board::Panels(panels));
 
     scene.legend.push(Chip::new(text!("scene-flink-records")).hue(RECORD_HUE));
-    scene
-        .legend
-        .extend(config.has_checkpoints().then(|| Chip::new(text!("scene-flink-barrier")).hue(BARRIER_HUE)));
+    if config.has_checkpoints() {
+        scene.legend.push(Chip::new(text!("scene-flink-barrier")).hue(BARRIER_HUE));
+    }
     if shows_event_time {
         scene.legend.extend(event_time::legend());
     } else if job.ledger().is_some() {
@@ -97,21 +97,14 @@ fn job_state(job: Job<'_>, context: &SceneContext<'_>) -> Note {
         (JobState::Running, Some(pending), _) => {
             text!("scene-flink-job-checkpoint", number = pending.id).into()
         }
-        (JobState::Running, ..) => describe_failover(
-            job,
-            ["scene-flink-restarted-task", "scene-flink-restarted-checkpoint"],
-            context,
-        )
-        .unwrap_or_else(|| text!("scene-flink-job-running"))
-        .into(),
+        (JobState::Running, ..) => {
+            let ids = ["scene-flink-restarted-task", "scene-flink-restarted-checkpoint"];
+            describe_failover(job, ids, context).unwrap_or_else(|| text!("scene-flink-job-running")).into()
+        }
         (JobState::Failed, ..) => Note::new(text!("scene-flink-job-failed"), Tone::Bad),
         (JobState::Restarting, ..) => {
-            let text = describe_failover(
-                job,
-                ["scene-flink-restarting-task", "scene-flink-restarting-checkpoint"],
-                context,
-            );
-            Note::new(text.unwrap_or_default(), Tone::Warning)
+            let ids = ["scene-flink-restarting-task", "scene-flink-restarting-checkpoint"];
+            Note::new(describe_failover(job, ids, context).unwrap_or_default(), Tone::Warning)
         }
         (JobState::WaitingForSlots, _, Some(slot)) => Note::new(
             task_message("scene-flink-job-waiting", &manager.config, node_of_slot(slot), ""),

@@ -81,10 +81,8 @@ fn segments(job: Job<'_>, task: TaskId, sink: &SinkLedger) -> Vec<(u64, Chip)> {
         uncovered -= recent;
         newest_first.extend([(recent, since.clone()), (size - recent, settled(fate))]);
     }
-    let all = newest_first
-        .into_iter()
-        .rev()
-        .chain(sink.uncommitted().map(|(phase, size)| (size, uncommitted(phase))));
+    let open = sink.uncommitted().map(|(phase, size)| (size, uncommitted(phase)));
+    let all = newest_first.into_iter().rev().chain(open);
     let mut merged: Vec<(u64, Chip)> = Vec::new();
     for (size, chip) in all.filter(|(size, _)| *size > 0) {
         match merged.last_mut() {

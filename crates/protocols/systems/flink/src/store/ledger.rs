@@ -118,12 +118,8 @@ impl SinkLedger {
     /// Returns a transaction unless it has timed out, and begins it if it is new.
     fn open(&mut self, id: Transaction, deadline: Nanos) -> Option<&mut Uncommitted> {
         if self.transactions.last().is_none_or(|last| last.id != id) {
-            self.transactions.push(Uncommitted {
-                id,
-                phase: Phase::Open,
-                deadline,
-                results: Batch::default(),
-            });
+            let results = Batch::default();
+            self.transactions.push(Uncommitted { id, phase: Phase::Open, deadline, results });
         }
         self.transactions.last_mut().filter(|transaction| transaction.phase != Phase::TimedOut)
     }

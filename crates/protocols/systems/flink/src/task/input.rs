@@ -81,10 +81,11 @@ impl InputChannel {
     /// Returns the total number of buffers that the sender may send, if that has grown since the last call.
     pub(super) fn new_credit_limit(&mut self) -> Option<u64> {
         let limit = self.received + self.capacity.saturating_sub(self.queue.len() as u64);
-        (limit > self.announced_limit).then(|| {
-            self.announced_limit = limit;
-            limit
-        })
+        if limit <= self.announced_limit {
+            return None;
+        }
+        self.announced_limit = limit;
+        Some(limit)
     }
 
     pub(super) fn snapshot(&self, is_unaligned: bool) -> ChannelState {

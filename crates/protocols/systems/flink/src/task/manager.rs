@@ -113,11 +113,11 @@ impl TaskManager {
     }
 
     /// Handles a response from the Kafka client in this process.
-    pub fn respond(&mut self, signal: Signal, ctx: &mut Context<'_>) {
+    pub fn receive_from_kafka(&mut self, signal: Signal, ctx: &mut Context<'_>) {
         let (attempt, response) = Response::decode(signal);
         if attempt == self.attempt {
             self.with_task(ctx, |task, ctx| {
-                if let Some(checkpoint) = task.operator.respond(response, ctx)? {
+                if let Some(checkpoint) = task.operator.receive_from_kafka(response, ctx)? {
                     task.handle_flushed(checkpoint, ctx);
                 }
                 Ok(())

@@ -76,29 +76,20 @@ impl Task {
         let (config, attempt) = (&manager.config, manager.attempt);
         let snapshot = restored.as_ref().map(|(_, snapshot)| &**snapshot);
         let input = |(index, sender): (usize, TaskId)| {
-            InputChannel::new(
-                config,
-                config.node_of(sender),
-                snapshot.map(|snapshot| &snapshot.inputs[index]),
-            )
+            let state = snapshot.map(|snapshot| &snapshot.inputs[index]);
+            InputChannel::new(config, config.node_of(sender), state)
         };
         let inputs: Vec<InputChannel> = config.upstream(id).enumerate().map(input).collect();
         let checkpoint = restored.as_ref().map_or(0, |(checkpoint, _)| *checkpoint);
         let kafka = manager.topics.map(|topics| Connection { job: topics.job, restored: checkpoint });
+        let state = snapshot.map(|snapshot| &snapshot.operator);
         set_task_timer(attempt, RETRY_INTERVAL, TaskTimer::Retry, ctx);
         Self {
             config: Arc::clone(config),
             attempt,
             record_time: manager.record_time,
             outputs: Outputs::new(config, id, attempt, snapshot),
-            operator: Operator::open(
-                config,
-                id,
-                attempt,
-                snapshot.map(|snapshot| &snapshot.operator),
-                kafka,
-                ctx,
-            ),
+            operator: Operator::open(config, id, attempt, state, kafka, ctx),
             barriers: Barriers::new(inputs.len()),
             inputs,
             is_working: false,

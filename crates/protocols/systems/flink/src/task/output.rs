@@ -165,10 +165,8 @@ impl Outputs {
         for channel in &mut self.channels {
             while let Some(buffer) = channel.next_buffer() {
                 channel.recent.0.push_back(buffer.clone());
-                ctx.send(
-                    channel.peer,
-                    Message::BufferResponse { attempt: self.attempt, sequence: channel.sent, buffer },
-                );
+                let (attempt, sequence) = (self.attempt, channel.sent);
+                ctx.send(channel.peer, Message::BufferResponse { attempt, sequence, buffer });
                 channel.sent += 1;
             }
             // A buffer whose credit has come back has certainly arrived.

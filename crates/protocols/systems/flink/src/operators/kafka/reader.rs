@@ -26,7 +26,7 @@ impl KafkaReader {
         call(self.attempt, Request::Fetch { partition, offset }, ctx);
     }
 
-    pub(in crate::operators) fn respond(&mut self, response: Response) -> Option<Fetched> {
+    pub(in crate::operators) fn receive_from_kafka(&mut self, response: Response) -> Option<Fetched> {
         match response {
             Response::Record(_, connector::Record { offset, key, time, token }) => {
                 self.records.push(Record { key, time, number: offset, count: 1, token });

@@ -25,7 +25,7 @@ pub(crate) struct KafkaWriter {
     /// The common part of its transactional ids, if it is transactional.
     id_prefix: Option<u64>,
     /// The checkpoint in the open transaction's id.
-    open: u64,
+    open_checkpoint: u64,
     /// The checkpoints whose flushes have not ended.
     flushes: VecDeque<u64>,
     /// The transactions whose commits have not ended.
@@ -40,7 +40,7 @@ impl KafkaWriter {
             id_prefix: config
                 .is_transactional()
                 .then(|| u64::from(connection.job) << 48 | u64::from(sink) << 40),
-            open: connection.restored + 1,
+            open_checkpoint: connection.restored + 1,
             flushes: VecDeque::new(),
             commits: VecDeque::new(),
         }
@@ -63,9 +63,11 @@ impl KafkaWriter {
         self.flushes.push_back(checkpoint);
         call(self.attempt, Request::Flush, ctx);
         // The ids of checkpoints that it never saw are used too, because the search for open transactions stops at a gap.
-        while let Some(prefix) = self.id_prefix.filter(|_| self.open <= checkpoint) {
-            self.open += 1;
-            call(self.attempt, Request::Begin(prefix | self.open), ctx);
+        while let Some(prefix) = self.id_prefix
+            && self.open_checkpoint <= checkpoint
+        {
+            self.open_checkpoint += 1;
+            call(self.attempt, Request::Begin(prefix | self.open_checkpoint), ctx);
         }
     }
 
@@ -78,12 +80,12 @@ impl KafkaWriter {
     /// Aborts the transactions that earlier attempts began after the restored checkpoint, and begins its own first one.
     pub(super) fn abort_lingering(&self, ctx: &mut Context<'_>) {
         if let Some(prefix) = self.id_prefix {
-            call(self.attempt, Request::AbortFrom(prefix | self.open), ctx);
-            call(self.attempt, Request::Begin(prefix | self.open), ctx);
+            call(self.attempt, Request::AbortFrom(prefix | self.open_checkpoint), ctx);
+            call(self.attempt, Request::Begin(prefix | self.open_checkpoint), ctx);
         }
     }
 
-    pub(in crate::operators) fn respond(&mut self, response: Response) -> Option<WriterEvent> {
+    pub(in crate::operators) fn receive_from_kafka(&mut self, response: Response) -> Option<WriterEvent> {
         match response {
             Response::Flushed(committable) => {
                 let transaction =
