@@ -63,11 +63,8 @@ impl Invariants {
             text.with("count", file_counts[partition as usize])
         };
         if let Some(partition) = file_counts.iter().position(|count| *count != 1) {
-            self.report(
-                COMMITTED_ONCE,
-                store.env.store(),
-                with_files("breach-spark-files", partition as u32),
-            );
+            let text = with_files("breach-spark-files", partition as u32);
+            self.report(COMMITTED_ONCE, store.env.store(), text);
         }
 
         let (actual, expected) = (files.values(), &plan.expected().values);
@@ -86,13 +83,14 @@ impl Invariants {
     }
 
     fn check_accepted_result(&mut self, driver: &Driver) {
-        if std::mem::replace(&mut self.last_accepted, driver.last_accepted) != driver.last_accepted
+        if self.last_accepted != driver.last_accepted
             && let Some((_, executor)) = driver.last_accepted
             && !self.registered.contains(&Some(executor))
         {
             let text = Text::new("breach-spark-late-result").with("host", executor.host);
             self.report(IGNORES_LATE_RESULTS, driver.env.driver(), text);
         }
+        self.last_accepted = driver.last_accepted;
         self.registered.clear();
         self.registered.extend(driver.executors.iter().map(|executor| executor.map(|executor| executor.id)));
     }

@@ -63,7 +63,8 @@ impl OutputFiles {
 
     /// Deletes what an abandoned job has left behind.
     fn switch_to(&mut self, job: JobId) {
-        if std::mem::replace(&mut self.job, job) != job {
+        if self.job != job {
+            self.job = job;
             self.temporary.clear();
             self.committed.clear();
         }

@@ -116,11 +116,8 @@ fn task_row(host: &Host, task: &Task) -> (String, String, u32) {
         Wait::Blocks | Wait::FetchRetry => localized("phrase-spark-fetching", &[("host", &source)]),
         Wait::Disk | Wait::OutputWrite | Wait::Commit => localized("phrase-spark-writing", &[]),
     };
-    (
-        plan.task_name(description.stage, description.partition),
-        state,
-        stage_hue(plan.stage(description.stage).operator),
-    )
+    let name = plan.task_name(description.stage, description.partition);
+    (name, state, stage_hue(plan.stage(description.stage).operator))
 }
 
 /// Describes a row that a task with this operator reads.

@@ -13,13 +13,8 @@ impl Driver {
         let is_allowed = self.job.is_running(task.job)
             && self.running.contains_key(&task.id)
             && *self.job.committers.get_or_insert_with(task.partition, || task.id) == task.id;
-        ctx.note(|| {
-            self.task_text(
-                if is_allowed { "spark-allows-commit" } else { "spark-denies-commit" },
-                &task,
-                host,
-            )
-        });
+        let note = if is_allowed { "spark-allows-commit" } else { "spark-denies-commit" };
+        ctx.note(|| self.task_text(note, &task, host));
         ctx.send(host, Message::CommitPermission(task.id, is_allowed));
     }
 

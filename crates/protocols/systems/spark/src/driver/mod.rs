@@ -43,6 +43,8 @@ pub(crate) enum JobState {
 pub(crate) struct Job {
     pub id: JobId,
     pub state: JobState,
+    /// Grows whenever map output is lost or a stage finishes. Each task carries the epoch of its stage attempt, so
+    /// the driver can tell whether the task predates a failure.
     pub epoch: u32,
     stages: Vec<Stage>,
     /// The epoch in which each executor last failed. Its results from that epoch or an earlier one are not trusted.

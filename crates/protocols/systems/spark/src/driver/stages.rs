@@ -90,8 +90,9 @@ impl Driver {
 
     fn submit_waiting_child(&mut self, id: StageId, ctx: &mut Context<'_>) {
         if let Some(child) = self.env.plan.child(id)
-            && std::mem::take(&mut self.stage_mut(child).is_waiting_for_parents)
+            && self.stage_mut(child).is_waiting_for_parents
         {
+            self.stage_mut(child).is_waiting_for_parents = false;
             self.submit_stage(child, ctx);
         }
     }
@@ -153,8 +154,10 @@ impl Driver {
         if task.stage_attempt != stage.attempt {
             return;
         }
-        let previous = std::mem::replace(&mut stage.last_failed_attempt, task.stage_attempt);
-        stage.consecutive_failures += u32::from(previous != task.stage_attempt);
+        if stage.last_failed_attempt != task.stage_attempt {
+            stage.last_failed_attempt = task.stage_attempt;
+            stage.consecutive_failures += 1;
+        }
         let failures = stage.consecutive_failures;
         self.end_stage_attempt(task.stage, "spark-fails-stage", ctx);
         if failures >= self.env.config.stage_attempts {
@@ -162,7 +165,8 @@ impl Driver {
                 .abort_job(self.stage_text("spark-aborts-stage", task.stage).with("count", failures), ctx);
         }
         self.stage_mut(parent).is_waiting_for_resubmission = true;
-        if !std::mem::replace(&mut self.stage_mut(task.stage).is_waiting_for_resubmission, true) {
+        if !self.stage_mut(task.stage).is_waiting_for_resubmission {
+            self.stage_mut(task.stage).is_waiting_for_resubmission = true;
             ctx.set_timer(RESUBMIT_DELAY, Timer::ResubmitFailedStages(task.job));
         }
         if let Some((executor, partition)) = location {
@@ -173,7 +177,8 @@ impl Driver {
 
     pub(super) fn resubmit_failed_stages(&mut self, ctx: &mut Context<'_>) {
         for id in 0..=self.env.plan.result_stage() {
-            if std::mem::take(&mut self.stage_mut(id).is_waiting_for_resubmission) {
+            if self.stage_mut(id).is_waiting_for_resubmission {
+                self.stage_mut(id).is_waiting_for_resubmission = false;
                 self.submit_stage(id, ctx);
             }
         }
@@ -190,7 +195,9 @@ impl Driver {
     ) {
         let advance = |epochs: &mut Map<ExecutorId, u32>| {
             let is_new = epochs.get(&executor).is_none_or(|latest| *latest < epoch);
-            epochs.extend(is_new.then_some((executor, epoch)));
+            if is_new {
+                epochs.insert(executor, epoch);
+            }
             is_new
         };
         if self.job.state == JobState::Running {

@@ -141,9 +141,11 @@ impl TaskSet {
         let average_rate = self.total_rows as f64 / self.total_duration.max(1) as f64;
         let is_efficient = config.speculation_efficiency && rows_per_nano >= INEFFICIENT_RATE * average_rate;
         let threshold = (threshold * if is_efficient { LONG_RUN_FACTOR } else { 1.0 }) as Nanos;
-        let is_slow = runtime > threshold && !self.speculatable.contains(&partition);
-        self.speculatable.extend(is_slow.then_some(partition));
-        is_slow.then_some(threshold)
+        if runtime <= threshold || self.speculatable.contains(&partition) {
+            return None;
+        }
+        self.speculatable.push(partition);
+        Some(threshold)
     }
 
     pub fn heap(&self) -> usize {

@@ -69,14 +69,11 @@ impl Driver {
         let description =
             TaskDescription { id, job: self.job.id, stage: stage_id, stage_attempt, partition, epoch };
         let launched_at = ctx.elapsed();
-        self.running.insert(
-            id,
-            RunningTask { description, executor, core, launched_at, has_started: false, rows_per_nano: 0.0 },
-        );
-        self.log(
-            Event::TaskStarted(id, Attempt { stage: stage_id, partition, host: executor.host, core, kind }),
-            ctx,
-        );
+        let running =
+            RunningTask { description, executor, core, launched_at, has_started: false, rows_per_nano: 0.0 };
+        self.running.insert(id, running);
+        let attempt = Attempt { stage: stage_id, partition, host: executor.host, core, kind };
+        self.log(Event::TaskStarted(id, attempt), ctx);
         ctx.note(|| self.task_text(note, &description, executor.host));
         ctx.send(executor.host, Message::LaunchTask(executor, description));
         Some(())

@@ -95,12 +95,12 @@ impl Task {
     /// Handles a refused connection or a timeout. Retries are pointless if the files were served by an executor
     /// that is dead, so the task first asks the driver. The driver knows nothing about the shuffle service.
     pub(super) fn handle_io_error(&mut self, ctx: &mut Context<'_>) -> Step {
-        match self.source().filter(|_| !self.env.config.shuffle_service) {
-            Some(source) => {
+        match self.source() {
+            Some(source) if !self.env.config.shuffle_service => {
                 let request = Message::IsExecutorAlive(self.description.id, source.executor);
                 self.ask(self.env.driver(), request, Wait::Liveness, ctx)
             }
-            None => self.retry_fetch(ctx),
+            _ => self.retry_fetch(ctx),
         }
     }
 
@@ -128,12 +128,13 @@ impl Task {
 
     pub(super) fn give_up_fetch(&mut self, ctx: &mut Context<'_>) -> Step {
         ctx.note(|| self.text("spark-gives-up-fetch"));
-        match self.source().filter(|_| self.env.config.broken != PlantedBug::SkipsLostBlocks) {
-            Some(source) => Step::End(TaskEnd::FetchFailed {
+        let skips_blocks = self.env.config.broken == PlantedBug::SkipsLostBlocks;
+        match self.source() {
+            Some(source) if !skips_blocks => Step::End(TaskEnd::FetchFailed {
                 parent: source.stage,
                 location: Some((source.executor, source.partitions[0])),
             }),
-            None => self.receive_blocks(self.fetcher.fetched, &[], ctx),
+            _ => self.receive_blocks(self.fetcher.fetched, &[], ctx),
         }
     }
 }

@@ -156,12 +156,8 @@ impl Task {
         let (plan, stage) = (&self.env.plan, self.description.stage);
         let rows = operators::compute(plan, stage, std::mem::take(&mut self.input)).into();
         if stage == plan.result_stage() {
-            return self.ask(
-                self.env.store(),
-                Message::WriteOutput(self.description, rows),
-                Wait::OutputWrite,
-                ctx,
-            );
+            let request = Message::WriteOutput(self.description, rows);
+            return self.ask(self.env.store(), request, Wait::OutputWrite, ctx);
         }
         self.wait_for(Wait::Disk, None, ctx);
         Step::WriteMapOutput(rows)

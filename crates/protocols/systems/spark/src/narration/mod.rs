@@ -65,10 +65,8 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     } else {
         without_job(context, members, reasons)
     };
-    reasons.push(Reason::progress(
-        progress,
-        Text::new(id).with("job", members.driver.history.totals.jobs_started),
-    ));
+    let text = Text::new(id).with("job", members.driver.history.totals.jobs_started);
+    reasons.push(Reason::progress(progress, text));
     reasons.push(Reason::standing_rule(Text::new("why-spark-rule")));
     let has_driver_died = context.core.nodes[driver as usize].life > 0;
     let risk = if has_driver_died { "why-spark-risk-driver" } else { "why-spark-risk-store" };

@@ -25,14 +25,8 @@ pub(super) struct RunningJob<'a> {
 impl<'a> RunningJob<'a> {
     pub fn new(context: &'a NarrationContext<'a>, members: Members<'a>) -> Self {
         let (driver, env) = (members.driver, &members.driver.env);
-        Self {
-            context,
-            members,
-            driver,
-            config: &env.config,
-            driver_node: env.driver().0,
-            store_node: env.store().0,
-        }
+        let (driver_node, store_node) = (env.driver().0, env.store().0);
+        Self { context, members, driver, config: &env.config, driver_node, store_node }
     }
 
     /// Adds the waits, and returns the progress with its message.
@@ -42,7 +36,9 @@ impl<'a> RunningJob<'a> {
             reasons.push(Reason::blocking(Text::new("why-spark-driver-paused")).by([self.driver_node]));
         } else if self.driver.job.state == JobState::Committing {
             let wait = Reason::blocking(Text::new("why-spark-job-commit")).awaiting([self.store_node]);
-            reasons.extend((!self.can_store(self.driver_node)).then(|| wait.setting("network_timeout")));
+            if !self.can_store(self.driver_node) {
+                reasons.push(wait.setting("network_timeout"));
+            }
         } else {
             // A wait blocks the job only when no task is left that can do without it.
             let wait: NewWait = if !self.driver.has_job() || self.has_working_task() {

@@ -4,7 +4,7 @@ use netsplit_sim::scene::{Chip, Dataflow, Edge, Fill, Header, Phase, Tone, count
 use netsplit_sim::small::Map;
 use netsplit_sim::text;
 
-use super::{JobView, Look, Standing, stage_hue};
+use super::{BestAttempt, JobView, Style, stage_hue};
 use crate::history::{AttemptKind, AttemptState, JobEnd};
 use crate::member::Members;
 use crate::plan::{Operator, StageId};
@@ -26,8 +26,8 @@ enum Status {
 }
 
 impl Status {
-    fn of(standing: Option<Standing>) -> Self {
-        let Some(Standing { kind, state, .. }) = standing else { return Self::Waiting };
+    fn of(best: Option<BestAttempt>) -> Self {
+        let Some(BestAttempt { kind, state, .. }) = best else { return Self::Waiting };
         match (state, kind) {
             (AttemptState::Succeeded(_), AttemptKind::Redo) => Self::Redone,
             (AttemptState::Succeeded(_), _) => Self::Done,
@@ -41,17 +41,17 @@ impl Status {
     }
 
     fn chip(self, operator: Operator, label: String, percent: u8) -> Chip {
-        let (look, fill, detail) = match self {
-            Self::Done => (Look::Normal, Fill::Solid, text!("scene-spark-done")),
-            Self::Redone => (Look::Redone, Fill::Solid, text!("scene-spark-redone")),
-            Self::Running => (Look::Normal, Fill::Partial(percent), text!("scene-spark-running")),
-            Self::RunningAgain => (Look::Redone, Fill::Partial(percent), text!("scene-spark-running-again")),
-            Self::Lost => (Look::Lost, Fill::Lost, text!("scene-spark-lost")),
-            Self::Failed => (Look::Failed, Fill::Solid, text!("scene-spark-failed")),
-            Self::FetchFailed => (Look::FetchFailed, Fill::Hatched, text!("scene-spark-fetch-failed")),
-            Self::Waiting => (Look::Normal, Fill::Pending, text!("scene-spark-waiting")),
+        let (style, fill, detail) = match self {
+            Self::Done => (Style::Normal, Fill::Solid, text!("scene-spark-done")),
+            Self::Redone => (Style::Redone, Fill::Solid, text!("scene-spark-redone")),
+            Self::Running => (Style::Normal, Fill::Partial(percent), text!("scene-spark-running")),
+            Self::RunningAgain => (Style::Redone, Fill::Partial(percent), text!("scene-spark-running-again")),
+            Self::Lost => (Style::Lost, Fill::Lost, text!("scene-spark-lost")),
+            Self::Failed => (Style::Failed, Fill::Solid, text!("scene-spark-failed")),
+            Self::FetchFailed => (Style::FetchFailed, Fill::Hatched, text!("scene-spark-fetch-failed")),
+            Self::Waiting => (Style::Normal, Fill::Pending, text!("scene-spark-waiting")),
         };
-        let mut chip = look.chip(operator).fill(fill).detail(detail);
+        let mut chip = style.chip(operator).fill(fill).detail(detail);
         chip.label = label;
         chip
     }
@@ -68,7 +68,7 @@ pub(super) fn board(members: Members<'_>, job: &JobView<'_>) -> Dataflow {
     // For each column, whether the output of each of its boxes is available.
     let mut outputs: Vec<Vec<bool>> = Vec::new();
     for stages in columns {
-        let task_count: usize = job.standings[stages.clone()].iter().map(Vec::len).sum();
+        let task_count: usize = job.best_attempts[stages.clone()].iter().map(Vec::len).sum();
         let boxes =
             stages.clone().flat_map(|stage| boxes(members, job, stage as StageId, task_count > MAX_BOXES));
         let (statuses, chips): (Vec<Status>, Vec<Chip>) = boxes.unzip();
@@ -98,12 +98,12 @@ pub(super) fn board(members: Members<'_>, job: &JobView<'_>) -> Dataflow {
 fn boxes(members: Members<'_>, job: &JobView<'_>, stage: StageId, grouped: bool) -> Vec<(Status, Chip)> {
     // Each box has its status, its first partition, its number of tasks and the sum of their percentages.
     let mut groups: Map<u32, (Status, u32, u32, u32)> = Map::new();
-    for (partition, standing) in (0..).zip(&job.standings[usize::from(stage)]) {
-        let status = Status::of(*standing);
+    for (partition, best) in (0..).zip(&job.best_attempts[usize::from(stage)]) {
+        let status = Status::of(*best);
         let key = if grouped { status as u32 } else { partition };
         let (.., tasks, percent_sum) = groups.get_or_insert_with(key, || (status, partition, 0, 0));
         *tasks += 1;
-        let task = standing.and_then(|standing| members.task(standing.host, standing.task));
+        let task = best.and_then(|best| members.task(best.host, best.task));
         *percent_sum += task.map_or(0, |task| u32::from(task.percent_done()));
     }
     let to_box = |&(status, first, tasks, percent_sum): &(Status, u32, u32, u32)| {

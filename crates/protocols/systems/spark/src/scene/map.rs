@@ -36,21 +36,17 @@ pub(super) fn build(members: Members<'_>, job: &JobView<'_>, context: &SceneCont
         scene.labels.push(NodeLabel::new(node, text!("scene-spark-host")).state(state));
         let is_up = context.is_up(node);
         let is_current = host.files.job == job.history.job;
-        scene.machines.push(Machine::new(
-            node,
-            vec![executor_tile(host, node, context), files_tile(host, node, is_up, is_current)],
-        ));
+        let tiles = vec![executor_tile(host, node, context), files_tile(host, node, is_up, is_current)];
+        scene.machines.push(Machine::new(node, tiles));
         if env.hosts <= MAX_HOSTS_WITH_LINES {
             let kind = if host.is_registered { FlowKind::Arrow } else { FlowKind::Stopped };
             scene.flows.push(Flow::new(driver, node).kind(kind));
-            let writes_result = job.standings.last().into_iter().flatten().flatten().any(|standing| {
-                standing.host.0 == node
-                    && (standing.state.has_output() || standing.state == AttemptState::Running)
+            let writes_result = job.best_attempts.last().into_iter().flatten().flatten().any(|best| {
+                best.host.0 == node && (best.state.has_output() || best.state == AttemptState::Running)
             });
             if writes_result {
-                scene.flows.push(
-                    Flow::new(node, store).hue(stage_hue(env.plan.stage(env.plan.result_stage()).operator)),
-                );
+                let hue = stage_hue(env.plan.stage(env.plan.result_stage()).operator);
+                scene.flows.push(Flow::new(node, store).hue(hue));
             }
         }
     }

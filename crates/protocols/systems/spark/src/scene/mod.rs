@@ -31,7 +31,7 @@ pub(crate) fn stage_hue(operator: Operator) -> u32 {
 
 /// The style of an attempt, on either board.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Look {
+enum Style {
     Lost,
     Failed,
     FetchFailed,
@@ -42,7 +42,7 @@ enum Look {
     Normal,
 }
 
-impl Look {
+impl Style {
     fn of(kind: AttemptKind, state: AttemptState) -> Self {
         match (state, kind) {
             (AttemptState::OutputLost, _) => Self::Lost,
@@ -84,7 +84,7 @@ impl Look {
 
 /// The attempt that best represents a partition: one with output, else one that is running, else the latest.
 #[derive(Clone, Copy, Debug)]
-struct Standing {
+struct BestAttempt {
     task: TaskId,
     host: NodeId,
     kind: AttemptKind,
@@ -98,8 +98,8 @@ struct JobView<'a> {
     /// The time up to which the job is drawn: its end, or else the present.
     now: Nanos,
     end: Option<JobEnd>,
-    /// For each stage and partition, its standing once it has been launched.
-    standings: Vec<Vec<Option<Standing>>>,
+    /// For each stage and partition, its best attempt once it has been launched.
+    best_attempts: Vec<Vec<Option<BestAttempt>>>,
 }
 
 impl<'a> JobView<'a> {
@@ -117,18 +117,18 @@ impl<'a> JobView<'a> {
             None => (context.now(), None),
         };
         let plan = &*driver.env.plan;
-        let mut job = Self { plan, history, now, end, standings: Vec::new() };
-        let mut standings: Vec<Vec<Option<Standing>>> =
+        let mut job = Self { plan, history, now, end, best_attempts: Vec::new() };
+        let mut best_attempts: Vec<Vec<Option<BestAttempt>>> =
             plan.stages.iter().map(|stage| vec![None; stage.tasks as usize]).collect();
         let rank = |state: AttemptState| (state.has_output(), state == AttemptState::Running);
         for (task, period) in history.attempts.iter() {
             let (attempt, state) = (period.of.0, job.state(period.of.1));
-            let standing = &mut standings[usize::from(attempt.stage)][attempt.partition as usize];
-            if standing.is_none_or(|standing| rank(standing.state) <= rank(state)) {
-                *standing = Some(Standing { task: *task, host: attempt.host, kind: attempt.kind, state });
+            let best = &mut best_attempts[usize::from(attempt.stage)][attempt.partition as usize];
+            if best.is_none_or(|best| rank(best.state) <= rank(state)) {
+                *best = Some(BestAttempt { task: *task, host: attempt.host, kind: attempt.kind, state });
             }
         }
-        job.standings = standings;
+        job.best_attempts = best_attempts;
         job
     }
 
@@ -139,12 +139,12 @@ impl<'a> JobView<'a> {
 
     /// Counts the tasks that need not run again. Lost output does not matter once the next stage is done.
     fn done_count(&self, stage: usize) -> u64 {
-        let size = |stage: usize| self.standings[stage].len() as u64;
+        let size = |stage: usize| self.best_attempts[stage].len() as u64;
         let child = self.plan.child(stage as StageId).map(usize::from);
         if child.is_some_and(|child| self.done_count(child) == size(child)) {
             return size(stage);
         }
-        self.standings[stage].iter().flatten().filter(|standing| standing.state.has_output()).count() as u64
+        self.best_attempts[stage].iter().flatten().filter(|best| best.state.has_output()).count() as u64
     }
 
     fn copy_count(&self) -> u64 {
@@ -162,8 +162,8 @@ impl<'a> JobView<'a> {
             Some(JobEnd::Succeeded) => (text!("scene-spark-job-took"), Tone::Good),
             Some(_) => (text!("scene-spark-failed-after"), Tone::Bad),
         };
-        let done = (0..self.standings.len()).map(|stage| self.done_count(stage)).sum();
-        let total = self.standings.iter().map(Vec::len).sum::<usize>() as u64;
+        let done = (0..self.best_attempts.len()).map(|stage| self.done_count(stage)).sum();
+        let total = self.best_attempts.iter().map(Vec::len).sum::<usize>() as u64;
         let redone = self.history.redone.len() as u64;
         vec![
             Counter::new(label, duration(self.elapsed())).tone(tone),
@@ -179,27 +179,29 @@ impl<'a> JobView<'a> {
 
     /// Lists the unusual kinds of attempt that the job has had, and then the stages whose color is in use.
     fn legend(&self) -> Vec<Chip> {
-        let mut looks: Vec<Look> = Vec::new();
+        let mut styles: Vec<Style> = Vec::new();
         let mut has_color = vec![false; self.plan.stages.len()];
         for (attempt, state) in self.history.attempts.values().map(|attempt| attempt.of) {
-            let look = Look::of(attempt.kind, self.state(state));
-            has_color[usize::from(attempt.stage)] |= look == Look::Normal;
-            if let (Err(index), true) = (looks.binary_search(&look), look != Look::Normal) {
-                looks.insert(index, look);
+            let style = Style::of(attempt.kind, self.state(state));
+            has_color[usize::from(attempt.stage)] |= style == Style::Normal;
+            if style != Style::Normal
+                && let Err(index) = styles.binary_search(&style)
+            {
+                styles.insert(index, style);
             }
         }
-        let sample = |look: Look, operator| {
-            let mut chip = look.chip(operator);
-            chip.label = look.name(operator);
+        let sample = |style: Style, operator| {
+            let mut chip = style.chip(operator);
+            chip.label = style.name(operator);
             chip
         };
         let first = self.plan.stages[0].operator;
         let stages = self.plan.stages.iter().zip(has_color).filter(|(_, has_color)| *has_color);
-        let stages = stages.map(|(stage, _)| sample(Look::Normal, stage.operator));
+        let stages = stages.map(|(stage, _)| sample(Style::Normal, stage.operator));
         let running =
             Chip::new(text!("scene-spark-legend-running")).hue(stage_hue(first)).fill(Fill::Partial(50));
         let running = self.end.is_none().then_some(running);
-        looks.into_iter().map(|look| sample(look, first)).chain(stages).chain(running).collect()
+        styles.into_iter().map(|style| sample(style, first)).chain(stages).chain(running).collect()
     }
 }
 

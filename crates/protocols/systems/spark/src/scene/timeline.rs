@@ -6,7 +6,7 @@ use netsplit_sim::scene::{
 use netsplit_sim::text;
 use netsplit_sim::time::Nanos;
 
-use super::{JobView, Look};
+use super::{JobView, Style};
 use crate::history::{Attempt, AttemptKind, AttemptState, JobEnd};
 use crate::host::Task;
 use crate::input::HOT_KEY;
@@ -43,17 +43,17 @@ pub(super) fn board(members: Members<'_>, job: &JobView<'_>, context: &SceneCont
     let longest = longest_attempt(job).filter(|_| context.is_subject(LONGEST));
     for (task, period) in job.history.attempts.iter() {
         let (attempt, state) = (period.of.0, job.state(period.of.1));
-        let look = Look::of(attempt.kind, state);
-        let style = look.chip(job.plan.stage(attempt.stage).operator);
+        let style = Style::of(attempt.kind, state);
+        let chip = style.chip(job.plan.stage(attempt.stage).operator);
         let running = members.task(attempt.host, *task).filter(|_| state == AttemptState::Running);
         let progress = Fill::Partial(running.map_or(0, Task::percent_done));
-        let fill = if state == AttemptState::Running { progress } else { style.fill };
-        let id = if longest == Some(*task) { LONGEST.to_owned() } else { style.id };
+        let fill = if state == AttemptState::Running { progress } else { chip.fill };
+        let id = if longest == Some(*task) { LONGEST.to_owned() } else { chip.id };
         let mut bar = Span::bar(period.from, period.to.unwrap_or(job.now)).lane(attempt.core).id(id);
-        if names_all || look != Look::Normal {
+        if names_all || style != Style::Normal {
             bar.label = label(job, &attempt, state, running, context);
         }
-        board.rows[attempt.host.index()].spans.push(bar.hue(style.hue).fill(fill).tone(style.tone));
+        board.rows[attempt.host.index()].spans.push(bar.hue(chip.hue).fill(fill).tone(chip.tone));
     }
     board.brackets = stage_brackets(job);
     board.brackets.retain(|bracket| bracket.to > bracket.from + (board.to - from) / MAX_BRACKETS);
@@ -106,23 +106,23 @@ fn label(
     }
     // Only the partitions that come from a shuffle differ in size.
     let shows_rows = !plan.stage(attempt.stage).parents.is_empty();
-    match Look::of(attempt.kind, state) {
-        Look::Normal => match (state, running) {
+    match Style::of(attempt.kind, state) {
+        Style::Normal => match (state, running) {
             (AttemptState::Succeeded(rows @ 2..), _) if shows_rows => rows_label(job, attempt, task, rows),
             (_, Some(running)) => {
                 text!("scene-spark-task-running", task = task, percent = running.percent_done())
             }
             _ => task,
         },
-        Look::Lost => text!("scene-spark-task-lost", task = task),
-        Look::FetchFailed => text!("scene-spark-task-fetch-failed", task = task),
-        Look::Failed => text!("scene-spark-task-failed", task = task),
-        Look::Redone => text!("scene-spark-task-redone", task = task),
-        Look::Copy => text!("scene-spark-task-copy", task = task),
-        Look::Canceled if attempt.kind == AttemptKind::Speculative => {
+        Style::Lost => text!("scene-spark-task-lost", task = task),
+        Style::FetchFailed => text!("scene-spark-task-fetch-failed", task = task),
+        Style::Failed => text!("scene-spark-task-failed", task = task),
+        Style::Redone => text!("scene-spark-task-redone", task = task),
+        Style::Copy => text!("scene-spark-task-copy", task = task),
+        Style::Canceled if attempt.kind == AttemptKind::Speculative => {
             text!("scene-spark-copy-canceled", task = task)
         }
-        Look::Canceled => text!("scene-spark-task-canceled", task = task),
+        Style::Canceled => text!("scene-spark-task-canceled", task = task),
     }
 }
 
@@ -134,8 +134,8 @@ fn rows_label(job: &JobView<'_>, attempt: &Attempt, task: String, rows: u32) -> 
         && stage.operator != Operator::Aggregate
         && attempt.partition == u32::from(HOT_KEY) % stage.tasks;
     let hot_rows = if gets_hot_key { plan.expected().hot_records } else { 0 };
-    let standings = (0..).zip(&job.standings[usize::from(attempt.stage)]);
-    let other_sizes = standings.filter_map(|(partition, standing)| match standing.as_ref()?.state {
+    let best_attempts = (0..).zip(&job.best_attempts[usize::from(attempt.stage)]);
+    let other_sizes = best_attempts.filter_map(|(partition, best)| match best.as_ref()?.state {
         AttemptState::Succeeded(rows) if partition != attempt.partition => Some(u64::from(rows)),
         _ => None,
     });
@@ -144,13 +144,8 @@ fn rows_label(job: &JobView<'_>, attempt: &Attempt, task: String, rows: u32) -> 
     let rows = count(u64::from(rows));
     match other_sizes.iter().sum::<u64>().checked_div(other_sizes.len() as u64) {
         Some(usual) => {
-            text!(
-                "scene-spark-task-skewed",
-                task = task,
-                rows = rows,
-                usual = count(usual),
-                hot = count(hot_rows)
-            )
+            let (usual, hot) = (count(usual), count(hot_rows));
+            text!("scene-spark-task-skewed", task = task, rows = rows, usual = usual, hot = hot)
         }
         None => text!("scene-spark-task-rows", task = task, rows = rows),
     }
@@ -171,7 +166,9 @@ fn stage_brackets(job: &JobView<'_>) -> Vec<Bracket> {
         let (stage, from, to) = (attempt.of.stage, attempt.from, attempt.to.unwrap_or(job.now));
         match groups.last_mut().filter(|group| from < group.to) {
             Some(group) => {
-                group.stages.extend((!group.stages.contains(&stage)).then_some(stage));
+                if !group.stages.contains(&stage) {
+                    group.stages.push(stage);
+                }
                 group.to = group.to.max(to);
             }
             None => groups.push(StageGroup { stages: vec![stage], is_retry: attempt.of.is_retry, from, to }),
