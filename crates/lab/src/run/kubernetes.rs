@@ -3,7 +3,7 @@
 //! Call this module through `on_demand!`, so that the page downloads it only with Kubernetes.
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_protocols::systems::kubernetes::command::{Command, Options, set_initial_definitions};
+use netsplit_protocols::systems::kubernetes::command::{Command, set_initial_objects};
 use netsplit_protocols::systems::kubernetes::{KUBERNETES, REPLACED_BY_MANIFEST};
 use netsplit_scenario::initial_manifest::FIELD as MANIFEST;
 use netsplit_scenario::{Action, Problem, ProblemMessage, Problems, Scenario, System, limits};
@@ -26,7 +26,7 @@ fn problem(code: &str, path: &str, text: &str) -> Problem {
 }
 
 /// Converts an action. The path of a problem is relative to the action.
-fn command(action: &Action) -> Result<(Command, Options), Problem> {
+fn command(action: &Action) -> Result<Command, Problem> {
     let text = |id: &str| action.params.get(id).and_then(Value::as_str).unwrap_or_default().to_owned();
     let flag = |id: &str| action.params.get(id).and_then(Value::as_bool).unwrap_or_default();
     let require =
@@ -39,16 +39,16 @@ fn command(action: &Action) -> Result<(Command, Options), Problem> {
         Err(problem("conflict", "node", &translate("kubectl-not-worker", &[("name", name.to_owned())])))
     };
     let workload = text("workload");
-    let mut options = Options::default();
-    options.containers = text("container");
-    options.revision = action.params.get("revision").and_then(Value::as_f64).unwrap_or_default() as u32;
-    let command = match action.kind.as_str() {
+    Ok(match action.kind.as_str() {
         "scale" => {
             Command::Scale { workload, replicas: require("replicas")?.as_f64().unwrap_or_default() as u32 }
         }
-        "set_image" => Command::SetImage { workload, image: text("image") },
+        "set_image" => Command::SetImage { workload, containers: text("container"), image: text("image") },
         "rollout_restart" => Command::RolloutRestart { workload },
-        "rollout_undo" => Command::RolloutUndo { workload },
+        "rollout_undo" => {
+            let revision = action.params.get("revision").and_then(Value::as_f64).unwrap_or_default();
+            Command::RolloutUndo { workload, revision: revision as u32 }
+        }
         "delete_pod" => Command::DeletePod { pod: text("pod"), force: flag("force") },
         "drain_node" => Command::Drain(worker()?),
         "cordon" => Command::Cordon(worker()?),
@@ -59,11 +59,9 @@ fn command(action: &Action) -> Result<(Command, Options), Problem> {
             let text = require(MANIFEST)?.as_str().unwrap_or_default();
             let manifest = on_demand!(part::MANIFEST, Manifest::parse(text));
             let manifest = manifest.map_err(|error| problem("syntax", MANIFEST, &error.to_string()))?;
-            options.details = on_demand!(part::MANIFEST, Manifest::details(&manifest));
             Command::Apply(manifest.objects)
         }
-    };
-    Ok((command, options))
+    })
 }
 
 /// Encodes an action for the engine. In a design, it goes to the operator of the cluster that it names.
@@ -72,17 +70,16 @@ pub(crate) fn engine_action(action: &Action, simulation: &dyn Simulation) -> Opt
         .node
         .as_deref()
         .and_then(|node| node_index(simulation, &format!("{}.{OPERATOR}", part_name(node))));
-    let (command, options) = command(action).ok()?;
-    Some(node::Action { node: operator.map(NodeId), ..command.to_action_with(&options) })
+    Some(node::Action { node: operator.map(NodeId), ..command(action).ok()?.to_action() })
 }
 
 /// Makes the cluster start from the manifest of a system that has passed [`check`].
 pub(crate) fn attach_manifest(settings: &mut Settings, system: &System) {
     if let Ok(manifest) =
         on_demand!(part::MANIFEST, Manifest::parse_initial(system.manifest.as_deref().unwrap_or_default()))
-        && let Ok(definitions) = on_demand!(part::MANIFEST, Manifest::initial_definitions(&manifest, system))
+        && let Ok(objects) = on_demand!(part::MANIFEST, Manifest::initial_objects(&manifest, system))
     {
-        set_initial_definitions(settings, definitions);
+        set_initial_objects(settings, objects);
     }
 }
 

@@ -1,8 +1,7 @@
 //! The choices that each button offers, and the command line that they produce.
 
 use netsplit_lab::i18n::text::translate;
-use netsplit_lab::present::kubernetes::details::ContainerRole;
-use netsplit_lab::present::kubernetes::spec::{MAX_REPLICAS, next_image};
+use netsplit_lab::present::kubernetes::spec::{ContainerRole, MAX_REPLICAS, next_image};
 use netsplit_lab::present::kubernetes::{Resource, Status, WorkloadStatus};
 
 use super::model::Panel;

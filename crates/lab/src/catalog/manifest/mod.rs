@@ -24,8 +24,7 @@ pub(super) mod yaml;
 use std::cell::RefCell;
 use std::fmt;
 
-use netsplit_protocols::systems::kubernetes::details::{Definition, Details, shares_namespace};
-use netsplit_protocols::systems::kubernetes::spec::Object;
+use netsplit_protocols::systems::kubernetes::spec::{Object, shares_namespace};
 use netsplit_protocols::systems::kubernetes::{Capacity, KUBERNETES, capacity};
 use netsplit_scenario::System;
 use netsplit_scenario::limits::MANIFEST_CHARS;
@@ -102,11 +101,10 @@ pub struct Manifest {
     kinds: Vec<String>,
 }
 
-/// The position and the further details of an [`Object`] in a manifest.
+/// What a manifest says about an [`Object`] that only its import needs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Source {
     line: usize,
-    details: Details,
     /// Set for a Service.
     candidate: Option<Candidate>,
     /// The targets of a Service's ports.
@@ -276,8 +274,7 @@ impl Manifest {
         if self.kinds.iter().all(|known| known != kind) {
             self.kinds.push(kind.to_owned());
         }
-        let Some((object, details)) = objects::read(kind, version, document, stand_ins, &mut self.remarks)?
-        else {
+        let Some(object) = objects::read(kind, version, document, stand_ins, &mut self.remarks)? else {
             entry::collect_backends(kind, document.node, &mut self.backends);
             let full_kind = format!("{kind} ({version})");
             if entry::may_create_pods(kind, version)
@@ -308,16 +305,16 @@ impl Manifest {
         let runs_on_every_worker = kind == stand_in::DAEMON_SET;
         self.apply_object(
             object,
-            Source { line, details, candidate, target_ports, port_numbers, runs_on_every_worker },
+            Source { line, candidate, target_ports, port_numbers, runs_on_every_worker },
         )
     }
 
     /// Adds an object, or replaces an earlier definition of it as `kubectl apply` does.
     fn apply_object(&mut self, object: Object, source: Source) -> Result<(), Note> {
         let line = source.line;
-        let earlier = self.items().position(|(other, Source { details, .. })| {
+        let earlier = self.objects.iter().position(|other| {
             (other.name(), other.kind()) == (object.name(), object.kind())
-                && shares_namespace(&details.namespace, &source.details.namespace)
+                && shares_namespace(other.namespace(), object.namespace())
         });
         if let Some(index) = earlier {
             let name = format!("{} {}", object.kind(), object.name());
@@ -339,11 +336,6 @@ impl Manifest {
         self.objects.iter().zip(&self.sources)
     }
 
-    /// Returns the details of each of [`Self::objects`].
-    pub fn details(&self) -> Vec<Details> {
-        self.sources.iter().map(|source| source.details.clone()).collect()
-    }
-
     /// Returns [`Self::ignored`] with one note for each field or kind: first those that can change the outcome of a
     /// run, and then the others.
     pub fn ignored_summary(&self) -> [Vec<Note>; 2] {
@@ -351,54 +343,39 @@ impl Manifest {
         [consequential, routine].map(ignored::summarize)
     }
 
-    /// Returns the objects of a cluster that starts from this manifest. Clients need a Service with pods to call, so
-    /// a workload gets one if there is none.
+    /// Returns the objects of a cluster that starts from this manifest. Users call the Service that `system` chooses, if it
+    /// is one of [`Self::services`]. They need a Service with pods, so a workload gets one if there is none.
     ///
     /// # Errors
     /// Fails if there is no workload.
-    pub fn initial_objects(&self) -> Result<Vec<Object>, Note> {
+    pub fn initial_objects(&self, system: &System) -> Result<Vec<Object>, Note> {
         if self.objects.iter().all(|object| object.template().is_none()) {
             return Err(self.lacks_workload());
         }
-        let added = self.added_service().map(|added| Object::Service(added.service));
-        Ok(self.objects.iter().cloned().chain(added).collect())
+        let mut objects = self.objects_for(system);
+        objects.extend(self.added_service().map(|added| Object::Service(added.service)));
+        if let Some(Object::Service(service)) = self.entry(system).map(|entry| &mut objects[entry.index]) {
+            service.is_entry = true;
+        }
+        Ok(objects)
     }
 
-    /// Like [`Self::initial_objects`], with each object's details. Users call the Service that `system` chooses, if it
-    /// is one of [`Self::services`].
-    pub(crate) fn initial_definitions(&self, system: &System) -> Result<Vec<Definition>, Note> {
-        let mut details = self.details();
-        if let Some(added) = self.added_service() {
-            let mut own = Details::default();
-            added.namespace.clone_into(&mut own.namespace);
-            details.push(own);
-        }
-        if let Some(entry) = self.entry(system) {
-            details[entry.index].is_entry = true;
-        }
-        Ok(self.definitions(self.initial_objects()?, details, system))
-    }
-
-    /// Pairs objects with their details, and gives each DaemonSet a pod for every worker of `system`.
-    fn definitions(
-        &self,
-        mut objects: Vec<Object>,
-        details: Vec<Details>,
-        system: &System,
-    ) -> Vec<Definition> {
+    /// Returns the objects, in which each DaemonSet has a pod for every worker of `system`.
+    fn objects_for(&self, system: &System) -> Vec<Object> {
+        let mut objects = self.objects.clone();
         for (object, source) in objects.iter_mut().zip(&self.sources) {
-            if let (Object::Deployment(deployment), true) = (object, source.runs_on_every_worker) {
-                deployment.replicas = Some(workers(system));
+            if let (Object::Workload(workload), true) = (object, source.runs_on_every_worker) {
+                workload.replicas = Some(workers(system));
             }
         }
-        objects.into_iter().zip(details).collect()
+        objects
     }
 
     /// Returns how many workers the pods need with the settings of `system`. That is never fewer than it has.
     pub fn capacity(&self, system: &System) -> Capacity {
-        let definitions = self.definitions(self.objects.clone(), self.details(), system);
+        let objects = self.objects_for(system);
         let settings = resolve_settings(KUBERNETES.params, &[&system.params]);
-        capacity(&definitions, &settings, workers(system))
+        capacity(&objects, &settings, workers(system))
     }
 
     /// Says which pods have no room in `system`. Each sentence comes with the field of `system` that it is about.
@@ -467,7 +444,7 @@ impl Manifest {
     /// Warns about likely mistakes, including each Service, budget or autoscaler that matches no workload here.
     pub fn warnings(&self) -> Vec<Note> {
         let mut notes = self.own_warnings();
-        notes.extend(self.items().filter_map(|(object, source)| self.unmatched(object, source)));
+        notes.extend(self.items().filter_map(|(object, source)| self.unmatched(object, source.line)));
         notes
     }
 }
@@ -503,8 +480,7 @@ pub(crate) fn list(items: &[impl ToString], separator: &str) -> String {
 /// Returns the pods that an object accounts for at the start. An autoscaler adds to the one that is the default.
 fn replicas(object: &Object) -> u32 {
     match object {
-        Object::Deployment(deployment) => deployment.replicas.unwrap_or(1),
-        Object::StatefulSet(set) => set.replicas.unwrap_or(1),
+        Object::Workload(workload) => workload.replicas.unwrap_or(1),
         Object::Autoscaler(autoscaler) => autoscaler.min_replicas - 1,
         _ => 0,
     }

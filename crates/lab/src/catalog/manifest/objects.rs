@@ -1,14 +1,10 @@
 //! Reads the five kinds of object that are simulated.
 
-use netsplit_protocols::systems::kubernetes::details::{
-    CpuBasis, Definition, Details, ScalingBehavior, StatefulUpdate,
-};
-use netsplit_protocols::systems::kubernetes::spec::{
-    Amount, Autoscaler, BudgetLimit, Deployment, DisruptionBudget, MAX_REPLICAS, Object, PodTemplate,
-    Service, StatefulSet, Strategy,
-};
-
 use netsplit_protocols::systems::kubernetes::rules::MAX_POLICY_PERIOD;
+use netsplit_protocols::systems::kubernetes::spec::{
+    Amount, Autoscaler, BudgetLimit, CpuBasis, DisruptionBudget, MAX_REPLICAS, Object, PodTemplate, Policy,
+    ScalingBehavior, Service, StatefulUpdate, Strategy, Workload,
+};
 use netsplit_sim::time::SECOND;
 
 use super::field::{Field, resembles};
@@ -16,9 +12,23 @@ use super::ports::TargetPort;
 use super::stand_in::{self, StandIns};
 use super::{Note, entry, placement, pod, validation};
 
-/// Reads an object from its name and its `spec`, and fills in its details. Returns `None` for a variant that
-/// is not simulated.
-type Reader = fn(String, &Field<'_>, &mut Details) -> Result<Option<Object>, Note>;
+/// Reads an object from its `spec`. Returns `None` for a variant that is not simulated.
+type Reader = fn(Metadata, &Field<'_>) -> Result<Option<Object>, Note>;
+
+/// The simulated fields of an object's `metadata`.
+pub(super) struct Metadata {
+    name: String,
+    namespace: String,
+    change_cause: String,
+}
+
+impl Metadata {
+    /// Returns a Deployment with this metadata and the API's defaults.
+    pub fn into_deployment(self, template: PodTemplate) -> Workload {
+        let Self { name, namespace, change_cause } = self;
+        Workload { namespace, change_cause, ..Workload::deployment(&name, template) }
+    }
+}
 
 const DISRUPTION_BUDGET: &str = "PodDisruptionBudget";
 const READERS: [(&str, Reader); 5] = [
@@ -41,7 +51,7 @@ pub(super) fn read(
     document: &Field<'_>,
     stand_ins: StandIns,
     warnings: &mut Vec<Note>,
-) -> Result<Option<Definition>, Note> {
+) -> Result<Option<Object>, Note> {
     // A misspelled kind is an error, which is more helpful than listing the object as not simulated.
     let reader = READERS.iter().find(|(name, _)| resembles(kind, name));
     if reader.is_none() && !stand_ins.include(kind, document) {
@@ -56,12 +66,11 @@ pub(super) fn read(
         document.require("kind")?.one_of(&[name])?;
     }
     warnings.extend(validation::check(kind, document));
-    let mut details = Details::default();
     let namespace = document.ok_or_record(document.read("metadata.namespace", Field::text));
-    namespace.flatten().unwrap_or_default().clone_into(&mut details.namespace);
+    let namespace = namespace.flatten().unwrap_or_default().to_owned();
     let annotations = document.peek_list("metadata.annotations");
     let cause = annotations.iter().find(|annotation| annotation.node.key == "kubernetes.io/change-cause");
-    cause.map_or("", Field::value).clone_into(&mut details.change_cause);
+    let change_cause = cause.map_or("", Field::value).to_owned();
     let name = name(kind, document)?;
     for field in ["spec.replicas", "spec.minReplicas"].iter().filter_map(|path| document.peek(path)) {
         if field.parse_integer(MAX_REPLICAS + 1, i32::MAX as u32).is_ok() {
@@ -69,16 +78,17 @@ pub(super) fn read(
         }
     }
     warnings.extend(stand_in::warning(kind, &name, document.line()));
+    let metadata = Metadata { name, namespace, change_cause };
     let object = match reader {
         Some(_) if kind == DISRUPTION_BUDGET && document.peek("spec").is_none() => None,
-        Some((_, reader)) => reader(name, &document.require("spec")?, &mut details)?,
-        None => Some(stand_in::read(kind, &name, document, &mut details)?),
+        Some((_, reader)) => reader(metadata, &document.require("spec")?)?,
+        None => Some(stand_in::read(kind, metadata, document)?.into()),
     };
     if object.is_none() {
         // A misspelled field, such as a Service's `selector`, may be the reason why the object is not simulated.
         document.collect_unread(&mut Vec::new(), warnings);
     }
-    Ok(object.map(|object| (object, details)))
+    Ok(object)
 }
 
 /// Reads an object's name. If the API server is to generate it, the prefix serves as the name.
@@ -108,41 +118,42 @@ pub(super) fn replicas(spec: &Field<'_>) -> Result<Option<u32>, Note> {
     spec.read("replicas", |field| Ok(field.count()?.min(MAX_REPLICAS)))
 }
 
-/// Reads a workload's template, and checks that its selector matches.
-pub(super) fn template<'a>(
+/// Reads the fields that all workloads have, apart from `replicas`, and checks that the selector matches the template.
+pub(super) fn workload<'a>(
+    metadata: Metadata,
     spec: &Field<'a>,
-    details: &mut Details,
     history_limit: fn(&Field<'a>) -> Result<u32, Note>,
-) -> Result<PodTemplate, Note> {
-    let template;
-    (template, details.pod) = pod::template(&spec.require("template")?)?;
-    details.history_limit = optional(spec, "revisionHistoryLimit", history_limit);
+) -> Result<Workload, Note> {
+    let mut workload = metadata.into_deployment(pod::template(&spec.require("template")?)?);
+    if let Some(limit) = optional(spec, "revisionHistoryLimit", history_limit) {
+        workload.history_limit = limit;
+    }
     match spec
         .ok_or_record(spec.require("selector").and_then(|field| Ok((placement::selector(&field)?.0, field))))
     {
         Some((selector, field)) if selector == Default::default() => {
             field.record(field.missing("matchLabels"))
         }
-        Some((selector, field)) if !selector.matches(&template.labels) => {
+        Some((selector, field)) if !selector.matches(&workload.template.labels) => {
             field.record_invalid("manifest-selector", &[])
         }
-        Some((selector, _)) => details.selector = selector,
+        Some((selector, _)) => workload.selector = selector,
         None => {}
     }
-    Ok(template)
+    Ok(workload)
 }
 
-fn deployment(name: String, spec: &Field<'_>, details: &mut Details) -> Result<Option<Object>, Note> {
-    let defaults = Deployment::new(&name, template(spec, details, Field::count)?);
-    Ok(Some(Object::Deployment(Deployment {
-        replicas: replicas(spec)?,
+fn deployment(metadata: Metadata, spec: &Field<'_>) -> Result<Option<Object>, Note> {
+    let workload = workload(metadata, spec, Field::count)?;
+    let replicas = replicas(spec)?;
+    let policy = Policy::Deployment {
         strategy: spec.read("strategy", strategy)?.unwrap_or_default(),
-        min_ready: spec.read("minReadySeconds", Field::seconds)?.unwrap_or(defaults.min_ready),
+        min_ready: spec.read("minReadySeconds", Field::seconds)?.unwrap_or(0),
         progress_deadline: spec
             .read("progressDeadlineSeconds", Field::seconds)?
-            .unwrap_or(defaults.progress_deadline),
-        ..defaults
-    })))
+            .unwrap_or(Policy::DEFAULT_PROGRESS_DEADLINE),
+    };
+    Ok(Some(Workload { replicas, policy, ..workload }.into()))
 }
 
 fn strategy(field: &Field<'_>) -> Result<Strategy, Note> {
@@ -158,8 +169,8 @@ fn strategy(field: &Field<'_>) -> Result<Strategy, Note> {
     Ok(Strategy::RollingUpdate { max_surge, max_unavailable })
 }
 
-fn stateful_set(name: String, spec: &Field<'_>, details: &mut Details) -> Result<Option<Object>, Note> {
-    details.update = match choice(spec, "updateStrategy.type", &["RollingUpdate", "OnDelete"])? {
+fn stateful_set(metadata: Metadata, spec: &Field<'_>) -> Result<Option<Object>, Note> {
+    let update = match choice(spec, "updateStrategy.type", &["RollingUpdate", "OnDelete"])? {
         "OnDelete" => StatefulUpdate::OnDelete,
         "RollingUpdate" if spec.peek("updateStrategy.rollingUpdate").is_none() => {
             StatefulUpdate::Unpartitioned
@@ -168,52 +179,56 @@ fn stateful_set(name: String, spec: &Field<'_>, details: &mut Details) -> Result
             optional(spec, "updateStrategy.rollingUpdate.partition", Field::count).unwrap_or(0),
         ),
     };
-    details.min_ready = optional(spec, "minReadySeconds", Field::seconds).unwrap_or(0);
+    let min_ready = optional(spec, "minReadySeconds", Field::seconds).unwrap_or(0);
     let is_parallel = choice(spec, "podManagementPolicy", &["OrderedReady", "Parallel"])? == "Parallel";
     // Only a StatefulSet may have a negative limit, which keeps every revision.
     let history_limit =
         |limit: &Field<'_>| if limit.is_negative() { Ok(i32::MAX as u32) } else { limit.count() };
-    Ok(Some(Object::StatefulSet(StatefulSet {
-        name,
-        replicas: replicas(spec)?,
-        template: template(spec, details, history_limit)?,
-        is_parallel,
-    })))
+    let policy = Policy::StatefulSet { is_parallel, update, min_ready };
+    Ok(Some(
+        Workload { replicas: replicas(spec)?, policy, ..workload(metadata, spec, history_limit)? }.into(),
+    ))
 }
 
-fn service(name: String, spec: &Field<'_>, details: &mut Details) -> Result<Option<Object>, Note> {
-    details.target_port = entry::called_port(spec).and_then(|port| TargetPort::of(&port)?.into_name());
+fn service(metadata: Metadata, spec: &Field<'_>) -> Result<Option<Object>, Note> {
+    let target_port = entry::called_port(spec).and_then(|port| TargetPort::of(&port)?.into_name());
     // These fields decide which Service users call.
     ["type", "clusterIP", "ports"].iter().for_each(|path| spec.mark_read(path));
     let selector = spec.read("selector", Field::labels)?.filter(|labels| !labels.is_empty());
-    Ok(selector.map(|selector| Object::Service(Service { name, selector })))
+    let Metadata { name, namespace, .. } = metadata;
+    Ok(selector
+        .map(|selector| Object::Service(Service { name, namespace, selector, target_port, is_entry: false })))
 }
 
 /// Reads `autoscaling/v1` or `v2`. If no metric is about CPU, only the autoscaler's limits are simulated.
-fn autoscaler(name: String, spec: &Field<'_>, details: &mut Details) -> Result<Option<Object>, Note> {
+fn autoscaler(metadata: Metadata, spec: &Field<'_>) -> Result<Option<Object>, Note> {
     let kind = spec.require("scaleTargetRef.kind")?.text()?;
     if !matches!(kind, "Deployment" | "StatefulSet") {
         return Ok(None);
     }
-    kind.clone_into(&mut details.target_kind);
     spec.read("scaleTargetRef.apiVersion", Field::text)?;
     let workload = spec.require("scaleTargetRef.name")?.path_segment()?;
     let max_replicas = spec.require("maxReplicas")?.integer(1, i32::MAX as u32)?;
     let defaults = Autoscaler::new(&workload, max_replicas.min(MAX_REPLICAS));
 
     let mut target = spec.read("targetCPUUtilizationPercentage", percentage)?;
+    let mut cpu_basis = CpuBasis::Pod;
     let metrics = spec.list("metrics")?;
     for metric in &metrics {
         match metric.ok_or_record(cpu_target(metric)).flatten().filter(|_| target.is_none()) {
-            Some((percent, basis)) => (target, details.cpu_basis) = (Some(percent), basis),
+            Some((percent, basis)) => (target, cpu_basis) = (Some(percent), basis),
             None => metric.mark_unread(),
         }
     }
     let min_replicas = spec.get("minReplicas")?.map(|min| min.integer(1, max_replicas)).transpose();
-    details.behavior = optional(spec, "behavior", behavior);
+    let behavior = optional(spec, "behavior", behavior);
     let window = optional(spec, "behavior.scaleDown.stabilizationWindowSeconds", Field::seconds);
     Ok(Some(Object::Autoscaler(Autoscaler {
-        name,
+        name: metadata.name,
+        namespace: metadata.namespace,
+        target_kind: kind.to_owned(),
+        cpu_basis,
+        behavior,
         min_replicas: spec
             .ok_or_record(min_replicas)
             .flatten()
@@ -230,8 +245,8 @@ fn autoscaler(name: String, spec: &Field<'_>, details: &mut Details) -> Result<O
 }
 
 fn behavior(field: &Field<'_>) -> Result<ScalingBehavior, Note> {
-    let mut behavior = ScalingBehavior::default();
-    behavior.scale_up_window = field.read("scaleUp.stabilizationWindowSeconds", Field::seconds)?.unwrap_or(0);
+    let scale_up_window = field.read("scaleUp.stabilizationWindowSeconds", Field::seconds)?.unwrap_or(0);
+    let mut behavior = ScalingBehavior { scale_up_window, ..ScalingBehavior::default() };
     for (direction, policies) in [("scaleUp", &mut behavior.up), ("scaleDown", &mut behavior.down)] {
         let Some(rules) = field.get(direction)? else { continue };
         let mut limits = Vec::new();
@@ -293,7 +308,7 @@ fn cpu_target(metric: &Field<'_>) -> Result<Option<(u32, CpuBasis)>, Note> {
 }
 
 /// A budget without a limit or without a selector is valid, but is not simulated.
-fn disruption_budget(name: String, spec: &Field<'_>, details: &mut Details) -> Result<Option<Object>, Note> {
+fn disruption_budget(metadata: Metadata, spec: &Field<'_>) -> Result<Option<Object>, Note> {
     let limit = match (spec.read("minAvailable", Field::share)?, spec.read("maxUnavailable", Field::share)?) {
         (Some(amount), None) => BudgetLimit::MinAvailable(amount),
         (None, Some(amount)) => BudgetLimit::MaxUnavailable(amount),
@@ -303,10 +318,15 @@ fn disruption_budget(name: String, spec: &Field<'_>, details: &mut Details) -> R
     let policy = optional(spec, "unhealthyPodEvictionPolicy", |field| {
         field.one_of(&["IfHealthyBudget", "AlwaysAllow"])
     });
-    details.always_evicts_unhealthy = policy == Some("AlwaysAllow");
-    let Some((expressions, selector)) = optional(spec, "selector", placement::selector) else {
+    let Some((selector, labels)) = optional(spec, "selector", placement::selector) else {
         return Ok(None);
     };
-    details.selector = expressions;
-    Ok(Some(Object::DisruptionBudget(DisruptionBudget { name, selector, limit })))
+    Ok(Some(Object::DisruptionBudget(DisruptionBudget {
+        name: metadata.name,
+        namespace: metadata.namespace,
+        labels,
+        limit,
+        selector,
+        always_evicts_unhealthy: policy == Some("AlwaysAllow"),
+    })))
 }

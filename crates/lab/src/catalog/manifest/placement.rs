@@ -1,7 +1,6 @@
 //! Reads label selectors, and the rules that limit a pod's nodes.
 
-use netsplit_protocols::systems::kubernetes::details::{PlacementKind, PlacementRule, Selector};
-use netsplit_protocols::systems::kubernetes::spec::Labels;
+use netsplit_protocols::systems::kubernetes::spec::{Labels, PlacementKind, PlacementRule, Selector};
 
 use super::Note;
 use super::field::Field;
@@ -60,8 +59,7 @@ fn rule(term: &Field<'_>, kind: PlacementKind, labels: &Labels) -> Result<Option
         term.mark_unread();
         return Ok(None);
     };
-    let mut rule = PlacementRule::default();
-    (rule.kind, rule.is_zonal, rule.selector) = (kind, is_zonal, selector(&field)?.0);
+    let mut rule = PlacementRule { kind, is_zonal, selector: selector(&field)?.0, is_per_revision: false };
     for key in term.list("matchLabelKeys")? {
         let key = key.text()?;
         rule.is_per_revision |= matches!(key, "pod-template-hash" | "controller-revision-hash");

@@ -1,8 +1,7 @@
 //! Reads a pod template. One container is simulated as the application. The others add their requests and images.
 
 use netsplit_protocols::systems::kubernetes::MAX_IMAGE_CHARS;
-use netsplit_protocols::systems::kubernetes::details::{Container, ContainerRole, PodDetails};
-use netsplit_protocols::systems::kubernetes::spec::{PodTemplate, Probe};
+use netsplit_protocols::systems::kubernetes::spec::{Container, ContainerRole, PodTemplate, Probe};
 use netsplit_sim::digest;
 use netsplit_sim::time::{Nanos, SECOND};
 
@@ -17,7 +16,7 @@ const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";
 /// An `exec` probe that mentions one of these sends a request to the application.
 const CLIENT_COMMANDS: [&str; 6] = ["curl", "wget", "http", "grpc", "-cli", "ping"];
 
-pub(super) fn template(field: &Field<'_>) -> Result<(PodTemplate, PodDetails), Note> {
+pub(super) fn template(field: &Field<'_>) -> Result<PodTemplate, Note> {
     let spec = field.require("spec")?;
     let mut fields = spec.list("containers")?;
     let position = application(field, &fields).ok_or_else(|| spec.missing("containers"))?;
@@ -26,42 +25,41 @@ pub(super) fn template(field: &Field<'_>) -> Result<(PodTemplate, PodDetails), N
     let labels = field.read("metadata.labels", Field::labels)?.unwrap_or_default();
     let defaults = PodTemplate::new(labels, image(&application)?);
 
-    let mut details = PodDetails::default();
+    let (mut containers, mut host_ports) = (Vec::new(), Vec::new());
     // The largest request of an init container, and the sum of all others, in cores and bytes.
     let (mut peak, mut total) = ([0.0_f64; 2], [0.0; 2]);
     for (index, field) in fields.iter().enumerate() {
-        let mut container = Container::default();
-        container.role = match index {
+        let role = match index {
             _ if index == position => ContainerRole::Application,
             _ if index < regular || field.peek_text("restartPolicy") == "Always" => ContainerRole::Sidecar,
             _ => ContainerRole::Init,
         };
-        container.name =
+        let name =
             field.ok_or_record(field.read("name", Field::text)).flatten().unwrap_or_default().to_owned();
-        container.image = field.ok_or_record(image(field)).unwrap_or_default().to_owned();
+        let image = field.ok_or_record(image(field)).unwrap_or_default().to_owned();
         let mut requests = [None; 2];
         for (slot, resource) in ["cpu", "memory"].into_iter().enumerate() {
             let amount = request(field, resource);
             requests[slot] = if index < regular { amount? } else { field.ok_or_record(amount).flatten() };
-            match container.role {
+            match role {
                 ContainerRole::Init => peak[slot] = peak[slot].max(requests[slot].unwrap_or(0.0)),
                 _ => total[slot] += requests[slot].unwrap_or(0.0),
             }
         }
-        container.cpu_request = requests[0].map(millicores);
-        details.containers.push(container);
+        containers.push(Container { name, image, cpu_request: requests[0].map(millicores), role });
         let host_port = if spec.peek_text("hostNetwork") == "true" { "containerPort" } else { "hostPort" };
         let number = |port: &Field<'_>| port.peek(host_port)?.parse_integer(1, u16::MAX.into()).ok();
-        details.host_ports.extend(field.peek_list("ports").iter().filter_map(number));
+        host_ports.extend(field.peek_list("ports").iter().filter_map(number));
         field.mark_read("ports");
     }
-    details.fingerprint = fingerprint(field.node, false);
-    details.placement = spec.ok_or_record(placement::rules(&spec, &defaults.labels)).unwrap_or_default();
-    details.probes_skip_queue =
-        PROBES.map(|name| application.peek(name).is_some_and(|probe| skips_queue(&probe)));
-    details.named_ports = ports::names(&spec);
-    details.undefined_probe_port = ports::port_that_prevents_readiness(&spec);
     let mut template = PodTemplate {
+        fingerprint: fingerprint(field.node, false),
+        containers,
+        placement: spec.ok_or_record(placement::rules(&spec, &defaults.labels)).unwrap_or_default(),
+        host_ports,
+        probes_skip_queue: PROBES.map(|name| application.peek(name).is_some_and(|probe| skips_queue(&probe))),
+        named_ports: ports::names(&spec),
+        undefined_probe_port: ports::port_that_prevents_readiness(&spec),
         cpu_request: millicores(total[0].max(peak[0])),
         memory_request: (total[1].max(peak[1]) / MEBIBYTE).ceil() as u32,
         startup_probe: application.read("startupProbe", probe)?,
@@ -81,7 +79,7 @@ pub(super) fn template(field: &Field<'_>) -> Result<(PodTemplate, PodDetails), N
         template.liveness_probe = None;
     }
     ports::ignore_undeclared_numbers(&application, &spec);
-    Ok((template, details))
+    Ok(template)
 }
 
 /// Returns the position of the application's container: the one that `kubectl` defaults to if the template says

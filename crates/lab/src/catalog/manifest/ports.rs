@@ -6,7 +6,7 @@
 //!
 //! A number need not be declared, so a manifest does not say whether anything listens on it.
 
-use netsplit_protocols::systems::kubernetes::details::NamedPort;
+use netsplit_protocols::systems::kubernetes::spec::NamedPort;
 
 use super::field::Field;
 use super::validation::PROBES;
@@ -53,10 +53,11 @@ fn number(field: &Field<'_>) -> Option<u32> {
 }
 
 fn named(name: &str, port: &Field<'_>) -> NamedPort {
-    let (mut named, protocol) = (NamedPort::default(), port.peek_text("protocol"));
-    named.name = name.to_owned();
-    named.protocol = if protocol.is_empty() { "TCP" } else { protocol }.to_owned();
-    named
+    let protocol = port.peek_text("protocol");
+    NamedPort {
+        name: name.to_owned(),
+        protocol: if protocol.is_empty() { "TCP" } else { protocol }.to_owned(),
+    }
 }
 
 /// Returns the containers of a pod's spec that keep running.
@@ -131,11 +132,13 @@ impl Manifest {
     pub(super) fn check_target_ports(&mut self) {
         let (mut warnings, mut ignored) = (Vec::new(), Vec::new());
         for (service, source) in self.items().filter(|(_, source)| !source.target_ports.is_empty()) {
-            let workloads: Vec<_> = self.targets(service, &source.details).collect();
+            let workloads: Vec<_> = self.targets(service).collect();
             for TargetPort { line, path, target } in &source.target_ports {
-                let lacking = workloads.iter().filter(|(_, workload)| match target {
-                    Target::Name(port) => !workload.details.pod.named_ports.contains(port),
-                    Target::Number(number) => is_undeclared(*number, &workload.port_numbers),
+                let lacking = workloads.iter().filter(|(workload, source)| match target {
+                    Target::Name(port) => {
+                        workload.template().is_some_and(|template| !template.named_ports.contains(port))
+                    }
+                    Target::Number(number) => is_undeclared(*number, &source.port_numbers),
                 });
                 let names: Vec<&str> = lacking.map(|(workload, _)| workload.name()).collect();
                 match target {

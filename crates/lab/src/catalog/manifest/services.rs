@@ -2,8 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_protocols::systems::kubernetes::details::{Details, selects_pod, shares_namespace};
-use netsplit_protocols::systems::kubernetes::spec::{Labels, Object, Service};
+use netsplit_protocols::systems::kubernetes::spec::{Labels, Object, Service, selects_pod, shares_namespace};
 use netsplit_scenario::System;
 
 use super::entry::Exposure;
@@ -49,15 +48,14 @@ pub(super) struct Choice {
 /// A Service that the manifest does not have, but that users need in order to reach any pod.
 pub(super) struct AddedService<'a> {
     pub service: Service,
-    pub namespace: &'a str,
     workload: &'a Object,
 }
 
 /// Returns whether a Service or a disruption budget selects the pods of a workload.
-fn selects(object: &Object, details: &Details, workload: &str, labels: &Labels) -> bool {
+fn selects(object: &Object, workload: &str, labels: &Labels) -> bool {
     match object {
         Object::Service(service) => selects_pod(&service.selector, workload, labels),
-        Object::DisruptionBudget(_) => details.selector.matches(labels),
+        Object::DisruptionBudget(budget) => budget.selector.matches(labels),
         _ => false,
     }
 }
@@ -67,41 +65,34 @@ impl Manifest {
     pub(super) fn targets<'a>(
         &'a self,
         object: &'a Object,
-        details: &'a Details,
     ) -> impl Iterator<Item = (&'a Object, &'a Source)> {
-        let is_target = move |(workload, source): &(&Object, &Source)| {
+        let is_target = move |(workload, _): &(&Object, &Source)| {
             let is_selected = workload.template().is_some_and(|template| match object {
                 Object::Autoscaler(autoscaler) => {
-                    autoscaler.workload == workload.name() && details.target_kind == workload.kind()
+                    autoscaler.workload == workload.name() && autoscaler.target_kind == workload.kind()
                 }
-                Object::Deployment(_) | Object::StatefulSet(_) => true,
-                _ => selects(object, details, workload.name(), &template.labels),
+                Object::Workload(_) => true,
+                _ => selects(object, workload.name(), &template.labels),
             });
-            is_selected && shares_namespace(&details.namespace, &source.details.namespace)
+            is_selected && shares_namespace(object.namespace(), workload.namespace())
         };
         self.items().filter(is_target)
     }
 
     /// Like [`Self::targets`], but returns the titles of the workloads that are not simulated.
-    fn ignored_targets<'a>(
-        &'a self,
-        object: &'a Object,
-        details: &'a Details,
-    ) -> impl Iterator<Item = &'a str> {
+    fn ignored_targets<'a>(&'a self, object: &'a Object) -> impl Iterator<Item = &'a str> {
         let selected = self.ignored_workloads.iter().filter(|workload| {
-            shares_namespace(&details.namespace, &workload.namespace)
-                && selects(object, details, "", &workload.labels)
+            shares_namespace(object.namespace(), &workload.namespace) && selects(object, "", &workload.labels)
         });
         selected.map(|workload| workload.title.as_str())
     }
 
-    fn has_pods(&self, object: &Object, details: &Details) -> bool {
-        self.targets(object, details).any(|(workload, _)| replicas(workload) > 0)
+    fn has_pods(&self, object: &Object) -> bool {
+        self.targets(object).any(|(workload, _)| replicas(workload) > 0)
     }
 
-    fn selects_nothing(&self, object: &Object, details: &Details) -> bool {
-        self.targets(object, details).next().is_none()
-            && self.ignored_targets(object, details).next().is_none()
+    fn selects_nothing(&self, object: &Object) -> bool {
+        self.targets(object).next().is_none() && self.ignored_targets(object).next().is_none()
     }
 
     /// Returns whether a Service that selects nothing has the name of a workload with pods, or nearly its labels.
@@ -117,45 +108,42 @@ impl Manifest {
 
     /// Returns whether a workload has pods that no Service selects.
     fn has_unselected_pods(&self) -> bool {
-        let services = self.items().filter(|(object, _)| matches!(object, Object::Service(_)));
-        let targets = services.flat_map(|(service, source)| self.targets(service, &source.details));
+        let services = self.objects.iter().filter(|object| matches!(object, Object::Service(_)));
+        let targets = services.flat_map(|service| self.targets(service));
         let selected: BTreeSet<&str> = targets.map(|(workload, _)| workload.name()).collect();
         let mut workloads = self.objects.iter().filter(|object| object.template().is_some());
         workloads.any(|workload| replicas(workload) > 0 && !selected.contains(workload.name()))
     }
 
     /// Returns the warning about an object that applies to no simulated workload.
-    pub(super) fn unmatched(&self, object: &Object, Source { line, details, .. }: &Source) -> Option<Note> {
-        if self.targets(object, details).next().is_some() {
+    pub(super) fn unmatched(&self, object: &Object, line: usize) -> Option<Note> {
+        if self.targets(object).next().is_some() {
             return None;
         }
-        let titles: Vec<&str> = self.ignored_targets(object, details).collect();
+        let titles: Vec<&str> = self.ignored_targets(object).collect();
         let message_id = if titles.is_empty() { "manifest-unmatched" } else { "manifest-matches-ignored" };
         let name = format!("{} {}", object.kind(), object.name());
-        Some(Note::new(*line, message_id, &[("name", name), ("names", list(&titles, ", "))]))
+        Some(Note::new(line, message_id, &[("name", name), ("names", list(&titles, ", "))]))
     }
 
     /// Gives the first workload with pods a Service if no Service has pods. If no workload has any either, the first
     /// gets one only if there is no Service at all. A Service that selects nothing gets no substitute, because it fails in
     /// a real cluster too.
     pub(super) fn added_service(&self) -> Option<AddedService<'_>> {
-        let services = || self.items().filter(|(object, _)| matches!(object, Object::Service(_)));
-        let is_callable = |(service, Source { details, .. }): (&Object, &Source)| {
-            self.selects_nothing(service, details) || self.has_pods(service, details)
-        };
-        if services().any(is_callable) {
+        let services = || self.objects.iter().filter(|object| matches!(object, Object::Service(_)));
+        if services().any(|service| self.selects_nothing(service) || self.has_pods(service)) {
             return None;
         }
-        let workloads = || self.items().filter(|(object, _)| object.template().is_some());
-        let (workload, source) = workloads()
-            .find(|(workload, _)| replicas(workload) > 0)
+        let workloads = || self.objects.iter().filter(|object| object.template().is_some());
+        let workload = workloads()
+            .find(|workload| replicas(workload) > 0)
             .or_else(|| workloads().next().filter(|_| services().next().is_none()))?;
         let mut name = workload.name().to_owned();
-        while services().any(|(service, _)| service.name() == name) {
+        while services().any(|service| service.name() == name) {
             name.push_str("-pods");
         }
-        let service = Service { name, selector: workload.template()?.labels.clone() };
-        Some(AddedService { service, namespace: &source.details.namespace, workload })
+        let (namespace, selector) = (workload.namespace().to_owned(), workload.template()?.labels.clone());
+        Some(AddedService { service: Service { name, namespace, selector, ..Service::default() }, workload })
     }
 
     /// Returns the Services, starting with the one that is most likely to be the front end. It is empty if the
@@ -166,7 +154,7 @@ impl Manifest {
     fn choices(&self) -> Vec<Choice> {
         let (mut names, mut ranked) = (BTreeSet::new(), BTreeMap::new());
         let lacks_service = self.custom_kinds.is_empty() && self.has_unselected_pods();
-        for (index, (object, Source { details, candidate, .. })) in self.items().enumerate() {
+        for (index, (object, Source { candidate, .. })) in self.items().enumerate() {
             let (Object::Service(service), Some(mut candidate)) = (object, candidate.clone()) else {
                 continue;
             };
@@ -174,13 +162,13 @@ impl Manifest {
             if self.backends.iter().any(|backend| backend == name) {
                 candidate.exposure = Exposure::Routed;
             }
-            let has_pods = self.has_pods(object, details);
-            let is_mistyped = self.selects_nothing(object, details)
+            let has_pods = self.has_pods(object);
+            let is_mistyped = self.selects_nothing(object)
                 && (lacks_service && candidate.exposure >= Exposure::NodePort
                     || self.nearly_selects_pods(service));
             let rank = std::cmp::Reverse((has_pods || is_mistyped, candidate.rank(name)));
             let name =
-                if names.insert(name) { name.to_owned() } else { format!("{name}.{}", details.namespace) };
+                if names.insert(name) { name.to_owned() } else { format!("{name}.{}", service.namespace) };
             ranked.insert((rank, index), Choice { index, name, exposure: candidate.exposure, has_pods });
         }
         let added = self.added_service().filter(|_| !ranked.is_empty()).map(|added| Choice {

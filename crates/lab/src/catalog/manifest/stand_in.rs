@@ -2,11 +2,11 @@
 //!
 //! The model has no controller for these kinds, so a warning says where the stand-in differs.
 
-use netsplit_protocols::systems::kubernetes::details::{Details, PlacementRule};
-use netsplit_protocols::systems::kubernetes::spec::{Amount, Deployment, Object, Strategy};
+use netsplit_protocols::systems::kubernetes::spec::{Amount, PlacementRule, Policy, Strategy, Workload};
 
 use super::field::Field;
-use super::{Note, objects, pod};
+use super::objects::{self, Metadata};
+use super::{Note, pod};
 
 pub(super) const DAEMON_SET: &str = "DaemonSet";
 /// Each kind, with the message that describes its stand-in.
@@ -48,42 +48,39 @@ pub(super) fn warning(kind: &str, name: &str, line: usize) -> Option<Note> {
 }
 
 /// Reads an object. A DaemonSet's replicas are set later, when the number of workers is known.
-pub(super) fn read(
-    kind: &str,
-    name: &str,
-    document: &Field<'_>,
-    details: &mut Details,
-) -> Result<Object, Note> {
+pub(super) fn read(kind: &str, metadata: Metadata, document: &Field<'_>) -> Result<Workload, Note> {
     let spec = document.require("spec")?;
-    let mut template;
-    match kind {
-        "Pod" => (template, details.pod) = pod::template(document)?,
+    let mut workload = match kind {
+        "Pod" => metadata.into_deployment(pod::template(document)?),
         // Its selector is optional, and is a plain map of labels.
         "ReplicationController" => {
             spec.mark_read("selector");
-            (template, details.pod) = pod::template(&spec.require("template")?)?;
+            metadata.into_deployment(pod::template(&spec.require("template")?)?)
         }
-        _ => template = objects::template(&spec, details, Field::count)?,
-    }
+        _ => objects::workload(metadata, &spec, Field::count)?,
+    };
+    let template = &mut workload.template;
     if template.labels.is_empty() {
-        template.labels.push((POD_LABEL.to_owned(), name.to_owned()));
+        template.labels.push((POD_LABEL.to_owned(), workload.name.clone()));
     }
-    let mut deployment = Deployment::new(name, template);
-    deployment.min_ready = spec.read("minReadySeconds", Field::seconds)?.unwrap_or(0);
-    if kind == DAEMON_SET {
+    let min_ready = spec.read("minReadySeconds", Field::seconds)?.unwrap_or(0);
+    let strategy = if kind == DAEMON_SET {
         // Anti-affinity keeps one pod on each worker, and the pods stay on a node that is unreachable.
-        let mut one_per_node = PlacementRule::default();
-        one_per_node.selector = details.selector.clone();
-        details.pod.placement.push(one_per_node);
-        deployment.template.toleration = None;
+        template
+            .placement
+            .push(PlacementRule { selector: workload.selector.clone(), ..PlacementRule::default() });
+        template.toleration = None;
         if spec.peek_text("updateStrategy.type") == "RollingUpdate" {
             spec.mark_read("updateStrategy.type");
         }
         let bound = spec.read("updateStrategy.rollingUpdate.maxUnavailable", Field::share)?;
         let max_unavailable = bound.filter(|bound| bound.round_up(1) > 0).unwrap_or(Amount::Pods(1));
-        deployment.strategy = Strategy::RollingUpdate { max_surge: Amount::Pods(0), max_unavailable };
+        Strategy::RollingUpdate { max_surge: Amount::Pods(0), max_unavailable }
     } else {
-        deployment.replicas = objects::replicas(&spec)?;
-    }
-    Ok(Object::Deployment(deployment))
+        workload.replicas = objects::replicas(&spec)?;
+        Strategy::default()
+    };
+    workload.policy =
+        Policy::Deployment { strategy, min_ready, progress_deadline: Policy::DEFAULT_PROGRESS_DEADLINE };
+    Ok(workload)
 }

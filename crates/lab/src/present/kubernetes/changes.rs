@@ -4,8 +4,7 @@ use netsplit_scenario::{Action, initial_manifest};
 use serde_json::Value;
 
 use super::arguments::{Arguments, unquote, unsupported_flag};
-use super::details::ContainerRole;
-use super::spec::{Autoscaler, MAX_REPLICAS};
+use super::spec::{Autoscaler, ContainerRole, MAX_REPLICAS};
 use super::{Kubectl, Resource, unknown, usage};
 use crate::i18n::text::translate;
 

@@ -10,7 +10,7 @@ mod queries;
 
 pub use netsplit_protocols::systems::kubernetes::command::ACTIONS;
 pub use netsplit_protocols::systems::kubernetes::status::{Resource, RevisionStatus, Status, WorkloadStatus};
-pub use netsplit_protocols::systems::kubernetes::{REPLACED_BY_MANIFEST, details, spec};
+pub use netsplit_protocols::systems::kubernetes::{REPLACED_BY_MANIFEST, spec};
 use netsplit_scenario::Action;
 use netsplit_scenario::validate::nearest;
 

@@ -1,8 +1,7 @@
 //! Answers the `kubectl` commands that only read. Tables keep kubectl's English headings in every language.
 
 use super::arguments::{Arguments, Target, resource, unsupported_flag};
-use super::details::ContainerRole;
-use super::spec::Labels;
+use super::spec::{ContainerRole, Labels};
 use super::{Kubectl, Resource, Response, RevisionStatus, WorkloadStatus};
 use crate::i18n::text::translate;
 

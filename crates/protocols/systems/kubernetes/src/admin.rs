@@ -12,11 +12,11 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 use crate::client::{ApiClient, Completion};
-use crate::command::{Command, Options, definitions};
-use crate::details::Definition;
+use crate::command::Command;
 use crate::member::{Component, Context, Timer};
 use crate::message::{Message, Status, Write};
-use crate::objects::{DeletionCause, Key, Node, Object, Objects, Revision, Scope, Template, Workload};
+use crate::objects::{DeletionCause, Key, Node, Object, Objects, Revision, Scope, Workload};
+use crate::spec::{self, PodTemplate};
 use crate::topology::Topology;
 
 /// How long `kubectl drain` waits before it repeats an eviction that was refused.
@@ -41,10 +41,10 @@ pub(crate) enum Activity {
 #[derive(Clone, Debug)]
 enum Goal {
     Replicas(Key, u32),
-    Template(Key, Box<Template>),
+    Template(Key, Box<PodTemplate>),
     /// The template and change cause of an earlier revision.
     Restored(Key, Revision),
-    Applied(Box<Definition>),
+    Applied(Box<spec::Object>),
     Cordoned(Key, bool),
     OutOfService(Key, bool),
     Deleted(Write),
@@ -85,7 +85,7 @@ impl Goal {
 }
 
 /// Returns a command's goals, or the reason why it cannot run.
-fn resolve(command: &Command, options: Options, cache: &Objects, clock: Nanos) -> Result<Vec<Goal>, Text> {
+fn resolve(command: &Command, cache: &Objects, clock: Nanos) -> Result<Vec<Goal>, Text> {
     let not_found = |name: &str| Text::new("kubernetes-not-found").with("name", name);
     let find_workload = |name: &str| cache.workload(name).ok_or_else(|| not_found(name));
     let find_node = |name: &str| {
@@ -98,11 +98,10 @@ fn resolve(command: &Command, options: Options, cache: &Objects, clock: Nanos) -
     };
     let goal = match command {
         Command::Scale { workload, replicas } => Goal::Replicas(find_workload(workload)?.meta.key, *replicas),
-        Command::SetImage { workload, image } => {
+        Command::SetImage { workload, containers, image } => {
             let Workload { meta, template, .. } = &**find_workload(workload)?;
-            let mut template = Template::clone(template);
-            for (container, image) in
-                options.containers.split(',').zip(image.split(',').chain(std::iter::repeat("")))
+            let mut template = PodTemplate::clone(template);
+            for (container, image) in containers.split(',').zip(image.split(',').chain(std::iter::repeat("")))
             {
                 if !template.set_image(container, image) {
                     return Err(meta.text("kubernetes-no-container").with("container", container));
@@ -112,13 +111,13 @@ fn resolve(command: &Command, options: Options, cache: &Objects, clock: Nanos) -
         }
         Command::RolloutRestart { workload } => {
             let Workload { meta, template, .. } = &**find_workload(workload)?;
-            let mut template = Template::clone(template);
-            template.base.restarted_at = clock.max(template.restarted_at + 1);
+            let mut template = PodTemplate::clone(template);
+            template.restarted_at = clock.max(template.restarted_at + 1);
             Goal::Template(meta.key, Box::new(template))
         }
-        Command::RolloutUndo { workload } => {
+        Command::RolloutUndo { workload, revision } => {
             let workload = find_workload(workload)?;
-            let (meta, number) = (&workload.meta, options.revision);
+            let (meta, number) = (&workload.meta, *revision);
             if number == workload.revision {
                 return Ok(vec![Goal::Restored(meta.key, workload.latest_revision())]);
             }
@@ -144,14 +143,13 @@ fn resolve(command: &Command, options: Options, cache: &Objects, clock: Nanos) -
             })
         }
         Command::Apply(manifests) => {
-            let definitions = definitions(manifests.clone(), options.details);
-            let goal = |definition: Definition| match cache.immutable_change(&definition) {
+            let goal = |manifest: &spec::Object| match cache.immutable_change(manifest) {
                 Some(field) => Goal::Refused(
-                    Text::new("kubernetes-immutable").with("name", definition.0.name()).with("field", field),
+                    Text::new("kubernetes-immutable").with("name", manifest.name()).with("field", field),
                 ),
-                None => Goal::Applied(definition.into()),
+                None => Goal::Applied(Box::new(manifest.clone())),
             };
-            return Ok(definitions.into_iter().map(goal).collect());
+            return Ok(manifests.iter().map(goal).collect());
         }
         Command::Drain(node) => {
             let key = find_node(node)?.key;
@@ -171,7 +169,7 @@ pub(crate) struct Admin {
     pub client: ApiClient<Activity>,
     /// The command that was started last.
     pub last: Option<(Command, Outcome)>,
-    queue: VecDeque<(Command, Options)>,
+    queue: VecDeque<Command>,
     goals: VecDeque<Goal>,
     /// For each node that is being drained, the earliest time of the next evictions.
     drains: Map<Key, Nanos>,
@@ -203,8 +201,8 @@ impl Admin {
                 self.goals.pop_front();
             } else if !self.goals.is_empty() {
                 self.finish_goal();
-            } else if let Some((command, options)) = self.queue.pop_front() {
-                succeeded &= self.begin(command, options, ctx);
+            } else if let Some(command) = self.queue.pop_front() {
+                succeeded &= self.begin(command, ctx);
             } else {
                 break;
             }
@@ -215,8 +213,8 @@ impl Admin {
         succeeded
     }
 
-    fn begin(&mut self, command: Command, options: Options, ctx: &mut Context<'_>) -> bool {
-        match resolve(&command, options, &self.client.cache, ctx.clock()) {
+    fn begin(&mut self, command: Command, ctx: &mut Context<'_>) -> bool {
+        match resolve(&command, &self.client.cache, ctx.clock()) {
             Ok(goals) => {
                 self.goals = goals.into();
                 self.last = Some((command, Outcome::Running));
@@ -293,11 +291,11 @@ impl Component for Admin {
         self.client.start(ctx);
     }
 
-    fn command(&mut self, command: Command, options: Options, ctx: &mut Context<'_>) -> bool {
+    fn command(&mut self, command: Command, ctx: &mut Context<'_>) -> bool {
         if ctx.is_refused_by(self.api) {
             return self.fail(command, Text::new("kubernetes-api-refused"), ctx);
         }
-        self.queue.push_back((command, options));
+        self.queue.push_back(command);
         self.advance(ctx)
     }
 

@@ -8,17 +8,19 @@ use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::Settings;
 use netsplit_sim::small::Map;
 
-use crate::command::{definitions, initial_definitions};
+use crate::command::initial_objects;
 use crate::controllers::{budget_status, endpoints_of};
-use crate::details::{Definition, PlacementKind};
 use crate::etcd::{Contents, Store};
 use crate::objects::{
-    Budget, Key, Kind, Meta, Node, Object, Objects, Phase, Pod, PodStatus, Policy, ReplicaSet,
-    ReplicaSetStatus, Rollout, Service, Workload, WorkloadStatus,
+    Budget, Key, Kind, Meta, Node, Object, Objects, Phase, Pod, PodStatus, ReplicaSet, ReplicaSetStatus,
+    Rollout, Service, Workload, WorkloadStatus,
 };
 use crate::params::{Config, InitialKind, ProbeTarget};
 use crate::placement::Allocation;
-use crate::spec::{self, Amount, BudgetLimit, ImageBehavior, PodTemplate, Probe, Strategy};
+use crate::spec::{
+    self, Amount, BudgetLimit, Container, ContainerRole, ImageBehavior, PlacementKind, PodTemplate, Policy,
+    Probe, Selector, StatefulUpdate, Strategy,
+};
 
 /// The name of the workload and the Service that the parameters describe.
 const NAME: &str = "web";
@@ -35,7 +37,15 @@ pub(crate) fn template(config: &Config) -> PodTemplate {
         (target != ProbeTarget::None)
             .then_some(Probe { checks_database: target == ProbeTarget::Database, ..probe })
     };
+    let image = format!("{NAME}:v1");
+    let container = Container {
+        name: NAME.to_owned(),
+        image: image.clone(),
+        cpu_request: Some(config.cpu_request),
+        role: ContainerRole::Application,
+    };
     PodTemplate {
+        containers: vec![container],
         cpu_request: config.cpu_request,
         startup_probe: config
             .startup_probe
@@ -45,38 +55,41 @@ pub(crate) fn template(config: &Config) -> PodTemplate {
         pre_stop: config.pre_stop,
         grace_period: config.termination_grace_period,
         toleration: Some(config.toleration),
-        ..PodTemplate::new(spec::app_label(NAME), &format!("{NAME}:v1"))
+        ..PodTemplate::new(spec::app_label(NAME), &image)
     }
 }
 
 fn manifests(config: &Config) -> Vec<spec::Object> {
-    let (name, selector) = (|| NAME.to_owned(), || spec::app_label(NAME));
-    let (replicas, template) = (Some(config.replicas), template(config));
-    let workload = match config.kind {
-        InitialKind::Deployment => spec::Object::Deployment(spec::Deployment {
-            replicas,
+    let policy = match config.kind {
+        InitialKind::Deployment => Policy::Deployment {
             strategy: Strategy::RollingUpdate {
                 max_surge: Amount::Percent(config.max_surge),
                 max_unavailable: Amount::Percent(config.max_unavailable),
             },
+            min_ready: 0,
             progress_deadline: config.progress_deadline,
-            ..spec::Deployment::new(NAME, template)
-        }),
-        InitialKind::StatefulSet => spec::Object::StatefulSet(spec::StatefulSet {
-            name: name(),
-            replicas,
-            template,
-            is_parallel: false,
-        }),
+        },
+        InitialKind::StatefulSet => {
+            Policy::StatefulSet { is_parallel: false, update: StatefulUpdate::Partition(0), min_ready: 0 }
+        }
     };
-    let mut manifests =
-        vec![workload, spec::Object::Service(spec::Service { name: name(), selector: selector() })];
+    let workload = spec::Workload {
+        replicas: Some(config.replicas),
+        policy,
+        ..spec::Workload::deployment(NAME, template(config))
+    };
+    let service =
+        spec::Service { name: NAME.to_owned(), selector: spec::app_label(NAME), ..spec::Service::default() };
+    let mut manifests = vec![workload.into(), spec::Object::Service(service)];
     if config.min_available > 0 {
         let limit = BudgetLimit::MinAvailable(Amount::Pods(config.min_available));
         manifests.push(spec::Object::DisruptionBudget(spec::DisruptionBudget {
-            name: name(),
-            selector: selector(),
+            name: NAME.to_owned(),
+            namespace: String::new(),
+            labels: spec::app_label(NAME),
             limit,
+            selector: Selector::default(),
+            always_evicts_unhealthy: false,
         }));
     }
     if config.autoscaler {
@@ -104,7 +117,7 @@ fn node(id: NodeId, name: &str, zone: u16, config: &Config) -> Node {
 }
 
 /// Returns the objects of the manifests in order, after the autoscalers have enforced their limits.
-fn initial_specs(manifests: &[Definition]) -> Vec<Object> {
+fn initial_specs(manifests: &[spec::Object]) -> Vec<Object> {
     let (mut objects, mut order) = (Objects::default(), Map::new());
     for (index, manifest) in (0_u64..).zip(manifests) {
         let object = objects.merged(manifest);
@@ -151,7 +164,7 @@ pub struct Capacity {
 /// If the pods fit on `initial_workers` nodes, that is the result. Otherwise the cluster grows in steps of
 /// 25% until they fit, and then by one more step to leave room for rollouts. It never grows beyond the
 /// maximum cluster size.
-pub fn capacity(manifests: &[Definition], settings: &Settings, initial_workers: u32) -> Capacity {
+pub fn capacity(manifests: &[spec::Object], settings: &Settings, initial_workers: u32) -> Capacity {
     let config = Config::of(settings);
     let (mut pods, mut oversized) = (Vec::new(), Vec::new());
     for object in initial_specs(manifests) {
@@ -167,7 +180,7 @@ pub fn capacity(manifests: &[Definition], settings: &Settings, initial_workers: 
     // A pod with an affinity rule may be waiting for another pod. More workers would not help it, so it
     // counts as fitting.
     let has_affinity =
-        |pod: &Pod| pod.template.details.placement.iter().any(|rule| rule.kind == PlacementKind::Affinity);
+        |pod: &Pod| pod.template.placement.iter().any(|rule| rule.kind == PlacementKind::Affinity);
     let all_pods_fit = |size: &u32| {
         let (mut objects, mut allocation) = (Objects::default(), Allocation::default());
         for id in (0..*size).map(NodeId) {
@@ -200,8 +213,7 @@ impl Bootstrap {
         for (id, worker) in (0..).map(NodeId).zip(workers) {
             cluster.put(node(id, &worker.name, worker.zone, &Config::of(setup.settings_of(&worker.name))));
         }
-        let manifests = initial_definitions(&setup.settings)
-            .unwrap_or_else(|| definitions(manifests(config), Vec::new()));
+        let manifests = initial_objects(&setup.settings).unwrap_or_else(|| manifests(config));
         let mut allocation = Allocation::default();
         for object in initial_specs(&manifests) {
             match object {
@@ -233,7 +245,7 @@ impl Bootstrap {
         let is_ordered = matches!(workload.policy, Policy::StatefulSet { is_parallel: false, .. });
         let defects = [ImageBehavior::Crashes, ImageBehavior::Missing];
         let can_become_ready = defects.iter().all(|defect| workload.template.image_that(*defect).is_none())
-            && workload.template.details.undefined_probe_port.is_none();
+            && workload.template.undefined_probe_port.is_none();
         let (mut created_pods, mut ready_pods) = (0, 0);
         for mut pod in desired_pods {
             // An ordered StatefulSet creates a pod only when all earlier ones are ready.

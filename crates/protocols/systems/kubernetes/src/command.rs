@@ -3,12 +3,11 @@
 use netsplit_sim::declare::{ActionKind, Settings};
 use netsplit_sim::node::Action;
 
-use crate::details::{Definition, Details};
-use crate::encoding::{decode, encode, encode_enum, encode_struct};
+use crate::encoding::{decode, encode, encode_enum};
 use crate::spec::Object;
 
 /// An operator's command. An empty `workload` means the cluster's first Deployment or StatefulSet.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// `kubectl scale`.
     Scale {
@@ -21,6 +20,9 @@ pub enum Command {
     SetImage {
         /// The Deployment or StatefulSet.
         workload: String,
+        /// The containers, separated by commas like their images. `*` means all containers, and an empty name the
+        /// application's.
+        containers: String,
         /// The new image, or empty for the [next version](crate::spec::next_image).
         image: String,
     },
@@ -29,10 +31,12 @@ pub enum Command {
         /// The Deployment or StatefulSet.
         workload: String,
     },
-    /// `kubectl rollout undo`, which returns to the previous revision.
+    /// `kubectl rollout undo`, which returns to an earlier revision.
     RolloutUndo {
         /// The Deployment or StatefulSet.
         workload: String,
+        /// The revision, or 0 for the previous one.
+        revision: u32,
     },
     /// `kubectl delete pod`.
     DeletePod {
@@ -62,9 +66,9 @@ pub enum Command {
 
 encode_enum!(Command {
     0 => Scale { workload, replicas },
-    1 => SetImage { workload, image },
+    1 => SetImage { workload, containers, image },
     2 => RolloutRestart { workload },
-    3 => RolloutUndo { workload },
+    3 => RolloutUndo { workload, revision },
     4 => DeletePod { pod, force },
     5 => Apply(objects),
     6 => Drain(node),
@@ -73,26 +77,6 @@ encode_enum!(Command {
     9 => DeleteNode(node),
     10 => OutOfService { node, remove },
 });
-
-/// The arguments of a [`Command`] that its variant has no field for.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Options {
-    /// The containers of [`Command::SetImage`], separated by commas like their images. `*` means all containers,
-    /// and an empty name the application's.
-    pub containers: String,
-    /// The revision that [`Command::RolloutUndo`] returns to, or 0 for the previous one.
-    pub revision: u32,
-    /// The details of each object of [`Command::Apply`].
-    pub details: Vec<Details>,
-}
-
-encode_struct!(Options { containers, revision, details });
-
-/// Pairs objects with their details. An object without any gets the defaults.
-pub(crate) fn definitions(objects: Vec<Object>, details: Vec<Details>) -> Vec<Definition> {
-    objects.into_iter().zip(details.into_iter().chain(std::iter::repeat_with(Details::default))).collect()
-}
 
 const fn kind(id: &'static str, on_node: bool) -> ActionKind {
     ActionKind { id, label: "", on_node }
@@ -121,18 +105,6 @@ impl Command {
         Action { id: ACTIONS[args[0] as usize].id.to_owned(), node: None, args }
     }
 
-    /// Like [`Command::to_action`], with options.
-    pub fn to_action_with(&self, options: &Options) -> Action {
-        let mut action = self.to_action();
-        action.args.extend(encode(options));
-        action
-    }
-
-    /// Returns the options that follow the command in an action.
-    pub(crate) fn options_of(action: &Action) -> Options {
-        decode::<(Self, Options)>(&action.args).map(|(_, options)| options).unwrap_or_default()
-    }
-
     /// Decodes the result of [`Command::to_action`]. Returns `None` for any other action.
     pub fn from_action(action: &Action) -> Option<Self> {
         ACTIONS.iter().any(|kind| kind.id == action.id).then(|| decode(&action.args))?
@@ -142,18 +114,6 @@ impl Command {
 /// Makes the cluster start with these objects.
 pub fn set_initial_objects(settings: &mut Settings, objects: Vec<Object>) {
     settings.set_attachment(encode(&objects));
-}
-
-/// Like [`set_initial_objects`], with each object's details.
-pub fn set_initial_definitions(settings: &mut Settings, definitions: Vec<Definition>) {
-    settings.set_attachment(encode(&definitions.into_iter().unzip::<_, _, Vec<_>, Vec<_>>()));
-}
-
-/// Like [`initial_objects`], with each object's details.
-pub(crate) fn initial_definitions(settings: &Settings) -> Option<Vec<Definition>> {
-    let (objects, details) =
-        decode(settings.attachment()).or_else(|| Some((initial_objects(settings)?, Vec::new())))?;
-    Some(definitions(objects, details))
 }
 
 /// Returns the objects that the cluster starts with, or `None` if its parameters describe them.

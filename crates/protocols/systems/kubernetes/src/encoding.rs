@@ -3,8 +3,9 @@
 use std::slice::Iter;
 
 use crate::spec::{
-    Amount, Autoscaler, BudgetLimit, Deployment, DisruptionBudget, Object, PodTemplate, Probe, Service,
-    StatefulSet, Strategy,
+    Amount, Autoscaler, BudgetLimit, Container, ContainerRole, CpuBasis, DisruptionBudget, NamedPort, Object,
+    PlacementKind, PlacementRule, PodTemplate, Policy, Probe, ScalingBehavior, ScalingPolicies, Service,
+    StatefulUpdate, Strategy, Workload,
 };
 
 pub(crate) trait Encode: Sized {
@@ -129,6 +130,16 @@ impl<T: Encode> Encode for Option<T> {
     }
 }
 
+impl<T: Encode> Encode for Box<T> {
+    fn write(&self, output: &mut Vec<u64>) {
+        T::write(self, output);
+    }
+
+    fn read(input: &mut Iter<'_, u64>) -> Option<Self> {
+        T::read(input).map(Self::new)
+    }
+}
+
 impl Encode for [bool; 3] {
     fn write(&self, output: &mut Vec<u64>) {
         self.iter().for_each(|item| item.write(output));
@@ -150,18 +161,25 @@ impl<A: Encode, B: Encode> Encode for (A, B) {
     }
 }
 
-encode_enum!(Object {
-    0 => Deployment(spec),
-    1 => StatefulSet(spec),
-    2 => Service(spec),
-    3 => Autoscaler(spec),
-    4 => DisruptionBudget(spec),
-});
+encode_enum!(Object { 0 => Workload(spec), 1 => Service(spec), 2 => Autoscaler(spec), 3 => DisruptionBudget(spec) });
 encode_enum!(Amount { 0 => Pods(pods), 1 => Percent(percent) });
 encode_enum!(Strategy { 0 => RollingUpdate { max_surge, max_unavailable }, 1 => Recreate });
 encode_enum!(BudgetLimit { 0 => MinAvailable(amount), 1 => MaxUnavailable(amount) });
-encode_struct!(Deployment { name, replicas, template, strategy, min_ready, progress_deadline });
-encode_struct!(StatefulSet { name, replicas, template, is_parallel });
+encode_struct!(Workload {
+    name,
+    namespace,
+    replicas,
+    selector,
+    template,
+    change_cause,
+    history_limit,
+    policy
+});
+encode_enum!(Policy {
+    0 => Deployment { strategy, min_ready, progress_deadline },
+    1 => StatefulSet { is_parallel, update, min_ready },
+});
+encode_enum!(StatefulUpdate { 0 => Partition(ordinal), 1 => Unpartitioned, 2 => OnDelete });
 encode_struct!(PodTemplate {
     labels,
     image,
@@ -173,8 +191,20 @@ encode_struct!(PodTemplate {
     pre_stop,
     grace_period,
     toleration,
-    restarted_at
+    restarted_at,
+    fingerprint,
+    containers,
+    placement,
+    host_ports,
+    probes_skip_queue,
+    named_ports,
+    undefined_probe_port
 });
+encode_struct!(NamedPort { name, protocol });
+encode_struct!(Container { name, image, cpu_request, role });
+encode_enum!(ContainerRole { 0 => Application, 1 => Sidecar, 2 => Init });
+encode_struct!(PlacementRule { kind, is_zonal, selector, is_per_revision });
+encode_enum!(PlacementKind { 0 => AntiAffinity, 1 => Affinity, 2 => Spread(max_skew) });
 encode_struct!(Probe {
     checks_database,
     initial_delay,
@@ -183,13 +213,20 @@ encode_struct!(Probe {
     failure_threshold,
     success_threshold
 });
-encode_struct!(Service { name, selector });
+encode_struct!(Service { name, namespace, selector, target_port, is_entry });
 encode_struct!(Autoscaler {
     name,
+    namespace,
     workload,
     min_replicas,
     max_replicas,
     target_utilization,
-    scale_down_window
+    scale_down_window,
+    target_kind,
+    cpu_basis,
+    behavior
 });
-encode_struct!(DisruptionBudget { name, selector, limit });
+encode_enum!(CpuBasis { 0 => Pod, 1 => Container(name), 2 => Millicores(millicores) });
+encode_struct!(ScalingBehavior { scale_up_window, up, down });
+encode_struct!(ScalingPolicies { limits, selects_smallest });
+encode_struct!(DisruptionBudget { name, namespace, labels, limit, selector, always_evicts_unhealthy });

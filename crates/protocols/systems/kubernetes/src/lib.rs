@@ -22,7 +22,6 @@ mod client;
 pub mod command;
 mod controllers;
 mod database;
-pub mod details;
 mod encoding;
 mod etcd;
 pub mod events;

@@ -18,7 +18,7 @@ use netsplit_sim::{Ctx, NodeId};
 use crate::admin::Admin;
 use crate::api::ApiServer;
 use crate::client::ClientTimer;
-use crate::command::{Command, Options};
+use crate::command::Command;
 use crate::controllers::{ControllerManager, Task};
 use crate::database::Database;
 use crate::etcd::{EtcdMember, EtcdTimer};
@@ -81,7 +81,7 @@ pub(crate) trait Component {
     fn connection_lost(&mut self, _peer: NodeId, _ctx: &mut Context<'_>) {}
     /// Handles a notice from the service that a design has deployed.
     fn notified(&mut self, _notice: Notice) {}
-    fn command(&mut self, _command: Command, _options: Options, _ctx: &mut Context<'_>) -> bool {
+    fn command(&mut self, _command: Command, _ctx: &mut Context<'_>) -> bool {
         false
     }
     fn demand(&self) -> Nanos {
@@ -114,7 +114,7 @@ macro_rules! component_roles {
                     self.notified(Notice::decode(signal.words));
                     return true;
                 }
-                Command::from_action(action).is_some_and(|command| self.command(command, Command::options_of(action), ctx))
+                Command::from_action(action).is_some_and(|command| self.command(command, ctx))
             }
             fn demand(&self, _: NodeId, _: &Envelope<Message>) -> Nanos {
                 Component::demand(self)

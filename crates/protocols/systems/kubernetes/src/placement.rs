@@ -12,8 +12,8 @@ use std::sync::Arc;
 use netsplit_sim::NodeId;
 use netsplit_sim::small::Map;
 
-use crate::details::{PlacementKind, PlacementRule, shares_namespace};
 use crate::objects::{Key, Kind, Node, Objects, Pod};
+use crate::spec::{PlacementKind, PlacementRule, shares_namespace};
 
 /// The default of a kubelet's `maxPods`.
 const MAX_PODS: u32 = 110;
@@ -84,7 +84,7 @@ impl Allocation {
         if nodes.is_empty() {
             return Err(Obstacle::NoRoom);
         }
-        for rule in &pod.template.details.placement {
+        for rule in &pod.template.placement {
             self.enforce(rule, pod, objects, &mut nodes);
         }
         for group in self.groups.values() {
@@ -137,11 +137,11 @@ impl Group {
 
     /// Removes the nodes from which this group's anti-affinity or host ports keep `pod`.
     fn repel(&self, pod: &Pod, objects: &Objects, nodes: &mut Vec<&Node>) {
-        let details = &self.example.template.details;
-        if details.host_ports.iter().any(|port| pod.template.details.host_ports.contains(port)) {
+        let template = &self.example.template;
+        if template.host_ports.iter().any(|port| pod.template.host_ports.contains(port)) {
             nodes.retain(|node| !self.active_pods.contains_key(&node.id));
         }
-        for rule in &details.placement {
+        for rule in &template.placement {
             if rule.kind == PlacementKind::AntiAffinity && counts(rule, &self.example, pod) {
                 for (taken, _) in self.domains(rule, objects) {
                     nodes.retain(|node| domain(rule, node) != Some(taken));

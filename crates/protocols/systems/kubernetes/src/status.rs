@@ -5,10 +5,9 @@ use netsplit_sim::small;
 use netsplit_sim::{Cluster, Simulation};
 
 use crate::admin::Outcome;
-use crate::details::{Container, CpuBasis};
 use crate::member::{Components, Member};
 use crate::objects::{Key, Kind, Meta, Objects, Phase, Pod, Rollout, Workload};
-use crate::spec::Labels;
+use crate::spec::{Container, CpuBasis, Labels};
 
 /// A type of object that can be listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -225,7 +224,7 @@ impl<'a> Status<'a> {
                 let spec = &autoscaler.spec;
                 let current =
                     autoscaler.utilization.map_or("<unknown>".to_owned(), |percent| format!("{percent}%"));
-                let targets = match (&autoscaler.cpu_basis, autoscaler.utilization) {
+                let targets = match (&spec.cpu_basis, autoscaler.utilization) {
                     _ if spec.target_utilization == 0 => "<unknown>".to_owned(),
                     (CpuBasis::Millicores(target), Some(percent)) => {
                         format!("cpu: {}m/{target}m", u64::from(*target) * u64::from(percent) / 100)
@@ -244,7 +243,7 @@ impl<'a> Status<'a> {
                 let status = &budget.status;
                 Row::new(
                     &budget.meta,
-                    &budget.spec.selector,
+                    &budget.spec.labels,
                     &[&status.healthy, &status.desired_healthy, &status.disruptions_allowed],
                 )
             })),
@@ -312,7 +311,7 @@ fn workload_status(workload: &Workload, objects: &Objects) -> WorkloadStatus {
             .map(|revision| RevisionStatus {
                 number: revision.number,
                 change_cause: revision.change_cause.to_string(),
-                containers: revision.template.details.containers.clone(),
+                containers: revision.template.containers.clone(),
             })
             .collect(),
     }

@@ -92,7 +92,7 @@ pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: ManifestMs
         ManifestMsg::Restart => {
             check_edits(state, cx);
             let Some(Ok(Report { manifest, .. })) = &state.report else { return };
-            state.error = manifest.initial_objects().err().map(|error| error.text);
+            state.error = manifest.initial_objects(&cx.run.scenario.system).err().map(|error| error.text);
             if state.error.is_none() {
                 let mut system = cx.run.scenario.system.clone();
                 manifest.add_workers(&mut system);

@@ -59,7 +59,8 @@ impl ApiServer {
         for budget in self.cache.budgets.values().filter(|budget| budget.protects(pod)) {
             let status = &budget.status;
             let is_harmless = !pod.status.is_ready
-                && (budget.always_evicts_unhealthy || (1..=status.healthy).contains(&status.desired_healthy));
+                && (budget.spec.always_evicts_unhealthy
+                    || (1..=status.healthy).contains(&status.desired_healthy));
             if is_harmless || status.disrupted.contains(&pod.meta.uid) {
                 continue;
             }

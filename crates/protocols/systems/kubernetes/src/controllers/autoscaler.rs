@@ -53,7 +53,7 @@ impl ControllerManager {
                     // does not cause a scale-down.
                     let has_started = matches!(pod.status.phase, Phase::Running | Phase::CrashLoopBackOff);
                     let is_ready = pod.status.is_ready || (has_started && usage.is_none());
-                    PodMetric { request: pod.template.cpu_basis(&autoscaler.cpu_basis), usage, is_ready }
+                    PodMetric { request: pod.template.cpu_basis(&spec.cpu_basis), usage, is_ready }
                 })
                 .collect();
             let text = |id| workload.meta.text(id).with("owner", &*autoscaler.meta.name);
@@ -68,7 +68,7 @@ impl ControllerManager {
             let stabilizer = self.autoscaling.stabilizers.get_or_insert_with(key, Stabilizer::default);
             // Replicas outside the limits go straight to the nearest limit, whatever the metrics say.
             let limited = current.min(spec.max_replicas).max(spec.min_replicas);
-            let desired = match &autoscaler.behavior {
+            let desired = match &spec.behavior {
                 _ if utilization.is_none() || limited != current => limited,
                 Some(behavior) => {
                     stabilizer.next_with_behavior(ctx.elapsed(), current, recommended, spec, behavior)

@@ -25,9 +25,10 @@ pub(crate) use endpoints::endpoints_of;
 use crate::client::{ApiClient, Transition};
 use crate::member::{Component, Context, LEADER_LEASE, Timer};
 use crate::message::{Message, Write};
-use crate::objects::{Key, Kind, Object, Policy, Scope};
+use crate::objects::{Key, Kind, Object, Scope};
 use crate::params::PlantedBug;
 use crate::rules::AUTOSCALER_PERIOD;
+use crate::spec::Policy;
 use crate::topology::Topology;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -11,10 +11,10 @@ use std::sync::Arc;
 use netsplit_sim::small::{Map, Set};
 
 use super::{ControllerManager, Task};
-use crate::details::StatefulUpdate;
 use crate::member::Context;
 use crate::message::Write;
 use crate::objects::{DeletionCause, Pod, Workload};
+use crate::spec::StatefulUpdate;
 
 impl ControllerManager {
     pub(super) fn sync_stateful_set(

@@ -5,7 +5,8 @@ use netsplit_sim::view::Arg;
 
 use super::{ControllerManager, Task};
 use crate::member::Context;
-use crate::objects::{Pod, Policy, Rollout, Workload, WorkloadStatus};
+use crate::objects::{Pod, Rollout, Workload, WorkloadStatus};
+use crate::spec::Policy;
 
 impl ControllerManager {
     /// Returns when a healthy pod has been ready for `minReadySeconds`.

@@ -6,14 +6,10 @@
 use std::sync::Arc;
 
 use super::{
-    Autoscaler, Budget, BudgetStatus, Key, Kind, Meta, Object, Objects, Policy, Revision, Service, Template,
-    Workload, WorkloadStatus,
+    Autoscaler, Budget, BudgetStatus, Key, Kind, Meta, Object, Objects, Revision, Service, Workload,
+    WorkloadStatus,
 };
-use crate::details::{Definition, Details, Selector, shares_namespace};
-use crate::spec::{self, PodTemplate};
-
-/// The default of `revisionHistoryLimit`.
-const HISTORY_LIMIT: u32 = 10;
+use crate::spec::{self, PodTemplate, Policy, Selector, shares_namespace};
 
 impl Objects {
     /// Returns the metadata of the object that a manifest refers to, or fresh metadata if there is none.
@@ -38,99 +34,69 @@ impl Objects {
 
     /// Returns the workload that an autoscaler scales.
     pub fn target_of(&self, autoscaler: &Autoscaler) -> Option<&Arc<Workload>> {
-        let Autoscaler { meta, spec, target_kind, .. } = autoscaler;
-        self.workloads.get(&self.identify(Kind::Workload, target_kind, &spec.workload, &meta.namespace).key)
+        let Autoscaler { meta, spec, .. } = autoscaler;
+        self.workloads
+            .get(&self.identify(Kind::Workload, &spec.target_kind, &spec.workload, &meta.namespace).key)
     }
 
     /// Returns the field that the API server would refuse to change if this manifest were applied.
-    pub fn immutable_change(&self, (manifest, details): &Definition) -> Option<&'static str> {
-        let key = self.identify(Kind::Workload, manifest.kind(), manifest.name(), &details.namespace).key;
+    pub fn immutable_change(&self, manifest: &spec::Object) -> Option<&'static str> {
+        let spec::Object::Workload(workload) = manifest else { return None };
+        let key = self.identify(Kind::Workload, manifest.kind(), &workload.name, &workload.namespace).key;
         let existing = self.workloads.get(&key)?;
-        let selectors = [&*existing.selector, &details.selector];
-        match (manifest, existing.policy) {
+        let selectors = [&*existing.selector, &workload.selector];
+        match (workload.policy, existing.policy) {
             _ if !selectors.contains(&&Selector::default()) && selectors[0] != selectors[1] => {
                 Some("spec.selector")
             }
-            (spec::Object::StatefulSet(set), Policy::StatefulSet { is_parallel, .. }) => {
-                (set.is_parallel != is_parallel).then_some("spec.podManagementPolicy")
+            (Policy::StatefulSet { is_parallel: new, .. }, Policy::StatefulSet { is_parallel: old, .. }) => {
+                (new != old).then_some("spec.podManagementPolicy")
             }
             _ => None,
         }
     }
 
     /// Returns the object that results from applying a manifest to these objects.
-    pub fn merged(&self, (manifest, details): &Definition) -> Object {
-        let meta = |kind| self.identify(kind, manifest.kind(), manifest.name(), &details.namespace);
-        let workload = |replicas, template: &PodTemplate, policy| {
-            let template = Template::new(manifest.name(), template, &details.pod);
-            self.merged_workload(meta(Kind::Workload), replicas, template, policy, details).into()
-        };
+    pub fn merged(&self, manifest: &spec::Object) -> Object {
+        let meta = |kind| self.identify(kind, manifest.kind(), manifest.name(), manifest.namespace());
         match manifest {
-            spec::Object::Deployment(deployment) => {
-                let spec::Deployment { strategy, min_ready, progress_deadline, .. } = *deployment;
-                let policy = Policy::Deployment { strategy, min_ready, progress_deadline };
-                workload(deployment.replicas, &deployment.template, policy)
-            }
-            spec::Object::StatefulSet(set) => {
-                let Details { update, min_ready, .. } = *details;
-                let policy = Policy::StatefulSet { is_parallel: set.is_parallel, update, min_ready };
-                workload(set.replicas, &set.template, policy)
-            }
+            spec::Object::Workload(workload) => self.merged_workload(meta(Kind::Workload), workload).into(),
             spec::Object::Service(service) => {
                 let meta = meta(Kind::Service);
                 let old = self.services.get(&meta.key);
                 Service {
                     selector: service.selector.clone(),
-                    target_port: details.target_port.clone(),
-                    is_entry: old.map_or(details.is_entry, |old| old.is_entry),
+                    target_port: service.target_port.clone(),
+                    is_entry: old.map_or(service.is_entry, |old| old.is_entry),
                     endpoints: old.map(|old| Arc::clone(&old.endpoints)).unwrap_or_default(),
                     meta,
                 }
                 .into()
             }
-            spec::Object::Autoscaler(spec) => Autoscaler {
-                meta: meta(Kind::Autoscaler),
-                spec: spec.clone(),
-                target_kind: details.target_kind.clone(),
-                cpu_basis: details.cpu_basis.clone(),
-                behavior: details.behavior.clone(),
-                utilization: None,
+            spec::Object::Autoscaler(spec) => {
+                Autoscaler { meta: meta(Kind::Autoscaler), spec: spec.clone(), utilization: None }.into()
             }
-            .into(),
             spec::Object::DisruptionBudget(spec) => {
                 // Nothing can be evicted until the controller has seen the new limit.
                 let meta = meta(Kind::Budget);
                 let status = self.budgets.get(&meta.key).map(|old| old.status.clone()).unwrap_or_default();
-                Budget {
-                    meta,
-                    spec: spec.clone(),
-                    selector: details.selector.clone(),
-                    always_evicts_unhealthy: details.always_evicts_unhealthy,
-                    status: BudgetStatus { disruptions_allowed: 0, ..status },
-                }
-                .into()
+                Budget { meta, spec: spec.clone(), status: BudgetStatus { disruptions_allowed: 0, ..status } }
+                    .into()
             }
         }
     }
 
-    fn merged_workload(
-        &self,
-        meta: Meta,
-        replicas: Option<u32>,
-        mut template: Template,
-        policy: Policy,
-        details: &Details,
-    ) -> Workload {
-        let history_limit = details.history_limit.unwrap_or(HISTORY_LIMIT);
+    fn merged_workload(&self, meta: Meta, manifest: &spec::Workload) -> Workload {
+        let spec::Workload { replicas, history_limit, policy, .. } = *manifest;
         let (declares_replicas, change_cause) =
-            (replicas.is_some(), Arc::from(details.change_cause.as_str()));
+            (replicas.is_some(), Arc::from(manifest.change_cause.as_str()));
         let Some(existing) = self.workloads.get(&meta.key) else {
-            let template = Arc::new(template);
+            let template = Arc::new(manifest.template.clone());
             return Workload {
                 meta,
                 replicas: replicas.unwrap_or(1),
                 declares_replicas,
-                selector: Arc::new(details.selector.clone()),
+                selector: Arc::new(manifest.selector.clone()),
                 settled: Revision {
                     number: 1,
                     template: Arc::clone(&template),
@@ -146,7 +112,8 @@ impl Objects {
             };
         };
         // `kubectl apply` keeps the annotation that `rollout restart` added.
-        template.base.restarted_at = existing.template.restarted_at;
+        let template =
+            PodTemplate { restarted_at: existing.template.restarted_at, ..manifest.template.clone() };
         // It removes a field that the previous manifest had, which resets that field to its default.
         let replicas = replicas.unwrap_or(if existing.declares_replicas { 1 } else { existing.replicas });
         Workload {

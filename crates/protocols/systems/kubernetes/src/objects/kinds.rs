@@ -4,14 +4,13 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use netsplit_sim::NodeId;
-use netsplit_sim::time::Nanos;
 
-use super::{Key, Kind, Meta, Template};
-use crate::details::{
-    CpuBasis, NamedPort, ScalingBehavior, Selector, StatefulUpdate, selects_pod, shares_namespace,
-};
+use super::{Key, Kind, Meta};
 use crate::rules::Bounds;
-use crate::spec::{self, Labels, Strategy};
+use crate::spec::{
+    self, Labels, NamedPort, PodTemplate, Policy, Selector, StatefulUpdate, Strategy, selects_pod,
+    shares_namespace,
+};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Node {
@@ -53,7 +52,7 @@ pub(crate) struct Workload {
     pub declares_replicas: bool,
     /// It is kept only to refuse a change, and is empty if no manifest created the workload.
     pub selector: Arc<Selector>,
-    pub template: Arc<Template>,
+    pub template: Arc<PodTemplate>,
     /// The number of rollouts, counting the initial one.
     pub revision: u32,
     pub change_cause: Arc<str>,
@@ -69,14 +68,8 @@ pub(crate) struct Workload {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Revision {
     pub number: u32,
-    pub template: Arc<Template>,
+    pub template: Arc<PodTemplate>,
     pub change_cause: Arc<str>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Policy {
-    Deployment { strategy: Strategy, min_ready: Nanos, progress_deadline: Nanos },
-    StatefulSet { is_parallel: bool, update: StatefulUpdate, min_ready: Nanos },
 }
 
 /// A controller's report on a workload. No count includes terminating pods.
@@ -117,7 +110,7 @@ impl Workload {
     }
 
     /// Returns the template of each revision.
-    pub fn templates(&self) -> Vec<&Template> {
+    pub fn templates(&self) -> Vec<&PodTemplate> {
         self.history.iter().map(|revision| &*revision.template).chain([&*self.template]).collect()
     }
 
@@ -144,7 +137,7 @@ impl Workload {
     }
 
     /// Returns a copy with this spec. A different template starts a rollout.
-    pub fn with_spec(&self, replicas: u32, template: &Template, policy: Policy) -> Self {
+    pub fn with_spec(&self, replicas: u32, template: &PodTemplate, policy: Policy) -> Self {
         let mut next = Self { replicas, policy, ..self.clone() };
         if *template != *self.template {
             next.history.retain(|revision| *revision.template != *template);
@@ -166,7 +159,7 @@ pub(crate) struct ReplicaSet {
     pub replicas: u32,
     /// The Deployment's size when it last scaled this ReplicaSet.
     pub sized_for: DeploymentSize,
-    pub template: Arc<Template>,
+    pub template: Arc<PodTemplate>,
     pub status: ReplicaSetStatus,
 }
 
@@ -220,7 +213,7 @@ pub(crate) struct Pod {
     pub number: u32,
     /// The number of its ReplicaSet, or the revision of its StatefulSet.
     pub revision: u32,
-    pub template: Arc<Template>,
+    pub template: Arc<PodTemplate>,
     pub node: Option<NodeId>,
     /// Why the pod is terminating, if it is.
     pub deletion: Option<DeletionCause>,
@@ -283,7 +276,7 @@ impl Pod {
         )
     }
 
-    fn new(name: &str, owner: &Meta, number: u32, revision: u32, template: &Arc<Template>) -> Self {
+    fn new(name: &str, owner: &Meta, number: u32, revision: u32, template: &Arc<PodTemplate>) -> Self {
         Self {
             meta: owner.child(Kind::Pod, name),
             owner: owner.key,
@@ -338,10 +331,10 @@ impl Hash for Service {
 
 impl Service {
     /// Returns whether it routes to a pod, or to the pods of a workload, once they are ready.
-    pub fn selects(&self, meta: &Meta, template: &Template) -> bool {
+    pub fn selects(&self, meta: &Meta, template: &PodTemplate) -> bool {
         shares_namespace(&self.meta.namespace, &meta.namespace)
             && selects_pod(&self.selector, &meta.name, &template.labels)
-            && self.target_port.as_ref().is_none_or(|port| template.details.named_ports.contains(port))
+            && self.target_port.as_ref().is_none_or(|port| template.named_ports.contains(port))
     }
 }
 
@@ -359,9 +352,6 @@ pub(crate) struct Endpoint {
 pub(crate) struct Autoscaler {
     pub meta: Meta,
     pub spec: spec::Autoscaler,
-    pub target_kind: String,
-    pub cpu_basis: CpuBasis,
-    pub behavior: Option<ScalingBehavior>,
     /// The latest CPU usage as a percentage of the requests, if it is known.
     pub utilization: Option<u32>,
 }
@@ -371,16 +361,14 @@ pub(crate) struct Autoscaler {
 pub(crate) struct Budget {
     pub meta: Meta,
     pub spec: spec::DisruptionBudget,
-    pub selector: Selector,
-    pub always_evicts_unhealthy: bool,
     pub status: BudgetStatus,
 }
 
 impl Budget {
     pub fn protects(&self, pod: &Pod) -> bool {
         shares_namespace(&self.meta.namespace, &pod.meta.namespace)
-            && spec::selects(&self.spec.selector, &pod.template.labels)
-            && self.selector.matches(&pod.template.labels)
+            && spec::selects(&self.spec.labels, &pod.template.labels)
+            && self.spec.selector.matches(&pod.template.labels)
     }
 }
 

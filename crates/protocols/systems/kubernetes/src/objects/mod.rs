@@ -2,7 +2,6 @@
 
 mod apply;
 mod kinds;
-mod template;
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -13,7 +12,6 @@ use netsplit_sim::view::Text;
 use netsplit_sim::{NodeId, draw};
 
 pub(crate) use kinds::*;
-pub(crate) use template::Template;
 
 /// An object's key in etcd: its kind, followed by a hash of its name or by the id of its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -217,8 +215,7 @@ impl Object {
             Self::Node(_) => "Node",
             Self::Lease(_) => "Lease",
             Self::ReplicaSet(_) => "ReplicaSet",
-            Self::Workload(workload) if workload.is_stateful() => "StatefulSet",
-            Self::Workload(_) => "Deployment",
+            Self::Workload(workload) => workload.policy.kind(),
             Self::Pod(_) => "Pod",
             Self::Service(_) => "Service",
             Self::Autoscaler(_) => "HorizontalPodAutoscaler",

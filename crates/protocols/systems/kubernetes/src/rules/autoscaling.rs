@@ -3,8 +3,7 @@
 pub use netsplit_parts::autoscaling::{PodMetric, Recommendation, recommend};
 use netsplit_sim::time::{Nanos, SECOND};
 
-use crate::details::{ScalingBehavior, ScalingPolicies};
-use crate::spec::Autoscaler;
+use crate::spec::{Autoscaler, ScalingBehavior, ScalingPolicies};
 
 /// The time between two decisions of an autoscaler.
 pub const AUTOSCALER_PERIOD: Nanos = 15 * SECOND;

@@ -7,9 +7,9 @@ use netsplit_sim::{NodeId, text};
 
 use super::{Cluster, version};
 use crate::database::RecordedWrite;
-use crate::details::CpuBasis;
 use crate::objects::{Autoscaler, Budget, Endpoint, Key, Kind, Pod};
 use crate::params::{DatabaseWrites, Entry};
+use crate::spec::CpuBasis;
 
 /// A larger cluster lists only this many proxies, and prefers those that are out of date.
 const MAX_PROXIES: usize = 6;
@@ -104,7 +104,7 @@ impl Cluster<'_> {
     }
 
     fn autoscaler(&self, autoscaler: &Autoscaler) -> Inventory {
-        let Autoscaler { spec, utilization, cpu_basis, .. } = autoscaler;
+        let Autoscaler { spec, utilization, .. } = autoscaler;
         let percent =
             |percent: u32| Chip::new(text!("scene-kubernetes-percent", percent = percent)).fill(Fill::Solid);
         let tone = if *utilization > Some(spec.target_utilization) { Tone::Warning } else { Tone::Normal };
@@ -117,7 +117,7 @@ impl Cluster<'_> {
         let row = InventoryRow::new(Header::new(label), vec![measured])
             .totals([replicas, spec.min_replicas, spec.max_replicas].map(u64::from));
         Inventory::new("autoscaler", text!("scene-kubernetes-autoscaler"), vec![row])
-            .subtitle(match (cpu_basis, spec.target_utilization) {
+            .subtitle(match (&spec.cpu_basis, spec.target_utilization) {
                 (_, 0) => text!("scene-kubernetes-no-target"),
                 (CpuBasis::Millicores(target), _) => {
                     text!("scene-kubernetes-fixed-target", millicores = target)

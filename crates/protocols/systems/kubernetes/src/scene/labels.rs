@@ -157,7 +157,7 @@ fn summarize(command: &Command) -> String {
         Command::Scale { replicas, .. } => ("scale", &replicas.to_string()),
         Command::SetImage { image, .. } => ("set image", image),
         Command::RolloutRestart { workload } => ("rollout restart", workload),
-        Command::RolloutUndo { workload } => ("rollout undo", workload),
+        Command::RolloutUndo { workload, .. } => ("rollout undo", workload),
         Command::DeletePod { pod, force } => (if *force { "delete --force" } else { "delete pod" }, pod),
         Command::Apply(_) => ("apply", &String::new()),
         Command::Drain(node) => ("drain", node),

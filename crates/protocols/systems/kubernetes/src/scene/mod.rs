@@ -15,8 +15,9 @@ use netsplit_sim::small::Map;
 use netsplit_sim::text;
 
 use crate::member::Components;
-use crate::objects::{Endpoint, Meta, Objects, Service, Template};
+use crate::objects::{Endpoint, Meta, Objects, Service};
 use crate::params::{Config, DatabaseWrites, Entry};
+use crate::spec::PodTemplate;
 use crate::worker::{Container, Worker};
 
 /// The name of the total of container restarts, including those of pods that are gone.
@@ -198,7 +199,7 @@ impl Cluster<'_> {
     }
 
     /// Returns whether a pod, or the pods of a workload, are behind the Service that users call.
-    fn gets_requests(&self, meta: &Meta, template: &Template) -> bool {
+    fn gets_requests(&self, meta: &Meta, template: &PodTemplate) -> bool {
         self.entry.is_some_and(|service| service.selects(meta, template))
     }
 

@@ -145,15 +145,13 @@ impl<N: AsServer<Member>> Watch<N> for Invariants {
 mod tests {
     use super::*;
     use crate::objects::Object;
-    use crate::spec::{self, Deployment, PodTemplate};
+    use crate::spec::{self, PodTemplate};
 
     #[test]
     fn a_workload_without_its_pods_has_not_converged() {
-        let manifest = spec::Object::Deployment(Deployment::new("web", PodTemplate::new(Vec::new(), "web")));
+        let manifest = spec::Workload::deployment("web", PodTemplate::new(Vec::new(), "web")).into();
         let objects = Objects::default();
-        let Object::Workload(deployment) = objects.merged(&(manifest, Default::default())) else {
-            unreachable!()
-        };
+        let Object::Workload(deployment) = objects.merged(&manifest) else { unreachable!() };
         assert_eq!(deployment.replicas, 1);
         assert!(!has_converged(&deployment, &objects));
     }

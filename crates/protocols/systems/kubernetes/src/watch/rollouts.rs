@@ -115,14 +115,12 @@ impl Rollouts {
 mod tests {
     use super::*;
     use crate::objects::{Objects, ReplicaSet};
-    use crate::spec::{self, Deployment, PodTemplate};
+    use crate::spec::{self, PodTemplate};
 
     #[test]
     fn only_a_controller_can_break_the_minimum() {
-        let manifest = spec::Object::Deployment(Deployment::new("web", PodTemplate::new(Vec::new(), "web")));
-        let Object::Workload(deployment) = Objects::default().merged(&(manifest, Default::default())) else {
-            unreachable!()
-        };
+        let manifest = spec::Workload::deployment("web", PodTemplate::new(Vec::new(), "web")).into();
+        let Object::Workload(deployment) = Objects::default().merged(&manifest) else { unreachable!() };
         let mut pod = Pod::of_replica_set(&ReplicaSet::new(&deployment, 1, 10), 1);
         pod.status.is_ready = true;
         let mut tally = Tally { pods: 10, ready: 9, max_pods: 13, min_ready: 8 };

@@ -75,7 +75,7 @@ impl Container {
 
     pub(super) fn start_probes(&mut self, ctx: &mut Context<'_>) {
         [self.startup, self.liveness, self.readiness] = Default::default();
-        if let Some(port) = &self.pod.template.details.undefined_probe_port {
+        if let Some(port) = &self.pod.template.undefined_probe_port {
             ctx.notable(|| self.text("kubernetes-probe-errored").with("port", port.as_str()));
         }
         if !self.schedule_first_check(ProbeKind::Startup, ctx) {
@@ -85,7 +85,7 @@ impl Container {
 
     fn finish_startup(&mut self, ctx: &mut Context<'_>) {
         self.schedule_first_check(ProbeKind::Liveness, ctx);
-        let has_probe = self.pod.template.details.undefined_probe_port.is_some()
+        let has_probe = self.pod.template.undefined_probe_port.is_some()
             || self.schedule_first_check(ProbeKind::Readiness, ctx);
         self.status.is_ready = !has_probe || self.config.broken == PlantedBug::ReadyBeforeProbe;
     }
@@ -109,7 +109,7 @@ impl Container {
             state.checks += 1;
             let check = state.checks;
             let id = ProbeId { run: self.run, kind, check };
-            let is_queued = !self.pod.template.details.probes_skip_queue[kind as usize];
+            let is_queued = !self.pod.template.probes_skip_queue[kind as usize];
             if !self.is_listening || is_queued && self.is_full(ctx) {
                 self.finish_probe(kind, check, ProbeResult::Refused, ctx);
             } else if is_queued && self.enqueue_probe(id, ctx) || !self.answer_probe(id, ctx) {

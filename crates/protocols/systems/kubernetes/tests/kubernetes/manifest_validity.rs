@@ -166,7 +166,7 @@ fn numbers_have_the_spellings_of_yaml_1_1() {
     {
         let parsed = Manifest::parse(&text.replace("777", &format!(" {spelling}"))).expect(spelling);
         assert!(
-            matches!(&parsed.objects[..], [Object::Deployment(shop)] if shop.replicas == Some(replicas)),
+            matches!(&parsed.objects[..], [Object::Workload(shop)] if shop.replicas == Some(replicas)),
             "{spelling}"
         );
         assert_eq!(parsed.warnings().len(), usize::from(replicas == 1000), "{spelling}");
@@ -234,7 +234,7 @@ fn manifests_that_the_api_accepts_can_be_opened() {
     assert_eq!(Manifest::parse(&json_objects).unwrap().objects.len(), 2);
     let twice =
         Manifest::parse(&manifest(&[deployment(json!({})), deployment(json!({"replicas": 7}))])).unwrap();
-    assert!(matches!(&twice.objects[..], [Object::Deployment(shop)] if shop.replicas == Some(7)));
+    assert!(matches!(&twice.objects[..], [Object::Workload(shop)] if shop.replicas == Some(7)));
     assert!(twice.warnings()[0].text.contains("defined twice"));
     let joined = Manifest::parse(&SHOP.replacen("---\n", "", 1)).unwrap();
     assert!(joined.warnings()[0].text.contains("---"));
@@ -344,7 +344,7 @@ fn a_hook_serves_for_the_sleeps_before_it_stops_the_application() {
         let shop =
             deployment(json!({"container": {"lifecycle": {"preStop": {"exec": {"command": command}}}}}));
         let parsed = Manifest::parse(&manifest(&[shop])).unwrap();
-        let [Object::Deployment(shop)] = &parsed.objects[..] else { panic!("{parsed:?}") };
+        let [Object::Workload(shop)] = &parsed.objects[..] else { panic!("{parsed:?}") };
         assert_eq!(
             (shop.template.pre_stop / SECOND, parsed.ignored_summary()[0].len()),
             (seconds, is_listed.into()),

@@ -4,18 +4,19 @@ use netsplit_lab::catalog::manifest::Manifest;
 use netsplit_lab::scenario::limits::MANIFEST_CHARS;
 use netsplit_sim::time::SECOND;
 use netsplit_system_kubernetes::command::Command;
-use netsplit_system_kubernetes::spec::{Amount, Autoscaler, Object, Strategy};
+use netsplit_system_kubernetes::spec::{Amount, Autoscaler, Object, Policy, Strategy};
 
 pub const SHOP: &str = include_str!("shop.yaml");
 
 #[test]
 fn a_manifest_sets_the_simulated_fields() {
     let objects = Manifest::parse(SHOP).unwrap().objects;
-    let [Object::Deployment(shop), _, Object::Autoscaler(autoscaler), _, _] = &objects[..] else {
+    let [Object::Workload(shop), _, Object::Autoscaler(autoscaler), _, _] = &objects[..] else {
         panic!("{objects:?}")
     };
+    let Policy::Deployment { strategy, .. } = shop.policy else { panic!("{shop:?}") };
     assert_eq!(
-        shop.strategy,
+        strategy,
         Strategy::RollingUpdate { max_surge: Amount::Percent(50), max_unavailable: Amount::Pods(0) }
     );
     let pod = &shop.template;
@@ -23,7 +24,8 @@ fn a_manifest_sets_the_simulated_fields() {
     assert_eq!((pod.pre_stop, pod.toleration), (5 * SECOND, Some(20 * SECOND)));
     let liveness = pod.liveness_probe.unwrap();
     assert_eq!((liveness.period, liveness.failure_threshold), (2 * SECOND, 5));
-    assert_eq!(*autoscaler, Autoscaler { target_utilization: 60, ..Autoscaler::new("shop", 8) });
+    let target_kind = "Deployment".to_owned();
+    assert_eq!(*autoscaler, Autoscaler { target_utilization: 60, target_kind, ..Autoscaler::new("shop", 8) });
 
     let command = Command::Apply(objects);
     assert_eq!(Command::from_action(&command.to_action()), Some(command));
