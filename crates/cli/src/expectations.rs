@@ -22,10 +22,10 @@ impl UnmetExpectations {
             }
             // The system behaved as it promises to.
             Grade::AssumptionBroken => {
-                let warning = format!("warning: {}: {details}", output::grade_label(grade.id()));
+                let warning = format!("warning: {}: {details}", output::grade_label(grade));
                 return output::print_error_line(&output::printable(&warning));
             }
-            Grade::Undecided => output::grade_label(grade.id()),
+            Grade::Undecided => output::grade_label(grade),
         };
         self.messages.push(format!("{label}: {details}"));
     }

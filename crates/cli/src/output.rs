@@ -4,6 +4,7 @@
 
 use std::io::{self, Write};
 
+use netsplit_lab::Grade;
 use serde::Serialize;
 
 use crate::Failure;
@@ -49,14 +50,14 @@ pub(crate) fn print_warnings(warnings: &[String]) {
     }
 }
 
-/// Returns the text for a grade's id, such as "held" for `kept`.
-pub(crate) fn grade_label(id: &str) -> &str {
-    match id {
-        "kept" => "held",
-        "broken" => "violated",
-        "assumption_broken" => "assumption not met",
-        "never_promised" => "not guaranteed",
-        other => other,
+/// Returns the text for a grade, such as "held".
+pub(crate) fn grade_label(grade: Grade) -> &'static str {
+    match grade {
+        Grade::Kept => "held",
+        Grade::Broken => "violated",
+        Grade::AssumptionBroken => "assumption not met",
+        Grade::NeverPromised => "not guaranteed",
+        Grade::Undecided => "undecided",
     }
 }
 

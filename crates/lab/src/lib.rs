@@ -39,7 +39,6 @@ pub mod run;
 pub mod teach;
 
 pub use netsplit_protocols::parts::{capabilities, hashing, keyhash, placement};
-pub use netsplit_protocols::systems::prometheus::monitoring::promql;
 pub use netsplit_scenario as scenario;
 pub use netsplit_sim::{scene, small};
 pub use netsplit_stage as stage;

@@ -5,7 +5,7 @@ use netsplit_lab::batch::sweep;
 use netsplit_lab::check::promises;
 use netsplit_lab::present::report;
 use netsplit_lab::scenario::{Duration, Mode};
-use netsplit_lab::{Experiment, default_scenario};
+use netsplit_lab::{Experiment, Grade, default_scenario};
 
 const SECOND: u64 = 1_000_000_000;
 
@@ -59,6 +59,7 @@ fn checking_a_long_run_uses_little_memory() {
     println!("{bytes} bytes");
     assert!(bytes < 10 << 20, "{bytes} bytes for 10,000 replicated writes");
     // Linearizability implies the weaker models, so they need no search.
-    let kept = |id: &str| verdicts.iter().any(|verdict| verdict.promise == id && verdict.verdict == "kept");
+    let kept =
+        |id: &str| verdicts.iter().any(|verdict| verdict.promise == id && verdict.verdict == Grade::Kept);
     assert!(kept("linearizable") && kept("sequential") && kept("read_your_writes"));
 }

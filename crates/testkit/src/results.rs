@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use netsplit_checker::{Event, Outcome};
-use netsplit_lab::Experiment;
 use netsplit_lab::present::report::Verdict;
+use netsplit_lab::{Experiment, Grade};
 use netsplit_sim::time::{Nanos, SECOND};
 
 /// Returns the verdict on the promise with this id. Panics if the system does not declare it.
@@ -16,7 +16,7 @@ pub fn verdict(experiment: &Experiment, promise: &str) -> Verdict {
 /// Asserts that no promise is graded "broken".
 pub fn assert_no_broken_promise(experiment: &Experiment) {
     for verdict in experiment.report().verdicts {
-        assert_ne!(verdict.verdict, "broken", "{verdict:?}");
+        assert_ne!(verdict.verdict, Grade::Broken, "{verdict:?}");
     }
 }
 

@@ -81,10 +81,9 @@ const EXCEPTIONS: &[(&str, usize)] = &[
     // The gallery lists designs as a category of their own.
     ("crates/lab/src/catalog/gallery.rs", 1),
     ("web/src/site/pages/gallery_index.rs", 2),
-    // Released names and documents.
-    ("crates/lab/src/catalog/action_params.rs", 2),
-    ("crates/lab/src/check/warnings.rs", 1),
-    ("crates/lab/src/lib.rs", 1),
+    // The commands of `kubectl` have an encoding of their own, in a design too.
+    ("crates/lab/src/catalog/action_params.rs", 1),
+    // Released documents.
     ("crates/scenario/src/migrate.rs", 1),
     // The search excuses the availability that a Maelstrom workload requires.
     ("crates/lab/src/batch/search/fairness.rs", 1),

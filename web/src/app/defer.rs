@@ -9,7 +9,7 @@ use super::msg::{BrowserMsg, Msg};
 use crate::session::context::ui::Choice;
 use crate::session::context::{Context, Timer};
 use crate::session::intent::mode::Mode;
-use crate::session::intent::overlay::Toast;
+use crate::session::intent::overlay::{Toast, ToastKind};
 use crate::session::intent::route::Route;
 use crate::session::intent::selection::Selection;
 use crate::session::intent::setup::SetupMsg;
@@ -90,9 +90,7 @@ pub fn defer_until_parts_loaded(cx: &mut Context, required: &[&'static str], msg
 }
 
 fn hide_notice_if_done(cx: &mut Context) {
-    cx.ui
-        .toast
-        .take_if(|toast| cx.ui.awaited_parts.is_empty() && toast.text == translate("fetch-waits", &[]));
+    cx.ui.toast.take_if(|toast| cx.ui.awaited_parts.is_empty() && toast.kind == ToastKind::Loading);
 }
 
 /// Dispatches the deferred message, or offers to try it again if loading failed.
@@ -122,7 +120,7 @@ pub fn on_parts_loaded(cx: &mut Context, success: bool, deferred: Option<Msg>) {
         // The host has been told that its command failed, so only the user's own messages can be retried.
         cx.ui.failed_msg = Some(msg.into());
         cx.show_toast(Toast {
-            can_retry: true,
+            kind: ToastKind::DownloadFailed,
             ..Toast::notice(translate("fetch-failed", &[]), FAILURE_NOTICE_MS)
         });
     }

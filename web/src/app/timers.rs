@@ -8,7 +8,7 @@ use super::App;
 use super::msg::Msg;
 use crate::session::context::Timer;
 use crate::session::intent::Intent;
-use crate::session::intent::overlay::Toast;
+use crate::session::intent::overlay::{Toast, ToastKind};
 use crate::session::navigation::history::save_run_to_history;
 use crate::ui::browser;
 use crate::workbench::screen::Input;
@@ -33,7 +33,10 @@ impl App {
             Timer::UnlockMenu => std::mem::take(&mut self.stage.menu_locked),
             Timer::Announce => self.cx.ui.announcer.flush(browser::now_ms()),
             Timer::LoadingNotice if !self.cx.ui.awaited_parts.is_empty() => {
-                self.cx.show_toast(Toast::notice(translate("fetch-waits", &[]), 4000.0));
+                self.cx.show_toast(Toast {
+                    kind: ToastKind::Loading,
+                    ..Toast::notice(translate("fetch-waits", &[]), 4000.0)
+                });
                 true
             }
             Timer::LoadingNotice => false,

@@ -98,8 +98,7 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
     let mut rows = vec![[String::new(), "A".to_owned(), "B".to_owned(), "B compared with A".to_owned()]];
     rows.extend(metrics.iter().map(metric_row));
     for (verdict, outcomes) in verdicts {
-        let [a, b] = [&verdict.a, &verdict.b]
-            .map(|grade| output::grade_label(grade.as_deref().unwrap_or("-")).to_owned());
+        let [a, b] = [verdict.a, verdict.b].map(|grade| grade.map_or("-", output::grade_label).to_owned());
         rows.push([verdict.promise, a, b, describe_outcomes(outcomes).to_owned()]);
     }
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);

@@ -76,7 +76,7 @@ pub(super) fn describe_example(example: &Example) -> String {
         lines.push(format!("{number:>3}. {:>7.3} s  {}", Duration(step.at_ns).as_secs_f64(), step.text));
     }
     if let (Some(promise), Some(grade)) = (&example.promise, example.grade) {
-        lines.push(format!("\n{promise}: {}", output::grade_label(grade.id())));
+        lines.push(format!("\n{promise}: {}", output::grade_label(grade)));
     }
     if !has_script {
         lines.push("No single fault, operator action or scripted request can be removed.".to_owned());

@@ -11,9 +11,6 @@ use serde_json::Value;
 
 use crate::i18n::text::translate;
 
-/// The id of the Kubernetes algorithm.
-pub const KUBERNETES: &str = "kubernetes";
-
 pub(super) fn declare(param: &ActionParam) -> ParamDecl {
     let text = |max| (ParamKind::Text { max }, Control::Text, Value::Null);
     let (kind, control, default) = match param.kind {

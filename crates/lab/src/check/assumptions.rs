@@ -6,8 +6,9 @@
 //! `delays` those for faults that only cause a delay.
 
 use netsplit_checker::{Call, Event};
+use netsplit_protocols::parts::common_params::sync_time;
 use netsplit_sim::NodeId;
-use netsplit_sim::declare::{Aspect, Condition, Promise, Value};
+use netsplit_sim::declare::{Aspect, Condition, Promise};
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::network::{Profile, Transport};
 
@@ -22,7 +23,7 @@ use crate::i18n::text::{condition_name, translate};
 use crate::run::experiment::Experiment;
 use crate::run::setup::system_setup;
 use crate::run::timeline::faults::FaultBlock;
-use crate::run::timeline::recovery::{assumed_timeout, recovery_time};
+use crate::run::timeline::recovery::{assumed_timeout, fault_model, recovery_time};
 use crate::run::timeline::spans::{FaultSpan, effective_actions};
 
 // A distribution's `sample` maps a uniform `u64` to the corresponding quantile, so a fixed draw selects a
@@ -65,8 +66,9 @@ fn link_breaks(experiment: &Experiment, link: &Profile, condition: Condition) ->
 
 /// Whether the slowest messages on a link (the 99.9th percentile) take longer than the system assumes.
 fn exceeds_delay_bound(experiment: &Experiment, link: &Profile) -> bool {
-    // A system's `timeout` is the bound that it assumes for a round trip, or 0 if it assumes none.
-    let round_trip_bound = experiment.instance().settings().duration("timeout");
+    let Some(param) = fault_model(experiment).reply_timeout else { return false };
+    // A timeout of 0 means that the system assumes no bound.
+    let round_trip_bound = experiment.instance().settings().duration(param);
     round_trip_bound > 0 && longest_delay(link) > round_trip_bound / 2
 }
 
@@ -83,21 +85,17 @@ pub(crate) fn is_too_slow_or_lossy(experiment: &Experiment, promise: &Promise) -
         return true;
     }
     let Some(timeout) = assumed_timeout(experiment) else { return false };
-    // The median time of a disk sync. `Value::Law` holds a distribution.
-    let sync_delay = match experiment.instance().settings().get("sync") {
-        Some(Value::Law(distribution)) => distribution.sample(MEDIAN_DRAW),
-        _ => 0,
-    };
+    let sync_delay = sync_time(experiment.instance().settings()).sample(MEDIAN_DRAW);
     any_server_link(experiment, &|link| {
         let delay = link.latency.sample(MEDIAN_DRAW).saturating_add(sync_delay);
         delay.saturating_mul(MIN_TIMEOUT_TO_DELAY_RATIO) > timeout
     })
 }
 
-/// The time (ns) from which the `error_from` setting makes a backend return errors, if the promise needs working
+/// The time (ns) from which a setting makes a backend return errors, if the promise needs working
 /// backends.
 pub(crate) fn backend_fails_from(experiment: &Experiment, promise: &Promise) -> Option<u64> {
-    let instance = experiment.instance();
+    let (instance, errors_from) = (experiment.instance(), fault_model(experiment).errors_from?);
     // `OthersCarry` assumes that the remaining backends can carry the whole load.
     let needs_backends =
         |condition: &Condition| matches!(condition, Condition::BackendsWork | Condition::OthersCarry);
@@ -106,8 +104,7 @@ pub(crate) fn backend_fails_from(experiment: &Experiment, promise: &Promise) -> 
     }
     let setup = system_setup(&experiment.scenario, instance.algorithm());
     let all_settings = setup.overrides.iter().map(|(_, settings)| settings).chain([instance.settings()]);
-    // An `error_from` of 0 means never.
-    all_settings.map(|settings| settings.duration("error_from")).filter(|time| *time > 0).min()
+    all_settings.map(|settings| settings.duration(errors_from)).filter(|time| *time > 0).min()
 }
 
 /// Whether a crash is over before an operator starts the first migration. A crash after a migration is not harmless,
@@ -212,12 +209,10 @@ pub(crate) fn describe_unmet_assumption(experiment: &Experiment, result: &CheckR
     if watched::explains_itself(experiment, &result.id) {
         return None;
     }
-    let broken = Condition::ALL.iter().filter_map(|condition| {
-        let name = Some(condition_name(*condition)).filter(|name| result.assuming.contains(name))?;
-        Some((
-            conditions_broken_since(experiment, &[*condition]).filter(|since| *since <= experiment.now())?,
-            name,
-        ))
+    let broken = result.conditions_in_order().filter_map(|condition| {
+        let since =
+            conditions_broken_since(experiment, &[condition]).filter(|since| *since <= experiment.now())?;
+        Some((since, condition_name(condition)))
     });
     let (since, name) = broken
         .chain(byzantine::unmet_by(experiment, experiment.now()))

@@ -15,6 +15,7 @@ use crate::check::promises::{CheckRequest, CheckResult, Scope, check_all, run_ch
 use crate::check::remedy::Remedy;
 use crate::check::warnings::Diagnostics;
 use crate::check::{byzantine, watched};
+use crate::run::breakpoints::PromiseOutcome;
 use crate::run::checker::finding::Finding;
 use crate::run::checker::{OnlineChecker, ViolationMark};
 use crate::run::design::LostRequest;
@@ -65,16 +66,23 @@ impl Checks<'_> {
         byzantine::unmet_by(self.experiment, time).map(|(_, name)| name)
     }
 
-    /// Evaluates a breakpoint on a promise. `wanted` is a grade's id, or `"violated"` for any grade that
-    /// means a violation.
-    pub(crate) fn promise_has_grade(&self, promise_id: &str, wanted: &str, step_budget: u64) -> bool {
+    /// Evaluates a breakpoint on a promise.
+    pub(crate) fn promise_has_grade(
+        &self,
+        promise_id: &str,
+        wanted: PromiseOutcome,
+        step_budget: u64,
+    ) -> bool {
         let results = run_checks(
             self.experiment,
             CheckRequest { step_budget, scope: Scope::Declared, only_id: Some(promise_id) },
         );
         results.iter().find(|result| result.id == promise_id).is_some_and(|result| match wanted {
-            "violated" => result.grade.is_violation(),
-            _ => result.grade.id() == wanted,
+            PromiseOutcome::Violated => result.grade.is_violation(),
+            PromiseOutcome::Kept => result.grade == Grade::Kept,
+            PromiseOutcome::Broken => result.grade == Grade::Broken,
+            PromiseOutcome::AssumptionBroken => result.grade == Grade::AssumptionBroken,
+            PromiseOutcome::NeverPromised => result.grade == Grade::NeverPromised,
         })
     }
 

@@ -31,10 +31,10 @@ fn tolerance(experiment: &Experiment) -> f64 {
     half_shortest_delay(experiment).min(MILLISECOND) as f64
 }
 
-/// The difference between clock rates (ppm) that [`Condition::DriftBounded`] allows. A system without a `drift` setting is
+/// The difference between clock rates (ppm) that [`Condition::DriftBounded`] allows. A system without a setting for it is
 /// allowed its declared margin, or what stays within the tolerance over its longest timer.
 fn drift_bound(experiment: &Experiment) -> f64 {
-    match experiment.instance().settings().get("drift") {
+    match fault_model(experiment).drift_bound.and_then(|param| experiment.instance().settings().get(param)) {
         Some(Value::Real(ppm)) => *ppm,
         Some(Value::Int(ppm)) => *ppm as f64,
         _ => f64::from(fault_model(experiment).drift_margin)

@@ -3,6 +3,7 @@
 //! Their delays are added up over the whole run, and they count once the total is more than a small part of the time that the
 //! system's timeouts have to spare.
 
+use netsplit_protocols::parts::common_params::service_time;
 use netsplit_sim::declare::Condition;
 use netsplit_sim::fault::FaultKind;
 use netsplit_sim::time::MILLISECOND;
@@ -21,10 +22,11 @@ const SPARE_TIME_DIVISOR: u64 = 10;
 
 /// The total delay (ns) that breaks none of the conditions.
 pub(super) fn tolerance(experiment: &Experiment, conditions: &[Condition]) -> u64 {
-    let settings = experiment.instance().settings();
+    let (settings, model) = (experiment.instance().settings(), fault_model(experiment));
     // A parameter that the algorithm lacks reads as 0.
-    let timers = fault_model(experiment).timers.iter().chain(&["timeout"]).map(|id| settings.duration(id));
-    let detection = assumed_timeout(experiment).map(|it| it.saturating_sub(settings.duration("heartbeat")));
+    let timers = model.timers.iter().chain(&model.reply_timeout).map(|id| settings.duration(id));
+    let heartbeat = model.heartbeat.map_or(0, |id| settings.duration(id));
+    let detection = assumed_timeout(experiment).map(|it| it.saturating_sub(heartbeat));
     let timeouts = timers.filter(|timer| *timer > 0).chain(detection);
     let shortest = timeouts.fold(experiment.scenario.workload.timeout.0, u64::min);
     let links = experiment.simulation.core().network.profiles.iter();
@@ -60,5 +62,5 @@ fn longest_service_time(experiment: &Experiment) -> Option<u64> {
     let instance = experiment.instance();
     let setup = system_setup(&experiment.scenario, instance.algorithm());
     let all_settings = setup.overrides.iter().map(|(_, settings)| settings).chain([instance.settings()]);
-    all_settings.map(|settings| settings.duration("service")).max().filter(|time| *time > 0)
+    all_settings.map(service_time).max().filter(|time| *time > 0)
 }

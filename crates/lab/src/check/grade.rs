@@ -1,5 +1,7 @@
 //! The five grades that a promise can get in a run.
 
+use std::cmp::Ordering;
+
 use serde::{Deserialize, Serialize};
 
 use crate::catalog::ids::{StringId, impl_string_id};
@@ -30,6 +32,19 @@ impl Grade {
     /// Whether the run violated the property, regardless of whether the system is at fault.
     pub(crate) fn is_violation(self) -> bool {
         !matches!(self, Self::Kept | Self::Undecided)
+    }
+}
+
+/// Grades sort by their ids, which is their order in a sweep's report. `severity` ranks them instead.
+impl Ord for Grade {
+    fn cmp(&self, other: &Self) -> Ordering {
+        Self::id(*self).cmp(Self::id(*other))
+    }
+}
+
+impl PartialOrd for Grade {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
     }
 }
 

@@ -86,6 +86,11 @@ pub(crate) trait Grader {
     fn ignored_entries(&self, run: &Experiment) -> Vec<String> {
         warnings::leader_fault_warnings(run)
     }
+
+    /// Warns about the settings that have no effect.
+    fn ignored_settings(&self, _run: &Experiment) -> Vec<String> {
+        Vec::new()
+    }
 }
 
 pub(crate) fn grader(experiment: &Experiment) -> &'static dyn Grader {
@@ -138,8 +143,11 @@ impl Grader for DesignGrader {
     }
 
     fn ignored_entries(&self, run: &Experiment) -> Vec<String> {
-        let unconnected = on_demand!(part::DESIGN, design::ignored::unconnected_parts(&run.scenario));
-        [unconnected, on_demand!(part::DESIGN, design::ignored::warnings(&run.scenario))].concat()
+        on_demand!(part::DESIGN, design::ignored::unconnected_parts(&run.scenario))
+    }
+
+    fn ignored_settings(&self, run: &Experiment) -> Vec<String> {
+        on_demand!(part::DESIGN, design::ignored::warnings(&run.scenario))
     }
 }
 

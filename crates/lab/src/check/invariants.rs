@@ -10,7 +10,7 @@ use serde::Serialize;
 
 use crate::check::assumptions::broken_since;
 use crate::check::grade::{Grade, grade_violation};
-use crate::check::promises::{CheckResult, Evidence};
+use crate::check::promises::{CheckResult, Evidence, PropertyKind};
 use crate::check::{byzantine, watched};
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::{self, translate};
@@ -181,7 +181,7 @@ pub(crate) fn invariant_results(experiment: &Experiment) -> Vec<CheckResult> {
         }
         results.push(CheckResult {
             id: violation.invariant.to_owned(),
-            aspect: "invariant",
+            aspect: PropertyKind::Invariant,
             promised: violation.grade != Grade::NeverPromised,
             assuming: violation
                 .assuming
@@ -191,10 +191,13 @@ pub(crate) fn invariant_results(experiment: &Experiment) -> Vec<CheckResult> {
                 .chain(byzantine::assumption(experiment))
                 .chain(watched::assumption(experiment))
                 .collect(),
+            conditions: violation.assuming.clone(),
             grade: violation.grade,
             number: 1,
             title: text::invariant_name(violation.invariant),
+            has_name: text::invariant_label(violation.invariant).is_some(),
             sentence: violation.full_sentence(),
+            gist: None,
             first: Some((violation.event, violation.time)),
             operations: Vec::new(),
         });

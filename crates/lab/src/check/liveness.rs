@@ -15,7 +15,7 @@ use crate::check::assumptions::{backend_fails_from, is_too_slow_or_lossy};
 use crate::check::excuses::{Excuse, Failure, excuses, fault_excuses, overloads, serving_roles};
 use crate::check::grade::Grade;
 use crate::check::period::Period;
-use crate::check::promises::Evidence;
+use crate::check::promises::{Evidence, Gist};
 use crate::i18n::numbers::{format_duration, format_time};
 use crate::i18n::text::translate;
 use crate::run::experiment::{Experiment, Options};
@@ -226,7 +226,11 @@ pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> O
     }
     if long_stalls.is_empty() {
         let sentence = describe_waits(&stalls, success_count, experiment);
-        return (success_count > 0).then(|| Evidence { sentence, ..Evidence::default() });
+        return (success_count > 0).then(|| Evidence {
+            sentence,
+            gist: Some(Gist::ShortStalls),
+            ..Evidence::default()
+        });
     }
 
     let excuses = excuses(experiment, promise.assuming, failure);
@@ -249,20 +253,20 @@ pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> O
         })
     };
     let is_overloaded = unexcused.is_empty() && !overloaded.is_empty();
-    let (mut reported, message_id) = if is_overloaded {
-        (overloaded, "judged-live-overloaded")
+    let (mut reported, excuse_id) = if is_overloaded {
+        (overloaded, Some("judged-live-overloaded"))
     } else if unexcused.is_empty() {
-        (long_stalls, "judged-live-excused")
+        (long_stalls, Some("judged-live-excused"))
     } else if !experiment.diagnostics().setting_warnings().is_empty() {
         // No system promises to answer under settings that it warns about.
-        (unexcused, "judged-live-misconfigured")
+        (unexcused, Some("judged-live-misconfigured"))
     } else if is_too_slow_or_lossy(experiment, promise) || is_due_to_backend() {
-        (unexcused, "judged-live-unsuitable")
+        (unexcused, Some("judged-live-unsuitable"))
     } else if !promise.promised {
         // Without assumptions there are no excuses, although a fault may well be the cause.
-        (unexcused, "judged-live-unpromised")
+        (unexcused, Some("judged-live-unpromised"))
     } else {
-        (unexcused, "judged-live")
+        (unexcused, None)
     };
 
     let first = *reported.iter().min_by_key(|stall| stall.period.from)?;
@@ -273,7 +277,7 @@ pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> O
         ("time", format_time(first.period.from)),
         ("node", server.map_or_else(String::new, |server| experiment.node_name(server.0))),
     ];
-    let mut sentence = translate(message_id, &args);
+    let mut sentence = translate(excuse_id.unwrap_or("judged-live"), &args);
     if let Some(client) = first.client {
         sentence = translate(
             "judged-live-client",
@@ -284,7 +288,7 @@ pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> O
     let invocation = first.first_invoke.map(|invoke| (records[invoke].event, records[invoke].time));
     Some(Evidence {
         count,
-        excused: message_id != "judged-live",
+        excused: excuse_id.is_some(),
         overloaded: is_overloaded,
         sentence,
         first: invocation.or(Some((0, first.period.from))),

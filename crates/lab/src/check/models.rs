@@ -191,7 +191,7 @@ impl<'a> ModelChecker<'a> {
 
     fn check_linearizable(&self, step_budget: u64) -> Evidence {
         let Some(summary) = self.linearizability_summary(step_budget) else {
-            return Self::undecided("budget");
+            return Evidence::undecided("budget");
         };
         let Some(first) = summary.first else { return self.kept() };
         let witness = self.find_witness(first.key, first.record, step_budget);
@@ -203,7 +203,7 @@ impl<'a> ModelChecker<'a> {
     /// Checks that the writes are linearizable, whatever the reads returned.
     pub(super) fn check_linearizable_writes(&self, step_budget: u64) -> Evidence {
         if self.answered_count == 0 {
-            return Self::undecided("empty");
+            return Evidence::no_operations();
         }
         if self.is_linearizable(step_budget) {
             return self.kept();
@@ -275,7 +275,7 @@ impl<'a> ModelChecker<'a> {
         }
         match sequential::check_operations(self.operations(), step_budget) {
             sequential::Verdict::Consistent => self.kept(),
-            sequential::Verdict::Undecided => Self::undecided("budget"),
+            sequential::Verdict::Undecided => Evidence::undecided("budget"),
             sequential::Verdict::Violated => {
                 let witness = sequential::witness_of(self.operations(), step_budget).unwrap_or_default();
                 let args = [("shown", witness.len().to_string())];
@@ -323,7 +323,7 @@ impl<'a> ModelChecker<'a> {
             (Verdict::Kept, _) => self.kept(),
             // The search gave up, but linearizability implies every session guarantee.
             _ if report.why == Some(Undecidable::Budget) && self.is_linearizable(step_budget) => self.kept(),
-            _ => Self::undecided(match report.why {
+            _ => Evidence::undecided(match report.why {
                 Some(Undecidable::ValueWrittenTwice) => "values",
                 Some(Undecidable::ValueFromNowhere) => "nowhere",
                 Some(Undecidable::NoSession) => "session",
@@ -348,7 +348,7 @@ impl<'a> ModelChecker<'a> {
                 .or(Some(report)),
             None => staleness::lower_bound_of(self.operations()),
         };
-        let Some(report) = report else { return Self::undecided("values") };
+        let Some(report) = report else { return Evidence::undecided("values") };
         // `time` is how long the value had been out of date (ns).
         let Some(stalest) = report.stale.iter().max_by_key(|stale| stale.time) else { return self.kept() };
         let args = [
@@ -364,7 +364,7 @@ impl<'a> ModelChecker<'a> {
     /// older version.
     fn check_lost_updates(&self) -> Evidence {
         let Some(order) = self.version_order() else { return self.without_order() };
-        let Some(losses) = self.find_losses(order) else { return Self::undecided("values") };
+        let Some(losses) = self.find_losses(order) else { return Evidence::undecided("values") };
         // A write that is `Gone` is a durability problem, not a lost update.
         let lost_updates: Vec<usize> =
             losses.iter().filter(|loss| loss.how != Loss::Gone).map(|loss| loss.write).collect();
@@ -387,7 +387,7 @@ impl<'a> ModelChecker<'a> {
         };
         // A write is identified by its key and value, so those must be unique.
         if !self.operations().has_unique_values() {
-            return Self::undecided("values");
+            return Evidence::undecided("values");
         }
         self.loss_evidence("durable", &writes)
     }
@@ -411,7 +411,7 @@ impl<'a> ModelChecker<'a> {
 
     /// The result of a check that needs the version order, if there is none.
     fn without_order(&self) -> Evidence {
-        Self::undecided(if self.data().versions.is_some() { "values" } else { "order" })
+        Evidence::undecided(if self.data().versions.is_some() { "values" } else { "order" })
     }
 
     /// Evidence of missing values. It is undecided if all of them may have survived on a server that is down.
@@ -492,14 +492,6 @@ impl<'a> ModelChecker<'a> {
     fn kept(&self) -> Evidence {
         let sentence = translate("judged-kept", &[("count", self.answered_count.to_string())]);
         Evidence { sentence, ..Evidence::default() }
-    }
-
-    /// An undecided result, explained by the message `judged-undecided-{reason}`. Common reasons are `budget`
-    /// (the search ran out of steps), `values` (a value was written twice) and `order` (the version order is
-    /// unknown).
-    fn undecided(reason: &str) -> Evidence {
-        let sentence = translate(&format!("judged-undecided-{reason}"), &[]);
-        Evidence { undecided: true, sentence, ..Evidence::default() }
     }
 
     /// Evidence of `count` violations, described by `judged-{message}` and dated at the last of `operations`.

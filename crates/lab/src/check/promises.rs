@@ -12,7 +12,7 @@
 
 use netsplit_protocols::operations::Object;
 use netsplit_sim::declare::{Aspect, Condition, Promise};
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
 use crate::catalog::ids::StringId;
 use crate::check::assumptions::is_broken_at;
@@ -40,20 +40,29 @@ pub const DEFAULT_STEP_BUDGET: u64 = 2_000_000;
 pub struct CheckResult {
     /// The property's id, such as `"monotonic_reads"`. A scenario's `expect` uses the same ids.
     pub id: String,
-    /// `"consistency"`, `"durability"`, `"liveness"`, `"objective"`, or `"invariant"` for a violated invariant.
-    pub aspect: &'static str,
+    /// The kind of property.
+    pub aspect: PropertyKind,
     /// Whether the system promises the property, either directly or through a stronger promise.
     pub promised: bool,
     /// The display names of the conditions that the promise assumes.
     pub assuming: Vec<String>,
+    /// Those of the conditions that a fault or an action can break.
+    #[serde(skip)]
+    pub conditions: Vec<Condition>,
     /// The outcome.
     pub grade: Grade,
     /// The number of violations, such as stale reads or lost writes.
     pub number: u64,
     /// The property's display name.
     pub title: String,
+    /// Whether the property has a name of its own. If not, `title` only spells out its id.
+    #[serde(skip)]
+    pub has_name: bool,
     /// A sentence that describes what the check found.
     pub sentence: String,
+    /// What `sentence` says, if a design would put it differently.
+    #[serde(skip)]
+    pub gist: Option<Gist>,
     /// The first violation, as `(event number, time in ns)`. The event number is 0 if the violation was found in a
     /// part of a design.
     pub first: Option<(u64, u64)>,
@@ -62,10 +71,47 @@ pub struct CheckResult {
 }
 
 impl CheckResult {
-    /// The `aspect` field as an enum. Returns `None` for the result of an invariant or an objective.
+    /// The aspect of a promise or a model. Returns `None` for the result of an invariant or an objective.
     pub fn aspect(&self) -> Option<Aspect> {
-        Aspect::from_id(self.aspect)
+        if let PropertyKind::Promise(aspect) = self.aspect { Some(aspect) } else { None }
     }
+
+    /// The `conditions` in the order of [`Condition::ALL`].
+    pub(crate) fn conditions_in_order(&self) -> impl Iterator<Item = Condition> {
+        Condition::ALL.iter().copied().filter(|condition| self.conditions.contains(condition))
+    }
+}
+
+/// The kind of property that a [`CheckResult`] is about. It is serialized as `"consistency"`, `"durability"`,
+/// `"liveness"`, `"invariant"` or `"objective"`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum PropertyKind {
+    /// A promise or a consistency model.
+    Promise(Aspect),
+    /// An invariant, which has a result only if it is violated.
+    #[default]
+    Invariant,
+    /// An objective of a design.
+    Objective,
+}
+
+impl Serialize for PropertyKind {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(match self {
+            Self::Promise(aspect) => aspect.id(),
+            Self::Invariant => "invariant",
+            Self::Objective => "objective",
+        })
+    }
+}
+
+/// A finding about a part that its design can describe better than the part itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Gist {
+    /// No client operation has succeeded, so there is nothing to check.
+    NoOperations,
+    /// Clients have never waited for long.
+    ShortStalls,
 }
 
 /// A checker's findings, before grading. [`CheckResult`] documents `sentence`, `first` and `operations`.
@@ -79,6 +125,7 @@ pub(crate) struct Evidence {
     /// Whether the excuse is an overloaded server. Every liveness promise assumes that there is none.
     pub(super) overloaded: bool,
     pub(super) sentence: String,
+    pub(super) gist: Option<Gist>,
     /// The first violation, as `(event, time)`.
     pub(super) first: Option<(u64, u64)>,
     /// For durability, the time (ns) at which the first value was certainly lost.
@@ -87,6 +134,19 @@ pub(crate) struct Evidence {
 }
 
 impl Evidence {
+    /// An undecided result, explained by the message `judged-undecided-{reason}`. Common reasons are `budget`
+    /// (the search ran out of steps), `values` (a value was written twice) and `order` (the version order is
+    /// unknown).
+    pub(super) fn undecided(reason: &str) -> Self {
+        let sentence = translate(&format!("judged-undecided-{reason}"), &[]);
+        Self { undecided: true, sentence, ..Self::default() }
+    }
+
+    /// The undecided result of a run without operations to check.
+    pub(super) fn no_operations() -> Self {
+        Self { gist: Some(Gist::NoOperations), ..Self::undecided("empty") }
+    }
+
     /// Combines two checks of the same promise. The counts add up, and the description comes from the worse
     /// result, or from the earlier violation.
     fn merge(self, other: Self) -> Self {
@@ -179,6 +239,7 @@ pub(super) fn check_system(experiment: &Experiment, request: CheckRequest<'_>) -
                 (result.grade, result.first) = (invariant.grade, invariant.first);
                 result.number = result.number.max(invariant.number);
                 result.sentence.clone_from(&invariant.sentence);
+                result.gist = invariant.gist;
             }
         }
         // An invariant can have the id of a promise or a model. They share one result, which is the worse of the two.
@@ -265,15 +326,7 @@ fn promise_evidence(
         }
         _ => from_grader(),
     };
-    evidence.unwrap_or_else(|| Evidence {
-        undecided: true,
-        sentence: if promise.promised {
-            translate(why_no_evidence(experiment, promise), &[])
-        } else {
-            labels::promise(experiment.instance().algorithm(), promise)
-        },
-        ..Evidence::default()
-    })
+    evidence.unwrap_or_else(|| lack_of_evidence(experiment, promise))
 }
 
 /// Checks a promise on the objects that it covers, or else through the invariant that is equivalent to it.
@@ -285,17 +338,21 @@ pub(super) fn object_or_invariant_evidence(
     object_evidence(experiment, id, step_budget).or_else(|| evidence_for_promise(experiment, id))
 }
 
-/// Returns the id of the message that says why no checker has evidence about a promise.
-fn why_no_evidence(experiment: &Experiment, promise: &Promise) -> &'static str {
+/// The undecided result of a promise that no checker has evidence about.
+fn lack_of_evidence(experiment: &Experiment, promise: &Promise) -> Evidence {
+    if !promise.promised {
+        let sentence = labels::promise(experiment.instance().algorithm(), promise);
+        return Evidence { undecided: true, sentence, ..Evidence::default() };
+    }
     let is_liveness = promise.aspect == Aspect::Liveness;
     let has_no_history = experiment.instance().history().records().is_empty();
     // Requests that carry no data are counted, but are not in the history.
     if is_liveness && has_no_history && experiment.operation_counts().0 > 0 {
-        "judged-undecided-waiting"
+        Evidence::undecided("waiting")
     } else if is_liveness || MODEL_IDS.contains(&promise.id) && find_stalls(experiment).1 == 0 {
-        "judged-undecided-empty"
+        Evidence::no_operations()
     } else {
-        "judged-undecided-unchecked"
+        Evidence::undecided("unchecked")
     }
 }
 
@@ -395,23 +452,26 @@ pub(super) fn grade_evidence(
     };
     let implied = (evidence.overloaded && !conditions.contains(&Condition::LoadCarried))
         .then_some(Condition::LoadCarried);
-    let title_id = format!("judge-{}", id.replace('_', "-"));
+    let conditions: Vec<Condition> = conditions.iter().copied().chain(implied.filter(|_| promised)).collect();
+    let name = labels::property(id);
     CheckResult {
         id: id.to_owned(),
-        aspect: aspect.id(),
+        aspect: PropertyKind::Promise(aspect),
         promised,
         assuming: conditions
             .iter()
             .copied()
-            .chain(implied.filter(|_| promised))
             .map(text::condition_name)
             .chain(watched::assumption(experiment).filter(|_| promised))
             .chain(byzantine::assumption(experiment).filter(|_| promised))
             .collect(),
+        conditions,
         grade,
         number: evidence.count,
-        title: if text::has_message(&title_id) { translate(&title_id, &[]) } else { id.replace('_', " ") },
+        has_name: name.is_some(),
+        title: name.unwrap_or_else(|| id.replace('_', " ")),
         sentence: evidence.sentence,
+        gist: evidence.gist,
         first: evidence.first,
         operations: evidence.operations,
     }

@@ -9,7 +9,6 @@ use netsplit_sim::fault::FAULTS;
 use crate::catalog::action_params::accepts_target;
 use crate::catalog::declarations::{capabilities_of, runs_as_current_engine};
 use crate::catalog::defaults::step_interval;
-use crate::check::design::ignored;
 use crate::check::grader::grader;
 use crate::i18n::text;
 use crate::run::design::{algorithm_at, member_names};
@@ -34,6 +33,7 @@ impl Diagnostics<'_> {
         warnings.extend(late_entry_warnings(&self.experiment.scenario));
         warnings.extend(action_warnings(self.experiment));
         warnings.extend(grader(self.experiment).ignored_entries(self.experiment));
+        warnings.extend(self.ignored_settings());
         if has_twins(self.experiment) {
             warnings.extend(on_demand!(part::TWINS, early_twin_fault_warnings(&self.experiment.scenario)));
         }
@@ -58,6 +58,12 @@ impl Diagnostics<'_> {
     pub fn setting_warnings(&self) -> Vec<String> {
         grader(self.experiment).setting_warnings(self.experiment)
     }
+
+    /// One sentence for each setting, step or connected part of a design that has no effect. Unlike
+    /// [`Self::setting_warnings`], these cannot explain a violation.
+    pub fn ignored_settings(&self) -> Vec<String> {
+        grader(self.experiment).ignored_settings(self.experiment)
+    }
 }
 
 /// The main instance's warnings about its settings, and one for a run that is too short.
@@ -80,15 +86,6 @@ fn semantics_warning(experiment: &Experiment) -> Option<String> {
     let is_current = runs_as_current_engine(saved.engine, &experiment.scenario)
         && saved.algorithm == experiment.instance().algorithm().semantics;
     (!is_current).then(|| text::translate("warning-semantics", &[]))
-}
-
-/// One sentence for each setting, step or connected part of a design that has no effect. Unlike
-/// [`Diagnostics::setting_warnings`], these cannot explain a violation.
-pub fn ignored_settings(scenario: &Scenario) -> Vec<String> {
-    if !scenario.is_design() {
-        return Vec::new();
-    }
-    on_demand!(part::DESIGN, ignored::warnings(scenario))
 }
 
 /// The faults, actions and operations of the main timeline or of a branch.

@@ -215,6 +215,11 @@ pub fn promise_outcome(algorithm: &Algorithm, promise: &str, holds: bool) -> Opt
     find(algorithm, &format!("outcome-{}{}", slug(promise), if holds { "" } else { ".not" }))
 }
 
+/// Returns the name of a promise or a consistency model, such as "Linearizability". Many have none.
+pub(crate) fn property(id: &str) -> Option<String> {
+    lookup(&format!("judge-{}", slug(id)))
+}
+
 /// Returns the sentence that states a promise. Its message is named by [`Promise::sentence`], or by the
 /// promise's id if that is empty.
 pub fn promise(algorithm: &Algorithm, promise: &Promise) -> String {

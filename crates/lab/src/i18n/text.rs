@@ -177,10 +177,14 @@ pub fn condition_name(condition: Condition) -> String {
     translate(&format!("condition-{}", condition.id()), &[])
 }
 
+/// Returns an invariant's display name, if it has one.
+pub(crate) fn invariant_label(id: &str) -> Option<String> {
+    lookup(&format!("invariant-{}", id.replace('_', "-")))
+}
+
 /// Returns an invariant's display name, or its id with spaces if it has none.
 pub fn invariant_name(id: &str) -> String {
-    let label = format!("invariant-{}", id.replace('_', "-"));
-    lookup(&label).unwrap_or_else(|| id.replace('_', " "))
+    invariant_label(id).unwrap_or_else(|| id.replace('_', " "))
 }
 
 /// Renders a [`Text`] from a system. `node_name` returns the name of a node, given its number.

@@ -6,12 +6,12 @@ use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::NodeId;
 use netsplit_sim::view::{Detail, Item};
 
+use crate::catalog::ids::StringId;
 use crate::check::design::with_part_title;
-use crate::check::grade::Grade;
 use crate::i18n::{labels, text};
 use crate::present::presenter::presenter;
-use crate::run::breakpoints::COMMON_METRICS;
 use crate::run::breakpoints::evaluate::fact_value;
+use crate::run::breakpoints::{COMMON_METRICS, PromiseOutcome};
 use crate::run::design::{graded_members, part_of_check};
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
@@ -66,17 +66,17 @@ pub fn message_choices(experiment: &Experiment) -> Vec<(usize, String)> {
 
 /// Describes a promise's outcome in a sentence, such as "Clients are answered". Any grade other than "kept"
 /// or "violated" is named in the sentence too.
-pub fn promise_outcome_label(experiment: &Experiment, promise: &str, grade: &str) -> String {
+pub fn promise_outcome_label(experiment: &Experiment, promise: &str, grade: PromiseOutcome) -> String {
     if let Some((part, own_id)) = part_of_check(experiment, promise, 0) {
         let label = promise_outcome_label(&part, own_id, grade);
         return on_demand!(part::DESIGN, with_part_title(experiment, part_name(promise), label));
     }
     let outcome =
-        labels::promise_outcome(experiment.instance().algorithm(), promise, grade == Grade::Kept.id());
+        labels::promise_outcome(experiment.instance().algorithm(), promise, grade == PromiseOutcome::Kept);
     let outcome = outcome.unwrap_or_else(|| promise.replace('_', " "));
     match grade {
-        "kept" | "violated" => outcome,
-        grade => text::translate("outcome-graded", &[("what", outcome), ("grade", grade.to_owned())]),
+        PromiseOutcome::Kept | PromiseOutcome::Violated => outcome,
+        grade => text::translate("outcome-graded", &[("what", outcome), ("grade", grade.id().to_owned())]),
     }
 }
 
@@ -89,7 +89,7 @@ pub fn promise_choices(experiment: &Experiment) -> Vec<(String, String)> {
     for instance in experiment.instances().iter().filter(is_graded) {
         for promise in instance.promises() {
             let id = instance.qualify(promise.id);
-            let label = promise_outcome_label(experiment, &id, Grade::Kept.id());
+            let label = promise_outcome_label(experiment, &id, PromiseOutcome::Kept);
             choices.push((id, label));
         }
     }

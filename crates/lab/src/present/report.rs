@@ -9,11 +9,10 @@ use netsplit_on_demand::{on_demand, part};
 use serde::Serialize;
 
 use crate::catalog::declarations::ENGINE_SEMANTICS;
-use crate::catalog::ids::StringId;
 use crate::check::assumptions::describe_unmet_assumption;
 use crate::check::grade::Grade;
 use crate::check::grader::grader;
-use crate::check::promises::{CheckRequest, CheckResult, DEFAULT_STEP_BUDGET, Scope};
+use crate::check::promises::{CheckRequest, CheckResult, DEFAULT_STEP_BUDGET, Gist, PropertyKind, Scope};
 use crate::check::remedy::Remedy;
 use crate::i18n::labels;
 use crate::present::design::part_verdicts;
@@ -126,14 +125,14 @@ pub struct Queue {
 pub struct Verdict {
     /// The id of the promise, consistency model or invariant, as used in a scenario's `expect`.
     pub promise: String,
-    /// "consistency", "durability" or "liveness", or "invariant" for a violated invariant.
-    pub aspect: String,
+    /// The kind of property.
+    pub aspect: PropertyKind,
     /// Whether the algorithm promises this property.
     pub promised: bool,
     /// The assumptions that the promise depends on.
     pub assuming: Vec<String>,
-    /// The id of a [`Grade`]: "kept", "broken", "assumption_broken", "undecided" or "never_promised".
-    pub verdict: String,
+    /// The grade. It is [`Grade::NeverPromised`] for every property that is not promised.
+    pub verdict: Grade,
     /// The number of violations found, such as stale reads or lost writes.
     pub number: u64,
     /// The time of the first violation (ns).
@@ -142,6 +141,9 @@ pub struct Verdict {
     /// A description of the checker's findings, or `None` if it would only repeat `sentence`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub found: Option<String>,
+    /// What `found` says, if a design would put it differently.
+    #[serde(skip)]
+    pub(super) gist: Option<Gist>,
     /// One sentence for each operation that demonstrates the violation.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub witness: Vec<String>,
@@ -150,15 +152,10 @@ pub struct Verdict {
 }
 
 impl Verdict {
-    /// The `verdict` field as an enum.
-    pub fn grade(&self) -> Grade {
-        Grade::from_id(&self.verdict).unwrap_or_default()
-    }
-
     /// Returns true if the run violated the property, whether or not it was promised. A violation does not
     /// count if one of the promise's assumptions was broken.
     pub fn is_violated(&self) -> bool {
-        self.number > 0 && ["broken", "never_promised"].contains(&self.verdict.as_str())
+        self.number > 0 && matches!(self.verdict, Grade::Broken | Grade::NeverPromised)
     }
 }
 
@@ -247,7 +244,7 @@ fn to_verdict(experiment: &Experiment, mut result: CheckResult) -> Verdict {
     let promise_text = declared.map(|promise| labels::promise(experiment.instance().algorithm(), promise));
     Verdict {
         // A property that was never promised is not reported as kept, even if the run did not violate it.
-        verdict: if result.promised { result.grade.id() } else { Grade::NeverPromised.id() }.to_owned(),
+        verdict: if result.promised { result.grade } else { Grade::NeverPromised },
         sentence: promise_text.clone().unwrap_or_else(|| result.title.clone()),
         witness: result
             .operations
@@ -257,7 +254,8 @@ fn to_verdict(experiment: &Experiment, mut result: CheckResult) -> Verdict {
             .collect(),
         found: (promise_text.as_ref() != Some(&result.sentence)).then_some(result.sentence),
         promise: result.id,
-        aspect: result.aspect.to_owned(),
+        gist: result.gist,
+        aspect: result.aspect,
         promised: result.promised,
         assuming: result.assuming,
         number: result.number,
@@ -296,7 +294,7 @@ pub fn full_report(experiment: &Experiment) -> Report {
 
 /// Like [`full_report`], and also returns the *outcome* of each verdict: the grade that its check gave.
 ///
-/// The two differ for a property that is not promised. Its verdict is always "never_promised", but its outcome is
+/// The two differ for a property that is not promised. Its verdict is always [`Grade::NeverPromised`], but its outcome is
 /// [`Grade::Kept`] or [`Grade::Undecided`] unless the run violated it.
 pub fn full_report_with_outcomes(experiment: &Experiment) -> (Report, Vec<Grade>) {
     build_report(experiment, Scope::AllModels)

@@ -5,6 +5,7 @@ use netsplit_lab::check::promises::{CheckResult, DEFAULT_STEP_BUDGET};
 use netsplit_lab::i18n::text;
 use netsplit_lab::scenario::{self, Duration, Fault, LinkName, Operation, Scenario, Target};
 use netsplit_lab::{Grade, gallery};
+use netsplit_sim::declare::Aspect;
 use netsplit_testkit::stories::seek_to_end;
 
 fn seconds(seconds: f64) -> Duration {
@@ -30,11 +31,11 @@ fn raft_keeps_every_promise_during_a_partition() {
     scenario.faults.push(partition(3.0, 3.0, &["n1", "n2"], &["n3", "n4", "n5"]));
     let experiment = seek_to_end(&scenario);
     let results = promises::check_all(&experiment, DEFAULT_STEP_BUDGET);
-    for result in results.iter().filter(|result| result.aspect != "liveness") {
+    for result in results.iter().filter(|result| result.aspect() != Some(Aspect::Liveness)) {
         assert_eq!((result.grade, result.number), (Grade::Kept, 0), "{result:?}");
         assert!(result.promised, "linearizable reads imply it: {result:?}");
     }
-    assert_eq!(results.iter().filter(|result| result.aspect == "consistency").count(), 8);
+    assert_eq!(results.iter().filter(|result| result.aspect() == Some(Aspect::Consistency)).count(), 8);
     let live = result(&results, "live");
     assert_eq!((live.grade, live.number), (Grade::Kept, 0), "{live:?}");
     assert_eq!(result(&results, "linearizable").assuming, ["no disk is lost"]);

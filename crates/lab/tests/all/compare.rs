@@ -8,7 +8,7 @@ use netsplit_lab::batch::compare::Pair;
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::run::branches::compared_scenario;
 use netsplit_lab::scenario::{Branch, Compare, Distribution, Duration, Fault, Mode, Scenario, Target};
-use netsplit_lab::{Experiment, default_scenario};
+use netsplit_lab::{Experiment, Grade, default_scenario};
 use netsplit_protocols::registry;
 use netsplit_sim::declare::Settings;
 use netsplit_testkit::stories::story;
@@ -206,7 +206,7 @@ fn runs_diverge_at_a_fault_that_only_one_has() {
         .map(|(row, _)| row)
         .find(|row| row.promise == "linearizable")
         .expect("Raft promises it");
-    assert_eq!((linearizable.a.as_deref(), linearizable.b.as_deref()), (Some("kept"), Some("kept")));
+    assert_eq!((linearizable.a, linearizable.b), (Some(Grade::Kept), Some(Grade::Kept)));
     let (a, _) = pair.comparison().curves();
     assert!(
         a.windows(2).all(|adjacent| adjacent[0].0 <= adjacent[1].0 && adjacent[0].1 <= adjacent[1].1)
@@ -243,5 +243,5 @@ fn runs_that_differ_only_in_message_contents_diverge() {
         .into_iter()
         .map(|(row, _)| row)
         .find(|row| row.promise == "linearizable");
-    assert_eq!(linearizable.and_then(|row| row.a).as_deref(), Some("broken"));
+    assert_eq!(linearizable.and_then(|row| row.a), Some(Grade::Broken));
 }

@@ -48,7 +48,7 @@ fn a_fault_in_a_service_does_not_excuse_its_database() {
             fault["for"] = "100ms".into();
         }
         let experiment = run_until(&writes_to_postgresql(params.clone(), json!([fault])), 3 * SECOND);
-        verdict(&experiment, "db.acknowledged_is_copied").grade()
+        verdict(&experiment, "db.acknowledged_is_copied").verdict
     };
     for (kind, on_database) in [("disk_lost", Grade::AssumptionBroken), ("pause", Grade::Broken)] {
         assert_eq!(grade(kind, "app.n1"), Grade::Broken, "{kind}");
@@ -79,7 +79,7 @@ fn an_open_circuit_breaker_does_not_make_liveness_hold() {
         document["duration"] = json!("60s");
         document["systems"][1]["steps"] =
             json!([{"do": "write", "to": "db", "breaker": 3, "breaker_pause": pause}]);
-        assert_eq!(verdict(&run(&document), "db.live").grade(), grade, "{outage}, {pause}");
+        assert_eq!(verdict(&run(&document), "db.live").verdict, grade, "{outage}, {pause}");
     }
 }
 

@@ -330,15 +330,15 @@ fn comparisons_and_sweeps_take_dotted_parameters() {
     let mut pair = Pair::open(&validate(&document)).expect("valid");
     while !pair.advance(u64::MAX, u64::MAX).done {}
     assert!(verdict(&pair.a, "charged_once").number > 1);
-    assert_eq!(verdict(&pair.b, "charged_once").grade(), Grade::Kept);
+    assert_eq!(verdict(&pair.b, "charged_once").verdict, Grade::Kept);
     assert!(pair.comparison().divergence().is_some());
 
     assert_eq!(sweep::run_seed(pair.a.document(), 1).expect("valid").against[0], "charged_once");
     assert!(sweep::run_seed(pair.b.document(), 1).expect("valid").against.is_empty());
 
-    let grade = |document| sweep::run_seed(document, 1).expect("valid").verdicts["charged_once"].clone();
-    assert_eq!(grade(pair.a.document()), "never_promised");
-    assert_eq!(grade(&validate(&payment_without_a_key())), "kept");
+    let grade = |document| sweep::run_seed(document, 1).expect("valid").verdicts["charged_once"];
+    assert_eq!(grade(pair.a.document()), Grade::NeverPromised);
+    assert_eq!(grade(&validate(&payment_without_a_key())), Grade::Kept);
 }
 
 /// Searches for a violation, shrinks it, and returns the steps of its explanation.

@@ -99,7 +99,7 @@ fn the_stall_of_one_client_is_named_and_excused_by_its_servers_crash() {
         "faults": [{"at": "1s", "kind": "crash", "node": "n1"}],
     }));
     let verdict = results::verdict(&run, "available");
-    assert_eq!(verdict.grade(), Grade::AssumptionBroken);
+    assert_eq!(verdict.verdict, Grade::AssumptionBroken);
     assert!(verdict.found.as_ref().is_some_and(|found| found.starts_with("As seen by c1")), "{verdict:?}");
 }
 

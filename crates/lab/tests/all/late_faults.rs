@@ -4,6 +4,7 @@ use netsplit_lab::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_one}
 use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::teach::story::Lookahead;
 use netsplit_lab::{Experiment, Grade, Options, gallery};
+use netsplit_sim::declare::Aspect;
 use netsplit_sim::scene::count;
 use netsplit_sim::text;
 use netsplit_testkit::stories::{open, seek_to, seek_to_end, story};
@@ -31,7 +32,7 @@ fn with_fault(document: &Value, time: u64, fault: &Value) -> Value {
 fn violations(experiment: &Experiment) -> Vec<CheckResult> {
     let mut results = experiment.checks().results(DEFAULT_STEP_BUDGET);
     results.retain(|result| {
-        result.aspect != "liveness" && !matches!(result.grade, Grade::Kept | Grade::Undecided)
+        result.aspect() != Some(Aspect::Liveness) && !matches!(result.grade, Grade::Kept | Grade::Undecided)
     });
     results
 }

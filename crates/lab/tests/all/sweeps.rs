@@ -8,7 +8,7 @@ use netsplit_lab::{Experiment, Grade, capabilities_of};
 use netsplit_testkit::{sample, systems};
 
 /// Returns the sorted `(promise, verdict)` pairs of a fully recorded run, including violated invariants.
-fn full_verdicts(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
+fn full_verdicts(scenario: &Scenario, seed: u64) -> Vec<(String, Grade)> {
     let mut experiment = Experiment::open(&sweep::with_seed(scenario, seed)).expect("valid");
     while !experiment.advance(experiment.duration(), u64::MAX).done {}
     let mut verdicts = Vec::new();
@@ -24,8 +24,8 @@ fn full_verdicts(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
             && check_one(&experiment, &verdict.promise, DEFAULT_STEP_BUDGET)
                 .is_some_and(|it| it.grade == Grade::Undecided);
         let grade = match (has_held, is_suspected) {
-            (true, _) => "kept".to_owned(),
-            (_, true) => "undecided".to_owned(),
+            (true, _) => Grade::Kept,
+            (_, true) => Grade::Undecided,
             _ => verdict.verdict,
         };
         verdicts.push((verdict.promise, grade));
@@ -34,7 +34,7 @@ fn full_verdicts(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
     verdicts
 }
 
-fn sweep_verdicts(scenario: &Scenario, seed: u64) -> Vec<(String, String)> {
+fn sweep_verdicts(scenario: &Scenario, seed: u64) -> Vec<(String, Grade)> {
     sweep::run_seed(scenario, seed).expect("valid").verdicts.into_iter().collect()
 }
 
@@ -70,7 +70,10 @@ fn a_violated_invariant_is_counted() {
         let (sweep_verdicts, full_verdicts) =
             (sweep_verdicts(&scenario, seed), full_verdicts(&scenario, seed));
         assert_eq!(sweep_verdicts, full_verdicts, "{id}");
-        assert!(sweep_verdicts.iter().any(|(_, verdict)| verdict == "broken"), "{id}: {sweep_verdicts:?}");
+        assert!(
+            sweep_verdicts.iter().any(|(_, verdict)| *verdict == Grade::Broken),
+            "{id}: {sweep_verdicts:?}"
+        );
         let result = sweep::run_seed(&scenario, seed).expect("valid");
         assert!(!result.against.is_empty(), "{id}");
     }

@@ -110,7 +110,7 @@ fn local_reads_at_a_deposed_leader_are_violations_but_reads_through_the_log_are_
                 .into_iter()
                 .find(|verdict| verdict.promise == "linearizable")
                 .expect("listed");
-            assert_eq!(reported.verdict, if reads == "log" { "kept" } else { "never_promised" });
+            assert_eq!(reported.verdict, if reads == "log" { Grade::Kept } else { Grade::NeverPromised });
             assert!(reported.found.is_some());
         }
         assert_eq!(violations > 0, reads != "log", "{reads}: {violations}");
@@ -225,7 +225,7 @@ fn a_system_gets_time_to_recover_from_an_operator_action() {
     let scenario = netsplit_lab::scenario::read(document, netsplit_lab::catalog::declarations::catalog());
     let report = seek_to_end(&scenario.expect("valid")).report();
     let live = report.verdicts.iter().find(|verdict| verdict.promise == "live").expect("declared");
-    assert_eq!((live.number, live.grade()), (1, Grade::AssumptionBroken));
+    assert_eq!((live.number, live.verdict), (1, Grade::AssumptionBroken));
 }
 
 #[test]

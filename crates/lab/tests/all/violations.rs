@@ -1,6 +1,7 @@
 //! Invariant violations are stored with their event, appear in the log and the report, and disappear on a
 //! rewind.
 
+use netsplit_lab::check::promises::PropertyKind;
 use netsplit_lab::run::monitors::ACKED_WRITES_SURVIVE;
 use netsplit_lab::scenario::{self, Duration, Fault, Scenario, Target};
 use netsplit_lab::{Experiment, Grade};
@@ -35,7 +36,7 @@ fn violations_are_recorded_reported_and_rewound() {
     assert_eq!(entry.map(|entry| (entry.kind, entry.time)), Some(("notable".to_owned(), first.time)));
     let report = experiment.report();
     let result = report.verdicts.iter().find(|result| result.promise == first.invariant).expect("a row");
-    assert_eq!((result.aspect.as_str(), result.verdict.as_str()), ("invariant", "assumption_broken"));
+    assert_eq!((result.aspect, result.verdict), (PropertyKind::Invariant, Grade::AssumptionBroken));
     assert!(result.found.as_ref().is_some_and(|text| text.contains(&first.sentence)));
     // Seeking back and forth changes nothing.
     experiment.seek(2_000_000_000);

@@ -28,9 +28,20 @@ pub struct FaultModel {
     /// The ids of the other durations that recovery may have to wait for. The system gets three times the longest of
     /// these and of the failure detection timeout to recover, and at least 10 s.
     pub timers: &'static [&'static str],
+    /// The id of the parameter that holds the time between heartbeats. Only the rest of the failure detection timeout is left
+    /// for delays.
+    pub heartbeat: Option<&'static str>,
+    /// The id of the parameter that holds how long a node waits for a reply. [`Condition::DelaysBounded`] assumes that a round
+    /// trip takes less.
+    pub reply_timeout: Option<&'static str>,
+    /// The id of the parameter that holds the time from which a backend returns errors, or 0 for never. That breaks
+    /// [`Condition::BackendsWork`] and [`Condition::OthersCarry`].
+    pub errors_from: Option<&'static str>,
+    /// The id of the parameter that holds the difference between clock rates (ppm) that [`Condition::DriftBounded`] allows.
+    pub drift_bound: Option<&'static str>,
     /// The operator actions that do the same harm as a fault.
     pub actions: &'static [HarmfulAction],
-    /// The difference between clock rates (ppm) that it is built to withstand, if it has no `drift` parameter for that.
+    /// The difference between clock rates (ppm) that it is built to withstand, if it has no [`Self::drift_bound`].
     pub drift_margin: u32,
     /// The message id of an assumption of all its promises that depends on the nodes' state. Once the assumption fails,
     /// its watch [excuses](netsplit_sim::watch::Violation::excused) violations.
@@ -51,6 +62,10 @@ impl FaultModel {
         dependencies: &[],
         failure_timeout: &[],
         timers: &[],
+        heartbeat: None,
+        reply_timeout: None,
+        errors_from: None,
+        drift_bound: None,
         actions: &[],
         drift_margin: 0,
         watched_assumption: None,
@@ -75,6 +90,30 @@ impl FaultModel {
     #[must_use]
     pub const fn with_timers(self, timers: &'static [&'static str]) -> Self {
         Self { timers, ..self }
+    }
+
+    /// Sets [`Self::heartbeat`].
+    #[must_use]
+    pub const fn with_heartbeat(self, param: &'static str) -> Self {
+        Self { heartbeat: Some(param), ..self }
+    }
+
+    /// Sets [`Self::reply_timeout`].
+    #[must_use]
+    pub const fn with_reply_timeout(self, param: &'static str) -> Self {
+        Self { reply_timeout: Some(param), ..self }
+    }
+
+    /// Sets [`Self::errors_from`].
+    #[must_use]
+    pub const fn with_errors_from(self, param: &'static str) -> Self {
+        Self { errors_from: Some(param), ..self }
+    }
+
+    /// Sets [`Self::drift_bound`].
+    #[must_use]
+    pub const fn with_drift_bound(self, param: &'static str) -> Self {
+        Self { drift_bound: Some(param), ..self }
     }
 
     /// Sets [`Self::actions`].

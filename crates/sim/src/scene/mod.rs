@@ -159,6 +159,21 @@ pub struct Counter {
     pub unit: String,
     /// Whether the value is good or bad news.
     pub tone: Tone,
+    /// The total of the whole run that it shows. The run may know that better than the system does, and replace the value.
+    pub total: Option<RunTotal>,
+}
+
+/// A number that a run counts for every system.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RunTotal {
+    /// The requests that have succeeded.
+    Answered,
+    /// Those of the last second.
+    AnsweredPerSecond,
+    /// The requests that have failed.
+    Failed,
+    /// The acknowledged writes that are lost.
+    LostWrites,
 }
 
 impl Counter {
@@ -185,6 +200,38 @@ impl Counter {
     /// Creates a counter of something undesirable, which has this tone unless it is zero.
     pub fn problem(label: String, value: u64, tone: Tone) -> Self {
         Self::count(label, value).tone(if value == 0 { Tone::Good } else { tone })
+    }
+
+    /// Creates the counter of [`RunTotal::Answered`].
+    pub fn answered(value: u64) -> Self {
+        Self {
+            total: Some(RunTotal::Answered),
+            ..Self::count(crate::text!("scene-requests-answered"), value)
+        }
+    }
+
+    /// Creates the counter of [`RunTotal::AnsweredPerSecond`].
+    pub fn answered_per_second(value: u64) -> Self {
+        Self {
+            total: Some(RunTotal::AnsweredPerSecond),
+            ..Self::count(crate::text!("scene-answered-per-second"), value)
+        }
+    }
+
+    /// Creates the counter of [`RunTotal::Failed`].
+    pub fn failed(value: u64, tone: Tone) -> Self {
+        Self {
+            total: Some(RunTotal::Failed),
+            ..Self::problem(crate::text!("scene-requests-failed"), value, tone)
+        }
+    }
+
+    /// Creates the counter of [`RunTotal::LostWrites`].
+    pub fn lost_writes(value: u64) -> Self {
+        Self {
+            total: Some(RunTotal::LostWrites),
+            ..Self::problem(crate::text!("scene-writes-lost"), value, Tone::Bad)
+        }
     }
 
     setters!([unit: String], [tone: Tone]);

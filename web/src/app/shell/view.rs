@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::session::context::ui::Ui;
 use crate::session::intent::Intent;
-use crate::session::intent::overlay::Tab;
+use crate::session::intent::overlay::{Tab, ToastKind};
 use crate::session::intent::selection::Selection;
 use crate::session::intent::ui::{UiMsg, WindowMsg};
 use crate::session::run::model::Run;
@@ -34,7 +34,7 @@ pub fn scenario_notes(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> Option
 /// Renders the toast, if there is one.
 pub fn toast_view(ui: &Ui, dispatch: &Callback<Intent>) -> El {
     let Some(toast) = &ui.toast else { return fragment() };
-    let button = if toast.undoable {
+    let button = if toast.kind == ToastKind::Undoable {
         el("button").class("btn sm").emit_on_click(dispatch, UiMsg::Undo).child(raw_message("button-undo"))
     } else {
         el("button")
@@ -53,7 +53,7 @@ pub fn toast_view(ui: &Ui, dispatch: &Callback<Intent>) -> El {
         .class("toast")
         .attr("role", "status")
         .child(el("span").child(&toast.text))
-        .child(toast.can_retry.then(retry))
+        .child((toast.kind == ToastKind::DownloadFailed).then(retry))
         .child(button)
 }
 

@@ -201,10 +201,9 @@ impl Status {
         let bottleneck = run.bottleneck();
         (self.bottleneck, self.blocked) = (bottleneck.part, bottleneck.blocked);
         self.headline = render_text(&bottleneck.sentence, |_| String::new());
-        let is_healthy = bottleneck.sentence.id == "design-healthy" && !experiment.finished();
         self.busiest = (0..self.parts.len())
             .max_by_key(|part| self.parts[*part].load.map(|load| (load * 100.0).round() as u64))
-            .filter(|part| is_healthy && self.headline.contains(self.design.parts[*part].label()));
+            .filter(|part| bottleneck.busiest == Some(*part) && !experiment.finished());
         if experiment.finished() {
             self.diagnose_whole_run(&run);
         }

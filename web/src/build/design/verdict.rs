@@ -146,7 +146,7 @@ pub fn grade_part(design: &Experiment, name: &str, step_budget: u64) -> Option<V
         (part.instance().algorithm(), check_declared(&part, step_budget))
     };
     let to_verdict = |mut result: CheckResult| {
-        if result.title == result.id.replace('_', " ")
+        if !result.has_name
             && let Some(statement) = promise_outcome(algorithm, &result.id, true)
         {
             result.title = statement;

@@ -34,8 +34,7 @@ pub struct Target {
 impl Target {
     /// Returns the guarantee's technical name, such as "Durability", or its statement if it has no such name.
     pub fn name(&self) -> &String {
-        let is_only_id = self.goal.title == self.goal.id.replace('_', " ");
-        if is_only_id { &self.statement } else { &self.goal.title }
+        if self.goal.has_name { &self.goal.title } else { &self.statement }
     }
 }
 

@@ -5,7 +5,7 @@ use netsplit_lab::i18n::text::translate;
 
 use super::model::{SheetData, SheetMsg, cap_systems};
 use crate::session::context::Context;
-use crate::session::intent::overlay::{Drawer, Sheet, Toast};
+use crate::session::intent::overlay::{Drawer, Sheet, Toast, ToastKind};
 use crate::session::intent::selection::Selection;
 use crate::session::loading::parts;
 use crate::ui::browser;
@@ -63,7 +63,7 @@ pub fn update_sheets(sheets: &mut SheetData, cx: &mut Context, msg: SheetMsg) {
     match msg {
         SheetMsg::Open(sheet) => {
             // Dismiss the toast so that it does not cover the sheet, unless it offers an undo.
-            cx.ui.toast = cx.ui.toast.take().filter(|toast| toast.undoable);
+            cx.ui.toast = cx.ui.toast.take().filter(|toast| toast.kind == ToastKind::Undoable);
             open_sheet(sheets, cx, sheet);
         }
         SheetMsg::SelectModel(id) => sheets.selected_model = id,

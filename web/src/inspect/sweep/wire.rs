@@ -1,6 +1,7 @@
 //! The text format of a sweep's batches and results. Each starts with the index of its variant of the scenario.
 
 use netsplit_lab::batch::sweep::SeedResult;
+use netsplit_lab::{Grade, StringId};
 
 use super::model::SeedRange;
 use crate::session::workers::job::{decode, encode};
@@ -27,7 +28,7 @@ pub fn encode_result(variant: usize, result: &SeedResult) -> String {
             result.events.to_string(),
         ],
         result.values.iter().map(|(name, value)| format!("{name}={}", value.to_bits())).collect(),
-        result.verdicts.iter().map(|(promise, grade)| format!("{promise}={grade}")).collect(),
+        result.verdicts.iter().map(|(promise, grade)| format!("{promise}={}", Grade::id(*grade))).collect(),
         result.against.clone(),
     ])
 }
@@ -46,7 +47,7 @@ pub fn decode_result(text: &str) -> Option<(usize, SeedResult)> {
     }
     for item in verdicts {
         let (promise, grade) = item.rsplit_once('=')?;
-        result.verdicts.insert(promise.to_owned(), grade.to_owned());
+        result.verdicts.insert(promise.to_owned(), Grade::from_id(grade)?);
     }
     Some((variant.parse().ok()?, result))
 }

@@ -111,7 +111,7 @@ fn replay(cx: &mut Context, explanation: &Explanation, index: usize) {
         if cx.run.screen_layout.reopens_at_end {
             show_outcome(cx);
         }
-        cx.show_toast(Toast { undoable: true, ..Toast::notice(title, NOTICE_MS) });
+        cx.show_toast(Toast::undoable(title, NOTICE_MS));
         cx.focus.pending_selector = Some(".play");
     }
 }

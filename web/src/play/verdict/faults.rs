@@ -46,7 +46,7 @@ pub fn fault_sentences(frame: &Frame, faults: &[FaultBlock], bands: &[Band]) -> 
         }
     }
     for fault in faults.iter().filter(|fault| !described.contains(&fault.kind.as_str())) {
-        let target = fault.label.strip_prefix(&fault.name()).map(str::trim).filter(|it| *it != "all");
+        let target = Some(fault.target.as_str()).filter(|it| *it != "all");
         let sentence = lookup(&format!("summary-fault-{}", fault.kind.replace('_', "-")));
         let sentence = match (sentence, target) {
             (Some(what), None | Some("")) => what,

@@ -3,6 +3,7 @@
 //! The grades come from the checks behind `netsplit run`'s report. Those read the whole history, so during playback they
 //! are repeated only now and then, and whenever the online checker or an invariant reports a new kind of violation.
 
+use netsplit_lab::catalog::ids::Aspect;
 use netsplit_lab::check::promises::check_declared;
 use netsplit_lab::i18n::labels::{promise, promise_outcome};
 use netsplit_lab::i18n::text::{invariant_name, language, translate, translate_count};
@@ -314,7 +315,7 @@ impl<'a> Marks<'a> {
     fn describe_violation(&self, result: &CheckResult, guarantee: &mut Guarantee) {
         let (instance, checks) = (self.experiment.instance(), self.experiment.checks());
         let algorithm = instance.algorithm();
-        let (is_loss, is_stall) = (result.id == DURABLE, result.aspect == "liveness");
+        let (is_loss, is_stall) = (result.id == DURABLE, result.aspect() == Some(Aspect::Liveness));
         let latest = |is_related: &dyn Fn(&InvariantMark) -> bool| {
             self.invariants.iter().rev().find(|mark| is_related(mark))
         };
@@ -332,7 +333,7 @@ impl<'a> Marks<'a> {
             Some(self.explain(Question::LatestViolation(Some(result.id.clone())), anomaly.is_some()));
         let has_mark = mark.is_some()
             || anomaly.is_some()
-            || (result.aspect == "consistency" && !self.anomalies.is_empty());
+            || (result.aspect() == Some(Aspect::Consistency) && !self.anomalies.is_empty());
 
         let outcome = promise_outcome(algorithm, &result.id, false);
         guarantee.violation = match (anomaly, mark, outcome) {
@@ -387,12 +388,12 @@ impl<'a> Marks<'a> {
 
 /// Returns the variant of `summary-excused` that describes all of these faults, or an empty string.
 fn common_cause(experiment: &Experiment, faults: &[FaultBlock]) -> &'static str {
-    let is_only_target = |name: &str| faults.iter().all(|it| it.label == format!("{} {name}", it.name()));
+    let is_only_target = |name: &str| faults.iter().all(|it| it.target == name);
     let hit_one_node = experiment.instance().nodes().any(|node| is_only_target(&experiment.node_name(node)));
     let by_number = |singular, plural| if hit_one_node { singular } else { plural };
     let mut causes = faults.iter().map(|fault| match fault.kind.as_str() {
         "disk_lost" | "disk_stalled" => by_number("disk", "disks"),
-        "crash" if fault.name() == translate("fault-crash-host", &[]) => by_number("power", "power-cuts"),
+        "crash" if fault.cuts_power => by_number("power", "power-cuts"),
         "crash" | "unsynced_lost" => by_number("crash", "crashes"),
         "pause" => by_number("pause", "pauses"),
         "partition" => "partition",

@@ -112,7 +112,7 @@ fn results_table(run: &Run, results: &ComparisonResults) -> El {
     };
     let promise_row = |(verdict, [outcome_a, outcome_b]): &(VerdictComparison, [Option<Grade>; 2])| {
         let is_same = verdict.a == verdict.b && outcome_a == outcome_b;
-        let (a, b) = (grade_cell(&verdict.a, *outcome_a), grade_cell(&verdict.b, *outcome_b));
+        let (a, b) = (grade_cell(verdict.a, *outcome_a), grade_cell(verdict.b, *outcome_b));
         table_row(
             promise_title(&verdict.promise),
             a,
@@ -148,12 +148,12 @@ fn metric_label(run: &Run, row: &MetricComparison) -> String {
 }
 
 /// Renders one run's grade for a promise. `grade_id` is `None` if that run does not make the promise.
-fn grade_cell(grade_id: &Option<String>, outcome: Option<Grade>) -> El {
-    let (Some(grade_id), Some(outcome)) = (grade_id, outcome) else {
+fn grade_cell(grade: Option<Grade>, outcome: Option<Grade>) -> El {
+    let (Some(grade), Some(outcome)) = (grade, outcome) else {
         return el("td").child(el("small").child(raw_message("compare-no-promise")));
     };
     let (label_id, icon_id, icon_class) = match outcome {
-        Grade::Kept if grade_id == Grade::NeverPromised.id() => ("compare-no-violation", "i-ok", "i16 c-ink"),
+        Grade::Kept if grade == Grade::NeverPromised => ("compare-no-violation", "i-ok", "i16 c-ink"),
         Grade::Kept => ("grade-kept", "i-ok", "i16 c-ok"),
         Grade::Broken => ("grade-broken", "i-bad", "i16 c-bad"),
         Grade::Undecided => ("grade-undecided", "i-unsure", "i16 c-ink"),

@@ -70,8 +70,8 @@ fn the_line_agrees_with_the_report() {
         let end = run.duration();
         let (text, _) = line_at(&mut guarantees, &mut run, end, false);
         let verdicts = run.report().verdicts;
-        let has_grade = |grade| verdicts.iter().any(|it| it.grade() == grade);
-        let is_violated = verdicts.iter().any(|it| it.promised && is_violation(it.grade()));
+        let has_grade = |grade| verdicts.iter().any(|it| it.verdict == grade);
+        let is_violated = verdicts.iter().any(|it| it.promised && is_violation(it.verdict));
         assert!(!text.contains("hold") || !(is_violated || has_grade(Grade::Undecided)), "{id}: {text}");
         assert_eq!(guarantees.status(false).tone == Tone::Bad, has_grade(Grade::Broken), "{id}: {text}");
     }
@@ -121,8 +121,7 @@ fn faults_are_described_in_words() {
         describe(&["up"; 3], &[&[1], &[2], &[3]], &[], &[]),
         "These groups are cut off from each other: one with n1, one with n2, one with n3"
     );
-    let mut cut = FaultBlock { kind: "cut".into(), ..FaultBlock::default() };
-    cut.label = format!("{} n1<>n2", cut.name());
+    let cut = FaultBlock { kind: "cut".into(), target: "n1<>n2".into(), ..FaultBlock::default() };
     assert_eq!(describe(&[], &[], &[cut], &[]), "A link is cut (between n1 and n2)");
     let hung = Band { lane: "process_faults".into(), label: "web is hung".into(), ..Band::default() };
     assert_eq!(describe(&[], &[], &[], &[hung]), "web is hung");

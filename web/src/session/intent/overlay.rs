@@ -137,23 +137,32 @@ pub enum Drawer {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Toast {
     pub text: String,
-    /// Whether the toast has an Undo button.
-    pub undoable: bool,
-    /// Whether the toast has a button that repeats a failed download.
-    pub can_retry: bool,
+    pub kind: ToastKind,
     /// How long the toast stays visible (wall-clock ms).
     pub duration_ms: f64,
+}
+
+/// The purpose of a [`Toast`], which determines its buttons.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ToastKind {
+    Notice,
+    /// It has an Undo button instead of the close button.
+    Undoable,
+    /// It says that the page is waiting for a download, and disappears when that ends.
+    Loading,
+    /// It also has a button that repeats the download.
+    DownloadFailed,
 }
 
 impl Toast {
     /// A toast with a close button.
     pub fn notice(text: impl Into<String>, duration_ms: f64) -> Self {
-        Self { text: text.into(), undoable: false, can_retry: false, duration_ms }
+        Self { text: text.into(), kind: ToastKind::Notice, duration_ms }
     }
 
     /// A toast with an Undo button.
     pub fn undoable(text: impl Into<String>, duration_ms: f64) -> Self {
-        Self { undoable: true, ..Self::notice(text, duration_ms) }
+        Self { kind: ToastKind::Undoable, ..Self::notice(text, duration_ms) }
     }
 }
 

@@ -11,7 +11,7 @@ use super::history::{SEEK_BUDGET_MS, save_link_to_history, share_link};
 use crate::session::context::{Command, Context};
 use crate::session::intent::edit::RunMsg;
 use crate::session::intent::mode::Mode;
-use crate::session::intent::overlay::{Dialog, Drawer, Tab, Toast};
+use crate::session::intent::overlay::{Dialog, Drawer, Tab, Toast, ToastKind};
 use crate::session::intent::selection::Selection;
 use crate::session::run::actions::Effects;
 use crate::session::run::model::Run;
@@ -105,7 +105,7 @@ pub fn on_run_changed(cx: &mut Context) -> bool {
     if let Some(session) = cx.run.session.as_ref() {
         if cx.run.history.record(session.document_without_cursor(), cx.run.last_cursor) {
             // The toast's Undo button would now undo a different step.
-            cx.ui.toast = cx.ui.toast.take().filter(|toast| !toast.undoable);
+            cx.ui.toast = cx.ui.toast.take().filter(|toast| toast.kind != ToastKind::Undoable);
         }
         let now = session.now();
         // The unedited welcome scenario needs no link of its own.

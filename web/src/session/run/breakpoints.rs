@@ -5,10 +5,10 @@
 use netsplit_lab::i18n::numbers::normalize_input;
 use netsplit_lab::i18n::text::{from_english, to_english, translate};
 use netsplit_lab::present::breakpoint_choices::{fact_label, metric_choices, promise_outcome_label};
-use netsplit_lab::run::breakpoints::{Breakpoint, StopCondition};
+use netsplit_lab::run::breakpoints::{Breakpoint, PromiseOutcome, StopCondition};
 use netsplit_lab::scenario::Duration;
 use netsplit_lab::scenario::json::parse_number;
-use netsplit_lab::{Experiment, LegendEntry};
+use netsplit_lab::{Experiment, LegendEntry, StringId};
 
 use crate::session::intent::FeatureMsg;
 use crate::ui::util::format;
@@ -53,8 +53,8 @@ impl BreakpointKind {
     }
 }
 
-/// The outcomes of a promise that a breakpoint can wait for, as pairs of an option value and the message id of
-/// its label. "violated" matches any of the three grades after "kept".
+/// The outcomes of a promise that a breakpoint can wait for, as pairs of a [`PromiseOutcome`]'s id and the message id
+/// of its label.
 pub const GRADE_OPTIONS: [(&str, &str); 5] = [
     ("violated", "break-violated"),
     ("kept", "break-kept"),
@@ -276,7 +276,7 @@ impl Breakpoints {
             }
             StopCondition::Promise(id, grade) => {
                 self.set_field(FormField::Promise, id.clone());
-                self.set_field(FormField::Grade, grade.clone());
+                self.set_field(FormField::Grade, grade.id().to_owned());
                 BreakpointKind::Promise
             }
             StopCondition::Answered(share, deadline) => {
@@ -325,7 +325,7 @@ impl Breakpoints {
             }
             BreakpointKind::Promise => StopCondition::Promise(
                 self.field(FormField::Promise).to_owned(),
-                self.field(FormField::Grade).to_owned(),
+                PromiseOutcome::from_id(self.field(FormField::Grade)).unwrap_or(PromiseOutcome::Violated),
             ),
             BreakpointKind::Answered => {
                 let percentage = parse_number(&normalize_input(self.field(FormField::Percentage)))
@@ -431,7 +431,7 @@ pub fn describe_breakpoint(
             ];
             translate("break-becomes", &args)
         }
-        StopCondition::Promise(id, grade) => promise_outcome_label(experiment, id, grade),
+        StopCondition::Promise(id, grade) => promise_outcome_label(experiment, id, *grade),
         StopCondition::Answered(share, deadline) => {
             let percentage = format::number(share * 100.0);
             translate("break-answered", &[("share", percentage), ("time", format::duration(*deadline))])
@@ -490,7 +490,7 @@ mod tests {
             StopCondition::Message(4),
             StopCondition::Metric("failed".to_owned(), false, 10.5),
             StopCondition::Fact(1, "term".to_owned(), "3".to_owned()),
-            StopCondition::Promise("live".to_owned(), "kept".to_owned()),
+            StopCondition::Promise("live".to_owned(), PromiseOutcome::Kept),
             StopCondition::Answered(0.99, 200_000_000),
         ];
         assert_eq!(conditions, expected);
@@ -521,11 +521,13 @@ mod tests {
             describe(StopCondition::Metric("failed".to_owned(), true, 2.0)),
             "The metric “Failed operations” rises above 2"
         );
-        let describe_promise =
-            |grade: &str| describe(StopCondition::Promise("live".to_owned(), grade.to_owned()));
-        assert_eq!(describe_promise("kept"), "The system keeps making progress");
-        assert_eq!(describe_promise("violated"), "The system stops making progress");
-        assert_eq!(describe_promise("broken"), "The system stops making progress (guarantee violated)");
+        let describe_promise = |grade| describe(StopCondition::Promise("live".to_owned(), grade));
+        assert_eq!(describe_promise(PromiseOutcome::Kept), "The system keeps making progress");
+        assert_eq!(describe_promise(PromiseOutcome::Violated), "The system stops making progress");
+        assert_eq!(
+            describe_promise(PromiseOutcome::Broken),
+            "The system stops making progress (guarantee violated)"
+        );
         assert_eq!(
             describe(StopCondition::Answered(0.5, 200_000_000)),
             "50% of requests answered within 200 ms"

@@ -2,7 +2,6 @@
 
 use netsplit_lab::check::failures::{self, Startup};
 use netsplit_lab::check::remedy::Remedy;
-use netsplit_lab::check::warnings::ignored_settings;
 use netsplit_lab::present::titles::{described_faults, with_titles};
 use netsplit_lab::{
     AmountLane, Band, BranchFrame, Chart, Consistency, Experiment, FaultBlock, Grade, LogPage, Plot,
@@ -150,7 +149,7 @@ impl Session {
                 [
                     experiment.diagnostics().setting_warnings(),
                     experiment.diagnostics().run_warnings(),
-                    ignored_settings(experiment.document())
+                    experiment.diagnostics().ignored_settings()
                 ]
                 .concat()
             ),

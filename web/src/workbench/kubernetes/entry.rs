@@ -1,7 +1,7 @@
 //! Connects the Kubernetes controls to the rest of the app.
 
-use netsplit_lab::catalog::action_params::KUBERNETES;
 use netsplit_lab::present::kubernetes;
+use netsplit_lab::present::kubernetes::KUBERNETES;
 use netsplit_on_demand::{on_demand, part};
 
 use super::model::{KubectlMsg, KubectlState, ManifestMsg, Panel};

@@ -92,7 +92,7 @@ fn test(args: &TestArgs) -> Result<Report, Failure> {
             Err(ScriptError::Other(failure)) => return Err(failure),
             Err(ScriptError::NeedsProcess(problem)) => output::printable(&problem),
         };
-        // For compatibility, an .mjs file does not need --process.
+        // Only an .mjs file goes on to Node.js without --process.
         if !program::has_extension(&args.bin, &["mjs"]) {
             return Err(Failure::BadInput(format!("{problem}\n{PROCESS_OFFER}")));
         }

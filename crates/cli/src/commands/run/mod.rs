@@ -6,6 +6,7 @@ use std::fmt::Write as _;
 use std::path::PathBuf;
 
 use clap::Args;
+use netsplit_lab::check::promises::PropertyKind;
 use netsplit_lab::i18n::labels;
 use netsplit_lab::i18n::numbers::{format_duration, format_time};
 use netsplit_lab::present::design::{RunReport, design_report, extend_report};
@@ -183,15 +184,15 @@ fn format_report(experiment: &Experiment, run_report: &RunReport, outcomes: &[Gr
     let checks_every_property = capabilities_of(experiment.document()).checks_every_property;
     for (index, verdict) in report.verdicts.iter().enumerate() {
         // An invariant that is the whole of a guarantee would repeat that guarantee's violation.
-        let is_same = |other: &Verdict| (&other.found, &other.verdict) == (&verdict.found, &verdict.verdict);
-        if verdict.aspect == "invariant" && report.verdicts[..index].iter().any(is_same) {
+        let is_same = |other: &Verdict| (&other.found, other.verdict) == (&verdict.found, verdict.verdict);
+        if verdict.aspect == PropertyKind::Invariant && report.verdicts[..index].iter().any(is_same) {
             continue;
         }
         // A design has many parts, so omit what a part neither guarantees nor violates.
         if verdict.promise.contains('.') && !verdict.promised && verdict.number == 0 {
             continue;
         }
-        let grade = output::grade_label(&verdict.verdict);
+        let grade = output::grade_label(verdict.verdict);
         // The grade of a property that is not guaranteed says nothing about this run. Replicas that differ may still converge.
         let outcome = match outcomes[index] {
             _ if verdict.promised || verdict.promise.ends_with("eventual") => "",
@@ -206,7 +207,8 @@ fn format_report(experiment: &Experiment, run_report: &RunReport, outcomes: &[Gr
         let text = verdict.found.as_ref().filter(|_| is_only_name).unwrap_or(&verdict.sentence);
         let _ = writeln!(out, "  {} ({grade}{outcome}): {text}", verdict.promise);
         let own_id = verdict.promise.rsplit('.').next().unwrap_or_default();
-        if is_only_name && verdict.aspect == "invariant" && !spells_out(&verdict.sentence, own_id) {
+        if is_only_name && verdict.aspect == PropertyKind::Invariant && !spells_out(&verdict.sentence, own_id)
+        {
             let _ = writeln!(out, "    invariant: {}", verdict.sentence);
         }
         // Omit the details if they only repeat that a property held.

@@ -226,9 +226,9 @@ fn format_grades(summary: &Sweep, promise: &str) -> String {
     let violating =
         summary.seeds.iter().filter(|result| result.outcome(promise) == Some(Grade::NeverPromised));
     let violation_count = violating.count();
-    let describe = |(grade, count): (&String, &u64)| {
+    let describe = |(&grade, count): (&Grade, &u64)| {
         let (label, runs) = (output::grade_label(grade), summary.seeds.len() as u64);
-        if grade != Grade::NeverPromised.id() || violation_count == 0 {
+        if grade != Grade::NeverPromised || violation_count == 0 {
             format!("{label} in {count} of {runs} runs")
         } else if *count < runs {
             // An invariant has a verdict only in the runs that violate it.

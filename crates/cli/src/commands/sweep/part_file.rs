@@ -9,6 +9,7 @@ use std::ops::Range;
 use std::path::Path;
 
 use netsplit_history::encoding;
+use netsplit_lab::Grade;
 use netsplit_lab::batch::sweep::SeedResult;
 use netsplit_lab::scenario::{Scenario, to_value};
 use serde::{Deserialize, Serialize};
@@ -172,7 +173,7 @@ fn parse_result(line: &str) -> Result<SeedResult, String> {
         events: u64,
         #[serde(borrow)]
         values: BTreeMap<String, &'a RawValue>,
-        verdicts: BTreeMap<String, String>,
+        verdicts: BTreeMap<String, Grade>,
         /// The ids of the properties that the run violated.
         against: Vec<String>,
     }

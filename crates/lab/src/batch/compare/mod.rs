@@ -72,10 +72,10 @@ pub struct MetricComparison {
 pub struct VerdictComparison {
     /// The promise's id.
     pub promise: String,
-    /// The id of the grade in the first run, such as `"kept"`. `None` if that run has no such promise.
-    pub a: Option<String>,
+    /// The grade in the first run. `None` if that run has no such promise.
+    pub a: Option<Grade>,
     /// The same for the second run.
-    pub b: Option<String>,
+    pub b: Option<Grade>,
 }
 
 /// A cumulative latency distribution, as points of `(latency in ms, share of operations answered by then)`.
@@ -338,7 +338,7 @@ fn compare_verdicts(a: &Report, b: &Report) -> Vec<VerdictComparison> {
         let mut verdicts = report.verdicts.iter().filter(|verdict| verdict.promise == id);
         let first = verdicts.next()?;
         // `find` searches the verdicts after `first`, which is the fallback whether or not it is broken.
-        Some(verdicts.find(|verdict| verdict.verdict == "broken").unwrap_or(first).verdict.clone())
+        Some(verdicts.find(|verdict| verdict.verdict == Grade::Broken).unwrap_or(first).verdict)
     };
     let mut ids: Vec<&str> = Vec::new();
     for verdict in a.verdicts.iter().chain(&b.verdicts) {

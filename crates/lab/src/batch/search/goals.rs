@@ -7,7 +7,7 @@ use netsplit_sim::declare::{Aspect, Condition, Promise};
 use netsplit_sim::fault::{FAULTS, FaultDeclaration};
 
 use super::{Query, SearchError, fairness, twins};
-use crate::batch::sweep::check_title;
+use crate::batch::sweep::{check_name, check_title};
 use crate::catalog::declarations::capabilities_of;
 use crate::catalog::no_op_faults::no_op_reason;
 use crate::catalog::twins::assumption;
@@ -40,6 +40,9 @@ pub struct Goal {
     pub id: String,
     /// The property's name, such as "Linearizability".
     pub title: String,
+    /// Whether the property has a name of its own. If not, `title` only spells out its id.
+    #[serde(skip)]
+    pub has_name: bool,
     /// The system's own description of the promise. Empty for an objective, or if it is not `declared`.
     pub statement: String,
     /// Whether the system promises the property with these settings.
@@ -67,6 +70,7 @@ pub fn goals(scenario: &Scenario) -> Result<Vec<Goal>, SearchError> {
         Goal {
             id: id.to_owned(),
             title: check_title(&experiment, id),
+            has_name: check_name(&experiment, id).is_some(),
             statement: declared
                 .map(|(id, promise)| labels::promise(algorithm_at(&experiment, id), promise))
                 .unwrap_or_default(),

@@ -18,10 +18,10 @@ use netsplit_scenario::{Problems, Scenario, Seed};
 use serde::Serialize;
 
 use crate::catalog::declarations::capabilities_of;
-use crate::catalog::ids::StringId;
 use crate::check::design::part_check_title;
 use crate::check::grade::Grade;
 use crate::check::promises::{DEFAULT_STEP_BUDGET, Scope, check_one};
+use crate::i18n::labels;
 use crate::i18n::text::{self, translate};
 use crate::present::report::{Report, build_report};
 use crate::run::design::part_of_check;
@@ -54,8 +54,8 @@ pub struct SeedResult {
     pub events: u64,
     /// The metrics, by name. Undefined ones are omitted, such as the latency of a run without operations.
     pub values: BTreeMap<String, f64>,
-    /// The id of each promise's grade, such as `"kept"`, by promise id.
-    pub verdicts: BTreeMap<String, String>,
+    /// Each promise's grade, by promise id.
+    pub verdicts: BTreeMap<String, Grade>,
     /// The ids of the properties that the run violated, whether or not the system promises them.
     pub against: Vec<String>,
 }
@@ -64,7 +64,7 @@ impl SeedResult {
     /// A property's [outcome](crate::present::report::full_report_with_outcomes). Returns `None` if the run has no such property,
     /// or if the result only says that it is not promised and that no violation was found.
     pub fn outcome(&self, id: &str) -> Option<Grade> {
-        let grade = Grade::from_id(self.verdicts.get(id)?).unwrap_or_default();
+        let grade = *self.verdicts.get(id)?;
         (grade != Grade::NeverPromised || self.against.iter().any(|other| other == id)).then_some(grade)
     }
 
@@ -88,8 +88,8 @@ pub struct Sweep {
     pub to: u64,
     /// The distribution of each metric, by name.
     pub spreads: BTreeMap<String, Spread>,
-    /// The number of seeds, by promise id and then by grade id.
-    pub verdicts: BTreeMap<String, BTreeMap<String, u64>>,
+    /// The number of seeds, by promise id and then by grade.
+    pub verdicts: BTreeMap<String, BTreeMap<Grade, u64>>,
     /// The individual results, sorted by seed.
     pub seeds: Vec<SeedResult>,
 }
@@ -164,7 +164,7 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
     }
     let (mut verdicts, mut against) = (BTreeMap::new(), Vec::new());
     let mut record_grade = |id: &String, outcome: Grade, reported: Grade| {
-        verdicts.insert(id.clone(), reported.id().to_owned());
+        verdicts.insert(id.clone(), reported);
         if matches!(outcome, Grade::Broken | Grade::NeverPromised) {
             against.push(id.clone());
         }
@@ -178,7 +178,7 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
         let is_in_doubt =
             outcome == Grade::Undecided && (verdict.number > 0 || expected.contains(&verdict.promise));
         let reports_outcome = is_end_to_end || !has_clients || is_in_doubt;
-        record_grade(&verdict.promise, outcome, if reports_outcome { outcome } else { verdict.grade() });
+        record_grade(&verdict.promise, outcome, if reports_outcome { outcome } else { verdict.verdict });
     }
     // A scenario can expect a consistency model that the system does not mention with these settings.
     for id in expected.iter().filter(|id| report.verdicts.iter().all(|verdict| verdict.promise != **id)) {
@@ -279,34 +279,31 @@ impl SweepRunner {
 /// The display name for an id in [`SeedResult::verdicts`]. Invariants are labeled as such, because an
 /// invariant and a promise can have similar names.
 pub fn check_title(experiment: &Experiment, id: &str) -> String {
+    check_name(experiment, id).unwrap_or_else(|| id.replace('_', " "))
+}
+
+/// Like [`check_title`], but returns `None` for a promise that has no name of its own.
+pub(crate) fn check_name(experiment: &Experiment, id: &str) -> Option<String> {
     if Objective::is_id(id) {
-        return check_one(experiment, id, 0).map_or_else(|| id.to_owned(), |result| result.title);
+        return Some(check_one(experiment, id, 0).map_or_else(|| id.to_owned(), |result| result.title));
     }
     if let Some((part, own_id)) = part_of_check(experiment, id, 0) {
-        return on_demand!(
-            part::DESIGN,
-            part_check_title(experiment, part_name(id), own_id, check_title(&part, own_id))
-        );
+        let name = check_name(&part, own_id);
+        return Some(on_demand!(part::DESIGN, part_check_title(experiment, part_name(id), own_id, name)));
     }
-    let title_id = format!("judge-{}", id.replace('_', "-"));
-    if text::has_message(&title_id) {
-        return translate(&title_id, &[]);
-    }
-    let is_promise = experiment.instance().promises().iter().any(|promise| promise.id == id);
-    if is_promise {
-        id.replace('_', " ")
-    } else {
-        translate("invariant-of", &[("what", text::invariant_name(id))])
-    }
+    labels::property(id).or_else(|| {
+        let is_promise = experiment.instance().promises().iter().any(|promise| promise.id == id);
+        (!is_promise).then(|| translate("invariant-of", &[("what", text::invariant_name(id))]))
+    })
 }
 
 /// Combines the results of individual seeds, which may be in any order.
 pub fn aggregate(mut seeds: Vec<SeedResult>) -> Sweep {
     seeds.sort_by_key(|result| result.seed);
     let spread = |name: String| spread_of(&seeds, &name).map(|spread| (name, spread));
-    let mut verdicts: BTreeMap<String, BTreeMap<String, u64>> = BTreeMap::new();
+    let mut verdicts: BTreeMap<String, BTreeMap<Grade, u64>> = BTreeMap::new();
     for (promise, grade) in seeds.iter().flat_map(|result| &result.verdicts) {
-        *verdicts.entry(promise.clone()).or_default().entry(grade.clone()).or_default() += 1;
+        *verdicts.entry(promise.clone()).or_default().entry(*grade).or_default() += 1;
     }
     Sweep {
         verdicts,

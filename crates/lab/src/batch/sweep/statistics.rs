@@ -205,7 +205,7 @@ mod tests {
             trace_hash: String::new(),
             events: seed,
             values: [("x".to_owned(), value)].into(),
-            verdicts: [("linearizable".to_owned(), "kept".to_owned())].into(),
+            verdicts: [("linearizable".to_owned(), Grade::Kept)].into(),
             against: Vec::new(),
         }
     }

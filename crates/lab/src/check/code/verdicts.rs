@@ -233,14 +233,12 @@ impl Judgment {
             failures().min_by_key(|graded| graded.excuse.is_some())
         {
             return Evidence {
-                lost_at: None,
                 count: failures().map(|graded| graded.failure.count).sum(),
-                undecided: false,
                 excused: excuse.is_some(),
-                overloaded: false,
                 sentence: with_excuse(&failure.sentence, excuse.as_deref()),
                 first: Some((failure.event, failure.time)),
                 operations: invocations.clone(),
+                ..Evidence::default()
             };
         }
         let workload = self.checker.workload;

@@ -12,7 +12,7 @@ use netsplit_protocols::systems::design::spec::Step;
 use self::lost::{Effort, lost_requests, may_have_lost_writes};
 use crate::check::invariants::evidence_for_promise;
 use crate::check::liveness::{describe_waits, find_stalls};
-use crate::check::promises::{CheckRequest, CheckResult, Evidence, run_checks};
+use crate::check::promises::{CheckRequest, CheckResult, Evidence, Gist, run_checks};
 use crate::check::remedy::Remedy;
 use crate::i18n::labels;
 use crate::i18n::numbers::format_time;
@@ -29,28 +29,29 @@ pub(crate) fn with_part_title(design: &Experiment, name: &str, text: String) -> 
     translate("design-part-text", &[("part", title.to_owned()), ("text", text)])
 }
 
-/// Returns the display name of a part's check. `title` is the part's own name for it, which is only the id for
-/// many guarantees. Those are named by a short statement instead.
-pub(crate) fn part_check_title(design: &Experiment, name: &str, id: &str, title: String) -> String {
-    let statement = labels::promise_outcome(algorithm_at(design, name), id, true);
-    with_part_title(design, name, statement.filter(|_| title == id.replace('_', " ")).unwrap_or(title))
+/// Returns the display name of a part's check. A guarantee without a `title` of its own is named by a short statement.
+pub(crate) fn part_check_title(design: &Experiment, name: &str, id: &str, title: Option<String>) -> String {
+    let title = title.or_else(|| labels::promise_outcome(algorithm_at(design, name), id, true));
+    with_part_title(design, name, title.unwrap_or_else(|| id.replace('_', " ")))
 }
 
-/// Replaces a part's finding that it has no client operations with the cause, if a stream processor writes to it.
-pub(crate) fn part_finding(design: &Experiment, name: &str, finding: String) -> String {
-    let parts = design.design().map_or(&[][..], |run| &run.design().parts);
-    let is_output = parts.iter().any(|job| job.writes_to.is_some_and(|topic| parts[topic].name == name));
-    if is_output && finding == translate("judged-undecided-empty", &[]) {
-        return translate("design-undecided-output", &[]);
-    }
-    // A part's own timeline lacks the faults on the other parts.
-    if let Some(part) = part_after(design, name, 0).filter(|_| !design.scenario.faults.is_empty()) {
-        let (stalls, success_count) = find_stalls(&part);
-        if finding == describe_waits(&stalls, success_count, &part) {
-            return describe_waits(&stalls, success_count, design);
+/// Restates a part's finding with what only the design knows. Returns `None` if that adds nothing.
+pub(crate) fn part_finding(design: &Experiment, name: &str, gist: Option<Gist>) -> Option<String> {
+    match gist? {
+        // A stream processor that writes to the part is not one of its clients.
+        Gist::NoOperations => {
+            let parts = &design.design()?.design().parts;
+            let is_output =
+                parts.iter().any(|job| job.writes_to.is_some_and(|topic| parts[topic].name == name));
+            is_output.then(|| translate("design-undecided-output", &[]))
+        }
+        // A part's own timeline lacks the faults on the other parts.
+        Gist::ShortStalls => {
+            let part = part_after(design, name, 0).filter(|_| !design.scenario.faults.is_empty())?;
+            let (stalls, success_count) = find_stalls(&part);
+            Some(describe_waits(&stalls, success_count, design))
         }
     }
-    finding
 }
 
 /// The results of each part, or only of the part that the request's id names.
@@ -66,8 +67,9 @@ pub(super) fn part_results(design: &Experiment, request: CheckRequest<'_>) -> Ve
         for result in run_checks(&part, CheckRequest { only_id: own_id, ..request }) {
             results.push(CheckResult {
                 id: format!("{name}.{}", result.id),
-                title: part_check_title(design, name, &result.id, result.title),
-                sentence: part_finding(design, name, result.sentence),
+                title: part_check_title(design, name, &result.id, result.has_name.then_some(result.title)),
+                has_name: true,
+                sentence: part_finding(design, name, result.gist).unwrap_or(result.sentence),
                 // Event numbers and history indices are the part's own, and mean nothing in the design.
                 first: result.first.map(|(_, time)| (0, time)),
                 operations: Vec::new(),

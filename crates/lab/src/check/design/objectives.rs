@@ -7,7 +7,7 @@
 use netsplit_scenario::design::{Metric, Objective};
 
 use crate::check::grade::Grade;
-use crate::check::promises::CheckResult;
+use crate::check::promises::{CheckResult, PropertyKind};
 use crate::i18n::numbers::{decimal_separator, format_count, format_decimal, format_duration};
 use crate::i18n::text::translate;
 use crate::run::design::{Run, Span, SpanKind};
@@ -286,7 +286,7 @@ pub(in crate::check) fn results(experiment: &Experiment, only_id: Option<&str>) 
         let measured = measure(experiment, objective);
         CheckResult {
             id: only_id.map_or_else(|| objective.to_string(), str::to_owned),
-            aspect: "objective",
+            aspect: PropertyKind::Objective,
             promised: true,
             grade: measured.grade,
             number: if measured.grade == Grade::Broken {
@@ -295,6 +295,7 @@ pub(in crate::check) fn results(experiment: &Experiment, only_id: Option<&str>) 
                 0
             },
             title: translate("objective-title", &[("name", label(objective))]),
+            has_name: true,
             sentence: measured.sentence(),
             ..CheckResult::default()
         }

@@ -249,7 +249,7 @@ pub(super) fn part_verdicts(
     let Some(part) = part_after(design, name, u64::MAX) else { return Vec::new() };
     let rename = |verdict: Verdict| Verdict {
         promise: format!("{name}.{}", verdict.promise),
-        found: verdict.found.map(|found| part_finding(design, name, found)),
+        found: verdict.found.map(|found| part_finding(design, name, verdict.gist).unwrap_or(found)),
         ..verdict
     };
     verdicts(&part, steps, scope, outcomes).into_iter().map(rename).collect()

@@ -17,14 +17,13 @@ pub(crate) fn frame(experiment: &Experiment) -> Frame {
 }
 
 pub(crate) fn relabel(experiment: &Experiment, fault: &mut FaultBlock) {
-    let mut label = fault.name();
-    let Some(targets) = fault.label.strip_prefix(&label) else { return };
-    for piece in targets.split_inclusive(SEPARATORS) {
+    let mut target = String::new();
+    for piece in fault.target.split_inclusive(SEPARATORS) {
         let name = piece.trim_end_matches(SEPARATORS);
-        label += &title_of(experiment, name);
-        label += &piece[name.len()..];
+        target += &title_of(experiment, name);
+        target += &piece[name.len()..];
     }
-    fault.label = label;
+    fault.set_target(target);
 }
 
 /// Turns `db` into "PostgreSQL", and `db.n1` into "PostgreSQL n1".

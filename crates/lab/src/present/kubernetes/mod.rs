@@ -15,10 +15,12 @@ use netsplit_scenario::Action;
 use netsplit_scenario::validate::nearest;
 
 use self::arguments::{Arguments, Target};
-use crate::catalog::action_params::KUBERNETES;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
+
+/// The id of the Kubernetes algorithm.
+pub const KUBERNETES: &str = "kubernetes";
 
 const VERBS: [&str; 14] = [
     "get",

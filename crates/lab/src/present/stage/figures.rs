@@ -3,7 +3,7 @@
 //! Nodes cannot supply them: a node forgets its counts when it crashes, does not know whether its response arrived, and
 //! knows nothing of the warm-up.
 
-use netsplit_sim::scene::{Counter, Note, Scene, Tone};
+use netsplit_sim::scene::{Counter, Note, RunTotal, Scene, Tone};
 use netsplit_sim::text;
 
 use crate::run::experiment::Experiment;
@@ -19,28 +19,31 @@ const MARK_DURATION: u64 = 12_000_000_000;
 pub(super) fn complete(experiment: &Experiment, scene: &mut Scene) {
     let charts_lost_writes = experiment.recorder.lost_writes().is_some();
     for counter in &mut scene.counters {
-        if counter.label == text!("scene-requests-answered") {
-            *counter = Counter::count(counter.label.clone(), experiment.operation_counts().0);
-        } else if counter.label == text!("scene-answered-per-second") {
-            let second = experiment.last_second();
-            let tone = if second.unsuccessful() > second.ok { Tone::Bad } else { Tone::Normal };
-            *counter =
-                Counter::count(counter.label.clone(), second.rate(second.ok).round() as u64).tone(tone);
-        } else if counter.label == text!("scene-requests-failed") {
-            // A system may show its failures as mere warnings.
-            let tone = if counter.tone == Tone::Warning { Tone::Warning } else { Tone::Bad };
-            *counter = Counter::problem(counter.label.clone(), experiment.operation_counts().1, tone);
-        } else if counter.label == text!("scene-writes-lost") && !charts_lost_writes {
-            if let Some((_, count)) =
-                series_values(experiment).iter().find(|(id, _)| *id == DROPPED_WRITES_SERIES)
-            {
-                *counter = Counter::problem(counter.label.clone(), *count as u64, Tone::Bad);
-            } else if reported_writes(experiment, 0).next().is_none()
-                && let Some(count @ 1..) = count_if_cheap(experiment)
-            {
-                // The loss is reported only once the deposed leader has discarded the writes.
-                *counter = Counter::problem(text!("scene-writes-being-lost"), count, Tone::Warning);
+        match counter.total {
+            Some(RunTotal::Answered) => *counter = Counter::answered(experiment.operation_counts().0),
+            Some(RunTotal::AnsweredPerSecond) => {
+                let second = experiment.last_second();
+                let tone = if second.unsuccessful() > second.ok { Tone::Bad } else { Tone::Normal };
+                *counter = Counter::answered_per_second(second.rate(second.ok).round() as u64).tone(tone);
             }
+            Some(RunTotal::Failed) => {
+                // A system may show its failures as mere warnings.
+                let tone = if counter.tone == Tone::Warning { Tone::Warning } else { Tone::Bad };
+                *counter = Counter::failed(experiment.operation_counts().1, tone);
+            }
+            Some(RunTotal::LostWrites) if !charts_lost_writes => {
+                if let Some((_, count)) =
+                    series_values(experiment).iter().find(|(id, _)| *id == DROPPED_WRITES_SERIES)
+                {
+                    *counter = Counter::lost_writes(*count as u64);
+                } else if reported_writes(experiment, 0).next().is_none()
+                    && let Some(count @ 1..) = count_if_cheap(experiment)
+                {
+                    // The loss is reported only once the deposed leader has discarded the writes.
+                    *counter = Counter::problem(text!("scene-writes-being-lost"), count, Tone::Warning);
+                }
+            }
+            Some(RunTotal::LostWrites) | None => {}
         }
     }
     mark_users_with_errors(experiment, scene);

@@ -126,7 +126,7 @@ pub(crate) fn condition_holds(experiment: &Experiment, condition: &StopCondition
         StopCondition::Fact(node, label, value) => fact_wordings(experiment, *node, label)
             .is_some_and(|(current, former)| current == *value || former.as_ref() == Some(value)),
         StopCondition::Promise(id, grade) => {
-            experiment.checks().promise_has_grade(id, grade, PROMISE_CHECK_STEPS)
+            experiment.checks().promise_has_grade(id, *grade, PROMISE_CHECK_STEPS)
         }
         StopCondition::Answered(share, within) => {
             share_answered_within(experiment, *within).is_some_and(|actual| actual >= *share)

@@ -12,6 +12,7 @@ pub(crate) mod spec;
 
 use netsplit_sim::history::Observation;
 
+use crate::catalog::ids::string_id_enum;
 use crate::run::experiment::Experiment;
 use crate::run::time_travel::Position;
 use evaluate::Step;
@@ -47,12 +48,27 @@ pub enum StopCondition {
     /// `"state"` and `"caption"` select those parts of the view. As in documents, both strings are in English
     /// regardless of the display language.
     Fact(u32, String, String),
-    /// `(promise id, grade id)`: the promise gets this grade. `"violated"` matches every grade that means it
-    /// does not hold. Polled once per chart bucket.
-    Promise(String, String),
+    /// `(promise id, outcome)`: the promise has this outcome. Polled once per chart bucket.
+    Promise(String, PromiseOutcome),
     /// `(fraction, latency)`: at least this fraction of the requests after the warm-up were answered within
     /// the latency (ns). Polled once per chart bucket.
     Answered(f64, u64),
+}
+
+string_id_enum! {
+    /// The grades of a promise that a breakpoint can wait for.
+    PromiseOutcome {
+        /// Any of the grades that mean a violation.
+        Violated = "violated",
+        /// The promise holds.
+        Kept = "kept",
+        /// It is violated, although its assumptions hold.
+        Broken = "broken",
+        /// It is violated after one of its assumptions was broken.
+        AssumptionBroken = "assumption_broken",
+        /// It is violated, but the system does not make it.
+        NeverPromised = "never_promised",
+    }
 }
 
 /// A condition that stops the run whenever it becomes true.

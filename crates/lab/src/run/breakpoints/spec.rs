@@ -6,7 +6,8 @@
 use netsplit_scenario::{BreakpointSpec, Duration, limits};
 
 use crate::catalog::declarations::capabilities_of;
-use crate::run::breakpoints::{Breakpoint, StopCondition};
+use crate::catalog::ids::StringId;
+use crate::run::breakpoints::{Breakpoint, PromiseOutcome, StopCondition};
 use crate::run::experiment::Experiment;
 use crate::run::numbering::message_id;
 
@@ -52,7 +53,7 @@ pub fn to_spec(experiment: &Experiment, breakpoint: &Breakpoint) -> Option<Break
         }
         StopCondition::Promise(id, grade) => {
             spec.promise = Some(checked_name(id)?);
-            spec.is = Some(checked_name(grade)?);
+            spec.is = Some(grade.id().to_owned());
         }
         StopCondition::Answered(share, within) => {
             spec.answered = Some(*share);
@@ -90,7 +91,7 @@ fn from_spec(experiment: &Experiment, spec: &BreakpointSpec) -> Option<Breakpoin
     } else if let Some(id) = &spec.metric {
         StopCondition::Metric(id.clone(), spec.above.is_some(), spec.above.or(spec.below)?)
     } else if let Some(id) = &spec.promise {
-        StopCondition::Promise(id.clone(), spec.is.clone()?)
+        StopCondition::Promise(id.clone(), PromiseOutcome::from_id(spec.is.as_ref()?)?)
     } else if let Some(share) = spec.answered {
         StopCondition::Answered(share, spec.within?.0)
     } else {

@@ -28,6 +28,12 @@ pub struct FaultBlock {
     pub kind: String,
     /// A short description, such as "crash n5" or "partition n1 n2 | n3 n4 n5".
     pub label: String,
+    /// The end of that description, which names the target. It is empty if there is none.
+    #[serde(skip)]
+    pub target: String,
+    /// Whether it crashes the whole machine, not only the process.
+    #[serde(skip)]
+    pub cuts_power: bool,
     /// The start time (ns).
     pub from: u64,
     /// The end time (ns). It equals `from` for an instantaneous fault, and the run's end for one that is
@@ -50,7 +56,13 @@ impl FaultBlock {
 
     /// The label without the target, such as "Crash" or "Power cut".
     pub fn name(&self) -> String {
-        fault_name(&self.kind, self.label.starts_with(&fault_name(&self.kind, true)))
+        fault_name(&self.kind, self.cuts_power)
+    }
+
+    /// Sets the target, and the label that names it.
+    pub(crate) fn set_target(&mut self, target: String) {
+        self.label = label_with_target(self.name(), &target);
+        self.target = target;
     }
 }
 
@@ -69,14 +81,24 @@ fn fault_blocks(experiment: &Experiment, spans: &[FaultSpan]) -> Vec<FaultBlock>
         };
         // Generated faults are numbered after the scenario's own.
         let origin = index.checked_sub(scenario.faults.len()).map_or(Origin::Fault(index), Origin::Chaos);
-        let label = fault_label(&with_leader_resolved(experiment, fault, origin));
+        let resolved = with_leader_resolved(experiment, fault, origin);
+        let (label, target) = (fault_label(&resolved), target_label(&resolved.target));
         let mut no_op_entries = experiment.recorder.no_op_entries.iter();
         let found_no_target = no_op_entries
             .any(|(_, entry)| experiment.timeline.origin(*entry) == Some(origin))
             && !stop.is_some_and(|span| pauses_later(experiment, span));
         let no_effect = found_no_target
             || (no_op_reason(scenario, &fault.kind).is_some() && !spares_main_instance(experiment, fault));
-        FaultBlock { index, kind: fault.kind.clone(), label, from, to, no_effect }
+        FaultBlock {
+            index,
+            kind: fault.kind.clone(),
+            label,
+            target,
+            cuts_power: cuts_power(fault),
+            from,
+            to,
+            no_effect,
+        }
     };
     scenario.faults.iter().chain(&chaos_faults(experiment)).enumerate().map(to_block).collect()
 }
@@ -112,8 +134,7 @@ impl Experiment {
             let stopped = span.node_ends.iter().filter(|(_, end)| *end > now);
             if stopped.clone().count() < span.node_ends.len() {
                 let names: Vec<String> = stopped.map(|(node, _)| self.node_name(node.0)).collect();
-                let name = fault_name(&block.kind, span.fault.kind == FaultKind::Crash { host: true });
-                block.label = format!("{name} {}", names.join(" "));
+                block.set_target(names.join(" "));
             }
         }
         blocks
@@ -187,7 +208,11 @@ fn cuts_power(fault: &Fault) -> bool {
 
 /// A short description of a fault, such as "crash n5" or "partition n1 n2 | n3 n4 n5".
 pub(crate) fn fault_label(fault: &Fault) -> String {
-    let target = match &fault.target {
+    label_with_target(fault_name(&fault.kind, cuts_power(fault)), &target_label(&fault.target))
+}
+
+fn target_label(target: &Target) -> String {
+    match target {
         Target::None => String::new(),
         Target::Node(node) => node.clone(),
         Target::Nodes(nodes) => nodes.join(" "),
@@ -196,8 +221,10 @@ pub(crate) fn fault_label(fault: &Fault) -> String {
         Target::Groups(groups) => groups.iter().map(|group| group.join(" ")).collect::<Vec<_>>().join(" | "),
         Target::Zone(name) | Target::Role(name) => name.clone(),
         Target::All => "all".to_owned(),
-    };
-    let name = fault_name(&fault.kind, cuts_power(fault));
+    }
+}
+
+fn label_with_target(name: String, target: &str) -> String {
     if target.is_empty() { name } else { format!("{name} {target}") }
 }
 

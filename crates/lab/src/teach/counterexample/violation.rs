@@ -136,9 +136,8 @@ impl Violation {
 
         let algorithm = experiment.instance().algorithm();
         let is_invariant = result.aspect().is_none();
-        // A guarantee without a name of its own has its id as its title.
-        let has_title = is_invariant || text::has_message(&format!("judge-{}", id.replace('_', "-")));
-        let statement = labels::promise_outcome(algorithm, id, true).filter(|_| !has_title);
+        let statement = labels::promise_outcome(algorithm, id, true)
+            .filter(|_| !is_invariant && labels::property(id).is_none());
         let name = [("name", statement.unwrap_or_else(|| result.title.clone()))];
         let property = [("property", phrase(if is_invariant { "invariant" } else { "guarantee" }, &name))];
         let effect_id = format!("counterexample-effect-{}", kind.replace('_', "-"));
@@ -201,11 +200,8 @@ fn unmet_assumptions(experiment: &Experiment, result: &CheckResult, time: u64) -
         true => is_excused_by(experiment, condition, time),
         false => conditions_broken_since(experiment, &[condition]).is_some_and(|since| since <= time),
     };
-    let unmet_name = |condition: &Condition| {
-        let name = text::condition_name(*condition);
-        (result.assuming.contains(&name) && is_unmet(*condition)).then(|| phrase("quoted", &[("text", name)]))
-    };
-    Condition::ALL.iter().filter_map(unmet_name).collect()
+    let unmet = result.conditions_in_order().filter(|condition| is_unmet(*condition));
+    unmet.map(|condition| phrase("quoted", &[("text", text::condition_name(condition))])).collect()
 }
 
 fn describe_assumptions(experiment: &Experiment, result: &CheckResult, time: u64) -> String {

@@ -250,8 +250,9 @@ fn find_harm(run: &Experiment, question: &Question) -> Result<Harm, SearchError>
             // A violated guarantee or objective comes first, then lost data, and then what the faults may have caused.
             small::sort_by_key(&mut results, |result| {
                 let is_early = result.first.is_some_and(|(_, time)| time < since);
-                let is_minor = is_early || (result.aspect == "liveness" && !result.promised);
-                let sorts_later = [result.grade != Grade::Broken, result.aspect != "durability", is_minor];
+                let is_minor = is_early || (result.aspect() == Some(Aspect::Liveness) && !result.promised);
+                let sorts_later =
+                    [result.grade != Grade::Broken, result.aspect() != Some(Aspect::Durability), is_minor];
                 small::sort_key(sorts_later.map(u32::from))
             });
             // An allowed violation that only precedes the faults says nothing about them. A loss is dated by its write.

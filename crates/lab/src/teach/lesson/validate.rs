@@ -4,8 +4,10 @@ use netsplit_scenario::lesson::{Lesson, Solution};
 use netsplit_scenario::{Problems, Scenario, json, to_value};
 
 use super::increasing_metric;
+use crate::catalog::ids::StringId;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
+use crate::run::breakpoints::PromiseOutcome;
 use crate::run::breakpoints::evaluate::condition_holds;
 use crate::run::breakpoints::goal::counted_from_cursor;
 use crate::run::breakpoints::{from_specs, metric_value};
@@ -43,7 +45,7 @@ pub fn step_warnings(document: &Scenario, lesson: &Lesson, step_index: usize) ->
     for (written, absolute) in goal.when.iter().zip(counted_from_cursor(&start, &goal.when)) {
         // These are limits by their nature.
         let is_limit = increasing_metric(written).is_some()
-            || written.is.as_deref() == Some("kept")
+            || written.is.as_deref().and_then(PromiseOutcome::from_id) == Some(PromiseOutcome::Kept)
             || written.answered.is_some();
         let holds = written.at.is_some_and(|time| time.0 <= start.now())
             || from_specs(&start, &[absolute]).iter().any(|condition| condition_holds(&start, &condition.at));

@@ -26,7 +26,7 @@ fn current_values_show_durability_only_if_the_latest_writes_are_among_them() {
     let grade = |system: &str, faults: Value| {
         let document =
             json!({"duration": "2s", "system": system, "workload": {"read_share": 0}, "faults": faults});
-        verdict(&run(&document), "durable").grade()
+        verdict(&run(&document), "durable").verdict
     };
     assert_eq!(grade("chain", json!([{"at": "1s", "kind": "crash", "node": "n2"}])), Kept);
     assert_eq!(grade("chain", json!([{"at": "1s", "kind": "crash", "all": true}])), Undecided);
@@ -41,7 +41,7 @@ fn current_values_show_durability_only_if_the_latest_writes_are_among_them() {
             "system": {"algorithm": "consistent_hashing", "params": {"broken": bug, "stock": 0}},
             "workload": {"mode": "open", "rate": 2000, "keys": 2000, "read_share": 0},
             "actions": [{"at": "500ms", "kind": "add_node", "node": "n6"}]});
-        verdict(&run(&document), "durable").grade()
+        verdict(&run(&document), "durable").verdict
     };
     assert_eq!(["none", "no_latest"].map(grade), [Kept, Undecided]);
 }
@@ -50,9 +50,9 @@ fn current_values_show_durability_only_if_the_latest_writes_are_among_them() {
 fn writes_are_judged_apart_from_stale_reads() {
     let stale = seek_to_end(&story("zookeeper-stale-read"));
     assert!(verdict(&stale, "linearizable").number > 0);
-    assert_eq!(verdict(&stale, "linearizable_writes").grade(), Kept);
+    assert_eq!(verdict(&stale, "linearizable_writes").verdict, Kept);
     let buggy = seek_to_end(&story("broken-zookeeper-version"));
-    assert_eq!(verdict(&buggy, "linearizable_writes").grade(), Broken);
+    assert_eq!(verdict(&buggy, "linearizable_writes").verdict, Broken);
 }
 
 #[test]

@@ -21,7 +21,8 @@ fn fault_models_name_only_what_their_systems_declare() {
                 "{name}: {role}"
             );
         }
-        for id in model.failure_timeout.iter().chain(model.timers) {
+        let single_ids = [model.heartbeat, model.reply_timeout, model.errors_from, model.drift_bound];
+        for id in model.failure_timeout.iter().chain(model.timers).chain(single_ids.iter().flatten()) {
             assert!(
                 records.iter().flat_map(|record| record.params).any(|declared| declared.id == *id),
                 "{name}: {id}"
@@ -43,7 +44,7 @@ fn stalled(system: &Value, faults: &Value) -> Value {
 }
 
 fn stall_grade(system: &str, faults: &Value) -> Grade {
-    verdict(&run(&stalled(&json!(system), faults)), "live").grade()
+    verdict(&run(&stalled(&json!(system), faults)), "live").verdict
 }
 
 #[test]
@@ -86,7 +87,7 @@ fn a_link_between_two_clients_excuses_nothing() {
         let mut document =
             stalled(&json!("single_leader"), &json!([{"at": "1s", "kind": "cut", "link": link}]));
         document["workload"]["clients"] = 2.into();
-        assert_eq!(verdict(&run(&document), "live").grade(), expected, "{link}");
+        assert_eq!(verdict(&run(&document), "live").verdict, expected, "{link}");
     }
 }
 
@@ -94,7 +95,7 @@ fn a_link_between_two_clients_excuses_nothing() {
 fn grade_with(id: &str, promise: &str, fault: Value) -> Grade {
     let mut scenario = story(id);
     scenario.faults.push(serde_json::from_value(fault).unwrap());
-    verdict(&run_to_end(&scenario), promise).grade()
+    verdict(&run_to_end(&scenario), promise).verdict
 }
 
 #[test]
@@ -119,7 +120,7 @@ fn a_partition_is_an_excuse_only_if_it_blocks_a_message() {
     let mut scenario = story("broken-bully");
     scenario.faults.push(serde_json::from_value(partition("100ms")).unwrap());
     let excused = verdict(&run_to_end(&scenario), "bully_highest");
-    assert_eq!(excused.grade(), AssumptionBroken);
+    assert_eq!(excused.verdict, AssumptionBroken);
     assert!(excused.found.is_some_and(|found| found.contains("did not meet the assumption that")));
 }
 
@@ -129,7 +130,7 @@ fn a_lease_can_have_two_holders_once_the_lock_service_has_lost_its_disks() {
         "system": {"algorithm": "leases", "nodes": 2, "params": {"guard": "fencing", "ttl": "10s"},
             "overrides": {"n1": {"join": "1s"}, "n2": {"join": "2500ms"}}},
         "faults": [{"at": "2s", "kind": "disk_lost", "nodes": ["l1", "l2", "l3"]}]}));
-    assert_eq!(verdict(&experiment, "one_holder").grade(), AssumptionBroken);
+    assert_eq!(verdict(&experiment, "one_holder").verdict, AssumptionBroken);
 }
 
 #[test]
@@ -138,7 +139,7 @@ fn drifts_that_add_up_to_a_stopped_clock_excuse_a_stall() {
         json!({"at": "2s", "for": "1s", "kind": "clock_drift", "nodes": ["n1", "n2"], "ppm": -500_000});
     let experiment = run(&json!({"duration": "30s", "faults": [drift, drift],
         "system": {"algorithm": "leases", "nodes": 2, "params": {"guard": "fencing", "ttl": "2s"}}}));
-    assert_eq!(verdict(&experiment, "live").grade(), AssumptionBroken);
+    assert_eq!(verdict(&experiment, "live").verdict, AssumptionBroken);
 }
 
 #[test]
@@ -159,7 +160,7 @@ fn a_killed_process_that_loses_its_write_buffer_is_an_excuse() {
         let experiment = run(&json!({"duration": "4s", "system": system,
             "workload": {"clients": 8, "keys": 1000, "read_share": 0, "think": "5ms"},
             "faults": [{"at": "2450ms", "for": "100ms", "kind": "crash", "nodes": ["n1", "n2", "n3"]}]}));
-        assert_eq!(verdict(&experiment, "durable").grade(), AssumptionBroken, "{system}");
+        assert_eq!(verdict(&experiment, "durable").verdict, AssumptionBroken, "{system}");
     }
 }
 
@@ -171,7 +172,7 @@ fn a_failover_just_before_a_migration_is_an_excuse() {
         "workload": {"clients": 4, "keys": 30, "think": "30ms"},
         "faults": [{"at": "86ms", "for": "2913ms", "kind": "crash", "node": "n1", "host": true}],
         "actions": [{"at": "3s", "kind": "drain", "node": "n2"}]}));
-    assert_eq!(verdict(&experiment, "one_owner").grade(), AssumptionBroken);
+    assert_eq!(verdict(&experiment, "one_owner").verdict, AssumptionBroken);
 }
 
 #[test]
@@ -183,7 +184,7 @@ fn overload_is_an_unmet_assumption_with_or_without_an_earlier_fault() {
             "workload": {"mode": "open", "rate": 40, "start": "3s"}})),
             "live",
         );
-        assert_eq!(live.grade(), AssumptionBroken);
+        assert_eq!(live.verdict, AssumptionBroken);
         assert!(live.assuming.iter().any(|condition| condition.contains("capacity")), "{live:?}");
         live.found.expect("there is a stall")
     };
@@ -227,7 +228,7 @@ fn a_stall_that_a_system_is_known_to_have_is_excused() {
     ] {
         let workload = json!({"clients": 1, "keys": 1, "read_share": 0});
         let document = json!({"seed": seed, "duration": "13s", "system": system, "workload": workload, "faults": faults});
-        assert_eq!(verdict(&run(&document), "live").grade(), AssumptionBroken, "{system}");
+        assert_eq!(verdict(&run(&document), "live").verdict, AssumptionBroken, "{system}");
     }
 }
 
@@ -244,7 +245,7 @@ fn a_balancer_that_may_eject_every_backend_does_not_promise_to_answer() {
 fn a_bandwidth_limit_excuses_a_stall_until_its_backlog_has_been_transmitted() {
     let faults = json!([{"at": "200ms", "for": "7s", "kind": "bandwidth", "all": true, "bytes_per_s": 1000}]);
     let document = json!({"duration": "20s", "system": "etcd", "faults": faults});
-    assert_eq!(verdict(&run(&document), "live").grade(), AssumptionBroken);
+    assert_eq!(verdict(&run(&document), "live").verdict, AssumptionBroken);
 }
 
 #[test]
@@ -260,7 +261,7 @@ fn a_client_that_restarts_has_a_new_session() {
             {"at": "2600ms", "kind": "cut", "link": "n1<>n3"},
             {"at": "3500ms", "for": "100ms", "kind": "crash", "node": "c1"}]}));
     assert!(verdict(&experiment, "linearizable").number > 0, "the read is stale");
-    assert_eq!(verdict(&experiment, "sequential").grade(), Grade::Kept);
+    assert_eq!(verdict(&experiment, "sequential").verdict, Grade::Kept);
 }
 
 #[test]
@@ -278,7 +279,7 @@ fn only_the_disk_with_the_input_and_the_output_excuses_a_wrong_result_in_spark()
         let system = json!({"algorithm": "spark", "params": {"broken": "skips_lost_blocks"}});
         let faults = json!([{"at": "12500ms", "kind": "disk_lost", "nodes": nodes}]);
         verdict(&run(&json!({"duration": "60s", "system": system, "faults": faults})), "correct_result")
-            .grade()
+            .verdict
     };
     assert_eq!(grade(&["host2"]), Broken);
     assert_eq!(grade(&["host2", "store1"]), AssumptionBroken);
@@ -294,7 +295,7 @@ fn a_fault_on_a_client_does_not_excuse_its_servers() {
         let on_server = if kind == "disk_lost" { AssumptionBroken } else { Broken };
         for (node, expected) in [("c1", Broken), ("n3", on_server)] {
             let document = json!({"system": system, "faults": [{"at": "1ms", "kind": kind, "node": node}]});
-            let grade = verdict(&run_until(&document, 2 * SECOND), "acknowledged_is_copied").grade();
+            let grade = verdict(&run_until(&document, 2 * SECOND), "acknowledged_is_copied").verdict;
             assert_eq!(grade, expected, "{kind} {node}");
         }
     }
@@ -331,5 +332,5 @@ fn a_replaced_node_has_lost_its_disk() {
             {"at": "14s", "kind": "crash", "node": "n2", "host": true},
             {"at": "40s", "kind": "pause", "node": "n1"}],
         "actions": [{"at": "20s", "kind": "add_node", "node": "n4"}]}));
-    assert_eq!(verdict(&experiment, "overlap").grade(), AssumptionBroken);
+    assert_eq!(verdict(&experiment, "overlap").verdict, AssumptionBroken);
 }

@@ -3,6 +3,7 @@
 use netsplit_lab::Grade::{self, AssumptionBroken, Broken, NeverPromised};
 use netsplit_lab::check::promises::{CheckResult, DEFAULT_STEP_BUDGET};
 use netsplit_lab::{Experiment, gallery};
+use netsplit_sim::declare::Aspect;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_testkit::documents::{advance, open, run};
 use netsplit_testkit::results::{assert_no_broken_promise, verdict};
@@ -95,7 +96,7 @@ fn a_later_fault_does_not_excuse_a_part_of_a_design() {
     let mut experiment = open(&document);
     for until in [10 * SECOND, 12 * SECOND] {
         advance(&mut experiment, until);
-        assert_eq!(verdict(&experiment, "db.durable").grade(), Broken, "at {until}");
+        assert_eq!(verdict(&experiment, "db.durable").verdict, Broken, "at {until}");
     }
 }
 
@@ -123,7 +124,7 @@ fn a_clock_fault_excuses_a_violation_only_if_it_can_break_the_assumption() {
     let grade = |faults: &[Value]| {
         let mut document = story_with("broken-ping", faults);
         document["duration"] = "1s".into();
-        verdict(&run(&document), "offset_within_bound").grade()
+        verdict(&run(&document), "offset_within_bound").verdict
     };
     let offset = |at, node, by| json!({"at": at, "kind": "clock_offset", "node": node, "offset": by});
     let drift = |at, node, ppm| json!({"at": at, "kind": "clock_drift", "node": node, "ppm": ppm});
@@ -155,7 +156,7 @@ fn a_drift_within_the_margin_of_a_chain_is_no_excuse() {
         let drift = json!({"at": "0s", "kind": "clock_drift", "node": "n2", "ppm": ppm});
         let mut document = story_with("broken-chain-dirty", &[drift]);
         document["duration"] = "3s".into();
-        verdict(&run(&document), "linearizable").grade()
+        verdict(&run(&document), "linearizable").verdict
     };
     assert_eq!([-190_000, -300_000].map(grade), [Broken, AssumptionBroken]);
 
@@ -165,7 +166,7 @@ fn a_drift_within_the_margin_of_a_chain_is_no_excuse() {
             "workload": {"clients": 4, "mode": "open", "rate": 300, "keys": 1},
             "faults": [{"at": "0s", "kind": "clock_drift", "node": "n4", "ppm": ppm},
                 {"at": "1s", "kind": "partition", "nodes": ["n4", "c4"]}]});
-        verdict(&run(&document), "linearizable").grade()
+        verdict(&run(&document), "linearizable").verdict
     };
     assert_eq!([-199_000, -450_000].map(grade), [Grade::Kept, AssumptionBroken]);
 }
@@ -178,7 +179,7 @@ fn spanner_assumes_that_its_clients_have_honest_clocks_too() {
             {"at": "70ms", "client": "c1", "f": "txn", "key": "k3", "value": [["append", "k9", 1], ["append", "k8", 2]]},
             {"at": "350ms", "client": "c1", "f": "txn", "key": "k7", "value": [["r", "k7"], ["r", "k9"]]}],
         "faults": [{"at": "200ms", "kind": "clock_offset", "node": "c1", "behind": true, "offset": "50s"}]});
-    assert_eq!(verdict(&run(&document), "strict_serializable").grade(), AssumptionBroken);
+    assert_eq!(verdict(&run(&document), "strict_serializable").verdict, AssumptionBroken);
 }
 
 /// Checks the other side of the rule: what is too small to be an excuse does no harm to a correct system.
@@ -220,7 +221,9 @@ fn no_harmless_fault_excuses_a_planted_bug() {
     for_each_in_parallel(sample(sample(ids)).chain(["broken-bully"]), |id| {
         let excused = |faults: &[Value]| {
             let mut results = results(&run(&story_with(id, faults)));
-            results.retain(|result| result.grade == AssumptionBroken && result.aspect != "liveness");
+            results.retain(|result| {
+                result.grade == AssumptionBroken && result.aspect() != Some(Aspect::Liveness)
+            });
             results.into_iter().map(|result| result.id).collect::<Vec<_>>()
         };
         // The story's own faults may excuse something.
@@ -234,7 +237,7 @@ fn delays_are_an_excuse_once_they_add_up_or_the_timeout_has_no_time_to_spare() {
     let grade = |faults: &[Value], latency: &str| {
         let mut document = story_with("broken-bully", faults);
         document["network"] = json!({"latency": latency});
-        verdict(&run(&document), "bully_highest").grade()
+        verdict(&run(&document), "bully_highest").verdict
     };
     let pause = |at| json!({"at": at, "for": "3ms", "kind": "pause", "node": "n2"});
     let latency = |add| json!({"at": "1ms", "kind": "latency", "all": true, "add": add});
@@ -281,7 +284,7 @@ fn a_backend_that_fails_later_does_not_excuse_a_stall() {
         let document = json!({"duration": "20s",
             "system": {"algorithm": "round_robin", "params": {"error_from": error_from}},
             "workload": {"mode": "closed", "clients": 1, "timeout": "2ms", "think": "500ms"}});
-        verdict(&run(&document), "answers").grade()
+        verdict(&run(&document), "answers").verdict
     };
     assert_eq!((grade("19s"), grade("1s")), (Broken, AssumptionBroken));
 }

@@ -66,7 +66,7 @@ fn a_byzantine_leader_splits_the_logs_of_correct_servers() {
     assert_eq!(results::successes(&run, 0..6), 4);
     for promise in ["linearizable", "state_machine_safety"] {
         let verdict = results::verdict(&run, promise);
-        assert_eq!(verdict.verdict, "assumption_broken");
+        assert_eq!(verdict.verdict, Grade::AssumptionBroken);
         assert!(verdict.found.expect("a finding").ends_with("that no server is Byzantine."));
     }
     let violations = run.checks().invariant_violations();
@@ -101,7 +101,7 @@ fn an_injected_twin_keeps_the_past_and_replays_from_its_document() {
     assert_eq!((run.now(), run.last_event()), (2 * SECOND, past));
     run.edit().separate_twins().expect("valid");
     let hash = final_hash(&mut run);
-    assert_eq!(results::verdict(&run, "state_machine_safety").verdict, "assumption_broken");
+    assert_eq!(results::verdict(&run, "state_machine_safety").verdict, Grade::AssumptionBroken);
 
     run.seek(SECOND);
     assert_eq!(final_hash(&mut run), hash);

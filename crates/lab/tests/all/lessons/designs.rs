@@ -2,6 +2,7 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::present::breakpoint_choices::promise_outcome_label;
+use netsplit_lab::run::breakpoints::PromiseOutcome;
 use netsplit_lab::run::design::{Finding, SpanKind};
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::lesson::{Attempt, SavedRun, StepGrade, grade, opening_scenario, rules_hash};
@@ -106,9 +107,9 @@ fn retries_save_the_orders_but_charge_twice() {
 #[test]
 fn a_goal_names_an_end_to_end_guarantee_in_words() {
     let experiment = play(6, 0);
-    let label = |id: &str, grade: &str| promise_outcome_label(&experiment, id, grade);
-    assert_eq!(label("acknowledged_kept", "kept"), "No successful request is lost");
+    let label = |id: &str, grade| promise_outcome_label(&experiment, id, grade);
+    assert_eq!(label("acknowledged_kept", PromiseOutcome::Kept), "No successful request is lost");
     for id in ["charged_once", "paid_shipped", "fresh_cache", "acknowledged_kept"] {
-        assert_ne!(label(id, "kept"), label(id, "violated"), "{id}");
+        assert_ne!(label(id, PromiseOutcome::Kept), label(id, PromiseOutcome::Violated), "{id}");
     }
 }

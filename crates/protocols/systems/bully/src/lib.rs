@@ -41,7 +41,8 @@ use netsplit_parts::{build_on_demand, choices, parameters};
 pub static RECORDS: &[&Algorithm] = &[&BULLY];
 
 /// An election involves every server.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.with_timers(&["patience", "timeout", "check"]);
+pub static FAULT_MODEL: FaultModel =
+    FaultModel::DEFAULT.with_timers(&["patience", "timeout", "check"]).with_reply_timeout("timeout");
 
 /// The bully algorithm.
 pub static BULLY: Algorithm = Algorithm {

@@ -127,7 +127,7 @@ fn counters(run: &Run<'_>, stats: &dyn Fn(usize) -> PartStats) -> Vec<Counter> {
     let failed = users.iter().map(|users| users.totals.failed).sum();
     let mut counters = vec![
         Counter::count(text!("scene-design-goodput"), goodput.round() as u64),
-        Counter::problem(text!("scene-requests-failed"), failed, Tone::Warning),
+        Counter::failed(failed, Tone::Warning),
     ];
     let promises = run.design().promises();
     let relevant =

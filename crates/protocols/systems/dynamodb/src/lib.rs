@@ -88,7 +88,8 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
             .tolerating(|settings, nodes| u32::from(nodes / Config::of(settings).regions >= 3)),
         Dependency::liveness(&["log_node", "router", "region"]),
     ])
-    .with_timers(&["lease", "silence"]);
+    .with_timers(&["lease", "silence"])
+    .with_drift_bound("drift");
 
 /// Amazon DynamoDB.
 pub static DYNAMODB: Algorithm = Algorithm {

@@ -54,7 +54,8 @@ pub static RECORDS: &[&Algorithm] = &[&ETCD, &failover::FAILOVER];
 /// Watchers and lock contenders are applications, so no promise depends on them.
 pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     .depending_on(&[Dependency::disks(&["server"]), Dependency::liveness(&["server"]).tolerating(minority)])
-    .with_failure_timeout(&["election"]);
+    .with_failure_timeout(&["election"])
+    .with_heartbeat("heartbeat");
 
 /// etcd, with clients that watch and lock.
 pub static ETCD: Algorithm = Algorithm {

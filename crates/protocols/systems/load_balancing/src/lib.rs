@@ -52,4 +52,5 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     .depending_on(&[Dependency::liveness(&["balancer", "backend", "router", "database"])
         .with_extra_recovery(system::declare::readmission_time)])
     .with_size_limits(system::declare::size_limits)
-    .with_actions(&[HarmfulAction::new("decommission", Harm::Removes)]);
+    .with_actions(&[HarmfulAction::new("decommission", Harm::Removes)])
+    .with_errors_from("error_from");

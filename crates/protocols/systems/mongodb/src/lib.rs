@@ -90,7 +90,8 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     ])
     .with_failure_timeout(&["election"])
     .with_timers(&["silence", "heartbeat"])
-    .with_actions(&[HarmfulAction::new(RESYNC.id, Harm::Wipes)]);
+    .with_actions(&[HarmfulAction::new(RESYNC.id, Harm::Wipes)])
+    .with_heartbeat("heartbeat");
 
 const RESYNC: ActionKind = ActionKind { id: "resync", label: "", on_node: true };
 const INITIATE: ActionKind = ActionKind { id: "initiate", label: "", on_node: true };

@@ -47,7 +47,8 @@ pub static RECORDS: &[&Algorithm] = &[&MULTI_PAXOS];
 pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     .depending_on(&[Dependency::liveness(&["server"]).tolerating(minority)])
     .with_failure_timeout(&["election_min"])
-    .with_timers(&["election_max"]);
+    .with_timers(&["election_max"])
+    .with_heartbeat("heartbeat");
 
 /// Paxos with a stable leader and a replicated log.
 pub static MULTI_PAXOS: Algorithm = Algorithm {

@@ -42,8 +42,10 @@ use netsplit_parts::{build_on_demand, choices, parameters};
 pub static RECORDS: &[&Algorithm] = &[&PAXOS];
 
 /// Each client stays with one proposer, so every server counts.
-pub static FAULT_MODEL: FaultModel =
-    FaultModel::DEFAULT.with_failure_timeout(&["timeout"]).with_timers(&["pause"]);
+pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
+    .with_failure_timeout(&["timeout"])
+    .with_timers(&["pause"])
+    .with_reply_timeout("timeout");
 
 /// Single-decree Paxos.
 pub static PAXOS: Algorithm = Algorithm {

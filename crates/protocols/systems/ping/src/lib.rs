@@ -34,7 +34,8 @@ use netsplit_parts::{build_on_demand, choices, parameters};
 pub static RECORDS: &[&Algorithm] = &[&PING];
 
 /// Every promise depends on every machine.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
+pub static FAULT_MODEL: FaultModel =
+    FaultModel::DEFAULT.with_reply_timeout("timeout").with_drift_bound("drift");
 
 /// The distributed ping.
 pub static PING: Algorithm = Algorithm {

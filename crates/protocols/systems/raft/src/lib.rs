@@ -42,7 +42,9 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     .depending_on(&[Dependency::liveness(&["server"]).tolerating(minority)])
     .with_failure_timeout(&["election_min"])
     .with_timers(&["election_max"])
-    .with_actions(&[HarmfulAction::new("remove_node", Harm::Removes)]);
+    .with_actions(&[HarmfulAction::new("remove_node", Harm::Removes)])
+    .with_heartbeat("heartbeat")
+    .with_drift_bound("drift");
 
 /// Raft, replicating a key-value store.
 pub static RAFT: Algorithm = Algorithm {

@@ -72,7 +72,8 @@ pub static RECORDS: &[&Algorithm] = &[&REDIS_CLUSTER];
 
 /// A master stays marked as failed for two node timeouts, even if it is reachable again
 /// (`CLUSTER_FAIL_UNDO_TIME_MULT` in Redis's source).
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.with_failure_timeout(&["timeout"]);
+pub static FAULT_MODEL: FaultModel =
+    FaultModel::DEFAULT.with_failure_timeout(&["timeout"]).with_reply_timeout("timeout");
 
 /// Redis Cluster.
 pub static REDIS_CLUSTER: Algorithm = Algorithm {

@@ -49,7 +49,8 @@ const ORDER: Purpose = Purpose::named("ring.order");
 pub static RECORDS: &[&Algorithm] = &[&RING];
 
 /// An election involves every server.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.with_timers(&["retry", "timeout", "check"]);
+pub static FAULT_MODEL: FaultModel =
+    FaultModel::DEFAULT.with_timers(&["retry", "timeout", "check"]).with_reply_timeout("timeout");
 
 /// The Chang-Roberts ring election.
 pub static RING: Algorithm = Algorithm {

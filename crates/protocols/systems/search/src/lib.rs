@@ -59,7 +59,8 @@ use netsplit_parts::{build_on_demand, choices, parameters, roles};
 pub static RECORDS: &[&Algorithm] = &[&SEARCH];
 
 /// A query needs the root and a leaf of every shard.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.with_timers(&["timeout"]);
+pub static FAULT_MODEL: FaultModel =
+    FaultModel::DEFAULT.with_timers(&["timeout"]).with_reply_timeout("timeout");
 
 /// Scatter-gather search.
 pub static SEARCH: Algorithm = Algorithm {

@@ -61,7 +61,8 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     .depending_on(&[Dependency::liveness(&["server"])
         .tolerating(minority)
         .with_extra_recovery(fallback_time)])
-    .with_failure_timeout(&["patience", "failover"]);
+    .with_failure_timeout(&["patience", "failover"])
+    .with_heartbeat("heartbeat");
 
 /// Single-leader replication.
 pub static SINGLE_LEADER: Algorithm = Algorithm {

@@ -65,7 +65,9 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
         Dependency::of(&[Condition::ClocksHonest], &["server", "client"])
             .with_extra_recovery(|settings| Config::of(settings).poll),
     ])
-    .with_timers(&["lease", "timeout", "patience"]);
+    .with_timers(&["lease", "timeout", "patience"])
+    .with_reply_timeout("timeout")
+    .with_drift_bound("drift");
 
 /// Spanner.
 pub static SPANNER: Algorithm = Algorithm {

@@ -48,7 +48,8 @@ use netsplit_parts::{build_on_demand, choices, parameters};
 pub static RECORDS: &[&Algorithm] = &[&TWO_PHASE_COMMIT];
 
 /// A transaction needs the coordinator and all of its participants.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.with_timers(&["timeout", "patience"]);
+pub static FAULT_MODEL: FaultModel =
+    FaultModel::DEFAULT.with_timers(&["timeout", "patience"]).with_reply_timeout("timeout");
 
 /// Two-phase commit.
 pub static TWO_PHASE_COMMIT: Algorithm = Algorithm {

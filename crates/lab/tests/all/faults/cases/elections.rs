@@ -1,5 +1,6 @@
 //! Consensus and election algorithms: assumptions, disks and conflicting settings.
 
+use netsplit_lab::Grade;
 use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
 
@@ -29,7 +30,7 @@ fn a_slow_or_lossy_network_breaks_assumptions_without_any_fault() {
         document["network"] = network;
         assert_eq!(
             results::verdict(&documents::run(&document), promise).verdict,
-            "assumption_broken",
+            Grade::AssumptionBroken,
             "{document}"
         );
     }
@@ -42,7 +43,7 @@ fn an_election_cannot_be_blamed_while_every_node_is_down() {
         document["faults"] = json!([{"at": "3s", "for": "15s", "kind": "crash", "role": "server"}]);
         assert_eq!(
             results::verdict(&documents::run(&document), "live").verdict,
-            "assumption_broken",
+            Grade::AssumptionBroken,
             "{algorithm}"
         );
     }
@@ -61,7 +62,7 @@ fn acknowledged_writes_survive_killed_processes_and_power_failures() {
             "{document}"
         );
         let promise = if algorithm == "leases" { "linearizable" } else { "durable" };
-        assert_eq!(results::verdict(&experiment, promise).verdict, "kept", "{document}");
+        assert_eq!(results::verdict(&experiment, promise).verdict, Grade::Kept, "{document}");
     }
 }
 

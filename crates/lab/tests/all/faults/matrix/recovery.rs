@@ -2,7 +2,7 @@
 
 use std::cell::OnceCell;
 
-use netsplit_lab::Experiment;
+use netsplit_lab::{Experiment, Grade};
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::results::Completed;
 use netsplit_testkit::{documents, results};
@@ -163,7 +163,7 @@ pub(super) fn check(document: &Value) -> Result<(), String> {
         documents::advance(&mut experiment, next);
     };
     let verdicts = experiment.report().verdicts;
-    match verdicts.iter().find(|verdict| verdict.verdict == "broken") {
+    match verdicts.iter().find(|verdict| verdict.verdict == Grade::Broken) {
         Some(broken) => {
             Err(format!("{} is broken: {}", broken.promise, broken.found.as_deref().unwrap_or("")))
         }

@@ -1,5 +1,6 @@
 //! Tests validation, searches and sweeps on Bitcoin scenarios.
 
+use netsplit_lab::Grade;
 use netsplit_lab::batch::search::{Query, Search};
 use netsplit_lab::batch::sweep;
 use netsplit_lab::catalog::declarations::catalog;
@@ -69,8 +70,8 @@ fn a_search_makes_the_payment_that_it_tries_to_undo() {
 fn a_sweep_counts_the_runs_in_which_the_payment_stood_and_omits_requests() {
     let results = [301, 1].map(|seed| sweep::run_seed(&story("bitcoin-double-spend"), seed).expect("valid"));
     assert_eq!(
-        results.each_ref().map(|run| run.verdicts["payment_final"].as_str()),
-        ["never_promised", "kept"]
+        results.each_ref().map(|run| run.verdicts["payment_final"]),
+        [Grade::NeverPromised, Grade::Kept]
     );
     assert!(!results[0].values.contains_key("operations.ok"));
 }

@@ -74,11 +74,7 @@ pub(crate) fn build(
             Counter::count(text!("scene-cache-database-queue"), queue.into()).tone(tone)
         }
     });
-    scene.counters.push(Counter::problem(
-        text!("scene-requests-failed"),
-        context.core.tally.failed,
-        Tone::Bad,
-    ));
+    scene.counters.push(Counter::failed(context.core.tally.failed, Tone::Bad));
     Some(scene)
 }
 

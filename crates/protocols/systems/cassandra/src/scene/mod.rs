@@ -73,7 +73,7 @@ fn availability_counters(cluster: &Cluster<'_>, clients: &[(usize, &Client)]) ->
     vec![
         Counter::part(text!("scene-cassandra-nodes-up"), live as u64, cluster.members().count() as u64),
         Counter::new(text!("scene-cassandra-without-quorum"), decimal(percent, 0)).unit("%").tone(tone),
-        Counter::problem(text!("scene-requests-failed"), failed, Tone::Bad),
+        Counter::failed(failed, Tone::Bad),
     ]
 }
 

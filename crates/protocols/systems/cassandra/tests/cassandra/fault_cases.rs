@@ -1,9 +1,9 @@
 //! Scenario documents that test Cassandra under specific faults and settings.
 
 use netsplit_checker::Outcome;
-use netsplit_lab::Experiment;
 use netsplit_lab::present::frame::locate_key;
 use netsplit_lab::present::stage::stage_snapshot;
+use netsplit_lab::{Experiment, Grade};
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
@@ -52,7 +52,7 @@ fn levels_count_the_replicas_of_all_datacenters() {
         (params["strategy"], params["write"], params["read"]) = (json!(strategy), json!(write), json!(read));
         let overlap = results::verdict(&documents::run(&document), "overlap");
         assert_eq!(overlap.promised, promised, "{strategy} {write} {read}");
-        assert_ne!(overlap.verdict, "broken", "{strategy} {write} {read}");
+        assert_ne!(overlap.verdict, Grade::Broken, "{strategy} {write} {read}");
     }
 }
 
@@ -289,7 +289,7 @@ fn a_row_may_vanish_after_an_unacknowledged_delete_in_a_transaction() {
             {"at": "18s", "client": "c2", "f": "read", "key": "x", "node": "n2"}],
         "faults": [{"at": "1085ms", "kind": "crash", "node": "n1"}]}));
     assert_ne!(last_answer(&experiment), "c2 read x = 1");
-    assert_eq!(results::verdict(&experiment, "overlap").verdict, "kept");
+    assert_eq!(results::verdict(&experiment, "overlap").verdict, Grade::Kept);
 }
 
 /// The traffic spike is an event that the coordinator ignores. It comes after the write, while the read is in progress.

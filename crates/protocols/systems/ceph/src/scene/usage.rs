@@ -40,7 +40,7 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>) {
     scene.counters = vec![
         Counter::new(text!("scene-ceph-fullest"), label(fullest)).tone(tone(fullest)),
         Counter::new(text!("scene-ceph-average"), label(average)),
-        Counter::problem(text!("scene-requests-failed"), cluster.context.core.tally.failed, Tone::Bad),
+        Counter::failed(cluster.context.core.tally.failed, Tone::Bad),
     ];
     scene.legend = vec![
         Chip::new(text!("scene-ceph-used")).hue(DATA_HUE),

@@ -1,6 +1,6 @@
 //! Scenario documents that test Ceph under specific faults and settings.
 
-use netsplit_lab::Experiment;
+use netsplit_lab::{Experiment, Grade};
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
@@ -131,8 +131,8 @@ fn a_power_failure_of_all_osds_loses_nothing() {
         &json!([{"at": "3s", "for": "1s", "kind": "crash", "role": "osd", "host": true}]),
     ));
     assert_eq!(
-        (results::verdict(&x, "durable").verdict.as_str(), results::successes_and_failures(&x, 10..16).1),
-        ("kept", 0)
+        (results::verdict(&x, "durable").verdict, results::successes_and_failures(&x, 10..16).1),
+        (Grade::Kept, 0)
     );
 }
 
@@ -149,7 +149,7 @@ fn an_operator_rebuilds_a_lost_monitor_store_from_the_osds() {
     x.edit().inject_action(remedy.to_action()).expect("a valid action");
     documents::advance(&mut x, u64::MAX);
     assert_eq!((x.checks().remedy(), results::successes_and_failures(&x, 13..16).1), (None, 0));
-    assert_eq!(results::verdict(&x, "linearizable").verdict, "kept");
+    assert_eq!(results::verdict(&x, "linearizable").verdict, Grade::Kept);
 }
 
 /// The paused monitor gets the failure reports and the boot message at once.

@@ -19,7 +19,7 @@ fn is_one_correct_ring(run: &Experiment) -> bool {
 }
 
 fn assert_needs_rebuilding(mut run: Experiment) {
-    assert_eq!(verdict(&run, "one_ring").grade(), AssumptionBroken);
+    assert_eq!(verdict(&run, "one_ring").verdict, AssumptionBroken);
     let remedy = run.checks().remedy().expect("a remedy");
     run.edit().inject_action(remedy.to_action()).expect("valid");
     advance(&mut run, 70 * SECOND);
@@ -54,14 +54,14 @@ fn crashes_that_empty_a_list_are_outside_the_assumptions() {
 fn a_crash_that_breaks_the_ring_is_reported_before_any_node_notices() {
     let document = json!({"system": {"algorithm": "chord", "params": {"stabilize": "1h", "lookup_interval": "0s"}},
         "faults": [{"at": "1s", "kind": "crash", "nodes": ["n14", "n21"]}]});
-    assert_eq!(verdict(&run_until(&document, 2 * SECOND), "one_ring").grade(), AssumptionBroken);
+    assert_eq!(verdict(&run_until(&document, 2 * SECOND), "one_ring").verdict, AssumptionBroken);
 }
 
 #[test]
 fn a_node_returns_after_a_restart_or_a_false_suspicion() {
     for (kind, length) in [("crash", "1ms"), ("crash", "10s"), ("pause", "10s"), ("partition", "10s")] {
         let run = a_minute_after(&json!({"at": "1s", "for": length, "kind": kind, "node": "n14"}));
-        assert_eq!((verdict(&run, "one_ring").grade(), counter(&run, "outdated_nodes")), (Kept, 0), "{kind}");
+        assert_eq!((verdict(&run, "one_ring").verdict, counter(&run, "outdated_nodes")), (Kept, 0), "{kind}");
         assert_eq!(inspect_node(&run, 1).facts[0].1, "n14, n21", "{kind}");
     }
 }
@@ -76,7 +76,7 @@ fn churn_within_the_assumptions_ends_in_a_correct_ring() {
             "faults": [{"at": "1s", "for": "20s", "kind": "chaos", "kinds": ["crash"], "rate": 0.5, "each": "2s"}]});
         let run = run_seed(&document, seed);
         assert_no_broken_promise(&run);
-        if verdict(&run, "one_ring").grade() == Kept {
+        if verdict(&run, "one_ring").verdict == Kept {
             survivals += 1;
             assert!(is_one_correct_ring(&run), "seed {seed}");
         }
@@ -104,7 +104,7 @@ fn after_any_faults_the_ring_heals_or_its_remedy_works() {
 fn a_node_can_join_at_time_zero() {
     let document = json!({"system": "chord", "actions": [{"at": "0s", "kind": "add_node", "node": "n26"}]});
     let run = run_until(&document, 15 * SECOND);
-    assert_eq!(verdict(&run, "one_ring").grade(), Kept);
+    assert_eq!(verdict(&run, "one_ring").verdict, Kept);
     assert!(is_one_correct_ring(&run));
 }
 
@@ -125,6 +125,6 @@ fn stale_lists_split_a_large_ring_if_a_node_joins_and_crashes_in_every_gap() {
             "system": {"algorithm": "chord", "params": {"broken": bug, "stabilize": "1h"}},
             "faults": [{"at": "7s", "kind": "crash", "nodes": ring.map(|id| format!("n{}", id + 1))}]});
         let run = run_until(&document, 8 * SECOND);
-        assert_eq!((verdict(&run, "one_ring").grade(), counter(&run, "rings")), expected);
+        assert_eq!((verdict(&run, "one_ring").verdict, counter(&run, "rings")), expected);
     }
 }

@@ -47,7 +47,7 @@ fn only_long_lists_survive_the_mass_failure() {
     assert_eq!(["one_ring", "correct_lookups"].map(|id| verdict(&run, id).number), [0; 2]);
     assert_eq!(counter(&run, "outdated_nodes"), 0);
     assert_eq!(
-        verdict(&run_until(&alternative("chord-mass-failure"), 7), "one_ring").grade(),
+        verdict(&run_until(&alternative("chord-mass-failure"), 7), "one_ring").verdict,
         AssumptionBroken
     );
 }
@@ -58,14 +58,14 @@ fn each_flaw_does_lasting_damage_that_its_correction_prevents() {
         let mut scenario = story(id);
         let fixed = run_to_end(&scenario.with_fix().expect("a replay"));
         assert_eq!(
-            (verdict(&fixed, "one_ring").grade(), counter(&fixed, "outdated_nodes")),
+            (verdict(&fixed, "one_ring").verdict, counter(&fixed, "outdated_nodes")),
             (Kept, 0),
             "{id}"
         );
 
         scenario.duration.0 *= 12;
         let run = run_to_end(&scenario);
-        assert_eq!(["one_ring", "stabilizes"].map(|id| verdict(&run, id).grade()), [Broken; 2], "{id}");
+        assert_eq!(["one_ring", "stabilizes"].map(|id| verdict(&run, id).verdict), [Broken; 2], "{id}");
         assert!(verdict(&run, "one_ring").found.expect("a finding").contains(finding), "{id}");
         assert_eq!(counter(&run, "rings"), rings, "{id}");
     }

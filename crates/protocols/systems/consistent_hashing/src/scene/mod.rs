@@ -154,6 +154,6 @@ fn counters(
     let moved_share = percent(moved.map_or(0.0, |moved| moved.share));
     let keys_moved =
         has_preloaded_keys.then(|| Counter::new(text!("scene-hash-ring-keys-moved"), moved_share));
-    let failed = Counter::problem(text!("scene-requests-failed"), context.core.tally.failed, Tone::Bad);
+    let failed = Counter::failed(context.core.tally.failed, Tone::Bad);
     keys_moved.into_iter().chain([comparison, failed]).collect()
 }

@@ -2,7 +2,6 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::design::designs;
-use netsplit_lab::check::warnings::ignored_settings;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_system_design::{Category, SpanKind};
 use netsplit_testkit::documents::{advance, open, run, validate};
@@ -196,7 +195,8 @@ fn a_service_that_cannot_autoscale_gets_a_warning() {
         (shop(None), 2, "not above"),
     ] {
         set(&mut document, 1, &json!({"max_instances": max_instances}));
-        let warnings = ignored_settings(&validate(&document));
+        let warnings =
+            netsplit_lab::Experiment::open(&validate(&document)).unwrap().diagnostics().ignored_settings();
         assert!(
             warnings.iter().any(|it| it.contains("(max_instances) has no effect") && it.contains(advice)),
             "{warnings:?}"

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use netsplit_lab::Experiment;
 use netsplit_lab::catalog::declarations::catalog;
-use netsplit_lab::check::warnings::ignored_settings;
 use netsplit_lab::present::design::design_report;
 use netsplit_lab::scenario;
 use netsplit_sim::time::MILLISECOND;
@@ -208,7 +207,10 @@ fn a_service_can_consume_the_dead_letters() {
     let experiment = run(&document);
     assert!(!run_of(&experiment).design().keeps_dead_letters(index_of(&experiment, "dead")));
     assert_eq!(totals(&experiment, "support").succeeded, failed_messages(&experiment).0);
-    assert_eq!(ignored_settings(&validate(&document)), [""; 0]);
+    assert_eq!(
+        netsplit_lab::Experiment::open(&validate(&document)).unwrap().diagnostics().ignored_settings(),
+        [""; 0]
+    );
 }
 
 #[test]

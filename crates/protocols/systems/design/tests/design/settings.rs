@@ -90,7 +90,10 @@ impl Situation {
 }
 
 fn warns(scenario: &Scenario, id: &str) -> bool {
-    netsplit_lab::check::warnings::ignored_settings(scenario)
+    netsplit_lab::Experiment::open(scenario)
+        .unwrap()
+        .diagnostics()
+        .ignored_settings()
         .concat()
         .contains(&format!("({id}) has no effect"))
 }

@@ -53,7 +53,7 @@ pub(crate) fn build(
     scene.counters = vec![
         Counter::part(text!("scene-docker-serving"), serving as u64, 2),
         Counter::count(text!("scene-docker-restarts"), web_restarts),
-        Counter::problem(text!("scene-requests-failed"), context.core.tally.failed, Tone::Bad),
+        Counter::failed(context.core.tally.failed, Tone::Bad),
     ];
     scene
 }

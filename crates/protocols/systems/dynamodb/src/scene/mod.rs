@@ -156,8 +156,8 @@ impl<'a> Cluster<'a> {
         let tally = &self.context.core.tally;
         vec![
             Counter::part(text!("scene-dynamodb-voters-reachable"), reachable as u64, voters as u64),
-            Counter::count(text!("scene-requests-answered"), tally.ok),
-            Counter::problem(text!("scene-requests-failed"), tally.failed, Tone::Bad),
+            Counter::answered(tally.ok),
+            Counter::failed(tally.failed, Tone::Bad),
         ]
     }
 }

@@ -45,7 +45,7 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
     }
     if cluster.plan.regions.len() > 1 {
         let lost = table_replicas(cluster).map(|replica| replica.table.dropped).sum();
-        scene.counters[2] = Counter::problem(text!("scene-writes-lost"), lost, Tone::Bad);
+        scene.counters[2] = Counter::lost_writes(lost);
         let regions = (0..cluster.plan.regions.len() as u32).map(|region| {
             let chip = Chip::new(text!("scene-dynamodb-from-region", number = region + 1));
             chip.hue(cluster.version_hue(0, region)).fill(Fill::Tinted)

@@ -1,6 +1,6 @@
 //! Tests DynamoDB's throttling, retries, restarts and disk faults.
 
-use netsplit_lab::Experiment;
+use netsplit_lab::{Experiment, Grade};
 use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
 
@@ -48,7 +48,7 @@ fn clients_wait_through_a_failover() {
         let errors =
             results::completed(&x, 0..u64::MAX).iter().filter(|operation| !operation.is_ok()).count();
         assert!(errors <= 4, "{node}: {errors} errors");
-        assert_eq!(results::verdict(&x, "linearizable").verdict, "kept");
+        assert_eq!(results::verdict(&x, "linearizable").verdict, Grade::Kept);
     }
 }
 
@@ -63,7 +63,10 @@ fn a_restarted_router_ignores_replies_to_its_earlier_requests() {
     let mut document = table(&json!({"partitions": 1, "routers": 1, "reads": "strong"}), &faults);
     document["workload"] = json!({"mode": "open", "rate": 20});
     for seed in 1..=3 {
-        assert_eq!(results::verdict(&documents::run_seed(&document, seed), "linearizable").verdict, "kept");
+        assert_eq!(
+            results::verdict(&documents::run_seed(&document, seed), "linearizable").verdict,
+            Grade::Kept
+        );
     }
 }
 
@@ -79,7 +82,7 @@ fn writes_stop_while_every_disk_is_full_or_hung() {
         let x = documents::run(&document);
         assert!(throughput(&x, 0, 6) < 0.1, "{kind}");
         assert!(throughput(&x, 17, 20) > 10.0, "{kind}");
-        assert_eq!(results::verdict(&x, "durable").verdict, "kept");
+        assert_eq!(results::verdict(&x, "durable").verdict, Grade::Kept);
     }
 }
 

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use netsplit_checker::Outcome;
-use netsplit_lab::Experiment;
+use netsplit_lab::{Experiment, Grade};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_testkit::results::Completed;
 use netsplit_testkit::{Figure, documents, results};
@@ -40,7 +40,7 @@ fn a_write_forwarded_to_a_dead_leader_times_out_after_5_s_plus_two_election_time
             assert!((write.ended - write.began).abs_diff(request_timeout) < 10 * MILLISECOND);
             assert!(matches!(write.outcome, Outcome::Unknown(_)), "it might still commit");
         }
-        assert_eq!(results::verdict(&experiment, "linearizable").verdict, "kept");
+        assert_eq!(results::verdict(&experiment, "linearizable").verdict, Grade::Kept);
     }
 }
 
@@ -85,7 +85,7 @@ fn a_member_exits_on_a_full_disk_until_there_is_room_again() {
     assert_eq!(down_nodes(&experiment), [leader.as_str()], "it exits again after the first restart");
     documents::advance(&mut experiment, u64::MAX);
     assert!(down_nodes(&experiment).is_empty());
-    assert_eq!(results::verdict(&experiment, "durable").verdict, "kept");
+    assert_eq!(results::verdict(&experiment, "durable").verdict, Grade::Kept);
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn waiting_for_the_supervisor_does_not_break_liveness() {
     let mut document = documents::load("etcd", "etcd-majority-restart");
     document["faults"][0] = json!({"at": "6844ms", "for": "300ms", "kind": "disk_full", "role": "server"});
     for seed in 0..5 {
-        assert_ne!(results::verdict(&documents::run_seed(&document, seed), "live").verdict, "broken");
+        assert_ne!(results::verdict(&documents::run_seed(&document, seed), "live").verdict, Grade::Broken);
     }
 }
 

@@ -45,7 +45,7 @@ fn a_weaker_transaction_does_not_break_the_guarantees() {
         B INSERT INTO t VALUES (3, 3); A SELECT * FROM t; A COMMIT";
     let run = run(&script(&json!({"level": "serializable"}), statements, &json!([])));
     assert_eq!(violated(&run), ["no_non_repeatable_read", "no_phantom"]);
-    assert_eq!(verdict(&run, "no_phantom").grade(), Grade::AssumptionBroken);
+    assert_eq!(verdict(&run, "no_phantom").verdict, Grade::AssumptionBroken);
 }
 
 #[test]

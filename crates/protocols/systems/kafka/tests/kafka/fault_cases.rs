@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use netsplit_lab::present::stage::stage_snapshot;
-use netsplit_lab::{Experiment, gallery};
+use netsplit_lab::{Experiment, Grade, gallery};
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::results::Completed;
 use netsplit_testkit::{documents, results};
@@ -55,14 +55,14 @@ fn killing_all_brokers_loses_nothing_but_a_power_failure_does() {
     for seed in 1..4 {
         let experiment = documents::run_seed(&document, seed);
         assert_eq!(
-            (results::verdict(&experiment, "durable").verdict.as_str(), lost_writes(&experiment)),
-            ("kept", 0)
+            (results::verdict(&experiment, "durable").verdict, lost_writes(&experiment)),
+            (Grade::Kept, 0)
         );
         assert!(results::successes(&experiment, 35..45) > 400);
     }
     document["faults"][0]["host"] = json!(true);
     let experiment = documents::run(&document);
-    assert_eq!(results::verdict(&experiment, "durable").verdict, "assumption_broken");
+    assert_eq!(results::verdict(&experiment, "durable").verdict, Grade::AssumptionBroken);
     assert!((900..1_100).contains(&lost_writes(&experiment)), "{}", lost_writes(&experiment));
 }
 
@@ -148,7 +148,7 @@ fn a_restarted_consumer_waits_for_the_last_commit_of_its_previous_process() {
             {"at": "15700ms", "for": "4ms", "kind": "crash", "nodes": ["k1", "b3"]},
         ],
     }));
-    assert_eq!(results::verdict(&experiment, "offsets_rise").verdict, "kept");
+    assert_eq!(results::verdict(&experiment, "offsets_rise").verdict, Grade::Kept);
     assert_eq!((results::counter(&experiment, "processed"), results::counter(&experiment, "again")), (1, 0));
 }
 

@@ -42,7 +42,7 @@ impl Cluster<'_> {
         let tone = if serving >= desired.max(1) { Tone::Good } else { Tone::Warning };
         vec![
             pod_count(text!("scene-kubernetes-pods-serving"), serving, desired).tone(tone),
-            Counter::problem(text!("scene-requests-failed"), self.components.service.failed, Tone::Bad),
+            Counter::failed(self.components.service.failed, Tone::Bad),
             self.utilization()
                 .or_else(|| self.restarts())
                 .or_else(|| self.evictions())

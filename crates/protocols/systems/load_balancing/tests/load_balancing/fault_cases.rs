@@ -1,5 +1,6 @@
 //! Health checks and TCP handshakes of load balancers, against HAProxy and NGINX.
 
+use netsplit_lab::Grade;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_testkit::results::Completed;
 use netsplit_testkit::{Figure, documents, results};
@@ -101,7 +102,7 @@ fn backends_set_to_answer_errors_break_an_assumption_and_not_a_promise() {
         let mut system = json!({"pattern": "load_balancing", "algorithm": "round_robin", "nodes": 1});
         system[field] = value;
         let experiment = documents::run(&json!({"version": 1, "duration": "20s", "system": system}));
-        assert_eq!(results::verdict(&experiment, "answers").verdict, "assumption_broken", "{field}");
+        assert_eq!(results::verdict(&experiment, "answers").verdict, Grade::AssumptionBroken, "{field}");
     }
 }
 
@@ -130,10 +131,10 @@ fn queries_lost_in_a_power_failure_do_not_block_workers() {
 
 #[test]
 fn the_guarantee_of_ejection_holds_only_if_the_failing_backend_leaves_the_rotation() {
-    let (held, excused) = ("kept", "assumption_broken");
+    let (held, excused) = (Grade::Kept, Grade::AssumptionBroken);
     for (preset, params, failure, grade, reason) in [
-        ("envoy", json!({}), "errors", "never_promised", "10% of a pool of 3"),
-        ("envoy", json!({}), "crash", "never_promised", "10% of a pool of 3"),
+        ("envoy", json!({}), "errors", Grade::NeverPromised, "10% of a pool of 3"),
+        ("envoy", json!({}), "crash", Grade::NeverPromised, "10% of a pool of 3"),
         ("envoy", json!({"check_interval": "1s"}), "crash", held, ""),
         ("envoy", json!({"outlier_max_percent": 50}), "errors", held, ""),
         ("envoy", json!({"outlier_max_percent": 50, "panic_threshold": 90}), "errors", excused, "panic mode"),
@@ -141,7 +142,7 @@ fn the_guarantee_of_ejection_holds_only_if_the_failing_backend_leaves_the_rotati
             "envoy",
             json!({"outlier_max_percent": 50, "broken": "left_out_chosen"}),
             "errors",
-            "broken",
+            Grade::Broken,
             "keeps b2",
         ),
         ("haproxy", json!({}), "errors", excused, "keeps b2"),

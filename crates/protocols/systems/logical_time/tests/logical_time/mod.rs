@@ -6,7 +6,7 @@ use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scene::Tone;
 use netsplit_lab::scene::space_time::{Delivery, Symbol};
 use netsplit_lab::stage::{Options, Picture};
-use netsplit_lab::{Experiment, scenario};
+use netsplit_lab::{Experiment, Grade, scenario};
 use netsplit_testkit::stories::{alternative, run_and_check, run_to_end, run_until, story};
 use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
@@ -64,11 +64,13 @@ fn lamport_times_3_and_5_belong_to_concurrent_events() {
 #[test]
 fn skipping_the_maximum_stamps_a_receipt_before_its_send() {
     let id = "broken-lamport-clock";
-    for (scenario, receipt, grade) in [(story(id), "L = 1", "broken"), (alternative(id), "L = 4", "kept")] {
+    for (scenario, receipt, grade) in
+        [(story(id), "L = 1", Grade::Broken), (alternative(id), "L = 4", Grade::Kept)]
+    {
         let run = run_and_check(&scenario, 2);
         assert_eq!(["A3", "B1"].map(|id| label(&run, id)), ["L = 3", receipt]);
         assert_eq!(results::verdict(&run, "clock_condition").verdict, grade);
-        assert_eq!(diagram(&run, None).arrows[0].tone == Tone::Bad, grade == "broken");
+        assert_eq!(diagram(&run, None).arrows[0].tone == Tone::Bad, grade == Grade::Broken);
     }
 }
 

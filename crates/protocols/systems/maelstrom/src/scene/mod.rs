@@ -105,7 +105,7 @@ pub(crate) fn build(testbed: &Testbed, observer: &Observer, context: &SceneConte
         match workload {
             Workload::GCounter | Workload::PnCounter => counter::draw(run, &mut scene, &mut topology),
             Workload::UniqueIds => unique_ids::draw(run, &mut scene, &mut topology),
-            _ => scene.counters.push(Counter::count(text!("scene-requests-answered"), context.core.tally.ok)),
+            _ => scene.counters.push(Counter::answered(context.core.tally.ok)),
         }
     }
     if topology.annotation.as_ref().is_none_or(|annotation| annotation.tone == Tone::Normal) {
@@ -114,7 +114,7 @@ pub(crate) fn build(testbed: &Testbed, observer: &Observer, context: &SceneConte
     servers::explain_crash(run, &mut scene, &mut topology);
 
     let tally = &context.core.tally;
-    scene.counters.push(Counter::problem(text!("scene-requests-failed"), tally.failed, Tone::Warning));
+    scene.counters.push(Counter::failed(tally.failed, Tone::Warning));
     if workload != Workload::Echo {
         let ratio = run.journal.server_messages() as f64 / tally.invoked.max(1) as f64;
         scene.counters.push(Counter::new(text!("scene-code-messages-per-operation"), decimal(ratio, 1)));

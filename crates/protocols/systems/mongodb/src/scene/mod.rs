@@ -83,7 +83,7 @@ fn lost_writes(members: &Members<'_>) -> Counter {
         count @ 1.. if members.with_data().any(has_diverged) => {
             Counter::problem(text!("scene-writes-being-lost"), count, Tone::Warning)
         }
-        count => Counter::problem(text!("scene-writes-lost"), count, Tone::Bad),
+        count => Counter::lost_writes(count),
     }
 }
 

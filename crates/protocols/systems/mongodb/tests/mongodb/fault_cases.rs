@@ -1,6 +1,7 @@
 //! MongoDB replica sets and sharded clusters: drivers, restarts, disks and settings.
 
 use netsplit_checker::{Event, Outcome};
+use netsplit_lab::Grade;
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::results::Completed;
 use netsplit_testkit::{Figure, documents, results};
@@ -29,7 +30,7 @@ fn a_client_with_a_long_timeout_sees_no_error_in_a_failover() {
         let operations = results::completed(&experiment, 0..u64::MAX);
         assert!(operations.iter().all(Completed::is_ok));
         assert!(operations.iter().any(|operation| operation.ended - operation.began > 8 * SECOND));
-        assert_eq!(results::verdict(&experiment, "durable").verdict, "kept");
+        assert_eq!(results::verdict(&experiment, "durable").verdict, Grade::Kept);
     }
 }
 
@@ -49,7 +50,7 @@ fn a_backlog_of_writes_is_never_acknowledged_without_being_applied() {
     let mut document = documents::load("mongodb", "mongodb-primary-killed");
     document["workload"] =
         json!({"clients": 1, "mode": "open", "rate": 60, "read_share": 0, "keys": 5000, "timeout": "20s"});
-    assert_eq!(results::verdict(&documents::run(&document), "durable").verdict, "kept");
+    assert_eq!(results::verdict(&documents::run(&document), "durable").verdict, Grade::Kept);
 }
 
 #[test]
@@ -92,7 +93,7 @@ fn restarting_a_router_loses_nothing() {
         document["faults"][0]["host"] = json!(host);
         let experiment = documents::run_seed(&document, seed);
         for promise in ["durable", "linearizable"] {
-            assert_eq!(results::verdict(&experiment, promise).verdict, "kept", "{promise}, seed {seed}");
+            assert_eq!(results::verdict(&experiment, promise).verdict, Grade::Kept, "{promise}, seed {seed}");
         }
         // Clients move to the other router, or wait for the only one. Neither fails fast.
         let errors = results::successes_and_failures(&experiment, 0..20).1;
@@ -135,7 +136,7 @@ fn a_primary_with_a_full_disk_aborts_and_is_replaced() {
     let experiment = documents::run(&replica_set(3, &json!({}), &fault));
     assert_eq!(results::successes_and_failures(&experiment, 4..10).0, 0);
     assert!(matches!(results::successes_and_failures(&experiment, 20..28), (100.., 0)));
-    assert_eq!(results::verdict(&experiment, "durable").verdict, "kept");
+    assert_eq!(results::verdict(&experiment, "durable").verdict, Grade::Kept);
     assert!(experiment.report().metrics.own["behind"] < 5.0, "n1 has caught up");
 }
 

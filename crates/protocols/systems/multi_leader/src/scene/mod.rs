@@ -124,6 +124,6 @@ fn counters(sites: &[&Site], context: &SceneContext<'_>) -> Vec<Counter> {
     vec![
         Counter::count(text!("scene-multi-leader-accepted"), writes),
         Counter::part(text!("scene-multi-leader-agreeing"), agreeing, sites.len() as u64),
-        Counter::problem(text!("scene-writes-lost"), context.total(DROPPED_WRITES), Tone::Bad),
+        Counter::lost_writes(context.total(DROPPED_WRITES)),
     ]
 }

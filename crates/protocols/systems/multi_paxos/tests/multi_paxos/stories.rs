@@ -1,7 +1,8 @@
 //! Checks that the stories about Multi-Paxos turn out as their notes say.
 
-use netsplit_lab::check::promises;
+use netsplit_lab::check::promises::{self, PropertyKind};
 use netsplit_lab::{Experiment, Grade};
+use netsplit_sim::declare::Aspect;
 use netsplit_testkit::results;
 use netsplit_testkit::stories::{alternative, run_and_check, story};
 
@@ -14,10 +15,9 @@ fn the_pipelining_story_loses_primary_order() {
     );
     let verdict = |x: &Experiment| {
         let rows = promises::check_declared(x, promises::DEFAULT_STEP_BUDGET);
-        let of =
-            |aspect: &str| rows.iter().find(|row| row.id == "primary_order" && row.aspect == aspect).cloned();
-        let row = of("consistency").expect("something is said of it");
-        (row.grade, row.number, row.promised, of("invariant").map(|row| row.grade))
+        let of = |aspect| rows.iter().find(|row| row.id == "primary_order" && row.aspect == aspect).cloned();
+        let row = of(PropertyKind::Promise(Aspect::Consistency)).expect("something is said of it");
+        (row.grade, row.number, row.promised, of(PropertyKind::Invariant).map(|row| row.grade))
     };
     let never = Grade::NeverPromised;
     assert_eq!(verdict(&run_and_check(&story("first-lost-second-decided"), 100)), (never, 1, false, None));

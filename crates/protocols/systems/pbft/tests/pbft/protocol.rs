@@ -1,7 +1,7 @@
 //! Quorums, clients and recovery.
 
-use netsplit_lab::Experiment;
 use netsplit_lab::present::stage::stage_snapshot;
+use netsplit_lab::{Experiment, Grade};
 use netsplit_sim::declare::Value as Setting;
 use netsplit_sim::scene::Tone;
 use netsplit_system_pbft::PBFT;
@@ -32,7 +32,11 @@ fn f_twins_cannot_form_two_quorums_in_a_cluster_of_any_size() {
         let mut faults: Vec<Value> = names(1..=f).into_iter().map(twin).collect();
         let side = [names(1..=f + (n - f) / 2), vec!["c1".to_owned()]].concat();
         faults.push(json!({"at": "0s", "kind": "partition", "groups": [side]}));
-        assert_eq!(verdict(&run(n, 1, &json!(faults)), "execution_order").verdict, "kept", "{n} replicas");
+        assert_eq!(
+            verdict(&run(n, 1, &json!(faults)), "execution_order").verdict,
+            Grade::Kept,
+            "{n} replicas"
+        );
     }
 }
 

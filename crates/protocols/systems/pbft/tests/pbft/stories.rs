@@ -1,6 +1,6 @@
 //! The stories turn out as their captions say.
 
-use netsplit_lab::Experiment;
+use netsplit_lab::{Experiment, Grade};
 use netsplit_testkit::results::{counter, first_logged, verdict};
 use netsplit_testkit::stories::{run_to_end, story};
 
@@ -49,7 +49,7 @@ fn too_many_liars_split_the_correct_replicas_unless_there_are_3f_plus_1() {
     for (id, correct) in [("pbft-two-liars", ["n3", "n4"]), ("pbft-three-replicas", ["n2", "n3"])] {
         let run = play(id);
         assert_eq!(executed(&run, 1, correct), ["c1", "c2"], "{id}");
-        assert_eq!(verdict(&run, "execution_order").verdict, "assumption_broken", "{id}");
+        assert_eq!(verdict(&run, "execution_order").verdict, Grade::AssumptionBroken, "{id}");
         assert_eq!(executed(&play_fix(id), 1, correct), ["", "c2"], "{id}");
     }
 }

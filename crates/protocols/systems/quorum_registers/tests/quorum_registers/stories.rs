@@ -3,7 +3,7 @@
 //! 2012.
 
 use netsplit_lab::scenario::{Distribution, Duration, Scenario};
-use netsplit_lab::{Experiment, Options, Report};
+use netsplit_lab::{Experiment, Grade, Options, Report};
 use netsplit_testkit::stories::{alternative, run_until, story};
 use netsplit_testkit::{quick_or_soak, results};
 
@@ -79,7 +79,7 @@ fn reads_after_writes_are_as_stale_as_in_the_paper() {
 }
 
 /// Runs a scenario, and returns the results of its scripted operations and the grade of a promise.
-fn answers_and_grade(scenario: &Scenario, promise: &str) -> (String, String) {
+fn answers_and_grade(scenario: &Scenario, promise: &str) -> (String, Grade) {
     let experiment = run_until(scenario, 60);
     (results::scripted_answers(&experiment), results::verdict(&experiment, promise).verdict)
 }
@@ -107,8 +107,8 @@ fn story_outcomes_match_their_text() {
         ),
     ] {
         let (answers, verdict) = answers_and_grade(&story(id), promise);
-        assert!(answers.contains(wrong) && verdict == "never_promised", "{id}: {answers}, {verdict}");
+        assert!(answers.contains(wrong) && verdict == Grade::NeverPromised, "{id}: {answers}, {verdict:?}");
         let (answers, verdict) = answers_and_grade(&alternative(id), promise);
-        assert!(answers.contains(right) && verdict == "kept", "{id}, cured: {answers}, {verdict}");
+        assert!(answers.contains(right) && verdict == Grade::Kept, "{id}, cured: {answers}, {verdict:?}");
     }
 }

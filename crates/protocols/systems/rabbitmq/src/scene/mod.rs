@@ -108,14 +108,14 @@ fn unavailable(snapshot: &Snapshot<'_>) -> Vec<Counter> {
 fn counters(snapshot: &Snapshot<'_>, fifo: &Fifo) -> Vec<Counter> {
     let blocked = snapshot.brokers.iter().map(|broker| broker.gate.blocked_nodes().len() as u64).sum();
     let problems = [
-        (text!("scene-rabbitmq-lost-total"), snapshot.context.lost_writes, Tone::Bad),
-        (text!("scene-rabbitmq-dropped-total"), fifo.counts.dropped, Tone::Bad),
-        (text!("scene-rabbitmq-blocked-total"), blocked, Tone::Warning),
-        (text!("scene-requests-failed"), snapshot.context.core.tally.failed, Tone::Bad),
-        (text!("scene-rabbitmq-duplicates"), fifo.counts.repeated, Tone::Warning),
-        (text!("scene-rabbitmq-redelivered"), fifo.counts.redelivered, Tone::Warning),
+        Counter::problem(text!("scene-rabbitmq-lost-total"), snapshot.context.lost_writes, Tone::Bad),
+        Counter::problem(text!("scene-rabbitmq-dropped-total"), fifo.counts.dropped, Tone::Bad),
+        Counter::problem(text!("scene-rabbitmq-blocked-total"), blocked, Tone::Warning),
+        Counter::failed(snapshot.context.core.tally.failed, Tone::Bad),
+        Counter::problem(text!("scene-rabbitmq-duplicates"), fifo.counts.repeated, Tone::Warning),
+        Counter::problem(text!("scene-rabbitmq-redelivered"), fifo.counts.redelivered, Tone::Warning),
     ];
-    let problem = problems.into_iter().find(|(_, value, _)| *value > 0);
+    let problem = problems.into_iter().find(|counter| counter.tone != Tone::Good);
     let ready = Counter::count(text!("scene-rabbitmq-ready-total"), fifo.waiting() as u64);
     let acknowledged = Counter::count(text!("scene-rabbitmq-acknowledged"), fifo.counts.done);
     let held = |(node, consumer): &(u32, &Consumer)| {
@@ -125,7 +125,7 @@ fn counters(snapshot: &Snapshot<'_>, fifo: &Fifo) -> Vec<Counter> {
         Counter::count(label, snapshot.held_by(*node).count() as u64).tone(tone)
     };
     match (problem, &snapshot.consumers[..]) {
-        (Some((label, value, tone)), _) => vec![ready, acknowledged, Counter::problem(label, value, tone)],
+        (Some(problem), _) => vec![ready, acknowledged, problem],
         (None, [first, second]) if snapshot.plan.config.waiting > 0 => vec![ready, held(first), held(second)],
         (None, _) => {
             vec![ready, acknowledged, Counter::problem(text!("scene-rabbitmq-lost-total"), 0, Tone::Bad)]

@@ -1,7 +1,7 @@
 //! Scenario documents that test RabbitMQ under specific faults and settings.
 
 use netsplit_checker::{Cause, Outcome};
-use netsplit_lab::Experiment;
+use netsplit_lab::{Experiment, Grade};
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::results::Completed;
 use netsplit_testkit::{documents, results};
@@ -24,7 +24,7 @@ fn a_classic_queue_confirms_again_after_a_restart() {
     let experiment = documents::run(&documents::load("rabbitmq", "rabbit-classic-restart"));
     assert_eq!(results::completed(&experiment, 0..u64::MAX).iter().filter(timed_out).count(), 0);
     assert!(results::successes(&experiment, 7..60) > 10 * results::successes(&experiment, 0..4));
-    assert_eq!(results::verdict(&experiment, "durable").verdict, "kept");
+    assert_eq!(results::verdict(&experiment, "durable").verdict, Grade::Kept);
 }
 
 #[test]
@@ -54,7 +54,10 @@ fn every_publisher_and_consumer_recovers_from_any_restart_of_a_classic_queue() {
             (0, 0),
             "{document}"
         );
-        assert!(experiment.report().verdicts.iter().all(|verdict| verdict.verdict != "broken"), "{document}");
+        assert!(
+            experiment.report().verdicts.iter().all(|verdict| verdict.verdict != Grade::Broken),
+            "{document}"
+        );
     }
 }
 
@@ -62,13 +65,13 @@ fn every_publisher_and_consumer_recovers_from_any_restart_of_a_classic_queue() {
 fn a_classic_queue_loses_confirmed_messages_in_a_power_failure() {
     let experiment = documents::run(&documents::load("rabbitmq", "rabbit-classic-power"));
     let durable = results::verdict(&experiment, "durable");
-    assert_eq!(durable.verdict, "assumption_broken");
+    assert_eq!(durable.verdict, Grade::AssumptionBroken);
     assert!(durable.number > 900, "{}", durable.number);
     assert_eq!(
         (durable.number as usize, results::counter(&experiment, "ready")),
         (results::successes(&experiment, 0..30), 0)
     );
-    assert_eq!(results::verdict(&experiment, "handled").verdict, "assumption_broken");
+    assert_eq!(results::verdict(&experiment, "handled").verdict, Grade::AssumptionBroken);
 }
 
 #[test]
@@ -83,7 +86,7 @@ fn confirmed_messages_survive_a_killed_process_a_write_back_or_a_quorum_queue() 
     );
     for document in [killed, written_back, quorum] {
         let experiment = documents::run(&document);
-        assert_eq!(results::verdict(&experiment, "durable").verdict, "kept", "{document}");
+        assert_eq!(results::verdict(&experiment, "durable").verdict, Grade::Kept, "{document}");
         assert!(results::counter(&experiment, "ready") > 900, "{document}");
     }
 }
@@ -91,9 +94,11 @@ fn confirmed_messages_survive_a_killed_process_a_write_back_or_a_quorum_queue() 
 #[test]
 fn losing_every_disk_drops_exactly_the_unprocessed_messages() {
     for kind in ["quorum", "classic"] {
-        for (fault, consumers, expected) in
-            [("disk_lost", 0, "assumption_broken"), ("disk_lost", 2, "kept"), ("crash", 0, "kept")]
-        {
+        for (fault, consumers, expected) in [
+            ("disk_lost", 0, Grade::AssumptionBroken),
+            ("disk_lost", 2, Grade::Kept),
+            ("crash", 0, Grade::Kept),
+        ] {
             let params = json!({"kind": kind, "consumers": consumers, "delivery_limit": -1});
             let mut document = json!({
                 "duration": "8s", "system": {"algorithm": "rabbitmq", "nodes": 3, "params": params},
@@ -119,7 +124,7 @@ fn a_power_failure_does_not_lose_what_consumers_have_already_processed() {
     document["workload"]["stop"] = json!("8s");
     let experiment = documents::run(&document);
     for promise in ["durable", "handled"] {
-        assert_eq!(results::verdict(&experiment, promise).verdict, "kept", "{promise}");
+        assert_eq!(results::verdict(&experiment, promise).verdict, Grade::Kept, "{promise}");
     }
 }
 
@@ -139,7 +144,7 @@ fn a_full_disk_stops_both_queue_types_and_a_hung_disk_only_a_quorum_queue() {
         let experiment = documents::run(&document);
         assert_eq!(results::successes(&experiment, 6..20) > 0, keeps_confirming, "{kind}, {fault}");
         assert!(results::successes(&experiment, 35..60) > 20, "{kind}, {fault}");
-        assert_eq!(results::verdict(&experiment, "durable").verdict, "kept", "{kind}, {fault}");
+        assert_eq!(results::verdict(&experiment, "durable").verdict, Grade::Kept, "{kind}, {fault}");
     }
 }
 
@@ -187,7 +192,7 @@ fn the_delivery_limit_counts_failures_and_minus_one_disables_it() {
             (1, redelivered),
             "{limit}"
         );
-        assert_eq!(results::verdict(&experiment, "handled").verdict, "never_promised");
+        assert_eq!(results::verdict(&experiment, "handled").verdict, Grade::NeverPromised);
     }
     for params in [json!({"delivery_limit": -1}), json!({"kind": "classic"})] {
         let mut document = documents::with_params(documents::load("rabbitmq", "rabbit-limit-zero"), &params);
@@ -198,7 +203,7 @@ fn the_delivery_limit_counts_failures_and_minus_one_disables_it() {
                 && results::counter(&experiment, "redelivered") > 30,
             "{params}"
         );
-        assert_eq!(results::verdict(&experiment, "handled").verdict, "kept");
+        assert_eq!(results::verdict(&experiment, "handled").verdict, Grade::Kept);
     }
 }
 

@@ -1,5 +1,6 @@
 //! Checks that the stories about RabbitMQ turn out as their notes say.
 
+use netsplit_lab::Grade;
 use netsplit_lab::check::promises;
 use netsplit_lab::present::report;
 use netsplit_lab::scenario::Scenario;
@@ -36,7 +37,7 @@ fn rabbitmq_loses_as_many_transient_messages_as_its_story_says() {
     };
     let (transient, persistent) = (durable(&story(id)), durable(&alternative(id)));
     println!("{transient:?}, {persistent:?}");
-    assert_eq!(transient, (58, 58, "never_promised".to_owned()));
-    assert_eq!(persistent, (0, 0, "kept".to_owned()));
+    assert_eq!(transient, (58, 58, Grade::NeverPromised));
+    assert_eq!(persistent, (0, 0, Grade::Kept));
     assert!(story(id).notes.contains("58 confirmed messages are lost"));
 }

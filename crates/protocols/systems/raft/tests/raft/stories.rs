@@ -1,13 +1,13 @@
 //! Checks that the stories about Raft turn out as their notes say.
 
 use netsplit_lab::scenario::{Scenario, Seed};
-use netsplit_lab::{Report, gallery};
+use netsplit_lab::{Grade, Report, gallery};
 use netsplit_testkit::sample;
 use netsplit_testkit::stories::{alternative, run_to_end, run_until, story};
 
-fn linearizability(report: &Report) -> &str {
+fn linearizability(report: &Report) -> Grade {
     let verdict = report.verdicts.iter().find(|verdict| verdict.promise == "linearizable");
-    &verdict.expect("Raft speaks of it").verdict
+    verdict.expect("Raft speaks of it").verdict
 }
 
 /// Counts the operations that no linearization explains.
@@ -31,22 +31,22 @@ fn planted_bug_stories_violate_linearizability_and_their_fixes_do_not() {
     assert_eq!(planted_bugs.len(), 16);
     for id in planted_bugs {
         let (broken, published) = (run_to_end(&story(id)).report(), run_to_end(&alternative(id)).report());
-        println!("{id}: {}, as published {}", linearizability(&broken), linearizability(&published));
-        assert_eq!(linearizability(&published), "kept", "{id}");
-        assert_eq!(linearizability(&broken), "broken", "{id}");
+        println!("{id}: {:?}, as published {:?}", linearizability(&broken), linearizability(&published));
+        assert_eq!(linearizability(&published), Grade::Kept, "{id}");
+        assert_eq!(linearizability(&broken), Grade::Broken, "{id}");
     }
 }
 
 #[test]
 fn verdicts_distinguish_missing_promises_from_violated_assumptions() {
     let deposed = run_to_end(&story("deposed-leader-reads")).report();
-    assert_eq!(linearizability(&deposed), "never_promised");
+    assert_eq!(linearizability(&deposed), Grade::NeverPromised);
     assert!(unexplained_operations(&deposed) > 0, "no client saw an old value");
-    assert_eq!(linearizability(&run_to_end(&alternative("deposed-leader-reads")).report()), "kept");
-    assert_eq!(linearizability(&run_to_end(&story("disk-loss")).report()), "assumption_broken");
-    assert_eq!(linearizability(&run_to_end(&story("committed-survives")).report()), "kept");
-    assert_eq!(linearizability(&run_to_end(&story("figure-8")).report()), "kept");
-    assert_eq!(linearizability(&run_to_end(&alternative("figure-8")).report()), "broken");
+    assert_eq!(linearizability(&run_to_end(&alternative("deposed-leader-reads")).report()), Grade::Kept);
+    assert_eq!(linearizability(&run_to_end(&story("disk-loss")).report()), Grade::AssumptionBroken);
+    assert_eq!(linearizability(&run_to_end(&story("committed-survives")).report()), Grade::Kept);
+    assert_eq!(linearizability(&run_to_end(&story("figure-8")).report()), Grade::Kept);
+    assert_eq!(linearizability(&run_to_end(&alternative("figure-8")).report()), Grade::Broken);
 }
 
 #[test]

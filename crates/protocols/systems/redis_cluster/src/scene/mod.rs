@@ -185,7 +185,7 @@ fn counters(cluster: &Cluster<'_>, any_server: &Server) -> Vec<Counter> {
     // With WAIT, no client was told that these writes succeeded.
     let tone = |tone: Tone| if any_server.plan.config.wait > 0 { Tone::Normal } else { tone };
     let writes = if cluster.context.lost_writes > 0 {
-        Counter::problem(text!("scene-writes-lost"), cluster.context.lost_writes, Tone::Bad)
+        Counter::lost_writes(cluster.context.lost_writes)
     } else if discarded > 0 {
         Counter::count(text!("scene-redis-discarded"), discarded).tone(tone(Tone::Bad))
     } else if stranded > 0 {
@@ -197,9 +197,5 @@ fn counters(cluster: &Cluster<'_>, any_server: &Server) -> Vec<Counter> {
     if served == 0 {
         slots.tone = Tone::Bad;
     }
-    vec![
-        slots,
-        writes,
-        Counter::problem(text!("scene-requests-failed"), cluster.context.core.tally.failed, Tone::Bad),
-    ]
+    vec![slots, writes, Counter::failed(cluster.context.core.tally.failed, Tone::Bad)]
 }

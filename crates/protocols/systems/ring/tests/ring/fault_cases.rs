@@ -1,5 +1,6 @@
 //! Scenario documents that test ring election under specific faults and settings.
 
+use netsplit_lab::Grade;
 use netsplit_testkit::{documents, results};
 
 #[test]
@@ -7,6 +8,6 @@ fn reordering_breaks_the_rings_assumption_and_not_its_promise() {
     assert_eq!(
         results::verdict(&documents::run(&documents::load("ring", "ring-reordered")), "one_coordinator")
             .verdict,
-        "assumption_broken"
+        Grade::AssumptionBroken
     );
 }

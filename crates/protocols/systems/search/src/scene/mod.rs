@@ -108,7 +108,7 @@ fn counters(root: &Root, context: &SceneContext<'_>) -> Vec<Counter> {
             text!("scene-search-percent", percent = decimal(share, 0)),
         )
     } else {
-        Counter::problem(text!("scene-requests-failed"), failed, Tone::Bad)
+        Counter::failed(failed, Tone::Bad)
     };
     vec![
         Counter::new(text!("scene-search-median"), percentile(50)).unit(text!("scene-search-at-root")),

@@ -122,7 +122,7 @@ fn lost_writes(snapshot: &Snapshot<'_>) -> Counter {
         count @ 1.. if snapshot.servers.iter().any(has_diverged) => {
             Counter::problem(text!("scene-writes-being-lost"), count, Tone::Warning)
         }
-        count => Counter::problem(text!("scene-writes-lost"), count, Tone::Bad),
+        count => Counter::lost_writes(count),
     }
 }
 

@@ -1,7 +1,7 @@
 //! Scenario documents that test single-leader replication under specific faults and settings.
 
 use netsplit_checker::Outcome;
-use netsplit_lab::{Experiment, gallery};
+use netsplit_lab::{Experiment, Grade, gallery};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_testkit::{documents, results};
 use serde_json::{Value, json};
@@ -70,11 +70,11 @@ fn a_restarted_primary_exposes_a_commit_that_the_failover_loses() {
     let mut document = documents::load("single_leader", "postgres-read-then-lost");
     let experiment = documents::run(&document);
     let verdict = results::verdict(&experiment, "read_lasts");
-    assert_eq!((verdict.verdict.as_str(), verdict.number), ("assumption_broken", 1));
+    assert_eq!((verdict.verdict, verdict.number), (Grade::AssumptionBroken, 1));
     assert_eq!(lost_writes(&experiment), 0, "the write was never acknowledged");
 
     document["faults"].as_array_mut().expect("a list").remove(1);
-    assert_eq!(results::verdict(&documents::run(&document), "read_lasts").verdict, "kept");
+    assert_eq!(results::verdict(&documents::run(&document), "read_lasts").verdict, Grade::Kept);
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn promoting_a_standby_that_lags_loses_writes() {
     document["actions"] = json!([{"at": "5s", "kind": "promote", "node": "n2"}]);
     let experiment = documents::run(&document);
     assert!(lost_writes(&experiment) > 20);
-    assert_eq!(results::verdict(&experiment, "durable").verdict, "assumption_broken");
+    assert_eq!(results::verdict(&experiment, "durable").verdict, Grade::AssumptionBroken);
 }
 
 #[test]

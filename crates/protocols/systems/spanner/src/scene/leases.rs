@@ -40,8 +40,8 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
             cluster.available_groups().into(),
             groups.into(),
         ),
-        Counter::count(text!("scene-requests-answered"), tally.ok),
-        Counter::problem(text!("scene-requests-failed"), tally.failed, Tone::Bad),
+        Counter::answered(tally.ok),
+        Counter::failed(tally.failed, Tone::Bad),
     ];
     scene.legend = vec![
         Chip::new(text!("scene-spanner-lease")).hue(1),

@@ -21,7 +21,7 @@ fn commits_stop_while_every_disk_is_full_or_hung_and_then_resume() {
         let commits = |from: u64, to: u64| results::successes(&experiment, from..to);
         assert_eq!(commits(from + 1, from + 6), 0, "{kind} at {from} s");
         assert!(commits(25, 30) > 30, "{kind} at {from} s");
-        assert_eq!(results::verdict(&experiment, "strict_serializable").verdict, "kept");
+        assert_eq!(results::verdict(&experiment, "strict_serializable").verdict, Grade::Kept);
     }
 }
 
@@ -47,7 +47,7 @@ fn a_clock_that_is_far_behind_delays_commits_by_its_error() {
         "system": "spanner",
         "faults": [{"at": "100ms", "kind": "clock_jump", "node": "n1", "by": "35s", "back": true}],
     }));
-    assert_eq!(results::verdict(&experiment, "live").verdict, Grade::AssumptionBroken.id());
+    assert_eq!(results::verdict(&experiment, "live").verdict, Grade::AssumptionBroken);
     assert!(results::successes(&experiment, 40..45) > 30);
 }
 

@@ -1,5 +1,6 @@
 //! The output is the same whatever happens on the way, and the checks notice if it is not.
 
+use netsplit_lab::Grade;
 use netsplit_sim::draw;
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::results::{assert_no_broken_promise, counter, verdict};
@@ -84,7 +85,11 @@ fn each_planted_bug_breaks_its_own_promise() {
         ("broken-spark-late-result", "ignores_late_results"),
         ("broken-spark-skipped-blocks", "correct_result"),
     ] {
-        assert_eq!(verdict(&stories::run_to_end(&stories::story(id)), promise).verdict, "broken", "{id}");
+        assert_eq!(
+            verdict(&stories::run_to_end(&stories::story(id)), promise).verdict,
+            Grade::Broken,
+            "{id}"
+        );
         let fixed = stories::run_to_end(&stories::alternative(id));
         assert_no_broken_promise(&fixed);
         assert_eq!(counter(&fixed, "jobs_finished"), 1, "{id}");

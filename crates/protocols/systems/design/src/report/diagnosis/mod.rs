@@ -68,6 +68,15 @@ pub struct Bottleneck {
     pub blocked: Option<(usize, usize)>,
     /// One sentence that says so.
     pub sentence: Text,
+    /// The part that the sentence names as the busiest one of a healthy design.
+    pub busiest: Option<usize>,
+}
+
+impl Bottleneck {
+    /// The result for a design in which no part is to blame.
+    fn none(sentence: Text) -> Self {
+        Self { part: None, blocked: None, sentence, busiest: None }
+    }
 }
 
 /// A mean duration that is several times what it usually is.
@@ -254,16 +263,16 @@ impl Evidence<'_> {
     /// Describes the main cause, or the design's health if there is none.
     fn bottleneck(&self, cause: Option<&Finding>) -> Bottleneck {
         let Some(finding) = cause else {
-            return Bottleneck { part: None, blocked: None, sentence: self.describe_health() };
+            return self.describe_health();
         };
         if let Some(sentence) = self.describe_tolerated(finding) {
-            return Bottleneck { part: None, blocked: None, sentence };
+            return Bottleneck::none(sentence);
         }
         let is_ongoing_outage = matches!(finding.cause, Cause::Outage(Outage { is_over: false, .. }));
         let sentence = match self.describe_missing_failover(finding) {
             Some(sentence) if is_ongoing_outage => sentence,
             _ => self.describe(finding),
         };
-        Bottleneck { part: finding.culprit(), blocked: finding.blocked, sentence }
+        Bottleneck { part: finding.culprit(), blocked: finding.blocked, sentence, busiest: None }
     }
 }

@@ -10,7 +10,7 @@ use super::jobs::FailureReason;
 use super::limits::{Effect, Limit};
 use super::outage::{Outage, OutageKind};
 use super::symptoms::{Evidence, LONG_QUEUE, SATURATED, Symptoms};
-use super::{Cause, Finding, NOTICEABLE_FAILURES, Slowdown};
+use super::{Bottleneck, Cause, Finding, NOTICEABLE_FAILURES, Slowdown};
 use crate::ledger::activity::Sum;
 use crate::report::load::{Resource, Usage, mean_load};
 use crate::spec::{Category, Endpoint};
@@ -399,10 +399,10 @@ impl Evidence<'_> {
         text.with("rate", self.arrival_rate(part).round() as u64).with("count", self.queue_length(part))
     }
 
-    /// Returns the sentence for a window in which no part has a symptom.
-    pub(super) fn describe_health(&self) -> Text {
+    /// Describes a window in which no part has a symptom.
+    pub(super) fn describe_health(&self) -> Bottleneck {
         if let Some(sentence) = self.run.explain_overdue().or_else(|| self.describe_regions()) {
-            return sentence;
+            return Bottleneck::none(sentence);
         }
         let is_used = |part: &usize| self.sums(*part)[Sum::Calls] + self.sums(*part)[Sum::Served] > 0;
         let used =
@@ -415,20 +415,21 @@ impl Evidence<'_> {
                 Some(cluster) => Text::new("design-degraded-cluster").with("cluster", self.title(cluster)),
                 None => Text::new("design-degraded").with("part", self.title(part)),
             };
-            return self.with_outage(text, part, outage);
+            return Bottleneck::none(self.with_outage(text, part, outage));
         }
         let usages = used.clone().filter_map(|part| Some((part, self.parts[part].busiest?)));
         match usages.max_by_key(|(_, usage)| percent(usage.load)) {
             Some((_, usage)) if percent(usage.load) < LOW_LOAD => {
-                Text::new("design-low-load").with("load", LOW_LOAD)
+                Bottleneck::none(Text::new("design-low-load").with("load", LOW_LOAD))
             }
             Some((part, usage)) => {
                 let is_batching = usage.resource == Resource::Disk && usage.load >= SATURATED;
                 let text = Text::new(if is_batching { "design-busy-disk" } else { "design-healthy" });
-                text.with("part", self.title(part)).with("load", percent(usage.load))
+                let sentence = text.with("part", self.title(part)).with("load", percent(usage.load));
+                Bottleneck { busiest: (!is_batching).then_some(part), ..Bottleneck::none(sentence) }
             }
-            None if used.count() > 0 => Text::new("design-no-bottleneck"),
-            None => Text::new("design-idle"),
+            None if used.count() > 0 => Bottleneck::none(Text::new("design-no-bottleneck")),
+            None => Bottleneck::none(Text::new("design-idle")),
         }
     }
 }

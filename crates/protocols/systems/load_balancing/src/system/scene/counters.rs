@@ -13,8 +13,8 @@ pub(super) fn all(pool: &Pool<'_>, demand: &Demand) -> Vec<Counter> {
     let (answered, failed) = tally.last_second(pool.context.now());
     let tone = if failed > answered { Tone::Bad } else { Tone::Normal };
     vec![
-        Counter::count(text!("scene-answered-per-second"), answered).tone(tone),
-        Counter::problem(text!("scene-requests-failed"), tally.failed, Tone::Bad),
+        Counter::answered_per_second(answered).tone(tone),
+        Counter::failed(tally.failed, Tone::Bad),
         for_settings(pool, demand),
     ]
 }

@@ -7,7 +7,7 @@ mod verdicts;
 
 use netsplit_lab::check::code::{CodeResults, Failure, Validity, code_results};
 use netsplit_lab::run::code::TestPlan;
-use netsplit_lab::{Experiment, Options};
+use netsplit_lab::{Experiment, Grade, Options};
 use netsplit_scenario::{Code, Scenario};
 use serde_json::{Value, json};
 
@@ -69,7 +69,7 @@ fn run_with_bug(workload: &str, options: Value, bug: &str) -> Experiment {
 fn assert_valid(experiment: &Experiment) -> CodeResults {
     let results = code_results(experiment).unwrap();
     assert_eq!(results.validity, Validity::Valid, "{results:#?}");
-    assert!(experiment.report().verdicts.iter().all(|verdict| verdict.verdict == "kept"));
+    assert!(experiment.report().verdicts.iter().all(|verdict| verdict.verdict == Grade::Kept));
     results
 }
 
@@ -82,7 +82,7 @@ fn assert_fails(experiment: &Experiment, id: &str) -> Failure {
     assert_eq!(results.validity, Validity::Invalid);
     let report = experiment.report();
     let verdict = report.verdicts.iter().find(|verdict| verdict.promise == failure.promise).unwrap();
-    assert!(verdict.verdict == "broken" && !verdict.witness.is_empty(), "{verdict:?}");
+    assert!(verdict.verdict == Grade::Broken && !verdict.witness.is_empty(), "{verdict:?}");
 
     let index = failure.violation.unwrap();
     let finding = experiment.checks().finding(index).unwrap();

@@ -71,7 +71,11 @@ fn a_failed_node_makes_the_run_invalid() {
         assert_eq!(results.validity, Validity::Invalid, "{id}");
         assert_eq!((results.failures[0].id, &results.failures[0].nodes[..]), (id, &["n1".to_owned()][..]));
         assert!(
-            experiment.report().verdicts.iter().any(|it| it.promise == "nodes_run" && it.verdict == "broken")
+            experiment
+                .report()
+                .verdicts
+                .iter()
+                .any(|it| it.promise == "nodes_run" && it.verdict == Grade::Broken)
         );
     }
 }

@@ -72,7 +72,7 @@ fn lost_writes(snapshot: &Snapshot<'_>, context: &SceneContext<'_>) -> Counter {
         let stale = snapshot.routers.iter().filter(|(_, router)| snapshot.is_stale(router)).count();
         return Counter::problem(text!("scene-mongodb-stale-routers"), stale as u64, Tone::Warning);
     }
-    Counter::problem(text!("scene-writes-lost"), context.lost_writes, Tone::Bad)
+    Counter::lost_writes(context.lost_writes)
 }
 
 fn shard_id(shard: u8) -> String {
