@@ -1,5 +1,9 @@
 //! Read-write transactions at a group's leader (4.2.1). The leader grants locks, acts as a participant or the
 //! coordinator in two-phase commit, and assigns timestamps.
+//!
+//! A transaction is "in doubt" at a participant that has prepared it and does not know the outcome yet. "Commit wait"
+//! is the coordinator's pause until the commit timestamp is in the past on every clock. Wound-wait is defined in
+//! [`super::locks`], and safe time in [`super::reads`].
 
 use std::sync::Arc;
 
@@ -24,7 +28,6 @@ use netsplit_parts::paxos::{Command, Role, ballot};
 pub enum Stage {
     /// Reading; the client has not asked to commit yet.
     Reading,
-    /// Waiting for write locks.
     Locking,
     /// This group is the coordinator, and waits for the participants to prepare.
     Gathering,
@@ -33,7 +36,7 @@ pub enum Stage {
     /// Prepared, and waiting for the coordinator's decision.
     Prepared,
     /// The outcome record is being replicated.
-    Learning,
+    RecordingOutcome,
     /// The coordinator's commit record is being replicated, or is in commit wait.
     Committing,
     /// The abort record is being replicated.
@@ -43,14 +46,13 @@ pub enum Stage {
 /// A transaction in progress at this leader.
 #[derive(Clone, Debug, Hash)]
 pub struct ActiveTxn {
-    /// Its progress.
     pub stage: Stage,
     /// Identifies its read locks (0 for none). It gets a new ticket if it loses them and reads again.
     pub(super) ticket: u64,
     /// The keys of a read that has not been answered yet.
     pub(super) pending_read: Option<Arc<[u64]>>,
     /// The commit request, once it has arrived.
-    pub(super) plan: Option<Arc<CommitRequest>>,
+    pub(super) request: Option<Arc<CommitRequest>>,
     /// The lowest allowed commit timestamp: `TT.now().latest` when the commit request arrived (ns).
     min_timestamp: Nanos,
     /// The clock at that moment.
@@ -72,7 +74,7 @@ impl ActiveTxn {
             stage: Stage::Reading,
             ticket: 0,
             pending_read: None,
-            plan: None,
+            request: None,
             min_timestamp: 0,
             arrived: DisplayOnly(None),
             prepare_votes: Vec::new(),
@@ -84,7 +86,7 @@ impl ActiveTxn {
 
     /// The coordinator group, once the commit request has arrived.
     pub(super) fn coordinator(&self) -> Option<u32> {
-        self.plan.as_ref().map(|request| request.coordinator)
+        self.request.as_ref().map(|request| request.coordinator)
     }
 }
 
@@ -92,14 +94,11 @@ impl ActiveTxn {
 #[derive(Clone, Debug, Default)]
 pub struct LeaderState {
     /// The highest timestamp that it has assigned or promised not to assign (ns).
-    pub last: Nanos,
-    /// The lock table.
+    pub last_timestamp: Nanos,
     pub locks: Locks,
-    /// Transactions in progress.
-    pub open: Map<Txn, ActiveTxn>,
+    pub active: Map<Txn, ActiveTxn>,
     /// The timestamps of commits that are not visible yet (ns). Used only for display.
-    pub dated: Map<Txn, Nanos>,
-    /// The number of read lock tickets issued.
+    pub commit_timestamps: Map<Txn, Nanos>,
     tickets_issued: u64,
     /// When it last advanced its followers' safe time (ns of elapsed time).
     safe_time_advanced_at: Nanos,
@@ -108,17 +107,22 @@ pub struct LeaderState {
 impl LeaderState {
     pub(super) fn digest(&self) -> u64 {
         Digest::new()
-            .add(self.last)
-            .all(self.locks.0.iter().map(digest::hashed))
-            .all(self.open.iter().map(|pair| digest::hashed(&pair)))
+            .add(self.last_timestamp)
+            .all(self.locks.all.iter().map(digest::hashed))
+            .all(self.active.iter().map(|pair| digest::hashed(&pair)))
             .end()
     }
 
     /// Assigns the next timestamp, which is at least `min_timestamp`.
     pub(super) fn assign_timestamp(&mut self, min_timestamp: Nanos) -> Nanos {
-        self.last = min_timestamp.max(self.last + 1);
-        self.last
+        self.last_timestamp = min_timestamp.max(self.last_timestamp + 1);
+        self.last_timestamp
     }
+}
+
+/// The message that announces an outcome: a commit at the given timestamp, or an abort for `None`.
+fn outcome_message(txn: Txn, group: u32, outcome: Option<Nanos>) -> Rpc {
+    outcome.map_or(Rpc::Aborted(txn, group), |timestamp| Rpc::Committed(txn, group, timestamp))
 }
 
 impl Replica {
@@ -126,12 +130,13 @@ impl Replica {
     /// transactions.
     pub(super) fn take_over(&mut self, event: &mut EventContext<'_, '_>) {
         let is_caught_up = self.decided.is_empty() && self.store.slot == self.core.proposed();
-        if self.core.role != Role::Leading || self.reign.is_some() || !is_caught_up {
+        if self.core.role != Role::Leading || self.leader_state.is_some() || !is_caught_up {
             return;
         }
-        let Some(start) = self.lease.start.filter(|_| self.lease.holds(event.now, self.nodes)) else {
+        let Some(start) = self.lease.start else { return };
+        if !self.lease.holds(event.now, self.nodes) {
             return;
-        };
+        }
         // An earlier leader may have proposals that this one has not seen. A no-op in the log makes them stale, so
         // that they cannot commit below a timestamp that this leader has served. Round 1 has no earlier leader.
         let is_first_leader = self.core.ballot == ballot(1, self.me);
@@ -141,27 +146,27 @@ impl Replica {
         }
         let elapsed = event.ctx.elapsed();
         let mut leader_state = LeaderState {
-            last: start.max(self.store.written),
+            last_timestamp: start.max(self.store.paxos_safe_time),
             safe_time_advanced_at: elapsed,
             ..LeaderState::default()
         };
         for (txn, prepared) in self.store.prepared.iter() {
-            let request = &prepared.plan;
-            request.reads.iter().for_each(|key| leader_state.locks.request(*txn, *key, false));
-            request.writes.iter().for_each(|(key, _)| leader_state.locks.request(*txn, *key, true));
+            let request = &prepared.request;
+            leader_state.locks.request_reads(*txn, &request.reads);
+            leader_state.locks.request_writes(*txn, &request.writes);
             // A last activity of 0 makes the leader ask for the outcome at once.
             let active =
-                ActiveTxn { stage: Stage::Prepared, plan: Some(Arc::clone(request)), ..ActiveTxn::new(0) };
-            leader_state.open.insert(*txn, active);
+                ActiveTxn { stage: Stage::Prepared, request: Some(Arc::clone(request)), ..ActiveTxn::new(0) };
+            leader_state.active.insert(*txn, active);
         }
         self.failed_attempts = 0;
-        let (group, prepared_count) = (group_name(self.group), leader_state.open.len() as u64);
+        let (group, prepared_count) = (group_name(self.group), leader_state.active.len() as u64);
         let until = self.lease.end(self.nodes);
         event.ctx.notable(|| {
             let text = Text::new("spanner-leads").with("group", group);
             text.with("until", Arg::Time(until)).with("promised", prepared_count)
         });
-        self.reign = Some(leader_state);
+        self.leader_state = Some(leader_state);
     }
 
     pub(super) fn reply_not_leader(&self, client: NodeId, txn: Txn, event: &mut EventContext<'_, '_>) {
@@ -174,20 +179,6 @@ impl Replica {
         self.store.outcome(txn, &self.core.chosen)
     }
 
-    fn send_outcome(
-        &self,
-        to: NodeId,
-        txn: Txn,
-        group: u32,
-        outcome: Option<Nanos>,
-        event: &mut EventContext<'_, '_>,
-    ) {
-        let message =
-            outcome.map_or(Rpc::Aborted(txn, group), |timestamp| Rpc::Committed(txn, group, timestamp));
-        event.send(to, message);
-    }
-
-    /// Handles a message about a transaction.
     pub(super) fn handle_transaction_message(
         &mut self,
         from: NodeId,
@@ -195,45 +186,42 @@ impl Replica {
         event: &mut EventContext<'_, '_>,
     ) {
         let elapsed = event.ctx.elapsed();
-        let is_from_client =
-            matches!(rpc, Rpc::Read(..) | Rpc::Commit(..) | Rpc::Ask(..) | Rpc::KeepAlive(..));
-        let is_leader = self.leads(event);
-        let Some(leader_state) = &mut self.reign.as_mut().filter(|_| is_leader) else {
-            if let (true, Rpc::Read(txn, ..) | Rpc::Commit(txn, ..) | Rpc::Ask(txn, ..)) =
-                (is_from_client, &rpc)
-            {
-                self.reply_not_leader(from, *txn, event);
+        if !self.leads(event) {
+            if let Rpc::Read(txn, ..) | Rpc::Commit(txn, ..) | Rpc::Ask(txn, ..) = rpc {
+                self.reply_not_leader(from, txn, event);
             }
             return;
-        };
+        }
         match rpc {
             Rpc::Read(txn, _, keys) => {
                 if self.outcome(txn).is_some() {
                     return;
                 }
-                let Some(leader_state) = &mut self.reign else { return };
-                let active = leader_state.open.get_or_insert_with(txn, || ActiveTxn::new(elapsed));
+                let Some(leader_state) = &mut self.leader_state else { return };
+                let active = leader_state.active.get_or_insert_with(txn, || ActiveTxn::new(elapsed));
                 active.last_active = elapsed;
                 if active.ticket == 0 {
                     leader_state.tickets_issued += 1;
+                    // The low bit is set because 0 means "no ticket".
                     active.ticket = digest::of(&[self.core.ballot, leader_state.tickets_issued]) | 1;
                 }
                 if active.stage == Stage::Reading {
-                    keys.iter().for_each(|key| leader_state.locks.request(txn, *key, false));
+                    leader_state.locks.request_reads(txn, &keys);
                     active.pending_read = Some(keys);
                 }
             }
             Rpc::KeepAlive(txn, _) => {
-                if let Some(active) = leader_state.open.get_mut(&txn) {
+                let Some(leader_state) = &mut self.leader_state else { return };
+                if let Some(active) = leader_state.active.get_mut(&txn) {
                     active.last_active = elapsed;
                 }
             }
             Rpc::Commit(txn, _, request) => self.handle_commit_request(from, txn, request, event),
             Rpc::Prepared(txn, _, group, timestamp) => match self.outcome(txn) {
-                Some(outcome) => self.send_outcome(from, txn, group, outcome, event),
+                Some(outcome) => event.send(from, outcome_message(txn, group, outcome)),
                 None => {
-                    let Some(leader_state) = &mut self.reign else { return };
-                    let active = leader_state.open.get_or_insert_with(txn, || ActiveTxn::new(elapsed));
+                    let Some(leader_state) = &mut self.leader_state else { return };
+                    let active = leader_state.active.get_or_insert_with(txn, || ActiveTxn::new(elapsed));
                     if !active.prepare_votes.iter().any(|(voter, _)| *voter == group) {
                         active.prepare_votes.push((group, timestamp));
                     }
@@ -243,30 +231,31 @@ impl Replica {
             Rpc::Committed(txn, _, timestamp) => self.handle_outcome(txn, Some(timestamp), event),
             Rpc::Aborted(txn, _) => self.handle_outcome(txn, None, event),
             Rpc::Ask(txn, _, group) => match self.outcome(txn) {
-                Some(outcome) => self.send_outcome(from, txn, group, outcome, event),
+                Some(outcome) => event.send(from, outcome_message(txn, group, outcome)),
                 None => {
-                    let Some(leader_state) = &mut self.reign else { return };
-                    let active = leader_state.open.get_or_insert_with(txn, || ActiveTxn::new(elapsed));
+                    let Some(leader_state) = &mut self.leader_state else { return };
+                    let active = leader_state.active.get_or_insert_with(txn, || ActiveTxn::new(elapsed));
                     if !active.outcome_waiters.contains(&(from, group)) {
                         active.outcome_waiters.push((from, group));
                     }
-                    if active.plan.is_none() && active.stage == Stage::Reading {
+                    if active.request.is_none() && active.stage == Stage::Reading {
                         // The previous coordinator is gone or the commit request never arrived, so abort.
                         self.decide_abort(txn, "spanner-forgotten", event);
                     }
                 }
             },
             Rpc::Wound(txn, _) if self.outcome(txn).is_none() => {
-                let Some(leader_state) = &mut self.reign else { return };
+                let Some(leader_state) = &mut self.leader_state else { return };
                 // The commit request may still be in flight.
-                let active = leader_state.open.get_or_insert_with(txn, || ActiveTxn::new(elapsed));
-                if !std::mem::replace(&mut active.blocks_older, true) {
+                let active = leader_state.active.get_or_insert_with(txn, || ActiveTxn::new(elapsed));
+                if !active.blocks_older {
+                    active.blocks_older = true;
                     self.forward_wound(txn, event);
                 }
             }
             Rpc::Refused(txn, _) if self.outcome(txn).is_none() => {
-                let Some(leader_state) = &mut self.reign else { return };
-                if leader_state.open.get_or_insert_with(txn, || ActiveTxn::new(elapsed)).stage
+                let Some(leader_state) = &mut self.leader_state else { return };
+                if leader_state.active.get_or_insert_with(txn, || ActiveTxn::new(elapsed)).stage
                     < Stage::Preparing
                 {
                     let reason_id =
@@ -286,22 +275,23 @@ impl Replica {
         event: &mut EventContext<'_, '_>,
     ) {
         if let Some(outcome) = self.outcome(txn) {
-            return self.send_outcome(client, txn, self.group, outcome, event);
+            return event.send(client, outcome_message(txn, self.group, outcome));
         }
         let elapsed = event.ctx.elapsed();
-        let Some(leader_state) = &mut self.reign else { return };
-        let active = leader_state.open.get_or_insert_with(txn, || ActiveTxn::new(elapsed));
+        let Some(leader_state) = &mut self.leader_state else { return };
+        let active = leader_state.active.get_or_insert_with(txn, || ActiveTxn::new(elapsed));
         if active.stage != Stage::Reading {
             return;
         }
-        (active.plan, active.last_active, active.min_timestamp) =
-            (Some(Arc::clone(&request)), elapsed, event.now.latest);
+        active.request = Some(Arc::clone(&request));
+        active.last_active = elapsed;
+        active.min_timestamp = event.now.latest;
         active.arrived.0 = Some(Reading::of(event));
         active.stage = Stage::Locking;
         if active.ticket == request.ticket
             && request.reads.iter().all(|key| leader_state.locks.has(txn, *key))
         {
-            request.writes.iter().for_each(|(key, _)| leader_state.locks.request(txn, *key, true));
+            leader_state.locks.request_writes(txn, &request.writes);
         } else {
             // It lost its read locks, so a younger transaction may have changed what it read.
             self.release_unprepared(txn, event);
@@ -310,16 +300,18 @@ impl Replica {
 
     /// Releases the locks of an unprepared transaction, which can then no longer commit.
     pub(super) fn release_unprepared(&mut self, txn: Txn, event: &mut EventContext<'_, '_>) {
-        let Some(leader_state) = &mut self.reign else { return };
-        let Some(active) = leader_state.open.get(&txn) else { return };
+        let Some(leader_state) = &mut self.leader_state else { return };
+        let Some(active) = leader_state.active.get(&txn) else { return };
         let remote_coordinator = active.coordinator().filter(|group| *group != self.group);
-        let has_other_participants =
-            active.plan.as_ref().map_or(!active.prepare_votes.is_empty(), |request| request.parts.len() > 1);
+        let has_other_participants = active
+            .request
+            .as_ref()
+            .map_or(!active.prepare_votes.is_empty(), |request| request.parts.len() > 1);
         if has_other_participants && remote_coordinator.is_none() {
             return self.decide_abort(txn, "spanner-locks-lost", event);
         }
         leader_state.locks.free(txn);
-        leader_state.open.remove(&txn);
+        leader_state.active.remove(&txn);
         match remote_coordinator {
             Some(coordinator) => event.send_to_leader(coordinator, Rpc::Refused(txn, coordinator)),
             None => event.send(txn.node(self.nodes), Rpc::Aborted(txn, self.group)),
@@ -328,36 +320,36 @@ impl Replica {
 
     /// Decides to abort, as the coordinator.
     fn decide_abort(&mut self, txn: Txn, reason_id: &'static str, event: &mut EventContext<'_, '_>) {
-        let Some(leader_state) = &mut self.reign else { return };
-        let Some(active) = leader_state.open.get_mut(&txn) else { return };
+        let Some(leader_state) = &mut self.leader_state else { return };
+        let Some(active) = leader_state.active.get_mut(&txn) else { return };
         active.stage = Stage::Aborting;
         leader_state.locks.free(txn);
         let empty_request = || {
             let (reads, writes) = (Vec::new(), Vec::new());
             CommitRequest { coordinator: self.group, parts: [self.group].into(), ticket: 0, reads, writes }
         };
-        let request = active.plan.clone().unwrap_or_else(|| Arc::new(empty_request()));
+        let request = active.request.clone().unwrap_or_else(|| Arc::new(empty_request()));
         event.ctx.note(|| Text::new(reason_id).with("txn", txn.name()));
-        self.propose(&Record { txn, deed: RecordKind::Abort, at: 0, plan: request }, event);
+        self.propose(&Record { txn, kind: RecordKind::Abort, at: 0, request }, event);
     }
 
     /// Handles the coordinator's decision, or an abort by the client.
     fn handle_outcome(&mut self, txn: Txn, outcome: Option<Nanos>, event: &mut EventContext<'_, '_>) {
         let group = self.group;
-        let Some(leader_state) = &mut self.reign else { return };
-        let Some(active) = leader_state.open.get_mut(&txn) else { return };
+        let Some(leader_state) = &mut self.leader_state else { return };
+        let Some(active) = leader_state.active.get_mut(&txn) else { return };
         match active.stage {
             Stage::Reading | Stage::Locking if active.coordinator() != Some(group) => {
                 leader_state.locks.free(txn);
-                leader_state.open.remove(&txn);
+                leader_state.active.remove(&txn);
             }
             Stage::Preparing | Stage::Prepared => {
-                let Some(request) = active.plan.clone() else { return };
-                active.stage = Stage::Learning;
+                let Some(request) = active.request.clone() else { return };
+                active.stage = Stage::RecordingOutcome;
                 let kind = if outcome.is_some() { RecordKind::Outcome } else { RecordKind::Abort };
                 let timestamp = outcome.unwrap_or(0);
-                leader_state.last = leader_state.last.max(timestamp);
-                self.propose(&Record { txn, deed: kind, at: timestamp, plan: request }, event);
+                leader_state.last_timestamp = leader_state.last_timestamp.max(timestamp);
+                self.propose(&Record { txn, kind, at: timestamp, request }, event);
             }
             _ => {}
         }
@@ -366,23 +358,22 @@ impl Replica {
     /// Commits, as the coordinator, once it holds its own locks and all participants have prepared.
     pub(super) fn try_commit(&mut self, txn: Txn, event: &mut EventContext<'_, '_>) {
         let lease_end = self.lease.end(self.nodes);
-        let Some(leader_state) = &mut self.reign else { return };
-        let Some(active) = leader_state.open.get_mut(&txn).filter(|active| active.stage == Stage::Gathering)
+        let Some(leader_state) = &mut self.leader_state else { return };
+        let Some(active) =
+            leader_state.active.get_mut(&txn).filter(|active| active.stage == Stage::Gathering)
         else {
             return;
         };
-        let Some(request) = active.plan.clone() else { return };
+        let Some(request) = active.request.clone() else { return };
         let has_prepared = |group: &u32| {
             active.prepare_votes.iter().any(|(voter, _)| voter == group) || *group == self.group
         };
         if !request.parts.iter().all(has_prepared) {
             return;
         }
-        let min_timestamp = active
-            .prepare_votes
-            .iter()
-            .fold(active.min_timestamp, |min_timestamp, (_, timestamp)| min_timestamp.max(*timestamp));
-        if min_timestamp.max(leader_state.last + 1) >= lease_end {
+        let prepare_timestamps = active.prepare_votes.iter().map(|(_, timestamp)| *timestamp);
+        let min_timestamp = prepare_timestamps.fold(active.min_timestamp, Nanos::max);
+        if min_timestamp.max(leader_state.last_timestamp + 1) >= lease_end {
             // Timestamps must lie within the lease. Try again after the lease has been extended.
             return;
         }
@@ -390,8 +381,8 @@ impl Replica {
         let now = Reading::of(event);
         let arrived = active.arrived.0.unwrap_or(now);
         let timestamp = leader_state.assign_timestamp(min_timestamp);
-        leader_state.dated.insert(txn, timestamp);
-        let record = Record { txn, deed: RecordKind::Commit, at: timestamp, plan: request };
+        leader_state.commit_timestamps.insert(txn, timestamp);
+        let record = Record { txn, kind: RecordKind::Commit, at: timestamp, request };
         self.propose(&record, event);
         self.recent.0.start_commit(&record, self.core.proposed(), arrived, now);
     }
@@ -399,10 +390,10 @@ impl Replica {
     /// Tells the coordinator that the prepare record has been replicated.
     pub(super) fn on_prepare_replicated(&mut self, record: &Record, event: &mut EventContext<'_, '_>) {
         let elapsed = event.ctx.elapsed();
-        let active = self.reign.as_mut().and_then(|leader_state| leader_state.open.get_mut(&record.txn));
+        let active = self.leader_state.as_mut().and_then(|state| state.active.get_mut(&record.txn));
         if let Some(active) = active.filter(|active| active.stage == Stage::Preparing) {
             (active.stage, active.last_active) = (Stage::Prepared, elapsed);
-            let coordinator = record.plan.coordinator;
+            let coordinator = record.request.coordinator;
             let vote = Rpc::Prepared(record.txn, coordinator, self.group, record.at);
             event.send_to_leader(coordinator, vote);
         }
@@ -411,25 +402,23 @@ impl Replica {
     /// Releases locks and announces the outcome, once the outcome has been applied.
     pub(super) fn on_outcome_applied(&mut self, record: &Record, event: &mut EventContext<'_, '_>) {
         let (txn, group) = (record.txn, self.group);
-        let Some(leader_state) = self.reign.as_mut().filter(|_| record.deed != RecordKind::Prepare) else {
+        if record.kind == RecordKind::Prepare {
             return;
-        };
+        }
+        let Some(leader_state) = &mut self.leader_state else { return };
         leader_state.locks.free(txn);
-        leader_state.dated.remove(&txn);
-        let Some(active) = leader_state.open.remove(&txn) else { return };
-        let outcome = (record.deed != RecordKind::Abort).then_some(record.at);
+        leader_state.commit_timestamps.remove(&txn);
+        let Some(active) = leader_state.active.remove(&txn) else { return };
+        let outcome = (record.kind != RecordKind::Abort).then_some(record.at);
         for (to, asked_for) in &active.outcome_waiters {
-            self.send_outcome(*to, txn, *asked_for, outcome, event);
+            event.send(*to, outcome_message(txn, *asked_for, outcome));
         }
         if matches!(active.stage, Stage::Committing | Stage::Aborting) {
             if !active.outcome_waiters.contains(&(txn.node(self.nodes), group)) {
-                self.send_outcome(txn.node(self.nodes), txn, group, outcome, event);
+                event.send(txn.node(self.nodes), outcome_message(txn, group, outcome));
             }
-            for participant in record.plan.parts.iter().filter(|participant| **participant != group) {
-                let message = outcome.map_or(Rpc::Aborted(txn, *participant), |timestamp| {
-                    Rpc::Committed(txn, *participant, timestamp)
-                });
-                event.send_to_leader(*participant, message);
+            for participant in record.request.parts.iter().filter(|participant| **participant != group) {
+                event.send_to_leader(*participant, outcome_message(txn, *participant, outcome));
             }
         }
     }
@@ -440,13 +429,13 @@ impl Replica {
             return;
         }
         let (elapsed, group) = (event.ctx.elapsed(), self.group);
-        let Some(leader_state) = &mut self.reign else { return };
+        let Some(leader_state) = &mut self.leader_state else { return };
         let is_advance_due = elapsed - leader_state.safe_time_advanced_at >= event.config.advance;
         if is_advance_due {
             leader_state.safe_time_advanced_at = elapsed;
         }
         let (mut expired, mut gathering) = (Vec::new(), Vec::new());
-        for (txn, active) in leader_state.open.iter_mut() {
+        for (txn, active) in leader_state.active.iter_mut() {
             let waited = elapsed - active.last_active;
             match active.stage {
                 Stage::Gathering if waited < event.config.timeout => gathering.push(*txn),

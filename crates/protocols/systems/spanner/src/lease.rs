@@ -11,7 +11,6 @@ use netsplit_parts::truetime::Interval;
 /// The number of recent slots for which a leader remembers the proposal time.
 const MAX_PROPOSAL_TIMES: usize = 64;
 
-/// A replica's vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Vote {
     /// The node that received the vote.
@@ -23,7 +22,6 @@ pub struct Vote {
 /// A replica's lease state: the vote that it gave and the votes that it received.
 #[derive(Clone, Debug, Default)]
 pub struct Lease {
-    /// Its own vote.
     pub vote: Option<Vote>,
     /// When each vote for this replica expires, including its own (ns).
     vote_expiry: Map<NodeId, Nanos>,
@@ -100,7 +98,7 @@ impl Lease {
     }
 
     /// Ends the lease or the candidacy, but keeps the replica's own vote.
-    pub fn drop(&mut self) {
+    pub fn give_up(&mut self) {
         *self = Self { vote: self.vote, ..Self::default() };
     }
 }

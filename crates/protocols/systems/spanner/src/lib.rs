@@ -69,7 +69,6 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     .with_reply_timeout("timeout")
     .with_drift_bound("drift");
 
-/// Spanner.
 pub static SPANNER: Algorithm = Algorithm {
     id: "spanner",
     semantics: 5,

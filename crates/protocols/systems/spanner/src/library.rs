@@ -1,5 +1,8 @@
 //! The client library. A read-write transaction reads at the leaders, buffers its writes and drives two-phase
 //! commit (4.2.1). A read-only transaction takes no locks (4.2.2).
+//!
+//! A transaction is a list of steps. A step whose `append` is 0 reads the list under its key, and any other step
+//! appends that element to it.
 
 use std::sync::Arc;
 
@@ -20,7 +23,6 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::truetime::{Daemon, Interval, TrueTime};
 
-/// A transaction's progress at the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Stage {
     /// Read-only, at this timestamp (ns). With `None`, the leader of its only group chooses the timestamp.
@@ -33,7 +35,6 @@ pub enum Stage {
     Asking,
 }
 
-/// A transaction in progress.
 #[derive(Clone, Debug)]
 pub struct PendingTxn {
     request: Request,
@@ -42,7 +43,6 @@ pub struct PendingTxn {
     /// The id of the current attempt.
     pub txn: Txn,
     steps: Arc<[u64]>,
-    /// Its progress.
     pub stage: Stage,
     /// The lists that it has read, by key.
     read_lists: Map<u64, Vec<u64>>,
@@ -60,7 +60,6 @@ pub struct PendingTxn {
     pub(super) started: DisplayOnly<Nanos>,
 }
 
-/// The library of one client.
 #[derive(Clone, Debug)]
 pub struct Library {
     config: Arc<Config>,
@@ -70,7 +69,7 @@ pub struct Library {
     /// The last known leader of each group.
     leaders: Vec<NodeId>,
     /// Transactions in progress, by operation number.
-    pub works: Map<u64, PendingTxn>,
+    pub pending: Map<u64, PendingTxn>,
     /// Each client's server for reads that do not need the leader.
     local_replicas: Arc<[NodeId]>,
     pub(super) recent: DisplayOnly<ClientEvents>,
@@ -78,7 +77,6 @@ pub struct Library {
     pub(super) last_reading: DisplayOnly<Option<(Interval, Nanos)>>,
 }
 
-/// The distinct groups of these keys.
 fn groups_of(keys: impl Iterator<Item = u64>, groups: u32) -> Vec<u32> {
     let mut distinct: Vec<u32> = Vec::new();
     for group in keys.map(|key| group_of(key, groups)) {
@@ -103,15 +101,18 @@ impl PendingTxn {
         keys
     }
 
-    /// The groups that it writes to if `writes` is set, otherwise those that it reads from.
-    fn groups(&self, writes: bool, groups: u32) -> Vec<u32> {
-        groups_of(self.steps().filter(|step| (step.append > 0) == writes).map(|step| step.key), groups)
+    fn read_groups(&self, groups: u32) -> Vec<u32> {
+        groups_of(self.steps().filter(|step| step.append == 0).map(|step| step.key), groups)
+    }
+
+    fn write_groups(&self, groups: u32) -> Vec<u32> {
+        groups_of(self.steps().filter(|step| step.append > 0).map(|step| step.key), groups)
     }
 
     /// All participant groups. The first one, the group of the first write, is the coordinator.
     fn participants(&self, groups: u32) -> Vec<u32> {
-        let mut participants = self.groups(true, groups);
-        for group in self.groups(false, groups) {
+        let mut participants = self.write_groups(groups);
+        for group in self.read_groups(groups) {
             if !participants.contains(&group) {
                 participants.push(group);
             }
@@ -146,7 +147,7 @@ impl Library {
             config,
             servers,
             leaders,
-            works: Map::new(),
+            pending: Map::new(),
             local_replicas,
             recent: DisplayOnly::default(),
             last_reading: DisplayOnly(None),
@@ -184,44 +185,46 @@ impl Library {
             redirects: 0,
             started: DisplayOnly(ctx.elapsed()),
         };
-        self.works.insert(number, pending);
+        self.pending.insert(number, pending);
         if request.patience > 0 {
-            ctx.set_timer(request.patience, Timer::Patience(number));
+            ctx.set_timer(request.patience, Timer::OperationTimeout(number));
         }
         self.start_attempt(number, ctx);
     }
 
-    /// Begins an attempt.
     fn start_attempt(&mut self, number: u64, ctx: &mut Context<'_>) {
         let groups = self.config.groups;
-        let Some(pending) = self.works.get_mut(&number) else { return };
-        let read_groups = pending.groups(false, groups);
+        let Some(pending) = self.pending.get_mut(&number) else { return };
+        let read_groups = pending.read_groups(groups);
         pending.read_lists.clear();
         pending.tickets.clear();
         pending.contacted.clear();
         pending.stage = Stage::Reading;
-        if pending.groups(true, groups).is_empty() {
+        if pending.write_groups(groups).is_empty() {
             let reads_latest = self.config.staleness == 0;
-            let timestamp = || {
+            // For a strong read within one group, the leader chooses the timestamp.
+            let timestamp = if read_groups.len() > 1 || !reads_latest {
                 let now = self.daemon.now(&self.time, ctx);
                 self.last_reading.0 = Some((now, ctx.clock()));
-                now.latest.saturating_sub(self.config.staleness)
+                Some(now.latest.saturating_sub(self.config.staleness))
+            } else {
+                None
             };
-            pending.stage = Stage::Snapshot((read_groups.len() > 1 || !reads_latest).then(timestamp));
+            pending.stage = Stage::Snapshot(timestamp);
         }
         pending.missing.clone_from(&read_groups);
         if read_groups.is_empty() {
             self.commit(number, ctx);
         }
         read_groups.iter().for_each(|group| self.send_request(number, *group, ctx));
-        let attempt = self.works.get(&number).map_or(0, |pending| pending.txn.attempt);
-        ctx.set_timer(self.config.patience, Timer::Again(number, attempt));
+        let attempt = self.pending.get(&number).map_or(0, |pending| pending.txn.attempt);
+        ctx.set_timer(self.config.patience, Timer::Retry(number, attempt));
     }
 
     /// Sends a group the request for the current stage.
     fn send_request(&mut self, number: u64, group: u32, ctx: &mut Context<'_>) {
         let (groups, servers) = (self.config.groups, self.servers);
-        let Some(pending) = self.works.get_mut(&number) else { return };
+        let Some(pending) = self.pending.get_mut(&number) else { return };
         // Each timeout moves on to the next server.
         let timeouts = pending.timeouts;
         let rotate = |node: NodeId| NodeId((node.0 + timeouts) % servers);
@@ -263,7 +266,7 @@ impl Library {
 
     /// Sends the commit request to every participant, once all reads are complete.
     fn commit(&mut self, number: u64, ctx: &mut Context<'_>) {
-        let Some(pending) = self.works.get_mut(&number) else { return };
+        let Some(pending) = self.pending.get_mut(&number) else { return };
         let participants = pending.participants(self.config.groups);
         pending.stage = Stage::Committing;
         pending.missing = vec![participants[0]];
@@ -274,7 +277,7 @@ impl Library {
 
     /// Finishes a transaction and replies to the client. `timestamp` is its commit or read timestamp, if known.
     fn finish(&mut self, number: u64, timestamp: Option<Nanos>, ctx: &mut Context<'_>) {
-        if let Some(pending) = self.works.remove(&number) {
+        if let Some(pending) = self.pending.remove(&number) {
             let (from, until, steps) = (pending.started.0, ctx.elapsed(), Arc::clone(&pending.steps));
             self.recent.0.finished = Some(Finished { number, steps, from, until, timestamp });
             self.recent.0.ended(Period {
@@ -290,7 +293,7 @@ impl Library {
     /// Retries a transaction that `aborting_group` aborted, after releasing its read locks elsewhere. It keeps
     /// its age, so it cannot starve under wound-wait.
     fn retry(&mut self, number: u64, aborting_group: u32, ctx: &mut Context<'_>) {
-        let Some(pending) = self.works.get_mut(&number) else { return };
+        let Some(pending) = self.pending.get_mut(&number) else { return };
         let (txn, contacted) = (pending.txn, std::mem::take(&mut pending.contacted));
         pending.txn.attempt += 1;
         ctx.note(|| {
@@ -304,7 +307,6 @@ impl Library {
         self.start_attempt(number, ctx);
     }
 
-    /// Handles a message from a server.
     fn handle_reply(&mut self, from: NodeId, rpc: Rpc, ctx: &mut Context<'_>) {
         let (Rpc::Values(txn, group, ..)
         | Rpc::NotLeader(txn, group, _)
@@ -320,10 +322,12 @@ impl Library {
             *cached_leader = *leader;
         }
         let servers = self.servers;
-        let Some(pending) = self.works.get_mut(&number).filter(|pending| pending.txn == txn) else { return };
+        let Some(pending) = self.pending.get_mut(&number).filter(|pending| pending.txn == txn) else {
+            return;
+        };
         let awaits_group = pending.missing.contains(&group);
-        if !matches!((&rpc, pending.stage), (Rpc::NotLeader(..), _) | (_, Stage::Snapshot(Some(_)))) {
-            // Only a leader sends these replies.
+        // Any replica may redirect, or serve a read that has a timestamp. All other replies come from the leader.
+        if !matches!(rpc, Rpc::NotLeader(..)) && !matches!(pending.stage, Stage::Snapshot(Some(_))) {
             (self.leaders[group as usize], pending.timeouts) = (from, 0);
         }
         match rpc {
@@ -346,7 +350,7 @@ impl Library {
             }
             // The group has no leader yet, so retry soon.
             Rpc::NotLeader(_, _, None) => {
-                let retry_timer = Timer::Soon(number, txn.attempt, group);
+                let retry_timer = Timer::RetryGroup(number, txn.attempt, group);
                 ctx.set_timer(self.config.patience / 10, retry_timer);
             }
             Rpc::Committed(_, _, timestamp) if awaits_group => self.finish(number, Some(timestamp), ctx),
@@ -369,9 +373,9 @@ impl Role<Member> for Library {
 
     fn timer(&mut self, timer: Timer, ctx: &mut Context<'_>) {
         match timer {
-            Timer::Again(number, attempt) => {
+            Timer::Retry(number, attempt) => {
                 let Some(pending) =
-                    self.works.get_mut(&number).filter(|pending| pending.txn.attempt == attempt)
+                    self.pending.get_mut(&number).filter(|pending| pending.txn.attempt == attempt)
                 else {
                     return;
                 };
@@ -383,7 +387,7 @@ impl Role<Member> for Library {
                 let (txn, mut missing) = (pending.txn, pending.missing.clone());
                 if pending.stage == Stage::Reading {
                     // Keep the locks alive in the groups that have already replied.
-                    let answered = pending.groups(false, self.config.groups).into_iter();
+                    let answered = pending.read_groups(self.config.groups).into_iter();
                     for group in answered.filter(|group| !missing.contains(group)) {
                         Self::send(self.leaders[group as usize], Rpc::KeepAlive(txn, group), ctx);
                     }
@@ -395,13 +399,13 @@ impl Role<Member> for Library {
                 missing.into_iter().for_each(|group| self.send_request(number, group, ctx));
                 ctx.set_timer(self.config.patience, timer);
             }
-            Timer::Soon(number, attempt, group)
-                if self.works.get(&number).is_some_and(|pending| pending.txn.attempt == attempt) =>
+            Timer::RetryGroup(number, attempt, group)
+                if self.pending.get(&number).is_some_and(|pending| pending.txn.attempt == attempt) =>
             {
                 self.send_request(number, group, ctx);
             }
-            Timer::Patience(number) => {
-                let Some(pending) = self.works.remove(&number) else { return };
+            Timer::OperationTimeout(number) => {
+                let Some(pending) = self.pending.remove(&number) else { return };
                 self.recent.0.ended(Period {
                     from: pending.started.0,
                     until: ctx.elapsed(),
@@ -427,14 +431,14 @@ impl Role<Member> for Library {
 
     fn digest(&self) -> u64 {
         let transactions = self
-            .works
+            .pending
             .values()
             .map(|pending| digest::hashed(&(pending.txn, pending.stage, &pending.missing)));
         Digest::new().all(transactions).end()
     }
 
     fn heap(&self) -> usize {
-        400 * self.works.len() + 200
+        400 * self.pending.len() + 200
     }
 
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {

@@ -10,7 +10,6 @@ use super::message::Txn;
 /// A lock that is held or requested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Lock {
-    /// The locked key.
     pub key: u64,
     /// The transaction that holds or requests the lock.
     pub txn: Txn,
@@ -38,13 +37,12 @@ pub struct Conflict {
     pub key: u64,
 }
 
-/// All locks of a group.
 #[derive(Clone, Debug, Default)]
-pub struct Locks(
-    /// The locks, in the order in which they were requested.
-    pub Vec<Lock>,
-    WaitQueue,
-);
+pub struct Locks {
+    /// The held and the waiting locks, in the order in which they were requested.
+    pub all: Vec<Lock>,
+    queue: WaitQueue,
+}
 
 /// An index of the requests that have not been granted.
 #[derive(Clone, Debug, Default)]
@@ -59,32 +57,42 @@ impl Locks {
     /// Requests a lock, unless the transaction already holds or has requested one that is at least as strong.
     pub fn request(&mut self, txn: Txn, key: u64, exclusive: bool) {
         let covers = |lock: &Lock| lock.key == key && lock.txn == txn && lock.exclusive >= exclusive;
-        if !self.0.iter().any(covers) {
+        if !self.all.iter().any(covers) {
             let lock = Lock { key, txn, exclusive, held: false };
-            self.0.push(lock);
-            self.1.requests.get_or_insert_with(txn, Vec::new).push(lock);
-            self.1.changed_keys.add(key);
+            self.all.push(lock);
+            self.queue.requests.get_or_insert_with(txn, Vec::new).push(lock);
+            self.queue.changed_keys.add(key);
         }
+    }
+
+    /// Requests a shared lock on each key.
+    pub(crate) fn request_reads(&mut self, txn: Txn, keys: &[u64]) {
+        keys.iter().for_each(|key| self.request(txn, *key, false));
+    }
+
+    /// Requests an exclusive lock on the key of each (key, element).
+    pub(crate) fn request_writes(&mut self, txn: Txn, writes: &[(u64, u64)]) {
+        writes.iter().for_each(|(key, _)| self.request(txn, *key, true));
     }
 
     /// Whether a transaction holds every lock that it has requested.
     pub fn has_all(&self, txn: Txn) -> bool {
-        !self.1.requests.contains_key(&txn)
+        !self.queue.requests.contains_key(&txn)
     }
 
     /// Iterates over the transactions that are waiting for a lock, oldest first.
     pub(crate) fn waiting(&self) -> impl Iterator<Item = &Txn> {
-        self.1.requests.keys()
+        self.queue.requests.keys()
     }
 
     /// Whether a transaction holds at least a read lock on this key.
     pub fn has(&self, txn: Txn, key: u64) -> bool {
-        self.0.iter().any(|lock| lock.txn == txn && lock.key == key && lock.held)
+        self.all.iter().any(|lock| lock.txn == txn && lock.key == key && lock.held)
     }
 
     /// Releases a transaction's locks and cancels its requests.
     pub fn free(&mut self, txn: Txn) {
-        let Self(locks, queue) = self;
+        let Self { all: locks, queue } = self;
         queue.requests.remove(&txn);
         queue.changed_keys.extend(locks.extract_if(.., |lock| lock.txn == txn).map(|lock| (lock.key, ())));
     }
@@ -99,21 +107,21 @@ impl Locks {
         cannot_be_wounded: impl Fn(Txn) -> bool,
     ) -> (Vec<Conflict>, Vec<Conflict>) {
         let (mut wounded, mut spared): (Vec<Conflict>, Vec<Conflict>) = (Vec::new(), Vec::new());
-        let changed_keys = std::mem::take(&mut self.1.changed_keys);
+        let changed_keys = std::mem::take(&mut self.queue.changed_keys);
         if changed_keys.is_empty() {
             return (wounded, spared);
         }
-        let mut requests: Vec<Lock> = Vec::with_capacity(self.0.len());
-        self.1.requests.values().for_each(|locks| requests.extend(locks));
+        let mut requests: Vec<Lock> = Vec::with_capacity(self.all.len());
+        self.queue.requests.values().for_each(|locks| requests.extend(locks));
         // A lock that is granted below cannot be taken by a later request, because that one is younger.
-        let mut held: Vec<Lock> = self.0.iter().filter(|lock| lock.held).copied().collect();
+        let mut held: Vec<Lock> = self.all.iter().filter(|lock| lock.held).copied().collect();
         for requested in requests {
             // Wounding a transaction releases its locks on other keys too.
-            if !changed_keys.contains(&requested.key) && !self.1.changed_keys.contains(&requested.key) {
+            if !changed_keys.contains(&requested.key) && !self.queue.changed_keys.contains(&requested.key) {
                 continue;
             }
             let mut must_wait =
-                self.0.iter().any(|lock| lock.conflicts(&requested) && lock.txn < requested.txn);
+                self.all.iter().any(|lock| lock.conflicts(&requested) && lock.txn < requested.txn);
             let already_wounded = wounded.len();
             for lock in held.iter().filter(|lock| lock.conflicts(&requested) && lock.txn > requested.txn) {
                 let conflict = Conflict { holder: lock.txn, older: requested.txn, key: requested.key };
@@ -137,7 +145,7 @@ impl Locks {
 
     /// Grants a request, unless its transaction has been wounded.
     fn grant(&mut self, requested: Lock) {
-        let Self(locks, queue) = self;
+        let Self { all: locks, queue } = self;
         let Some(requests) = queue.requests.get_mut(&requested.txn) else { return };
         requests.retain(|request| *request != requested);
         if requests.is_empty() {
@@ -190,6 +198,6 @@ mod tests {
         assert!(!locks.has_all(txn(5)), "the oldest reader is in its way");
         locks.free(txn(4));
         locks.grant_waiting(|_| false);
-        assert!(locks.has_all(txn(5)) && locks.0.len() == 2);
+        assert!(locks.has_all(txn(5)) && locks.all.len() == 2);
     }
 }

@@ -47,10 +47,8 @@ pub fn group_of(key: u64, groups: u32) -> u32 {
     (key % u64::from(groups.max(1))) as u32
 }
 
-/// A client's commit request to one group.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct CommitRequest {
-    /// The group that coordinates.
     pub coordinator: u32,
     /// All participant groups, including the coordinator.
     pub parts: Arc<[u32]>,

@@ -27,10 +27,9 @@ pub enum Reader {
 pub struct PendingRead {
     /// The read timestamp (ns).
     pub at: Nanos,
-    /// The reader.
-    pub who: Reader,
+    pub reader: Reader,
     /// When this replica last tried to advance safe time for this read (ns of elapsed time).
-    pub asked: Option<Nanos>,
+    pub asked_at: Option<Nanos>,
 }
 
 impl Replica {
@@ -46,20 +45,23 @@ impl Replica {
     ) {
         let is_leader = self.leads(event);
         let timestamp = timestamp.or_else(|| {
-            let leader_state = self.reign.as_mut().filter(|_| is_leader)?;
+            if !is_leader {
+                return None;
+            }
+            let leader_state = self.leader_state.as_mut()?;
             // A transaction that has a timestamp but is not visible yet may precede one that has already been
             // acknowledged.
             let in_doubt_stages = Stage::Preparing..=Stage::Committing;
-            let in_doubt = leader_state.open.values().any(|active| in_doubt_stages.contains(&active.stage));
+            let in_doubt = leader_state.active.values().any(|active| in_doubt_stages.contains(&active.stage));
             // The last commit is up to date only if all later commits get timestamps after now.
-            leader_state.last = leader_state.last.max(event.now.latest);
+            leader_state.last_timestamp = leader_state.last_timestamp.max(event.now.latest);
             Some(if in_doubt { event.now.latest } else { self.store.committed })
         });
         match timestamp {
             Some(timestamp) => self.reads.push(PendingRead {
                 at: timestamp,
-                who: Reader::Client(txn, client, keys),
-                asked: None,
+                reader: Reader::Client(txn, client, keys),
+                asked_at: None,
             }),
             None => self.reply_not_leader(client, txn, event),
         }
@@ -69,7 +71,7 @@ impl Replica {
     pub(super) fn handle_safe_time(&mut self, from: NodeId, rpc: &Rpc, event: &mut EventContext<'_, '_>) {
         match *rpc {
             Rpc::AskSafe(_, timestamp) if self.leads(event) => {
-                self.reads.push(PendingRead { at: timestamp, who: Reader::Replica(from), asked: None });
+                self.reads.push(PendingRead { at: timestamp, reader: Reader::Replica(from), asked_at: None });
             }
             Rpc::Safe(_, ballot, chosen, until) => {
                 self.handle_paxos(from, Paxos::Heartbeat { ballot, chosen }, event);
@@ -90,8 +92,8 @@ impl Replica {
         let timestamp = event.now.latest;
         self.reads.extend(peers.map(|peer| PendingRead {
             at: timestamp,
-            who: Reader::Replica(peer),
-            asked: None,
+            reader: Reader::Replica(peer),
+            asked_at: None,
         }));
     }
 
@@ -101,32 +103,32 @@ impl Replica {
         let (is_leader, elapsed) = (self.leads(event), event.ctx.elapsed());
         let mut next_delay: Option<Nanos> = None;
         for read in &mut self.reads {
-            let asked_recently = read.asked.is_some_and(|asked| elapsed - asked < event.config.patience);
-            if read.at <= self.store.written || asked_recently {
+            let asked_recently = read.asked_at.is_some_and(|asked| elapsed - asked < event.config.patience);
+            if read.at <= self.store.paxos_safe_time || asked_recently {
                 continue;
             }
-            match &mut self.reign {
+            match &mut self.leader_state {
                 // Never promise a future timestamp, or later writes would have to wait for it.
                 Some(_) if is_leader && read.at > event.now.latest => {
                     let delay = event.time.wait_time(read.at - event.now.latest);
                     next_delay = Some(next_delay.map_or(delay, |sooner| sooner.min(delay)));
                 }
                 Some(leader_state) if is_leader => {
-                    leader_state.last = leader_state.last.max(read.at);
+                    leader_state.last_timestamp = leader_state.last_timestamp.max(read.at);
                     self.store.promise(self.core.proposed(), read.at);
-                    read.asked = Some(elapsed);
+                    read.asked_at = Some(elapsed);
                 }
                 _ if event.config.on_demand => {
                     event.send_to_leader(self.group, Rpc::AskSafe(self.group, read.at));
-                    read.asked = Some(elapsed);
+                    read.asked_at = Some(elapsed);
                 }
                 _ => {}
             }
         }
-        let (safe, paxos_safe_time) = (self.store.safe(), self.store.written);
+        let (safe, paxos_safe_time) = (self.store.safe_time(), self.store.paxos_safe_time);
         let mut index = 0;
         while let Some(read) = self.reads.get(index) {
-            let ready = match read.who {
+            let ready = match read.reader {
                 Reader::Client(..) => read.at <= safe,
                 Reader::Replica(_) => read.at <= paxos_safe_time || !is_leader,
             };
@@ -134,7 +136,7 @@ impl Replica {
                 index += 1;
                 continue;
             }
-            let PendingRead { at: timestamp, who: reader, .. } = self.reads.remove(index);
+            let PendingRead { at: timestamp, reader, .. } = self.reads.remove(index);
             match reader {
                 Reader::Client(txn, client, keys) => {
                     self.read_at = self.read_at.max(timestamp);

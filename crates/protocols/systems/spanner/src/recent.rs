@@ -20,7 +20,6 @@ const BLOCKED_KEPT_FOR: Nanos = 10 * SECOND;
 const MAX_VOTES: usize = 4;
 const MAX_PERIODS: usize = 24;
 
-/// A reading of TrueTime.
 #[derive(Clone, Copy, Debug)]
 pub struct Reading {
     pub at: Nanos,
@@ -42,7 +41,6 @@ pub struct Commit {
     pub slot: u64,
     /// The first write in this group, as (key, element).
     pub write: Option<(u64, u64)>,
-    /// When the commit request arrived.
     pub arrived: Reading,
     /// When replication began, after any wait for locks and participants.
     pub started: Reading,
@@ -70,7 +68,6 @@ pub struct Term {
     pub until: Nanos,
 }
 
-/// A replica's recent history.
 #[derive(Clone, Debug, Default)]
 pub struct ReplicaEvents {
     pub commit: Option<Commit>,
@@ -84,7 +81,7 @@ impl ReplicaEvents {
     pub fn start_commit(&mut self, record: &Record, slot: u64, arrived: Reading, started: Reading) {
         let is_recent = |commit: &Commit| commit.started.at / SECOND == started.at / SECOND;
         if is_manual(record.txn.number) || !self.commit.as_ref().is_some_and(is_recent) {
-            let (txn, timestamp, write) = (record.txn, record.at, record.plan.writes.first().copied());
+            let (txn, timestamp, write) = (record.txn, record.at, record.request.writes.first().copied());
             self.commit = Some(Commit {
                 txn,
                 timestamp,
@@ -125,11 +122,11 @@ impl ReplicaEvents {
 
     /// Notes that a record has been applied.
     pub fn applied(&mut self, record: &Record, now: Reading) {
-        let is_commit = record.deed == RecordKind::Commit;
+        let is_commit = record.kind == RecordKind::Commit;
         if let Some(commit) = self.commit.as_mut().filter(|commit| is_commit && commit.txn == record.txn) {
             commit.replied.get_or_insert(now);
         }
-        let is_outcome = record.deed != RecordKind::Prepare;
+        let is_outcome = record.kind != RecordKind::Prepare;
         if let Some(prepare) = self.prepare.as_mut().filter(|prepare| is_outcome && prepare.txn == record.txn)
         {
             prepare.until.get_or_insert(now.at);
@@ -170,7 +167,6 @@ pub struct Finished {
     pub timestamp: Option<Nanos>,
 }
 
-/// How a request ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequestOutcome {
     Answered,
@@ -193,7 +189,6 @@ pub struct Period {
     pub outcome: RequestOutcome,
 }
 
-/// The recent history of a client's library.
 #[derive(Clone, Debug, Default)]
 pub struct ClientEvents {
     pub finished: Option<Finished>,

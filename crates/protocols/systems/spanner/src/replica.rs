@@ -23,30 +23,30 @@ use netsplit_parts::host::Envelope;
 use netsplit_parts::paxos;
 use netsplit_parts::paxos::{Paxos, PaxosCtx, Replica as Core, Role};
 
+/// How many times the timeout doubles after failed attempts to become the leader.
+const MAX_BACKOFF_DOUBLINGS: u32 = 5;
+
 /// A log entry that is chosen but not yet applied.
 #[derive(Clone, Debug)]
 pub struct ChosenEntry {
     /// The record, or `None` for a no-op.
     pub record: Option<Record>,
     /// Whether it was chosen while this replica led, in which case this replica does the commit wait.
-    pub own: bool,
+    pub was_leader: bool,
 }
 
-/// A replica.
 #[derive(Clone, Debug)]
 pub struct Replica {
-    /// The group that it belongs to.
     pub group: u32,
     pub(super) me: NodeId,
     pub(super) nodes: u32,
     /// The Paxos log.
     pub core: Core,
-    /// The lease state.
     pub lease: Lease,
     /// The state machine.
     pub store: Store,
     /// The leader state, while this replica leads.
-    pub reign: Option<LeaderState>,
+    pub leader_state: Option<LeaderState>,
     /// Entries that are chosen but not yet applied, in log order.
     pub decided: VecDeque<ChosenEntry>,
     pub(super) stale_filter: StaleFilter,
@@ -88,7 +88,7 @@ impl Replica {
             core: Core::new(Arc::new(paxos_config), me, peers).in_group(group),
             lease: Lease::default(),
             store: Store::default(),
-            reign: None,
+            leader_state: None,
             decided: VecDeque::new(),
             stale_filter: StaleFilter::default(),
             reads: Vec::new(),
@@ -164,7 +164,7 @@ impl Replica {
 
     /// Ends its candidacy and returns the votes. This is safe because it never used them.
     fn withdraw(&mut self, event: &mut EventContext<'_, '_>) {
-        self.lease.drop();
+        self.lease.give_up();
         self.lease.vote = None;
         self.release_votes(event);
     }
@@ -211,25 +211,17 @@ impl Replica {
         if !now.after(self.no_votes_until) {
             return;
         }
-        if std::mem::take(&mut self.may_hold_old_votes) {
+        if self.may_hold_old_votes {
+            self.may_hold_old_votes = false;
             if self.lease.vote.is_some_and(|vote| vote.to == self.me) {
                 self.lease.vote = None;
             }
             self.release_votes(event);
         }
-        let timeout = event.config.patience << self.failed_attempts.min(5);
+        let timeout = event.config.patience << self.failed_attempts.min(MAX_BACKOFF_DOUBLINGS);
         let timed_out = elapsed.saturating_sub(self.last_attempt_at) >= timeout;
         if self.lease.start.is_some() {
-            let end = self.lease.end(self.nodes);
-            if !self.lease.holds(now, self.nodes) {
-                self.step_down(event);
-            } else if end - now.latest < event.config.lease / 5
-                && elapsed - self.last_attempt_at >= event.config.lease / 20
-            {
-                // Renew the lease shortly before it expires, even if there are no writes.
-                self.last_attempt_at = elapsed;
-                self.request_votes(Nanos::MAX, event);
-            }
+            self.renew_or_drop_lease(event);
             if self.lease.start.is_some() && self.core.role != Role::Leading && timed_out {
                 self.failed_attempts += 1;
                 self.start_phase_one(event);
@@ -239,34 +231,56 @@ impl Replica {
                 self.failed_attempts += 1;
                 self.withdraw(event);
             } else {
+                // Every vote that has arrived expires after time 1, so this asks only the silent peers.
                 self.request_votes(1, event);
             }
         } else if self.lease.is_free_for(self.me, now) {
-            let free_since = *self.vote_free_since.get_or_insert(elapsed);
-            // After a failed attempt, let the others go first.
-            let rank = self.candidate_rank() + u64::from(self.failed_attempts.min(3));
-            let leader_is_silent = self
-                .last_leader_contact
-                .is_none_or(|last_contact| elapsed - last_contact >= event.config.patience);
-            if leader_is_silent && elapsed - free_since >= rank * event.config.patience {
-                self.last_attempt_at = elapsed;
-                self.vote_free_since = None;
-                event.ctx.note(|| Text::new("spanner-stands").with("group", group_name(self.group)));
-                self.request_votes(0, event);
-            }
+            self.become_candidate_if_due(event);
         } else {
             self.vote_free_since = None;
         }
         self.leader_tick(event);
     }
 
+    /// Steps down if the lease has expired. In the last fifth of the lease, asks all peers to renew their votes, even
+    /// if there are no writes.
+    fn renew_or_drop_lease(&mut self, event: &mut EventContext<'_, '_>) {
+        if !self.lease.holds(event.now, self.nodes) {
+            return self.step_down(event);
+        }
+        let (elapsed, remaining) = (event.ctx.elapsed(), self.lease.end(self.nodes) - event.now.latest);
+        if remaining < event.config.lease / 5 && elapsed - self.last_attempt_at >= event.config.lease / 20 {
+            self.last_attempt_at = elapsed;
+            self.request_votes(Nanos::MAX, event);
+        }
+    }
+
+    /// Asks for a lease once the leader is silent and the candidates of lower rank have had their turn.
+    fn become_candidate_if_due(&mut self, event: &mut EventContext<'_, '_>) {
+        let (elapsed, timeout) = (event.ctx.elapsed(), event.config.patience);
+        let free_since = *self.vote_free_since.get_or_insert(elapsed);
+        // After a failed attempt, let the others go first.
+        let rank = self.candidate_rank() + u64::from(self.failed_attempts.min(3));
+        let leader_is_silent = self.last_leader_contact.is_none_or(|contact| elapsed - contact >= timeout);
+        if leader_is_silent && elapsed - free_since >= rank * timeout {
+            self.last_attempt_at = elapsed;
+            self.vote_free_since = None;
+            event.ctx.note(|| Text::new("spanner-stands").with("group", group_name(self.group)));
+            self.request_votes(0, event);
+        }
+    }
+
     /// Steps down because the lease has expired.
     fn step_down(&mut self, event: &mut EventContext<'_, '_>) {
-        self.lease.drop();
+        self.lease.give_up();
         self.with_paxos(event, Core::step_down);
-        let group = self.group;
-        if self.reign.take().is_some() {
-            event.ctx.notable(|| Text::new("spanner-falls").with("group", group_name(group)));
+        self.drop_leader_state(event);
+    }
+
+    fn drop_leader_state(&mut self, event: &mut EventContext<'_, '_>) {
+        if self.leader_state.is_some() {
+            self.leader_state = None;
+            event.ctx.notable(|| Text::new("spanner-falls").with("group", group_name(self.group)));
         }
     }
 
@@ -287,10 +301,12 @@ impl Replica {
         is_free
     }
 
-    /// Handles a lease message.
     pub(super) fn handle_lease_message(&mut self, from: NodeId, rpc: &Rpc, event: &mut EventContext<'_, '_>) {
         match rpc {
-            Rpc::AskLease(group, requested_at) if self.try_vote_for(from, event) => {
+            Rpc::AskLease(group, requested_at) => {
+                if !self.try_vote_for(from, event) {
+                    return;
+                }
                 let vote = (from, Rpc::LeaseVote(*group, *requested_at));
                 if let Some((to, vote)) = self.durable.when_durable(vote, event.ctx) {
                     event.send(to, vote);
@@ -323,10 +339,11 @@ impl Replica {
         match message {
             // Accepting is an implicit lease vote, so a replica that cannot vote for this leader yet stays
             // silent.
-            Paxos::Accept { ballot, .. }
-                if ballot >= self.core.promised && !self.try_vote_for(from, event) =>
-            {
-                return;
+            Paxos::Accept { ballot, .. } if ballot >= self.core.promised => {
+                let has_voted = self.try_vote_for(from, event);
+                if !has_voted {
+                    return;
+                }
             }
             Paxos::Accepted { ballot, slot } if ballot == self.core.ballot => {
                 self.lease.accepted(from, slot, event.config.lease);
@@ -351,7 +368,7 @@ impl Replica {
 
     /// Whether it is serving as leader under a valid lease.
     pub(super) fn leads(&self, event: &EventContext<'_, '_>) -> bool {
-        self.reign.is_some() && self.lease.holds(event.now, self.nodes)
+        self.leader_state.is_some() && self.lease.holds(event.now, self.nodes)
     }
 
     /// Runs after each event: applies chosen entries, and resumes the transactions and reads that waited for
@@ -361,33 +378,46 @@ impl Replica {
             if self.lease.record_proposals(self.core.proposed(), event.now) {
                 self.lease.ask(self.me, event.now, event.config.lease);
             }
-        } else if self.reign.take().is_some() {
-            let group = self.group;
-            event.ctx.notable(|| Text::new("spanner-falls").with("group", group_name(group)));
+        } else {
+            self.drop_leader_state(event);
         }
         while let Some(value) = self.core.next_decided() {
-            let record = if self.stale_filter.admits(&value) { Record::of(&value, event.ctx) } else { None };
-            if let Some(record) = record.as_ref().filter(|record| record.deed == RecordKind::Prepare) {
+            let record =
+                if self.stale_filter.admits(&value) { Record::decode(&value, event.ctx) } else { None };
+            if let Some(record) = record.as_ref().filter(|record| record.kind == RecordKind::Prepare) {
                 self.on_prepare_replicated(record, event);
             }
             if let Some(record) = &record {
                 self.recent.0.replicated(record, Reading::of(event));
             }
-            self.decided.push_back(ChosenEntry { record, own: self.core.role == Role::Leading });
+            self.decided.push_back(ChosenEntry { record, was_leader: self.core.role == Role::Leading });
         }
-        let mut commit_wait_delay = None;
+        let commit_wait_delay = self.apply_chosen_entries(event);
+        self.take_over(event);
+        self.resolve_lock_waits(event);
+        let read_delay = self.serve_reads(event);
+        if let Some(delay) = [commit_wait_delay, read_delay].into_iter().flatten().min() {
+            self.set_alarm(delay, event);
+        }
+    }
+
+    /// Applies chosen entries in order. Stops at a commit that is in commit wait, and returns the remaining wait.
+    fn apply_chosen_entries(&mut self, event: &mut EventContext<'_, '_>) -> Option<Nanos> {
         while let Some(next) = self.decided.front() {
-            let commit = next.record.as_ref().filter(|record| next.own && record.deed == RecordKind::Commit);
-            let skips_commit_wait = event.config.broken == PlantedBug::NoWait;
-            if let Some(record) = commit.filter(|record| !event.now.after(record.at) && !skips_commit_wait) {
-                // Commit wait: no replica may expose the commit until its timestamp has passed.
+            if let Some(record) = &next.record
+                && next.was_leader
+                && record.kind == RecordKind::Commit
+                && !event.now.after(record.at)
+                && event.config.broken != PlantedBug::NoWait
+            {
+                // No replica may expose the commit until its timestamp has passed, so Paxos withholds the decision.
                 let slot = self.store.slot + 1;
-                if std::mem::replace(&mut self.core.hushed, slot) != slot {
+                if self.core.hushed != slot {
+                    self.core.hushed = slot;
                     let (txn, time) = (record.txn.name(), Arg::Time(record.at));
                     event.ctx.note(|| Text::new("spanner-waits").with("txn", txn).with("time", time));
                 }
-                commit_wait_delay = Some(event.time.wait_time(record.at - event.now.earliest));
-                break;
+                return Some(event.time.wait_time(record.at - event.now.earliest));
             }
             let Some(next) = self.decided.pop_front() else { break };
             self.store.apply(next.record.as_ref());
@@ -396,15 +426,9 @@ impl Replica {
                 self.on_outcome_applied(&record, event);
             }
         }
-        if self.decided.is_empty() {
-            self.core.hushed = u64::MAX;
-        }
-        self.take_over(event);
-        self.resolve_lock_waits(event);
-        let read_delay = self.serve_reads(event);
-        if let Some(delay) = [commit_wait_delay, read_delay].into_iter().flatten().min() {
-            self.set_alarm(delay, event);
-        }
+        // Nothing is in commit wait, so no decision is withheld.
+        self.core.hushed = u64::MAX;
+        None
     }
 
     fn set_alarm(&mut self, delay: Nanos, event: &mut EventContext<'_, '_>) {
@@ -418,8 +442,8 @@ impl Replica {
 
     /// The commit record that is in commit wait, if any.
     pub fn commit_wait(&self) -> Option<&Record> {
-        let next = self.decided.front().filter(|next| next.own)?;
-        next.record.as_ref().filter(|record| record.deed == RecordKind::Commit)
+        let next = self.decided.front().filter(|next| next.was_leader)?;
+        next.record.as_ref().filter(|record| record.kind == RecordKind::Commit)
     }
 
     pub(super) fn digest(&self) -> u64 {
@@ -429,15 +453,15 @@ impl Replica {
             .add(digest::hashed(&self.lease.vote))
             .add(self.lease.start.map_or(0, |start| start + 1))
             .add(self.reads.len() as u64)
-            .add(self.reign.as_ref().map_or(0, LeaderState::digest))
+            .add(self.leader_state.as_ref().map_or(0, LeaderState::digest))
             .end()
     }
 
     pub(super) fn heap(&self) -> usize {
         let leader_state = self
-            .reign
+            .leader_state
             .as_ref()
-            .map_or(0, |leader_state| 48 * leader_state.locks.0.len() + 160 * leader_state.open.len());
+            .map_or(0, |leader_state| 48 * leader_state.locks.all.len() + 160 * leader_state.active.len());
         2 * self.core.chosen.heap() + self.store.heap() + leader_state + 1_600
     }
 }

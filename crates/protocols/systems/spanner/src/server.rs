@@ -40,27 +40,22 @@ roles! {
 /// How often a server checks its leases and timeouts (ns).
 const TICK: Nanos = 50 * MILLISECOND;
 
-/// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// A timer of a group's Paxos log.
     Paxos(u32, paxos::Timer),
-    /// The periodic tick.
     Tick,
     /// A commit wait or a waiting read in this group may be due.
     Alarm(u32),
     /// Client: the retry timeout of (operation number, attempt).
-    Again(u64, u32),
+    Retry(u64, u32),
     /// Client: retry a group that had no leader, as (operation number, attempt, group).
-    Soon(u64, u32, u32),
+    RetryGroup(u64, u32, u32),
     /// Client: this operation has timed out.
-    Patience(u64),
+    OperationTimeout(u64),
 }
 
-/// A disk write.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// A write to a group's log.
     Log(u32, paxos::Write),
     /// A lease vote in a group, or `None` to release it.
     Vote(u32, Option<Vote>),
@@ -69,9 +64,7 @@ pub enum Write {
 /// A server's durable state.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
-    /// The log of each group.
     pub logs: Map<u32, paxos::Disk>,
-    /// Its vote in each group.
     pub votes: Map<u32, Vote>,
 }
 
@@ -93,18 +86,14 @@ impl Storage for Disk {
 pub struct EventContext<'a, 'b> {
     /// The current TrueTime interval.
     pub now: Interval,
-    /// The TrueTime settings.
     pub time: TrueTime,
-    /// The settings.
     pub config: &'a Config,
     /// The last known leader of each group.
     leaders: [Option<NodeId>; GROUPS],
-    /// The server's context.
     pub ctx: &'a mut Context<'b>,
 }
 
 impl EventContext<'_, '_> {
-    /// Sends a message.
     pub fn send(&mut self, to: NodeId, rpc: Rpc) {
         self.ctx.send(to, Envelope::Server(Spanner::Talk(rpc)));
     }
@@ -118,7 +107,6 @@ impl EventContext<'_, '_> {
     }
 }
 
-/// A server.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) config: Arc<Config>,
@@ -215,8 +203,8 @@ impl Role<Member> for Server {
                     replica.handle_lease_message(from, &rpc, event)
                 }
                 Rpc::AskSafe(..) | Rpc::Safe(..) => replica.handle_safe_time(from, &rpc, event),
-                Rpc::Snapshot(txn, _, keys, index) => {
-                    replica.queue_snapshot_read(from, txn, keys, index, event)
+                Rpc::Snapshot(txn, _, keys, timestamp) => {
+                    replica.queue_snapshot_read(from, txn, keys, timestamp, event)
                 }
                 rpc => replica.handle_transaction_message(from, rpc, event),
             },
@@ -234,7 +222,7 @@ impl Role<Member> for Server {
                 ctx.set_timer(TICK, Timer::Tick);
             }
             Timer::Alarm(group) => self.with_replicas(Some(group), ctx, |_, _| {}),
-            Timer::Again(..) | Timer::Soon(..) | Timer::Patience(_) => {}
+            Timer::Retry(..) | Timer::RetryGroup(..) | Timer::OperationTimeout(_) => {}
         }
     }
 
@@ -291,14 +279,14 @@ impl Overview for Member {
                 measured.uncertainty.max((interval.latest - interval.earliest) as f64 / 2e6);
             for replica in &server.replicas {
                 let (hue, name) = (replica.group + 1, group_name(replica.group));
-                let unsafe_for = interval.earliest.saturating_sub(replica.store.safe());
+                let unsafe_for = interval.earliest.saturating_sub(replica.store.safe_time());
                 measured.unsafe_for = measured.unsafe_for.max(unsafe_for as f64 / 1e9);
-                if let Some(leader_state) = &replica.reign {
+                if let Some(leader_state) = &replica.leader_state {
                     measured.leaders += 1.0;
                     measured.waiting +=
-                        leader_state.open.keys().filter(|txn| !leader_state.locks.has_all(**txn)).count()
+                        leader_state.active.keys().filter(|txn| !leader_state.locks.has_all(**txn)).count()
                             as f64;
-                    for lock in leader_state.locks.0.iter().filter(|lock| !lock.held) {
+                    for lock in leader_state.locks.all.iter().filter(|lock| !lock.held) {
                         view.bands.push((
                             "commit_wait",
                             localized(
@@ -310,7 +298,7 @@ impl Overview for Member {
                         view.held.push((lock.txn.node(replica.nodes).0, "waits_for_a_lock"));
                     }
                     let prepared = |active: &&super::leader::ActiveTxn| active.stage == Stage::Prepared;
-                    measured.prepared += leader_state.open.values().filter(prepared).count() as f64;
+                    measured.prepared += leader_state.active.values().filter(prepared).count() as f64;
                     view.bands.push(("leaders", format!("{name}: n{}", index + 1), hue));
                 }
                 if let Some(record) = replica.commit_wait() {

@@ -17,23 +17,19 @@ use netsplit_parts::paxos::{Ballot, Command, Value};
 /// The number of outcomes that a replica caches. Older ones are looked up in the log.
 const MAX_CACHED_OUTCOMES: usize = 256;
 
-/// The type of a log record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum RecordKind {
     /// A participant prepares.
     Prepare,
-    /// The coordinator commits.
     Commit,
     /// A participant records the coordinator's commit.
     Outcome,
-    /// The transaction aborts.
     Abort,
 }
 
 impl RecordKind {
     const ALL: [Self; 4] = [Self::Prepare, Self::Commit, Self::Outcome, Self::Abort];
 
-    /// Its letter in the log.
     pub fn letter(self) -> &'static str {
         ["P", "C", "O", "A"][self as usize]
     }
@@ -43,14 +39,12 @@ impl RecordKind {
 /// list that the value refers to.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Record {
-    /// The transaction.
     pub txn: Txn,
-    /// The record type.
-    pub deed: RecordKind,
+    pub kind: RecordKind,
     /// The prepare or commit timestamp (ns).
     pub at: Nanos,
     /// The client's commit request to this group.
-    pub plan: Arc<CommitRequest>,
+    pub request: Arc<CommitRequest>,
 }
 
 /// The fields of a record that are stored in the Paxos value itself.
@@ -97,7 +91,7 @@ impl StaleFilter {
 impl Record {
     /// Encodes the record as a Paxos command.
     pub fn command(&self, ctx: &mut Context<'_>) -> Command {
-        let request = &self.plan;
+        let request = &self.request;
         let head = [self.txn.birth, u64::from(self.txn.client), u64::from(request.coordinator)];
         let participants = request.parts.iter().map(|participant| u64::from(*participant));
         let counts = [request.parts.len() as u64, request.reads.len() as u64];
@@ -112,7 +106,7 @@ impl Record {
         let operation = Operation {
             number: self.txn.number,
             function: Function::Transact,
-            key: u64::from(self.txn.attempt) << 2 | self.deed as u64,
+            key: u64::from(self.txn.attempt) << 2 | self.kind as u64,
             value: ctx.store_list(&encoded),
             expected: self.at,
         };
@@ -120,7 +114,7 @@ impl Record {
     }
 
     /// Decodes a Paxos value. Returns `None` for a no-op.
-    pub fn of(value: &Value, ctx: &Context<'_>) -> Option<Self> {
+    pub fn decode(value: &Value, ctx: &Context<'_>) -> Option<Self> {
         let Command::Client(_, operation) = value.command else { return None };
         let RecordHeader { kind, number, attempt, .. } = header(value)?;
         let encoded = ctx.list(operation.value);
@@ -135,17 +129,16 @@ impl Record {
             writes: writes.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect(),
         };
         let txn = Txn { birth: *birth, client: *client as u32, number, attempt };
-        Some(Self { txn, deed: kind, at: operation.expected, plan: Arc::new(request) })
+        Some(Self { txn, kind, at: operation.expected, request: Arc::new(request) })
     }
 }
 
-/// A prepared transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PreparedTxn {
     /// The prepare timestamp, a lower bound for the commit timestamp (ns).
     pub at: Nanos,
     /// The writes to apply on commit, and the keys that stay locked until then.
-    pub plan: Arc<CommitRequest>,
+    pub request: Arc<CommitRequest>,
 }
 
 /// The state of a replica.
@@ -160,7 +153,7 @@ pub struct Store {
     /// The last applied slot.
     pub slot: u64,
     /// Paxos safe time: the highest applied timestamp, or a higher one that a leader has promised (ns).
-    pub written: Nanos,
+    pub paxos_safe_time: Nanos,
     /// The timestamp of the last transaction that committed (ns).
     pub committed: Nanos,
     /// Pending safe time promises, as (slot, timestamp). Each takes effect once its slot is applied.
@@ -171,13 +164,13 @@ impl Store {
     /// Applies the next record, or a no-op.
     pub fn apply(&mut self, record: Option<&Record>) {
         self.slot += 1;
-        if let Some(Record { txn, deed: kind, at, plan: request }) = record {
+        if let Some(Record { txn, kind, at, request }) = record {
             if matches!(kind, RecordKind::Prepare | RecordKind::Commit) {
-                self.written = self.written.max(*at);
+                self.paxos_safe_time = self.paxos_safe_time.max(*at);
             }
             let is_committed = matches!(kind, RecordKind::Commit | RecordKind::Outcome);
             if *kind == RecordKind::Prepare {
-                self.prepared.insert(*txn, PreparedTxn { at: *at, plan: Arc::clone(request) });
+                self.prepared.insert(*txn, PreparedTxn { at: *at, request: Arc::clone(request) });
             } else {
                 self.prepared.remove(txn);
                 self.outcomes.insert(*txn, is_committed.then_some(*at));
@@ -192,15 +185,20 @@ impl Store {
                 }
             }
         }
-        self.promise(0, 0);
+        self.apply_due_promises();
     }
 
     /// Records a leader's promise that all records after `slot` will have timestamps above `until`.
     pub fn promise(&mut self, slot: u64, until: Nanos) {
-        if until > self.written {
+        if until > self.paxos_safe_time {
             self.promises.push((slot, until));
         }
-        let (applied_slot, written) = (self.slot, &mut self.written);
+        self.apply_due_promises();
+    }
+
+    /// Advances safe time by the promises whose slots have been applied.
+    fn apply_due_promises(&mut self) {
+        let (applied_slot, written) = (self.slot, &mut self.paxos_safe_time);
         self.promises.retain(|(slot, until)| {
             if *slot <= applied_slot {
                 *written = (*written).max(*until);
@@ -210,10 +208,11 @@ impl Store {
     }
 
     /// The safe time: the highest timestamp at which the result of a read can no longer change (4.1.3).
-    pub fn safe(&self) -> Nanos {
+    pub fn safe_time(&self) -> Nanos {
         let earliest_prepare = self.prepared.values().map(|prepared| prepared.at).min();
-        earliest_prepare
-            .map_or(self.written, |earliest_prepare| self.written.min(earliest_prepare.saturating_sub(1)))
+        earliest_prepare.map_or(self.paxos_safe_time, |earliest_prepare| {
+            self.paxos_safe_time.min(earliest_prepare.saturating_sub(1))
+        })
     }
 
     /// A key's list at a timestamp.
@@ -243,14 +242,14 @@ impl Store {
             .take(self.slot as usize)
             .filter(|value| filter.admits(value))
             .find(is_outcome_of_txn)?;
-        Some(header(value).filter(|header| header.kind != RecordKind::Abort).map(|_| timestamp_of(value)))
+        let is_committed = header(value).is_some_and(|header| header.kind != RecordKind::Abort);
+        Some(is_committed.then(|| timestamp_of(value)))
     }
 
-    /// Digest of the state.
     pub fn digest(&self) -> u64 {
         let last = |list: &Chunked<(Nanos, u64)>| list.iter().next_back().map_or(0, |(_, element)| *element);
         Digest::new()
-            .all([self.slot, self.written, self.committed])
+            .all([self.slot, self.paxos_safe_time, self.committed])
             .all(self.lists.iter().flat_map(|(key, list)| [*key, list.len() as u64, last(list)]))
             .all(self.prepared.iter().map(|pair| digest::hashed(&pair)))
             .end()

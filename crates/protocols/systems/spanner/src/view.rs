@@ -14,9 +14,7 @@ use super::store::header;
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::names;
 
-/// The number of log entries displayed.
 const VISIBLE_ENTRIES: usize = 8;
-/// The number of list elements displayed.
 const VISIBLE_ELEMENTS: usize = 4;
 
 /// Formats a time or a duration in seconds, with four decimals and without the unit.
@@ -30,7 +28,8 @@ fn group_names<'a>(replicas: impl Iterator<Item = &'a Replica>) -> String {
 
 /// A server's view: the groups that it leads, its clock uncertainty and its waiting transactions.
 pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
-    let led_replicas = || server.replicas.iter().filter(|replica| status.up && replica.reign.is_some());
+    let led_replicas =
+        || server.replicas.iter().filter(|replica| status.up && replica.leader_state.is_some());
     let first = led_replicas().next();
     let mut view = NodeView::new(Body::Ring, if first.is_some() { "role-leader" } else { "role-replica" });
     if let Some(first) = first {
@@ -66,8 +65,8 @@ fn add_clock_items(server: &Server, status: &NodeStatus, view: &mut NodeView) {
     let (interval, clock) = server.last_reading;
     let clock_advance = status.clock.saturating_sub(clock);
     let (earliest, latest) = (interval.earliest + clock_advance, interval.latest + clock_advance);
-    let leaders = || server.replicas.iter().filter(|replica| replica.reign.is_some());
-    for replica in leaders().take(1) {
+    let leaders = || server.replicas.iter().filter(|replica| replica.leader_state.is_some());
+    if let Some(replica) = leaders().next() {
         let remaining = replica.lease.end(replica.nodes).saturating_sub(latest);
         view.items.push(Item::Timer("spanner-lease-left", remaining, server.config.lease));
     }
@@ -89,45 +88,47 @@ fn add_clock_items(server: &Server, status: &NodeStatus, view: &mut NodeView) {
 
 /// Adds a leader's timeline intervals: its lease, row locks and commit waits.
 fn add_timeline_intervals(replica: &Replica, view: &mut NodeView) {
-    let Some(leader_state) = &replica.reign else { return };
+    let Some(leader_state) = &replica.leader_state else { return };
     let hue = replica.group + 1;
     let mut push =
         |form, text, until| view.items.push(Item::Lasting(TimelineInterval { form, text, hue, until }));
     let label = Text::new("spanner-leads-group").with("group", group_name(replica.group));
     push(IntervalStyle::Lease, label, Some(replica.lease.end(replica.nodes)));
-    for lock in leader_state.locks.0.iter().filter(|lock| lock.held) {
+    for lock in leader_state.locks.all.iter().filter(|lock| lock.held) {
         // A transaction that reads and then writes a row has two locks on it. Show only the write lock.
         let stronger = |other: &Lock| {
             (other.txn, other.key, other.held, other.exclusive) == (lock.txn, lock.key, true, true)
         };
-        if lock.exclusive || !leader_state.locks.0.iter().any(stronger) {
+        if lock.exclusive || !leader_state.locks.all.iter().any(stronger) {
             let id = if lock.exclusive { "spanner-locked" } else { "spanner-read-locked" };
             let text = Text::new(id).with("key", names::format_key(lock.key)).with("txn", lock.txn.name());
             push(IntervalStyle::Lock, text, None);
         }
     }
-    for timestamp in leader_state.dated.values() {
+    for timestamp in leader_state.commit_timestamps.values() {
         push(IntervalStyle::Wait, Text::new("spanner-commit-wait"), Some(*timestamp));
     }
 }
 
 fn add_details(server: &Server, status: &NodeStatus, view: &mut NodeView) {
     if status.up {
-        for replica in server.replicas.iter().filter(|replica| replica.reign.is_some()) {
+        for replica in server.replicas.iter().filter(|replica| replica.leader_state.is_some()) {
             if let Some(start) = replica.lease.start {
                 let end = replica.lease.end(replica.nodes);
                 view.items.push(Item::Interval("spanner-lease", start, end));
             }
         }
         let safe = |replica: &Replica| {
-            let id = if replica.reign.is_some() { "phrase-leader-safe-time" } else { "phrase-safe-time" };
-            let safe = localized(id, &[("seconds", &seconds(replica.store.safe()))]);
+            let id =
+                if replica.leader_state.is_some() { "phrase-leader-safe-time" } else { "phrase-safe-time" };
+            let safe = localized(id, &[("seconds", &seconds(replica.store.safe_time()))]);
             (group_name(replica.group), safe, replica.group + 1)
         };
         view.items.push(Item::Table("spanner-groups", server.replicas.iter().map(safe).collect()));
-        let locks = server.replicas.iter().filter_map(|replica| Some((replica, replica.reign.as_ref()?)));
+        let locks =
+            server.replicas.iter().filter_map(|replica| Some((replica, replica.leader_state.as_ref()?)));
         let rows = locks.flat_map(|(replica, leader_state)| {
-            leader_state.locks.0.iter().map(|lock| {
+            leader_state.locks.all.iter().map(|lock| {
                 let activity = match (lock.held, lock.exclusive) {
                     (true, true) => "phrase-transaction-writes",
                     (true, false) => "phrase-transaction-reads",
@@ -170,7 +171,7 @@ fn format_tail(list: &Chunked<(u64, u64)>) -> String {
 /// A client's view: what its transactions are waiting for.
 pub(super) fn library(library: &Library, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Client, "role-client");
-    let rows = library.works.values().map(|pending| {
+    let rows = library.pending.values().map(|pending| {
         let activity = match pending.stage {
             Stage::Snapshot(Some(timestamp)) => {
                 localized("phrase-snapshot-read", &[("seconds", &seconds(timestamp))])

@@ -135,7 +135,9 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
             }
             self.groups[index].last_timestamp = last;
         }
-        found.filter(|breach| self.reported.add(breach.invariant))
+        let violation = found?;
+        let is_first_report = self.reported.add(violation.invariant);
+        is_first_report.then_some(violation)
     }
 
     fn heap(&self) -> usize {

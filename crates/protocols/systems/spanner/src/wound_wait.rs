@@ -18,8 +18,8 @@ impl Replica {
             return;
         }
         loop {
-            let Some(leader_state) = &mut self.reign else { return };
-            let transactions = &leader_state.open;
+            let Some(leader_state) = &mut self.leader_state else { return };
+            let transactions = &leader_state.active;
             let cannot_be_wounded =
                 |txn| transactions.get(&txn).is_some_and(|active| active.stage >= Stage::Gathering);
             let (wounded, spared) = leader_state.locks.grant_waiting(cannot_be_wounded);
@@ -36,11 +36,11 @@ impl Replica {
                 }
                 continue;
             }
-            let Some(leader_state) = &self.reign else { return };
+            let Some(leader_state) = &self.leader_state else { return };
             let must_abort = |(txn, active): &(&Txn, &ActiveTxn)| {
                 active.blocks_older && active.stage <= Stage::Locking && !leader_state.locks.has_all(**txn)
             };
-            let must_abort = leader_state.open.iter().find(must_abort).map(|(txn, _)| *txn);
+            let must_abort = leader_state.active.iter().find(must_abort).map(|(txn, _)| *txn);
             if let Some(txn) = must_abort {
                 event.ctx.note(|| Text::new("spanner-gives-way").with("txn", txn.name()));
                 self.release_unprepared(txn, event);
@@ -53,7 +53,7 @@ impl Replica {
                 waiting.next_if_eq(txn).is_none()
                     && (active.pending_read.is_some() || active.stage == Stage::Locking)
             };
-            let Some(txn) = leader_state.open.iter().find(ready).map(|(txn, _)| *txn) else { return };
+            let Some(txn) = leader_state.active.iter().find(ready).map(|(txn, _)| *txn) else { return };
             self.on_locks_granted(txn, event);
         }
     }
@@ -61,13 +61,13 @@ impl Replica {
     /// Marks a transaction that blocks an older one but cannot be wounded here. To avoid a deadlock, every
     /// group in which it may be waiting is told to abort it instead.
     fn mark_blocking(&mut self, txn: Txn, event: &mut EventContext<'_, '_>) {
-        let Some(active) = self.reign.as_mut().and_then(|leader_state| leader_state.open.get_mut(&txn))
-        else {
+        let Some(active) = self.leader_state.as_mut().and_then(|state| state.active.get_mut(&txn)) else {
             return;
         };
-        if std::mem::replace(&mut active.blocks_older, true) {
+        if active.blocks_older {
             return;
         }
+        active.blocks_older = true;
         match active.coordinator().filter(|group| *group != self.group) {
             Some(group) => event.send_to_leader(group, Rpc::Wound(txn, group)),
             None => self.forward_wound(txn, event),
@@ -77,14 +77,13 @@ impl Replica {
     /// Forwards a wound from the coordinator, once it holds its own locks, to the participants that have not
     /// prepared.
     pub(super) fn forward_wound(&self, txn: Txn, event: &mut EventContext<'_, '_>) {
-        let Some(active) = self.reign.as_ref().and_then(|leader_state| leader_state.open.get(&txn)) else {
+        let Some(active) = self.leader_state.as_ref().and_then(|state| state.active.get(&txn)) else {
             return;
         };
-        let Some(request) =
-            active.plan.as_ref().filter(|_| active.blocks_older && active.stage == Stage::Gathering)
-        else {
+        if !active.blocks_older || active.stage != Stage::Gathering {
             return;
-        };
+        }
+        let Some(request) = &active.request else { return };
         let is_unprepared = |group: &&u32| {
             **group != self.group && !active.prepare_votes.iter().any(|(voter, _)| voter == *group)
         };
@@ -95,13 +94,16 @@ impl Replica {
 
     /// Resumes a transaction that holds all the locks it requested.
     fn on_locks_granted(&mut self, txn: Txn, event: &mut EventContext<'_, '_>) {
-        let Some(leader_state) = &mut self.reign else { return };
-        let Some(active) = leader_state.open.get_mut(&txn) else { return };
+        let Some(leader_state) = &mut self.leader_state else { return };
+        let Some(active) = leader_state.active.get_mut(&txn) else { return };
         if let Some(keys) = active.pending_read.take() {
             let values = keys.iter().map(|key| (*key, self.store.read(*key, Nanos::MAX))).collect();
             event.send(txn.node(self.nodes), Rpc::Values(txn, self.group, active.ticket, values));
         }
-        let Some(request) = active.plan.clone().filter(|_| active.stage == Stage::Locking) else { return };
+        if active.stage != Stage::Locking {
+            return;
+        }
+        let Some(request) = active.request.clone() else { return };
         if request.coordinator == self.group {
             active.stage = Stage::Gathering;
             self.try_commit(txn, event);
@@ -110,9 +112,9 @@ impl Replica {
             active.stage = Stage::Preparing;
             let timestamp = leader_state.assign_timestamp(event.now.earliest);
             self.recent.0.start_prepare(txn, &request, event.ctx.elapsed(), |txn| {
-                leader_state.open.contains_key(&txn)
+                leader_state.active.contains_key(&txn)
             });
-            self.propose(&Record { txn, deed: RecordKind::Prepare, at: timestamp, plan: request }, event);
+            self.propose(&Record { txn, kind: RecordKind::Prepare, at: timestamp, request }, event);
         }
     }
 }

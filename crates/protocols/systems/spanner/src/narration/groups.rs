@@ -16,7 +16,7 @@ fn replicas<'a>(cluster: &Cluster<'a>, group: u32) -> impl Iterator<Item = (u32,
 
 /// Returns the group's leader, if it has one that can commit.
 pub(super) fn leader<'a>(cluster: &Cluster<'a>, group: u32) -> Option<Leader<'a>> {
-    let serving = replicas(cluster, group).filter(|(_, replica)| replica.reign.is_some());
+    let serving = replicas(cluster, group).filter(|(_, replica)| replica.leader_state.is_some());
     let with_quorum = |(node, replica)| Leader {
         node,
         replica,

@@ -93,7 +93,9 @@ impl<'a> Cluster<'a> {
         waits.extend(leaders.iter().filter_map(|leader| self.unreachable_leader(leader)));
         waits.extend(leaders.iter().filter_map(|leader| self.abandoned_locks(leader)));
         waits.extend(clocks::waits(self));
-        waits.extend(self.unusable_local_replica(&leaders).filter(|_| has_all_leaders));
+        if has_all_leaders {
+            waits.extend(self.unusable_local_replica(&leaders));
+        }
         waits.extend(leaders.iter().filter_map(|it| it.quorum.missing_voters(it.node)));
         waits.extend(leaders.iter().filter_map(|it| it.quorum.slow_voters(self.context, it.node)));
         waits
@@ -118,11 +120,12 @@ impl<'a> Cluster<'a> {
 
     /// Describes the read locks of a transaction whose client has gone silent.
     fn abandoned_locks(&self, leader: &Leader<'_>) -> Option<Reason> {
-        let (client, active) = leader.replica.reign.as_ref()?.open.iter().find_map(|(txn, active)| {
-            let client = txn.node(leader.replica.nodes).0;
-            let has_read_locks = active.stage == Stage::Reading && active.ticket != 0;
-            (has_read_locks && !self.context.can_reach(client, leader.node)).then_some((client, active))
-        })?;
+        let (client, active) =
+            leader.replica.leader_state.as_ref()?.active.iter().find_map(|(txn, active)| {
+                let client = txn.node(leader.replica.nodes).0;
+                let has_read_locks = active.stage == Stage::Reading && active.ticket != 0;
+                (has_read_locks && !self.context.can_reach(client, leader.node)).then_some((client, active))
+            })?;
         let idle = self.context.since(leader.node, active.last_active);
         let wait = Reason::degrading(Text::new("why-spanner-abandoned-locks")).awaiting([client]);
         let shorter = WhatIf::new("why-spanner-if-timeout").scale("timeout", 0.2);
@@ -150,10 +153,11 @@ impl<'a> Cluster<'a> {
 
 /// Describes a prepared transaction whose coordinator group has none of the `leaders`.
 fn in_doubt(participant: &Leader<'_>, leaders: &[Leader<'_>]) -> Option<Reason> {
-    let (txn, coordinator) = participant.replica.reign.as_ref()?.open.iter().find_map(|(txn, active)| {
-        let coordinator = active.coordinator().filter(|_| active.stage == Stage::Prepared)?;
-        leaders.iter().all(|leader| leader.replica.group != coordinator).then_some((txn, coordinator))
-    })?;
+    let (txn, coordinator) =
+        participant.replica.leader_state.as_ref()?.active.iter().find_map(|(txn, active)| {
+            let coordinator = active.coordinator().filter(|_| active.stage == Stage::Prepared)?;
+            leaders.iter().all(|leader| leader.replica.group != coordinator).then_some((txn, coordinator))
+        })?;
     let text =
         Text::new("why-spanner-in-doubt").with("txn", txn.name()).with("group", group_name(coordinator));
     Some(Reason::degrading(text).by([participant.node]))

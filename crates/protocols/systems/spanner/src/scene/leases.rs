@@ -106,7 +106,7 @@ fn lock_row(cluster: &Cluster<'_>, window_start: Nanos) -> Option<Track> {
     replicas.find_map(|(node, replica)| {
         let prepare = replica.recent.0.prepare.as_ref()?;
         let is_open =
-            replica.reign.as_ref().is_some_and(|leader_state| leader_state.open.contains_key(&prepare.txn));
+            replica.leader_state.as_ref().is_some_and(|state| state.active.contains_key(&prepare.txn));
         let from = cluster.context.true_time(node, prepare.from);
         let (until, note) = match prepare.until {
             Some(until) => (
@@ -139,7 +139,7 @@ fn client_row(cluster: &Cluster<'_>, client: u32, library: &Library) -> Track {
         };
         row.push(bar.id(id).fill(Fill::Tinted).tone(tone).label(if is_long { label } else { String::new() }));
     }
-    if let Some(pending) = library.works.values().next() {
+    if let Some(pending) = library.pending.values().next() {
         let (from, now) =
             (cluster.context.true_time(client, pending.started.0).max(end), cluster.context.now());
         let label = if now >= from + SECOND { text!("scene-spanner-waiting") } else { String::new() };

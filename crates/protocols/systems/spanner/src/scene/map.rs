@@ -79,7 +79,7 @@ fn stripe(cluster: &Cluster<'_>, group: u32, commit: Option<&FollowedCommit<'_>>
     let is_available = cluster.is_available(group);
     let cells = cluster.nodes().filter_map(|(node, server)| {
         let replica = server.replicas.get(group as usize)?;
-        let is_leader = replica.reign.is_some();
+        let is_leader = replica.leader_state.is_some();
         let write = commit.and_then(|commit| write_chip(replica, commit));
         let is_on_disk = write.as_ref().is_some_and(|chip| chip.fill == Fill::Solid);
         let state = match (is_leader, cluster.reaches_majority(node)) {
@@ -112,7 +112,12 @@ fn write_chip(replica: &Replica, followed: &FollowedCommit<'_>) -> Option<Chip> 
 /// A key that this leader keeps locked for a prepared transaction.
 fn lock_chip(replica: &Replica) -> Option<Chip> {
     let prepare = replica.recent.0.prepare.as_ref()?;
-    replica.reign.as_ref()?.open.get(&prepare.txn).filter(|active| active.stage == Stage::Prepared)?;
+    replica
+        .leader_state
+        .as_ref()?
+        .active
+        .get(&prepare.txn)
+        .filter(|active| active.stage == Stage::Prepared)?;
     let label = text!("scene-spanner-key-locked", key = format_key(prepare.key));
     Some(Chip::new(label).fill(Fill::Tinted).tone(Tone::Warning))
 }
@@ -156,8 +161,8 @@ fn client_state(
 
 fn waits_for_lock(cluster: &Cluster<'_>, client: u32) -> bool {
     let leaders =
-        cluster.servers.iter().flat_map(|server| &server.replicas).filter_map(|it| it.reign.as_ref());
-    let mut locks = leaders.flat_map(|leader_state| &leader_state.locks.0);
+        cluster.servers.iter().flat_map(|server| &server.replicas).filter_map(|it| it.leader_state.as_ref());
+    let mut locks = leaders.flat_map(|leader_state| &leader_state.locks.all);
     locks.any(|lock| !lock.held && lock.txn.node(cluster.servers.len() as u32).0 == client)
 }
 

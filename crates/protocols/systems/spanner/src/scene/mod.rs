@@ -79,7 +79,7 @@ impl Cluster<'_> {
     /// Whether a group has a leader that can commit.
     fn is_available(&self, group: u32) -> bool {
         let leads =
-            |server: &Server| server.replicas.get(group as usize).is_some_and(|it| it.reign.is_some());
+            |server: &Server| server.replicas.get(group as usize).is_some_and(|it| it.leader_state.is_some());
         self.nodes().any(|(node, server)| leads(server) && self.reaches_majority(node))
     }
 

@@ -137,7 +137,7 @@ fn leader(sim: &Cluster<Hosted<Member>>, group: usize) -> Option<usize> {
     let leads = |node: &Hosted<Member>| {
         node.server()
             .and_then(Member::spanserver)
-            .is_some_and(|server| server.replicas[group].reign.is_some())
+            .is_some_and(|server| server.replicas[group].leader_state.is_some())
     };
     sim.nodes().iter().position(leads)
 }
@@ -260,7 +260,7 @@ fn transactions_survive_random_faults() {
                 leader(&sim, group).unwrap_or_else(|| panic!("seed {seed}: nobody leads group {group}"));
             let Some(server) = sim.nodes()[leader].server().and_then(Member::spanserver) else { continue };
             let replica = &server.replicas[group];
-            let open = replica.reign.as_ref().map_or(0, |leader_state| leader_state.open.len());
+            let open = replica.leader_state.as_ref().map_or(0, |state| state.active.len());
             assert_eq!(
                 (open, replica.store.prepared.len()),
                 (0, 0),
