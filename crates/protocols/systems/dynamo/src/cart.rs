@@ -24,7 +24,6 @@ pub struct CartOperation {
     request: Request,
     /// The node that the client chose, if any.
     chosen_node: Option<NodeId>,
-    /// The outstanding request.
     outstanding: ObjectRequest,
     /// The node that the outstanding request went to.
     to: Option<NodeId>,
@@ -37,7 +36,6 @@ pub struct CartOperation {
 }
 
 impl Server {
-    /// Starts a cart operation.
     pub(super) fn start_cart_operation(
         &mut self,
         request: Request,
@@ -45,13 +43,13 @@ impl Server {
         ctx: &mut Ctx<'_, Self>,
     ) {
         let (now, operation) = (ctx.elapsed(), request.operation);
-        self.errands.retain(|_, cart_operation| cart_operation.deadline > now);
+        self.cart_operations.retain(|_, pending| pending.deadline > now);
         let deadline = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
         if operation.function == Function::Remove {
             self.effects.removed_item = Some((operation.key, operation.value));
         }
         let id = self.next_operation_id(ctx);
-        self.errands.insert(
+        self.cart_operations.insert(
             id,
             CartOperation {
                 request,
@@ -68,21 +66,20 @@ impl Server {
 
     /// Sends the operation's next request, or retries the current one with another node.
     fn send_cart_request(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(cart_operation) = self.errands.get_mut(&id) else { return };
-        cart_operation.step += 1;
-        let (step, chosen_node) = (cart_operation.step, cart_operation.chosen_node);
-        let (key, object_request) =
-            (cart_operation.request.operation.key, cart_operation.outstanding.clone());
+        let Some(pending) = self.cart_operations.get_mut(&id) else { return };
+        pending.step += 1;
+        let (step, chosen_node) = (pending.step, pending.chosen_node);
+        let (key, object_request) = (pending.request.operation.key, pending.outstanding.clone());
         if self.config.coordination == Coordination::Client && chosen_node.is_none() {
             return self.coordinate((self.me, id), key, object_request, false, ctx);
         }
         let to = chosen_node.filter(|node| self.is_healthy(node.0)).or_else(|| self.pick_node(id, step, ctx));
         let Some(to) = to else { return };
-        if let Some(cart_operation) = self.errands.get_mut(&id) {
-            cart_operation.to = Some(to);
+        if let Some(pending) = self.cart_operations.get_mut(&id) {
+            pending.to = Some(to);
         }
         self.send_request(to, id, key, object_request, false, ctx);
-        ctx.set_timer(self.request_timeout(), Timer::Silent(id, step));
+        ctx.set_timer(self.request_timeout(), Timer::CartTimeout(id, step));
     }
 
     /// How long a client waits for a node, which may have to forward the request and wait for replicas.
@@ -95,7 +92,7 @@ impl Server {
     fn pick_node(&self, id: u64, step: u32, ctx: &Ctx<'_, Self>) -> Option<NodeId> {
         let members = &self.ring.members;
         let count = members.len().max(1) as u32;
-        let first = match self.guest {
+        let first = match self.client_index {
             Some(client) if self.config.affinity => client % count,
             _ => draw::below(ctx.draw(BALANCER, id << 8 | u64::from(step & 0xff)), count),
         };
@@ -107,17 +104,17 @@ impl Server {
     /// Handles a request timeout by marking the node as failed and retrying.
     pub(super) fn on_cart_timeout(&mut self, id: u64, step: u32, ctx: &mut Ctx<'_, Self>) {
         let current = self
-            .errands
+            .cart_operations
             .get(&id)
-            .filter(|cart_operation| cart_operation.step == step && cart_operation.deadline > ctx.elapsed());
-        let Some(to) = current.and_then(|cart_operation| cart_operation.to) else { return };
+            .filter(|pending| pending.step == step && pending.deadline > ctx.elapsed());
+        let Some(to) = current.and_then(|pending| pending.to) else { return };
         self.suspect(to, ctx);
         self.send_cart_request(id, ctx);
     }
 
     /// Retries the operations that were waiting on a broken connection.
     pub(super) fn retry_cart_operations(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
-        let affected = self.errands.iter().filter(|(_, cart_operation)| cart_operation.to == Some(peer));
+        let affected = self.cart_operations.iter().filter(|(_, pending)| pending.to == Some(peer));
         let affected: Vec<u64> = affected.map(|(id, _)| *id).collect();
         for id in affected {
             self.send_cart_request(id, ctx);
@@ -126,14 +123,15 @@ impl Server {
 
     /// Closes a forwarded request, and returns its original sender and tag.
     fn close_forwarded(&mut self, tag: u64) -> Option<(NodeId, u64)> {
-        let pending =
-            self.open.get(&tag).filter(|pending| matches!(pending.work, RequestState::Elsewhere { .. }))?;
-        let requester = pending.asker;
+        let pending = self
+            .in_flight
+            .get(&tag)
+            .filter(|pending| matches!(pending.state, RequestState::Forwarded { .. }))?;
+        let requester = pending.requester;
         self.close(tag);
         Some(requester)
     }
 
-    /// Handles the response to a get.
     pub(super) fn handle_get_response(
         &mut self,
         tag: u64,
@@ -143,12 +141,12 @@ impl Server {
         if let Some((node, tag)) = self.close_forwarded(tag) {
             return self.send(node, Dynamo::Got(tag, result), ctx);
         }
-        let Some(cart_operation) =
-            self.errands.get(&tag).filter(|cart_operation| cart_operation.outstanding == ObjectRequest::Get)
+        let Some(pending) =
+            self.cart_operations.get(&tag).filter(|pending| pending.outstanding == ObjectRequest::Get)
         else {
             return;
         };
-        let (request, operation) = (cart_operation.request, cart_operation.request.operation);
+        let (request, operation) = (pending.request, pending.request.operation);
         // An add succeeds even if the cart cannot be read. The versions are merged later.
         if result.is_none() && operation.function != Function::Add {
             return self.finish_cart_operation(tag, Answer::Refused(Cause::Unavailable), ctx);
@@ -180,36 +178,35 @@ impl Server {
             let list = ctx.store_list(&visible_items(&cart));
             self.reply(&request, Answer::Ok(Some(list)), ctx);
             if versions.len() < 2 {
-                self.errands.remove(&tag);
+                self.cart_operations.remove(&tag);
                 return;
             }
         }
         self.recent.0.record_rewrite(operation, &versions, &cart);
         // Write the merged cart back, even for a read-only operation.
-        if let Some(cart_operation) = self.errands.get_mut(&tag) {
-            cart_operation.was_in_cart = was_in_cart;
-            cart_operation.outstanding = ObjectRequest::Put { context, fastest, items: cart.into() };
+        if let Some(pending) = self.cart_operations.get_mut(&tag) {
+            pending.was_in_cart = was_in_cart;
+            pending.outstanding = ObjectRequest::Put { context, fastest, items: cart.into() };
         }
         self.send_cart_request(tag, ctx);
     }
 
-    /// Handles the response to a put.
     pub(super) fn handle_put_response(&mut self, tag: u64, outcome: PutOutcome, ctx: &mut Ctx<'_, Self>) {
         if let Some((node, tag)) = self.close_forwarded(tag) {
             return self.send(node, Dynamo::Stored(tag, outcome), ctx);
         }
-        let Some(cart_operation) =
-            self.errands.get(&tag).filter(|cart_operation| cart_operation.outstanding != ObjectRequest::Get)
+        let Some(pending) =
+            self.cart_operations.get(&tag).filter(|pending| pending.outstanding != ObjectRequest::Get)
         else {
             return;
         };
-        if cart_operation.request.operation.function == Function::Poll {
-            self.errands.remove(&tag);
+        if pending.request.operation.function == Function::Poll {
+            self.cart_operations.remove(&tag);
             return;
         }
-        let is_removal = cart_operation.request.operation.function == Function::Remove;
+        let is_removal = pending.request.operation.function == Function::Remove;
         let answer = match outcome {
-            PutOutcome::Done => Answer::Ok(is_removal.then_some(u64::from(cart_operation.was_in_cart))),
+            PutOutcome::Done => Answer::Ok(is_removal.then_some(u64::from(pending.was_in_cart))),
             PutOutcome::Refused => Answer::Refused(Cause::Unavailable),
             PutOutcome::Unsure => Answer::Unsure(Cause::Timeout),
         };
@@ -217,8 +214,8 @@ impl Server {
     }
 
     fn finish_cart_operation(&mut self, id: u64, answer: Answer, ctx: &mut Ctx<'_, Self>) {
-        if let Some(cart_operation) = self.errands.remove(&id) {
-            self.reply(&cart_operation.request, answer, ctx);
+        if let Some(pending) = self.cart_operations.remove(&id) {
+            self.reply(&pending.request, answer, ctx);
         }
     }
 

@@ -1,5 +1,8 @@
 //! Coordination of gets and puts (sections 4.5, 4.6 and 5 of the paper), request forwarding, and hinted
 //! handoff.
+//!
+//! A key's preference list orders all nodes. Its first N nodes are the key's "homes". If a home has failed, a later
+//! node stands in for it and stores a hinted replica. A quorum is "strict" if it contains no stand-in.
 
 use std::sync::Arc;
 
@@ -17,58 +20,46 @@ use super::view::cart_text;
 /// One of the first N healthy nodes of a preference list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Holder {
-    /// The node's id.
     pub node: NodeId,
     /// The failed replica that it stands in for, if any.
     pub home: Option<u32>,
 }
 
-/// A request in progress.
 #[derive(Clone, Debug)]
 pub struct PendingRequest {
     /// The node to respond to, and its tag for the request.
-    pub asker: (NodeId, u64),
-    /// The object's key.
+    pub requester: (NodeId, u64),
     pub key: u64,
-    /// The number of timeouts so far.
     timeouts: u32,
-    /// The state of the request.
-    pub work: RequestState,
+    pub state: RequestState,
 }
 
 /// The state of a request, by kind.
 #[derive(Clone, Debug)]
 pub enum RequestState {
-    /// A get.
     Get {
         /// The replicas that have not responded.
         waiting: Vec<NodeId>,
         /// The responses, in order of arrival.
-        heard: Vec<(NodeId, Versions)>,
+        responses: Vec<(NodeId, Versions)>,
         /// The read quorum R.
-        needs: usize,
-        /// Whether the client has been answered.
+        quorum: usize,
         answered: bool,
     },
-    /// A put.
     Put {
-        /// The new version.
         version: Version,
         /// The versions to send: the new one and its siblings.
         versions: Versions,
         /// The replicas that have not acknowledged.
         waiting: Vec<Holder>,
-        /// The replicas that have acknowledged.
-        had: Vec<Holder>,
+        acked: Vec<Holder>,
         /// The write quorum W.
-        needs: usize,
-        /// Whether the client has been answered.
+        quorum: usize,
         answered: bool,
     },
     /// A request that was forwarded to another coordinator.
-    Elsewhere {
-        /// The request.
-        ask: ObjectRequest,
+    Forwarded {
+        request: ObjectRequest,
         /// The coordinator.
         to: NodeId,
     },
@@ -100,13 +91,12 @@ impl Server {
     ) -> u64 {
         let id = self.next_operation_id(ctx);
         self.track_request((key, id), requester.0, &state, ctx);
-        self.open.insert(id, PendingRequest { asker: requester, key, timeouts: 0, work: state });
+        self.in_flight.insert(id, PendingRequest { requester, key, timeouts: 0, state });
         id
     }
 
-    /// Sets an operation's next deadline.
     fn set_deadline(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(pending) = self.open.get(&id) else { return };
+        let Some(pending) = self.in_flight.get(&id) else { return };
         let now = ctx.elapsed();
         self.deadlines.push(now.saturating_add(self.config.patience), id, pending.timeouts);
         self.arm_deadline_timer(now, ctx);
@@ -114,7 +104,7 @@ impl Server {
 
     fn arm_deadline_timer(&mut self, now: Nanos, ctx: &mut Ctx<'_, Self>) {
         if let Some(delay) = self.deadlines.arm(now) {
-            ctx.set_timer(delay, Timer::Late);
+            ctx.set_timer(delay, Timer::Deadline);
         }
     }
 
@@ -133,7 +123,7 @@ impl Server {
         let local = is_holder(self.me).then_some(self.me);
         let coordinator = match &object_request {
             _ if is_forwarded => Some(self.me),
-            ObjectRequest::Get if self.guest.is_some() => Some(self.me),
+            ObjectRequest::Get if self.is_client() => Some(self.me),
             // Any node can assign a physical timestamp.
             ObjectRequest::Put { .. } if !uses_vector_clocks => Some(self.me),
             ObjectRequest::Put { fastest, .. } if self.config.writer == Writer::Fastest => {
@@ -152,9 +142,9 @@ impl Server {
                 }
             }
             Some(to) => {
-                let forwarded = RequestState::Elsewhere { ask: object_request.clone(), to };
+                let forwarded = RequestState::Forwarded { request: object_request.clone(), to };
                 let id = self.open_request(requester, key, forwarded, ctx);
-                if self.guest.is_none() {
+                if !self.is_client() {
                     ctx.note(|| cart_text("dynamo-sends-on", key).with("node", to));
                 }
                 self.send_request(to, id, key, object_request, true, ctx);
@@ -163,7 +153,6 @@ impl Server {
         }
     }
 
-    /// Sends a request to a node.
     pub(super) fn send_request(
         &mut self,
         to: NodeId,
@@ -203,7 +192,7 @@ impl Server {
         let waiting: Vec<NodeId> = holders.iter().map(|holder| holder.node).collect();
         let others: Vec<NodeId> = waiting.iter().copied().filter(|node| *node != self.me).collect();
         let is_holder = others.len() < waiting.len();
-        let state = RequestState::Get { waiting, heard: Vec::new(), needs: quorum, answered: false };
+        let state = RequestState::Get { waiting, responses: Vec::new(), quorum, answered: false };
         let id = self.open_request(requester, key, state, ctx);
         self.effects.started_get = Some((id, key));
         for node in others {
@@ -212,11 +201,10 @@ impl Server {
         self.set_deadline(id, ctx);
         if is_holder {
             let local_versions = self.local_versions(key);
-            self.after_sync(AfterSync::CountOwnResponse(id, local_versions), false, ctx);
+            self.after_sync(AfterSync::CountOwnResponse(id, local_versions), ctx);
         }
     }
 
-    /// Handles a replica's response to a read.
     pub(super) fn handle_read_response(
         &mut self,
         from: NodeId,
@@ -224,10 +212,10 @@ impl Server {
         versions: Versions,
         ctx: &mut Ctx<'_, Self>,
     ) {
-        let Some(PendingRequest { asker: requester, key, work: state, .. }) = self.open.get_mut(&id) else {
+        let Some(PendingRequest { requester, key, state, .. }) = self.in_flight.get_mut(&id) else {
             return;
         };
-        let RequestState::Get { waiting, heard: responses, needs: quorum, answered } = state else { return };
+        let RequestState::Get { waiting, responses, quorum, answered } = state else { return };
         let Some(index) = waiting.iter().position(|node| *node == from) else { return };
         waiting.remove(index);
         responses.push((from, versions));
@@ -269,8 +257,8 @@ impl Server {
 
     /// Ends a get once no more responses are expected, and sends read repairs to the stale replicas.
     fn end_get(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(PendingRequest { key, work: RequestState::Get { heard: responses, .. }, .. }) =
-            self.open.remove(&id)
+        let Some(PendingRequest { key, state: RequestState::Get { responses, .. }, .. }) =
+            self.in_flight.remove(&id)
         else {
             return;
         };
@@ -292,7 +280,7 @@ impl Server {
     /// Assigns the (node, counter) pair for this node's next version of an object.
     ///
     /// A counter implies all lower ones. So with dotted version vectors, if neither the context nor the local
-    /// versions include the previous pair, the node starts over under a new name.
+    /// versions include the previous pair, the node starts over with the next [`WriterId::birth`].
     fn next_clock_entry(
         &mut self,
         key: u64,
@@ -301,12 +289,15 @@ impl Server {
         ctx: &mut Ctx<'_, Self>,
     ) -> ClockEntry {
         let durable = self.config.storage == Storage::Durable;
-        let min_birth = if durable { self.store.born.unwrap_or(0) } else { ctx.incarnation() } << 12;
+        // Each start that may have forgotten counters gets its own block of births.
+        let forgetful_start = if durable { self.store.born.unwrap_or(0) } else { ctx.incarnation() };
+        let min_birth = forgetful_start << 12;
         let entry_with = |birth, counter| {
             let name = WriterId { node: self.me.0, birth };
             ClockEntry { name, counter, time: ctx.clock() }
         };
-        let last_assigned = self.store.gave.get(&key).copied().filter(|(birth, _)| *birth >= min_birth);
+        let last_assigned =
+            self.store.last_assigned.get(&key).copied().filter(|(birth, _)| *birth >= min_birth);
         let entry = match last_assigned {
             None => entry_with(min_birth, 1),
             Some((birth, counter)) => {
@@ -321,7 +312,7 @@ impl Server {
                 }
             }
         };
-        self.write(StoreWrite::Gave(key, entry.name.birth, entry.counter), ctx);
+        self.write(StoreWrite::LastAssigned(key, entry.name.birth, entry.counter), ctx);
         entry
     }
 
@@ -346,14 +337,13 @@ impl Server {
             self.track_rejection(key, requester.0, RequestKind::Write(quorum), ctx);
             return self.refuse(requester, &put, ctx);
         }
-        let local_versions =
-            if self.guest.is_some() { Versions::default() } else { self.local_versions(key) };
+        let local_versions = if self.is_client() { Versions::default() } else { self.local_versions(key) };
         let dot = self.next_clock_entry(key, &local_versions, context, ctx);
         let past = match versioning {
             Versioning::Timestamps => Arc::new([]),
             _ => version::truncate_clock(context, dot.name, self.plan.config.clock_limit),
         };
-        let version = Version { own: dot, past, items: Arc::clone(items) };
+        let version = Version { own: dot, context: past, items: Arc::clone(items) };
         let new: Versions = Arc::new([version.clone()]);
         let versions = merged(&local_versions, &new, versioning);
         if !versions.contains(&version) {
@@ -365,15 +355,15 @@ impl Server {
             version,
             versions: Arc::clone(&versions),
             waiting: holders,
-            had: Vec::new(),
-            needs: quorum,
+            acked: Vec::new(),
+            quorum,
             answered: false,
         };
         let id = self.open_request(requester, key, state, ctx);
         match local_holder {
             Some(local_holder) => {
                 self.store_versions(local_holder.home, key, &versions, ctx);
-                self.after_sync(AfterSync::Replicate(id), false, ctx);
+                self.after_sync(AfterSync::Replicate(id), ctx);
             }
             None => self.replicate(id, ctx),
         }
@@ -382,8 +372,8 @@ impl Server {
     /// Sends a new version to the other replicas, after the coordinator has stored it.
     pub(super) fn replicate(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let me = self.me;
-        let Some(PendingRequest { work: RequestState::Put { waiting, had: acked, .. }, .. }) =
-            self.open.get_mut(&id)
+        let Some(PendingRequest { state: RequestState::Put { waiting, acked, .. }, .. }) =
+            self.in_flight.get_mut(&id)
         else {
             return;
         };
@@ -396,7 +386,8 @@ impl Server {
     }
 
     fn send_writes(&mut self, id: u64, to: &[Holder], is_first_round: bool, ctx: &mut Ctx<'_, Self>) {
-        let Some(PendingRequest { key, work: RequestState::Put { versions, .. }, .. }) = self.open.get(&id)
+        let Some(PendingRequest { key, state: RequestState::Put { versions, .. }, .. }) =
+            self.in_flight.get(&id)
         else {
             return;
         };
@@ -409,10 +400,9 @@ impl Server {
         }
     }
 
-    /// Handles a replica's acknowledgment of a write.
     pub(super) fn handle_write_ack(&mut self, from: NodeId, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(PendingRequest { work: RequestState::Put { waiting, had: acked, .. }, .. }) =
-            self.open.get_mut(&id)
+        let Some(PendingRequest { state: RequestState::Put { waiting, acked, .. }, .. }) =
+            self.in_flight.get_mut(&id)
         else {
             return;
         };
@@ -423,10 +413,10 @@ impl Server {
 
     /// Acknowledges the put once W nodes have it.
     fn check_write_quorum(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(PendingRequest { asker: requester, key, work: state, .. }) = self.open.get_mut(&id) else {
+        let Some(PendingRequest { requester, key, state, .. }) = self.in_flight.get_mut(&id) else {
             return;
         };
-        let RequestState::Put { version, waiting, had: acked, needs: quorum, answered, .. } = state else {
+        let RequestState::Put { version, waiting, acked, quorum, answered, .. } = state else {
             return;
         };
         let (requester, is_complete) = (*requester, waiting.is_empty());
@@ -445,8 +435,8 @@ impl Server {
 
     /// Ends an operation.
     pub(super) fn close(&mut self, id: u64) {
-        self.open.remove(&id);
-        let pending = &self.open;
+        self.in_flight.remove(&id);
+        let pending = &self.in_flight;
         self.deadlines
             .trim(|id, timeouts| pending.get(&id).is_some_and(|pending| pending.timeouts == timeouts));
     }
@@ -455,21 +445,20 @@ impl Server {
     pub(super) fn handle_deadlines(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.deadlines.timer_fired();
         let now = ctx.elapsed();
-        while let Some((id, _)) = {
-            let pending = &self.open;
-            self.deadlines.pop_due(now, |id, timeouts| {
-                pending.get(&id).is_some_and(|pending| pending.timeouts == timeouts)
-            })
-        } {
-            let Some(pending) = self.open.get_mut(&id) else { continue };
+        loop {
+            let requests = &self.in_flight;
+            let is_current =
+                |id, timeouts| requests.get(&id).is_some_and(|pending| pending.timeouts == timeouts);
+            let Some((id, _)) = self.deadlines.pop_due(now, is_current) else { break };
+            let Some(pending) = self.in_flight.get_mut(&id) else { continue };
             pending.timeouts += 1;
-            let silent: Vec<NodeId> = match &pending.work {
+            let silent: Vec<NodeId> = match &pending.state {
                 // Allow a second period, because the coordinator may itself be waiting for replicas.
-                RequestState::Elsewhere { .. } if pending.timeouts < 2 => {
+                RequestState::Forwarded { .. } if pending.timeouts < 2 => {
                     self.set_deadline(id, ctx);
                     continue;
                 }
-                RequestState::Elsewhere { to, .. } => vec![*to],
+                RequestState::Forwarded { to, .. } => vec![*to],
                 RequestState::Get { waiting, .. } => waiting.clone(),
                 RequestState::Put { waiting, .. } => waiting.iter().map(|holder| holder.node).collect(),
             };
@@ -484,13 +473,13 @@ impl Server {
     /// Handles a broken connection: operations that wait for the peer continue without it.
     pub(super) fn on_connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
         self.suspect(peer, ctx);
-        let waits_for_peer = |pending: &PendingRequest| match &pending.work {
-            RequestState::Elsewhere { to, .. } => *to == peer,
+        let waits_for_peer = |pending: &PendingRequest| match &pending.state {
+            RequestState::Forwarded { to, .. } => *to == peer,
             RequestState::Get { waiting, .. } => waiting.contains(&peer),
             RequestState::Put { waiting, .. } => waiting.iter().any(|holder| holder.node == peer),
         };
         let affected: Vec<u64> =
-            self.open.iter().filter(|(_, pending)| waits_for_peer(pending)).map(|(id, _)| *id).collect();
+            self.in_flight.iter().filter(|(_, pending)| waits_for_peer(pending)).map(|(id, _)| *id).collect();
         for id in affected {
             self.replace_silent_nodes(id, &[peer], ctx);
         }
@@ -499,19 +488,19 @@ impl Server {
 
     /// Replaces the silent nodes in an operation with the next healthy nodes of the preference list.
     fn replace_silent_nodes(&mut self, id: u64, silent: &[NodeId], ctx: &mut Ctx<'_, Self>) {
-        let Some(key) = self.open.get(&id).map(|pending| pending.key) else { return };
+        let Some(key) = self.in_flight.get(&id).map(|pending| pending.key) else { return };
         let (holders, me) = (self.holders(key), self.me);
-        let Some(PendingRequest { asker: requester, work: state, .. }) = self.open.get_mut(&id) else {
+        let Some(PendingRequest { requester, state, .. }) = self.in_flight.get_mut(&id) else {
             return;
         };
         let requester = *requester;
         match state {
-            RequestState::Elsewhere { ask: object_request, .. } => {
+            RequestState::Forwarded { request: object_request, .. } => {
                 let object_request = object_request.clone();
                 self.close(id);
                 self.coordinate(requester, key, object_request, false, ctx);
             }
-            RequestState::Get { waiting, heard: responses, answered, .. } => {
+            RequestState::Get { waiting, responses, answered, .. } => {
                 waiting.retain(|node| !silent.contains(node));
                 let was_contacted =
                     |node: &NodeId| waiting.contains(node) || responses.iter().any(|(it, _)| it == node);
@@ -532,7 +521,7 @@ impl Server {
                     self.refuse(requester, &ObjectRequest::Get, ctx);
                 }
             }
-            RequestState::Put { waiting, had: acked, answered, .. } => {
+            RequestState::Put { waiting, acked, answered, .. } => {
                 waiting.retain(|holder| !silent.contains(&holder.node));
                 let was_contacted = |holder: &Holder| {
                     waiting.iter().chain(acked.iter()).any(|other| other.node == holder.node)
@@ -582,7 +571,7 @@ impl Server {
                 continue;
             }
             let message = Dynamo::Handoff(key, Arc::clone(&versions));
-            self.after_sync(AfterSync::Send(NodeId(to), message), false, ctx);
+            self.after_sync(AfterSync::Send(NodeId(to), message), ctx);
             if self.config.broken == PlantedBug::HintGone {
                 self.effects.deleted_hints.push(DeletedHint { recipient: to, key, versions });
                 self.write(StoreWrite::Hinted(node, key, Versions::default()), ctx);
@@ -612,6 +601,6 @@ impl Server {
         };
         self.effects.deleted_hints.push(DeletedHint { recipient: from.0, key, versions });
         self.write(StoreWrite::Hinted(home, key, Versions::default()), ctx);
-        self.after_sync(AfterSync::Nothing, false, ctx);
+        self.after_sync(AfterSync::Nothing, ctx);
     }
 }

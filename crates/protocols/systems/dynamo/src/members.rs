@@ -22,14 +22,12 @@ const FIRST_DELAY: Purpose = Purpose::named("dynamo.first");
 
 /// The number of seeds: the first nodes, which every node knows.
 const SEEDS: u32 = 2;
-/// How often nodes gossip.
 const GOSSIP_INTERVAL: Nanos = SECOND;
 /// How often a client polls a node for the membership.
 const POLL_INTERVAL: Nanos = 10 * SECOND;
 /// How long a node ignores other offers of a partition that it has requested.
 const TRANSFER_TIMEOUT: Nanos = 5 * SECOND;
 
-/// The state of partition transfers.
 #[derive(Clone, Debug, Default)]
 pub struct Transfers {
     /// By partition and new replica: the digest of the offer that this replica is known to have in full.
@@ -55,7 +53,7 @@ impl Server {
         let first_delay = |period: Nanos, timer_index: u64, ctx: &Ctx<'_, Self>| {
             ctx.draw(FIRST_DELAY, timer_index) % period.max(1)
         };
-        if self.guest.is_some() {
+        if self.is_client() {
             ctx.set_timer(first_delay(POLL_INTERVAL, 0, ctx), Timer::Gossip);
             return;
         }
@@ -63,12 +61,12 @@ impl Server {
             self.write(StoreWrite::Born(ctx.incarnation()), ctx);
             // Model the operator's command that adds a new node to the ring.
             self.issue_membership_change(true, ctx);
-            self.after_sync(AfterSync::Nothing, false, ctx);
+            self.after_sync(AfterSync::Nothing, ctx);
         }
         ctx.set_timer(first_delay(GOSSIP_INTERVAL, 0, ctx), Timer::Gossip);
         ctx.set_timer(first_delay(SECOND, 1, ctx), Timer::Scan);
         if self.config.anti_entropy {
-            ctx.set_timer(first_delay(self.config.interval, 2, ctx), Timer::Tree);
+            ctx.set_timer(first_delay(self.config.interval, 2, ctx), Timer::AntiEntropy);
         }
         if self.config.storage != Storage::Durable {
             ctx.set_timer(first_delay(SECOND, 3, ctx), Timer::Flush);
@@ -94,8 +92,8 @@ impl Server {
         let new: Vec<MembershipChange> =
             changes.iter().filter(|change| !self.store.history.contains(change)).copied().collect();
         for change in &new {
-            self.write(StoreWrite::Issue(*change), ctx);
-            if self.guest.is_some() {
+            self.write(StoreWrite::Membership(*change), ctx);
+            if self.is_client() {
                 continue;
             }
             let (is_own_change, node) = (change.node == self.me.0, NodeId(change.node));
@@ -108,15 +106,15 @@ impl Server {
         }
         if !new.is_empty() {
             self.ring = Arc::new(Ring::of(&self.plan, &self.store.history));
-            if self.guest.is_none() {
-                self.after_sync(AfterSync::Nothing, false, ctx);
+            if !self.is_client() {
+                self.after_sync(AfterSync::Nothing, ctx);
             }
         }
     }
 
     /// The gossip interval of a node, or the polling interval of a client.
     pub(super) fn gossip_interval(&self) -> Nanos {
-        if self.guest.is_some() { POLL_INTERVAL } else { GOSSIP_INTERVAL }
+        if self.is_client() { POLL_INTERVAL } else { GOSSIP_INTERVAL }
     }
 
     /// Sends a digest of the membership history to a random node.
@@ -176,7 +174,7 @@ impl Server {
     fn offer_old_partitions(&mut self, ctx: &mut Ctx<'_, Self>) {
         let mut keys_by_partition: Map<u32, Vec<(u64, u64)>> = Map::new();
         for (key, object) in self.store.objects.iter() {
-            let partition = self.ring.partition(object.place);
+            let partition = self.ring.partition(object.position);
             if !self.ring.is_home(self.me.0, partition) {
                 keys_by_partition
                     .get_or_insert_with(partition, Vec::new)
@@ -245,11 +243,7 @@ impl Server {
             text.with("count", keys.len() as u64)
         });
         let objects = keys.iter().map(|key| (*key, self.store.versions(*key))).collect();
-        self.after_sync(
-            AfterSync::Send(from, Dynamo::Transfer(partition, offer_digest, objects)),
-            false,
-            ctx,
-        );
+        self.after_sync(AfterSync::Send(from, Dynamo::Transfer(partition, offer_digest, objects)), ctx);
     }
 
     /// Stores transferred objects, and acknowledges them once they are durable.
@@ -265,6 +259,6 @@ impl Server {
             self.store_versions(None, *key, versions, ctx);
         }
         self.transfers.incoming.remove(&partition);
-        self.after_sync(AfterSync::Send(from, Dynamo::Received(partition, offer_digest)), true, ctx);
+        self.after_flush(AfterSync::Send(from, Dynamo::Received(partition, offer_digest)), ctx);
     }
 }

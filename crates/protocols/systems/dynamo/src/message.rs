@@ -9,7 +9,6 @@ use super::version::{Clock, Versions};
 use netsplit_parts::client::Request;
 use netsplit_parts::messages;
 
-/// The result of a get.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct GetResult {
     /// All concurrent versions (siblings).
@@ -20,7 +19,6 @@ pub struct GetResult {
     pub fastest: Option<NodeId>,
 }
 
-/// A client's request for an object.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ObjectRequest {
     /// Reads all versions.
@@ -36,7 +34,6 @@ pub enum ObjectRequest {
     },
 }
 
-/// The outcome of a put.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum PutOutcome {
     /// W nodes have it.

@@ -19,7 +19,6 @@ use netsplit_parts::names;
 
 const PARTNER: Purpose = Purpose::named("dynamo.trees");
 
-/// A node's anti-entropy state.
 #[derive(Clone, Debug, Default)]
 pub struct AntiEntropy {
     round: u64,
@@ -28,7 +27,6 @@ pub struct AntiEntropy {
 }
 
 impl Server {
-    /// The ring range of a partition.
     fn partition_range(&self, partition: u32) -> RingRange {
         let count = self.ring.owners.len() as u128;
         let start = |partition: u32| (u128::from(partition) << 64).div_ceil(count) as u64;
@@ -40,8 +38,8 @@ impl Server {
         let mut trees: Map<u32, [u64; LEAVES]> =
             partitions.iter().map(|partition| (*partition, [0; LEAVES])).collect();
         for (key, object) in self.store.objects.iter() {
-            let partition = self.ring.partition(object.place);
-            let leaf = merkle::leaf_index(&self.partition_range(partition), object.place);
+            let partition = self.ring.partition(object.position);
+            let leaf = merkle::leaf_index(&self.partition_range(partition), object.position);
             if let Some(tree) = trees.get_mut(&partition) {
                 tree[leaf] ^= digest::of(&[*key, digest_of(&object.versions)]);
             }
@@ -61,7 +59,7 @@ impl Server {
             leaves
                 .contains(&(partition, merkle::leaf_index(&self.partition_range(partition), position) as u8))
         };
-        let objects = self.store.objects.iter().filter(|(_, object)| is_under(object.place));
+        let objects = self.store.objects.iter().filter(|(_, object)| is_under(object.position));
         objects.map(|(key, object)| (*key, digest_of(&object.versions))).collect()
     }
 
@@ -140,7 +138,7 @@ impl Server {
         ctx.note(|| Text::new("dynamo-differ").with("node", from).with("count", differing.len() as u64));
         self.anti_entropy.branch = self.branch_rows(first, &differing);
         let objects = to_send.iter().map(|key| (*key, self.store.versions(*key))).collect();
-        self.after_sync(AfterSync::Send(from, Dynamo::Sync(objects, to_request.into())), false, ctx);
+        self.after_sync(AfterSync::Send(from, Dynamo::Sync(objects, to_request.into())), ctx);
     }
 
     /// The path from the root to a differing object, and the other differing objects in its leaf.
@@ -171,11 +169,13 @@ impl Server {
         ctx: &mut Ctx<'_, Self>,
     ) {
         for (key, versions) in objects {
-            self.anti_entropy_repairs +=
-                u64::from(self.store_repair((from, RepairKind::AntiEntropy), *key, versions, ctx));
+            let has_changed = self.store_repair((from, RepairKind::AntiEntropy), *key, versions, ctx);
+            if has_changed {
+                self.anti_entropy_repairs += 1;
+            }
         }
         let objects = wanted.iter().map(|key| (*key, self.store.versions(*key))).collect();
         let answer = AfterSync::Send(from, Dynamo::Sync(objects, Arc::new([])));
-        self.after_sync(if wanted.is_empty() { AfterSync::Nothing } else { answer }, false, ctx);
+        self.after_sync(if wanted.is_empty() { AfterSync::Nothing } else { answer }, ctx);
     }
 }

@@ -39,7 +39,6 @@ pub struct Plan {
     pub members: u32,
     /// The datacenter of each node.
     pub zones: Vec<u16>,
-    /// The run's seed.
     pub seed: u64,
 }
 
@@ -86,7 +85,6 @@ impl Ring {
         ring
     }
 
-    /// How many tokens a node has.
     pub fn tokens(&self, node: u32) -> usize {
         self.owners.iter().filter(|owner| **owner == node).count()
     }

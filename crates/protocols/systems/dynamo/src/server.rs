@@ -32,35 +32,29 @@ use netsplit_parts::host::Envelope;
 /// The delivery timeout for background messages (ns).
 const BACKGROUND_TIMEOUT: Nanos = 5 * SECOND;
 
-/// A node's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// The next deadline of a coordinated or forwarded request.
-    Late,
+    Deadline,
     /// The timeout of a client library's request, by operation and step.
-    Silent(u64, u32),
+    CartTimeout(u64, u32),
     /// Probes the nodes that are marked as failed.
-    Retry,
-    /// The next membership gossip.
+    ProbeSuspects,
     Gossip,
     /// The next scan for hinted replicas and partitions to hand off.
     Scan,
-    /// The next anti-entropy round.
-    Tree,
-    /// Flushes the write buffer.
+    AntiEntropy,
     Flush,
 }
 
 /// An action that waits for pending writes.
 #[derive(Clone, Debug)]
 pub enum AfterSync {
-    /// Send a message.
     Send(NodeId, Dynamo),
     /// Count this node's own response to a get that it coordinates.
     CountOwnResponse(u64, Versions),
     /// Send a put to the other replicas.
     Replicate(u64),
-    /// Do nothing.
     Nothing,
 }
 
@@ -114,10 +108,9 @@ pub struct Effects {
 pub struct Server {
     pub(super) plan: Arc<Plan>,
     pub(super) config: Arc<Config>,
-    /// This node's id.
     pub me: NodeId,
     /// The client's index, if this is a client library.
-    pub guest: Option<u32>,
+    pub client_index: Option<u32>,
     /// The in-memory state, including writes that have not reached the disk.
     pub store: Store,
     pub(super) disk: Durable<AfterSync, StoreWrite>,
@@ -128,12 +121,11 @@ pub struct Server {
     /// The nodes that it has marked as failed.
     pub suspects: Set<u32>,
     /// The requests that it coordinates or has forwarded.
-    pub open: Map<u64, PendingRequest>,
+    pub in_flight: Map<u64, PendingRequest>,
     pub(super) last_operation_number: u64,
     pub(super) deadlines: Deadlines,
     /// The client library's cart operations in progress.
-    pub errands: Map<u64, CartOperation>,
-    /// The state of partition transfers.
+    pub cart_operations: Map<u64, CartOperation>,
     pub(super) transfers: Transfers,
     pub(super) anti_entropy: AntiEntropy,
     pub(super) gossip_rounds: u64,
@@ -160,16 +152,16 @@ impl Server {
             plan,
             config,
             me,
-            guest: client_index,
+            client_index,
             store: Store::default(),
             disk: Durable::default(),
             buffer: Vec::new(),
             ring,
             suspects: Set::new(),
-            open: Map::new(),
+            in_flight: Map::new(),
             last_operation_number: 0,
             deadlines: Deadlines::default(),
-            errands: Map::new(),
+            cart_operations: Map::new(),
             transfers: Transfers::default(),
             anti_entropy: AntiEntropy::default(),
             gossip_rounds: 0,
@@ -181,6 +173,11 @@ impl Server {
             recent: DisplayOnly::default(),
             requests: DisplayOnly::default(),
         }
+    }
+
+    /// Whether this is a client library rather than a storage node.
+    pub fn is_client(&self) -> bool {
+        self.client_index.is_some()
     }
 
     /// Returns an operation id that is unique on this node, even across restarts.
@@ -196,7 +193,6 @@ impl Server {
         hints.fold(self.store.versions(key), |all, (_, versions)| merged(&all, versions, versioning))
     }
 
-    /// The partition of an object.
     pub(super) fn partition(&self, key: u64) -> u32 {
         self.ring.partition(ring_position(key))
     }
@@ -205,7 +201,7 @@ impl Server {
     pub(super) fn write(&mut self, change: StoreWrite, ctx: &mut Ctx<'_, Self>) {
         self.store.apply(change.clone());
         match self.config.storage {
-            _ if self.guest.is_some() => {}
+            _ if self.is_client() => {}
             Storage::Durable => self.disk.write(change, ctx),
             Storage::Buffered | Storage::OneDurable => self.buffer.push(change),
         }
@@ -241,16 +237,21 @@ impl Server {
     }
 
     /// Runs `action` once earlier writes are durable, or immediately with buffered storage. A version must stay
-    /// hidden until then, because a crash could undo it and its pair would be reused.
-    pub(super) fn after_sync(&mut self, action: AfterSync, durable: bool, ctx: &mut Ctx<'_, Self>) {
-        let needs_sync = durable || self.config.storage == Storage::Durable || self.disk.refused_writes() > 0;
-        if needs_sync {
-            for change in std::mem::take(&mut self.buffer) {
-                self.disk.write(change, ctx);
-            }
+    /// hidden until then, because a crash could undo it and its (node, counter) pair would be reused.
+    pub(super) fn after_sync(&mut self, action: AfterSync, ctx: &mut Ctx<'_, Self>) {
+        if self.config.storage == Storage::Durable || self.disk.refused_writes() > 0 {
+            self.after_flush(action, ctx);
+        } else {
+            self.run_after_sync(action, ctx);
         }
-        let action = if needs_sync { self.disk.when_durable(action, ctx) } else { Some(action) };
-        if let Some(action) = action {
+    }
+
+    /// Flushes the write buffer and runs `action` once everything is durable, even with buffered storage.
+    pub(super) fn after_flush(&mut self, action: AfterSync, ctx: &mut Ctx<'_, Self>) {
+        for change in std::mem::take(&mut self.buffer) {
+            self.disk.write(change, ctx);
+        }
+        if let Some(action) = self.disk.when_durable(action, ctx) {
             self.run_after_sync(action, ctx);
         }
     }
@@ -286,30 +287,30 @@ impl Server {
         ctx.send_within(to, Envelope::Server(message), timeout);
     }
 
-    /// Whether a node is considered healthy.
     pub fn is_healthy(&self, node: u32) -> bool {
         !self.suspects.contains(&node)
     }
 
     /// Marks a node as failed.
     pub(super) fn suspect(&mut self, node: NodeId, ctx: &mut Ctx<'_, Self>) {
-        if node == self.me || !self.suspects.add(node.0) {
+        if node == self.me || !self.is_healthy(node.0) {
             return;
         }
-        if self.guest.is_none() {
+        self.suspects.add(node.0);
+        if !self.is_client() {
             ctx.notable(|| Text::new("dynamo-suspects").with("node", node));
         } else {
             // The client's membership list may be stale.
             self.gossip(ctx);
         }
         if self.suspects.len() == 1 {
-            ctx.set_timer(SECOND, Timer::Retry);
+            ctx.set_timer(SECOND, Timer::ProbeSuspects);
         }
     }
 
     /// Marks a node as healthy because a message from it has arrived.
     fn mark_healthy(&mut self, node: NodeId, ctx: &mut Ctx<'_, Self>) {
-        if self.suspects.remove(&node.0).is_some() && self.guest.is_none() {
+        if self.suspects.remove(&node.0).is_some() && !self.is_client() {
             ctx.notable(|| Text::new("dynamo-back").with("node", node));
         }
     }
@@ -327,7 +328,7 @@ impl Server {
             Dynamo::Stored(tag, outcome) => self.handle_put_response(tag, outcome, ctx),
             Dynamo::Read(id, key) => {
                 let versions = self.local_versions(key);
-                self.after_sync(AfterSync::Send(from, Dynamo::Versions(id, versions)), false, ctx);
+                self.after_sync(AfterSync::Send(from, Dynamo::Versions(id, versions)), ctx);
             }
             Dynamo::Versions(id, versions) => self.handle_read_response(from, id, versions, ctx),
             Dynamo::Write { id, key, versions, hint, durable } => {
@@ -335,19 +336,20 @@ impl Server {
                 if let Some(home) = hint {
                     ctx.note(|| view::cart_text("dynamo-stands-in", key).with("node", NodeId(home)));
                 }
-                self.after_sync(AfterSync::Send(from, Dynamo::Written(id)), durable, ctx);
+                let ack = AfterSync::Send(from, Dynamo::Written(id));
+                if durable { self.after_flush(ack, ctx) } else { self.after_sync(ack, ctx) }
             }
             Dynamo::Written(id) => self.handle_write_ack(from, id, ctx),
             Dynamo::Repair(key, versions) => {
                 self.store_repair((from, RepairKind::ReadRepair), key, &versions, ctx);
-                self.after_sync(AfterSync::Nothing, false, ctx);
+                self.after_sync(AfterSync::Nothing, ctx);
             }
             Dynamo::Retry => self.send(from, Dynamo::Alive, ctx),
             Dynamo::Alive => self.send_hints(from.0, ctx),
             Dynamo::Handoff(key, versions) => {
                 let digest = super::version::digest_of(&versions);
                 self.store_repair((from, RepairKind::Handoff), key, &versions, ctx);
-                self.after_sync(AfterSync::Send(from, Dynamo::Taken(key, digest)), true, ctx);
+                self.after_flush(AfterSync::Send(from, Dynamo::Taken(key, digest)), ctx);
             }
             Dynamo::Taken(key, digest) => self.handle_handoff_ack(from, key, digest, ctx),
             Dynamo::Gossip(digest) => self.compare_history(from, digest, ctx),
@@ -383,9 +385,9 @@ impl Node for Server {
     fn start(&mut self, disk: &Store, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
         self.effects.started = true;
-        if self.guest.is_some() {
+        if self.is_client() {
             self.me = ctx.me();
-            self.guest = Some(self.me.0 - self.plan.zones.len() as u32);
+            self.client_index = Some(self.me.0 - self.plan.zones.len() as u32);
         }
         self.start_background_tasks(ctx);
     }
@@ -399,7 +401,7 @@ impl Node for Server {
         if !self.store.history.is_empty() {
             self.ring = Arc::new(Ring::of(&self.plan, &self.store.history));
         }
-        self.guest.is_none()
+        !self.is_client()
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Dynamo>, ctx: &mut Ctx<'_, Self>) {
@@ -408,7 +410,7 @@ impl Node for Server {
             self.mark_healthy(from, ctx);
         }
         match message {
-            Envelope::Client(ClientMessage::Request(request)) if self.guest.is_some() => {
+            Envelope::Client(ClientMessage::Request(request)) if self.is_client() => {
                 self.start_cart_operation(request, None, ctx);
             }
             // A scripted request addressed to this node. The cart logic is in the client library, so pass it
@@ -424,15 +426,15 @@ impl Node for Server {
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
         self.begin_event(ctx);
         match timer {
-            Timer::Late => self.handle_deadlines(ctx),
-            Timer::Silent(id, step) => self.on_cart_timeout(id, step, ctx),
-            Timer::Retry => {
+            Timer::Deadline => self.handle_deadlines(ctx),
+            Timer::CartTimeout(id, step) => self.on_cart_timeout(id, step, ctx),
+            Timer::ProbeSuspects => {
                 let suspects: Vec<u32> = self.suspects.keys().copied().collect();
                 for node in &suspects {
                     self.send(NodeId(*node), Dynamo::Retry, ctx);
                 }
                 if !suspects.is_empty() {
-                    ctx.set_timer(SECOND, Timer::Retry);
+                    ctx.set_timer(SECOND, Timer::ProbeSuspects);
                 }
             }
             Timer::Gossip => {
@@ -443,12 +445,12 @@ impl Node for Server {
                 self.scan(ctx);
                 ctx.set_timer(SECOND, Timer::Scan);
             }
-            Timer::Tree => {
+            Timer::AntiEntropy => {
                 self.start_anti_entropy(ctx);
-                ctx.set_timer(self.config.interval, Timer::Tree);
+                ctx.set_timer(self.config.interval, Timer::AntiEntropy);
             }
             Timer::Flush => {
-                self.after_sync(AfterSync::Nothing, true, ctx);
+                self.after_flush(AfterSync::Nothing, ctx);
                 ctx.set_timer(SECOND, Timer::Flush);
             }
         }
@@ -469,7 +471,7 @@ impl Node for Server {
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Self>) -> bool {
         self.begin_event(ctx);
         match action.id.as_str() {
-            _ if action.node != Some(self.me) || self.guest.is_some() => false,
+            _ if action.node != Some(self.me) || self.is_client() => false,
             "decommission" => self.issue_membership_change(false, ctx),
             "join" => self.issue_membership_change(true, ctx),
             _ => false,
@@ -477,11 +479,11 @@ impl Node for Server {
     }
 
     fn demand(&self, _: NodeId, _: &Envelope<Dynamo>) -> Nanos {
-        if self.guest.is_some() { 0 } else { self.config.service }
+        if self.is_client() { 0 } else { self.config.service }
     }
 
     fn digest(&self) -> u64 {
-        let open = self.open.keys().chain(self.errands.keys()).copied();
+        let open = self.in_flight.keys().chain(self.cart_operations.keys()).copied();
         let suspects = self.suspects.keys().map(|node| u64::from(*node));
         let counts = [
             self.last_operation_number,
@@ -499,9 +501,13 @@ impl Node for Server {
     }
 
     fn heap(&self) -> usize {
-        let open = self.open.len() * (size_of::<(u64, PendingRequest)>() + 128);
+        let open = self.in_flight.len() * (size_of::<(u64, PendingRequest)>() + 128);
         let buffer = self.buffer.len() * size_of::<StoreWrite>();
-        self.store.heap() + buffer + open + self.errands.len() * size_of::<(u64, CartOperation)>() + 1_024
+        self.store.heap()
+            + buffer
+            + open
+            + self.cart_operations.len() * size_of::<(u64, CartOperation)>()
+            + 1_024
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

@@ -9,12 +9,9 @@ use netsplit_sim::small::Map;
 use super::ring::{MembershipChange, ring_position};
 use super::version::{Versions, digest_of};
 
-/// A stored object.
 #[derive(Clone, Debug)]
 pub struct StoredObject {
-    /// Its position on the ring.
-    pub place: u64,
-    /// Its versions.
+    pub position: u64,
     pub versions: Versions,
 }
 
@@ -26,9 +23,9 @@ pub enum StoreWrite {
     /// Sets a hinted replica: intended node, key and versions.
     Hinted(u32, u64, Versions),
     /// Records the last pair that this node assigned: key, birth and counter.
-    Gave(u64, u32, u32),
+    LastAssigned(u64, u32, u32),
     /// Records a membership change.
-    Issue(MembershipChange),
+    Membership(MembershipChange),
     /// Records the incarnation that started with an empty disk.
     Born(u32),
 }
@@ -36,12 +33,11 @@ pub enum StoreWrite {
 /// The local store, and the one for hinted replicas.
 #[derive(Clone, Debug, Default)]
 pub struct Store {
-    /// Objects by their keys.
     pub objects: Map<u64, StoredObject>,
     /// Hinted replicas, by intended node and key.
     pub hints: Map<(u32, u64), Versions>,
     /// The birth and counter of the last pair that this node assigned, by key.
-    pub gave: Map<u64, (u32, u32)>,
+    pub last_assigned: Map<u64, (u32, u32)>,
     /// The membership changes, in order of issue time.
     pub history: Vec<MembershipChange>,
     /// The incarnation that started with an empty disk.
@@ -58,7 +54,7 @@ impl Storage for Store {
             }
             StoreWrite::Object(key, versions) => {
                 let object = self.objects.get_or_insert_with(key, || StoredObject {
-                    place: ring_position(key),
+                    position: ring_position(key),
                     versions: Versions::default(),
                 });
                 object.versions = versions;
@@ -69,10 +65,10 @@ impl Storage for Store {
             StoreWrite::Hinted(home, key, versions) => {
                 self.hints.insert((home, key), versions);
             }
-            StoreWrite::Gave(key, birth, counter) => {
-                self.gave.insert(key, (birth, counter));
+            StoreWrite::LastAssigned(key, birth, counter) => {
+                self.last_assigned.insert(key, (birth, counter));
             }
-            StoreWrite::Issue(change) => {
+            StoreWrite::Membership(change) => {
                 let index = self.history.partition_point(|earlier| *earlier < change);
                 if self.history.get(index) != Some(&change) {
                     self.history.insert(index, change);
@@ -89,21 +85,20 @@ impl Store {
         self.objects.get(&key).map_or_else(Versions::default, |object| Arc::clone(&object.versions))
     }
 
-    /// Digest of the whole state.
     pub fn digest(&self) -> u64 {
         let objects =
             self.objects.iter().map(|(key, object)| digest::of(&[*key, digest_of(&object.versions)]));
         let hints =
             self.hints.iter().map(|(hint_key, versions)| digest::hashed(hint_key) ^ digest_of(versions));
         let history = self.history.iter().map(digest::hashed);
-        Digest::new().all(objects).all(hints).all(history).add(self.gave.len() as u64).end()
+        Digest::new().all(objects).all(hints).all(history).add(self.last_assigned.len() as u64).end()
     }
 
     /// The approximate size of a clone, in bytes. Versions are shared, so they don't count.
     pub fn heap(&self) -> usize {
         self.objects.len() * size_of::<(u64, StoredObject)>()
             + self.hints.len() * size_of::<((u32, u64), Versions)>()
-            + self.gave.len() * size_of::<(u64, (u32, u32))>()
+            + self.last_assigned.len() * size_of::<(u64, (u32, u32))>()
             + self.history.len() * size_of::<MembershipChange>()
     }
 }

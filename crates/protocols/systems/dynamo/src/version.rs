@@ -1,5 +1,8 @@
 //! Object versions and vector clocks, which decide whether one version supersedes another or the two are
 //! siblings.
+//!
+//! A version's "dot" is the (node, counter) pair that its coordinator assigned. Its "context" is the vector clock of
+//! the versions that its client had read. "Siblings" are versions of which neither supersedes the other.
 
 use std::sync::Arc;
 
@@ -39,7 +42,7 @@ pub struct Version {
     /// The pair that its coordinator assigned: the dot of a dotted version vector.
     pub own: ClockEntry,
     /// The context of its put, which summarizes its ancestors.
-    pub past: Clock,
+    pub context: Clock,
     /// The cart's items, sorted.
     pub items: Arc<[u64]>,
 }
@@ -47,7 +50,6 @@ pub struct Version {
 /// The concurrent versions (siblings) of an object, sorted by their pairs.
 pub type Versions = Arc<[Version]>;
 
-/// A node's counter in a clock.
 pub fn counter_of(clock: &[ClockEntry], writer: WriterId) -> u32 {
     clock.iter().find(|entry| entry.name == writer).map_or(0, |entry| entry.counter)
 }
@@ -56,12 +58,12 @@ impl Version {
     /// Whether `entry` identifies this version or one of its ancestors.
     pub fn knows(&self, entry: &ClockEntry) -> bool {
         let is_own_dot = self.own.name == entry.name && self.own.counter == entry.counter;
-        is_own_dot || counter_of(&self.past, entry.name) >= entry.counter
+        is_own_dot || counter_of(&self.context, entry.name) >= entry.counter
     }
 
     /// Its whole clock, as the paper prints it.
     pub fn clock(&self) -> impl Iterator<Item = ClockEntry> + '_ {
-        let others = self.past.iter().filter(|entry| entry.name != self.own.name);
+        let others = self.context.iter().filter(|entry| entry.name != self.own.name);
         others.copied().chain([self.own])
     }
 
@@ -71,7 +73,7 @@ impl Version {
             Versioning::Dots => self.knows(&old.own),
             Versioning::Clocks => old.clock().all(|entry| {
                 let own_counter = if entry.name == self.own.name { self.own.counter } else { 0 };
-                own_counter.max(counter_of(&self.past, entry.name)) >= entry.counter
+                own_counter.max(counter_of(&self.context, entry.name)) >= entry.counter
             }),
             Versioning::Timestamps => {
                 let order = |version: &Self| (version.own.time, version.own.name, version.own.counter);
@@ -158,7 +160,6 @@ pub fn union(versions: &[Version]) -> Vec<u64> {
 /// The bit that turns an item into a tombstone.
 const DELETED: u64 = 1 << 63;
 
-/// Puts an item into a cart.
 pub fn add(cart: &mut Vec<u64>, item: u64) {
     cart.retain(|other| *other != item && *other != item | DELETED);
     cart.push(item);

@@ -53,7 +53,6 @@ pub(super) fn cart_text(id: &'static str, key: u64) -> Text {
     Text { id, args: vec![("key", names::format_key(key).into())] }
 }
 
-/// Formats a cart's items.
 pub(super) fn format_items(cart: &[u64]) -> String {
     let items = visible_items(cart);
     if items.is_empty() {
@@ -67,9 +66,8 @@ fn hue(versions: &Versions) -> u32 {
     if versions.is_empty() { 0 } else { (digest_of(versions) % 89) as u32 + 1 }
 }
 
-/// Builds a node's view.
 pub(super) fn node_view(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
-    if server.guest.is_some() {
+    if server.is_client() {
         return NodeView::new(Body::Client, "role-client");
     }
     let mut view = NodeView::new(Body::Ring, "role-dynamo");
@@ -154,7 +152,7 @@ pub(super) fn node_view(server: &Server, status: &NodeStatus, detail: Detail) ->
 
 /// The ring of the live node with the longest membership history.
 pub(super) fn newest_ring<'a>(nodes: &'a [(usize, &'a Server)], up: &[bool]) -> Option<&'a Ring> {
-    let storage_nodes = || nodes.iter().filter(|(_, node)| node.guest.is_none());
+    let storage_nodes = || nodes.iter().filter(|(_, node)| !node.is_client());
     let newest =
         storage_nodes().filter(|(index, _)| up[*index]).max_by_key(|(_, node)| node.store.history.len());
     newest.or(storage_nodes().next()).map(|(_, node)| &*node.ring)
@@ -167,11 +165,11 @@ impl Overview for Server {
 
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let Some(ring) = newest_ring(nodes, up) else { return ClusterView::default() };
-        let storage_nodes = || nodes.iter().filter(|(_, node)| node.guest.is_none());
+        let storage_nodes = || nodes.iter().filter(|(_, node)| !node.is_client());
         let mut carts: Map<u64, CartSummary> = Map::new();
         for (_, node) in storage_nodes().filter(|(index, _)| up[*index]) {
             for (key, object) in node.store.objects.iter() {
-                let partition = ring.partition(object.place);
+                let partition = ring.partition(object.position);
                 if !ring.is_home(node.me.0, partition) {
                     continue;
                 }
@@ -226,7 +224,7 @@ impl Overview for Server {
     /// one value.
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let Some(ring) = newest_ring(nodes, up) else { return StoredData::default() };
-        let storage_nodes = || nodes.iter().filter(|(_, node)| node.guest.is_none());
+        let storage_nodes = || nodes.iter().filter(|(_, node)| !node.is_client());
         let mut keys: Vec<u64> =
             storage_nodes().flat_map(|(_, node)| node.store.objects.keys().copied()).collect();
         netsplit_sim::small::sort_by_key(&mut keys, |key| *key);

@@ -12,6 +12,9 @@ use super::version::{Version, covered};
 use super::view::{cart_text, format_items};
 use netsplit_parts::host::AsServer;
 
+/// The number of tracked gets above which those that never completed are forgotten.
+const MAX_TRACKED_GETS: usize = 1_024;
+
 /// A cart's acknowledged versions that are not yet superseded, each with whether its quorum was strict.
 #[derive(Clone, Debug, Default)]
 struct Cart {
@@ -29,7 +32,6 @@ pub struct Watch {
     /// The id of each coordinator's latest get. An event that the coordinator ignores, such as its client's timer,
     /// leaves its effects in place, and must not count as another start.
     last_started_get: Map<u32, u64>,
-    /// Nodes that have ever been up.
     has_been_up: Vec<bool>,
     /// Whether each [`Check`] has reported a violation.
     reported: [bool; 5],
@@ -55,7 +57,8 @@ fn lost_items(old: &Version, new: &Version, deleted: &[u64], versioning: Version
 }
 
 impl Watch {
-    fn is_first_report(&mut self, check: Check) -> bool {
+    /// Marks an invariant as reported, and returns whether it had not been reported before.
+    fn claim_report(&mut self, check: Check) -> bool {
         !std::mem::replace(&mut self.reported[check as usize], true)
     }
 
@@ -89,83 +92,24 @@ impl Watch {
             }
         }
         let (key, lost) = lost?;
-        self.is_first_report(Check::ItemsStay).then(|| {
+        self.claim_report(Check::ItemsStay).then(|| {
             let text = cart_text("dynamo-breach-items", key).with("items", format_items(&lost));
             Violation::new("items_stay", &[server.me.index()], text)
         })
     }
 
-    /// `gets_meet_puts`: a get with a strict quorum returns every version that a strict quorum acknowledged
-    /// earlier, or a successor of it.
-    fn check_gets_meet_puts(&mut self, server: &Server, versioning: Versioning) -> Option<Violation> {
-        if let Some((id, key)) = server.effects.started_get
-            && self.last_started_get.insert(server.me.0, id) != Some(id)
-        {
-            let acked = self.carts.get(&key).map_or(&[][..], |cart| &cart.acknowledged);
-            let acked = acked.iter().filter(|(_, is_strict)| *is_strict).map(|(version, _)| version.clone());
-            self.acked_before_get.insert((server.me.0, id), acked.collect());
-            if self.acked_before_get.len() > 1_024 {
-                self.acked_before_get
-                    .retain(|(node, id), _| *node != server.me.0 || server.open.contains_key(id));
-            }
-        }
-        let AnsweredGet { id, key, versions, is_strict } = server.effects.answered_get.as_ref()?;
-        let before = self.acked_before_get.remove(&(server.me.0, *id))?;
-        let missed =
-            before.iter().find(|version| !covered(version, versions, versioning)).filter(|_| *is_strict)?;
-        self.is_first_report(Check::GetsMeetPuts).then(|| {
-            let text = cart_text("dynamo-breach-missed", *key).with("items", format_items(&missed.items));
-            Violation::new("gets_meet_puts", &[server.me.index()], text)
-        })
-    }
-}
-
-impl<N: AsServer<Server>> watch::Watch<N> for Watch {
-    /// Checks `items_stay`, `gets_meet_puts` and three more invariants:
-    ///
-    /// - `siblings_stay`: a node drops a version only for one that supersedes it.
-    /// - `hints_arrive`: a hinted replica is deleted only after its recipient has it.
-    /// - `acknowledged_there`: when a node restarts and no other is down, every acknowledged version or a
-    ///   successor is on some node.
-    fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
-        let server = nodes.get(node_id.index())?.server()?;
-        let versioning = server.plan.config.versioning;
-        let violation = self
-            .check_items_stay(server, versioning)
-            .or_else(|| self.check_gets_meet_puts(server, versioning));
-        if violation.is_some() {
-            return violation;
-        }
-        let drops_sibling = |(key, before): &&(u64, super::version::Versions)| {
-            let current = server.store.versions(*key);
-            !before.iter().all(|version| covered(version, &current, versioning))
-        };
-        if let Some((key, _)) = server.effects.changed.iter().find(drops_sibling)
-            && self.is_first_report(Check::SiblingsStay)
-        {
-            return Some(Violation::new(
-                "siblings_stay",
-                &[node_id.index()],
-                cart_text("dynamo-breach-sibling", *key),
-            ));
-        }
-        for DeletedHint { recipient: home, key, versions } in &server.effects.deleted_hints {
-            let recipient =
-                nodes.get(*home as usize).and_then(AsServer::server).filter(|_| up[*home as usize]);
-            let Some(delivered) = recipient.map(|recipient| recipient.local_versions(*key)) else { continue };
-            if !versions.iter().all(|version| covered(version, &delivered, versioning))
-                && self.is_first_report(Check::HintsArrive)
-            {
-                let text = cart_text("dynamo-breach-hint", *key).with("node", NodeId(*home));
-                return Some(Violation::new("hints_arrive", &[node_id.index(), *home as usize], text));
-            }
-        }
-        if !server.effects.started || server.guest.is_some() {
-            return None;
-        }
+    /// `acknowledged_there`: when a node restarts and no other is down, every acknowledged version or a successor is
+    /// on some node.
+    fn check_acknowledged_there<N: AsServer<Server>>(
+        &mut self,
+        nodes: &[N],
+        node_id: NodeId,
+        up: &[bool],
+        versioning: Versioning,
+    ) -> Option<Violation> {
         self.has_been_up.resize(up.len(), false);
         let is_storage_node =
-            |index: &usize| nodes[*index].server().is_some_and(|server| server.guest.is_none());
+            |index: &usize| nodes[*index].server().is_some_and(|server| !server.is_client());
         let mut is_any_down = false;
         for index in (0..up.len()).filter(is_storage_node) {
             self.has_been_up[index] |= up[index];
@@ -193,6 +137,78 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
             &[node_id.index()],
             text.with("items", format_items(&version.items)),
         ))
+    }
+
+    /// `gets_meet_puts`: a get with a strict quorum returns every version that a strict quorum acknowledged
+    /// earlier, or a successor of it.
+    fn check_gets_meet_puts(&mut self, server: &Server, versioning: Versioning) -> Option<Violation> {
+        if let Some((id, key)) = server.effects.started_get
+            && self.last_started_get.get(&server.me.0) != Some(&id)
+        {
+            self.last_started_get.insert(server.me.0, id);
+            let acked = self.carts.get(&key).map_or(&[][..], |cart| &cart.acknowledged);
+            let acked = acked.iter().filter(|(_, is_strict)| *is_strict).map(|(version, _)| version.clone());
+            self.acked_before_get.insert((server.me.0, id), acked.collect());
+            if self.acked_before_get.len() > MAX_TRACKED_GETS {
+                self.acked_before_get
+                    .retain(|(node, id), _| *node != server.me.0 || server.in_flight.contains_key(id));
+            }
+        }
+        let AnsweredGet { id, key, versions, is_strict } = server.effects.answered_get.as_ref()?;
+        let before = self.acked_before_get.remove(&(server.me.0, *id))?;
+        if !is_strict {
+            return None;
+        }
+        let missed = before.iter().find(|version| !covered(version, versions, versioning))?;
+        self.claim_report(Check::GetsMeetPuts).then(|| {
+            let text = cart_text("dynamo-breach-missed", *key).with("items", format_items(&missed.items));
+            Violation::new("gets_meet_puts", &[server.me.index()], text)
+        })
+    }
+}
+
+impl<N: AsServer<Server>> watch::Watch<N> for Watch {
+    /// Checks `items_stay`, `gets_meet_puts`, `acknowledged_there` and two more invariants:
+    ///
+    /// - `siblings_stay`: a node drops a version only for one that supersedes it.
+    /// - `hints_arrive`: a hinted replica is deleted only after its recipient has it.
+    fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
+        let server = nodes.get(node_id.index())?.server()?;
+        let versioning = server.plan.config.versioning;
+        let violation = self
+            .check_items_stay(server, versioning)
+            .or_else(|| self.check_gets_meet_puts(server, versioning));
+        if violation.is_some() {
+            return violation;
+        }
+        let drops_sibling = |(key, before): &&(u64, super::version::Versions)| {
+            let current = server.store.versions(*key);
+            !before.iter().all(|version| covered(version, &current, versioning))
+        };
+        if let Some((key, _)) = server.effects.changed.iter().find(drops_sibling)
+            && self.claim_report(Check::SiblingsStay)
+        {
+            return Some(Violation::new(
+                "siblings_stay",
+                &[node_id.index()],
+                cart_text("dynamo-breach-sibling", *key),
+            ));
+        }
+        for DeletedHint { recipient: home, key, versions } in &server.effects.deleted_hints {
+            let recipient =
+                nodes.get(*home as usize).and_then(AsServer::server).filter(|_| up[*home as usize]);
+            let Some(delivered) = recipient.map(|recipient| recipient.local_versions(*key)) else { continue };
+            if !versions.iter().all(|version| covered(version, &delivered, versioning))
+                && self.claim_report(Check::HintsArrive)
+            {
+                let text = cart_text("dynamo-breach-hint", *key).with("node", NodeId(*home));
+                return Some(Violation::new("hints_arrive", &[node_id.index(), *home as usize], text));
+            }
+        }
+        if !server.effects.started || server.is_client() {
+            return None;
+        }
+        self.check_acknowledged_there(nodes, node_id, up, versioning)
     }
 
     fn heap(&self) -> usize {

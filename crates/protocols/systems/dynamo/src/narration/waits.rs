@@ -21,7 +21,7 @@ struct Cluster<'a> {
 /// Returns the current waits. A healthy cluster has none.
 pub(super) fn all<'a>(context: &'a NarrationContext<'a>, config: &'a Config) -> Vec<Reason> {
     let running = context.servers::<Server>().into_iter().filter(|(node, _)| context.is_running(*node));
-    let (libraries, nodes) = running.map(|(_, server)| server).partition(|server| server.guest.is_some());
+    let (libraries, nodes) = running.map(|(_, server)| server).partition(|server| server.is_client());
     let cluster = Cluster { context, config, nodes, libraries };
     if cluster.nodes.is_empty() {
         return vec![Reason::blocking(Text::new("why-dynamo-no-nodes"))];
@@ -81,7 +81,7 @@ impl<'a> Cluster<'a> {
         let wait = if have < need {
             let wait = self.shortfall(have, answering).setting(setting);
             if most < need { wait } else { wait.at_most_degrading() }
-        } else if coordinator.guest.is_none() && silent.iter().any(is_other_side) {
+        } else if !coordinator.is_client() && silent.iter().any(is_other_side) {
             Reason::degrading(Text::new("why-dynamo-split")).setting("versioning")
         } else if config.hinted_handoff && answering >= config.copies as usize {
             Reason::tolerated(Text::new("why-dynamo-stand-ins")).setting("hinted_handoff")

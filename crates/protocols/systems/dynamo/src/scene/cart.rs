@@ -27,7 +27,6 @@ pub(super) struct Cart<'a> {
     pub ring: &'a Ring,
     pub followed: FollowedKey<'a>,
     pub key: u64,
-    /// Its latest request.
     pub request: Option<TrackedRequest>,
     pub partition: u32,
     /// The first N nodes of its preference list.
@@ -82,11 +81,11 @@ impl<'a> Cart<'a> {
             self.nodes().flat_map(|(_, server)| union(&server.local_versions(self.key))).collect();
         let is_merged =
             self.latest.len() == 1 && self.homes.iter().all(|node| self.stored_on(*node) == self.latest);
-        let open = || clients.iter().filter_map(|(_, client)| client.oldest_open());
+        let open_operations = || clients.iter().filter_map(|(_, client)| client.oldest_open());
         for edit in self.edits.values().filter(|edit| edit.is_acknowledged) {
-            if open()
-                .any(|(operation, _)| operation.function != Function::Poll && operation.value == edit.item)
-            {
+            let is_being_edited =
+                open_operations().any(|(open, _)| open.function != Function::Poll && open.value == edit.item);
+            if is_being_edited {
                 continue;
             }
             match (edit.is_removal, stored.contains(&edit.item)) {
@@ -99,9 +98,8 @@ impl<'a> Cart<'a> {
         }
     }
 
-    /// Returns the storage nodes.
     pub fn nodes(&self) -> impl Iterator<Item = (u32, &'a Server)> {
-        let nodes = self.servers.iter().filter(|(_, server)| server.guest.is_none());
+        let nodes = self.servers.iter().filter(|(_, server)| !server.is_client());
         nodes.map(|(index, server)| (*index as u32, *server))
     }
 

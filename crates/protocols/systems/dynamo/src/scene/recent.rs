@@ -103,7 +103,6 @@ impl Recent {
         }
     }
 
-    /// Records the answer that a client got.
     pub fn record_answer(&mut self, operation: Operation, answer: Answer, time: Nanos) {
         if !is_manual(operation.number) {
             return;
@@ -144,11 +143,11 @@ impl Server {
             return;
         }
         let (kind, contacted) = match state {
-            RequestState::Get { waiting, needs, .. } => (RequestKind::Read(*needs), waiting.clone()),
-            RequestState::Put { waiting, needs, .. } => {
-                (RequestKind::Write(*needs), waiting.iter().map(|holder| holder.node).collect())
+            RequestState::Get { waiting, quorum, .. } => (RequestKind::Read(*quorum), waiting.clone()),
+            RequestState::Put { waiting, quorum, .. } => {
+                (RequestKind::Write(*quorum), waiting.iter().map(|holder| holder.node).collect())
             }
-            RequestState::Elsewhere { to, .. } => (RequestKind::Other, vec![*to]),
+            RequestState::Forwarded { to, .. } => (RequestKind::Other, vec![*to]),
         };
         self.requests.0.begin(request, (sender, self.me), kind, ctx.time_for_scene());
         contacted.into_iter().for_each(|node| self.requests.0.contact(request, node));

@@ -13,7 +13,7 @@ fn new_version(node: u32, context: &Clock) -> Version {
     let name = WriterId { node, birth: 0 };
     let counter = context.iter().find(|entry| entry.name == name).map_or(1, |entry| entry.counter + 1);
     let own = ClockEntry { name, counter, time: 0 };
-    Version { own, past: Arc::clone(context), items: Arc::new([]) }
+    Version { own, context: Arc::clone(context), items: Arc::new([]) }
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn versions_evolve_as_in_the_papers_third_figure() {
 fn merging_truncated_clocks_is_commutative() {
     let entry = |node| ClockEntry { name: WriterId { node, birth: 0 }, counter: 1, time: 0 };
     let version =
-        |node, past: &[ClockEntry]| Version { own: entry(node), past: past.into(), items: [].into() };
+        |node, past: &[ClockEntry]| Version { own: entry(node), context: past.into(), items: [].into() };
     // The third descends from the second, and its clock has lost the first.
     let siblings: Versions = [version(0, &[]), version(2, &[entry(1)])].into();
     let second: Versions = [version(1, &[entry(0)])].into();
