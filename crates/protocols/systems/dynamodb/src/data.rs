@@ -9,7 +9,6 @@ use super::table::{Record, Stamp, Table};
 use netsplit_parts::paxos::set_of;
 use netsplit_parts::paxos::views::slot_value;
 
-/// A client's write of a value.
 struct ClientWrite {
     stamp: Stamp,
     key: u64,
@@ -22,7 +21,7 @@ fn majority_writes(region: u32, partition: u32, running: &[(usize, &Server)]) ->
         .iter()
         .filter(|(_, server)| server.region == region)
         .filter_map(|(index, server)| Some((*index, server.replica(partition)?)))
-        .filter(|(_, replica)| replica.standing == MemberStatus::Votes)
+        .filter(|(_, replica)| replica.status == MemberStatus::Voting)
         .collect();
     let (_, newest) = replicas.iter().max_by_key(|(_, replica)| replica.core.decided())?;
     let members = newest.core.members();
@@ -30,21 +29,20 @@ fn majority_writes(region: u32, partition: u32, running: &[(usize, &Server)]) ->
     if (members & up).count_ones() * 2 <= members.count_ones() {
         return None;
     }
-    let last_slot = |replica: &Replica| {
-        let accepted = replica.core.accepted.keys().next_back().copied().unwrap_or(0);
-        accepted.max(replica.core.decided())
-    };
-    let slots = 1..=replicas.iter().map(|(_, replica)| last_slot(replica)).max().unwrap_or(0);
+    let slots = 1..=replicas.iter().map(|(_, replica)| replica.last_slot()).max().unwrap_or(0);
     let (mut table, mut writes) = (Table::new(region), Vec::new());
     for slot in slots {
         // In any majority, the value with the highest ballot is the chosen one, if one was chosen.
         let accepted_values = replicas.iter().filter_map(|(_, replica)| slot_value(&replica.core, slot));
         let Some((_, value)) = accepted_values.max_by_key(|(ballot, _)| *ballot) else { continue };
-        let Some(record) = Record::of(&value) else { continue };
-        let change = table.apply(record).made.filter(|_| matches!(record, Record::Own(_)));
-        writes.extend(change.and_then(|change| {
-            Some(ClientWrite { stamp: change.stamp, key: change.key, value: change.value? })
-        }));
+        let Some(record) = Record::decode(&value) else { continue };
+        let applied = table.apply(record);
+        if let Record::Local(_) = record
+            && let Some(change) = applied.change
+            && let Some(value) = change.value
+        {
+            writes.push(ClientWrite { stamp: change.stamp, key: change.key, value });
+        }
     }
     Some(writes)
 }
@@ -56,7 +54,9 @@ pub(super) fn data(nodes: &[(usize, &Member)], up: &[bool]) -> StoredData {
         .filter(|(index, _)| up[*index])
         .filter_map(|(index, node)| Some((*index, node.storage()?)));
     let running: Vec<(usize, &Server)> = running.collect();
-    let Some(layout) = running.first().map(|(_, server)| &server.plan) else { return StoredData::default() };
+    let Some(layout) = running.first().map(|(_, server)| &server.layout) else {
+        return StoredData::default();
+    };
     let (mut writes, mut replicas) = (Vec::new(), Vec::new());
     for region in 0..layout.regions.len() as u32 {
         for partition in 0..layout.config.partitions {
@@ -72,7 +72,7 @@ pub(super) fn data(nodes: &[(usize, &Member)], up: &[bool]) -> StoredData {
             let zone_replicas =
                 running.iter().filter(|(index, _)| in_zone(*index)).flat_map(|(_, server)| &server.replicas);
             let zone_replicas: Vec<&Replica> =
-                zone_replicas.filter(|it| it.standing == MemberStatus::Votes).collect();
+                zone_replicas.filter(|it| it.status == MemberStatus::Voting).collect();
             let items_where = |is_included: &dyn Fn(&Replica) -> bool| -> Vec<(u64, u64)> {
                 let items = zone_replicas
                     .iter()
@@ -83,7 +83,7 @@ pub(super) fn data(nodes: &[(usize, &Member)], up: &[bool]) -> StoredData {
                 small::sort_by_key(&mut items, |(key, _)| *key);
                 items
             };
-            let is_index = |replica: &Replica| Some(replica.group) == layout.index();
+            let is_index = |replica: &Replica| Some(replica.partition) == layout.index();
             if zone_replicas.iter().filter(|it| !is_index(it)).count() == layout.config.partitions as usize {
                 replicas.push(items_where(&|replica| !is_index(replica)));
             }

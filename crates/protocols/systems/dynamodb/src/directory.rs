@@ -27,21 +27,20 @@ const BURST_SECONDS: u64 = 300;
 /// MemDS and the global admission control of a region.
 #[derive(Clone, Debug)]
 pub struct Directory {
-    pub(super) plan: Arc<Layout>,
+    pub(super) layout: Arc<Layout>,
     /// The leader and replicas of each partition.
     pub map: Map<u32, Entry>,
     /// The table's available capacity as [read, write], in half units.
     pub level: [u64; 2],
     /// When `level` was last refilled (ns of elapsed time).
     refilled_at: Nanos,
-    /// Each router's most recent demand.
     router_demand: Map<NodeId, [u64; 2]>,
 }
 
 impl Directory {
     pub(super) fn new(layout: Arc<Layout>) -> Self {
         let level = Self::rates(&layout).map(|rate| rate * (GRANT_PERIOD / SECOND));
-        Self { plan: layout, map: Map::new(), level, refilled_at: 0, router_demand: Map::new() }
+        Self { layout, map: Map::new(), level, refilled_at: 0, router_demand: Map::new() }
     }
 
     fn rates(layout: &Layout) -> [u64; 2] {
@@ -54,7 +53,7 @@ impl Directory {
         self.refilled_at += elapsed_ms * (SECOND / 1000);
         self.router_demand.insert(router, demand);
         let mut tokens = [0; 2];
-        for (kind, rate) in Self::rates(&self.plan).into_iter().enumerate() {
+        for (kind, rate) in Self::rates(&self.layout).into_iter().enumerate() {
             let level = (self.level[kind] + rate * elapsed_ms / 1000).min(rate * BURST_SECONDS);
             self.level[kind] = level.saturating_sub(used[kind]);
             // An idle router still gets a small share, because it may receive requests soon.
@@ -72,7 +71,9 @@ impl Role<Member> for Directory {
     fn receive(&mut self, from: NodeId, message: Envelope<Dynamo>, ctx: &mut Ctx<'_, Member>) {
         let rpc = match message {
             Envelope::Server(Dynamo::Talk(rpc)) => rpc,
-            Envelope::Client(ClientMessage::Request(request)) => return redirect(&request, &self.plan, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => {
+                return redirect(&request, &self.layout, ctx);
+            }
             _ => return,
         };
         let reply = match rpc {
@@ -98,7 +99,7 @@ impl Role<Member> for Directory {
     }
 
     fn demand(&self, _: NodeId, _: &Envelope<Dynamo>) -> Nanos {
-        self.plan.config.service
+        self.layout.config.service
     }
 
     fn digest(&self) -> u64 {

@@ -91,7 +91,6 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     .with_timers(&["lease", "silence"])
     .with_drift_bound("drift");
 
-/// Amazon DynamoDB.
 pub static DYNAMODB: Algorithm = Algorithm {
     id: "dynamodb",
     semantics: 5,
@@ -148,8 +147,10 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         (meta.workers, meta.sync) = (1, layout.config.sync.clone());
         let node_id = NodeId(index);
         let node = match role {
-            0 | 1 => Member::Server(Box::new(Server::new(Arc::clone(&layout), node_id))),
-            2 => Member::Router(Router::new(Arc::clone(&layout), node_id)),
+            params::STORAGE_ROLE | params::LOG_ROLE => {
+                Member::Server(Box::new(Server::new(Arc::clone(&layout), node_id)))
+            }
+            params::ROUTER_ROLE => Member::Router(Router::new(Arc::clone(&layout), node_id)),
             _ => Member::Directory(Directory::new(Arc::clone(&layout))),
         };
         nodes.push((meta, node));
@@ -159,5 +160,5 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let mut clients = ClientConfig::new(setup.workload.clone(), layout.routers(), route);
     (clients.careful, clients.tells_patience) = (true, true);
     clients.selection_timeout = RETRY_PERIOD;
-    hosted_cluster(setup, nodes, clients.with_objects(DYNAMODB.operations), 4)
+    hosted_cluster(setup, nodes, clients.with_objects(DYNAMODB.operations), params::CLIENT_ROLE)
 }

@@ -26,16 +26,13 @@ pub struct Entry {
 /// A replica's reply to a heartbeat, which renews the leader's lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct LeaseGrant {
-    /// The leader's ballot.
     pub ballot: Ballot,
     /// When the leader sent the heartbeat, by its own clock (ns). The lease runs from then.
-    pub asked: Nanos,
+    pub heartbeat_sent_at: Nanos,
     /// The number of slots that the replica knows to be decided.
     pub decided: u64,
-    /// The node's incarnation.
-    pub life: u32,
-    /// The replica's membership status.
-    pub standing: MemberStatus,
+    pub incarnation: u32,
+    pub status: MemberStatus,
 }
 
 messages! {

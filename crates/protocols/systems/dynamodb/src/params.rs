@@ -84,19 +84,23 @@ impl Config {
     }
 
     /// How long a leader relies on its lease, by its own clock (ns). It subtracts a margin for clock drift.
-    pub fn leads_for(&self) -> Nanos {
+    pub fn usable_lease(&self) -> Nanos {
         self.lease - self.lease * (2 * self.drift) / 1_000_000
     }
 }
 
-/// The nodes of a region.
+// Indexes into the algorithm's roles. The directory is next, and then the clients.
+pub(super) const STORAGE_ROLE: u8 = 0;
+pub(super) const LOG_ROLE: u8 = 1;
+pub(super) const ROUTER_ROLE: u8 = 2;
+pub(super) const CLIENT_ROLE: u8 = 4;
+
 #[derive(Clone, Debug, Default)]
 pub struct Region {
     /// Storage nodes, which hold items.
     pub storage: Vec<NodeId>,
     /// Log nodes, which hold only logs.
     pub logs: Vec<NodeId>,
-    /// Request routers.
     pub routers: Vec<NodeId>,
     /// MemDS and the global admission control.
     pub directory: NodeId,
@@ -105,11 +109,8 @@ pub struct Region {
 /// The cluster layout, shared by all nodes.
 #[derive(Debug)]
 pub struct Layout {
-    /// Settings.
     pub config: Config,
-    /// All regions.
     pub regions: Vec<Region>,
-    /// How each client reads.
     client_reads: Vec<Reads>,
     /// How many nodes of each role there are.
     role_counts: [u32; 4],
@@ -122,21 +123,21 @@ impl Layout {
         let region_count = config.regions as usize;
         let mut regions = vec![Region::default(); region_count];
         let mut next = 0;
-        for (role, count) in counts.into_iter().enumerate() {
+        for (role, count) in (0u8..).zip(counts) {
             for node_index in 0..count as usize {
                 let node = NodeId(next);
                 next += 1;
                 // A region's storage nodes are numbered consecutively.
-                let index = if role == 0 {
+                let index = if role == STORAGE_ROLE {
                     node_index * region_count / count as usize
                 } else {
                     node_index % region_count
                 };
                 let region = &mut regions[index];
                 match role {
-                    0 => region.storage.push(node),
-                    1 => region.logs.push(node),
-                    2 => region.routers.push(node),
+                    STORAGE_ROLE => region.storage.push(node),
+                    LOG_ROLE => region.logs.push(node),
+                    ROUTER_ROLE => region.routers.push(node),
                     _ => region.directory = node,
                 }
             }
@@ -159,7 +160,7 @@ impl Layout {
             }
             index -= count;
         }
-        (4, index)
+        (CLIENT_ROLE, index)
     }
 
     pub(super) fn routers(&self) -> Vec<NodeId> {
@@ -167,13 +168,11 @@ impl Layout {
         (first..first + self.role_counts[2]).map(NodeId).collect()
     }
 
-    /// How a client reads.
     pub(super) fn reads(&self, client: NodeId) -> Reads {
         let index = client.0.saturating_sub(self.nodes()) as usize;
         self.client_reads.get(index).copied().unwrap_or(self.config.reads)
     }
 
-    /// The region of a node.
     pub fn region_of(&self, node: NodeId) -> u32 {
         let contains_node = |region: &Region| {
             region.directory == node
@@ -223,7 +222,6 @@ impl Layout {
         self.regions.iter().find_map(index).map(|index| index % 3)
     }
 
-    /// The hash of a key's name.
     pub fn hash(key: u64) -> u64 {
         hashing::ring_position(&names::raw_key(key))
     }
@@ -245,7 +243,7 @@ impl Layout {
 pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
     let config = Config::of(&setup.settings);
     let mut warnings = Vec::new();
-    if config.heartbeat >= config.leads_for() {
+    if config.heartbeat >= config.usable_lease() {
         warnings.push(Text::new("dynamodb-warning-lease"));
     }
     if config.heartbeat >= config.silence {

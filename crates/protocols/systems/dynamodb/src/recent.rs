@@ -24,7 +24,6 @@ pub struct Term {
     pub until: Nanos,
 }
 
-/// A replica's recent history.
 #[derive(Clone, Debug, Default)]
 pub struct ReplicaEvents {
     pub terms: Vec<Term>,
@@ -64,7 +63,6 @@ impl ReplicaEvents {
         }
     }
 
-    /// Counts a write request.
     pub fn count_write(&mut self, key: u64) {
         self.top_key = match self.top_key {
             (top, lead) if top == key => (top, (lead + 1).min(MAX_LEAD)),

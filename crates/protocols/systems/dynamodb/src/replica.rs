@@ -23,23 +23,31 @@ use netsplit_parts::names;
 use netsplit_parts::paxos;
 use netsplit_parts::paxos::{Command, Paxos, PaxosCtx, Replica as Core, Role, Value, set_of};
 
-/// A replica's membership status.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum MemberStatus {
     /// It has no complete copy yet.
     #[default]
-    Copies,
+    Copying,
     /// It has a complete copy, but no vote.
     Ready,
-    /// It is a voting member.
-    Votes,
+    Voting,
 }
 
-/// A replica.
+/// The last lease that a replica has granted to a leader.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct GrantedLease {
+    leader: NodeId,
+    /// When the lease expires (ns of elapsed time).
+    end: Nanos,
+}
+
+/// Stands for the leader of a lease that a replica may have granted before it crashed.
+const UNKNOWN_LEADER: NodeId = NodeId(u32::MAX);
+
 #[derive(Clone, Debug)]
 pub struct Replica {
     /// The partition's number within its region.
-    pub group: u32,
+    pub partition: u32,
     pub(super) me: NodeId,
     pub(super) region: u32,
     /// Whether it is a log replica, which stores no items.
@@ -50,14 +58,13 @@ pub struct Replica {
     pub table: Table,
     /// The last slot applied to the table.
     pub slot: u64,
-    /// Its membership status.
-    pub standing: MemberStatus,
-    /// Whether the standing has yet to be written to disk.
+    pub status: MemberStatus,
+    /// Whether the status has yet to be written to disk.
     is_status_unsaved: bool,
     /// When it started copying (ns of elapsed time).
     copy_started_at: Option<Nanos>,
-    /// The leader to which it has granted a lease, and when that lease expires (ns of elapsed time).
-    pub owed: (NodeId, Nanos),
+
+    pub(super) granted_lease: GrantedLease,
     /// When the previous leader's lease expires. This replica does not serve before then (ns of elapsed
     /// time).
     pub(super) old_lease_end: Nanos,
@@ -68,7 +75,7 @@ pub struct Replica {
     /// When it asked the others whether they hear the leader, and the bit set of those that do not.
     pre_vote: Option<(Nanos, u32)>,
     /// The leader state, while this replica leads.
-    pub reign: Option<LeaderState>,
+    pub leader_state: Option<LeaderState>,
     /// The token buckets for strong reads, writes, and this replica's share of eventual reads.
     pub(super) buckets: [Bucket; 3],
     /// The write capacity used, in half units.
@@ -90,22 +97,22 @@ impl Replica {
         let core = Core::new(Arc::new(paxos_config), me, peers).in_group(partition);
         let is_member = home_nodes.contains(&me);
         Self {
-            group: partition,
+            partition,
             me,
             region,
             log_only: layout.zone(me).is_none(),
             core: if is_member { core } else { core.non_voting() },
             table: Table::new(region),
             slot: 0,
-            standing: MemberStatus::Copies,
+            status: MemberStatus::Copying,
             is_status_unsaved: false,
             copy_started_at: None,
-            owed: (me, 0),
+            granted_lease: GrantedLease { leader: me, end: 0 },
             old_lease_end: 0,
             last_leader_contact: 0,
             no_election_until: 0,
             pre_vote: None,
-            reign: None,
+            leader_state: None,
             buckets: [Bucket::default(); 3],
             meter: Meter::default(),
             recent: DisplayOnly::default(),
@@ -118,13 +125,13 @@ impl Replica {
         event: &mut EventContext<'_, '_>,
         action: impl FnOnce(&mut Core, &mut PaxosCtx<'_>) -> R,
     ) -> R {
-        let (partition, now, (lease_holder, lease_end), core) =
-            (self.group, event.now, self.owed, &mut self.core);
+        let (partition, now, lease, core) = (self.partition, event.now, self.granted_lease, &mut self.core);
         let time = |message: &Paxos| match message {
             Paxos::Heartbeat { .. } => now,
-            // The new leader must know how long the old lease may still last.
-            Paxos::Promise { ballot, .. } if u64::from(lease_holder.0) != ballot & 0xff => {
-                lease_end.saturating_sub(now)
+            // The new leader must know how long the old lease may still last, unless that lease is its
+            // own. The low byte of a ballot is the node that leads it.
+            Paxos::Promise { ballot, .. } if u64::from(lease.leader.0) != ballot & 0xff => {
+                lease.end.saturating_sub(now)
             }
             _ => 0,
         };
@@ -139,7 +146,7 @@ impl Replica {
 
     /// Sets the membership status and persists it.
     pub(super) fn set_status(&mut self, status: MemberStatus, event: &mut EventContext<'_, '_>) {
-        self.standing = status;
+        self.status = status;
         self.is_status_unsaved = true;
         self.save_status(event);
     }
@@ -155,53 +162,52 @@ impl Replica {
 
     fn save_status(&mut self, event: &mut EventContext<'_, '_>) {
         if self.is_status_unsaved {
-            self.is_status_unsaved = event.ctx.write(Write::Standing(self.group, self.standing)).is_err();
+            self.is_status_unsaved = event.ctx.write(Write::Status(self.partition, self.status)).is_err();
         }
     }
 
     /// Starts or restarts from the state on disk.
     pub(super) fn start(&mut self, disk: &Disk, event: &mut EventContext<'_, '_>) {
         let empty = paxos::Disk::default();
-        let log = disk.logs.get(&self.group).unwrap_or(&empty);
+        let log = disk.logs.get(&self.partition).unwrap_or(&empty);
         if event.ctx.incarnation() == 0 {
             if self.core.is_member() {
-                self.set_status(MemberStatus::Votes, event);
+                self.set_status(MemberStatus::Voting, event);
             }
         } else {
-            self.standing = disk.standing.get(&self.group).copied().unwrap_or_default();
+            self.status = disk.status.get(&self.partition).copied().unwrap_or_default();
             // It may have granted a lease just before the crash, and does not know to which leader.
-            self.owed = (NodeId(u32::MAX), event.plan.config.lease);
+            self.granted_lease = GrantedLease { leader: UNKNOWN_LEADER, end: event.layout.config.lease };
         }
         self.with_paxos(event, |core, ctx| core.start(log, ctx));
         self.core.recall_members();
-        let is_first_leader = event.plan.home(self.region, self.group).first() == Some(&self.me);
+        let is_first_leader = event.layout.home(self.region, self.partition).first() == Some(&self.me);
         if event.ctx.incarnation() == 0 && is_first_leader {
             self.start_election(event);
         }
     }
 
     pub(super) fn recall(&mut self, disk: &Disk) {
-        if let Some(log) = disk.logs.get(&self.group) {
+        if let Some(log) = disk.logs.get(&self.partition) {
             self.core.recall(log);
             self.core.recall_members();
         }
-        self.standing = disk.standing.get(&self.group).copied().unwrap_or_default();
+        self.status = disk.status.get(&self.partition).copied().unwrap_or_default();
     }
 
     // ---- finding a leader (6.2) ----
 
-    /// Starts an election.
     fn start_election(&mut self, event: &mut EventContext<'_, '_>) {
-        (self.pre_vote, self.no_election_until) = (None, event.now + event.plan.config.silence);
-        if self.owed.0 != self.me {
-            self.old_lease_end = self.old_lease_end.max(self.owed.1);
+        (self.pre_vote, self.no_election_until) = (None, event.now + event.layout.config.silence);
+        if self.granted_lease.leader != self.me {
+            self.old_lease_end = self.old_lease_end.max(self.granted_lease.end);
         }
         self.with_paxos(event, Core::prepare);
     }
 
     /// Its rank among the partition's storage nodes, counting from the one after the last leader.
     fn candidate_rank(&self, layout: &Layout) -> u64 {
-        let home_nodes = layout.home(self.region, self.group);
+        let home_nodes = layout.home(self.region, self.partition);
         let position = |node: NodeId| home_nodes.iter().position(|other| *other == node);
         let after = self.core.leader.and_then(position).map_or(0, |position| position + 1);
         position(self.me).map_or(home_nodes.len(), |position| {
@@ -209,9 +215,14 @@ impl Replica {
         }) as u64
     }
 
+    /// The last slot of its log, whether or not that is decided.
+    pub(super) fn last_slot(&self) -> u64 {
+        self.core.accepted.keys().next_back().copied().unwrap_or(0).max(self.core.decided())
+    }
+
     /// Whether it may start an election.
     pub(super) fn may_lead(&self) -> bool {
-        !self.log_only && self.standing == MemberStatus::Votes && self.core.is_member()
+        !self.log_only && self.status == MemberStatus::Voting && self.core.is_member()
     }
 
     /// When it suspects the leader, unless it hears from it first (ns of elapsed time).
@@ -222,12 +233,12 @@ impl Replica {
 
     /// If the leader has timed out, asks the other replicas whether they still hear it.
     pub(super) fn check_leader_timeout(&mut self, event: &mut EventContext<'_, '_>) {
-        let (now, config) = (event.now, &event.plan.config);
+        let (now, config) = (event.now, &event.layout.config);
         let is_asking = self.pre_vote.is_some_and(|(since, _)| now < since + config.silence);
         if !self.may_lead()
             || self.core.role == Role::Leading
             || is_asking
-            || now < self.leader_deadline(event.plan)
+            || now < self.leader_deadline(event.layout)
         {
             return;
         }
@@ -238,7 +249,7 @@ impl Replica {
         let silent_leader = self.core.leader.filter(|leader| *leader != self.me);
         let others: Vec<NodeId> =
             self.core.peers().iter().copied().filter(|peer| Some(*peer) != silent_leader).collect();
-        let (layout, partition) = (event.plan, self.group);
+        let (layout, partition) = (event.layout, self.partition);
         event.ctx.note(|| match silent_leader {
             Some(leader) => {
                 Text::new("dynamodb-doubts").with("partition", layout.name(partition)).with("leader", leader)
@@ -246,43 +257,47 @@ impl Replica {
             None => Text::new("dynamodb-doubts-all").with("partition", layout.name(partition)),
         });
         for peer in others {
-            event.send(peer, Rpc::Doubt(self.group));
+            event.send(peer, Rpc::Doubt(self.partition));
         }
-        self.count_pre_vote(None, event);
+        self.start_election_if_supported(event);
     }
 
     /// Tells another replica whether this one hears the leader.
     pub(super) fn handle_pre_vote_request(&self, from: NodeId, event: &mut EventContext<'_, '_>) {
-        let holds_lease = self.reign.is_some() && event.now < self.lease_end(event.plan);
+        let holds_lease = self.leader_state.is_some() && event.now < self.lease_end(event.layout);
         let follows_other = self.core.leader.is_some_and(|leader| leader != self.me && leader != from);
-        let config = &event.plan.config;
+        let config = &event.layout.config;
         let hears_leader = holds_lease
             || follows_other
                 && event.now < self.last_leader_contact + (config.silence / 2).max(2 * config.heartbeat);
-        event.send(from, Rpc::Hears(self.group, hears_leader));
+        event.send(from, Rpc::Hears(self.partition, hears_leader));
     }
 
-    /// Counts a reply to its question, and starts an election once a majority cannot hear the leader. `None`
-    /// checks for a majority before any reply.
-    pub(super) fn count_pre_vote(
+    /// Counts a reply to the pre-vote. A single replica that still hears the leader cancels it.
+    pub(super) fn handle_pre_vote(
         &mut self,
-        answer: Option<(NodeId, bool)>,
+        from: NodeId,
+        hears_leader: bool,
         event: &mut EventContext<'_, '_>,
     ) {
         let Some((_, supporters)) = &mut self.pre_vote else { return };
-        if let Some((from, hears_leader)) = answer {
-            if hears_leader {
-                self.recent.0.leader_confirmed = Some((from, event.now));
-                (self.pre_vote, self.no_election_until) = (None, event.now + event.plan.config.silence);
-                let (layout, partition) = (event.plan, self.group);
-                event.ctx.note(|| {
-                    Text::new("dynamodb-drops").with("partition", layout.name(partition)).with("node", from)
-                });
-                return;
-            }
+        if !hears_leader {
             *supporters |= set_of([from]);
+            return self.start_election_if_supported(event);
         }
-        if (supporters.count_ones() as usize + 1) * 2 > self.core.member_count() {
+        self.recent.0.leader_confirmed = Some((from, event.now));
+        (self.pre_vote, self.no_election_until) = (None, event.now + event.layout.config.silence);
+        let (layout, partition) = (event.layout, self.partition);
+        event.ctx.note(|| {
+            Text::new("dynamodb-drops").with("partition", layout.name(partition)).with("node", from)
+        });
+    }
+
+    /// Starts an election if a majority, including this replica, cannot hear the leader.
+    fn start_election_if_supported(&mut self, event: &mut EventContext<'_, '_>) {
+        if let Some((_, supporters)) = self.pre_vote
+            && (supporters.count_ones() as usize + 1) * 2 > self.core.member_count()
+        {
             self.start_election(event);
         }
     }
@@ -300,24 +315,24 @@ impl Replica {
         let mut renewed_ballot = None;
         match &message {
             // A replica without a vote only learns.
-            Paxos::Prepare { .. } | Paxos::Accept { .. } if self.standing != MemberStatus::Votes => return,
+            Paxos::Prepare { .. } | Paxos::Accept { .. } if self.status != MemberStatus::Voting => return,
             Paxos::Heartbeat { ballot, .. } if *ballot >= promised => {
                 // After a long gap between heartbeats, the copy starts over.
-                let restarts_copy =
-                    now > self.last_leader_contact + 2 * event.plan.config.lease + event.plan.config.silence;
+                let restarts_copy = now
+                    > self.last_leader_contact + 2 * event.layout.config.lease + event.layout.config.silence;
                 if restarts_copy || self.copy_started_at.is_none() {
                     self.copy_started_at = Some(now);
                 }
-                (self.last_leader_contact, self.pre_vote, self.owed) =
-                    (now, None, (from, now + event.plan.config.lease));
-                self.recent.0.record_lease_grant(from, now, self.owed.1);
+                (self.last_leader_contact, self.pre_vote) = (now, None);
+                self.granted_lease = GrantedLease { leader: from, end: now + event.layout.config.lease };
+                self.recent.0.record_lease_grant(from, now, self.granted_lease.end);
                 renewed_ballot = Some(*ballot);
             }
             Paxos::Accept { ballot, .. } if *ballot >= promised => {
                 (self.last_leader_contact, self.pre_vote) = (now, None)
             }
             Paxos::Prepare { ballot, .. } if *ballot > promised => {
-                self.no_election_until = now + event.plan.config.silence;
+                self.no_election_until = now + event.layout.config.silence;
             }
             Paxos::Promise { ballot, .. } if *ballot == self.core.ballot => {
                 self.old_lease_end = self.old_lease_end.max(now + time)
@@ -329,32 +344,32 @@ impl Replica {
             self.finish_copy_if_due(event);
             let (decided, incarnation) = (self.core.decided(), event.ctx.incarnation());
             let grant =
-                LeaseGrant { ballot, asked: time, decided, life: incarnation, standing: self.standing };
-            event.send(from, Rpc::Held(self.group, grant));
+                LeaseGrant { ballot, heartbeat_sent_at: time, decided, incarnation, status: self.status };
+            event.send(from, Rpc::Held(self.partition, grant));
         }
     }
 
     /// Marks the copy as complete once the copy time has passed.
     pub(super) fn finish_copy_if_due(&mut self, event: &mut EventContext<'_, '_>) {
-        let config = &event.plan.config;
+        let config = &event.layout.config;
         let copy_duration = if self.log_only { config.log_copy } else { config.full_copy };
         let done = self.copy_started_at.is_some_and(|since| event.now >= since + copy_duration);
-        if self.standing == MemberStatus::Copies && done {
+        if self.status == MemberStatus::Copying && done {
             self.set_status(MemberStatus::Ready, event);
         }
     }
 
     /// The remaining and the total time of a copy in progress (ns).
-    pub fn copies(&self, layout: &Layout, now: Nanos) -> Option<(Nanos, Nanos)> {
+    pub fn copy_progress(&self, layout: &Layout, now: Nanos) -> Option<(Nanos, Nanos)> {
         let copy_duration = if self.log_only { layout.config.log_copy } else { layout.config.full_copy };
-        let since = self.copy_started_at.filter(|_| self.standing == MemberStatus::Copies)?;
+        let since = self.copy_started_at.filter(|_| self.status == MemberStatus::Copying)?;
         Some(((since + copy_duration).saturating_sub(now), copy_duration))
     }
 
     /// Becomes a voting member once it has learned the slot that added it.
     pub(super) fn handle_welcome(&mut self, slot: u64, event: &mut EventContext<'_, '_>) {
-        if self.standing == MemberStatus::Ready && self.core.decided() >= slot && self.core.is_member() {
-            self.set_status(MemberStatus::Votes, event);
+        if self.status == MemberStatus::Ready && self.core.decided() >= slot && self.core.is_member() {
+            self.set_status(MemberStatus::Voting, event);
         }
     }
 
@@ -373,18 +388,23 @@ impl Replica {
         if let Command::Members(members) = value.command {
             // After a restart, the log is applied again, including removals that have since been undone.
             let is_removed = members & set_of([self.me]) == 0 && !self.core.is_member();
-            if is_removed && self.standing == MemberStatus::Votes {
+            if is_removed && self.status == MemberStatus::Voting {
                 // A removed log replica's data is useless, but a full copy keeps learning.
-                let status = if self.log_only { MemberStatus::Copies } else { MemberStatus::Ready };
+                let status = if self.log_only { MemberStatus::Copying } else { MemberStatus::Ready };
                 self.copy_started_at = None;
                 self.set_status(status, event);
             }
             return self.on_members_changed(members, event);
         }
-        let Some(record) = Record::of(value).filter(|_| !self.log_only) else { return };
+        if self.log_only {
+            return;
+        }
+        let Some(record) = Record::decode(value) else { return };
         let applied = self.table.apply(record);
         self.reply_after_apply(record, applied, event);
-        if let (Some(lost), Some(change), true) = (applied.dropped, applied.made, self.reign.is_some()) {
+        if self.leader_state.is_some()
+            && let (Some(lost), Some(change)) = (applied.dropped, applied.change)
+        {
             event.ctx.notable(|| {
                 let value =
                     |value: Option<u64>| value.map_or_else(|| "nothing".to_owned(), names::format_value);
@@ -401,15 +421,15 @@ impl Replica {
         Digest::new()
             .add(self.core.digest())
             .add(self.table.digest())
-            .add(digest::hashed(&(self.standing, self.owed.0, self.pre_vote)))
-            .add(self.reign.as_ref().map_or(0, LeaderState::digest))
+            .add(digest::hashed(&(self.status, self.granted_lease.leader, self.pre_vote)))
+            .add(self.leader_state.as_ref().map_or(0, LeaderState::digest))
             .end()
     }
 
     pub(super) fn heap(&self) -> usize {
         2 * self.core.chosen.heap()
             + self.table.heap()
-            + self.reign.as_ref().map_or(0, LeaderState::heap)
+            + self.leader_state.as_ref().map_or(0, LeaderState::heap)
             + 1_200
     }
 }

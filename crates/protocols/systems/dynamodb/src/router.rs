@@ -44,10 +44,9 @@ struct PendingRequest {
     cost: u64,
 }
 
-/// A request router.
 #[derive(Clone, Debug)]
 pub struct Router {
-    pub(super) plan: Arc<Layout>,
+    pub(super) layout: Arc<Layout>,
     region: usize,
     /// The cached partition map.
     pub map: Map<u32, Entry>,
@@ -65,7 +64,7 @@ pub struct Router {
     /// The number of requests throttled because the table had no capacity left.
     pub throttled: u64,
     /// The number of requests sent to a node that could not serve the partition.
-    pub astray: u64,
+    pub misrouted: u64,
 }
 
 impl Router {
@@ -76,7 +75,7 @@ impl Router {
         let share = |rate: u64| 2 * rate * (GRANT_PERIOD / SECOND) / routers;
         let tokens = [share(layout.config.read_units), share(layout.config.write_units)];
         Self {
-            plan: layout,
+            layout,
             region,
             map: Map::new(),
             last_number: 0,
@@ -88,12 +87,12 @@ impl Router {
             refunded: [0; 2],
             tokens_requested_at: 0,
             throttled: 0,
-            astray: 0,
+            misrouted: 0,
         }
     }
 
     fn send_to_directory(&self, rpc: Rpc, ctx: &mut Ctx<'_, Member>) {
-        ctx.send(self.plan.regions[self.region].directory, Envelope::Server(Dynamo::Talk(rpc)));
+        ctx.send(self.layout.regions[self.region].directory, Envelope::Server(Dynamo::Talk(rpc)));
     }
 
     /// Reports its usage and requests tokens for the next period.
@@ -109,7 +108,7 @@ impl Router {
     fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         self.pending.retain(|_, pending| pending.deadline > now);
-        let layout = Arc::clone(&self.plan);
+        let layout = Arc::clone(&self.layout);
         let (is_write, reads) = (request.operation.function.may_write(), layout.reads(request.client));
         let is_eventual_read = !is_write && reads != Reads::Strong;
         let (kind, cost) = (usize::from(is_write), layout.config.cost(is_write, !is_eventual_read));
@@ -174,7 +173,7 @@ impl Router {
         request.operation.number = number;
         let routed = Rpc::Routed(request, pending.partition, !pending.is_eventual_read);
         if !request.operation.function.may_write() {
-            ctx.set_timer(RETRY_DELAY, Timer::Again(number, pending.tries));
+            ctx.set_timer(RETRY_DELAY, Timer::Retry(number, pending.tries));
         }
         ctx.send(to, Envelope::Server(Dynamo::Talk(routed)));
     }
@@ -199,8 +198,8 @@ impl Router {
         hint: Option<NodeId>,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        self.astray += 1;
-        let (layout, now) = (Arc::clone(&self.plan), ctx.elapsed());
+        self.misrouted += 1;
+        let (layout, now) = (Arc::clone(&self.layout), ctx.elapsed());
         let Some(pending) = self.pending.get_mut(&number).filter(|pending| pending.sent_to == Some(from))
         else {
             return;
@@ -236,7 +235,7 @@ impl Router {
             if entry.is_some() {
                 self.route(number, None, ctx);
             } else {
-                ctx.set_timer(RETRY_DELAY, Timer::Again(number, tries));
+                ctx.set_timer(RETRY_DELAY, Timer::Retry(number, tries));
             }
         }
     }
@@ -275,7 +274,7 @@ impl Role<Member> for Router {
                 self.request_tokens(ctx);
                 ctx.set_timer(GRANT_PERIOD, Timer::Tick);
             }
-            Timer::Again(number, tries) => {
+            Timer::Retry(number, tries) => {
                 let now = ctx.elapsed();
                 let Some(pending) = self
                     .pending
@@ -302,7 +301,7 @@ impl Role<Member> for Router {
     }
 
     fn demand(&self, _: NodeId, _: &Envelope<Dynamo>) -> Nanos {
-        self.plan.config.service
+        self.layout.config.service
     }
 
     fn digest(&self) -> u64 {

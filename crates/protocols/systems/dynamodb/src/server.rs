@@ -39,35 +39,27 @@ roles! {
 /// How often a node checks its timeouts (ns).
 const TICK: Nanos = 50 * MILLISECOND;
 
-/// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// A timer of a partition's Paxos log.
     Paxos(u32, paxos::Timer),
-    /// The periodic tick.
     Tick,
     /// The previous leader's lease on this partition has expired.
     Alarm(u32),
     /// Router: the retry timeout of (request number, attempt).
-    Again(u64, u32),
+    Retry(u64, u32),
 }
 
-/// A disk write.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// A write to a partition's log.
     Log(u32, paxos::Write),
-    /// A replica's membership status.
-    Standing(u32, MemberStatus),
+    Status(u32, MemberStatus),
 }
 
 /// A node's disk, by partition. The items are rebuilt from the log.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
-    /// Logs.
     pub logs: Map<u32, paxos::Disk>,
-    /// Each replica's membership status.
-    pub standing: Map<u32, MemberStatus>,
+    pub status: Map<u32, MemberStatus>,
 }
 
 impl Storage for Disk {
@@ -78,7 +70,7 @@ impl Storage for Disk {
             Write::Log(partition, write) => {
                 self.logs.get_or_insert_with(partition, paxos::Disk::default).apply(write)
             }
-            Write::Standing(partition, status) => drop(self.standing.insert(partition, status)),
+            Write::Status(partition, status) => drop(self.status.insert(partition, status)),
         }
     }
 }
@@ -88,28 +80,22 @@ impl Storage for Disk {
 pub enum SentReply {
     /// It acknowledged the write in a slot.
     Acknowledged {
-        /// The partition.
-        group: u32,
-        /// The slot.
+        partition: u32,
         slot: u64,
         /// The item.
         key: u64,
         /// The version.
         stamp: Stamp,
     },
-    /// It answered a strong read.
     StrongRead {
-        /// The partition.
-        group: u32,
+        partition: u32,
         /// The item.
         key: u64,
         /// The version that it returned, or 0 for none.
         stamp: Stamp,
     },
-    /// It answered an eventual read.
     Read {
-        /// The partition.
-        group: u32,
+        partition: u32,
         /// Whether the node is a log replica.
         log_only: bool,
     },
@@ -119,18 +105,14 @@ pub enum SentReply {
 pub struct EventContext<'a, 'b> {
     /// The node's elapsed time (ns).
     pub now: Nanos,
-    /// The cluster layout.
-    pub plan: &'a Layout,
-    /// The replies sent in this event.
-    pub deeds: &'a mut Vec<SentReply>,
+    pub layout: &'a Layout,
+    pub sent_replies: &'a mut Vec<SentReply>,
     pub(super) answered: &'a mut u64,
     pub(super) throttled: &'a mut u64,
-    /// The node's context.
     pub ctx: &'a mut Ctx<'b, Member>,
 }
 
 impl EventContext<'_, '_> {
-    /// Sends a message.
     pub fn send(&mut self, to: NodeId, rpc: Rpc) {
         self.ctx.send(to, Envelope::Server(Dynamo::Talk(rpc)));
     }
@@ -146,15 +128,14 @@ pub(super) fn redirect(request: &Request, layout: &Layout, ctx: &mut Ctx<'_, Mem
 /// A storage node or a log node.
 #[derive(Clone, Debug)]
 pub struct Server {
-    pub(super) plan: Arc<Layout>,
-    /// Its region.
+    pub(super) layout: Arc<Layout>,
     pub region: u32,
     /// Whether it is a log node, which stores no items.
     pub log_only: bool,
     /// One replica per partition, in order, including partitions that it is not a member of yet.
     pub replicas: Vec<Replica>,
     /// The replies sent in the last event.
-    pub deeds: Vec<SentReply>,
+    pub sent_replies: Vec<SentReply>,
     /// The number of operations served since it started.
     pub answered: u64,
     /// The number of operations throttled by a partition's limit.
@@ -166,12 +147,11 @@ impl Server {
         let region = layout.region_of(me);
         let log_only = layout.regions[region as usize].logs.contains(&me);
         let replicas = (0..layout.groups()).map(|partition| Replica::new(&layout, partition, me)).collect();
-        Self { region, log_only, replicas, plan: layout, deeds: Vec::new(), answered: 0, throttled: 0 }
+        Self { region, log_only, replicas, layout, sent_replies: Vec::new(), answered: 0, throttled: 0 }
     }
 
-    /// Its replica of a partition.
     pub fn replica(&self, partition: u32) -> Option<&Replica> {
-        self.replicas.iter().find(|replica| replica.group == partition)
+        self.replicas.iter().find(|replica| replica.partition == partition)
     }
 
     /// Runs `action` on the replica of one partition, or on all replicas.
@@ -181,13 +161,14 @@ impl Server {
         ctx: &mut Ctx<'_, Member>,
         mut action: impl FnMut(&mut Replica, &mut EventContext<'_, '_>),
     ) {
-        self.deeds.clear();
-        let layout = Arc::clone(&self.plan);
-        let Self { deeds: sent_replies, answered, throttled, replicas, .. } = self;
+        self.sent_replies.clear();
+        let layout = Arc::clone(&self.layout);
+        let Self { sent_replies, answered, throttled, replicas, .. } = self;
         let mut event =
-            EventContext { now: ctx.elapsed(), plan: &layout, deeds: sent_replies, answered, throttled, ctx };
-        for replica in
-            replicas.iter_mut().filter(|replica| partition.is_none_or(|partition| replica.group == partition))
+            EventContext { now: ctx.elapsed(), layout: &layout, sent_replies, answered, throttled, ctx };
+        for replica in replicas
+            .iter_mut()
+            .filter(|replica| partition.is_none_or(|partition| replica.partition == partition))
         {
             action(replica, &mut event);
             replica.after_event(&mut event);
@@ -195,12 +176,12 @@ impl Server {
     }
 
     fn handle_rpc(&mut self, from: NodeId, rpc: Rpc, ctx: &mut Ctx<'_, Member>) {
-        let partition = rpc.partition(&self.plan);
+        let partition = rpc.partition(&self.layout);
         self.with_replicas(partition, ctx, |replica, event| match &rpc {
             Rpc::Routed(request, _, strong) => replica.handle_request(request, *strong, event),
             Rpc::Held(_, grant) => replica.handle_lease_grant(from, *grant, event),
             Rpc::Doubt(_) => replica.handle_pre_vote_request(from, event),
-            Rpc::Hears(_, hears_leader) => replica.count_pre_vote(Some((from, *hears_leader)), event),
+            Rpc::Hears(_, hears_leader) => replica.handle_pre_vote(from, *hears_leader, event),
             Rpc::Welcome(_, slot) => replica.handle_welcome(*slot, event),
             Rpc::Changes(_, source, after, changes) => {
                 replica.handle_changes(from, *source, *after, changes, event)
@@ -214,14 +195,14 @@ impl Server {
     }
 }
 
-/// The ticket of the sync that saves the initial standings, which nothing waits for.
+/// The ticket of the sync that saves the initial statuses, which nothing waits for.
 const STATUS_TICKET: u64 = u64::MAX;
 
 impl Role<Member> for Server {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
         self.with_replicas(None, ctx, |replica, event| replica.start(disk, event));
         if ctx.incarnation() == 0 {
-            // Without its standing on disk, a replica that restarts cannot tell that it may vote.
+            // Without its status on disk, a replica that restarts cannot tell that it may vote.
             ctx.sync(STATUS_TICKET);
         }
         ctx.set_timer(TICK, Timer::Tick);
@@ -233,9 +214,9 @@ impl Role<Member> for Server {
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Dynamo>, ctx: &mut Ctx<'_, Member>) {
-        self.deeds.clear();
+        self.sent_replies.clear();
         match message {
-            Envelope::Client(ClientMessage::Request(request)) => redirect(&request, &self.plan, ctx),
+            Envelope::Client(ClientMessage::Request(request)) => redirect(&request, &self.layout, ctx),
             Envelope::Client(_) => {}
             Envelope::Server(Dynamo::Talk(rpc)) => self.handle_rpc(from, rpc, ctx),
             Envelope::Server(Dynamo::Paxos(partition, time, message)) => {
@@ -266,7 +247,7 @@ impl Role<Member> for Server {
                 ctx.set_timer(TICK, Timer::Tick);
             }
             Timer::Alarm(partition) => self.with_replicas(Some(partition), ctx, |_, _| {}),
-            Timer::Again(..) => {}
+            Timer::Retry(..) => {}
         }
     }
 
@@ -280,16 +261,16 @@ impl Role<Member> for Server {
     }
 
     fn demand(&self, _: NodeId, _: &Envelope<Dynamo>) -> Nanos {
-        self.plan.config.service
+        self.layout.config.service
     }
 
     fn query_time(&self, message: &Envelope<Dynamo>) -> Option<Nanos> {
         let Envelope::Server(Dynamo::Talk(Rpc::Routed(request, partition, needs_leader))) = message else {
             return None;
         };
-        let replica = self.replicas.iter().find(|replica| replica.group == *partition)?;
+        let replica = self.replicas.iter().find(|replica| replica.partition == *partition)?;
         let executes = if *needs_leader {
-            replica.reign.as_ref().is_some_and(|leader_state| leader_state.serves)
+            replica.leader_state.as_ref().is_some_and(|state| state.serves)
         } else {
             !replica.log_only
         };
@@ -320,6 +301,7 @@ impl Rpc {
             | Self::Welcome(partition, _) => Some(*partition),
             Self::Changes(to, ..) => Some(layout.local(*to).1),
             Self::Got(_, source, ..) | Self::Astray(_, source, _) => Some(layout.local(*source).1),
+            // Other messages are not for replicas. `None` would select all of them, so name a partition that none has.
             _ => Some(u32::MAX),
         }
     }

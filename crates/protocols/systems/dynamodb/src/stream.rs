@@ -29,9 +29,9 @@ pub struct Link {
     /// The stream position scanned so far, or `None` until the receiver has said where to resume.
     scanned: Option<u64>,
     /// The position of the last change sent.
-    pub after: u64,
+    pub last_sent: u64,
     /// The position of the last change that the receiver has confirmed.
-    pub has: u64,
+    pub confirmed: u64,
     /// When the receiver last replied or was probed (ns of elapsed time).
     last_contact: Option<Nanos>,
 }
@@ -46,7 +46,14 @@ impl Link {
         let others = (0..layout.regions.len() as u32).filter(|other| *other != region);
         let receivers = index.into_iter().chain(others.map(|other| layout.global(other, partition)));
         receivers
-            .map(|to| Self { to, target_index: 0, scanned: None, after: 0, has: 0, last_contact: None })
+            .map(|to| Self {
+                to,
+                target_index: 0,
+                scanned: None,
+                last_sent: 0,
+                confirmed: 0,
+                last_contact: None,
+            })
             .collect()
     }
 
@@ -65,20 +72,23 @@ impl Link {
 impl Replica {
     /// Sends new changes, and probes receivers that have timed out.
     pub(super) fn stream_changes(&mut self, event: &mut EventContext<'_, '_>) {
-        let (now, layout, region) = (event.now, event.plan, self.region);
+        let (now, layout, region) = (event.now, event.layout, self.region);
         if !self.leads(layout, now) {
             return;
         }
-        let source = layout.global(region, self.group);
-        let Some(leader_state) = &mut self.reign else { return };
+        let source = layout.global(region, self.partition);
+        let Some(leader_state) = &mut self.leader_state else { return };
         for link in &mut leader_state.links {
-            let awaits_reply = link.scanned.is_none() || link.has < link.after;
+            let awaits_reply = link.scanned.is_none() || link.confirmed < link.last_sent;
             if awaits_reply
                 && link.last_contact.is_none_or(|last_contact| now >= last_contact + RETRY_TIMEOUT)
             {
-                link.target_index += usize::from(link.last_contact.is_some());
+                // The node that was asked last has not replied, so try the next one.
+                if link.last_contact.is_some() {
+                    link.target_index += 1;
+                }
                 (link.scanned, link.last_contact) = (None, Some(now));
-                event.send(link.target(layout), Rpc::Changes(link.to, source, link.has, [].into()));
+                event.send(link.target(layout), Rpc::Changes(link.to, source, link.confirmed, [].into()));
             }
             let Some(mut cursor) = link.scanned else { continue };
             let mut batch = Vec::new();
@@ -90,12 +100,12 @@ impl Replica {
                 if batch.len() == MAX_BATCH || cursor == self.table.stream.len() as u64 && !batch.is_empty() {
                     let last = batch.last().map_or(cursor, |(position, _)| *position);
                     let changes =
-                        Rpc::Changes(link.to, source, link.after, std::mem::take(&mut batch).into());
+                        Rpc::Changes(link.to, source, link.last_sent, std::mem::take(&mut batch).into());
                     event.send(link.target(layout), changes);
-                    if link.has == link.after {
+                    if link.confirmed == link.last_sent {
                         link.last_contact = Some(now);
                     }
-                    link.after = last;
+                    link.last_sent = last;
                 }
             }
             link.scanned = Some(cursor);
@@ -111,13 +121,13 @@ impl Replica {
         changes: &[(u64, Change)],
         event: &mut EventContext<'_, '_>,
     ) {
-        let global_partition = event.plan.global(self.region, self.group);
-        if !self.leads(event.plan, event.now) {
+        let global_partition = event.layout.global(self.region, self.partition);
+        if !self.leads(event.layout, event.now) {
             let leader = self.core.leader.filter(|leader| *leader != self.me);
             return event.send(from, Rpc::Astray(global_partition, source, leader));
         }
-        let applied_position = self.table.places.get(&source).copied().unwrap_or(0);
-        let Some(leader_state) = &mut self.reign else { return };
+        let applied_position = self.table.stream_positions.get(&source).copied().unwrap_or(0);
+        let Some(leader_state) = &mut self.leader_state else { return };
         let accepted_position = leader_state
             .proposed_positions
             .get(&source)
@@ -146,12 +156,12 @@ impl Replica {
         should_resume: bool,
         event: &EventContext<'_, '_>,
     ) {
-        let links = self.reign.as_mut().map(|leader_state| &mut leader_state.links);
+        let links = self.leader_state.as_mut().map(|state| &mut state.links);
         let Some(link) = links.into_iter().flatten().find(|link| link.to == to) else { return };
         link.last_contact = Some(event.now);
-        link.has = position;
+        link.confirmed = position;
         if should_resume {
-            (link.scanned, link.after) = (Some(position), position);
+            (link.scanned, link.last_sent) = (Some(position), position);
         }
     }
 
@@ -162,10 +172,10 @@ impl Replica {
         leader: Option<NodeId>,
         event: &EventContext<'_, '_>,
     ) {
-        let (region, partition) = event.plan.local(to);
-        let links = self.reign.as_mut().map(|leader_state| &mut leader_state.links);
+        let (region, partition) = event.layout.local(to);
+        let links = self.leader_state.as_mut().map(|state| &mut state.links);
         let Some(link) = links.into_iter().flatten().find(|link| link.to == to) else { return };
-        let home_nodes = event.plan.home(region, partition);
+        let home_nodes = event.layout.home(region, partition);
         link.scanned = None;
         if let Some(index) = home_nodes.iter().position(|node| Some(*node) == leader) {
             (link.target_index, link.last_contact) = (index, None);

@@ -22,7 +22,6 @@ pub fn time(stamp: Stamp) -> Nanos {
     stamp >> 2
 }
 
-/// A stamp's region.
 pub fn region(stamp: Stamp) -> u32 {
     (stamp & 3) as u32
 }
@@ -40,14 +39,14 @@ pub struct Change {
     pub before: Stamp,
 }
 
-/// A flag in a command's client field, which marks a change replicated from another partition.
+/// A flag in a command's client field, which marks a change replicated from another partition. The next 7 bits
+/// hold the source partition, and the low 24 bits the position in its stream.
 const COPIED: u32 = 1 << 31;
 
-/// A record of the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Record {
     /// A client's operation; its number is the stamp.
-    Own(Operation),
+    Local(Operation),
     /// A change replicated from this position in the source partition's stream.
     Copied { source: u32, position: u64, change: Change },
 }
@@ -56,7 +55,7 @@ impl Record {
     /// Encodes the record as a Paxos command.
     pub fn command(self) -> Command {
         match self {
-            Self::Own(operation) => Command::Client(NodeId(0), operation),
+            Self::Local(operation) => Command::Client(NodeId(0), operation),
             Self::Copied { source, position, change: Change { key, value, stamp, before } } => {
                 let function = if value.is_some() { Function::Write } else { Function::Delete };
                 let value = value.unwrap_or(0);
@@ -70,10 +69,10 @@ impl Record {
     }
 
     /// Decodes a Paxos value. Returns `None` if it carries no data.
-    pub fn of(value: &Value) -> Option<Self> {
+    pub fn decode(value: &Value) -> Option<Self> {
         let Command::Client(from, operation) = value.command else { return None };
         if from.0 & COPIED == 0 {
-            return Some(Self::Own(operation));
+            return Some(Self::Local(operation));
         }
         let Operation { number, function, key, value, expected } = operation;
         let value = (function == Function::Write).then_some(value);
@@ -91,13 +90,12 @@ pub struct Item {
     pub stamp: Stamp,
 }
 
-/// The result of applying a record.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Applied {
     /// The reply for the client.
     pub answer: Option<u64>,
     /// The version that it created.
-    pub made: Option<Change>,
+    pub change: Option<Change>,
     /// An acknowledged version from this region that it overwrote without having seen it.
     pub dropped: Option<Item>,
 }
@@ -111,7 +109,7 @@ pub struct Table {
     /// The change stream: every version that took effect, in order.
     pub stream: Chunked<Change>,
     /// The position reached in each source partition's stream.
-    pub places: Map<u32, u64>,
+    pub stream_positions: Map<u32, u64>,
     /// The latest stamp.
     pub last: Stamp,
     /// The number of acknowledged writes from this region that were lost to concurrent writes.
@@ -119,12 +117,10 @@ pub struct Table {
 }
 
 impl Table {
-    /// Creates an empty table.
     pub fn new(region: u32) -> Self {
         Self { region, ..Self::default() }
     }
 
-    /// A key's current value.
     pub fn read(&self, key: u64) -> Option<u64> {
         self.items.get(&key)?.value
     }
@@ -135,10 +131,9 @@ impl Table {
         stamp(if last == 0 { now } else { now.max(time(last) + 1) }, self.region)
     }
 
-    /// Applies the next record.
     pub fn apply(&mut self, record: Record) -> Applied {
         match record {
-            Record::Own(Operation { number, function, key, value, expected }) => {
+            Record::Local(Operation { number, function, key, value, expected }) => {
                 let old = self.items.get(&key).copied();
                 let matches_expected = old.and_then(|old| old.value).unwrap_or(0) == expected;
                 let value = match function {
@@ -153,10 +148,10 @@ impl Table {
                 let change = Change { key, value, stamp: number, before };
                 self.put(change);
                 let answer = (function == Function::Cas).then_some(1);
-                Applied { answer, made: Some(change), dropped: None }
+                Applied { answer, change: Some(change), dropped: None }
             }
             Record::Copied { source, position, change } => {
-                let applied_position = self.places.get_or_insert_with(source, || 0);
+                let applied_position = self.stream_positions.get_or_insert_with(source, || 0);
                 *applied_position = (*applied_position).max(position);
                 let old = self.items.get(&change.key).copied();
                 if old.is_some_and(|old| old.stamp >= change.stamp) {
@@ -166,8 +161,10 @@ impl Table {
                 let is_local_version =
                     |old: &Item| region(old.stamp) == self.region && region(change.stamp) != self.region;
                 let dropped = old.filter(|old| is_local_version(old) && old.stamp > change.before);
-                self.dropped += u64::from(dropped.is_some());
-                Applied { answer: None, made: Some(change), dropped }
+                if dropped.is_some() {
+                    self.dropped += 1;
+                }
+                Applied { answer: None, change: Some(change), dropped }
             }
         }
     }
@@ -183,7 +180,6 @@ impl Table {
         32 * self.items.len() + self.stream.heap()
     }
 
-    /// Digest of the state.
     pub fn digest(&self) -> u64 {
         let items = self.items.iter().flat_map(|(key, item)| [*key, item.value.unwrap_or(0), item.stamp]);
         Digest::new().all(items).add(self.stream.len() as u64).add(self.dropped).end()

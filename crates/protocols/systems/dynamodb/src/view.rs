@@ -20,7 +20,6 @@ use netsplit_parts::names;
 use netsplit_parts::paxos::views::slot_value;
 use netsplit_parts::paxos::{CHOSEN, Command, Value, nodes_in};
 
-/// The number of log entries displayed.
 const VISIBLE_ENTRIES: u64 = 8;
 
 measures! {
@@ -42,9 +41,9 @@ measures! {
 }
 
 fn letter(value: &Value) -> &'static str {
-    match (value.command, Record::of(value)) {
+    match (value.command, Record::decode(value)) {
         (Command::Members(_), _) => "M",
-        (_, Some(Record::Own(operation))) => match operation.function.id() {
+        (_, Some(Record::Local(operation))) => match operation.function.id() {
             "write" => "W",
             "delete" => "D",
             _ => "C",
@@ -55,15 +54,16 @@ fn letter(value: &Value) -> &'static str {
 }
 
 fn partition_names<'a>(replicas: impl Iterator<Item = &'a Replica>, layout: &Layout) -> String {
-    replicas.map(|replica| layout.name(replica.group)).collect::<Vec<_>>().join(", ")
+    replicas.map(|replica| layout.name(replica.partition)).collect::<Vec<_>>().join(", ")
 }
 
 /// A storage node or a log node.
 pub(super) fn server(server: &Server, node_status: &NodeStatus, detail: Detail) -> NodeView {
-    let (layout, now) = (&*server.plan, node_status.elapsed);
-    let led_replicas = || server.replicas.iter().filter(|replica| node_status.up && replica.reign.is_some());
+    let (layout, now) = (&*server.layout, node_status.elapsed);
+    let led_replicas =
+        || server.replicas.iter().filter(|replica| node_status.up && replica.leader_state.is_some());
     let is_serving = |replica: &&Replica| replica.leads(layout, now);
-    let voting_replicas = || server.replicas.iter().filter(|replica| replica.standing == MemberStatus::Votes);
+    let voting_replicas = || server.replicas.iter().filter(|replica| replica.status == MemberStatus::Voting);
     let first = led_replicas().next();
     let role = if server.log_only {
         "role-log-node"
@@ -77,7 +77,7 @@ pub(super) fn server(server: &Server, node_status: &NodeStatus, detail: Detail) 
         first.or(voting_replicas().next()).or(server.replicas.first().filter(|_| !server.log_only));
     if let Some(first) = first {
         view.mark = if led_replicas().any(|it| is_serving(&it)) { Mark::Leader } else { Mark::LeaderInDoubt };
-        view.hue = first.group + 1;
+        view.hue = first.partition + 1;
     }
     if detail == Detail::Dot {
         return view;
@@ -93,7 +93,7 @@ pub(super) fn server(server: &Server, node_status: &NodeStatus, detail: Detail) 
         localized("phrase-log-of", &[("partitions", &partition_names(voting_replicas(), layout))])
     } else if !node_status.up
         && server.replicas.len() == 1
-        && server.replicas.iter().all(|it| Some(it.group) == layout.index())
+        && server.replicas.iter().all(|it| Some(it.partition) == layout.index())
     {
         localized("phrase-index", &[])
     } else if !node_status.up {
@@ -115,7 +115,7 @@ pub(super) fn server(server: &Server, node_status: &NodeStatus, detail: Detail) 
 
 /// Adds the timers: the lease, the wait for the old lease, and copies in progress.
 fn add_timers(server: &Server, first: Option<&Replica>, now: Nanos, view: &mut NodeView) {
-    let layout = &*server.plan;
+    let layout = &*server.layout;
     if let Some(first) = first {
         let end = first.lease_end(layout).min(now + layout.config.lease);
         if first.old_lease_end > now {
@@ -126,7 +126,7 @@ fn add_timers(server: &Server, first: Option<&Replica>, now: Nanos, view: &mut N
         if end > now {
             view.items.push(Item::Interval(
                 "dynamodb-leads",
-                end.saturating_sub(layout.config.leads_for()),
+                end.saturating_sub(layout.config.usable_lease()),
                 end,
             ));
         }
@@ -137,7 +137,7 @@ fn add_timers(server: &Server, first: Option<&Replica>, now: Nanos, view: &mut N
         ));
     }
     if let Some((remaining, copy_duration)) =
-        server.replicas.iter().find_map(|replica| replica.copies(layout, now))
+        server.replicas.iter().find_map(|replica| replica.copy_progress(layout, now))
     {
         view.items.push(Item::Timer("dynamodb-copies", remaining, copy_duration));
     }
@@ -145,11 +145,11 @@ fn add_timers(server: &Server, first: Option<&Replica>, now: Nanos, view: &mut N
 
 fn cells(replica: &Replica) -> Vec<Cell> {
     let core = &replica.core;
-    let last = core.accepted.keys().next_back().copied().unwrap_or(0).max(core.decided());
+    let last = replica.last_slot();
     let visible_slots = (last + 1).saturating_sub(VISIBLE_ENTRIES).max(1)..=last;
     let cell = |slot| match slot_value(core, slot) {
         Some((ballot, value)) => {
-            Cell { label: letter(&value).to_owned(), hue: replica.group + 1, solid: ballot == CHOSEN }
+            Cell { label: letter(&value).to_owned(), hue: replica.partition + 1, solid: ballot == CHOSEN }
         }
         None => Cell { label: "–".to_owned(), hue: 0, solid: false },
     };
@@ -157,46 +157,45 @@ fn cells(replica: &Replica) -> Vec<Cell> {
 }
 
 fn add_details(server: &Server, node_status: &NodeStatus, view: &mut NodeView) {
-    let (layout, now) = (&*server.plan, node_status.elapsed);
-    let progress_id = |replica: &Replica| match replica.standing {
+    let (layout, now) = (&*server.layout, node_status.elapsed);
+    let progress_id = |replica: &Replica| match replica.status {
         _ if !node_status.up => "phrase-progress-on-disk",
         _ if replica.leads(layout, now) => "phrase-progress-leader",
-        _ if replica.reign.is_some() => "phrase-progress-elected",
-        MemberStatus::Votes => "phrase-progress-voter",
+        _ if replica.leader_state.is_some() => "phrase-progress-elected",
+        MemberStatus::Voting => "phrase-progress-voter",
         MemberStatus::Ready => "phrase-progress-non-voter",
-        MemberStatus::Copies if replica.copies(layout, now).is_some() => "phrase-progress-copying",
-        MemberStatus::Copies => "phrase-progress-no-copy",
+        MemberStatus::Copying if replica.copy_progress(layout, now).is_some() => "phrase-progress-copying",
+        MemberStatus::Copying => "phrase-progress-no-copy",
     };
     let row = |replica: &Replica| {
-        let last = replica.core.accepted.keys().next_back().copied().unwrap_or(0);
-        let (decided, total) = (replica.core.decided(), last.max(replica.core.decided()));
+        let (decided, total) = (replica.core.decided(), replica.last_slot());
         let used = replica.meter.last(now) / 2;
         let state = localized(
             progress_id(replica),
             &[("decided", &decided), ("total", &total), ("used", &used), ("limit", &PARTITION_LIMITS[1])],
         );
-        (layout.name(replica.group), state, replica.group + 1)
+        (layout.name(replica.partition), state, replica.partition + 1)
     };
     view.items.push(Item::Table("dynamodb-partitions", server.replicas.iter().map(row).collect()));
     if !node_status.up {
         return;
     }
-    let peers = server.replicas.iter().filter_map(|replica| Some((replica, replica.reign.as_ref()?)));
+    let peers = server.replicas.iter().filter_map(|replica| Some((replica, replica.leader_state.as_ref()?)));
     let rows = peers.flat_map(|(replica, leader_state)| {
         leader_state.peers.iter().map(move |(node, peer)| {
-            let behind = replica.core.decided().saturating_sub(peer.said.decided);
+            let behind = replica.core.decided().saturating_sub(peer.grant.decided);
             (
                 node.0,
                 localized(
                     "phrase-replica-lag",
-                    &[("partition", &layout.name(replica.group)), ("lag", &behind)],
+                    &[("partition", &layout.name(replica.partition)), ("lag", &behind)],
                 ),
-                replica.group + 1,
+                replica.partition + 1,
             )
         })
     });
     view.items.push(Item::Matrix("dynamodb-peers", rows.collect()));
-    let links = server.replicas.iter().filter_map(|replica| Some((replica, replica.reign.as_ref()?)));
+    let links = server.replicas.iter().filter_map(|replica| Some((replica, replica.leader_state.as_ref()?)));
     let rows = links.flat_map(|(replica, leader_state)| {
         leader_state.links.iter().map(move |link| {
             let (region, partition) = layout.local(link.to);
@@ -205,9 +204,11 @@ fn add_details(server: &Server, node_status: &NodeStatus, view: &mut NodeView) {
             } else {
                 format!("region {}", region + 1)
             };
-            let state =
-                localized("phrase-stream-progress", &[("sent", &link.after), ("received", &link.has)]);
-            (format!("{} to {to}", layout.name(replica.group)), state, replica.group + 1)
+            let state = localized(
+                "phrase-stream-progress",
+                &[("sent", &link.last_sent), ("received", &link.confirmed)],
+            );
+            (format!("{} to {to}", layout.name(replica.partition)), state, replica.partition + 1)
         })
     });
     view.items.push(Item::Table("dynamodb-links", rows.collect()));
@@ -225,8 +226,8 @@ fn add_details(server: &Server, node_status: &NodeStatus, view: &mut NodeView) {
                 ),
                 value => value.unwrap_or_else(|| localized("phrase-deleted", &[])),
             };
-            let index = if Some(replica.group) == layout.index() { " (index)" } else { "" };
-            (format!("{}{index}", names::format_key(*key)), value, replica.group + 1)
+            let index = if Some(replica.partition) == layout.index() { " (index)" } else { "" };
+            (format!("{}{index}", names::format_key(*key)), value, replica.partition + 1)
         })
     });
     view.items.push(Item::Table("values", items.collect()));
@@ -265,7 +266,7 @@ pub(super) fn router(router: &Router, detail: Detail) -> NodeView {
         view.items.push(Item::Fact("dynamodb-refused", router.throttled.to_string()));
     }
     if detail == Detail::Full {
-        view.items.push(Item::Table("dynamodb-map", map_rows(router.map.iter(), &router.plan)));
+        view.items.push(Item::Table("dynamodb-map", map_rows(router.map.iter(), &router.layout)));
     }
     view
 }
@@ -278,7 +279,7 @@ pub(super) fn directory(directory: &Directory, detail: Detail) -> NodeView {
             &[("write", &(directory.level[1] / 2)), ("read", &(directory.level[0] / 2))],
         );
         view.items.push(Item::Fact("dynamodb-capacity", remaining));
-        view.items.push(Item::Table("dynamodb-map", map_rows(directory.map.iter(), &directory.plan)));
+        view.items.push(Item::Table("dynamodb-map", map_rows(directory.map.iter(), &directory.layout)));
     }
     view
 }
@@ -292,7 +293,7 @@ struct Leader<'a> {
 
 impl Leader<'_> {
     fn leads(&self, region: u32, partition: u32) -> bool {
-        (self.server.region, self.replica.group) == (region, partition)
+        (self.server.region, self.replica.partition) == (region, partition)
     }
 }
 
@@ -305,11 +306,11 @@ fn serving_leaders<'a>(nodes: &'a [(usize, &'a Member)], up: &'a [bool]) -> Vec<
         .filter_map(|(index, node)| Some((*index, node.storage()?)));
     for (index, server) in running {
         for replica in &server.replicas {
-            let Some(leader_state) = replica.reign.as_ref().filter(|leader_state| leader_state.serves) else {
+            let Some(leader_state) = replica.leader_state.as_ref().filter(|state| state.serves) else {
                 continue;
             };
             let leader = Leader { node: index, server, replica };
-            match leaders.iter_mut().find(|other| other.leads(server.region, replica.group)) {
+            match leaders.iter_mut().find(|other| other.leads(server.region, replica.partition)) {
                 Some(other) if other.replica.core.ballot < leader_state.ballot => *other = leader,
                 Some(_) => {}
                 None => leaders.push(leader),
@@ -324,7 +325,7 @@ pub(super) fn overview(nodes: &[(usize, &Member)], up: &[bool]) -> ClusterView {
     let leaders = serving_leaders(nodes, up);
     let servers = || nodes.iter().filter_map(|(_, node)| node.storage());
     let routers = || nodes.iter().filter_map(|(_, node)| node.router());
-    let Some(layout) = servers().next().map(|server| &server.plan) else { return view };
+    let Some(layout) = servers().next().map(|server| &server.layout) else { return view };
     let throttled =
         servers().map(|it| it.throttled).sum::<u64>() + routers().map(|it| it.throttled).sum::<u64>();
     let mut measured =
@@ -332,16 +333,16 @@ pub(super) fn overview(nodes: &[(usize, &Member)], up: &[bool]) -> ClusterView {
     let stream_position = |to: u32, source: u32| {
         let (region, partition) = layout.local(to);
         let receiver = leaders.iter().find(|leader| leader.leads(region, partition));
-        receiver.and_then(|leader| leader.replica.table.places.get(&source).copied()).unwrap_or(0)
+        receiver.and_then(|leader| leader.replica.table.stream_positions.get(&source).copied()).unwrap_or(0)
     };
     for Leader { node: index, server, replica } in &leaders {
         let region = if layout.regions.len() > 1 { format!("{}.", server.region + 1) } else { String::new() };
-        let label = format!("{region}{}: n{}", layout.name(replica.group), index + 1);
-        view.bands.push(("leaders", label, replica.group + 1));
+        let label = format!("{region}{}: n{}", layout.name(replica.partition), index + 1);
+        view.bands.push(("leaders", label, replica.partition + 1));
         measured.busiest = measured.busiest.max(replica.meter.busy() as f64 / 2.0);
         measured.dropped += replica.table.dropped as f64;
-        for link in replica.reign.iter().flat_map(|leader_state| &leader_state.links) {
-            let position = stream_position(link.to, layout.global(server.region, replica.group));
+        for link in replica.leader_state.iter().flat_map(|state| &state.links) {
+            let position = stream_position(link.to, layout.global(server.region, replica.partition));
             let missing = replica.table.stream.iter().skip(position as usize);
             let missing = missing.filter(|change| link.wants(change, layout, server.region)).count() as f64;
             if Some(layout.local(link.to).1) == layout.index() {
@@ -352,7 +353,7 @@ pub(super) fn overview(nodes: &[(usize, &Member)], up: &[bool]) -> ClusterView {
         }
     }
     view.values = measured.values();
-    let is_table = |replica: &Replica| Some(replica.group) != layout.index();
+    let is_table = |replica: &Replica| Some(replica.partition) != layout.index();
     let keys =
         |replica: &Replica| replica.table.items.values().filter(|item| item.value.is_some()).count() as u64;
     let share = |(index, node): &(usize, &Member)| {
@@ -366,26 +367,26 @@ pub(super) fn overview(nodes: &[(usize, &Member)], up: &[bool]) -> ClusterView {
         })
     };
     let range = |Leader { replica, .. }: &Leader<'_>| KeyRange {
-        label: layout.name(replica.group),
+        label: layout.name(replica.partition),
         width: 1 + keys(replica) as u32,
-        hue: replica.group + 1,
+        hue: replica.partition + 1,
         solid: true,
     };
     let mut first_region: Vec<_> =
         leaders.iter().filter(|leader| leader.server.region == 0 && is_table(leader.replica)).collect();
-    netsplit_sim::small::sort_by_key(&mut first_region, |leader| u64::from(leader.replica.group));
+    netsplit_sim::small::sort_by_key(&mut first_region, |leader| u64::from(leader.replica.partition));
     view.split = Partitioning {
         shares: nodes.iter().filter_map(share).collect(),
         map: first_region.into_iter().map(range).collect(),
         moved: None,
-        misrouted: Some(routers().map(|router| router.astray).sum()),
+        misrouted: Some(routers().map(|router| router.misrouted).sum()),
     };
     view
 }
 
 /// Locates an item's partition, leader and replicas.
 pub(super) fn find(nodes: &[(usize, &Member)], up: &[bool], key: &str) -> Option<KeyLocation> {
-    let layout = &nodes.iter().find_map(|(_, node)| node.storage())?.plan;
+    let layout = &nodes.iter().find_map(|(_, node)| node.storage())?.layout;
     let number = names::parse_key(key);
     let partition = layout.partition(number);
     let leaders = serving_leaders(nodes, up);

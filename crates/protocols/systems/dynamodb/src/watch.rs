@@ -44,15 +44,15 @@ impl PartitionWatch {
         let synced = voted.max(replica.core.decided());
         let highest = self.synced_slots.get_or_insert_with(node_id, || 0);
         // A replica that lost its disk no longer has what it confirmed.
-        *highest = if replica.standing == MemberStatus::Copies { 0 } else { synced.max(*highest) };
+        *highest = if replica.status == MemberStatus::Copying { 0 } else { synced.max(*highest) };
     }
 
     /// Checks one reply against the invariants.
     fn check_reply(&mut self, node_id: NodeId, sent_reply: SentReply, server: &Server) -> Option<Violation> {
-        let (SentReply::Acknowledged { group: partition, .. }
-        | SentReply::StrongRead { group: partition, .. }
-        | SentReply::Read { group: partition, .. }) = sent_reply;
-        let name = server.plan.name(partition);
+        let (SentReply::Acknowledged { partition, .. }
+        | SentReply::StrongRead { partition, .. }
+        | SentReply::Read { partition, .. }) = sent_reply;
+        let name = server.layout.name(partition);
         let violation = |invariant, id, add_arguments: &dyn Fn(Text) -> Text| {
             let text = Text::new(id).with("node", node_id).with("partition", name.clone());
             Some(Violation::new(invariant, &[node_id.index()], add_arguments(text)))
@@ -108,28 +108,28 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
         let server = storage(node_id.index())?;
         let mut is_first = |violation: &Violation| self.reported.add(violation.invariant);
         for replica in &server.replicas {
-            let (region, group) = (server.region, replica.group);
+            let (region, group) = (server.region, replica.partition);
             let partition = self
                 .partitions
-                .get_or_insert_with(server.plan.global(region, group), PartitionWatch::default);
+                .get_or_insert_with(server.layout.global(region, group), PartitionWatch::default);
             partition.record_synced_slot(node_id, replica);
             let core = |index: usize| {
                 let server = storage(index).filter(|server| server.region == region)?;
-                server.replica(group).filter(|it| it.standing != MemberStatus::Copies).map(|it| &it.core)
+                server.replica(group).filter(|it| it.status != MemberStatus::Copying).map(|it| &it.core)
             };
             self.pending.extend(partition.log.check(nodes.len(), core, node_id).filter(&mut is_first));
-            if replica.reign.is_some() && replica.table.dropped > partition.dropped {
+            if replica.leader_state.is_some() && replica.table.dropped > partition.dropped {
                 partition.dropped = replica.table.dropped;
                 let text = Text::new("dynamodb-breach-dropped").with("node", node_id);
-                let text = text.with("partition", server.plan.name(group));
+                let text = text.with("partition", server.layout.name(group));
                 self.pending.push_back(Violation::new("no_write_dropped", &[node_id.index()], text));
             }
         }
-        for sent_reply in &server.deeds {
-            let (SentReply::Acknowledged { group, .. }
-            | SentReply::StrongRead { group, .. }
-            | SentReply::Read { group, .. }) = sent_reply;
-            if let Some(partition) = self.partitions.get_mut(&server.plan.global(server.region, *group)) {
+        for sent_reply in &server.sent_replies {
+            let (SentReply::Acknowledged { partition: group, .. }
+            | SentReply::StrongRead { partition: group, .. }
+            | SentReply::Read { partition: group, .. }) = sent_reply;
+            if let Some(partition) = self.partitions.get_mut(&server.layout.global(server.region, *group)) {
                 self.pending
                     .extend(partition.check_reply(node_id, *sent_reply, server).filter(&mut is_first));
             }

@@ -49,8 +49,8 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let members: Vec<_> =
         context.servers::<Member>().into_iter().map(|(node, it)| (node as usize, it)).collect();
     let Some(server) = members.iter().find_map(|(_, member)| member.storage()) else { return };
-    let cluster = Cluster { members: &members, plan: &server.plan, context, key: None };
-    let layout = cluster.plan;
+    let cluster = Cluster { members: &members, layout: &server.layout, context, key: None };
+    let layout = cluster.layout;
     // The index into this list is a partition's global number.
     let partitions: Vec<Partition<'_>> = (0..layout.regions.len() as u32 * layout.groups())
         .map(|global| Partition::new(context, &cluster, layout.local(global)))
@@ -71,10 +71,10 @@ fn unneeded_nodes(
     cluster: &Cluster<'_>,
     partitions: &[Partition<'_>],
 ) -> Vec<Reason> {
-    let regions = &cluster.plan.regions;
+    let regions = &cluster.layout.regions;
     let nodes = || regions.iter().flat_map(|it| it.storage.iter().chain(&it.logs)).map(|node| node.0);
     let is_impaired = |node: u32| {
-        let peers = &regions[cluster.plan.region_of(NodeId(node)) as usize].storage;
+        let peers = &regions[cluster.layout.region_of(NodeId(node)) as usize].storage;
         let is_isolated = !peers.iter().any(|peer| peer.0 != node && context.are_connected(node, peer.0));
         is_isolated || !context.can_sync(node) || context.is_slow(node)
     };
@@ -93,7 +93,7 @@ fn unneeded_nodes(
 
 /// Returns whether a node's wall clock is wrong, in a table whose regions compare timestamps.
 fn has_wrong_clock(context: &NarrationContext<'_>, cluster: &Cluster<'_>, node: u32) -> bool {
-    cluster.plan.regions.len() > 1 && context.status(node).clock != context.now()
+    cluster.layout.regions.len() > 1 && context.status(node).clock != context.now()
 }
 
 fn standing_rule(config: &Config) -> Reason {

@@ -40,14 +40,14 @@ impl<'a> Partition<'a> {
             _ => (None, Quorum::best(context, &voters)),
         };
         let votes = |node: u32| {
-            cluster.replica(NodeId(node), number).is_some_and(|it| it.standing == MemberStatus::Votes)
+            cluster.replica(NodeId(node), number).is_some_and(|it| it.status == MemberStatus::Voting)
         };
         quorum.working.retain(|node| votes(*node));
         Self { context, cluster, region, number, leader, quorum }
     }
 
     pub(super) fn is_index(&self) -> bool {
-        self.cluster.plan.index() == Some(self.number)
+        self.cluster.layout.index() == Some(self.number)
     }
 
     pub(super) fn has_voter(&self, node: u32) -> bool {
@@ -55,8 +55,9 @@ impl<'a> Partition<'a> {
     }
 
     fn serving(&self) -> Option<&'a Replica> {
-        self.leader
-            .filter(|it| self.quorum.can_commit() && it.reign.as_ref().is_some_and(|state| state.serves))
+        self.leader.filter(|it| {
+            self.quorum.can_commit() && it.leader_state.as_ref().is_some_and(|state| state.serves)
+        })
     }
 
     /// Returns the leader, if it serves requests and can commit.
@@ -66,7 +67,7 @@ impl<'a> Partition<'a> {
 
     /// Adds the partition's name as `$partition`.
     pub(super) fn named(&self, reason: Reason) -> Reason {
-        reason.with("partition", self.cluster.plan.name(self.number))
+        reason.with("partition", self.cluster.layout.name(self.number))
     }
 
     /// Returns the running replicas, including those without a vote.
@@ -90,7 +91,7 @@ impl<'a> Partition<'a> {
 
     /// Explains why an elected leader does not serve.
     fn takeover(&self, leader: &Replica) -> Reason {
-        let (node, lease) = (leader.me.0, self.cluster.plan.config.lease);
+        let (node, lease) = (leader.me.0, self.cluster.layout.config.lease);
         let left = leader.old_lease_end.saturating_sub(self.cluster.elapsed(leader));
         if left == 0 {
             return Reason::blocking(Text::new("why-dynamodb-own-lease")).by([node]);
@@ -111,7 +112,7 @@ impl<'a> Partition<'a> {
             return Reason::blocking(Text::new("why-dynamodb-promises")).by([candidate.me.0]);
         }
         let old_leader = candidates().find_map(|it| it.core.leader).map(|leader| leader.0);
-        let is_leading = |node: u32| self.replicas().any(|it| it.me.0 == node && it.reign.is_some());
+        let is_leading = |node: u32| self.replicas().any(|it| it.me.0 == node && it.leader_state.is_some());
         let hears_leader = |it: &Replica| {
             old_leader.is_some_and(|old| is_leading(old) && self.context.can_reach(old, it.me.0))
         };
@@ -124,7 +125,7 @@ impl<'a> Partition<'a> {
         let id = if old_leader.is_some() { "why-dynamodb-silent-leader" } else { "why-dynamodb-no-leader" };
         let wait =
             candidates().filter(|it| !hears_leader(it)).fold(Reason::blocking(Text::new(id)), |wait, it| {
-                let limit = it.leader_deadline(self.cluster.plan) - it.last_leader_contact;
+                let limit = it.leader_deadline(self.cluster.layout) - it.last_leader_contact;
                 wait.timer(it.me.0, self.context.since(it.me.0, it.last_leader_contact), limit)
             });
         let faster = WhatIf::new("why-dynamodb-if-failover").scale("silence", 0.5).scale("lease", 0.5);
@@ -137,8 +138,11 @@ impl<'a> Partition<'a> {
         let node = leader.me.0;
         let degrading = |id| self.named(Reason::degrading(Text::new(id))).by([node]);
         let mut waits = Vec::new();
-        let receivers =
-            leader.reign.iter().flat_map(|state| &state.links).filter_map(|link| all.get(link.to as usize));
+        let receivers = leader
+            .leader_state
+            .iter()
+            .flat_map(|state| &state.links)
+            .filter_map(|link| all.get(link.to as usize));
         for receiver in receivers {
             // A receiver without a leader explains itself.
             let Some(to) = receiver.serving_leader().filter(|to| !self.context.are_connected(node, *to))
@@ -164,7 +168,7 @@ impl<'a> Partition<'a> {
             .replicas()
             .filter(|it| it.may_lead() && !self.context.can_reach(node, it.me.0))
             .filter(is_heard);
-        if let Some(rival) = rivals.next().filter(|_| !self.cluster.plan.config.asks_first) {
+        if let Some(rival) = rivals.next().filter(|_| !self.cluster.layout.config.asks_first) {
             waits.push(about_confirmation(degrading("why-dynamodb-rival").awaiting([rival.me.0])));
         }
         waits
@@ -174,7 +178,7 @@ impl<'a> Partition<'a> {
     pub(super) fn tolerated_faults(&self) -> Vec<Reason> {
         let Some(leader) = self.serving() else { return Vec::new() };
         let mut waits = Vec::from_iter(self.replicas().find_map(|replica| self.copy(leader, replica)));
-        let has_no_log_node = self.cluster.plan.config.log_nodes == 0;
+        let has_no_log_node = self.cluster.layout.config.log_nodes == 0;
         waits.extend(self.quorum.missing_voters(leader.me.0).map(|wait| match has_no_log_node {
             true => wait.what_if(WhatIf::new("why-dynamodb-if-log-node").set("log_nodes", Value::Int(1))),
             false => wait,
@@ -190,7 +194,7 @@ impl<'a> Partition<'a> {
     fn copy(&self, leader: &Replica, replica: &Replica) -> Option<Reason> {
         let node = replica.me.0;
         let is_wanted = leader.core.learners.contains(&replica.me) || self.has_voter(node);
-        let (left, total) = replica.copies(self.cluster.plan, self.cluster.elapsed(replica))?;
+        let (left, total) = replica.copy_progress(self.cluster.layout, self.cluster.elapsed(replica))?;
         let (id, setting) = match replica.log_only {
             true => ("why-dynamodb-log-copy", "log_copy"),
             false => ("why-dynamodb-full-copy", "full_copy"),

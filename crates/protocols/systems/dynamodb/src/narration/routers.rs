@@ -15,7 +15,7 @@ pub(super) fn waits(
     cluster: &Cluster<'_>,
     partitions: &[Partition<'_>],
 ) -> Vec<Reason> {
-    let layout = cluster.plan;
+    let layout = cluster.layout;
     let clients: Vec<u32> = context.clients::<Member>().iter().map(|(client, _)| *client).collect();
     let routers = cluster.members.iter().filter_map(|(node, member)| Some((*node as u32, member.router()?)));
     let has_running_client = clients.iter().any(|client| context.is_running(*client));
@@ -69,7 +69,7 @@ fn route(
     partition: &Partition<'_>,
 ) -> Option<Reason> {
     let leader = partition.serving_leader()?;
-    let directory = cluster.plan.regions[partition.region as usize].directory.0;
+    let directory = cluster.layout.regions[partition.region as usize].directory.0;
     let reaches = |other: u32| context.are_connected(node, other);
     // A router refreshes an entry whenever it uses it, so its cache matters only while the directory has none to give.
     let reported = cluster.members.get(directory as usize)?.1.directory()?.map.get(&partition.number);
@@ -81,7 +81,7 @@ fn route(
         } else if !reaches(leader) {
             ("why-dynamodb-unreachable-leader", leader)
         } else {
-            let reads_any_replica = match router.plan.config.reads {
+            let reads_any_replica = match router.layout.config.reads {
                 Reads::Eventual => !partition.is_index(),
                 Reads::Index => partition.is_index(),
                 Reads::Strong => false,
@@ -95,7 +95,7 @@ fn route(
 
 /// Describes a router that has used up its share of the table's capacity.
 fn throttling(node: u32, router: &Router) -> Option<Reason> {
-    let config = &router.plan.config;
+    let config = &router.layout.config;
     let [reads, writes] = router.tokens;
     let (id, setting) = if writes < config.cost(true, true) {
         ("why-dynamodb-write-capacity", "write_units")

@@ -17,7 +17,7 @@ const LIMIT: u64 = PARTITION_LIMITS[1];
 
 /// A partition's part of the axis, and its writes in the last full second.
 struct Load {
-    group: u32,
+    partition: u32,
     from: u64,
     to: u64,
     units: u64,
@@ -26,11 +26,11 @@ struct Load {
 }
 
 fn load(cluster: &Cluster<'_>, partition: u32) -> Load {
-    let edge = |partition: u32| WIDTH * u64::from(partition) / u64::from(cluster.plan.config.partitions);
+    let edge = |partition: u32| WIDTH * u64::from(partition) / u64::from(cluster.layout.config.partitions);
     let leader = cluster.leader(0, partition);
     let units = leader.map_or(0, |leader| leader.meter.last(cluster.elapsed(leader)) / 2);
     Load {
-        group: partition,
+        partition,
         from: edge(partition),
         to: edge(partition + 1),
         units,
@@ -40,7 +40,7 @@ fn load(cluster: &Cluster<'_>, partition: u32) -> Load {
 }
 
 pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
-    let config = &cluster.plan.config;
+    let config = &cluster.layout.config;
     let loads: Vec<Load> = (0..config.partitions).map(|partition| load(cluster, partition)).collect();
     let used: u64 = loads.iter().map(|load| load.units).sum();
     let mut table = Track::new(Header::new(text!("scene-dynamodb-whole-table")).id("table-capacity"));
@@ -98,9 +98,9 @@ fn push_gauge(row: &mut Track, bar: Span, used: u64, limit: u64) {
 
 fn range_row(cluster: &Cluster<'_>, loads: &[Load]) -> Track {
     let ranges = loads.iter().map(|load| {
-        let label = text!("scene-dynamodb-partition", name = cluster.plan.name(load.group));
-        let bar = Span::bar(load.from, load.to).id(cluster.partition_id(load.group));
-        bar.hue(load.group + 1).fill(Fill::Tinted).label(label)
+        let label = text!("scene-dynamodb-partition", name = cluster.layout.name(load.partition));
+        let bar = Span::bar(load.from, load.to).id(cluster.partition_id(load.partition));
+        bar.hue(load.partition + 1).fill(Fill::Tinted).label(label)
     });
     ranges.fold(Track::new(Header::new(text!("scene-dynamodb-hash-range"))), Track::with)
 }
@@ -109,7 +109,8 @@ fn usage_row(cluster: &Cluster<'_>, loads: &[Load]) -> Track {
     let mut row = Track::new(Header::new(text!("scene-dynamodb-write-units")).id("load"));
     for load in loads {
         // The id also keeps the empty gauges of neighboring partitions from being merged.
-        let bar = Span::bar(load.from, load.to).id(cluster.partition_id(load.group)).hue(load.group + 1);
+        let bar =
+            Span::bar(load.from, load.to).id(cluster.partition_id(load.partition)).hue(load.partition + 1);
         push_gauge(&mut row, bar, load.units, LIMIT);
     }
     row
@@ -117,7 +118,7 @@ fn usage_row(cluster: &Cluster<'_>, loads: &[Load]) -> Track {
 
 fn throttled_row(cluster: &Cluster<'_>, loads: &[Load]) -> Track {
     let bars = loads.iter().map(|load| {
-        let units = (load.throttled_writes * cluster.plan.config.item).min(LIMIT);
+        let units = (load.throttled_writes * cluster.layout.config.item).min(LIMIT);
         let bar = Span::bar(load.from, load.from + (load.to - load.from) * units / LIMIT).id("throttled");
         bar.fill(Fill::Lost)
             .label(text!("scene-dynamodb-writes-rejected", count = count(load.throttled_writes)))

@@ -12,12 +12,12 @@ const WINDOW_STEP: u64 = 20;
 
 pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
     let partition = cluster.focused_partition();
-    let (home, voters) = (cluster.plan.home(0, partition), cluster.voters(0, partition));
+    let (home, voters) = (cluster.layout.home(0, partition), cluster.voters(0, partition));
     let takes_part = |it: &&Replica| it.log_only || home.contains(&it.me) || voters.contains(&it.me);
     let replicas: Vec<&Replica> = cluster.replicas(0, partition).filter(takes_part).collect();
     let committed = replicas.iter().map(|replica| replica.core.decided()).max().unwrap_or(0);
     let to = ((committed / WINDOW_STEP + 2) * WINDOW_STEP).max(WINDOW);
-    let title = text!("scene-dynamodb-log-of", name = cluster.plan.name(partition));
+    let title = text!("scene-dynamodb-log-of", name = cluster.layout.name(partition));
     let mut board = Tracks::new(title, to - WINDOW, to).axis(text!("scene-dynamodb-entry"));
     board.rows = replicas
         .iter()
@@ -34,8 +34,8 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
 }
 
 fn row(cluster: &Cluster<'_>, replica: &Replica, is_voter: bool, committed: u64) -> Track {
-    let (node, hue) = (replica.me.0, replica.group + 1);
-    if replica.standing == MemberStatus::Copies && !is_voter {
+    let (node, hue) = (replica.me.0, replica.partition + 1);
+    if replica.status == MemberStatus::Copying && !is_voter {
         let state = if map::is_copying(cluster, replica) {
             Note::new(text!("scene-dynamodb-copying-log"), Tone::Waiting)
         } else {
@@ -43,7 +43,7 @@ fn row(cluster: &Cluster<'_>, replica: &Replica, is_voter: bool, committed: u64)
         };
         return Track::new(Header::node(node)).note(state);
     }
-    let last = replica.core.accepted.keys().next_back().copied().unwrap_or(0).max(replica.core.decided());
+    let last = replica.last_slot();
     let entries = Span::cells(0, last.min(committed)).hue(hue);
     let row = Track::new(Header::node(node).note(map::role(cluster, replica, is_voter)))
         .with(if replica.log_only { entries.id("log-replica").fill(Fill::Tinted) } else { entries })

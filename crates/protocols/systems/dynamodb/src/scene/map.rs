@@ -17,7 +17,7 @@ const ZONES: usize = 3;
 
 pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>, clients: &[(usize, &Client)]) {
     scene.columns = columns(cluster);
-    for region in &cluster.plan.regions {
+    for region in &cluster.layout.regions {
         scene.control.push(region.directory.0);
         scene.labels.push(
             NodeLabel::new(region.directory.0, "MemDS".to_owned()).state(text!("scene-dynamodb-directory")),
@@ -46,20 +46,20 @@ fn node_numbers(nodes: &[NodeId]) -> impl Iterator<Item = u32> {
 }
 
 fn columns(cluster: &Cluster<'_>) -> Vec<Group> {
-    if let [region] = &cluster.plan.regions[..] {
+    if let [region] = &cluster.layout.regions[..] {
         let routers =
             Group::boxed("routers", text!("scene-dynamodb-routers")).nodes(node_numbers(&region.routers));
         return vec![routers.column(), zones(cluster, region)];
     }
     // Several regions leave no room for a box around each zone.
-    let regions = (0..).zip(&cluster.plan.regions).map(|(index, region): (u32, _)| {
+    let regions = (0..).zip(&cluster.layout.regions).map(|(index, region): (u32, _)| {
         let label = text!("scene-dynamodb-region", number = index + 1);
         let nodes = node_numbers(&region.routers)
             .chain(node_numbers(&region.storage))
             .chain(node_numbers(&region.logs));
-        let mut partition = Group::boxed(format!("region-{}", index + 1), label).nodes(nodes).row();
-        partition.stripes = stripes(cluster, index);
-        partition
+        let mut group = Group::boxed(format!("region-{}", index + 1), label).nodes(nodes).row();
+        group.stripes = stripes(cluster, index);
+        group
     });
     vec![Group::default().groups(regions).column()]
 }
@@ -79,38 +79,40 @@ fn zones(cluster: &Cluster<'_>, region: &Region) -> Group {
 
 fn stripes(cluster: &Cluster<'_>, region: u32) -> Vec<Stripe> {
     let stripe = |partition: u32| {
-        let (voters, home) = (cluster.voters(region, partition), cluster.plan.home(region, partition));
+        let (voters, home) = (cluster.voters(region, partition), cluster.layout.home(region, partition));
         let takes_part = |replica: &&Replica| {
             voters.contains(&replica.me) || home.contains(&replica.me) || is_copying(cluster, replica)
         };
         let cells = cluster.replicas(region, partition).filter(takes_part).map(|replica| {
             let role = role(cluster, replica, voters.contains(&replica.me));
-            StripeCell::new(replica.me.0, replica.reign.is_some(), role).chip(followed_item(cluster, replica))
+            StripeCell::new(replica.me.0, replica.leader_state.is_some(), role)
+                .chip(followed_item(cluster, replica))
         });
-        let label = if Some(partition) == cluster.plan.index() {
+        let label = if Some(partition) == cluster.layout.index() {
             text!("scene-dynamodb-index")
         } else {
-            text!("scene-dynamodb-partition", name = cluster.plan.name(partition))
+            text!("scene-dynamodb-partition", name = cluster.layout.name(partition))
         };
         Stripe::new(cluster.partition_id(partition), label, partition + 1, cells.collect())
     };
-    (0..cluster.plan.groups()).map(stripe).collect()
+    (0..cluster.layout.groups()).map(stripe).collect()
 }
 
 pub(super) fn is_copying(cluster: &Cluster<'_>, replica: &Replica) -> bool {
-    replica.copies(cluster.plan, cluster.elapsed(replica)).is_some() && !misses_leader(cluster, replica)
+    replica.copy_progress(cluster.layout, cluster.elapsed(replica)).is_some()
+        && !misses_leader(cluster, replica)
 }
 
 /// A replica's part in its partition.
 pub(super) fn role(cluster: &Cluster<'_>, replica: &Replica, is_voter: bool) -> Note {
     let now = cluster.elapsed(replica);
     let (reachable, voters) = cluster.reachable_voters(replica);
-    let (text, tone) = match replica.reign {
+    let (text, tone) = match replica.leader_state {
         Some(_) if reachable * 2 <= voters => (text!("scene-dynamodb-no-quorum"), Tone::Bad),
         Some(_) if replica.recent.0.throttled.last(now) > 0 => {
             (text!("scene-dynamodb-throttling"), Tone::Bad)
         }
-        Some(_) if replica.leads(cluster.plan, now) => (text!("scene-dynamodb-leader"), Tone::Normal),
+        Some(_) if replica.leads(cluster.layout, now) => (text!("scene-dynamodb-leader"), Tone::Normal),
         Some(_) if now < replica.old_lease_end => (text!("scene-dynamodb-elected"), Tone::Waiting),
         Some(_) => (text!("scene-dynamodb-no-lease"), Tone::Bad),
         None if is_copying(cluster, replica) => (text!("scene-dynamodb-copying"), Tone::Waiting),
@@ -132,13 +134,13 @@ fn followed_item(cluster: &Cluster<'_>, replica: &Replica) -> Option<Chip> {
     } else {
         Chip::new(key).detail(value)
     };
-    Some(chip.hue(cluster.version_hue(replica.group, table::region(item.stamp))))
+    Some(chip.hue(cluster.version_hue(replica.partition, table::region(item.stamp))))
 }
 
 /// The lines that a write of this key takes in each region: from the routers to its leader, and on to the other voters.
 pub(super) fn write_path(cluster: &Cluster<'_>, key: u64) -> Vec<Flow> {
-    let (partition, mut flows) = (cluster.plan.partition(key), Vec::new());
-    for (index, region) in (0..).zip(&cluster.plan.regions) {
+    let (partition, mut flows) = (cluster.layout.partition(key), Vec::new());
+    for (index, region) in (0..).zip(&cluster.layout.regions) {
         let Some(leader) = cluster.leader(index, partition).map(|leader| leader.me.0) else { continue };
         flows.extend(node_numbers(&region.routers).map(|router| Flow::new(router, leader)));
         let voters = cluster.voters(index, partition);
@@ -149,14 +151,14 @@ pub(super) fn write_path(cluster: &Cluster<'_>, key: u64) -> Vec<Flow> {
 }
 
 fn misses_leader(cluster: &Cluster<'_>, replica: &Replica) -> bool {
-    replica.reign.is_none()
-        && cluster.elapsed(replica) >= replica.last_leader_contact + cluster.plan.config.silence
+    replica.leader_state.is_none()
+        && cluster.elapsed(replica) >= replica.last_leader_contact + cluster.layout.config.silence
 }
 
 /// The replica that has recently told this one that it still hears the leader.
 fn leader_confirmed_by(cluster: &Cluster<'_>, replica: &Replica) -> Option<NodeId> {
     let (peer, at) = replica.recent.0.leader_confirmed?;
-    let is_recent = cluster.elapsed(replica) < at + 2 * cluster.plan.config.silence;
+    let is_recent = cluster.elapsed(replica) < at + 2 * cluster.layout.config.silence;
     (is_recent && misses_leader(cluster, replica)).then_some(peer)
 }
 
@@ -166,23 +168,23 @@ fn shows_suspicions(cluster: &Cluster<'_>) -> bool {
 }
 
 fn confirmation_flow(cluster: &Cluster<'_>, replica: &Replica) -> Option<Flow> {
-    let flow = Flow::new(
-        leader_confirmed_by(cluster, replica).filter(|_| shows_suspicions(cluster))?.0,
-        replica.me.0,
-    );
+    if !shows_suspicions(cluster) {
+        return None;
+    }
+    let flow = Flow::new(leader_confirmed_by(cluster, replica)?.0, replica.me.0);
     let leader = cluster.context.name(replica.core.leader?.0);
     Some(flow.label(text!("scene-dynamodb-is-alive", node = leader)).tone(Tone::Good))
 }
 
 /// The change streams from a leader whose receivers are behind.
 fn streams(cluster: &Cluster<'_>, replica: &Replica) -> Vec<Flow> {
-    let source = cluster.plan.global(replica.region, replica.group);
-    let flows = replica.reign.iter().flat_map(|leader_state| &leader_state.links).filter_map(|link| {
-        let (region, partition) = cluster.plan.local(link.to);
+    let source = cluster.layout.global(replica.region, replica.partition);
+    let flows = replica.leader_state.iter().flat_map(|state| &state.links).filter_map(|link| {
+        let (region, partition) = cluster.layout.local(link.to);
         let receiver = cluster.leader(region, partition).filter(|receiver| receiver.me != replica.me)?;
-        let is_behind = receiver.table.places.get(&source).copied().unwrap_or(0) < link.after;
+        let is_behind = receiver.table.stream_positions.get(&source).copied().unwrap_or(0) < link.last_sent;
         let flow = Flow::new(replica.me.0, receiver.me.0).id("stream");
-        is_behind.then(|| flow.hue(cluster.version_hue(replica.group, replica.region)))
+        is_behind.then(|| flow.hue(cluster.version_hue(replica.partition, replica.region)))
     });
     flows.collect()
 }
@@ -195,11 +197,11 @@ fn server_state(cluster: &Cluster<'_>, server: &Server) -> Note {
     {
         return state;
     }
-    let led = server.replicas.iter().filter(|replica| replica.reign.is_some());
-    let names: Vec<String> = led.map(|replica| cluster.plan.name(replica.group)).collect();
-    let is_voter = server.replicas.iter().any(|replica| replica.standing == MemberStatus::Votes);
+    let led = server.replicas.iter().filter(|replica| replica.leader_state.is_some());
+    let names: Vec<String> = led.map(|replica| cluster.layout.name(replica.partition)).collect();
+    let is_voter = server.replicas.iter().any(|replica| replica.status == MemberStatus::Voting);
     match (names.is_empty(), server.log_only) {
-        (false, _) if cluster.plan.groups() == 1 => text!("scene-dynamodb-leader"),
+        (false, _) if cluster.layout.groups() == 1 => text!("scene-dynamodb-leader"),
         (false, _) => text!("scene-dynamodb-leads", partitions = names.join(" + ")),
         (true, _) if server.replicas.iter().any(|it| is_copying(cluster, it)) => {
             text!("scene-dynamodb-copying")
@@ -212,20 +214,20 @@ fn server_state(cluster: &Cluster<'_>, server: &Server) -> Note {
 }
 
 fn replica_state(cluster: &Cluster<'_>, replica: &Replica) -> Option<Note> {
-    if replica.reign.is_some() {
+    if replica.leader_state.is_some() {
         let is_waiting = cluster.elapsed(replica) < replica.old_lease_end;
         let lease_wait = is_waiting.then(|| Note::new(text!("scene-dynamodb-awaits-lease"), Tone::Waiting));
         return lease_wait.or(Some(role(cluster, replica, true)).filter(|role| role.tone == Tone::Bad));
     }
-    let leader = replica
-        .core
-        .leader
-        .filter(|_| replica.standing == MemberStatus::Votes && shows_suspicions(cluster))?;
+    if replica.status != MemberStatus::Voting || !shows_suspicions(cluster) {
+        return None;
+    }
+    let leader = replica.core.leader?;
     let leader = cluster.context.name(leader.0);
     if misses_leader(cluster, replica) {
         return Some(Note::new(text!("scene-dynamodb-cannot-hear", node = leader), Tone::Warning));
     }
-    let mut peers = cluster.replicas(replica.region, replica.group);
+    let mut peers = cluster.replicas(replica.region, replica.partition);
     let confirms_leader = peers.any(|peer| leader_confirmed_by(cluster, peer) == Some(replica.me));
     confirms_leader.then(|| Note::new(text!("scene-dynamodb-still-hears", node = leader), Tone::Good))
 }
@@ -240,7 +242,7 @@ fn read_state(cluster: &Cluster<'_>, node: u32, client: &Client) -> Option<Note>
     if operation.function != Function::Read {
         return None;
     }
-    let (reads, key) = (cluster.plan.reads(NodeId(node)), format_key(operation.key));
+    let (reads, key) = (cluster.layout.reads(NodeId(node)), format_key(operation.key));
     let text = match (outcome, reads) {
         (None, Reads::Strong) => text!("scene-dynamodb-strong-read-waits"),
         (Some(Outcome::Ok(Some(value))), _) => {
@@ -268,5 +270,5 @@ fn read_state(cluster: &Cluster<'_>, node: u32, client: &Client) -> Option<Note>
 /// Whether the index still has this value, although the table has another one.
 fn is_stale_in_index(cluster: &Cluster<'_>, key: u64, value: u64) -> bool {
     let read = |partition: u32| cluster.newest(0, partition).and_then(|replica| replica.table.read(key));
-    cluster.plan.index().and_then(read) == Some(value) && read(cluster.plan.partition(key)) != Some(value)
+    cluster.layout.index().and_then(read) == Some(value) && read(cluster.layout.partition(key)) != Some(value)
 }

@@ -29,11 +29,10 @@ use crate::server::Member;
 /// The name of the total of requests that a router or a partition has throttled.
 pub(crate) const THROTTLED_REQUESTS: &str = "throttled";
 
-/// The nodes and the engine's state.
 pub(crate) struct Cluster<'a> {
     /// All nodes except the clients, by node number.
     pub(crate) members: &'a [(usize, &'a Member)],
-    pub(crate) plan: &'a Layout,
+    pub(crate) layout: &'a Layout,
     pub(crate) context: &'a SceneContext<'a>,
     /// The key that the scene follows, if it singles one out.
     pub(crate) key: Option<u64>,
@@ -46,7 +45,7 @@ pub(crate) fn scene(
 ) -> Scene {
     let mut scene = Scene::default();
     let Some(server) = members.iter().find_map(|(_, member)| member.storage()) else { return scene };
-    let mut cluster = Cluster { members, plan: &server.plan, context, key: None };
+    let mut cluster = Cluster { members, layout: &server.layout, context, key: None };
     let followed = FollowedKey::choose(context, clients, &|key| cluster.holders(key));
     cluster.key = followed.is_featured.then_some(followed.key);
     map::add_to(&mut scene, &cluster, clients);
@@ -73,7 +72,7 @@ pub(crate) fn scene(
 
 impl<'a> Cluster<'a> {
     fn has_asynchronous_copies(&self) -> bool {
-        self.plan.regions.len() > 1 || self.plan.index().is_some()
+        self.layout.regions.len() > 1 || self.layout.index().is_some()
     }
 
     pub(crate) fn replica(&self, node: NodeId, partition: u32) -> Option<&'a Replica> {
@@ -83,7 +82,7 @@ impl<'a> Cluster<'a> {
     /// A partition's replicas on all storage nodes and log nodes of a region, including those without a copy.
     pub(crate) fn replicas(&self, region: u32, partition: u32) -> impl Iterator<Item = &'a Replica> {
         let nodes = self
-            .plan
+            .layout
             .regions
             .get(region as usize)
             .into_iter()
@@ -93,7 +92,9 @@ impl<'a> Cluster<'a> {
 
     /// The running leader with the highest ballot, even if it may not serve.
     pub(crate) fn leader(&self, region: u32, partition: u32) -> Option<&'a Replica> {
-        self.replicas(region, partition).filter(|it| it.reign.is_some()).max_by_key(|it| it.core.ballot)
+        self.replicas(region, partition)
+            .filter(|it| it.leader_state.is_some())
+            .max_by_key(|it| it.core.ballot)
     }
 
     /// The replica that knows most about a partition: its leader, or else the one with the longest log.
@@ -101,20 +102,19 @@ impl<'a> Cluster<'a> {
         self.leader(region, partition).or_else(|| self.replicas(region, partition).max_by_key(|it| it.slot))
     }
 
-    /// The voting members of a partition.
     pub(crate) fn voters(&self, region: u32, partition: u32) -> Vec<NodeId> {
         match self.newest(region, partition).filter(|newest| newest.core.is_member()) {
             Some(newest) => nodes_in(newest.core.members()).collect(),
-            None => self.plan.home(region, partition),
+            None => self.layout.home(region, partition),
         }
     }
 
     /// The home nodes of a key's partition and of the index, in all regions.
     fn holders(&self, key: u64) -> Vec<u32> {
         let mut holders = Vec::new();
-        for partition in [self.plan.partition(key)].into_iter().chain(self.plan.index()) {
+        for partition in [self.layout.partition(key)].into_iter().chain(self.layout.index()) {
             let homes =
-                (0..self.plan.regions.len() as u32).flat_map(|region| self.plan.home(region, partition));
+                (0..self.layout.regions.len() as u32).flat_map(|region| self.layout.home(region, partition));
             holders.extend(homes.map(|node| node.0));
         }
         holders
@@ -122,14 +122,14 @@ impl<'a> Cluster<'a> {
 
     /// The partition for the boards that show only one: the one in the spotlight, or else that of the followed key.
     fn focused_partition(&self) -> u32 {
-        (0..self.plan.groups())
+        (0..self.layout.groups())
             .find(|partition| self.context.is_subject(&self.partition_id(*partition)))
-            .or(self.key.map(|key| self.plan.partition(key)))
+            .or(self.key.map(|key| self.layout.partition(key)))
             .unwrap_or(0)
     }
 
     fn partition_id(&self, partition: u32) -> String {
-        format!("partition-{}", self.plan.name(partition))
+        format!("partition-{}", self.layout.name(partition))
     }
 
     /// The current reading of a replica's monotonic clock.
@@ -139,16 +139,15 @@ impl<'a> Cluster<'a> {
 
     /// The number of a partition's voters that a replica can reach, including itself, and the number of voters.
     fn reachable_voters(&self, replica: &Replica) -> (usize, usize) {
-        let voters = self.voters(replica.region, replica.group);
+        let voters = self.voters(replica.region, replica.partition);
         (voters.iter().filter(|voter| self.context.can_reach(replica.me.0, voter.0)).count(), voters.len())
     }
 
     /// The color of a version: that of its region if there are several, or else that of its partition.
     fn version_hue(&self, partition: u32, region: u32) -> u32 {
-        if self.plan.regions.len() > 1 { 2 * region + 1 } else { partition + 1 }
+        if self.layout.regions.len() > 1 { 2 * region + 1 } else { partition + 1 }
     }
 
-    /// The counters for one partition's availability.
     fn availability_counters(&self, partition: u32) -> Vec<Counter> {
         let leader = self.leader(0, partition).map(|leader| self.reachable_voters(leader));
         let best = || self.replicas(0, partition).map(|replica| self.reachable_voters(replica)).max();

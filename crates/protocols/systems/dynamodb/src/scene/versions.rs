@@ -43,10 +43,10 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
     if cluster.has_asynchronous_copies() {
         scene.counters[0] = Counter::problem(text!("scene-dynamodb-copies-behind"), behind, Tone::Warning);
     }
-    if cluster.plan.regions.len() > 1 {
+    if cluster.layout.regions.len() > 1 {
         let lost = table_replicas(cluster).map(|replica| replica.table.dropped).sum();
         scene.counters[2] = Counter::lost_writes(lost);
-        let regions = (0..cluster.plan.regions.len() as u32).map(|region| {
+        let regions = (0..cluster.layout.regions.len() as u32).map(|region| {
             let chip = Chip::new(text!("scene-dynamodb-from-region", number = region + 1));
             chip.hue(cluster.version_hue(0, region)).fill(Fill::Tinted)
         });
@@ -57,8 +57,8 @@ pub(super) fn add_to(scene: &mut Scene, cluster: &Cluster<'_>) {
 
 /// One replica of each of the table's partitions in each region.
 fn table_replicas<'a>(cluster: &'a Cluster<'a>) -> impl Iterator<Item = &'a Replica> {
-    (0..cluster.plan.regions.len() as u32).flat_map(move |region| {
-        (0..cluster.plan.config.partitions).filter_map(move |partition| cluster.newest(region, partition))
+    (0..cluster.layout.regions.len() as u32).flat_map(move |region| {
+        (0..cluster.layout.config.partitions).filter_map(move |partition| cluster.newest(region, partition))
     })
 }
 
@@ -76,17 +76,18 @@ fn keys(cluster: &Cluster<'_>) -> Vec<u64> {
 
 fn regions<'a>(cluster: &Cluster<'a>, keys: &[u64]) -> Vec<Place<'a>> {
     let mut places = Vec::new();
-    for region in 0..cluster.plan.regions.len() as u32 {
-        let (table, index) = match cluster.plan.regions.len() {
+    for region in 0..cluster.layout.regions.len() as u32 {
+        let (table, index) = match cluster.layout.regions.len() {
             1 => (text!("scene-dynamodb-table"), text!("scene-dynamodb-index")),
             _ => (
                 text!("scene-dynamodb-region", number = region + 1),
                 text!("scene-dynamodb-index-of", number = region + 1),
             ),
         };
-        let replicas = keys.iter().map(|key| cluster.newest(region, cluster.plan.partition(*key))).collect();
+        let replicas =
+            keys.iter().map(|key| cluster.newest(region, cluster.layout.partition(*key))).collect();
         places.push(Place { header: Header::new(table).id(format!("region-{}", region + 1)), replicas });
-        if let Some(partition) = cluster.plan.index() {
+        if let Some(partition) = cluster.layout.index() {
             let replicas = vec![cluster.newest(region, partition); keys.len()];
             places.push(Place { header: Header::new(index).id(cluster.partition_id(partition)), replicas });
         }
@@ -97,15 +98,15 @@ fn regions<'a>(cluster: &Cluster<'a>, keys: &[u64]) -> Vec<Place<'a>> {
 fn zones<'a>(cluster: &Cluster<'a>, keys: &[u64]) -> Vec<Place<'a>> {
     let place = |zone: usize| {
         let replica = |key: &u64| {
-            let replicas = cluster.replicas(0, cluster.plan.partition(*key));
+            let replicas = cluster.replicas(0, cluster.layout.partition(*key));
             replicas
-                .filter(|replica| cluster.plan.zone(replica.me) == Some(zone))
+                .filter(|replica| cluster.layout.zone(replica.me) == Some(zone))
                 .max_by_key(|replica| replica.slot)
         };
         let header = Header::new(text!("scene-zone", name = zone + 1)).id(format!("zone-{}", zone + 1));
         Place { header, replicas: keys.iter().map(replica).collect() }
     };
-    (0..cluster.plan.home(0, 0).len()).map(place).collect()
+    (0..cluster.layout.home(0, 0).len()).map(place).collect()
 }
 
 fn row(cluster: &Cluster<'_>, place: &Place<'_>, keys: &[u64], newest: &[Option<Item>]) -> Row {
@@ -125,7 +126,8 @@ fn row(cluster: &Cluster<'_>, place: &Place<'_>, keys: &[u64], newest: &[Option<
                 match newest.filter(|newest| item != Some(*newest)) {
                     Some(newest) => {
                         // Across regions, the color has to say where a version came from.
-                        let tone = if cluster.plan.regions.len() > 1 { Tone::Normal } else { Tone::Warning };
+                        let tone =
+                            if cluster.layout.regions.len() > 1 { Tone::Normal } else { Tone::Warning };
                         cell.extend(item_chip.map(|chip| chip.id("stale").tone(tone)));
                         row.note =
                             Note::new(text!("scene-dynamodb-lacks", item = describe(newest)), Tone::Warning);
@@ -147,8 +149,8 @@ fn value_text(item: Item) -> String {
 fn chip(cluster: &Cluster<'_>, key: u64, item: Item) -> Chip {
     let (region, written) = (table::region(item.stamp) + 1, time(table::time(item.stamp)));
     let chip = Chip::new(format!("{} = {}", format_key(key), value_text(item))).fill(Fill::Tinted);
-    let chip = chip.hue(cluster.version_hue(cluster.plan.partition(key), region - 1));
-    match cluster.plan.regions.len() {
+    let chip = chip.hue(cluster.version_hue(cluster.layout.partition(key), region - 1));
+    match cluster.layout.regions.len() {
         1 => chip.detail(text!("scene-dynamodb-written-at", time = written)),
         _ => chip.detail(text!("scene-dynamodb-written-in", region = region, time = written)),
     }

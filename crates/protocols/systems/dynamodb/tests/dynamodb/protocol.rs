@@ -113,7 +113,7 @@ fn storage(sim: &Cluster<Hosted<Member>>, node: usize) -> &Server {
 fn serving_node(sim: &Cluster<Hosted<Member>>) -> Option<usize> {
     let serves = |node: &usize| {
         let replica = storage(sim, *node).replica(0);
-        replica.and_then(|replica| replica.reign.as_ref()).is_some_and(|leader_state| leader_state.serves)
+        replica.and_then(|replica| replica.leader_state.as_ref()).is_some_and(|state| state.serves)
     };
     (0..3).find(serves)
 }
@@ -222,11 +222,11 @@ fn a_replica_that_lost_its_disk_votes_again_after_a_full_copy() {
     sim.schedule_action(2 * SECOND, operation(&sim, Function::Write));
     sim.schedule_fault(faults::on_nodes(3 * SECOND, None, FaultKind::LoseDisk, &[2]));
     sim.run(7 * SECOND, u64::MAX);
-    assert_eq!(storage(&sim, 2).replica(0).expect("a replica").standing, MemberStatus::Copies);
+    assert_eq!(storage(&sim, 2).replica(0).expect("a replica").status, MemberStatus::Copying);
     sim.run(10 * SECOND, u64::MAX);
     first_note_after(&notes(&mut sim), "dynamodb-votes-again", 8 * SECOND);
     let replica = storage(&sim, 2).replica(0).expect("a replica");
-    assert_eq!((replica.standing, replica.table.items.len()), (MemberStatus::Votes, 1));
+    assert_eq!((replica.status, replica.table.items.len()), (MemberStatus::Voting, 1));
 }
 
 /// The number of requests served in ten seconds, at `rate` requests per second.
