@@ -7,7 +7,7 @@ use netsplit_sim::small;
 
 use super::disk::Effect;
 use super::leader::{PendingSync, Phase};
-use super::message::{Txn, Zab, counter, epoch};
+use super::message::{Txn, Zab, counter, epoch, epoch_start};
 use super::server::{Server, ZkCtx};
 use super::tree::Change;
 
@@ -28,6 +28,7 @@ impl Server {
             return;
         }
         let outstanding = self.log.slice(self.count_up_to(self.tree.zxid), self.log.len());
+        // The bits above the low 24 tell manual requests from the workload's, which are ordered separately.
         let is_same_sequence = |txn: &&Txn| txn.client == client && txn.number >> 24 == number >> 24;
         let mut from_client = outstanding.iter().filter(is_same_sequence);
         if self.tree.cached_result(client, number).is_some()
@@ -57,7 +58,7 @@ impl Server {
         }
         let last = self.last_zxid();
         let count = if epoch(last) == self.leading.epoch { counter(last) } else { 0 };
-        let txn = Txn { zxid: self.leading.epoch << 32 | (count + 1), client, number, change };
+        let txn = Txn { zxid: epoch_start(self.leading.epoch) | (count + 1), client, number, change };
         if change == Change::Open {
             self.leading.session_owners.insert(txn.zxid, server);
         }

@@ -23,20 +23,19 @@ use super::disk::Write;
 use super::message::Zk;
 use super::recent::LockEvents;
 use super::server::Timer;
-use super::session_message::{SessionMessage, SessionRequest};
+use super::session_message::{CURRENT_CONNECTION, SessionMessage, SessionRequest};
 use super::tree::Path;
 use netsplit_parts::client::lock::{Lock, LockState};
 use netsplit_parts::host::Envelope;
 
 const RECONNECT_DELAY: Purpose = Purpose::named("zookeeper.reconnect");
 
-/// The znode whose children contend: `/lock`.
+/// The key of the znode whose children contend: the name "lock", packed as 7-bit characters.
 pub const LOCK: u64 = 1 << 52 | 0x6c << 21 | 0x6f << 14 | 0x63 << 7 | 0x6b;
 
 /// Settings that all contenders share.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// The servers of the ensemble.
     pub servers: Vec<NodeId>,
     /// Session timeout, as negotiated (ns).
     pub timeout: Nanos,
@@ -49,18 +48,16 @@ pub struct Config {
 /// A contender's state in the lock recipe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// Not connected.
-    Away,
+    Disconnected,
     /// Creating its ephemeral sequential child.
     Creating,
     /// Listing the children to find its predecessor.
     Listing,
     /// Waiting for a watch event.
     Waiting,
-    /// Holding the lock.
     Holding,
     /// Releasing the lock, on which it no longer relies.
-    Leaving,
+    Releasing,
 }
 
 type Ctx<'a> = Context<'a, Envelope<Zk>, Timer, Write>;
@@ -81,7 +78,6 @@ pub struct Contender {
     last_request_number: u64,
     /// The number of the outstanding request.
     awaited_request: u64,
-    /// The client's state in the lock recipe.
     pub step: Step,
     /// The sequence number of its child of the lock, if known.
     pub child: Option<u32>,
@@ -95,7 +91,7 @@ pub struct Contender {
     /// The number of watch events received.
     pub events: u64,
     /// How many times the client acquired the lock.
-    pub held: u64,
+    pub acquisitions: u64,
     /// How many times the client was told that its session had expired.
     pub expired: u64,
     /// Whether a server has ever replied with a lower zxid than the client had seen.
@@ -116,14 +112,14 @@ impl Contender {
             zxid: 0,
             last_request_number: 0,
             awaited_request: 0,
-            step: Step::Away,
+            step: Step::Disconnected,
             child: None,
             holds: false,
             lock: Lock::default(),
             watches: None,
             last_heard: 0,
             events: 0,
-            held: 0,
+            acquisitions: 0,
             expired: 0,
             regressed: false,
             hold_timer_id: 0,
@@ -136,7 +132,6 @@ impl Contender {
         self.config.servers[self.server_index]
     }
 
-    /// Whether it is connected.
     pub fn connected(&self) -> bool {
         self.connected
     }
@@ -157,10 +152,10 @@ impl Contender {
         self.recent.0.record_belief(self.holds, self.session, ctx.elapsed());
         let state = match self.step {
             _ if self.holds => LockState::Has,
-            Step::Leaving => LockState::Returns,
+            Step::Releasing => LockState::Returns,
             // The outcome of a pending acquire or release stays unknown until the client reconnects.
-            Step::Away if self.lock.state() != LockState::Has => return,
-            Step::Away => LockState::Free,
+            Step::Disconnected if self.lock.state() != LockState::Has => return,
+            Step::Disconnected => LockState::Free,
             _ => LockState::Wants,
         };
         self.lock.transition(state, ctx);
@@ -174,7 +169,7 @@ impl Contender {
         self.attempt += 1;
         self.last_request_number += 1;
         self.connected = false;
-        self.step = Step::Away;
+        self.step = Step::Disconnected;
         self.watches = None;
         self.last_heard = ctx.elapsed();
         self.send(
@@ -195,7 +190,7 @@ impl Contender {
         self.server_index = (self.server_index + 1) % self.config.servers.len();
         self.attempt += 1;
         self.connected = false;
-        self.step = Step::Away;
+        self.step = Step::Disconnected;
         self.watches = None;
         let pause = u64::from(draw::below(ctx.draw(RECONNECT_DELAY, u64::from(self.attempt)), SECOND as u32));
         ctx.set_timer(pause, Timer::Reconnect(self.attempt));
@@ -234,9 +229,11 @@ impl Contender {
             }
             Timer::Reconnect(attempt) if attempt == self.attempt => self.connect(ctx),
             Timer::Hold(timer_id) if timer_id == self.hold_timer_id && self.holds => {
-                if let (Some(child), true) = (self.child, self.connected) {
+                if self.connected
+                    && let Some(child) = self.child
+                {
                     self.holds = false;
-                    self.send_request(SessionRequest::Delete(child), Step::Leaving, ctx);
+                    self.send_request(SessionRequest::Delete(child), Step::Releasing, ctx);
                 }
             }
             _ => {}
@@ -268,7 +265,7 @@ impl Contender {
                     self.list_children(ctx);
                 }
             }
-            SessionMessage::Refused(attempt) if attempt == self.attempt || attempt == u32::MAX => {
+            SessionMessage::Refused(attempt) if attempt == self.attempt || attempt == CURRENT_CONNECTION => {
                 self.switch_server(ctx)
             }
             SessionMessage::Ping(zxid) if self.connected => {
@@ -308,7 +305,7 @@ impl Contender {
     fn handle_response(&mut self, answer: u64, children: &[(u32, u64)], ctx: &mut Ctx<'_>) {
         match self.step {
             Step::Creating => self.list_children(ctx),
-            Step::Leaving => {
+            Step::Releasing => {
                 self.reset_lock();
                 self.send_request(SessionRequest::Create, Step::Creating, ctx);
             }
@@ -328,8 +325,9 @@ impl Contender {
                     return;
                 }
                 self.step = Step::Holding;
-                if !std::mem::replace(&mut self.holds, true) {
-                    self.held += 1;
+                if !self.holds {
+                    self.holds = true;
+                    self.acquisitions += 1;
                     ctx.count_for_scene(crate::scene::ACQUISITIONS);
                     self.hold_timer_id += 1;
                     ctx.notable(|| Text::new("zk-holds").with("child", u64::from(own_child)));
@@ -347,7 +345,7 @@ impl Contender {
                     *since = self.zxid;
                 }
             }
-            Step::Away | Step::Holding => {}
+            Step::Disconnected | Step::Holding => {}
         }
     }
 
@@ -357,7 +355,7 @@ impl Contender {
         if !self.connected || self.session == 0 {
             return false;
         }
-        self.send_request(SessionRequest::Close, Step::Away, ctx);
+        self.send_request(SessionRequest::Close, Step::Disconnected, ctx);
         self.session = 0;
         self.reset_lock();
         true

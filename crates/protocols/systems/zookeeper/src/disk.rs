@@ -11,7 +11,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 use super::message::{Role, Txn, Zab, epoch};
-use super::params::Broken;
+use super::params::PlantedBug;
 use super::server::{Server, ZkCtx};
 use super::tree::Tree;
 use netsplit_parts::chunked::Chunked;
@@ -19,20 +19,17 @@ use netsplit_parts::chunked::Chunked;
 /// How long the supervisor waits before it restarts a server that has exited.
 const RESTART_DELAY: Nanos = 5 * SECOND;
 
-/// A server's persistent state.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     /// The last epoch accepted (`acceptedEpoch`, or f.p in the paper).
-    pub accepted: u64,
+    pub accepted_epoch: u64,
     /// The epoch of the last leader that the server synchronized with (`currentEpoch`, or f.a in the paper).
-    pub current: u64,
-    /// The latest snapshot.
-    pub base: Arc<Tree>,
+    pub current_epoch: u64,
+    pub snapshot: Arc<Tree>,
     /// The transactions after the snapshot.
     pub log: Chunked<Txn>,
 }
 
-/// A write to the disk.
 #[derive(Clone, Debug)]
 pub enum Write {
     /// Sets the accepted and the current epoch.
@@ -47,13 +44,15 @@ impl Storage for Disk {
     type Write = Write;
     fn apply(&mut self, write: Write) {
         match write {
-            Write::Epochs(accepted, current) => (self.accepted, self.current) = (accepted, current),
+            Write::Epochs(accepted, current) => {
+                (self.accepted_epoch, self.current_epoch) = (accepted, current)
+            }
             Write::Log(keep, txns) => {
                 self.log.truncate(keep as usize);
                 self.log.extend(&txns);
             }
             Write::Snapshot(base, txns) => {
-                self.base = base;
+                self.snapshot = base;
                 self.log = Chunked::default();
                 self.log.extend(&txns);
             }
@@ -89,7 +88,7 @@ pub(super) struct PendingEffects {
 
 impl Server {
     pub(super) fn save_epochs(&mut self, ctx: &mut ZkCtx<'_>) {
-        self.save(Write::Epochs(self.accepted, self.current), ctx);
+        self.save(Write::Epochs(self.accepted_epoch, self.current_epoch), ctx);
     }
 
     pub(super) fn save_log(&mut self, keep: usize, txns: Arc<[Txn]>, ctx: &mut ZkCtx<'_>) {
@@ -99,7 +98,8 @@ impl Server {
     pub(super) fn save(&mut self, write: Write, ctx: &mut ZkCtx<'_>) {
         if ctx.write(write).is_ok() {
             self.pending.dirty = true;
-        } else if !std::mem::replace(&mut self.pending.failed, true) {
+        } else if !self.pending.failed {
+            self.pending.failed = true;
             ctx.notable(|| Text::new("zk-exits-disk-full"));
             ctx.exit(RESTART_DELAY);
         }
@@ -109,14 +109,10 @@ impl Server {
         if self.pending.failed {
             return;
         }
-        if self.config.broken == Broken::Sync {
-            self.sync(ctx);
-            self.run_effect(effect, ctx);
-            return;
-        }
         self.sync(ctx);
         let needed = self.pending.last_ticket;
-        if needed <= self.pending.synced_ticket {
+        let acks_before_sync = self.config.broken == PlantedBug::Sync;
+        if acks_before_sync || needed <= self.pending.synced_ticket {
             self.run_effect(effect, ctx);
         } else {
             self.pending.waiting.push((needed, effect));
@@ -136,8 +132,8 @@ impl Server {
     pub(super) fn handle_synced(&mut self, ticket: u64, ctx: &mut ZkCtx<'_>) {
         self.pending.synced_ticket = self.pending.synced_ticket.max(ticket);
         let ready_count = self.pending.waiting.partition_point(|(needed, _)| *needed <= ticket);
-        let rest = self.pending.waiting.split_off(ready_count);
-        for (_, effect) in std::mem::replace(&mut self.pending.waiting, rest) {
+        let ready: Vec<_> = self.pending.waiting.drain(..ready_count).collect();
+        for (_, effect) in ready {
             self.run_effect(effect, ctx);
         }
     }
@@ -148,7 +144,7 @@ impl Server {
                 self.send_to_leader(Zab::Ack(zxid), ctx)
             }
             Effect::AckEpoch { connection, counts } if self.is_current_connection(connection) => {
-                self.send_to_leader(Zab::AckEpoch(self.current, self.last_zxid(), counts), ctx);
+                self.send_to_leader(Zab::AckEpoch(self.current_epoch, self.last_zxid(), counts), ctx);
             }
             Effect::OwnEpoch(epoch) if self.leads_epoch(epoch) => self.announce_epoch(ctx),
             Effect::OwnNewLeader(epoch) if self.leads_epoch(epoch) => {
@@ -179,14 +175,14 @@ impl Server {
             return;
         }
         let compacted = committed - kept;
-        let mut base = (*self.base).clone();
+        let mut base = (*self.snapshot).clone();
         for txn in self.log.slice(0, compacted) {
             base.apply(&txn);
         }
         let rest = self.log.slice(compacted, self.log.len());
-        self.base = Arc::new(base);
+        self.snapshot = Arc::new(base);
         self.log = Chunked::default();
         self.log.extend(&rest);
-        self.save(Write::Snapshot(Arc::clone(&self.base), rest.into()), ctx);
+        self.save(Write::Snapshot(Arc::clone(&self.snapshot), rest.into()), ctx);
     }
 }

@@ -11,7 +11,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 use super::message::{Role, Vote, Zk};
-use super::params::Broken;
+use super::params::PlantedBug;
 use super::server::{Server, Timer, ZkCtx};
 use netsplit_parts::host::Envelope;
 
@@ -30,11 +30,11 @@ pub(super) struct Notification {
 
 impl Server {
     fn own_vote(&self) -> Vote {
-        Vote { leader: self.id, epoch: self.current, zxid: self.last_zxid() }
+        Vote { leader: self.id, epoch: self.current_epoch, zxid: self.last_zxid() }
     }
 
     fn is_better_vote(&self, vote: &Vote, than: &Vote) -> bool {
-        if self.config.broken == Broken::Epochs {
+        if self.config.broken == PlantedBug::Epochs {
             return (vote.zxid, vote.leader) > (than.zxid, than.leader);
         }
         vote.rank() > than.rank()
@@ -51,7 +51,6 @@ impl Server {
         );
     }
 
-    /// Starts a new election round.
     pub(super) fn start_election_round(&mut self, ctx: &mut ZkCtx<'_>) {
         self.timer_epoch += 1;
         self.round += 1;
@@ -124,13 +123,9 @@ impl Server {
             self.notifications.get(&leader.0).is_some_and(|notification| notification.role == Role::Leading);
         // Count the leader's supporters in this round, and separately those in any round that have already
         // decided.
-        let (mut in_this_round, mut decided) = (0, 0);
-        for Notification { round, role, .. } in
-            self.notifications.values().filter(|other| other.vote.leader == leader)
-        {
-            in_this_round += usize::from(*round == self.round);
-            decided += usize::from(*role != Role::Looking);
-        }
+        let supporters = || self.notifications.values().filter(|other| other.vote.leader == leader);
+        let in_this_round = supporters().filter(|other| other.round == self.round).count();
+        let decided = supporters().filter(|other| other.role != Role::Looking).count();
         let is_self_elected = leader == self.id && round == self.round;
         if in_this_round.max(decided) >= self.majority() && (leader_confirms || is_self_elected) {
             self.round = round;
@@ -150,7 +145,7 @@ impl Server {
             ctx.cancel(timer);
         }
         if self.supporters() >= self.majority() {
-            self.finalize_timer = Some(ctx.set_timer(FINALIZE_WAIT, Timer::Finalise(self.timer_epoch)));
+            self.finalize_timer = Some(ctx.set_timer(FINALIZE_WAIT, Timer::Finalize(self.timer_epoch)));
         }
     }
 

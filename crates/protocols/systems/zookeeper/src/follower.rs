@@ -11,8 +11,8 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 use super::disk::{Effect, Write};
-use super::message::{Role, Zab, Zk, counter, epoch};
-use super::params::Broken;
+use super::message::{Role, Zab, Zk, counter, epoch, epoch_start};
+use super::params::PlantedBug;
 use super::server::{Server, Timer, ZkCtx};
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::host::Envelope;
@@ -24,12 +24,10 @@ const MAX_CONNECT_RETRIES: u32 = 5;
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Following {
     pub leader: NodeId,
-    /// The connection's id.
     pub connection: u64,
     messages_sent: u32,
     messages_received: u32,
     connect_retries: u32,
-    /// Whether the leader has replied with LEADERINFO.
     has_leader_info: bool,
     pub started_at: Nanos,
     pub last_heard: Nanos,
@@ -49,10 +47,9 @@ impl Server {
         following.connection = u64::from(ctx.incarnation()) << 32 | self.connection_count;
         (following.messages_sent, following.messages_received) = (0, 0);
         following.last_heard = ctx.elapsed();
-        self.send_to_leader(Zab::FollowerInfo(self.accepted), ctx);
+        self.send_to_leader(Zab::FollowerInfo(self.accepted_epoch), ctx);
     }
 
-    /// Sends a message to the leader.
     pub(super) fn send_to_leader(&mut self, message: Zab, ctx: &mut ZkCtx<'_>) {
         let following = &mut self.following;
         let message = Zk::Zab(following.connection, following.messages_sent, message);
@@ -124,18 +121,18 @@ impl Server {
                 self.truncated += (self.log.len() - self.count_up_to(zxid)) as u64;
                 self.tree = (*tree).clone();
                 self.commit = zxid;
-                self.base = Arc::clone(&tree);
+                self.snapshot = Arc::clone(&tree);
                 self.log = Chunked::default();
                 self.save(Write::Snapshot(tree, Arc::new([])), ctx);
             }
             Zab::NewLeader(epoch) => {
-                if epoch != self.accepted {
+                if epoch != self.accepted_epoch {
                     self.start_looking(ctx);
                     return;
                 }
-                self.current = epoch;
+                self.current_epoch = epoch;
                 self.save_epochs(ctx);
-                self.when_durable(Effect::Ack { connection, zxid: epoch << 32 }, ctx);
+                self.when_durable(Effect::Ack { connection, zxid: epoch_start(epoch) }, ctx);
             }
             Zab::UpToDate(zxid) => {
                 self.commit = self.commit.max(zxid);
@@ -171,16 +168,16 @@ impl Server {
     /// another election.
     fn handle_leader_info(&mut self, epoch: u64, ctx: &mut ZkCtx<'_>) {
         self.following.has_leader_info = true;
-        let is_new_epoch = epoch > self.accepted;
-        if !is_new_epoch && epoch < self.accepted && self.config.broken != Broken::Epochs {
-            let accepted = self.accepted;
+        let is_new_epoch = epoch > self.accepted_epoch;
+        if epoch < self.accepted_epoch && self.config.broken != PlantedBug::Epochs {
+            let accepted = self.accepted_epoch;
             ctx.note(|| Text::new("zk-refuses-epoch").with("epoch", epoch).with("accepted", accepted));
             self.start_looking(ctx);
             return;
         }
-        let counts_toward_quorum = is_new_epoch || self.config.broken == Broken::Epochs;
-        if self.accepted != epoch {
-            self.accepted = epoch;
+        let counts_toward_quorum = is_new_epoch || self.config.broken == PlantedBug::Epochs;
+        if self.accepted_epoch != epoch {
+            self.accepted_epoch = epoch;
             self.save_epochs(ctx);
         }
         let connection = self.following.connection;

@@ -2,6 +2,8 @@
 //!
 //! Zab's phases (Junqueira, Reed and Serafini 2011) are in two other modules: `recovery` has discovery and
 //! synchronization, and `broadcast` has the third phase.
+//!
+//! A "learner" is ZooKeeper's name for a follower as its leader sees it.
 
 use std::sync::Arc;
 
@@ -11,7 +13,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 use super::learner::Learner;
-use super::message::{Role, Zab, Zk};
+use super::message::{Role, Zab, Zk, epoch_start};
 use super::server::{Server, ZkCtx};
 use netsplit_parts::host::Envelope;
 
@@ -37,7 +39,6 @@ pub(super) struct PendingSync {
     pub number: u64,
 }
 
-/// The state that only a leader has.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Leading {
     pub phase: Phase,
@@ -53,7 +54,6 @@ pub(super) struct Leading {
     half_ticks: u64,
     /// `sync` requests that are waiting for earlier proposals to commit.
     pub pending_syncs: Vec<PendingSync>,
-    /// When each session expires.
     pub session_deadlines: Map<u64, Nanos>,
     /// The server that owns each session (setOwner in SessionTrackerImpl.java).
     pub session_owners: Map<u64, NodeId>,
@@ -72,7 +72,6 @@ impl Server {
         self.discover(ctx);
     }
 
-    /// Sends a message to a follower.
     pub(super) fn send_to_learner(&mut self, to: u32, message: Zab, ctx: &mut ZkCtx<'_>) {
         if let Some(learner) = self.leading.learners.get_mut(&to) {
             let message = Zk::Zab(learner.connection, learner.messages_sent, message);
@@ -153,7 +152,7 @@ impl Server {
             }
             Zab::Ack(zxid) => {
                 learner.record_ack(zxid);
-                if zxid == self.leading.epoch << 32 {
+                if zxid == epoch_start(self.leading.epoch) {
                     learner.synced = true;
                     if self.leading.phase == Phase::Broadcast {
                         self.send_to_learner(from.0, Zab::UpToDate(self.commit), ctx);
@@ -178,12 +177,8 @@ impl Server {
         self.leading.half_ticks += 1;
         let (init_limit, sync_limit) = (self.config.init_limit * tick, self.config.sync_limit * tick);
         for peer in self.learners(|_| true) {
-            if self
-                .leading
-                .learners
-                .get(&peer)
-                .is_some_and(|learner| learner.has_timed_out(now, init_limit, sync_limit))
-            {
+            let learner = self.leading.learners.get(&peer);
+            if learner.is_some_and(|learner| learner.has_timed_out(now, init_limit, sync_limit)) {
                 ctx.note(|| Text::new("zk-drops-follower").with("follower", NodeId(peer)));
                 self.drop_learner(NodeId(peer), ctx);
             }

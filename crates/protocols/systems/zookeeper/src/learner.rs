@@ -17,8 +17,10 @@ pub(super) struct Learner {
     /// Whether the follower has acknowledged NEWLEADER.
     pub synced: bool,
     pub acked_zxid: u64,
-    /// The proposal whose acknowledgment is being timed, and the latest one after it: (zxid, time sent).
-    pub timed_proposals: [Option<(u64, Nanos)>; 2],
+    /// The proposal whose acknowledgment is being timed: (zxid, time sent).
+    pub timed_proposal: Option<(u64, Nanos)>,
+    /// The latest proposal after that one, which is timed next.
+    pub next_timed_proposal: Option<(u64, Nanos)>,
     pub last_heard: Nanos,
     pub connected_at: Nanos,
 }
@@ -27,15 +29,19 @@ impl Learner {
     /// Records a proposal sent to a synchronized follower. Only one is timed at once (SyncLimitCheck in
     /// LearnerHandler.java).
     pub(super) fn record_proposal(&mut self, zxid: u64, now: Nanos) {
-        if self.synced {
-            self.timed_proposals[usize::from(self.timed_proposals[0].is_some())] = Some((zxid, now));
+        if !self.synced {
+            return;
+        }
+        match self.timed_proposal {
+            None => self.timed_proposal = Some((zxid, now)),
+            Some(_) => self.next_timed_proposal = Some((zxid, now)),
         }
     }
 
     pub(super) fn record_ack(&mut self, zxid: u64) {
         self.acked_zxid = self.acked_zxid.max(zxid);
-        if self.timed_proposals[0].is_some_and(|(timed_zxid, _)| timed_zxid == zxid) {
-            self.timed_proposals = [self.timed_proposals[1], None];
+        if self.timed_proposal.is_some_and(|(timed_zxid, _)| timed_zxid == zxid) {
+            self.timed_proposal = self.next_timed_proposal.take();
         }
     }
 
@@ -45,7 +51,7 @@ impl Learner {
         let (start, limit) =
             if self.synced { (self.last_heard, sync_limit) } else { (self.connected_at, init_limit) };
         let is_ack_overdue =
-            self.timed_proposals[0].is_some_and(|(_, sent)| now.saturating_sub(sent) >= sync_limit);
+            self.timed_proposal.is_some_and(|(_, sent)| now.saturating_sub(sent) >= sync_limit);
         now.saturating_sub(start) >= limit || is_ack_overdue
     }
 }

@@ -42,7 +42,7 @@ pub use contender::{Contender, LOCK, Step};
 pub use disk::Disk;
 pub use member::Member;
 pub use message::{Role, Txn, Vote, Zab, Zk, counter, epoch};
-pub use params::{Broken, Config, Reads, Recipe};
+pub use params::{Config, PlantedBug, Reads, Recipe};
 pub use server::{Server, Timer};
 pub use tree::{Change, Path, Tree, Znode};
 pub use watch::Watch;

@@ -19,7 +19,11 @@ pub const fn epoch(zxid: u64) -> u64 {
     zxid >> 32
 }
 
-/// Returns a zxid's counter within its epoch.
+/// Returns the zxid that marks the start of an epoch. A follower acknowledges NEWLEADER with it.
+pub(crate) const fn epoch_start(epoch: u64) -> u64 {
+    epoch << 32
+}
+
 pub const fn counter(zxid: u64) -> u64 {
     zxid & 0xffff_ffff
 }
@@ -33,12 +37,10 @@ pub struct Txn {
     pub client: NodeId,
     /// The client's request number.
     pub number: u64,
-    /// The change.
     pub change: Change,
 }
 
 impl Txn {
-    /// Returns the transaction's digest.
     pub fn digest(&self) -> u64 {
         digest::of(&[self.zxid, u64::from(self.client.0), self.number, self.change.digest()])
     }
@@ -49,7 +51,6 @@ impl Txn {
 pub enum Role {
     /// Taking part in a leader election.
     Looking,
-    /// Following a leader.
     Following,
     /// Leading, or establishing a new epoch.
     Leading,
@@ -60,9 +61,7 @@ pub enum Role {
 pub struct Vote {
     /// The server voted for.
     pub leader: NodeId,
-    /// That server's current epoch.
     pub epoch: u64,
-    /// That server's last zxid.
     pub zxid: u64,
 }
 

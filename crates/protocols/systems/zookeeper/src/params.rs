@@ -28,7 +28,7 @@ parameters! {
         session: Nanos = duration(10 * SECOND, 10 * MILLISECOND, 3600 * SECOND).in_group("sessions"),
         sync: Distribution = SYNC_TIME,
         service: Nanos = SERVICE_TIME,
-        broken: Broken = Broken::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
@@ -63,7 +63,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Broken {
+    pub enum PlantedBug {
         /// The correct protocol.
         Nothing = "none",
         /// A new leader does not synchronize its followers' histories with its own.

@@ -26,7 +26,6 @@ pub(super) struct Access {
 pub(super) struct ServerEvents {
     /// The last read of each client.
     pub reads: Map<u32, Access>,
-    /// The last write applied.
     pub write: Option<Access>,
     /// The end of the log before the last TRUNC or SNAP.
     pub replaced: Vec<Txn>,

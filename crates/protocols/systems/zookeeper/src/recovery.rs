@@ -12,8 +12,8 @@ use netsplit_sim::view::Text;
 
 use super::disk::Effect;
 use super::leader::Phase;
-use super::message::{Zab, epoch};
-use super::params::Broken;
+use super::message::{Zab, epoch, epoch_start};
+use super::params::PlantedBug;
 use super::server::{Server, ZkCtx};
 
 impl Server {
@@ -22,15 +22,15 @@ impl Server {
         if self.leading.epoch > 0 || self.leading.learners.len() + 1 < self.majority() {
             return;
         }
-        let mut latest = self.accepted;
-        if self.config.broken != Broken::Epochs {
+        let mut latest = self.accepted_epoch;
+        if self.config.broken != PlantedBug::Epochs {
             latest =
                 self.leading.learners.values().map(|learner| learner.accepted_epoch).fold(latest, u64::max);
         }
-        self.accepted = latest + 1;
-        self.leading.epoch = self.accepted;
+        self.accepted_epoch = latest + 1;
+        self.leading.epoch = self.accepted_epoch;
         self.save_epochs(ctx);
-        self.when_durable(Effect::OwnEpoch(self.accepted), ctx);
+        self.when_durable(Effect::OwnEpoch(self.accepted_epoch), ctx);
     }
 
     pub(super) fn announce_epoch(&mut self, ctx: &mut ZkCtx<'_>) {
@@ -40,8 +40,8 @@ impl Server {
     }
 
     pub(super) fn handle_ack_epoch(&mut self, from: NodeId, history: (u64, u64), ctx: &mut ZkCtx<'_>) {
-        let checks_history = self.config.broken != Broken::Epochs;
-        if checks_history && history > (self.current, self.last_zxid()) {
+        let checks_history = self.config.broken != PlantedBug::Epochs;
+        if checks_history && history > (self.current_epoch, self.last_zxid()) {
             ctx.note(|| Text::new("zk-behind").with("follower", from));
             self.start_looking(ctx);
             return;
@@ -61,7 +61,7 @@ impl Server {
             return;
         }
         self.leading.phase = Phase::Synchronization;
-        self.current = self.leading.epoch;
+        self.current_epoch = self.leading.epoch;
         self.save_epochs(ctx);
         for to in self.learners(|learner| learner.history.is_some()) {
             self.sync_follower(to, ctx);
@@ -86,13 +86,13 @@ impl Server {
             self.log.len()
         };
         let mut first_proposal = committed;
-        if self.config.broken != Broken::Synchronisation {
+        if self.config.broken != PlantedBug::Synchronisation {
             // Find the last transaction that both logs share.
             let shared = self.count_up_to(follower_zxid).min(committed);
-            let last_shared = if shared == 0 { self.base.zxid } else { self.zxid_at(shared - 1) };
+            let last_shared = if shared == 0 { self.snapshot.zxid } else { self.zxid_at(shared - 1) };
             let missing = self.log.slice(shared, committed);
             let crosses_epoch = missing.first().is_some_and(|next| epoch(next.zxid) != epoch(follower_zxid));
-            if follower_zxid < self.base.zxid || last_shared < follower_zxid && crosses_epoch {
+            if follower_zxid < self.snapshot.zxid || last_shared < follower_zxid && crosses_epoch {
                 // The snapshot contains only committed transactions, because it cannot be truncated later.
                 first_proposal = self.count_up_to(self.tree.zxid);
                 if last_shared < follower_zxid {
@@ -135,7 +135,7 @@ impl Server {
             return;
         }
         self.leading.phase = Phase::Broadcast;
-        self.leading.durable_zxid = self.leading.epoch << 32;
+        self.leading.durable_zxid = epoch_start(self.leading.epoch);
         self.commit = self.last_zxid();
         self.apply_committed(ctx);
         self.serving = true;

@@ -21,9 +21,9 @@ use netsplit_sim::view::Text;
 
 use super::contender::LOCK;
 use super::message::{Role, Txn, Zab, Zk};
-use super::params::{Broken, Reads};
+use super::params::{PlantedBug, Reads};
 use super::server::{Server, ZkCtx};
-use super::session_message::{SessionMessage, SessionRequest};
+use super::session_message::{CURRENT_CONNECTION, SessionMessage, SessionRequest};
 use super::tree::{ANY_VERSION, Change, NO_VERSION, Path};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::host::Envelope;
@@ -50,7 +50,6 @@ enum Work {
     OpenSession(u32),
 }
 
-/// A request in a client's queue.
 #[derive(Clone, Copy, Debug)]
 struct QueuedRequest {
     number: u64,
@@ -60,10 +59,10 @@ struct QueuedRequest {
     client_zxid: u64,
     /// Whether the request's write or `sync` has completed.
     ready: bool,
+    /// The result of its write (see `Tree::apply`). While a session is being revalidated, the id of that session.
     answer: u64,
 }
 
-/// A client's FIFO queue of requests.
 #[derive(Clone, Debug, Default)]
 struct ClientQueue {
     requests: Vec<QueuedRequest>,
@@ -80,7 +79,6 @@ struct DelayedEvent {
     zxid: u64,
 }
 
-/// A server's state for its connected clients.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Clients {
     queues: Map<u32, ClientQueue>,
@@ -162,7 +160,7 @@ impl Server {
 
     /// Whether a client has seen a later zxid than this server has applied.
     fn is_behind(&self, client_zxid: u64) -> bool {
-        client_zxid > self.tree.zxid && self.config.broken != Broken::Seen
+        client_zxid > self.tree.zxid && self.config.broken != PlantedBug::Seen
     }
 
     /// Forwards a write to the leader, or proposes it if this server is the leader.
@@ -201,7 +199,7 @@ impl Server {
         let length_before = queue.requests.len();
         queue.requests.retain(|queued| queued.number != number);
         if queue.is_contender && queue.requests.len() < length_before {
-            Self::send_to_client(client, SessionMessage::Refused(u32::MAX), ctx);
+            Self::send_to_client(client, SessionMessage::Refused(CURRENT_CONNECTION), ctx);
             self.drop_client(client);
         } else {
             self.answer_ready_requests(client, ctx);
@@ -222,9 +220,13 @@ impl Server {
                 // An earlier attempt may be in flight, so a retry goes through the leader even if the value
                 // does not match.
                 if cached_result.is_none() && (current_value == expected || queued.attempt > 0) {
-                    let ignores_version = self.config.broken == Broken::Version;
-                    let version = if ignores_version { ANY_VERSION } else { version };
-                    let version = if current_value == expected { version } else { NO_VERSION };
+                    let version = if current_value != expected {
+                        NO_VERSION
+                    } else if self.config.broken == PlantedBug::Version {
+                        ANY_VERSION
+                    } else {
+                        version
+                    };
                     queue.requests[0] = QueuedRequest { number, ready: false, ..queued };
                     self.forward(client, number, Change::SetIf(key, new, version), ctx);
                     return;
@@ -289,7 +291,7 @@ impl Server {
         while let Some((path, client)) = self.clients.watches.get(index).copied() {
             if deleted.contains(&path) {
                 self.clients.watches.remove(index);
-                if self.config.broken == Broken::Watches {
+                if self.config.broken == PlantedBug::Watches {
                     self.clients.delayed_events.push(DelayedEvent { client, path, zxid: txn.zxid });
                 } else {
                     Self::send_to_client(client, SessionMessage::Event(path, txn.zxid), ctx);
@@ -310,7 +312,7 @@ impl Server {
                 self.untrack_session(session);
                 let local_queue = self.clients.queues.iter().find(|(_, queue)| queue.session == session);
                 if let Some(client) = local_queue.map(|(client, _)| NodeId(*client)) {
-                    Self::send_to_client(client, SessionMessage::Refused(u32::MAX), ctx);
+                    Self::send_to_client(client, SessionMessage::Refused(CURRENT_CONNECTION), ctx);
                     self.drop_client(client);
                 }
             }
@@ -327,7 +329,6 @@ impl Server {
 
     // ---- sessions ----
 
-    /// Handles a message from a contender.
     pub(super) fn handle_contender_message(
         &mut self,
         from: NodeId,
@@ -366,7 +367,7 @@ impl Server {
             SessionMessage::Ask(number, request) => {
                 let Some(queue) = self.clients.queues.get_mut(&from.0).filter(|queue| queue.session > 0)
                 else {
-                    Self::send_to_client(from, SessionMessage::Refused(u32::MAX), ctx);
+                    Self::send_to_client(from, SessionMessage::Refused(CURRENT_CONNECTION), ctx);
                     return;
                 };
                 let session = queue.session;
@@ -398,7 +399,7 @@ impl Server {
                     self.clients.active_sessions.add(session);
                     Self::send_to_client(from, SessionMessage::Ping(self.tree.zxid), ctx);
                 } else {
-                    Self::send_to_client(from, SessionMessage::Refused(u32::MAX), ctx);
+                    Self::send_to_client(from, SessionMessage::Refused(CURRENT_CONNECTION), ctx);
                 }
             }
             SessionMessage::Connected { .. }
@@ -440,14 +441,11 @@ impl Server {
     pub(super) fn close_client_connections(&mut self, ctx: &mut ZkCtx<'_>) {
         for (client, queue) in std::mem::take(&mut self.clients.queues) {
             if queue.is_contender {
-                Self::send_to_client(NodeId(client), SessionMessage::Refused(u32::MAX), ctx);
+                Self::send_to_client(NodeId(client), SessionMessage::Refused(CURRENT_CONNECTION), ctx);
+                continue;
             }
             // The outcome of an in-flight compare-and-set is unknown, so it gets no reply.
-            for queued in queue
-                .requests
-                .iter()
-                .filter(|queued| !queue.is_contender && queued.number & CAS_WRITE_STEP == 0)
-            {
+            for queued in queue.requests.iter().filter(|queued| queued.number & CAS_WRITE_STEP == 0) {
                 self.reply(NodeId(client), queued.number, queued.attempt, Answer::Redirect(None), ctx);
             }
         }

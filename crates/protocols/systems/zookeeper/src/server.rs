@@ -26,13 +26,12 @@ use netsplit_parts::client::ClientMessage;
 use netsplit_parts::declare;
 use netsplit_parts::host::Envelope;
 
-/// The timers of servers and contenders.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// Resends the vote after a period without notifications.
     Notify(u64),
     /// Ends the election, because no better vote arrived within `finalizeWait`.
-    Finalise(u64),
+    Finalize(u64),
     /// Retries the connection to the leader.
     Connect(u64),
     /// Fires every half tick.
@@ -47,7 +46,6 @@ pub enum Timer {
     Hold(u64),
 }
 
-/// Context of a server.
 pub(super) type ZkCtx<'a> = Context<'a, Envelope<Zk>, Timer, Write>;
 
 /// A server of the ensemble.
@@ -56,12 +54,10 @@ pub struct Server {
     pub(super) config: Arc<Config>,
     pub(super) id: NodeId,
     pub(super) peers: Vec<NodeId>,
-    /// The last epoch accepted.
-    pub accepted: u64,
+    pub accepted_epoch: u64,
     /// The epoch of the last leader that this server synchronized with.
-    pub current: u64,
-    /// The last snapshot.
-    pub base: Arc<Tree>,
+    pub current_epoch: u64,
+    pub snapshot: Arc<Tree>,
     /// The transactions after the snapshot.
     pub log: Chunked<Txn>,
     /// The data tree, with every transaction applied that is known to be committed.
@@ -74,9 +70,7 @@ pub struct Server {
     pub serving: bool,
     /// A counter of role changes, which identifies stale timers.
     pub(super) timer_epoch: u64,
-    /// The number of connections opened to leaders.
     pub(super) connection_count: u64,
-    /// The server's current vote.
     pub vote: Vote,
     /// The election round (`logicalclock` in ZooKeeper).
     pub round: u64,
@@ -105,9 +99,9 @@ impl Server {
             config,
             id,
             peers,
-            accepted: 0,
-            current: 0,
-            base: Arc::default(),
+            accepted_epoch: 0,
+            current_epoch: 0,
+            snapshot: Arc::default(),
             log: Chunked::default(),
             tree: Tree::default(),
             commit: 0,
@@ -139,7 +133,7 @@ impl Server {
     /// The last zxid in its history.
     pub fn last_zxid(&self) -> u64 {
         let end = self.log.len();
-        if end == 0 { self.base.zxid } else { self.log.get(end - 1).map_or(0, |txn| txn.zxid) }
+        if end == 0 { self.snapshot.zxid } else { self.log.get(end - 1).map_or(0, |txn| txn.zxid) }
     }
 
     /// Returns the number of logged transactions up to and including `zxid`.
@@ -229,10 +223,10 @@ impl declare::Role<Member> for Server {
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
-        (self.accepted, self.current) = (disk.accepted, disk.current);
-        (self.base, self.log) = (Arc::clone(&disk.base), disk.log.clone());
-        self.tree = (*self.base).clone();
-        self.commit = self.base.zxid;
+        (self.accepted_epoch, self.current_epoch) = (disk.accepted_epoch, disk.current_epoch);
+        (self.snapshot, self.log) = (Arc::clone(&disk.snapshot), disk.log.clone());
+        self.tree = (*self.snapshot).clone();
+        self.commit = self.snapshot.zxid;
         true
     }
 
@@ -270,7 +264,7 @@ impl declare::Role<Member> for Server {
     fn timer(&mut self, timer: Timer, ctx: &mut ZkCtx<'_>) {
         match timer {
             Timer::Notify(timer_epoch) if timer_epoch == self.timer_epoch => self.resend_notifications(ctx),
-            Timer::Finalise(timer_epoch) if timer_epoch == self.timer_epoch => self.finalize_election(ctx),
+            Timer::Finalize(timer_epoch) if timer_epoch == self.timer_epoch => self.finalize_election(ctx),
             Timer::Connect(timer_epoch) if timer_epoch == self.timer_epoch => self.connect(ctx),
             Timer::Tick(timer_epoch) if timer_epoch == self.timer_epoch => {
                 self.sync(ctx);
@@ -311,8 +305,8 @@ impl declare::Role<Member> for Server {
 
     fn digest(&self) -> u64 {
         Digest::new()
-            .add(self.accepted)
-            .add(self.current)
+            .add(self.accepted_epoch)
+            .add(self.current_epoch)
             .add(self.commit)
             .add((self.role as u64) << 1 | u64::from(self.serving))
             .add(self.round)

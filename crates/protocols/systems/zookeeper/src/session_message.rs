@@ -8,14 +8,15 @@ use netsplit_sim::digest::{self, Digest};
 use super::tree::Path;
 use netsplit_parts::messages;
 
-/// A contender's request.
+/// Stands for the established connection where a message names a connection attempt.
+pub(crate) const CURRENT_CONNECTION: u32 = u32::MAX;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SessionRequest {
     /// Creates an ephemeral sequential child of the lock.
     Create,
     /// Deletes this child of the lock.
     Delete(u32),
-    /// Closes the session.
     Close,
     /// Lists the children of the lock.
     Children,
@@ -30,8 +31,7 @@ pub enum SessionMessage {
     Connect { session: u64, zxid: u64, attempt: u32, number: u64 },
     /// The reply to a connect request. `session` is 0 if the session has expired.
     Connected { attempt: u32, session: u64 },
-    /// The server refuses this connection attempt, or closes the current connection if the value is
-    /// `u32::MAX`.
+    /// The server refuses this connection attempt, or closes the connection if the value is `CURRENT_CONNECTION`.
     Refused(u32),
     /// A request, with its number.
     Ask(u64, SessionRequest),

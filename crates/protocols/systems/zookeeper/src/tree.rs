@@ -12,10 +12,8 @@ const MAX_CACHED_RESULTS: usize = 32;
 /// The path of a sequential child: its parent's key and its sequence number (the parent's cversion).
 pub type Path = (u64, u32);
 
-/// A znode.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Znode {
-    /// The znode's data.
     pub value: u64,
     /// The number of writes to its data.
     pub version: u32,
@@ -27,7 +25,6 @@ pub struct Znode {
     pub owner: u64,
 }
 
-/// The state change that a transaction makes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
     /// A no-op, which only takes a position in the order of writes.
@@ -39,7 +36,6 @@ pub enum Change {
     SetIf(u64, u64, u32),
     /// Creates an ephemeral sequential child: (parent key, session).
     Create(u64, u64),
-    /// Deletes a child.
     Delete(Path),
     /// Opens a session, whose id is this transaction's zxid.
     Open,
@@ -49,11 +45,9 @@ pub enum Change {
 
 /// The version that matches any znode (-1 in the API).
 pub const ANY_VERSION: u32 = u32::MAX;
-/// A version that matches no znode.
 pub const NO_VERSION: u32 = u32::MAX - 1;
 
 impl Change {
-    /// Returns the change's digest.
     pub fn digest(&self) -> u64 {
         digest::of(&match *self {
             Self::Nothing => [0, 0, 0],
@@ -84,11 +78,9 @@ pub struct Tree {
     pub children: Map<Path, Znode>,
     /// The open sessions and their clients.
     pub sessions: Map<u64, NodeId>,
-    /// The next sequence number for each parent.
     next_sequence: Map<u64, u32>,
     /// The results of each client's recent requests: (number, result).
     recent_results: Map<(u32, u64), Vec<(u64, u64)>>,
-    /// The number of sessions that have expired.
     pub expired: u64,
 }
 
@@ -130,7 +122,9 @@ impl Tree {
             }
             Change::Create(..) => 0,
             Change::Delete(path) => {
-                deleted.extend(self.children.remove(&path).map(|_| path));
+                if self.children.remove(&path).is_some() {
+                    deleted.push(path);
+                }
                 0
             }
             Change::Open => {
@@ -139,7 +133,9 @@ impl Tree {
             }
             Change::Close(session, expired) => {
                 if self.sessions.remove(&session).is_some() {
-                    self.expired += u64::from(expired);
+                    if expired {
+                        self.expired += 1;
+                    }
                     let owned = self.children.iter().filter(|(_, znode)| znode.owner == session);
                     deleted.extend(owned.map(|(path, _)| *path));
                     self.children.retain(|_, znode| znode.owner != session);
@@ -202,7 +198,6 @@ impl Tree {
         self.len() == 0
     }
 
-    /// Digest of the whole state.
     pub fn digest(&self) -> u64 {
         let znodes = self.znodes.iter().flat_map(|(key, znode)| [*key, znode.value, znode.changed]);
         let children = self.children.iter();

@@ -69,11 +69,11 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
         Role::Following if !server.serving => Mark::Joining(500),
         Role::Following => Mark::None,
     };
-    view.hue = server.current as u32;
+    view.hue = server.current_epoch as u32;
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = localized("phrase-epoch", &[("epoch", &server.current)]);
+    view.caption = localized("phrase-epoch", &[("epoch", &server.current_epoch)]);
     let first = server.log.len().saturating_sub(MAX_CELLS);
     let recent = server.log.slice(first, server.log.len());
     let cells = recent.iter().map(|txn| Cell {
@@ -94,7 +94,7 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
     if status.up {
         add_volatile_state(server, &mut view);
     } else {
-        add_fact(&mut view, "zk-accepted", server.accepted.to_string());
+        add_fact(&mut view, "zk-accepted", server.accepted_epoch.to_string());
     }
     let rows =
         recent.iter().map(|txn| (format_zxid(txn.zxid), format_change(&txn.change), epoch(txn.zxid) as u32));
@@ -102,7 +102,6 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
     view
 }
 
-/// Formats a change for the log table.
 fn format_change(change: &Change) -> String {
     match *change {
         Change::Nothing | Change::SetIf(_, _, NO_VERSION) => "-".to_owned(),
@@ -127,7 +126,7 @@ fn add_volatile_state(server: &Server, view: &mut NodeView) {
     add_fact(view, "zk-vote", format!("{vote} ({}, {})", server.vote.epoch, format_zxid(server.vote.zxid)));
     let (sessions, watches) = server.clients.counts();
     let numbers = [
-        ("zk-accepted", server.accepted),
+        ("zk-accepted", server.accepted_epoch),
         ("zk-round", server.round),
         ("zk-truncated", server.truncated),
         ("zk-sessions-here", sessions as u64),
@@ -179,7 +178,7 @@ fn add_volatile_state(server: &Server, view: &mut NodeView) {
 pub(super) fn contender(client: &Contender, status: &NodeStatus, detail: Detail) -> NodeView {
     let role = match client.step {
         _ if client.holds => "role-lock-holder",
-        Step::Away => "role-away",
+        Step::Disconnected => "role-away",
         _ => "role-waiting",
     };
     let mut view = NodeView::new(Body::Client, role);
@@ -200,7 +199,7 @@ pub(super) fn contender(client: &Contender, status: &NodeStatus, detail: Detail)
         view.items.push(Item::Timer("zk-session-left", timeout.saturating_sub(silent), timeout));
     }
     add_fact(&mut view, "zk-events", client.events.to_string());
-    add_fact(&mut view, "zk-held", client.held.to_string());
+    add_fact(&mut view, "zk-held", client.acquisitions.to_string());
     if detail == Detail::Full {
         let session = if client.session > 0 { format_zxid(client.session) } else { "-".to_owned() };
         add_fact(&mut view, "zk-session", session);
@@ -221,7 +220,7 @@ pub(super) fn cluster(members: &[(usize, &Member)], up: &[bool]) -> ClusterView 
     for (at, member) in members.iter().filter(|(at, _)| up[*at]) {
         match member {
             Member::Server(server) => {
-                highest_epoch = highest_epoch.max(server.current);
+                highest_epoch = highest_epoch.max(server.current_epoch);
                 if server.tree.zxid >= committed {
                     committed = server.tree.zxid;
                     expired = server.tree.expired;
@@ -277,8 +276,8 @@ fn commit_before_crashes(members: &[(usize, &Member)]) -> u64 {
 pub(super) fn data(members: &[(usize, &Member)], up: &[bool]) -> StoredData {
     let servers = || members.iter().filter_map(|(at, member)| Some((*at, member.server()?)));
     let live: Vec<&Server> = servers().filter(|(at, _)| up[*at]).map(|(_, server)| server).collect();
-    let newest = live.iter().max_by_key(|server| (server.current, server.last_zxid()));
-    let is_complete = |server: &&&Server| live.len() * 2 > servers().count() && server.base.zxid == 0;
+    let newest = live.iter().max_by_key(|server| (server.current_epoch, server.last_zxid()));
+    let is_complete = |server: &&&Server| live.len() * 2 > servers().count() && server.snapshot.zxid == 0;
     let Some(server) = newest.filter(is_complete) else { return StoredData::default() };
     let mut tree = Tree::default();
     let mut writes = Vec::new();

@@ -19,7 +19,6 @@ use super::{Member, message};
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::host::AsServer;
 
-/// A delivered transaction.
 #[derive(Clone, Copy, Debug)]
 struct Delivered {
     zxid: u64,
@@ -43,8 +42,10 @@ pub struct Watch {
     order: Chunked<Delivered>,
     /// The digest of each transaction that a primary has broadcast, by zxid.
     broadcast: Map<u64, u64>,
-    /// The latest established epoch, and the last zxid that its primary had delivered at its start.
-    primary: (u64, u64),
+    /// The latest established epoch.
+    primary_epoch: u64,
+    /// The last zxid that the primary of that epoch had delivered at its start.
+    delivered_at_epoch_start: u64,
     /// The zxid that explicitly deleted each znode.
     deleted: Map<Path, u64>,
     /// The zxid that ended each session.
@@ -65,10 +66,10 @@ impl Watch {
     /// epochs.
     fn check_primary_integrity(&mut self, node_id: NodeId, server: &Server) -> Option<Violation> {
         let (new_epoch, delivered) = (server.epoch(), server.tree.zxid);
-        if new_epoch <= self.primary.0 {
+        if new_epoch <= self.primary_epoch {
             return None;
         }
-        self.primary = (new_epoch, delivered);
+        (self.primary_epoch, self.delivered_at_epoch_start) = (new_epoch, delivered);
         let missing = self.order.iter().rev().find(|delivered| epoch(delivered.zxid) < new_epoch)?;
         (missing.zxid > delivered).then(|| primary_integrity_violation(node_id, new_epoch, missing.zxid))
     }
@@ -104,8 +105,8 @@ impl Watch {
         match self.order.get(index).copied() {
             None => {
                 self.order.push(Delivered { zxid: txn.zxid, digest });
-                if epoch(txn.zxid) < self.primary.0 && txn.zxid > self.primary.1 {
-                    return Some(primary_integrity_violation(node_id, self.primary.0, txn.zxid));
+                if epoch(txn.zxid) < self.primary_epoch && txn.zxid > self.delivered_at_epoch_start {
+                    return Some(primary_integrity_violation(node_id, self.primary_epoch, txn.zxid));
                 }
                 None
             }
@@ -157,9 +158,9 @@ impl Watch {
         (state.delivered, state.last, state.led_epoch) = (delivered, last, led_epoch);
         // A snapshot from the leader counts as delivered in full, and a restarted server resumes from its own
         // snapshot.
-        let mut before = previous_delivered.max(server.base.zxid);
+        let mut before = previous_delivered.max(server.snapshot.zxid);
         if delivered < previous_delivered {
-            before = server.base.zxid;
+            before = server.snapshot.zxid;
             state.ephemerals.clear();
         }
         let mut violation = None;
@@ -238,7 +239,8 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
             Member::Server(server) => self.check_server(node_id, server),
             Member::Contender(client) => self.check_contender(node_id, client),
         }?;
-        self.reported.add((node_id.0, violation.invariant)).then_some(violation)
+        let is_first_report = self.reported.add((node_id.0, violation.invariant));
+        is_first_report.then_some(violation)
     }
 }
 

@@ -28,7 +28,7 @@ impl<'a> Ensemble<'a> {
         let contenders =
             members.iter().filter_map(|(node, member)| Some((*node as u32, member.contender()?))).collect();
         let rank = |(node, server): &(u32, &Server)| {
-            (context.is_up(*node), server.current, server.established(), server.last_zxid())
+            (context.is_up(*node), server.current_epoch, server.established(), server.last_zxid())
         };
         let latest = servers.iter().copied().max_by_key(rank)?;
         let forgotten = servers.iter().map(|(_, server)| server.recent.0.commit_before_crash);

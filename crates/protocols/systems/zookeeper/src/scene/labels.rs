@@ -34,13 +34,13 @@ pub(super) fn all(ensemble: &Ensemble<'_>, clients: &[(usize, &Client)]) -> Vec<
 fn server_state(ensemble: &Ensemble<'_>, node: u32, server: &Server) -> Note {
     let context = &ensemble.context;
     let reachable = || ensemble.servers.iter().filter(|(peer, _)| context.can_reach(node, *peer)).count();
-    let epoch = server.current;
+    let epoch = server.current_epoch;
     match server.role {
         Role::Looking => {
             Note::new(text!("scene-zk-looking", node = context.name(server.vote.leader.0)), Tone::Waiting)
         }
         _ if !server.serving => Note::new(text!("scene-zk-syncing"), Tone::Waiting),
-        Role::Leading if epoch < ensemble.latest.1.current => {
+        Role::Leading if epoch < ensemble.latest.1.current_epoch => {
             Note::new(text!("scene-zk-deposed", epoch = epoch), Tone::Bad)
         }
         Role::Leading if context.is_running(node) && reachable() < server.majority() => {
@@ -64,11 +64,11 @@ fn contender_state(ensemble: &Ensemble<'_>, node: u32, contender: &Contender) ->
             Note::new(text!("scene-zk-expired-holder"), Tone::Bad)
         }
         _ if contender.holds => Note::new(text!("scene-zk-holds"), Tone::Good),
-        Step::Away if contender.expired > 0 && contender.session == 0 => {
+        Step::Disconnected if contender.expired > 0 && contender.session == 0 => {
             Note::new(text!("scene-zk-expired"), Tone::Warning)
         }
-        Step::Away => Note::new(text!("scene-zk-connecting"), Tone::Waiting),
-        Step::Leaving => text!("scene-zk-releasing").into(),
+        Step::Disconnected => Note::new(text!("scene-zk-connecting"), Tone::Waiting),
+        Step::Releasing => text!("scene-zk-releasing").into(),
         Step::Listing if was_woken => Note::new(text!("scene-zk-woken"), Tone::Warning),
         Step::Waiting if was_woken => Note::new(text!("scene-zk-woken-in-vain"), Tone::Warning),
         _ => match watched_owner(ensemble, contender) {

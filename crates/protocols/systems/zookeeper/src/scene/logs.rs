@@ -24,13 +24,15 @@ pub(super) fn add_board(scene: &mut Scene, ensemble: &Ensemble<'_>) {
     let key = |position: u64| {
         let Some(txn) = sequence.get(position) else { return 0 };
         // Each of these only grows along the prevailing history, so their sum changes whenever one of them does.
-        let gone = |(_, server): &(u32, &Server)| match txn.zxid <= server.base.zxid {
-            true => 0,
-            false => 1 + u64::from(window::find(server, txn.zxid).is_none()),
+        // A server counts 0 if the transaction is in its snapshot, 1 if it is in its log, and 2 if it is missing.
+        let absence = |(_, server): &(u32, &Server)| match window::find(server, txn.zxid) {
+            _ if txn.zxid <= server.snapshot.zxid => 0,
+            Some(_) => 1,
+            None => 2,
         };
         epoch(txn.zxid)
             + u64::from(txn.zxid > ensemble.commit)
-            + ensemble.servers.iter().map(gone).sum::<u64>()
+            + ensemble.servers.iter().map(absence).sum::<u64>()
     };
     let run = |positions: Range<u64>| Some(Run { first: *sequence.get(positions.start)?, positions });
     let runs: Vec<Run> =
@@ -49,7 +51,7 @@ pub(super) fn add_board(scene: &mut Scene, ensemble: &Ensemble<'_>) {
         tracks.markers.push(Marker::line(last.positions.end, text!("scene-zk-commit-point")).id("committed"));
     }
     scene.board = Some(Board::Logs(tracks));
-    let hue = ensemble.latest.1.current.max(1) as u32;
+    let hue = ensemble.latest.1.current_epoch.max(1) as u32;
     scene.legend = vec![
         Chip::new(text!("scene-committed")).hue(hue),
         Chip::new(text!("scene-zk-proposed")).hue(hue).fill(Fill::Pending),
@@ -80,7 +82,7 @@ fn row(ensemble: &Ensemble<'_>, node: u32, server: &Server, runs: &[Run]) -> Tra
             None if is_orphan && window::replaced(ensemble, node, server).contains(txn) => {
                 track.push(cell(txn).fill(Fill::Lost))
             }
-            None if !is_orphan && txn.zxid <= server.base.zxid => track.push(cell(txn).fill(Fill::Faded)),
+            None if !is_orphan && txn.zxid <= server.snapshot.zxid => track.push(cell(txn).fill(Fill::Faded)),
             None if is_committed(ensemble, txn) => track.push(cells().fill(Fill::Missing)),
             None => {}
         }

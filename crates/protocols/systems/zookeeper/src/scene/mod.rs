@@ -66,7 +66,7 @@ pub(super) fn build(
 fn flows(ensemble: &Ensemble<'_>, clients: &[(usize, &Client)]) -> Vec<Flow> {
     let followers = ensemble.servers.iter().filter(|(_, server)| server.role == Role::Following);
     let mut flows: Vec<Flow> = followers
-        .map(|(node, server)| Flow::new(server.following.leader.0, *node).hue(server.current as u32))
+        .map(|(node, server)| Flow::new(server.following.leader.0, *node).hue(server.current_epoch as u32))
         .collect();
     if ensemble.contenders.len() <= MAX_SESSION_LINES {
         let sessions =
@@ -89,7 +89,7 @@ fn ensemble_counters(ensemble: &Ensemble<'_>) -> Vec<Counter> {
     let leaders = servers().filter(|(_, server)| server.established()).count() as u64;
     let in_sync = servers().filter(|(node, server)| ensemble.is_in_sync(*node, server)).count() as u64;
     vec![
-        Counter::count(text!("scene-zk-epoch"), ensemble.latest.1.current),
+        Counter::count(text!("scene-zk-epoch"), ensemble.latest.1.current_epoch),
         Counter::count(text!("scene-zk-leaders"), leaders).tone(if leaders == 1 {
             Tone::Good
         } else {

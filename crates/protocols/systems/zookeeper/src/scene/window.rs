@@ -1,4 +1,6 @@
 //! Puts the transactions of the logs board in order: the history that will prevail, and any that only a minority has.
+//!
+//! An "orphan" is a transaction that some log has, but the history that will prevail does not.
 
 use netsplit_sim::time::{Nanos, SECOND};
 
@@ -64,7 +66,7 @@ fn last_orphans(ensemble: &Ensemble<'_>) -> Vec<Txn> {
 /// Returns whether a transaction is missing from the history that will prevail.
 pub(super) fn is_orphan(ensemble: &Ensemble<'_>, txn: &Txn) -> bool {
     let latest = ensemble.latest.1;
-    txn.zxid > latest.base.zxid && find(latest, txn.zxid) != Some(txn)
+    txn.zxid > latest.snapshot.zxid && find(latest, txn.zxid) != Some(txn)
 }
 
 /// Returns the end of a server's log as it was before a recent TRUNC or SNAP.

@@ -37,7 +37,7 @@ pub struct Stats {
     pub truncated: u64,
     pub snapshots: u64,
     pub expired: u64,
-    pub held: u64,
+    pub acquisitions: u64,
     pub undecided: u64,
     /// The longest time from the last fault until a quorum served again.
     pub recovery: Nanos,
@@ -56,7 +56,7 @@ impl Stats {
         self.truncated += other.truncated;
         self.snapshots += other.snapshots;
         self.expired += other.expired;
-        self.held += other.held;
+        self.acquisitions += other.acquisitions;
         self.undecided += other.undecided;
         self.recovery = self.recovery.max(other.recovery);
     }
@@ -160,14 +160,14 @@ impl Recorder {
         for value in &self.acknowledged {
             let Some(zxid) = self.zxids.get(value) else {
                 // A burst of writes can be committed and compacted between two calls of `read_logs`.
-                if servers(sim).iter().any(|server| server.base.zxid > 0) {
+                if servers(sim).iter().any(|server| server.snapshot.zxid > 0) {
                     continue;
                 }
                 return Err(format!("durability: acknowledged value {value:x} was in no log"));
             };
             let holds = |node: u32| {
                 let disk = sim.disk(NodeId(node));
-                disk.base.zxid >= *zxid || disk.log.iter().any(|txn| txn.zxid == *zxid)
+                disk.snapshot.zxid >= *zxid || disk.log.iter().any(|txn| txn.zxid == *zxid)
             };
             let copies = (0..count as u32).filter(|node| holds(*node)).count();
             if copies * 2 <= count {
@@ -390,7 +390,7 @@ fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, 
         observations.clear();
     }
     recorder.stats.expired = servers(&sim).iter().map(|server| server.tree.expired).max().unwrap_or(0);
-    recorder.stats.held = contenders(&sim).iter().map(|client| client.held).sum();
+    recorder.stats.acquisitions = contenders(&sim).iter().map(|client| client.acquisitions).sum();
     if !check_history {
         return Ok(recorder.stats);
     }

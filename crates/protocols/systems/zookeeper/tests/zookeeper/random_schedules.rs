@@ -58,7 +58,7 @@ fn zab_and_sessions_under_random_schedules() {
             && total.truncated > seeds.scale(250)
             && total.snapshots > seeds.scale(300)
     );
-    assert!(total.expired > seeds.scale(1_000) && total.held > seeds.scale(10_000));
+    assert!(total.expired > seeds.scale(1_000) && total.acquisitions > seeds.scale(10_000));
     // The checkers reached a verdict on almost every history.
     assert!(total.undecided * 50 < seeds.count);
 }

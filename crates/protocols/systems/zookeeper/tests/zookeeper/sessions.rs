@@ -80,7 +80,7 @@ fn count_arrivals(sim: &Ensemble, label: &str, since: Nanos) -> usize {
 #[test]
 fn a_request_through_the_server_that_a_session_has_left_is_refused() {
     let mut sim = connected_ensemble(3, 2, 6 * SECOND, 10 * SECOND, 300 * MILLISECOND);
-    let released_at = run_until(&mut sim, 40 * SECOND, |sim| contenders(sim)[0].step == Step::Leaving);
+    let released_at = run_until(&mut sim, 40 * SECOND, |sim| contenders(sim)[0].step == Step::Releasing);
     sim.schedule_fault(faults::on_link(sim.now() + 1, SECOND, FaultKind::Latency(5 * SECOND), 1, 2));
     sim.run(released_at + 6 * MILLISECOND, u64::MAX);
     sim.schedule_fault(faults::on_link(sim.now() + 1, 20 * SECOND, FaultKind::Cut, 3, 1));
@@ -137,7 +137,7 @@ fn slow_replies_never_give_the_lock_two_holders() {
         let holders = contenders(&sim).iter().filter(|client| client.holds).count();
         assert!(holders <= 1, "{holders} at {}", sim.now());
     }
-    assert!(contenders(&sim).iter().all(|client| client.held > 5));
+    assert!(contenders(&sim).iter().all(|client| client.acquisitions > 5));
 }
 
 /// A client abandons a connection attempt after the session timeout divided by the number of servers, and

@@ -182,7 +182,7 @@ fn a_release_wakes_the_herd_or_one() {
             let events: u64 = all.iter().map(|client| client.events).sum();
             let holds = all.iter().filter(|client| client.holds).count();
             assert!(holds <= 1, "{holds} hold the lock");
-            (events, all.iter().map(|client| client.held).sum::<u64>())
+            (events, all.iter().map(|client| client.acquisitions).sum::<u64>())
         };
         let mut at = 3 * SECOND;
         // Measure between two moments at which one client holds the lock and all others are waiting.
